@@ -72,3 +72,19 @@ export function watchFile(uri: Uri, changed: () => void): Disposable {
     }),
   );
 }
+
+export interface Renamed {
+  readonly oldUri: Uri;
+  readonly newUri: Uri;
+}
+
+/** Returns a file's URI after the renames, or undefined if they do not affect it. */
+export function movedTo(file: Uri, files: readonly Renamed[]): Uri | undefined {
+  for (const { oldUri, newUri } of files) {
+    if (file.scheme !== oldUri.scheme) continue;
+    if (file.path === oldUri.path) return newUri;
+    if (file.path.startsWith(`${oldUri.path}/`))
+      return newUri.with({ path: newUri.path + file.path.slice(oldUri.path.length) });
+  }
+  return undefined;
+}

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { nextTheme, pictureRows, readChoice } from '../../src/host/export/picture-choices';
-import type { PictureChoice } from '../../src/host/export/picture-choices';
+import { nextTheme, pictureRows, readChoice } from '../../src/host/view/picture-choices';
+import type { PictureChoice } from '../../src/host/view/picture-choices';
 import type { PictureScene } from '../../src/rpc/picture';
 
 const events = (total: number): { events: Int32Array; total: number } => ({ events: new Int32Array(0), total });

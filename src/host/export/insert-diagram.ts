@@ -7,7 +7,7 @@ import { runName } from '../../notes/own/run-name';
 import { exists, readText } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
-import { linkedFile, nameInLink } from '../notes/run-address';
+import { linkedFile, nameInLink } from '../documents/run-address';
 import { pickScenario } from '../scenario/pick-scenario';
 import { drawStory } from './story-picture';
 import { PICTURE_SUFFIX } from '../../notes/own/picture-path';

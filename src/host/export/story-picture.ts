@@ -4,7 +4,7 @@ import type { SvgOptions } from '../../formats/svg/options';
 import { storyOptions } from '../../formats/svg/story';
 import { writeSvg } from '../../formats/svg/write';
 import { openSide } from '../compare/compare-sides';
-import { pinnedSideNotes } from '../notes/pinned-side-notes';
+import { pinnedSideNotes } from '../documents/pinned-side-notes';
 
 export interface StoryPicture {
   readonly svg: string;

@@ -5,7 +5,7 @@
 import { Disposable, languages, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
 import type { Host } from '../host';
-import { SCENARIO_FILES } from '../scenario/scenario-files';
+import { SCENARIO_FILES } from '../documents/scenario-files';
 import type { Seeds } from '../scenario/seeds';
 import type { ScenarioStore } from '../scenario/scenario-store';
 import { registerWritingCommands } from './writing-commands';

@@ -21,7 +21,7 @@ import {
 } from 'vscode';
 import type { Tab, Uri } from 'vscode';
 import { SCENARIO_EDITOR, isDiagramShown } from '../open';
-import { SCENARIO_FILES } from '../scenario/scenario-files';
+import { SCENARIO_FILES } from '../documents/scenario-files';
 
 /** The user counts as typing for this long after a keystroke. */
 const TYPING_MS = 800;

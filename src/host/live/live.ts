@@ -5,7 +5,7 @@ import { countText } from '../../base/count';
 import type { ReceiverModule, ReceiverThread, ReceiverEvent } from '../../receiver/receiving';
 import type { Host } from '../host';
 import { registerStubFileSystem } from '../no-files';
-import { openView } from '../view/view-page';
+import { openView } from '../editors/view-page';
 import { registerDebugTracing } from './debugging';
 import { TITLE, createLiveFeed } from './live-feed';
 import { DEFAULT_PORTS, addressOf, busyPortsWarning, portsText } from './ports';

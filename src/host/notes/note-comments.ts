@@ -17,7 +17,7 @@ import {
   workspace,
 } from 'vscode';
 import type { CommentController, CommentThread, TextDocument, Uri } from 'vscode';
-import { SCENARIO_FILES } from '../scenario/scenario-files';
+import { SCENARIO_FILES } from '../documents/scenario-files';
 import type { ScenarioStore } from '../scenario/scenario-store';
 
 /** Debounce delay. It exceeds the time until a scenario is reparsed after a keystroke. */

@@ -4,13 +4,13 @@ import { scenarioOfPicture } from '../../notes/own/inserted-picture';
 import { blockHtml } from '../export/block-picture';
 import type { BlockSource } from '../export/block-picture';
 import { exists } from '../files';
-import { isNotTrusted } from '../protocols/code-problems';
+import { isNotTrusted } from '../documents/code-problems';
 import { readScenario } from '../scenario/scenario-run';
-import { currentText, loadExtendedFiles, mayExtend } from '../scenario/extended-files';
+import { currentText, loadExtendedFiles, mayExtend } from '../documents/extended-files';
 import type { Cancellation } from '../slices';
-import { pinnedSideNotes } from './pinned-side-notes';
-import { linkedFile } from './run-address';
-import { sideFileCandidates } from './side-notes';
+import { pinnedSideNotes } from '../documents/pinned-side-notes';
+import { linkedFile } from '../documents/run-address';
+import { sideFileCandidates } from '../documents/side-notes';
 
 /** The text of a `faultline` block, or the path of an inserted picture. */
 export type PreviewedDiagram = { readonly block: string } | { readonly picture: string };

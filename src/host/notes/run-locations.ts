@@ -10,7 +10,7 @@ import type { RunLocation } from '../../notes/own/location';
 import { isBundled } from '../bundled-files';
 import type { Host } from '../host';
 import { RECORDING_EDITOR, SCENARIO_EDITOR, TRACE_EDITOR, openDiagram } from '../open';
-import { linkedFile } from './run-address';
+import { linkedFile } from '../documents/run-address';
 import type { View } from '../view/views';
 
 /** Time after which a run is assumed to have failed, because the text has errors or the file is unreadable. */

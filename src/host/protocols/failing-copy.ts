@@ -2,7 +2,7 @@
 import { workspace } from 'vscode';
 import type { Host } from '../host';
 import { openRun } from '../notes/run-locations';
-import { chooseScenarioTarget, folderInWorkspace, freeUri, nameOf } from '../scenario/copy-to-workspace';
+import { chooseScenarioTarget, folderInWorkspace, freeUri, nameOf } from '../documents/copy-to-workspace';
 import type { View } from '../view/views';
 
 /** Writes the file under an unused name, and opens its diagram at `event`. */

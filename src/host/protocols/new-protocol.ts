@@ -4,8 +4,8 @@ import { exists } from '../files';
 import { freeName } from '../free-name';
 import type { Host } from '../host';
 import { exampleFiles } from './example';
-import { API_FILE } from './project-names';
-import { chooseRoot, createProject } from './project-files';
+import { API_FILE } from '../code/project-names';
+import { chooseRoot, createProject } from '../code/project-files';
 
 const DEFAULT_NAME = 'my-protocol';
 const NAME = /^[a-z\d][\w-]{0,59}$/i;

@@ -1,7 +1,7 @@
 /** Registers the commands for user-written protocols and puzzles. Their implementations are loaded on first use. */
 import { Disposable, Uri, commands, workspace } from 'vscode';
 import type { Host } from '../host';
-import { PENDING_PROJECT, SOLUTION_SCHEME } from './project-names';
+import { PENDING_PROJECT, SOLUTION_SCHEME } from '../code/project-names';
 
 export function registerProtocolCommands(host: Host): Disposable {
   openPendingProject(host).catch(host.onError);
@@ -25,5 +25,5 @@ async function openPendingProject({ memory }: Host): Promise<void> {
   const [code, scenario] = memory.get<string[]>(PENDING_PROJECT, []).map((each) => Uri.parse(each, true));
   if (code === undefined || scenario === undefined || workspace.getWorkspaceFolder(code) === undefined) return;
   await memory.update(PENDING_PROJECT, undefined);
-  await (await import('./project-files')).openProject(code, scenario);
+  await (await import('../code/project-files')).openProject(code, scenario);
 }

@@ -14,7 +14,7 @@ import { runScenario } from '../../scenario/run/run';
 import type { Scenario } from '../../scenario/scenario';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
-import type { Check, CheckResult } from './live-verdict';
+import type { Check, CheckResult } from '../scenario/live-verdict';
 
 interface CheckedScenario {
   readonly text: string;

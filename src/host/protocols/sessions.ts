@@ -9,9 +9,9 @@ import type { OpenScenario } from '../scenario/open-scenario';
 import type { ScenarioStore } from '../scenario/scenario-store';
 import type { Feed } from '../view/feed';
 import type { View } from '../view/views';
-import { isNotTrusted } from './code-problems';
-import { displayedFeed } from './displayed-feed';
-import type { DisplayedFeed } from './displayed-feed';
+import { isNotTrusted } from '../documents/code-problems';
+import { displayedFeed } from '../scenario/displayed-feed';
+import type { DisplayedFeed } from '../scenario/displayed-feed';
 import type { ProtocolSession } from './session';
 
 export interface ProtocolSessions {

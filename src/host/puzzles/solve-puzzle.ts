@@ -5,9 +5,9 @@ import { CHAPTERS } from '../../notes/chapters';
 import { PUZZLES, puzzleFolder } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';
 import type { Host } from '../host';
-import { openBesideDiagram } from '../protocols/go-to-code';
-import { chooseRoot, createProject, readBundledText } from '../protocols/project-files';
-import { SOLUTION_SCHEME } from '../protocols/project-names';
+import { openBesideDiagram } from '../code/go-to-code';
+import { chooseRoot, createProject, readBundledText } from '../code/project-files';
+import { SOLUTION_SCHEME } from '../code/project-names';
 import type { View } from '../view/views';
 import { progressKey, puzzleStateText } from './puzzle-progress';
 

@@ -5,7 +5,7 @@ import { explainedOf } from '../../trace/explain/explained';
 import { spanSource } from '../../trace/explain/span-source';
 import { sourceOf } from '../../trace/source-location';
 import type { SourceLocation } from '../../trace/source-location';
-import { goToLineOfEvent } from '../protocols/go-to-code';
+import { goToLineOfEvent } from '../code/go-to-code';
 import type { View } from '../view/views';
 
 const EXCLUDED = '**/{node_modules,.git}/**';

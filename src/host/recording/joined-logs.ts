@@ -7,7 +7,7 @@ import type { Diagnostic, DiagnosticCollection } from 'vscode';
 import type { Problem } from '../../base/problem';
 import type { Files } from '../../formats/files/folder';
 import { isFolder, watchFile } from '../files';
-import { toDiagnostic } from '../language/diagnostics';
+import { toDiagnostic } from '../documents/diagnostics';
 
 const SELECTION = 'files=';
 

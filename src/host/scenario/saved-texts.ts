@@ -4,7 +4,7 @@
  */
 import { Disposable, TextDocumentSaveReason, languages, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
-import { SCENARIO_FILES } from './scenario-files';
+import { SCENARIO_FILES } from '../documents/scenario-files';
 
 export interface SavedTexts extends Disposable {
   /** Returns undefined if the document was already dirty when it was opened. */

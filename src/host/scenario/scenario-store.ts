@@ -5,17 +5,17 @@
 import { Disposable, languages, workspace } from 'vscode';
 import type { TextDocument, Uri } from 'vscode';
 import { isBundled } from '../bundled-files';
-import { DIAGNOSTIC_SOURCE, QUICK_FIX_KINDS, diagnosticOf, quickFixes } from '../language/diagnostics';
-import { createCodeDiagnostics } from '../protocols/code-diagnostics';
-import type { CodeDiagnostics } from '../protocols/code-diagnostics';
-import { isInCode } from '../protocols/code-problems';
-import { isSameLoad, loadScenarioFiles } from '../protocols/protocol-files';
-import { onDidChangeTrust } from '../protocols/trust';
-import { addressOf, watchScenarios } from './extended-files';
-import type { ExtendedFiles } from './extended-files';
+import { DIAGNOSTIC_SOURCE, QUICK_FIX_KINDS, diagnosticOf, quickFixes } from '../documents/diagnostics';
+import { createCodeDiagnostics } from '../code/code-diagnostics';
+import type { CodeDiagnostics } from '../code/code-diagnostics';
+import { isInCode } from '../documents/code-problems';
+import { isSameLoad, loadScenarioFiles } from '../code/protocol-files';
+import { onDidChangeTrust } from '../code/trust';
+import { addressOf, watchScenarios } from '../documents/extended-files';
+import type { ExtendedFiles } from '../documents/extended-files';
 import { openScenario } from './open-scenario';
 import type { OpenScenario } from './open-scenario';
-import { SCENARIO_FILES } from './scenario-files';
+import { SCENARIO_FILES } from '../documents/scenario-files';
 import { isWritable } from '../writable';
 
 export interface ScenarioStore extends Disposable {

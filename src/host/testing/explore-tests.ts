@@ -5,7 +5,7 @@ import { MODELS } from '../../models/registry';
 import { EXPLORE_TIMEOUT_SECONDS, exploredCase } from '../../test-runner/explored-case';
 import type { Host } from '../host';
 import { requestedScenarios, appendTestOutput } from './run-tests';
-import { searchDriver } from './search-driver';
+import { searchDriver } from '../documents/search-driver';
 import type { TestTree } from './test-tree';
 
 export async function exploreTests(

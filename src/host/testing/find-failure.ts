@@ -22,10 +22,10 @@ import { exists } from '../files';
 import { freeName } from '../free-name';
 import type { Host } from '../host';
 import { openRun } from '../notes/run-locations';
-import { loadScenarioFiles } from '../protocols/protocol-files';
-import { reportCannotRun } from '../protocols/cannot-run';
-import { currentText, loadExtendedFiles } from '../scenario/extended-files';
-import { searchDriver } from './search-driver';
+import { loadScenarioFiles } from '../code/protocol-files';
+import { reportCannotRun } from '../code/cannot-run';
+import { currentText, loadExtendedFiles } from '../documents/extended-files';
+import { searchDriver } from '../documents/search-driver';
 
 /** A search stops after this time and reports what it has covered. */
 const TIME_LIMIT_MS = 120_000;

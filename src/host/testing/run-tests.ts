@@ -5,8 +5,8 @@ import { spanLocation } from '../../scenario/parse/locations';
 import type { Scenario, Span } from '../../scenario/scenario';
 import { startTest } from '../../test-runner/test-scenario';
 import type { TestCase } from '../../test-runner/test-scenario';
-import { stepsFor } from '../protocols/step-budget';
-import { addressOf } from '../scenario/extended-files';
+import { stepsFor } from '../code/step-budget';
+import { addressOf } from '../documents/extended-files';
 import { inSlices } from '../slices';
 import type { ParsedTest, TestTree } from './test-tree';
 

@@ -4,7 +4,7 @@
  */
 import { Disposable, TestRunProfileKind, Uri, commands, tests, workspace } from 'vscode';
 import type { CancellationToken, TestItem, TestRunRequest } from 'vscode';
-import { SCENARIO_FILES } from '../scenario/scenario-files';
+import { SCENARIO_FILES } from '../documents/scenario-files';
 import type { Host } from '../host';
 import { activeFile } from '../active-file';
 import { createTestTree } from './test-tree';

@@ -4,9 +4,9 @@ import type { Disposable, TestController, TestItem, TestItemCollection } from 'v
 import type { Problem } from '../../base/problem';
 import type { Files } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
-import { loadScenarioFiles } from '../protocols/protocol-files';
-import { onDidChangeTrust } from '../protocols/trust';
-import { addressOf, currentText } from '../scenario/extended-files';
+import { loadScenarioFiles } from '../code/protocol-files';
+import { onDidChangeTrust } from '../code/trust';
+import { addressOf, currentText } from '../documents/extended-files';
 import { titleOf } from '../workspace-view';
 
 export interface ParsedTest {

@@ -4,7 +4,7 @@
  */
 import { Disposable, Uri, workspace } from 'vscode';
 import type { Memento } from 'vscode';
-import { movedTo } from '../notes/note-renames';
+import { movedTo } from '../files';
 
 export interface FileViews extends Disposable {
   /** Returns a file's view state as JSON, or undefined if it has none. */

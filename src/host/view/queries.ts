@@ -11,7 +11,7 @@ import { clockChanges } from '../../trace/clocks/wall';
 import { createGlyphScanner } from '../../trace/labels/used-glyphs';
 import { fieldChanges, splitJsonPointer } from '../../trace/state/field-changes';
 import { statesOf } from '../../trace/state/state-index';
-import { comparedStates } from '../compare/compare-queries';
+import { comparedStates } from './compare-queries';
 import type { LiveRun } from './feed';
 import { eventForView, stateForView } from './long-values';
 import { inSlices } from '../slices';

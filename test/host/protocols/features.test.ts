@@ -2,8 +2,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { comparison } from '../../../src/host/compare/comparison';
 import { blockHtml } from '../../../src/host/export/block-picture';
-import { preloadCode } from '../../../src/host/protocols/preload-code';
-import { lineOfEvent } from '../../../src/host/protocols/run-code';
+import { preloadCode } from '../../../src/host/code/preload-code';
+import { lineOfEvent } from '../../../src/host/view/run-code';
 import { runLive } from '../../../src/host/scenario/scenario-run';
 import { statesAt } from '../../../src/host/view/queries';
 import { MODELS } from '../../../src/models/registry';

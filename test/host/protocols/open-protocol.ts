@@ -1,10 +1,10 @@
 /** Opens a scenario with a user-written protocol as the extension host does, with its files in memory. */
 import type { SearchDriver } from '../../../src/explore/search';
-import { displayedFeed } from '../../../src/host/protocols/displayed-feed';
+import { displayedFeed } from '../../../src/host/scenario/displayed-feed';
 import { exampleFiles } from '../../../src/host/protocols/example';
-import { startLiveVerdict } from '../../../src/host/protocols/live-verdict';
-import type { Check } from '../../../src/host/protocols/live-verdict';
-import { preloadCode } from '../../../src/host/protocols/preload-code';
+import { startLiveVerdict } from '../../../src/host/scenario/live-verdict';
+import type { Check } from '../../../src/host/scenario/live-verdict';
+import { preloadCode } from '../../../src/host/code/preload-code';
 import { searchCheck } from '../../../src/host/protocols/search-check';
 import { openScenario } from '../../../src/host/scenario/open-scenario';
 import { yieldToEventLoop } from '../../../src/host/slices';

@@ -6,7 +6,7 @@ import { Disposable, RelativePattern, Uri, workspace } from 'vscode';
 import { readText } from '../files';
 import type { Files } from '../../scenario/parse/extend';
 import { isBundled } from '../bundled-files';
-import { isCodeFile } from '../protocols/code-problems';
+import { isCodeFile } from './code-problems';
 import { SCENARIO_FILES } from './scenario-files';
 
 const CODE_FILES = '**/*.{ts,js}';

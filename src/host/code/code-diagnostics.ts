@@ -2,9 +2,9 @@
 import { Diagnostic, DiagnosticSeverity, Range, Uri, languages } from 'vscode';
 import type { DiagnosticCollection, Disposable } from 'vscode';
 import type { Files } from '../../scenario/parse/extend';
-import { DIAGNOSTIC_SOURCE } from '../language/diagnostics';
-import { addressOf } from '../scenario/extended-files';
-import type { CodeError } from './run-code';
+import { DIAGNOSTIC_SOURCE } from '../documents/diagnostics';
+import { addressOf } from '../documents/extended-files';
+import type { CodeError } from '../view/run-code';
 
 interface CodeProblems {
   readonly errors?: readonly CodeError[];

@@ -3,8 +3,8 @@
  * code, so a caller that must never run any, such as the Markdown preview, uses `loadExtendedFiles` instead.
  */
 import type { Uri } from 'vscode';
-import { currentText, loadExtendedFiles, mayExtend } from '../scenario/extended-files';
-import type { ExtendedFiles } from '../scenario/extended-files';
+import { currentText, loadExtendedFiles, mayExtend } from '../documents/extended-files';
+import type { ExtendedFiles } from '../documents/extended-files';
 import { blockedReason } from './trust';
 
 /** Returns undefined if the text needs no other file, or has no folder to resolve paths in. */

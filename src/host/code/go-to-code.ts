@@ -2,10 +2,10 @@
 import { Range, TabInputText, ViewColumn, window } from 'vscode';
 import type { Uri } from 'vscode';
 import { openSource } from '../open';
-import { addressOf } from '../scenario/extended-files';
+import { addressOf } from '../documents/extended-files';
 import type { View } from '../view/views';
-import { lineOfEvent } from './run-code';
-import type { CodeLine } from './run-code';
+import { lineOfEvent } from '../view/run-code';
+import type { CodeLine } from '../view/run-code';
 
 /** Goes to the line that caused an event of the view's run. */
 export async function goToLineOfEvent(view: View, event: number): Promise<void> {

@@ -3,8 +3,8 @@ import { Range, ViewColumn, commands, window } from 'vscode';
 import type { Uri } from 'vscode';
 import type { Problem } from '../../base/problem';
 import { openSource, showProblem } from '../open';
-import { addressOf } from '../scenario/extended-files';
-import { isInCode, isNotTrusted } from './code-problems';
+import { addressOf } from '../documents/extended-files';
+import { isInCode, isNotTrusted } from '../documents/code-problems';
 import { blockedReason } from './trust';
 
 export async function reportCannotRun(uri: Uri, problem: Problem): Promise<void> {

@@ -4,18 +4,18 @@
  */
 import { Disposable, Uri, ViewColumn, commands, window } from 'vscode';
 import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext } from 'vscode';
-import { namesOf, queryOf, readQuery, swapped } from './compare-address';
-import type { ComparisonAddress } from './compare-address';
-import type { ComparisonFeed } from './compare-feed';
-import { fileOf, watchRunFiles, resourceOf } from './compare-commit';
-import { openSide } from './compare-sides';
-import type { OpenSide } from './compare-sides';
+import { namesOf, queryOf, readQuery, swapped } from '../compare/compare-address';
+import type { ComparisonAddress } from '../compare/compare-address';
+import type { ComparisonFeed } from '../compare/compare-feed';
+import { fileOf, watchRunFiles, resourceOf } from '../compare/compare-commit';
+import { openSide } from '../compare/compare-sides';
+import type { OpenSide } from '../compare/compare-sides';
 import { openSource } from '../open';
 import type { Host } from '../host';
 import { activeFile } from '../active-file';
 import { registerStubFileSystem } from '../no-files';
 import { openLayouts } from '../recording/layouts';
-import { openView } from '../view/view-page';
+import { openView } from './view-page';
 
 const COMPARISON_EDITOR = 'faultline.comparison';
 const SCHEME = 'faultline-comparison';
@@ -31,7 +31,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
   const open = async (uri: Uri): Promise<ComparisonDocument> => {
     const address = readQuery(uri.query);
     if (address === undefined) throw new Error('This address doesn’t say what to compare.');
-    const { openComparison } = await import('./compare-feed');
+    const { openComparison } = await import('../compare/compare-feed');
     const sides: OpenSide[] = [];
     try {
       for (const side of [address.left, address.right]) sides.push(await openSide(side, layouts, host.onError));
@@ -56,7 +56,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
         feed,
         showProblems: () => openSource(Uri.parse(address.left.uri, true)),
         async perspective({ compared }, node) {
-          const { comparedPerspective } = await import('./compare-queries');
+          const { comparedPerspective } = await import('../view/compare-queries');
           return comparedPerspective(compared!.comparison, namesOf(address), node);
         },
         async swapSides() {
@@ -88,7 +88,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
       const { explainedOf } = await import('../../trace/explain/explained');
       const explained = view?.feed.run && explainedOf(view.feed.run.trace);
       if (view !== undefined && explained !== undefined && (uri ?? view.uri).toString() === view.uri.toString()) {
-        const events = await (await import('./compare-times')).compareTimesWith(host, view, explained);
+        const events = await (await import('../compare/compare-times')).compareTimesWith(host, view, explained);
         if (events === undefined) return;
         if (events.file !== undefined)
           return openComparisonOf({ left: { uri: view.uri.toString() }, right: { uri: events.file.toString() } });
@@ -97,7 +97,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
         await window.showInformationMessage('Open a scenario or recording first.');
         return;
       }
-      const { pickComparison } = await import('./compare-pick');
+      const { pickComparison } = await import('../compare/compare-pick');
       const address = await pickComparison(host, uri);
       if (address) await openComparisonOf(address);
     }),
@@ -109,7 +109,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
         );
         return;
       }
-      const { comparisonWithCommit: committed } = await import('./compare-pick');
+      const { comparisonWithCommit: committed } = await import('../compare/compare-pick');
       const address = await committed(uri);
       if (address) await openComparisonOf(address);
     }),

@@ -2,7 +2,7 @@
 import { Disposable, workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import type { BlockedStatus } from '../../rpc/protocol-status';
-import { workspaceFolderOf } from '../scenario/extended-files';
+import { workspaceFolderOf } from '../documents/extended-files';
 
 /** Returns the reason why the code of a scenario may not run, or undefined if it may. */
 export function blockedReason(scenario: Uri): BlockedStatus['reason'] | undefined {

@@ -2,19 +2,19 @@
 import { Disposable, Uri, window } from 'vscode';
 import type { CustomTextEditorProvider } from 'vscode';
 import type { PerspectiveTable } from '../../rpc/messages';
-import { loadScenarioFiles } from '../protocols/protocol-files';
+import { loadScenarioFiles } from '../code/protocol-files';
 import type { ProtocolSessions } from '../protocols/sessions';
-import { currentText } from './extended-files';
-import type { Changes } from './changes';
+import { currentText } from '../documents/extended-files';
+import type { Changes } from '../scenario/changes';
 import type { OtherScenario } from '../compare/comparison';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import type { LiveRun } from '../view/feed';
 import { SCENARIO_EDITOR, showProblem } from '../open';
-import type { Seeds } from './seeds';
-import type { ScenarioStore } from './scenario-store';
-import type { Tables } from './tables';
-import { openView } from '../view/view-page';
+import type { Seeds } from '../scenario/seeds';
+import type { ScenarioStore } from '../scenario/scenario-store';
+import type { Tables } from '../scenario/tables';
+import { openView } from './view-page';
 import { revealRequestedLines, showSearchResult } from '../language/requested-line';
 
 export function registerScenarioEditor(

@@ -6,20 +6,20 @@ import { Range, Uri, commands, env, window } from 'vscode';
 import type { WebviewPanel } from 'vscode';
 import type { PerspectiveTable } from '../../rpc/messages';
 import type { ProtocolAction } from '../../rpc/protocol-status';
-import { RequestError, openChannel } from './channel';
+import { RequestError, openChannel } from '../view/channel';
 import type { Changes } from '../scenario/changes';
-import { copyToWorkspace } from '../scenario/copy-to-workspace';
+import { copyToWorkspace } from '../documents/copy-to-workspace';
 import { createPictureExport } from '../export/export-picture';
-import type { Feed, LiveRun } from './feed';
-import type { Finder } from './find';
+import type { Feed, LiveRun } from '../view/feed';
+import type { Finder } from '../view/find';
 import type { Host } from '../host';
 import { openSource } from '../open';
-import { newNonce, pageHtml } from './page';
-import { startPump } from './pump';
+import { newNonce, pageHtml } from '../view/page';
+import { startPump } from '../view/pump';
 import type { Seeds } from '../scenario/seeds';
 import type { Tables } from '../scenario/tables';
 import { viewSettings } from '../settings';
-import type { View } from './views';
+import type { View } from '../view/views';
 
 export interface ViewSource {
   readonly uri: Uri;
@@ -117,7 +117,7 @@ export function openView(
       showLine: ({ line }) => openSource(uri, undefined, new Range(Math.max(0, line - 1), 0, Math.max(0, line - 1), 0)),
       copyToWorkspace: async () => void (await copyToWorkspace(uri)),
       showProblems,
-      askGoTo: async () => (await import('./prompt-go-to')).promptGoTo(view),
+      askGoTo: async () => (await import('../view/prompt-go-to')).promptGoTo(view),
       showExecution: ({ execution }) => showExecution?.(execution),
       showTimes: ({ times }) => showTimes?.(times),
       showLanes: ({ lanes }) => showLanes?.(lanes),
@@ -146,39 +146,39 @@ export function openView(
       },
       defect: ({ message }) => host.onError(`in the view: ${message}`),
       requests: {
-        details: async (args) => (await import('./queries')).detailsOf(shown(args.run), args),
-        story: async ({ run }) => (await import('./story')).storyOf(shown(run)),
-        explanation: async ({ run, from }) => (await import('./explain-queries')).explanationOf(shown(run), from),
-        span: async ({ run, span }) => (await import('./explain-queries')).spanDetailOf(shown(run), span),
-        clockChanges: async (args) => (await import('./queries')).clockChangesOf(shown(args.run)),
-        stateAt: async (args) => (await import('./queries')).statesAt(shown(args.run), args),
-        figures: async (args) => (await import('./figure-queries')).figuresAt(shown(args.run), args),
+        details: async (args) => (await import('../view/queries')).detailsOf(shown(args.run), args),
+        story: async ({ run }) => (await import('../view/story')).storyOf(shown(run)),
+        explanation: async ({ run, from }) => (await import('../view/explain-queries')).explanationOf(shown(run), from),
+        span: async ({ run, span }) => (await import('../view/explain-queries')).spanDetailOf(shown(run), span),
+        clockChanges: async (args) => (await import('../view/queries')).clockChangesOf(shown(args.run)),
+        stateAt: async (args) => (await import('../view/queries')).statesAt(shown(args.run), args),
+        figures: async (args) => (await import('../view/figure-queries')).figuresAt(shown(args.run), args),
         spread: async ({ run, figure }) => (await import('../scenario/spreads')).advanceSpread(shown(run), figure),
-        sequence: async (args) => (await import('./queries')).sequenceAround(shown(args.run), args),
-        tracks: async (args) => (await import('./queries')).changesOf(shown(args.run), args),
-        ledger: async (args) => (await import('./ledger-queries')).ledgerAt(shown(args.run), args),
+        sequence: async (args) => (await import('../view/queries')).sequenceAround(shown(args.run), args),
+        tracks: async (args) => (await import('../view/queries')).changesOf(shown(args.run), args),
+        ledger: async (args) => (await import('../view/ledger-queries')).ledgerAt(shown(args.run), args),
         find: async (args) => {
-          const { createFinder } = await import('./find');
+          const { createFinder } = await import('../view/find');
           finder ??= createFinder();
           return finder.find(shown(args.run), args);
         },
-        findWords: async (args) => (await import('./find')).searchVocabularyOf(shown(args.run)),
+        findWords: async (args) => (await import('../view/find')).searchVocabularyOf(shown(args.run)),
         async pictureOf({ scene, part }) {
           const svg = await (
             await import('../export/picture')
           ).svgOf(shown(scene.run), scene, part, scene.dark ? 'dark' : 'light');
           return svg ?? '';
         },
-        signs: async (args) => (await import('./queries')).usedGlyphsOf(shown(args.run)),
-        operations: async (args) => (await import('./operation-queries')).operationsOf(shown(args.run), args),
-        linearize: async (args) => (await import('./operation-queries')).linearize(shown(args.run), args),
-        fieldChanges: async (args) => (await import('./queries')).fieldChangesOf(shown(args.run), args),
-        underWay: async (args) => (await import('./pending-queries')).pendingAtStep(shown(args.run), args),
-        stopLinearizing: async (args) => (await import('./operation-queries')).stopLinearizing(shown(args.run)),
+        signs: async (args) => (await import('../view/queries')).usedGlyphsOf(shown(args.run)),
+        operations: async (args) => (await import('../view/operation-queries')).operationsOf(shown(args.run), args),
+        linearize: async (args) => (await import('../view/operation-queries')).linearize(shown(args.run), args),
+        fieldChanges: async (args) => (await import('../view/queries')).fieldChangesOf(shown(args.run), args),
+        underWay: async (args) => (await import('../view/pending-queries')).pendingAtStep(shown(args.run), args),
+        stopLinearizing: async (args) => (await import('../view/operation-queries')).stopLinearizing(shown(args.run)),
         compared: async ({ run, event }) => {
           const { compared } = shown(run);
           if (compared === undefined) throw new RequestError('This is a single run, not a comparison.');
-          return (await import('../compare/compare-queries')).eventComparison(compared.comparison, event);
+          return (await import('../view/compare-queries')).eventComparison(compared.comparison, event);
         },
         cannot: async ({ run, event, node }) => (await changes?.unavailable(view, run, event, node)) ?? [],
         dragLimit: async ({ run, event }) =>

@@ -4,18 +4,18 @@
  */
 import { Disposable, ProgressLocation, commands, languages, window } from 'vscode';
 import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext, Uri } from 'vscode';
-import { DIAGNOSTIC_SOURCE } from '../language/diagnostics';
+import { DIAGNOSTIC_SOURCE } from '../documents/diagnostics';
 import type { Host } from '../host';
-import { problemReporter, watchDocument } from './joined-logs';
-import { openLayouts } from './layouts';
+import { problemReporter, watchDocument } from '../recording/joined-logs';
+import { openLayouts } from '../recording/layouts';
 import { RECORDING_EDITOR, TRACE_EDITOR } from '../open';
-import { openTrace } from './open-trace';
-import type { OpenTrace } from './open-trace';
-import { contentOf } from './trace-content';
-import type { OpenFile } from './trace-file';
+import { openTrace } from '../recording/open-trace';
+import type { OpenTrace } from '../recording/open-trace';
+import { contentOf } from '../recording/trace-content';
+import type { OpenFile } from '../recording/trace-file';
 import { newSignal } from '../signal';
 import type { Signal } from '../signal';
-import { openView } from '../view/view-page';
+import { openView } from './view-page';
 
 interface TraceDocument extends CustomDocument {
   readonly trace: OpenTrace;

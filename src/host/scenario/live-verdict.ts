@@ -4,8 +4,8 @@
  */
 import type { VerdictStatus } from '../../rpc/protocol-status';
 import type { Scenario } from '../../scenario/scenario';
-import type { OpenScenario } from '../scenario/open-scenario';
-import { runLive } from '../scenario/scenario-run';
+import type { OpenScenario } from './open-scenario';
+import { runLive } from './scenario-run';
 import type { Cancellation } from '../slices';
 import type { LiveRun } from '../view/feed';
 import type { DisplayedFeed } from './displayed-feed';

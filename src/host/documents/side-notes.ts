@@ -10,7 +10,7 @@ import { exists, readText, watchFile } from '../files';
 import type { PinnedNote } from '../../rpc/messages';
 import type { SideFile } from '../../notes/own/side-file';
 import { isBundled } from '../bundled-files';
-import { DIAGNOSTIC_SOURCE, toDiagnostic } from '../language/diagnostics';
+import { DIAGNOSTIC_SOURCE, toDiagnostic } from './diagnostics';
 import type { Feed, LiveRun } from '../view/feed';
 import { nameInLink } from './run-address';
 import { runName } from '../../notes/own/run-name';

@@ -5,8 +5,8 @@ import type { ProtocolLoader } from '../../kernel/api/user-code';
 import { ENGINE_FILES, startEngine } from '../../own/engine';
 import { createProtocolLoader } from '../../own/loader';
 import { preloadCode } from './preload-code';
-import { addressOf } from '../scenario/extended-files';
-import type { ExtendedFiles } from '../scenario/extended-files';
+import { addressOf } from '../documents/extended-files';
+import type { ExtendedFiles } from '../documents/extended-files';
 import { packageUri } from './package-uri';
 
 /** One loader serves all scenarios. It bounds the number of live engine instances. */

@@ -2,7 +2,7 @@
  * The items of the *Export Picture* quick pick: every part and format, with the last choice on top. Imports only types
  * from VS Code.
  */
-import type { QuickPickItem, QuickPickItemKind } from 'vscode';
+import type { QuickPickItem, QuickPickItemKind, Uri } from 'vscode';
 import { MAX_SVG_EVENTS } from '../../formats/svg/options';
 import type { PicturePart, PictureScene } from '../../rpc/picture';
 
@@ -105,4 +105,9 @@ function keys<K extends string>(table: { readonly [P in K]: unknown }): K[] {
 
 function isKey<K extends string>(table: { readonly [P in K]: unknown }, value: unknown): value is K {
   return typeof value === 'string' && Object.hasOwn(table, value);
+}
+
+/** The command's argument, for keybindings and other extensions. The user is prompted for omitted options. */
+export interface ExportRequest extends Partial<PictureChoice> {
+  readonly target?: Uri;
 }

@@ -4,7 +4,7 @@
  */
 import { newSignal } from '../signal';
 import type { Feed, FeedChange, LiveRun } from '../view/feed';
-import { isCodeProblem } from './code-problems';
+import { isCodeProblem } from '../documents/code-problems';
 
 export interface DisplayedFeed extends Feed {
   readonly pinned: LiveRun | undefined;
