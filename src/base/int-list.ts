@@ -1,3 +1,6 @@
+import { firstWhere } from './binary-search';
+import { grown } from './collections';
+
 /** A growing, ascending list of event indices that can be searched: four bytes an event, no objects. */
 export interface IntList {
   readonly length: number;
@@ -19,21 +22,12 @@ export function createIntList(): IntList {
     at: (position: number) => (position >= 0 && position < list.length ? items[position]! : -1),
     push(index: number) {
       if (list.length === items.length) {
-        const larger = new Int32Array(list.length * 2);
-        larger.set(items);
-        items = larger;
+        items = grown(items, list.length * 2);
       }
       items[list.length++] = index;
     },
     before(index: number) {
-      let low = 0;
-      let high = list.length;
-      while (low < high) {
-        const middle = (low + high) >>> 1;
-        if (items[middle]! < index) low = middle + 1;
-        else high = middle;
-      }
-      return low;
+      return firstWhere(0, list.length, (i) => items[i]! >= index);
     },
   };
   return list;

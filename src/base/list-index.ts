@@ -4,6 +4,7 @@
  * A short list is scanned. The versions of a long list share one append-only array (see `persistent.ts`), and the index
  * is attached to that array, so a lookup after an append indexes only the new entries.
  */
+import { firstWhere } from './binary-search';
 import { rangeOf } from './persistent-proxies';
 
 /** Maximum length of a list that is scanned instead of indexed. */
@@ -148,12 +149,5 @@ function entryAt<T>(list: readonly T[], position: number): T | undefined {
 
 /** Returns the number of sorted values below the limit. */
 function lowerBound(values: readonly number[], limit: number): number {
-  let low = 0;
-  let high = values.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (values[middle]! < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, values.length, (i) => values[i]! >= limit);
 }

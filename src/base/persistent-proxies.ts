@@ -2,6 +2,7 @@
  * Proxies for versions of large lists and maps with structural sharing. A version reads like an array or an object, and
  * throws on mutation. `persistent.ts` creates them.
  */
+import { firstWhere } from './binary-search';
 
 /** Whether the value is a proxy for a version of a large list or map. */
 export function isShared(value: object): boolean {
@@ -266,14 +267,8 @@ export class MapVersion<T> extends ReadOnlyHandler implements ProxyHandler<{ rea
 
   /** Returns the offset of the triple that applies to this version, or -1. */
   private findChange(changes: readonly unknown[]): number {
-    let [low, high] = [0, changes.length / 3];
     if ((changes[changes.length - 3] as number) <= this.number) return changes.length - 3;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((changes[3 * middle] as number) <= this.number) low = middle + 1;
-      else high = middle;
-    }
-    return 3 * (low - 1);
+    return 3 * (firstWhere(0, changes.length / 3, (i) => (changes[3 * i] as number) > this.number) - 1);
   }
 }
 

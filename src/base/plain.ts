@@ -77,3 +77,8 @@ export function plainText(value: Plain | undefined): string {
 function isList(value: readonly Plain[] | PlainObject): value is readonly Plain[] {
   return Array.isArray(value);
 }
+
+/** Whether a value is an object with named members, as opposed to a scalar, null or an array. */
+export function isRecord(value: unknown): value is PlainObject {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,3 +1,5 @@
+import { grown } from '../base/collections';
+
 /** A hash set of fixed-width rows of 32-bit integers. Rows are compared in full, so there are no false positives. */
 export interface RowSet {
   /** Row storage. The caller writes the next row at offset `at` and then calls `add`. */
@@ -58,8 +60,6 @@ export function createRowSet(width: number): RowSet {
       slots[slot] = row + 1;
     }
     // Leave room for the next row, which is written after the last.
-    const grown = new Int32Array((mask + 1) * width);
-    grown.set(rows);
-    rows = grown;
+    rows = grown(rows, (mask + 1) * width);
   }
 }

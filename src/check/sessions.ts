@@ -7,6 +7,7 @@
  * session has read. If two writes both have versions, the higher version is newer. Otherwise a write is newer if it
  * started after the other ended. Overlapping writes never cause a violation.
  */
+import { firstWhere } from '../base/binary-search';
 import type { Plain } from '../base/plain';
 import type { Model } from '../kernel/api/model';
 import { operationStart, operationEnd, operationText } from './history';
@@ -187,13 +188,8 @@ function buildTimelines(
   }
   return (scope: string, key: string, until: number): readonly Observation[] => {
     const line = lines.get(nameOf(scope, key)) ?? [];
-    let [low, high] = [0, line.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (line[middle]!.at < until) low = middle + 1;
-      else high = middle;
-    }
-    return low === 0 ? [] : line[low - 1]!.newest;
+    const count = firstWhere(0, line.length, (i) => line[i]!.at >= until);
+    return count === 0 ? [] : line[count - 1]!.newest;
   };
 }
 

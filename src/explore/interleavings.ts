@@ -6,6 +6,7 @@
  * interned as numbers. A world is a row of numbers: one state per node, followed by the sorted pending inputs. Rows are
  * compared in full, so a hash collision cannot hide a state.
  */
+import { grown } from '../base/collections';
 import type { Plain } from '../base/plain';
 import { createPairMap } from '../check/pair-map';
 import { createNumbering } from '../check/numbering';
@@ -156,7 +157,7 @@ export function startInterleavingSearch(
   function add(row: readonly number[], parent: number, cause: number): void {
     if (!rows.add(row)) return;
     const added = rows.count - 1;
-    if (added >= parents.length) [parents, causes] = [doubled(parents, Int32Array), doubled(causes, Uint16Array)];
+    if (added >= parents.length) [parents, causes] = [grown(parents), grown(causes)];
     parents[added] = parent;
     causes[added] = cause;
     const description = checkInvariants?.(statesOf(rows.at(added)));
@@ -201,12 +202,6 @@ function checkId(number: number): number {
   return number;
 }
 
-function doubled<T extends Int32Array | Uint16Array>(old: T, ArrayType: new (length: number) => T): T {
-  const copy = new ArrayType(old.length * 2);
-  copy.set(old);
-  return copy;
-}
-
 /** A hash set of variable-length rows, stored contiguously. */
 function createRows() {
   /** One byte per number, widened when a number exceeds 255. */
@@ -230,11 +225,7 @@ function createRows() {
       for (const number of row) bits |= number;
       if (bits > 0xff && data instanceof Uint8Array) data = new Uint16Array(data);
       if (start + row.length > data.length) {
-        const grown = new (data instanceof Uint8Array ? Uint8Array : Uint16Array)(
-          Math.ceil((start + row.length) * 1.25),
-        );
-        grown.set(data);
-        data = grown;
+        data = grown(data, Math.ceil((start + row.length) * 1.25));
       }
       for (let i = 0; i < row.length; i++) data[start + i] = row[i]!;
       const end = start + row.length;
@@ -242,9 +233,7 @@ function createRows() {
       for (; slots[slot] !== 0; slot = (slot + 1) & mask) if (rowEquals(slots[slot]! - 1, start, end)) return false;
       slots[slot] = ++count;
       if (count + 1 >= starts.length) {
-        const grown = new Uint32Array(starts.length * 2);
-        grown.set(starts);
-        starts = grown;
+        starts = grown(starts, starts.length * 2);
       }
       starts[count] = end;
       if (count * 2 > mask) rehash();

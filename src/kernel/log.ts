@@ -5,6 +5,7 @@
  * fixed part of an event takes 27 bytes, and cloning is one copy per column. Only `detail`, which differs by kind, is
  * an object.
  */
+import { grown } from '../base/collections';
 import { KIND } from './event';
 import type { PlainObject } from '../base/plain';
 import type { EventDetail, EventDetails } from './event';
@@ -251,18 +252,13 @@ export class GrowingLog implements EventLog {
   #grow(): void {
     // The capacity grows fourfold: untouched pages are free, but copying is not.
     const capacity = Math.max(1024, this.t.length * 4);
-    this.t = grown(this.t, new Float64Array(capacity));
-    this.node = grown(this.node, new Uint16Array(capacity));
-    this.kind = grown(this.kind, new Uint8Array(capacity));
-    this.cause = grown(this.cause, new Int32Array(capacity));
-    this.partner = grown(this.partner, new Int32Array(capacity));
-    this.label = grown(this.label, new Uint16Array(capacity));
-    this.num = grown(this.num, new Int32Array(capacity));
-    this.#peer = grown(this.#peer, new Uint16Array(capacity));
+    this.t = grown(this.t, capacity);
+    this.node = grown(this.node, capacity);
+    this.kind = grown(this.kind, capacity);
+    this.cause = grown(this.cause, capacity);
+    this.partner = grown(this.partner, capacity);
+    this.label = grown(this.label, capacity);
+    this.num = grown(this.num, capacity);
+    this.#peer = grown(this.#peer, capacity);
   }
-}
-
-function grown<A extends { set(from: A): void }>(from: A, into: A): A {
-  into.set(from);
-  return into;
 }

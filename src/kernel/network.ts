@@ -4,6 +4,7 @@
  * Each directed link has its own random stream, and is created on first use. The k-th message on a link always draws
  * the same four numbers, so a change to one message does not affect the others.
  */
+import { grown } from '../base/collections';
 import type { Cut } from './event';
 import { sampleUs } from './distribution';
 import { ln } from './exact-math';
@@ -201,10 +202,10 @@ export function linkProperties(spec: NetworkSpec, from: string, to: string): Lin
 function openLink(network: Network, from: number, to: number): number {
   const slot = network.properties.length;
   if (slot === network.sent.length) {
-    network.streams = larger(network.streams, new Int32Array(network.streams.length * 2));
-    network.fixedUs = larger(network.fixedUs, new Float64Array(slot * 2));
-    network.sent = larger(network.sent, new Float64Array(slot * 2));
-    network.freeUs = larger(network.freeUs, new Float64Array(slot * 2));
+    network.streams = grown(network.streams, network.streams.length * 2);
+    network.fixedUs = grown(network.fixedUs, slot * 2);
+    network.sent = grown(network.sent, slot * 2);
+    network.freeUs = grown(network.freeUs, slot * 2);
   }
   const names = [network.ids[from]!, network.ids[to]!] as const;
   network.slots[from * network.ids.length + to] = slot;
@@ -217,9 +218,4 @@ function openLink(network: Network, from: number, to: number): number {
   network.names.push(names);
   seedStream(network.streams, slot * STREAM_WORDS, [network.seed, 'link', ...names]);
   return slot;
-}
-
-function larger<A extends { set(from: A): void }>(from: A, into: A): A {
-  into.set(from);
-  return into;
 }

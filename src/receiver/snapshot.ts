@@ -1,5 +1,5 @@
 /** Builds the diagram of received traces, in a form that can be sent to the extension host. */
-import { drain } from '../formats/explain/drain';
+import { runToEnd } from '../base/job';
 import { packExplained } from '../formats/explain/packed';
 import { mapSpans } from '../formats/spans/map';
 import type { MapOptions } from '../formats/spans/map';
@@ -12,7 +12,7 @@ import type { LiveSnapshot } from './receiving';
 /** `holes` are the notes about missing data. */
 export function snapshotOf(spans: readonly Span[], options: MapOptions, holes: readonly string[]): LiveSnapshot {
   const builder = createTraceBuilder({ title: 'Live Traces', source: 'otlp' });
-  const notes = drain(mapSpans(spans, builder, { oneClock: true, ...options }));
+  const notes = runToEnd(mapSpans(spans, builder, { oneClock: true, ...options }));
   const explained = explainedOf(builder.trace);
   return {
     ...columnsOf(builder.trace),

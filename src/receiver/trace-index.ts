@@ -1,6 +1,6 @@
 /** Summarizes the buffered traces, ranks them worst first, and answers the queries of the lists. */
+import { runToEnd } from '../base/job';
 import { analyzeSpans } from '../formats/explain/analyze';
-import { drain } from '../formats/explain/drain';
 import { summarizeTrace, worstFirst } from '../formats/explain/trace-list';
 import type { Origin, Span } from '../formats/spans/span';
 import { rootOf } from '../formats/spans/trace-groups';
@@ -47,7 +47,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin): TraceInde
     if (cached?.buffered === trace.spans.length) return cached;
     const spans = uniqueSpans(trace.spans);
     const start = rootOf(spans)?.start;
-    const summary = drain(summarizeTrace(spans, { oneClock: true }));
+    const summary = runToEnd(summarizeTrace(spans, { oneClock: true }));
     const startMs = start === undefined ? undefined : Number(origin.ns / 1000n) / 1000 + start / 1e6;
     const entry = {
       buffered: trace.spans.length,
@@ -82,7 +82,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin): TraceInde
     timesOf(trace) {
       const entry = ranked().find(({ summary }) => summary.trace === trace);
       if (entry === undefined) throw new Error('This trace was dropped to make room for newer ones.');
-      const { summary, time } = drain(analyzeSpans(entry.spans, { oneClock: true }));
+      const { summary, time } = runToEnd(analyzeSpans(entry.spans, { oneClock: true }));
       return { summary, time };
     },
     choices(selected) {

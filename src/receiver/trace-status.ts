@@ -1,6 +1,6 @@
 /** Derives the status that the lists show for a trace from the findings of its analysis. */
+import { runToEnd } from '../base/job';
 import { analyzeSpans } from '../formats/explain/analyze';
-import { drain } from '../formats/explain/drain';
 import { hasFailed } from '../formats/explain/span-error';
 import { isConnectionLost } from '../formats/spans/outcome';
 import type { Span } from '../formats/spans/span';
@@ -13,7 +13,7 @@ export function traceStatus({ failed, late }: TraceSummary, spans: readonly Span
   if (failed) return 'failed';
   // Every remaining status needs a failed span, so a healthy trace is not analyzed.
   if (!spans.some(hasFailed)) return undefined;
-  const { findings, spans: table } = drain(analyzeSpans(spans, { oneClock: true }));
+  const { findings, spans: table } = runToEnd(analyzeSpans(spans, { oneClock: true }));
   const problems = findings.filter(({ kind }) => kind !== 'repeated');
   // A `late` finding names the server span, and the others name the calls.
   const calls = problems.flatMap(({ kind, spans: found }) =>

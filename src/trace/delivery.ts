@@ -11,6 +11,7 @@
  * the same pattern but is never cancelled. The timer must therefore have a name that is cancelled somewhere in the
  * trace, as a timeout is when its response arrives, or the receiver must have ignored the message.
  */
+import { grown } from '../base/collections';
 import { KIND } from '../kernel/event';
 import type { Columns } from '../kernel/log';
 
@@ -42,9 +43,7 @@ export function createDeliveryIndex(): DeliveryIndex {
     update(columns: Columns) {
       const to = columns.length;
       if (to > bits.length * 8) {
-        const grown = new Uint8Array(Math.max(bits.length * 2, Math.ceil(to / 8)));
-        grown.set(bits);
-        bits = grown;
+        bits = grown(bits, Math.max(bits.length * 2, Math.ceil(to / 8)));
       }
       const { kind, label, node, partner } = columns;
       for (let i = index.length; i < to; i++) {

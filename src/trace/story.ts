@@ -17,6 +17,7 @@
  *
  * A trace that was recorded as spans has its own rules (span-story.ts).
  */
+import { addTo } from '../base/collections';
 import type { Plain } from '../base/plain';
 import type { EventDetails, EventKind } from '../kernel/event';
 import { EVENT_KINDS, KIND } from '../kernel/event';
@@ -64,7 +65,7 @@ const EXCLUDED = 2;
 
 export interface StoryReader {
   /** Performs up to `maxSteps` steps of about a microsecond each. Returns true once the story is complete. */
-  step(maxSteps: number): boolean;
+  advance(maxSteps: number): boolean;
   /** 1 for each event that the story omits. */
   readonly hidden: Uint8Array<ArrayBuffer>;
 }
@@ -86,7 +87,7 @@ function createSpanStoryReader(
   let next = 0;
   return {
     hidden,
-    step(maxSteps) {
+    advance(maxSteps) {
       for (const to = Math.min(length, next + maxSteps); next < to; next++)
         if (isOmitted(next) && !noted.has(next)) hidden[next] = 1;
       return next === length;
@@ -118,7 +119,7 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
 
   return {
     hidden,
-    step(maxSteps) {
+    advance(maxSteps) {
       for (let remaining = maxSteps; remaining > 0; remaining--) {
         if (next < length) classify(next++);
         else if (pending.length > 0) applyRules(pending.pop()!);
@@ -149,9 +150,9 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
     votes.add(i);
     if (kind === KIND.send) {
       flags[i] = (isRoutine(i) ? ROUTINE : 0) | (story === false ? EXCLUDED : 0);
-      if (flags[i] === EXCLUDED) append(responses, requestOf(i), i);
+      if (flags[i] === EXCLUDED) addTo(responses, requestOf(i), i);
     } else if (kind === KIND.quorum && (trace.detail(i) as EventDetails['quorum']).reached)
-      append(quorums, deliveryOf(trace, i), i);
+      addTo(quorums, deliveryOf(trace, i), i);
     if (isFirstStopped(i)) show(i);
     if ((story ?? isShownByDefault(i)) && !isInitialState(i)) showWithRequest(i);
   }
@@ -306,17 +307,10 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
 /** Returns the events of the story of a finished run, in order. */
 export function storyEvents(trace: Trace, noted: readonly number[] = []): number[] {
   const reader = createStoryReader(trace, noted);
-  reader.step(Infinity);
+  reader.advance(Infinity);
   const events: number[] = [];
   for (let event = 0; event < trace.length; event++) if (reader.hidden[event] === 0) events.push(event);
   return events;
-}
-
-function append(lists: Map<number, number[]>, key: number, event: number): void {
-  if (key < 0) return;
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [event]);
-  else list.push(event);
 }
 
 function isSameInstant({ length, t, node }: Columns, i: number, k: number): boolean {

@@ -30,7 +30,7 @@ const stories = new Map<string, Story>();
 
 function hiddenEvents(trace: Trace, noted: readonly number[] = []): Uint8Array {
   const reader = createStoryReader(trace, noted);
-  while (!reader.step(1_000_000));
+  while (!reader.advance(1_000_000));
   return reader.hidden;
 }
 

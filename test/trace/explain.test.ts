@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
+import { runToEnd } from '../../src/base/job';
 import { analyzeSpans } from '../../src/formats/explain/analyze';
-import { drain } from '../../src/formats/explain/drain';
 import { linkedScenarioPaths, pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
 import { formatDuration } from '../../src/trace/explain/duration';
@@ -34,7 +34,7 @@ it('rounds durations', () =>
 it('keeps recorded text as text in Markdown', () => {
   const hostile = '<img src=x> [a](b) `c` *d* _e_ ~~f~~ http://g.example &amp;\n# h';
   const markdown = reportMarkdown(
-    drain(analyzeSpans([span('r', 0, 5, { service: '1. -', name: hostile, failed: true, message: hostile })])),
+    runToEnd(analyzeSpans([span('r', 0, 5, { service: '1. -', name: hostile, failed: true, message: hostile })])),
   );
   const html = new MarkdownIt({ html: true, linkify: true }).render(markdown);
   expect(new Set(html.match(/(?<=<)\w+/g))).toEqual(new Set(['h3', 'p', 'strong', 'ul', 'li']));

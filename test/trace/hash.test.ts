@@ -34,7 +34,7 @@ describe('trace hash', () => {
     expect(whole).toBe(hashText(lines.map((line) => `${line}\n`).join('')));
     const hasher = createTraceHasher(trace);
     let steps = 1;
-    while (!hasher.step(4)) steps++;
+    while (!hasher.advance(4)) steps++;
     expect(hasher.hex()).toBe(whole);
     expect(steps).toBeGreaterThan(5);
   });

@@ -14,7 +14,7 @@ function story(steps: readonly object[], show: Show = {}, noted: readonly number
     { ...trace, header: { ...trace.header, show, facts: true }, length: trace.length },
     noted,
   );
-  while (!reader.step(3));
+  while (!reader.advance(3));
   return [...reader.hidden.keys()].filter((event) => reader.hidden[event] === 0);
 }
 

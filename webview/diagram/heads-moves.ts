@@ -2,7 +2,7 @@
  * Reorders lanes by dragging their heads, or with Ctrl+Shift+arrow (Cmd on macOS) on a focused head. Left and right (up
  * and down when time runs rightward) move the focus between heads. Other keys go to the diagram.
  */
-import { firstWhere } from '../../src/diagram/timeline/search';
+import { firstWhere } from '../../src/base/binary-search';
 import type { LaneActions } from '../store/lane-actions';
 import { emit } from '../ui/emit';
 import { shortcutKey } from '../ui/shortcut-key';

@@ -2,6 +2,7 @@
  * Index over the ghost, the run before the last edit: how each event has changed, which events were removed, and where
  * the differences are. It is built once, and each range query is a binary search.
  */
+import { firstWhere } from '../../src/base/binary-search';
 import { isDifference } from '../../src/trace/compare/merged';
 import type { Ghost } from '../../src/trace/compare/ghost';
 import { createIntList } from '../../src/base/int-list';
@@ -51,12 +52,5 @@ export function createGhostView(ghost: Ghost): GhostView {
 }
 
 function firstAtLeast(sorted: Int32Array, value: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (sorted[middle]! < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, sorted.length, (i) => sorted[i]! >= value);
 }

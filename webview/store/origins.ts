@@ -1,4 +1,5 @@
 /** In a comparison, the run that each event belongs to, and where the differences start. Empty for a single run. */
+import { grown } from '../../src/base/collections';
 import type { ColumnsChunk } from '../../src/rpc/messages';
 import { isDifference } from '../../src/trace/compare/merged';
 import { createIntList } from '../../src/base/int-list';
@@ -28,9 +29,7 @@ export function createOrigins(): Origins {
     append({ from, count, origins }) {
       if (origins === undefined) return;
       if (from + count > codes.length) {
-        const grown = new Uint8Array(Math.max(from + count, codes.length * 2));
-        grown.set(codes);
-        codes = grown;
+        codes = grown(codes, Math.max(from + count, codes.length * 2));
       }
       for (let k = 0; k < count; k++) {
         const code = origins[k] ?? 0;

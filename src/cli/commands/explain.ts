@@ -1,6 +1,6 @@
 /** `faultline explain`: prints the findings and the time table of a trace that was recorded as spans. */
+import { runToEnd } from '../../base/job';
 import { analyzeSpans } from '../../formats/explain/analyze';
-import { drain } from '../../formats/explain/drain';
 import { explanationJson } from '../../formats/explain/json';
 import { compareWithFile, findTrace } from '../../formats/explain/span-file';
 import { compareWithTypical } from '../../formats/explain/trace-list';
@@ -46,8 +46,8 @@ export const explain: Command = {
 
     const ids = new Set(spans.map(({ trace }) => trace));
     const logs = file.logs.filter(({ trace }) => trace !== undefined && ids.has(trace));
-    const analysis = drain(analyzeSpans(spans, { logs }));
-    const comparison = drain(
+    const analysis = runToEnd(analyzeSpans(spans, { logs }));
+    const comparison = runToEnd(
       otherFile ? compareWithFile(analysis, otherFile) : compareWithTypical(analysis, file.traces),
     );
     const explanation = { ...analysis, comparison };

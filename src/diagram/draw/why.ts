@@ -2,6 +2,7 @@
  * The causal chain of an event, drawn in the overlay as one highlighted path with a square around each step. Only links
  * that intersect the window are visited.
  */
+import { firstWhere } from '../../base/binary-search';
 import { yOf } from '../layout/axis';
 import { KIND } from '../../trace/trace';
 import type { WhyChain } from '../../trace/causality/why';
@@ -46,14 +47,7 @@ export function drawWhy(layer: Layer, frame: OverlayFrame, why: Why | undefined)
 
 /** Returns the index of the first step whose link reaches into the window. */
 function firstIn({ steps }: WhyChain, { axis, top }: OverlayFrame): number {
-  let low = 0;
-  let high = steps.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (yOf(axis, steps[middle]!.event) < top) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, steps.length, (i) => yOf(axis, steps[i]!.event) >= top);
 }
 
 function drawLink(layer: Layer, frame: OverlayFrame, key: number, from: number, to: number, guess: boolean): void {

@@ -1,4 +1,5 @@
 /** Picks the value of a message body that an arrow shows after its type, if the model has no phrase for it. */
+import { isRecord } from '../../base/plain';
 import { formatTime } from '../../base/time';
 import type { Plain, PlainObject } from '../../trace/trace';
 import { fieldLabel, timeOf } from './field-labels';
@@ -65,10 +66,6 @@ function inline(value: Plain): string {
 
 function limited(text: string): string {
   return text.length > MAX_CHARS ? '' : shortString(text, MAX_CHARS);
-}
-
-function isRecord(value: Plain | undefined): value is PlainObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Whether every scalar in `value` also occurs in `body`. */

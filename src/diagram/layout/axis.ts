@@ -6,6 +6,7 @@
  * hidden events and run in logarithmic time, so a million events cost little more than a hundred. A hidden event is not
  * drawn and has no row: its position is the boundary between the adjacent rows, or its time.
  */
+import { firstWhere } from '../../base/binary-search';
 import type { Columns } from '../../trace/trace';
 import type { Fold } from './folds';
 import type { Gaps } from './gaps';
@@ -78,7 +79,7 @@ export function yOfTime(axis: Axis, tUs: number): number {
   if (axis.spacing !== 'even') return yAt(axis, tUs);
   const count = drawnRowCount(axis);
   if (count === 0) return axis.marginPx;
-  const next = firstRow(count, (row) => timeOfRow(axis, row) > tUs);
+  const next = firstWhere(0, count, (row) => timeOfRow(axis, row) > tUs);
   if (next === 0 || next === count) return yOfRow(axis, Math.max(0, next - 1));
   const [beforeUs, beforeY] = [timeOfRow(axis, next - 1), yOfRow(axis, next - 1)];
   return beforeY + ((yOfRow(axis, next) - beforeY) * (tUs - beforeUs)) / (timeOfRow(axis, next) - beforeUs);
@@ -89,7 +90,7 @@ export function timeAt(axis: Axis, y: number): number {
   if (axis.spacing !== 'even') return timeAtScale(axis, y);
   const count = drawnRowCount(axis);
   if (count === 0) return 0;
-  const next = firstRow(count, (row) => yOfRow(axis, row) > y);
+  const next = firstWhere(0, count, (row) => yOfRow(axis, row) > y);
   if (next === 0 || next === count) return timeOfRow(axis, Math.max(0, next - 1));
   const [beforeUs, beforeY] = [timeOfRow(axis, next - 1), yOfRow(axis, next - 1)];
   return beforeUs + ((y - beforeY) / (yOfRow(axis, next) - beforeY)) * (timeOfRow(axis, next) - beforeUs);
@@ -101,17 +102,6 @@ function drawnRowCount({ moments, rows, columns }: Axis): number {
 
 function timeOfRow({ moments, rows, columns }: Axis, row: number): number {
   return columns.t[moments === undefined ? eventOfRow(rows, row) : moments.all[row]!.events[0]!]!;
-}
-
-/** Returns the first row for which a monotonic predicate holds, or `count`. */
-function firstRow(count: number, holds: (row: number) => boolean): number {
-  let [low, high] = [0, count];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (holds(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** Height of the whole diagram, margins included. */
@@ -130,8 +120,8 @@ export function heightOf(axis: Axis): number {
 export function eventsBetween(axis: Axis, top: number, bottom: number): { readonly from: number; readonly to: number } {
   const rows = momentsOf(axis)?.all;
   if (rows === undefined) return { from: firstAt(axis, top, false), to: firstAt(axis, bottom, true) };
-  const first = firstRow(rows.length, (row) => yOfRow(axis, row) >= top);
-  const end = firstRow(rows.length, (row) => yOfRow(axis, row) > bottom);
+  const first = firstWhere(0, rows.length, (row) => yOfRow(axis, row) >= top);
+  const end = firstWhere(0, rows.length, (row) => yOfRow(axis, row) > bottom);
   return {
     from: rows.slice(first, end).reduce((from, { events }) => Math.min(from, events[0]!), rows[first - 1]?.to ?? 0),
     to: rows[end]?.from ?? axis.columns.length,
@@ -152,7 +142,7 @@ export function nearestEvent(axis: Axis, y: number): number {
   if (count === 0) return -1;
   const moments = momentsOf(axis)?.all;
   if (moments !== undefined) {
-    const row = firstRow(moments.length - 1, (each) => y < (yOfRow(axis, each) + yOfRow(axis, each + 1)) / 2);
+    const row = firstWhere(0, moments.length - 1, (each) => y < (yOfRow(axis, each) + yOfRow(axis, each + 1)) / 2);
     return moments[row]!.events[0]!;
   }
   const yOfVisible = (row: number): number => yOf(axis, eventOfRow(rows, row));
@@ -227,18 +217,12 @@ function timeAtScale(axis: Axis, y: number): number {
   if (axis.spacing !== 'compressed' || gaps === undefined) return startUs(axis) + (y - marginPx) * usPerPx;
   const breakPx = breakPxOf(axis, gaps);
   // Count the breaks that end at or above y.
-  let low = 0;
-  let high = gaps.count;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (yOfBreak(axis, gaps, middle) + breakPx <= y) low = middle + 1;
-    else high = middle;
+  const passed = firstWhere(0, gaps.count, (i) => yOfBreak(axis, gaps, i) + breakPx > y);
+  if (passed < gaps.count) {
+    const into = y - yOfBreak(axis, gaps, passed);
+    if (into > 0) return gaps.fromUs(passed) + (into / breakPx) * (gaps.toUs(passed) - gaps.fromUs(passed));
   }
-  if (low < gaps.count) {
-    const into = y - yOfBreak(axis, gaps, low);
-    if (into > 0) return gaps.fromUs(low) + (into / breakPx) * (gaps.toUs(low) - gaps.fromUs(low));
-  }
-  return startUs(axis) + gaps.removedBeforeUs(low) + (y - marginPx - low * breakPx) * usPerPx;
+  return startUs(axis) + gaps.removedBeforeUs(passed) + (y - marginPx - passed * breakPx) * usPerPx;
 }
 
 function yOfBreak(axis: Axis, gaps: Gaps, k: number): number {
@@ -260,13 +244,5 @@ function startUs(axis: Axis): number {
 
 /** Returns the first event at or below y, or strictly below y if `strict` is set. */
 function firstAt(axis: Axis, y: number, strict: boolean): number {
-  let low = 0;
-  let high = axis.columns.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const at = yOf(axis, middle);
-    if (strict ? at <= y : at < y) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, axis.columns.length, (i) => (strict ? yOf(axis, i) > y : yOf(axis, i) >= y));
 }

@@ -7,6 +7,7 @@
  * violation or a note. Both ends of each of its messages lie inside it, and each event signature occurs at least three
  * times. Changes of the same fields on one node share a signature.
  */
+import { firstWhere } from '../../base/binary-search';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { bandLookOf } from '../../trace/labels/role-styles';
@@ -114,14 +115,7 @@ export function createFolds(): GrowingFolds {
   }
 
   function firstAfter(event: number): number {
-    let low = 0;
-    let high = found.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (found[middle]!.to <= event) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstWhere(0, found.length, (i) => found[i]!.to > event);
   }
 }
 

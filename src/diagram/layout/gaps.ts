@@ -2,6 +2,7 @@
  * Idle periods that compressed time removes: intervals between two visible events that are longer than `idleUs`. They
  * are stored with prefix sums, so that a position on the axis is found by binary search.
  */
+import { firstWhere } from '../../base/binary-search';
 import type { Columns } from '../../trace/trace';
 import { eventOfRow, rowCount } from './rows';
 import type { Rows } from './rows';
@@ -42,14 +43,7 @@ export function createGaps(idleUs: number): GrowingGaps {
     toUs: (k) => to[k]!,
     removedBeforeUs: (k) => removedBefore[k]!,
     endedBy(tUs) {
-      let low = 0;
-      let high = to.length;
-      while (low < high) {
-        const middle = (low + high) >>> 1;
-        if (to[middle]! <= tUs) low = middle + 1;
-        else high = middle;
-      }
-      return low;
+      return firstWhere(0, to.length, (i) => to[i]! > tUs);
     },
     update(columns, rows, maxEvents = Infinity) {
       const all = rowCount(rows, columns.length);

@@ -6,6 +6,7 @@
  * a second time. A violation comes last among the rows of its time; apart from that, y never decreases with the event
  * index. Moments depend only on the columns, so rows do not move when details are loaded.
  */
+import { firstWhere } from '../../base/binary-search';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { IMPORTANCE } from './importance';
@@ -84,13 +85,8 @@ export function groupMoments(
     all,
     offsets: waits.map((wait) => (offset += wait)),
     rowAt(event) {
-      let [low, high] = [0, starts.length];
-      while (low < high) {
-        const middle = (low + high) >>> 1;
-        if (starts[middle]! <= event) low = middle + 1;
-        else high = middle;
-      }
-      return deferred.get(event) ?? low - 1;
+      const started = firstWhere(0, starts.length, (i) => starts[i]! > event);
+      return deferred.get(event) ?? started - 1;
     },
   };
 }

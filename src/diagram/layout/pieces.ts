@@ -4,6 +4,7 @@
  * A window has at most one segment every few pixels, and each is found by a search in the lane's list, so the cost
  * depends on the window and not on the trace.
  */
+import { firstWhere } from '../../base/binary-search';
 import { heightOf, yOf } from './axis';
 import type { Axis } from './axis';
 import type { Changes } from '../../trace/state/track-changes';
@@ -54,7 +55,7 @@ export function forEachVisibleChange(
 ): void {
   const end = heightOf(axis) - axis.marginPx + 14;
   const yOfChange = (k: number): number => yOf(axis, list.event(k));
-  let k = Math.max(0, binarySearch(list.length, (at) => yOfChange(at) > top) - 1);
+  let k = Math.max(0, firstWhere(0, list.length, (at) => yOfChange(at) > top) - 1);
   while (k < list.length) {
     const y1 = yOfChange(k);
     if (y1 > bottom) return;
@@ -68,18 +69,6 @@ export function forEachVisibleChange(
   }
 }
 
-/** Binary search: returns the first index below `length` for which a monotonic predicate is true, or `length`. */
-function binarySearch(length: number, predicate: (k: number) => boolean): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (predicate(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
-}
-
 /** Exponential search for a result that is probably close to `from`, where the predicate is false. */
 function gallop(from: number, length: number, predicate: (k: number) => boolean): number {
   let low = from;
@@ -88,11 +77,6 @@ function gallop(from: number, length: number, predicate: (k: number) => boolean)
     low += step;
     step *= 2;
   }
-  let high = Math.min(length, low + step);
-  while (low + 1 < high) {
-    const middle = (low + high) >>> 1;
-    if (predicate(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
+  const high = Math.min(length, low + step);
+  return firstWhere(Math.min(low + 1, high), high, predicate);
 }

@@ -5,6 +5,7 @@
  * eight bytes per event and grow with the trace. If nothing is hidden, `Rows` is `undefined` and an event's index is
  * its row.
  */
+import { grown } from '../../base/collections';
 
 export interface Rows {
   /** Number of events processed so far. */
@@ -97,10 +98,4 @@ export function nearestVisible(rows: Rows | undefined, event: number): number {
   if (rows === undefined || !isHidden(rows, event)) return event;
   const row = rows.before(event);
   return row > 0 ? rows.eventAt(row - 1) : rows.eventAt(row);
-}
-
-function grown(from: Int32Array<ArrayBuffer>, length: number): Int32Array<ArrayBuffer> {
-  const into = new Int32Array(length);
-  into.set(from);
-  return into;
 }

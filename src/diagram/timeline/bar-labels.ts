@@ -9,7 +9,7 @@ import type { DrawnBar, TimelineFrame } from './frame';
 import { BASELINE_PX, EDGE_PX, LINE_PX, PRIORITY, drawLabel, placesAround } from './labels';
 import { BRACKET_PX } from './lane-layout';
 import { round } from '../round';
-import { hasValueIn } from './search';
+import { hasValueIn } from '../../base/binary-search';
 
 const PAD_PX = 5;
 /** A name is not truncated to less than this. */

@@ -8,7 +8,7 @@ import { around, clampedXAt, drawRect, keyFor, rowAt, xAt } from './frame';
 import type { Point, TimelineFrame } from './frame';
 import { LINE_PX, PRIORITY, placesAround } from './labels';
 import { AXIS_PX } from './lane-layout';
-import { firstWhere } from './search';
+import { firstWhere } from '../../base/binary-search';
 
 export const CROSS = 'M-4 -4L4 4M4 -4L-4 4';
 export const LOG_SIGN = 'M0 -4L4 0L0 4L-4 0z';

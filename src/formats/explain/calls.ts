@@ -1,9 +1,10 @@
 /** Groups the calls of a trace, and finds the retries and the repeated calls among them. */
-import { createHeap } from '../../trace/compare/heap';
+import { addTo } from '../../base/collections';
+import { createHeap } from '../../base/heap';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
 import { addressOf, textOf } from '../spans/attributes';
 import { sortSpans } from './sort-spans';
-import { SLICE, inRanges } from './in-ranges';
+import { SLICE, inRanges } from '../../base/job';
 import { TOLERANCE_NS, nameKey } from './span-graph';
 import type { SpanGraph } from './span-graph';
 import { pathOf, urlPath } from './span-name';
@@ -156,10 +157,4 @@ function* maxConcurrency({ start, end }: SpanGraph, calls: readonly number[]): G
     max = Math.max(max, started + 1 - ended);
   }
   return max;
-}
-
-export function addTo<K>(groups: Map<K, number[]>, key: K, span: number): void {
-  const group = groups.get(key);
-  if (group === undefined) groups.set(key, [span]);
-  else group.push(span);
 }

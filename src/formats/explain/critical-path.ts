@@ -5,7 +5,7 @@
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
 import type { CriticalPath } from '../../trace/explain/explanation';
 import { sortSpans } from './sort-spans';
-import { SLICE, inRanges } from './in-ranges';
+import { SLICE, inRanges } from '../../base/job';
 import { TOLERANCE_NS } from './span-graph';
 import type { SpanGraph } from './span-graph';
 

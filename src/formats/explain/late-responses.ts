@@ -4,7 +4,7 @@ import { textOf } from '../spans/attributes';
 import { outcomeOf } from '../spans/outcome';
 import { hasSucceeded } from './calls';
 import type { Calls } from './calls';
-import { SLICE } from './in-ranges';
+import { SLICE } from '../../base/job';
 import { TOLERANCE_NS, nameKey } from './span-graph';
 import type { SpanGraph } from './span-graph';
 

@@ -3,7 +3,7 @@ import { KIND } from '../../trace/trace';
 import type { Message } from '../spans/message';
 import type { RowColumns } from '../spans/rows';
 import type { SpanEvents } from './analyze';
-import { inRanges } from './in-ranges';
+import { inRanges } from '../../base/job';
 
 /** `rowOf` has the row of each event, and `noteSpans` the span of each note. */
 export function* indexSpanEvents(

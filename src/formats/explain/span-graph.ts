@@ -3,7 +3,7 @@ import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
 import type { LinkedSpans } from '../spans/link-spans';
 import type { Process, Span } from '../spans/span';
 import { rootOf } from '../spans/trace-groups';
-import { SLICE, inRanges } from './in-ranges';
+import { SLICE, inRanges } from '../../base/job';
 import { hasFailed } from './span-error';
 import { httpName, normalizeQuery, queryOf } from './span-name';
 

@@ -1,7 +1,7 @@
 /** The time table: the critical path summed by service and name. */
 import type { ComparedTimeRow, CriticalPath, TimeRow } from '../../trace/explain/explanation';
 import { sortSpans } from './sort-spans';
-import { inRanges } from './in-ranges';
+import { inRanges } from '../../base/job';
 import { nameKey } from './span-graph';
 import type { SpanGraph } from './span-graph';
 

@@ -207,14 +207,6 @@ export function textInput(maxChars = MAX_CHARS): Input<FileText> {
   };
 }
 
-/** Runs a job to completion. */
-export function runToEnd<T>(job: Generator<void, T>): T {
-  for (;;) {
-    const { done, value } = job.next();
-    if (done === true) return value;
-  }
-}
-
 /** Reports the lines that were skipped because they are not valid JSON. */
 export function reportJsonErrors(
   { errors: faults, moreErrors: moreFaults }: JsonStream,

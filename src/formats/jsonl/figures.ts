@@ -1,11 +1,10 @@
 /** Validates the entries of `show.figures` in a trace header. */
+import { isRecord } from '../../base/plain';
 import type { Figure } from '../../trace/trace';
 
 type Check = (value: unknown) => boolean;
 type Shape = { readonly [member: string]: Check };
 
-const isRecord = (value: unknown): value is { readonly [key: string]: unknown } =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const text: Check = (value) => typeof value === 'string';
 const number: Check = (value) => Number.isFinite(value);
 const count: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;

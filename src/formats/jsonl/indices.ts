@@ -1,3 +1,5 @@
+import { firstWhere } from '../../base/binary-search';
+
 /**
  * Maps the event numbers of a file to rows. They are equal in a complete file. If lines were removed they diverge, and
  * causes must still resolve to the right events.
@@ -52,14 +54,8 @@ export function createIndices(): Indices {
   };
 
   function rowOf(i: number): number {
-    let low = 0;
-    let high = runs.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (runs[middle]!.number <= i) low = middle + 1;
-      else high = middle;
-    }
-    const run = runs[low - 1];
+    const started = firstWhere(0, runs.length, (k) => runs[k]!.number > i);
+    const run = runs[started - 1];
     if (run !== undefined && i < run.number + run.length) return run.row + (i - run.number);
     return outOfOrder.get(i) ?? -1;
   }

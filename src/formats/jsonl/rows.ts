@@ -2,6 +2,7 @@
  * The rows of a trace and their source lines. Each line fills a row of the columns immediately and is otherwise kept as
  * text. The remaining fields of an event are parsed again on demand.
  */
+import { grown } from '../../base/collections';
 import { createTraceBuilder } from '../../trace/builder';
 import type { TraceBuilder } from '../../trace/builder';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
@@ -78,9 +79,9 @@ export function createRows(
       const row = trace.length;
       if (!intake.add(raw, line, quick)) return;
       if (row === chunkOf.length) {
-        chunkOf = doubled(chunkOf);
-        offsetOf = doubled(offsetOf);
-        lineNumberOf = doubled(lineNumberOf);
+        chunkOf = grown(chunkOf);
+        offsetOf = grown(offsetOf);
+        lineNumberOf = grown(lineNumberOf);
         const longer = new Uint8Array(chunkOf.length);
         longer.set(isVerbatim);
         isVerbatim = longer;
@@ -142,10 +143,4 @@ export function createRows(
     const partner = trace.partner[i]!;
     return partner < 0 ? undefined : inferredFor(kind, trace.node[i]!, partner, trace);
   }
-}
-
-function doubled(from: Uint32Array<ArrayBuffer>): Uint32Array<ArrayBuffer> {
-  const into = new Uint32Array(from.length * 2);
-  into.set(from);
-  return into;
 }

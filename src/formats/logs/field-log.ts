@@ -1,4 +1,5 @@
 /** Readers for structured logs (JSON, logfmt, CSV) that have vector clocks, sender and receiver, or request ids. */
+import { runToEnd } from '../../base/job';
 import { countText } from '../../base/count';
 import type { Format } from '../format';
 import { isMessage } from '../events/raw-event';
@@ -6,7 +7,6 @@ import { addRawEvents } from '../events/raw-events';
 import { NO_REPORTS } from '../io/accounting';
 import type { Reporter } from '../io/accounting';
 import { splitLoggerPrefix } from '../io/line-prefix';
-import { runToEnd } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { plainOf } from '../plain';
 import { createShivizReader, looksLikeShiviz } from '../shiviz/read';

@@ -1,9 +1,9 @@
 /** Reader for plain-text logs without vector clocks whose lines name sender and receiver. */
+import { runToEnd } from '../../base/job';
 import type { Format } from '../format';
 import { isMessage } from '../events/raw-event';
 import { addRawEvents } from '../events/raw-events';
 import { NO_REPORTS } from '../io/accounting';
-import { runToEnd } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { createLogReader, firstItems, logFiles, logLines } from './log-lines';
 import type { LogLine } from './log-lines';

@@ -5,6 +5,7 @@
  * with that counter, or an event that knew of it. Of the newly known events, only those that no other one already knew
  * are direct causes (the transitive reduction).
  */
+import { firstWhere } from '../../base/binary-search';
 import { parseClock } from './clock';
 import type { LogRecord } from './records';
 
@@ -234,12 +235,6 @@ function createMergedClock(hosts: number): MergedClock {
 
 /** Returns the index of the host's last event with a counter up to `counter`, or -1. */
 function lastUpTo(indexes: readonly number[], events: readonly LogEvent[], counter: number): number {
-  let low = 0;
-  let high = indexes.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (events[indexes[middle]!]!.counter <= counter) low = middle + 1;
-    else high = middle;
-  }
-  return low === 0 ? -1 : indexes[low - 1]!;
+  const count = firstWhere(0, indexes.length, (i) => events[indexes[i]!]!.counter > counter);
+  return count === 0 ? -1 : indexes[count - 1]!;
 }

@@ -7,11 +7,11 @@
  * Order and causes depend on the whole log, so the trace stays empty until the input is complete. The reader never
  * throws or hangs, for any log or expression. An incomplete log opens with a note on what is missing.
  */
+import { runToEnd } from '../../base/job';
 import { countText } from '../../base/count';
 import { createTraceBuilder } from '../../trace/builder';
 import { shiftClocks, shiftNotes } from '../events/clock-skew';
 import type { ReadOptions, TraceReader } from '../format';
-import { runToEnd } from '../io/reader';
 import { createUtf8Decoder } from '../io/utf8';
 import type { Utf8Decoder } from '../io/utf8';
 import { createProblems } from '../problems';

@@ -1,4 +1,5 @@
 /** Numbers the retries of HTTP requests. */
+import { firstWhere } from '../../base/binary-search';
 import { attribute, textOf } from './attributes';
 import type { Span } from './span';
 
@@ -32,13 +33,7 @@ function indexRedirects(spans: readonly Span[], parents: Int32Array): Map<string
 }
 
 function countBelow(sorted: readonly number[], limit: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle]! < limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, sorted.length, (i) => sorted[i]! >= limit);
 }
 
 function resendCount({ attributes }: Span): number {

@@ -1,3 +1,4 @@
+import { firstWhere } from '../../base/binary-search';
 import type { Fold } from '../../diagram/layout/folds';
 import type { SvgFold } from './options';
 
@@ -5,14 +6,8 @@ import type { SvgFold } from './options';
 export function foldsByEvent(folds: readonly SvgFold[]): (event: number) => Fold | undefined {
   const sorted = [...folds].sort((a, b) => a.from - b.from);
   return (event) => {
-    let low = 0;
-    let high = sorted.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (sorted[middle]!.to <= event) low = middle + 1;
-      else high = middle;
-    }
-    const fold = sorted[low];
+    const next = firstWhere(0, sorted.length, (i) => sorted[i]!.to > event);
+    const fold = sorted[next];
     return fold !== undefined && fold.from <= event ? fold : undefined;
   };
 }

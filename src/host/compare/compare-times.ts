@@ -1,6 +1,7 @@
 /** “Compare with…” for a trace with spans: subtracts the time table of another trace and shows the result beside it. */
 import { ProgressLocation, QuickPickItemKind, RelativePattern, Uri, window, workspace } from 'vscode';
 import type { CancellationToken, QuickPickItem } from 'vscode';
+import { resultOf } from '../slices';
 import { compareWithFile } from '../../formats/explain/span-file';
 import { compareTimes } from '../../formats/explain/trace-list';
 import { explainedOf } from '../../trace/explain/explained';
@@ -10,7 +11,6 @@ import { traceLabel } from '../../trace/explain/text';
 import type { Host } from '../host';
 import { readSpans } from '../recording/read-spans';
 import { contentOf } from '../recording/trace-content';
-import { resultOf } from './job-result';
 import { setComparison } from '../view/explain-queries';
 import type { View } from '../view/views';
 

@@ -1,4 +1,5 @@
 /** Handles the queries of a comparison view. Independent of VS Code. */
+import { firstWhere } from '../../base/binary-search';
 import type { EventComparison, NodeState, PerspectiveTable } from '../../rpc/messages';
 import { isProcessEvent } from '../../trace/causality/causality';
 import { changeOf, isShifted } from '../../trace/compare/compare';
@@ -63,15 +64,9 @@ function stateAt(
   row: number,
   event: number,
 ): NodeState {
-  let low = starts[node]!;
-  let high = starts[node + 1]!;
   // Within a lane, rows are in the order of the run, so binary search applies.
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (rowOf[lanes[middle]!]! <= row) low = middle + 1;
-    else high = middle;
-  }
-  const last = low > starts[node]! ? lanes[low - 1]! : -1;
+  const next = firstWhere(starts[node]!, starts[node + 1]!, (i) => rowOf[lanes[i]!]! > row);
+  const last = next > starts[node]! ? lanes[next - 1]! : -1;
   const state = states.nodeAt(node, last);
   return last === event ? state : { ...state, changed: [] };
 }

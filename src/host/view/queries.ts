@@ -148,7 +148,7 @@ async function readBoth(comparison: RunComparison): Promise<ChangesChunk> {
 /** Returns the glyphs that the trace uses, for the legend. Scans the trace once, in slices. */
 export async function usedGlyphsOf(run: LiveRun): Promise<Result<'signs'>> {
   const reader = createGlyphScanner(run.trace);
-  await inSlices(() => reader.step(EVENTS_PER_SLICE), { isCancellationRequested: false });
+  await inSlices(() => reader.advance(EVENTS_PER_SLICE), { isCancellationRequested: false });
   return [...reader.glyphs];
 }
 

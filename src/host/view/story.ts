@@ -23,7 +23,7 @@ export async function storyOf(run: LiveRun): Promise<Requests['story']['result']
 /** Returns one byte per event, 1 if the story omits it. `noted` events are always included. */
 export async function readStory(trace: Trace, noted: readonly number[]): Promise<Uint8Array> {
   const reader = createStoryReader(trace, noted);
-  await inSlices(() => reader.step(STEPS_PER_SLICE), NEVER);
+  await inSlices(() => reader.advance(STEPS_PER_SLICE), NEVER);
   return reader.hidden;
 }
 

@@ -5,7 +5,6 @@
  * with it, and a file without a final newline does not gain one.
  */
 import type { Entry, ListTree, MapTree } from '../parse/yaml-tree';
-import { lastIndex } from './find-last';
 import {
   columnOf,
   endOfLines,
@@ -66,7 +65,7 @@ export function insertEntry(
 ): TextEdit {
   const first = map.entries[0]!;
   const column = columnOf(text, first.keySpan.start);
-  const index = lastIndex(map.entries, ({ key }) => precedingKeys.has(key));
+  const index = map.entries.findLastIndex(({ key }) => precedingKeys.has(key));
   if (index < 0)
     return { start: first.keySpan.start, end: first.keySpan.start, text: entry + style.eol + spaces(column) };
   const end = endOfLines(text, blockEntryEnd(map.entries[index]!), column);

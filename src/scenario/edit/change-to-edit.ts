@@ -12,7 +12,6 @@ import type { Change } from './change';
 import { insertInBrackets, removeFromBrackets } from './flow-style';
 import type { Gap } from './block-style';
 import { blockEntryEnd, hasComments, insertEntry, insertLine, removeEntryLines, removeLine } from './block-style';
-import { lastIndex } from './find-last';
 import { columnOf, endOfLines, isBlock, lineBefore, lineEnd } from './text-lines';
 import type { SourceDocument } from './document';
 import { renderAfterKey, dashOf, renderFlow, renderListItem, renderFlowPair, sectionOf } from './render';
@@ -117,7 +116,7 @@ function putEntry(
     );
   }
   const parts = map.entries.map(spanOf);
-  const index = lastIndex(map.entries, (entry) => precedingKeys.has(entry.key)) + 1;
+  const index = map.entries.findLastIndex((entry) => precedingKeys.has(entry.key)) + 1;
   return insertInBrackets(doc, map.span, parts, index, renderFlowPair(doc, key, node), style.bracePad);
 }
 

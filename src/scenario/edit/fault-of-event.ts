@@ -6,7 +6,6 @@ import type { FaultSpec, WorkloadItem } from '../../kernel/api/spec';
 import { KIND, kindOf, labelOf, nodeOf } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
 import { find } from '../../trace/match';
-import { lastIndex } from './find-last';
 
 /**
  * Returns the index of the fault that an event starts or ends: a crash, restart, pause, resume, partition, heal,
@@ -20,7 +19,7 @@ export function faultOf(trace: Trace, event: number, faults: readonly FaultSpec[
   const node = nodeOf(trace, startEvent);
   const facts = kind === 'note' ? (trace.detail(startEvent) as EventDetails['note']).facts : undefined;
   const cut = kind === 'partition' ? JSON.stringify(trace.detail(startEvent)) : '';
-  const index = lastIndex(faults, (fault) => {
+  const index = faults.findLastIndex((fault) => {
     if (fault.kind === 'crash' && !('atUs' in fault))
       return kind === 'crash' && fault.node === node && isTriggeredBy(trace, startEvent, fault);
     if (!('atUs' in fault) || fault.atUs !== t) return false;

@@ -2,7 +2,6 @@
 import type { Change, Refusal } from './change';
 import { refuse } from './change';
 import type { Draft } from './draft';
-import { lastIndex } from './find-last';
 import type { NetworkGesture, OperationGesture, SettingGesture } from './gesture';
 
 export function operationChange({ value }: Draft, gesture: OperationGesture): Change | Refusal {
@@ -55,7 +54,7 @@ function networkChange({ value }: Draft, { link, field, value: wanted }: Network
   const links = value.network?.links ?? [];
   const isThisLink = ({ from, to }: { readonly from?: string; readonly to?: string }): boolean =>
     from === link.from && to === link.to;
-  const definingIndex = lastIndex(links, (each) => isThisLink(each) && each[field] !== undefined);
+  const definingIndex = links.findLastIndex((each) => isThisLink(each) && each[field] !== undefined);
   if (wanted === undefined) {
     if (definingIndex < 0)
       return refuse('no-change', `the scenario says nothing of the ${field} from ${link.from} to ${link.to}`);
@@ -64,7 +63,7 @@ function networkChange({ value }: Draft, { link, field, value: wanted }: Network
     );
     return { do: 'remove', path: ['network', 'links', definingIndex, ...(hasOtherFields ? [field] : [])] };
   }
-  const index = definingIndex >= 0 ? definingIndex : lastIndex(links, isThisLink);
+  const index = definingIndex >= 0 ? definingIndex : links.findLastIndex(isThisLink);
   if (index >= 0) return minimalSet(['network', 'links', index, field], links[index]![field], wanted);
   return {
     do: 'insert',

@@ -1,3 +1,5 @@
+import { firstWhere } from '../../base/binary-search';
+
 /** Converts offsets to lines and columns. As in an editor, a line ends at LF, CRLF or a lone CR. */
 export interface Position {
   /** 1-based line. */
@@ -18,14 +20,8 @@ export function lineStarts(text: string): readonly number[] {
 
 /** Returns the position of an offset, which must be inside the text. */
 export function positionAt(starts: readonly number[], offset: number): Position {
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (starts[middle]! <= offset) low = middle;
-    else high = middle - 1;
-  }
-  return { line: low + 1, column: offset - starts[low]! + 1 };
+  const line = firstWhere(1, starts.length, (i) => starts[i]! > offset);
+  return { line, column: offset - starts[line - 1]! + 1 };
 }
 
 /** Returns the end of the line that contains an offset, excluding the line break. */

@@ -9,6 +9,7 @@
  * Losses, partitions and violations are on a lane only for display. They are not process events, so the order of the
  * lane does not pass through them.
  */
+import { grown } from '../../base/collections';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { Trace } from '../trace';
 
@@ -289,10 +290,4 @@ export function rootCauses(trace: Trace, event: number): number[] {
     i = cause;
   }
   return path.reverse();
-}
-
-function grown(from: Int32Array, capacity: number): Int32Array<ArrayBuffer> {
-  const into = new Int32Array(capacity);
-  into.set(from);
-  return into;
 }

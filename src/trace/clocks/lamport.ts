@@ -6,6 +6,7 @@
  *
  * Takes one pass and four bytes per event.
  */
+import { grown } from '../../base/collections';
 import type { Columns } from '../../kernel/log';
 import { isProcessEvent } from '../causality/causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';
@@ -33,9 +34,7 @@ export function createLamportClocks(columns: Columns): LamportClocks {
     update(maxEvents = Infinity) {
       const stop = Math.min(columns.length, length + maxEvents);
       if (stop > counts.length) {
-        const larger = new Int32Array(Math.max(stop, counts.length * 2));
-        larger.set(counts);
-        counts = larger;
+        counts = grown(counts, Math.max(stop, counts.length * 2));
       }
       const rows = columnArraysOf(columns);
       for (; length < stop; length++) processEvent(rows, length);

@@ -8,6 +8,8 @@
  * Kshemkalyani (1992). A trace in which every node learns of tens of thousands of others still has too many steps.
  * Processing then stops at a limit, and `vectorAt` computes single vectors by scanning backward.
  */
+import { firstWhere } from '../../base/binary-search';
+import { grown } from '../../base/collections';
 import type { Columns } from '../../kernel/log';
 import { isProcessEvent } from '../causality/causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';
@@ -75,7 +77,7 @@ export function createVectorClocks(columns: Columns, limits: VectorLimits = VECT
       return full;
     },
     update(maxWork = Infinity) {
-      if (columns.length > ordinals.length) ordinals = grown(ordinals, columns.length);
+      if (columns.length > ordinals.length) ordinals = grown(ordinals, Math.max(columns.length, ordinals.length * 2));
       const stop = work + length + maxWork;
       rows = columnArraysOf(columns);
       const end = columns.length;
@@ -177,13 +179,7 @@ function lastNotAfter(ascending: readonly number[], event: number): number {
     high = low;
     low -= stride;
   }
-  low = Math.max(low, -1);
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if (ascending[middle]! > event) high = middle;
-    else low = middle;
-  }
-  return low;
+  return firstWhere(Math.max(low + 1, 0), high, (i) => ascending[i]! > event) - 1;
 }
 
 /** Computes the vector of one event by scanning backward, for traces too wide for `createVectorClocks`. */
@@ -215,10 +211,4 @@ export function isBefore(a: VectorReading, b: VectorReading): boolean {
     if (count < other) less = true;
   }
   return less || b.size > a.size;
-}
-
-function grown(from: Int32Array, needed: number): Int32Array<ArrayBuffer> {
-  const into = new Int32Array(Math.max(needed, from.length * 2));
-  into.set(from);
-  return into;
 }

@@ -7,6 +7,7 @@
  * clock is assumed not to drift, and before the first it has the offset of the first. A node without any data shows the
  * trace's own time and is not `known`.
  */
+import { firstWhere } from '../../base/binary-search';
 import { createClock, jumpClock, setDrift, wallUs } from '../../kernel/clock';
 import type { Clock } from '../../kernel/clock';
 import type { EventDetails } from '../../kernel/event';
@@ -118,12 +119,5 @@ export function wallClocks(changes: readonly ClockChange[]): WallClocks {
 }
 
 function lastNotAfter(from: readonly number[], event: number): number {
-  let low = 0;
-  let high = from.length;
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if (from[middle]! <= event) low = middle;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(1, Math.max(1, from.length), (i) => from[i]! > event) - 1;
 }

@@ -5,6 +5,7 @@
  * Times in an event are made relative, because a timer is set for a duration. The time of the event itself is compared
  * separately.
  */
+import { isRecord } from '../../base/plain';
 import type { Plain } from '../../base/plain';
 import type { EventDetail } from '../../kernel/event';
 import type { Trace } from '../trace';
@@ -132,10 +133,6 @@ function collect(
     return;
   }
   differences.push({ path, left: a as Plain | undefined, right: b as Plain | undefined });
-}
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function ownValue(record: Fields, key: string): unknown {

@@ -2,6 +2,7 @@
  * The ghost of the previous run in the current one: which events are new or changed, and which were removed, in a form
  * small enough to send to a view. It is derived from a comparison with the older run on the left.
  */
+import { firstWhere } from '../../base/binary-search';
 import { KIND } from '../trace';
 import type { Trace } from '../trace';
 import { CHANGE, changeOf, isShifted } from './compare';
@@ -216,12 +217,5 @@ function isMessageEnd(trace: Trace, i: number): boolean {
 }
 
 function firstAfter({ t, length }: Trace, tUs: number): number {
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (t[middle]! <= tUs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, length, (i) => t[i]! > tUs);
 }

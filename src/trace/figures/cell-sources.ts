@@ -1,9 +1,10 @@
 /** Finds the keys of a `cells` figure whose values differ between two versions of a node's state. */
+import { isRecord } from '../../base/plain';
 import { entriesOf, startsWith } from '../../base/persistent';
 import { changedBetween } from '../../base/persistent-proxies';
 import { valueAtPath } from '../labels/phrases';
 import type { CellsSource, Plain, Template } from '../trace';
-import { fill, isList, isRecord, member, pathsIn, textOf } from './values';
+import { fill, isList, member, pathsIn, textOf } from './values';
 import type { Values } from './values';
 
 /** Number of records at the end of a list that are read when the list was not simply appended to. */

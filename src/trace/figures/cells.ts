@@ -1,4 +1,5 @@
 /** Reads a `cells` figure: records every version of every cell, and emits the changed ones for the lanes. */
+import { isRecord } from '../../base/plain';
 import { KIND, labelOf } from '../trace';
 import type { CellsFigure, CellsSource, EventDetails, PendingRequest, PendingState, Plain, Trace } from '../trace';
 import { boxesOf, createCellHistory } from './cell-history';
@@ -13,7 +14,7 @@ import type { Box } from './data';
 import { stripKeysOf } from './declared';
 import { bodyOf, hasRole, plain, setsAny, stateValues } from './reader';
 import type { Emit, FigureReader } from './reader';
-import { fillFrom, isList, isRecord, member, textOf } from './values';
+import { fillFrom, isList, member, textOf } from './values';
 import type { Values } from './values';
 
 /** Maximum number of keys that one event shows on the lane. */

@@ -1,7 +1,8 @@
 /** The figures of a trace: those that its header declares, and those that follow from an older or a plain header. */
+import { isRecord } from '../../base/plain';
 import type { BarsFigure, CellsFigure, Figure, TraceHeader } from '../trace';
 import type { FigureHead } from './data';
-import { isList, isRecord } from './values';
+import { isList } from './values';
 
 const MAX_FIGURES = 8;
 /** Limits for drawing a lane as strips. */

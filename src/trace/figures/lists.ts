@@ -1,6 +1,6 @@
 /** Reads a `boxes` figure whose entries are lists in the state. The cost does not depend on the length of a list. */
 import { entriesOf } from '../../base/persistent';
-import { deepEqual } from '../../base/plain';
+import { deepEqual, isRecord } from '../../base/plain';
 import { statesOf } from '../state/state-index';
 import { KIND, labelOf } from '../trace';
 import type { BoxesFigure, BoxesRow, Plain, Trace } from '../trace';
@@ -8,7 +8,7 @@ import { colourCode, decodeColour } from './data';
 import type { Box, BoxesData, BoxesRowData, Look } from './data';
 import { bodyOf, hasRole, headOf, headingOf, nodesOf, plain, setsAny, stateValues, visibleNodes } from './reader';
 import type { Emit, FigureReader, Viewer } from './reader';
-import { isList, isRecord, member, numberAt, pathsIn, textOf, valueAt } from './values';
+import { isList, member, numberAt, pathsIn, textOf, valueAt } from './values';
 import type { Values } from './values';
 
 /** Numbers of entries in the small and in the large form. */

@@ -1,5 +1,6 @@
 /** Reads a `ranges` figure: the owner of each part of the key space, according to each node that has a map. */
-import { deepEqual } from '../../base/plain';
+import { firstWhere } from '../../base/binary-search';
+import { deepEqual, isRecord } from '../../base/plain';
 import { valueAtPath } from '../labels/phrases';
 import { statesOf } from '../state/state-index';
 import { KIND } from '../trace';
@@ -8,7 +9,7 @@ import { colourCode } from './data';
 import type { RangesData, Segment } from './data';
 import { hasRole, headOf, headingOf, nodesOf, setsAny, stateValues, visibleNodes } from './reader';
 import type { Emit, FigureReader, Viewer } from './reader';
-import { isList, isRecord, member, textOf } from './values';
+import { isList, member, textOf } from './values';
 
 /** Maximum number of segments in a row. More are sampled. */
 const MAX_SEGMENTS = 480;
@@ -133,13 +134,8 @@ function evenParts(entries: readonly (readonly [label: string, owner: string])[]
 
 /** Returns the owner of the keys just before a position. */
 function ownerAt(parts: readonly Part[], position: number): string {
-  let [low, high] = [0, parts.length - 1];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (parts[middle]!.to < position) low = middle + 1;
-    else high = middle;
-  }
-  return parts[low]?.owner ?? '';
+  const index = firstWhere(0, parts.length - 1, (i) => parts[i]!.to >= position);
+  return parts[index]?.owner ?? '';
 }
 
 function sampled(parts: readonly Part[]): readonly Part[] {

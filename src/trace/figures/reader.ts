@@ -1,4 +1,5 @@
 /** The interface between the figure index and the reader of one figure, and helpers that the readers share. */
+import { firstWhere } from '../../base/binary-search';
 import { countText } from '../../base/count';
 import { valueAtPath } from '../labels/phrases';
 import { statesOf } from '../state/state-index';
@@ -112,11 +113,5 @@ export function headOf(figure: Figure): FigureHead {
 
 /** Returns the number of entries at or before an event, in a list that is sorted by event. */
 export function countUpTo(list: readonly { readonly event: number }[], event: number): number {
-  let [low, high] = [0, list.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (list[middle]!.event > event) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return firstWhere(0, list.length, (i) => list[i]!.event > event);
 }

@@ -1,9 +1,10 @@
 /** Reads and formats the values that a figure refers to. */
+import { isRecord } from '../../base/plain';
 import { grouped } from '../../base/count';
 import { formatTime } from '../../base/time';
 import { fillTemplate, formatValue, valueAtPath } from '../labels/phrases';
 import { oneLine, truncateText } from '../labels/text';
-import type { Names, Plain, PlainObject, Template } from '../trace';
+import type { Names, Plain, Template } from '../trace';
 
 /** Returns the value of a top-level name. */
 export type Values = (name: string) => Plain | undefined;
@@ -19,10 +20,6 @@ export function listOf(names: Names | undefined): readonly string[] {
 
 export function isList(value: Plain | undefined): value is readonly Plain[] {
   return Array.isArray(value);
-}
-
-export function isRecord(value: Plain | undefined): value is PlainObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 export function valueAt(path: string | undefined, values: Values): Plain | undefined {

@@ -1,4 +1,5 @@
 /** Parses the input of “Go to”: an event number, a time, or the n-th event of a kind. */
+import { firstWhere } from '../../base/binary-search';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventKind } from '../../kernel/event';
 import { nearest } from '../../base/suggest';
@@ -38,15 +39,9 @@ export function parseDestination(text: string, columns: Columns, timed: boolean)
 
 function eventAtTime(columns: Columns, us: number): Destination {
   const { t, length } = columns;
-  let low = 0;
-  let high = length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (t[middle]! < us) low = middle + 1;
-    else high = middle;
-  }
-  if (low < length && t[low] === us) return { ok: true, event: low };
-  return low === 0 ? { ok: true, event: 0 } : { ok: true, event: low - 1, before: true };
+  const next = firstWhere(0, length, (i) => t[i]! >= us);
+  if (next < length && t[next] === us) return { ok: true, event: next };
+  return next === 0 ? { ok: true, event: 0 } : { ok: true, event: next - 1, before: true };
 }
 
 function nthOfKind(columns: Columns, input: string): Destination {

@@ -3,6 +3,7 @@
  * cannot decide, because those of a recorded trace must be parsed. If the trace is stored as text, only the lines that
  * contain the name or word are parsed.
  */
+import { grown } from '../../base/collections';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventDetail } from '../../kernel/event';
 import { attachExplained, explainedOf } from '../explain/explained';
@@ -321,9 +322,7 @@ function memoize(compute: (index: number) => boolean): (index: number) => boolea
   let results = new Uint8Array(256);
   return (index) => {
     if (index >= results.length) {
-      const larger = new Uint8Array(Math.max(index + 1, results.length * 2));
-      larger.set(results);
-      results = larger;
+      results = grown(results, Math.max(index + 1, results.length * 2));
     }
     if (results[index] === 0) results[index] = compute(index) ? 2 : 1;
     return results[index] === 2;

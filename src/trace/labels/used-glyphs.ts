@@ -33,7 +33,7 @@ export type GlyphName = EventKind | GlyphVariant;
 
 export interface GlyphScanner {
   /** Scans up to `maxEvents` more events. Returns true once all are scanned. */
-  step(maxEvents: number): boolean;
+  advance(maxEvents: number): boolean;
   readonly glyphs: ReadonlySet<GlyphName>;
 }
 
@@ -48,7 +48,7 @@ export function createGlyphScanner(trace: Trace): GlyphScanner {
   let length = 0;
   return {
     glyphs,
-    step(maxEvents) {
+    advance(maxEvents) {
       const to = Math.min(trace.length, length + maxEvents);
       // Index the whole trace first, because lateness depends on timer cancellations that may come later.
       if (deliveries.length < trace.length) deliveries.update(trace);

@@ -4,6 +4,7 @@
  * A trace records votes (`vote`: voter, candidate and round) and counts (`quorum`: how many votes out of how many, and
  * whose). Some protocols record both, others only counts.
  */
+import { firstWhere } from '../../base/binary-search';
 import { KIND } from '../../kernel/event';
 import type { Plain } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
@@ -79,14 +80,11 @@ export function createLedger(trace: Trace): Ledger {
       return length === trace.length;
     },
     at(step, count) {
-      let [low, high] = [0, tallies.length];
-      while (low < high) {
-        const middle = (low + high) >>> 1;
-        if (tallies[middle]!.firstEvent <= step) low = middle + 1;
-        else high = middle;
-      }
-      const rounds = tallies.slice(Math.max(0, low - count), low).map((tally) => toLedgerRound(tally, trace, roles));
-      return { rounds, begun: low, total: tallies.length, next: tallies[low]?.firstEvent ?? -1, full };
+      const begun = firstWhere(0, tallies.length, (i) => tallies[i]!.firstEvent > step);
+      const rounds = tallies
+        .slice(Math.max(0, begun - count), begun)
+        .map((tally) => toLedgerRound(tally, trace, roles));
+      return { rounds, begun, total: tallies.length, next: tallies[begun]?.firstEvent ?? -1, full };
     },
   };
 
@@ -94,10 +92,10 @@ export function createLedger(trace: Trace): Ledger {
     const { round, for: candidate, voter, granted } = trace.detail(i) as EventDetails['vote'];
     const key = plainText(round, 200);
     const openRound = roundOf(key);
-    let tally = findLast(openRound.tallies, (other) => other.counter === candidate || other.candidate === candidate);
+    let tally = openRound.tallies.findLast((other) => other.counter === candidate || other.candidate === candidate);
     // A learner may have started counting before any vote named the value.
     if (tally === undefined && !isNode(candidate))
-      tally = findLast(openRound.tallies, (other) => other.candidate === '' && other.ballot.votes.length === 0);
+      tally = openRound.tallies.findLast((other) => other.candidate === '' && other.ballot.votes.length === 0);
     let ballot = openRound.ballots.get(candidate);
     if (ballot === undefined) openRound.ballots.set(candidate, (ballot = { candidate, votes: [] }));
     if (tally === undefined) tally = startTally(openRound, i, key, round, candidate, '', ballot);
@@ -121,8 +119,7 @@ export function createLedger(trace: Trace): Ledger {
     lastCount.set(trace.node[i]!, { tally, cause: trace.cause[i]! });
     if (!reached || tally.crossed >= 0) return;
     tally.crossed = i;
-    tally.previous = findLast(
-      recentQuorums,
+    tally.previous = recentQuorums.findLast(
       (other) => other.role === tally.role && (other.key !== key || areRivals(other, tally)),
     );
     recentQuorums.push(tally);
@@ -145,7 +142,7 @@ export function createLedger(trace: Trace): Ledger {
 
   /** Returns the tally that this count continues: the counter's own, or one whose votes no node has counted yet. */
   function tallyOf(openRound: Round, i: number, key: string, round: Plain, counter: string, have: number): Tally {
-    const existing = findLast(openRound.tallies, (other) => other.counter === counter);
+    const existing = openRound.tallies.findLast((other) => other.counter === counter);
     if (existing !== undefined) {
       const had = existing.counts[existing.counts.length - 1]?.have ?? 0;
       const isRestart = have < had || (have === had && deliveryOf(trace, i) < 0);
@@ -154,8 +151,7 @@ export function createLedger(trace: Trace): Ledger {
     const votedIn = (other: Tally): boolean =>
       other.ballot.votes.some(({ voter, granted }) => granted && voter === counter);
     const hasVoted = openRound.tallies.some((other) => votedIn(other));
-    const uncounted = findLast(
-      openRound.tallies,
+    const uncounted = openRound.tallies.findLast(
       (other) =>
         other.counter === '' &&
         (!hasVoted || other.candidate === counter || votedIn(other)) &&
@@ -236,9 +232,4 @@ export function createLedger(trace: Trace): Ledger {
   function isNode(name: string): boolean {
     return name !== '' && roleOf(name) !== undefined;
   }
-}
-
-function findLast<T>(list: readonly T[], matches: (item: T) => boolean): T | undefined {
-  for (let i = list.length - 1; i >= 0; i--) if (matches(list[i]!)) return list[i];
-  return undefined;
 }

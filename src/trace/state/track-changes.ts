@@ -4,6 +4,7 @@
  * transfer them without interpreting them. With them, a diagram of a million events finds the state at the top of any
  * window without scanning earlier events.
  */
+import { firstWhere } from '../../base/binary-search';
 import { KIND } from '../../kernel/event';
 import type { EventDetail, EventKind } from '../../kernel/event';
 import type { Trace, TraceHeader } from '../trace';
@@ -232,14 +233,7 @@ export function createChangeLists(nodeOf: (event: number) => number): ChangeList
       value: (k, index = 0) => values[(k * values.length) / events.length + index]!,
       text: (k, index = 0) => texts[textIndexes[(k * textIndexes.length) / events.length + index]!]!,
       at(event) {
-        let low = 0;
-        let high = events.length;
-        while (low < high) {
-          const middle = (low + high) >>> 1;
-          if (events[middle]! > event) high = middle;
-          else low = middle + 1;
-        }
-        return low - 1;
+        return firstWhere(0, events.length, (i) => events[i]! > event) - 1;
       },
     };
   }

@@ -1,7 +1,7 @@
 /** Span names, the critical path and the time table, also for incomplete and very large traces. */
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../../src/base/job';
 import { analyzeSpans } from '../../../src/formats/explain/analyze';
-import { drain } from '../../../src/formats/explain/drain';
 import { spanName } from '../../../src/formats/explain/span-name';
 import { compareWithTypical, listTraces } from '../../../src/formats/explain/trace-list';
 import { mapSpans } from '../../../src/formats/spans/map';
@@ -147,7 +147,7 @@ describe('clocks', () => {
       span('r/b', 40, 60, client),
       span('b/sb', secondStart, secondStart + 19.5, server),
     ];
-    return drain(mapSpans(spans, createTraceBuilder({ title: '' })));
+    return runToEnd(mapSpans(spans, createTraceBuilder({ title: '' })));
   };
 
   it('do not count as changed if a server span ends shortly after its response', () =>
@@ -172,7 +172,7 @@ describe('a list of traces', () => {
       span('c/s', 2, 9, { trace: 'late', kind: 'server', service: 'api' }),
     ];
     const failed = request('failed', 1, { attributes: { 'error.type': '500' } });
-    const listed = drain(listTraces([request('fast', 30), late, request('slow', 90), failed]));
+    const listed = runToEnd(listTraces([request('fast', 30), late, request('slow', 90), failed]));
     expect(listed.map(({ summary }) => summary.trace)).toEqual(['failed', 'late', 'slow', 'fast']);
   });
 
@@ -180,8 +180,8 @@ describe('a list of traces', () => {
     const own = request('own', 500);
     const unlike = [own, request('x', 1, { failed: true }), request('y', 1, { name: 'other' })];
     const typicalOf = (durations: number[]): string | undefined => {
-      const traces = drain(listTraces([...unlike, ...durations.map((ms) => request(`${ms}`, ms))]));
-      return drain(compareWithTypical(drain(analyzeSpans(own)), traces))?.other.trace;
+      const traces = runToEnd(listTraces([...unlike, ...durations.map((ms) => request(`${ms}`, ms))]));
+      return runToEnd(compareWithTypical(runToEnd(analyzeSpans(own)), traces))?.other.trace;
     };
     expect(
       [

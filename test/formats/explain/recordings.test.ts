@@ -1,8 +1,8 @@
 /** The analysis of traces that real SDKs recorded. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../../src/base/job';
 import { analyzeSpans } from '../../../src/formats/explain/analyze';
-import { drain } from '../../../src/formats/explain/drain';
 import { packExplained, unpackExplained } from '../../../src/formats/explain/packed';
 import { compareWithFile, findTrace } from '../../../src/formats/explain/span-file';
 import { compareWithTypical } from '../../../src/formats/explain/trace-list';
@@ -99,8 +99,8 @@ describe('the findings and the time table', () => {
 
 describe('comparisons', () => {
   it('subtracts the time table of another file', () => {
-    const slow = drain(analyzeSpans(spanFile(recorded('hotrod-slow.jaeger.json')).traces[0]!.spans));
-    const { time, medianOf } = drain(compareWithFile(slow, spanFile(recorded('hotrod.jaeger.json'))));
+    const slow = runToEnd(analyzeSpans(spanFile(recorded('hotrod-slow.jaeger.json')).traces[0]!.spans));
+    const { time, medianOf } = runToEnd(compareWithFile(slow, spanFile(recorded('hotrod.jaeger.json'))));
     expect([time[0]!.service, time[0]!.us / 1000, time[0]!.otherUs / 1000]).toEqual(['mysql', about(1425), about(291)]);
     expect(medianOf).toBeUndefined();
   });
@@ -111,7 +111,7 @@ describe('comparisons', () => {
       ['87f542e2', about(101), true],
       ['2d614c59', about(1088), false],
     ]);
-    const comparison = drain(compareWithTypical(drain(analyzeSpans(findTrace(file, '2D614C59')!)), file.traces))!;
+    const comparison = runToEnd(compareWithTypical(runToEnd(analyzeSpans(findTrace(file, '2D614C59')!)), file.traces))!;
     expect([comparison.other.us / 1000, comparison.medianOf, comparison.time[0]!.name]).toEqual([
       about(81),
       198,

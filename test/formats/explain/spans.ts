@@ -1,6 +1,6 @@
 /** Builds spans for tests, and reduces an analysis to the JSON of `faultline explain`. */
+import { runToEnd } from '../../../src/base/job';
 import { analyzeSpans } from '../../../src/formats/explain/analyze';
-import { drain } from '../../../src/formats/explain/drain';
 import { explanationJson } from '../../../src/formats/explain/json';
 import type { SpanFile, SpanReadOptions } from '../../../src/formats/spans/read';
 import type { Process, Span } from '../../../src/formats/spans/span';
@@ -44,7 +44,7 @@ export function explain(...spans: readonly Span[]): ReturnType<typeof explanatio
 }
 
 export function explainAll(spans: readonly Span[]): ReturnType<typeof explanationJson> {
-  return explanationJson(drain(analyzeSpans(spans)), spans, []);
+  return explanationJson(runToEnd(analyzeSpans(spans)), spans, []);
 }
 
 export function recorded(name: string): Uint8Array {

@@ -8,7 +8,7 @@ import { drawTimeline } from '../../../src/diagram/timeline/draw';
 import { FONT_PX, TIMELINE_LAYERS, rowAt } from '../../../src/diagram/timeline/frame';
 import type { TimelineFrame, TimelineLayers } from '../../../src/diagram/timeline/frame';
 import type { TimeRange } from '../../../src/diagram/timeline/idle-time';
-import { firstWhere } from '../../../src/diagram/timeline/search';
+import { firstWhere } from '../../../src/base/binary-search';
 import { MIN_BAR_PX } from '../../../src/diagram/timeline/time-scale';
 import type { Timeline } from '../../../src/diagram/timeline/timeline';
 import type { SpanSelection } from '../../../src/trace/explain/selection';

@@ -1,4 +1,5 @@
 /** Navigation in a trace: the target of each move, and how the current step is found again after an edit. */
+import { firstWhere } from '../../../src/base/binary-search';
 import { ORIGIN } from '../../../src/trace/compare/merged';
 import { eventOfRow, isHidden, nearestVisible, rowCount, rowsBefore } from '../../../src/diagram/layout/rows';
 import type { Rows } from '../../../src/diagram/layout/rows';
@@ -237,14 +238,7 @@ function hasKindAndLabel(columns: ViewColumns, i: number, kind: number, label: n
  * simultaneous events.
  */
 function lastNotAfter(columns: ViewColumns, tUs: number, index: number): number {
-  let low = 0;
-  let high = columns.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (columns.t[middle]! <= tUs) low = middle + 1;
-    else high = middle;
-  }
-  const last = low - 1;
+  const last = firstWhere(0, columns.length, (i) => columns.t[i]! > tUs) - 1;
   if (index < last && columns.t[index] === tUs) return index;
   return last;
 }

@@ -1,4 +1,5 @@
 /** Three strategies that map keys to nodes. They are pure functions, so moves can be counted without a simulation. */
+import { firstWhere } from '../../../base/binary-search';
 import { hashOf } from '../../parts/hash';
 
 /** Number of positions on the ring: 2³². */
@@ -20,14 +21,8 @@ export function ringOf(nodes: readonly string[], virtualNodes: number): Ring {
 
 /** Returns the owner of the first virtual node clockwise from a hash. */
 function ownerOnRing({ at, node }: Ring, hash: number): string {
-  let low = 0;
-  let high = at.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (at[middle]! < hash) low = middle + 1;
-    else high = middle;
-  }
-  return node[low % node.length]!;
+  const next = firstWhere(0, at.length, (i) => at[i]! >= hash);
+  return node[next % node.length]!;
 }
 
 /** Returns the fraction of the ring that each node owns. */

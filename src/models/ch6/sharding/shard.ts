@@ -1,6 +1,7 @@
 /**
  * A shard serves one request at a time, in order of arrival. With range sharding it splits ranges that grow too large.
  */
+import { firstWhere } from '../../../base/binary-search';
 import { appended, spliced, withoutFirst } from '../../../base/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { parsePairs } from '../../parts/pairs';
@@ -169,13 +170,7 @@ function onTaken(ctx: ShardContext, { number }: Messages['Taken']): void {
 
 /** Returns the index of the first row whose key is at least `key`. */
 function lowerBound(rows: readonly Row[], key: string): number {
-  let [low, high] = [0, rows.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (rows[middle]!.key < key) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(0, rows.length, (i) => rows[i]!.key >= key);
 }
 
 export function parseRows(data: string): readonly Row[] {

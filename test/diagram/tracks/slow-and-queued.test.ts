@@ -1,17 +1,17 @@
 /** Tests the tracks for slowdowns and queues, and the position of partitions between lanes. */
 import { describe, expect, it } from 'vitest';
-import { partitionGaps } from '../../src/diagram/layout/partitions';
-import { laneOrder } from '../../src/diagram/layout/lane-order';
-import { layoutLanes } from '../../src/diagram/layout/lanes';
-import { trackSegments } from '../../src/diagram/layout/pieces';
-import { CHANGES } from '../../src/diagram/tracks/all';
-import { createChangeLists, createChangeReader, concatChanges, changeAt } from '../../src/trace/state/track-changes';
-import { createGlyphScanner } from '../../src/trace/labels/used-glyphs';
-import { slowFactorOf } from '../../src/trace/legacy-facts';
-import { traceOf } from '../../src/trace/trace';
-import type { Trace } from '../../src/trace/trace';
-import { EVERY_KIND, traceOfSteps } from './traces';
-import type { Step } from './traces';
+import { partitionGaps } from '../../../src/diagram/layout/partitions';
+import { laneOrder } from '../../../src/diagram/layout/lane-order';
+import { layoutLanes } from '../../../src/diagram/layout/lanes';
+import { trackSegments } from '../../../src/diagram/layout/pieces';
+import { CHANGES } from '../../../src/diagram/tracks/all';
+import { createChangeLists, createChangeReader, concatChanges, changeAt } from '../../../src/trace/state/track-changes';
+import { createGlyphScanner } from '../../../src/trace/labels/used-glyphs';
+import { slowFactorOf } from '../../../src/trace/legacy-facts';
+import { traceOf } from '../../../src/trace/trace';
+import type { Trace } from '../../../src/trace/trace';
+import { EVERY_KIND, traceOfSteps } from '../../trace/traces';
+import type { Step } from '../../trace/traces';
 
 function tracksOf(trace: Trace, chunkSize = Infinity) {
   const reader = createChangeReader(trace, CHANGES);
@@ -132,7 +132,7 @@ describe('partition gaps', () => {
 it('the legend lists only the glyphs that the trace uses', () => {
   const trace = traceOfSteps(EVERY_KIND);
   const reader = createGlyphScanner(trace);
-  while (!reader.step(3));
+  while (!reader.advance(3));
   expect([...reader.glyphs]).toEqual(
     expect.arrayContaining([
       'send',

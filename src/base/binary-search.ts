@@ -1,3 +1,5 @@
+/** Binary search. */
+
 /** Returns the first index in [from, to) for which a monotonic predicate holds, or `to`. */
 export function firstWhere(from: number, to: number, holds: (index: number) => boolean): number {
   let [low, high] = [from, to];

@@ -1,4 +1,5 @@
 /** A min-heap of entries, ordered by time, then by rank, then by insertion order. */
+import { grown } from './collections';
 
 export interface Heap {
   readonly size: number;
@@ -70,14 +71,9 @@ export function createHeap(): Heap {
 
   function grow(): void {
     capacity *= 2;
-    times = copied(times, new Float64Array(capacity));
-    ranks = copied(ranks, new Float64Array(capacity));
-    sequences = copied(sequences, new Float64Array(capacity));
-    entries = copied(entries, new Int32Array(capacity));
+    times = grown(times, capacity);
+    ranks = grown(ranks, capacity);
+    sequences = grown(sequences, capacity);
+    entries = grown(entries, capacity);
   }
-}
-
-function copied<A extends { set(from: A): void }>(from: A, into: A): A {
-  into.set(from);
-  return into;
 }

@@ -1,0 +1,17 @@
+/** Growing typed arrays and maps of lists. */
+
+type NumberArray = Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array;
+
+/** Returns a longer copy of a typed array. The new elements are zero. */
+export function grown<A extends NumberArray>(array: A, length = array.length * 2): A {
+  const copy = new (array.constructor as new (length: number) => A)(length);
+  copy.set(array);
+  return copy;
+}
+
+/** Appends an item to the list of a key. */
+export function addTo<K, V>(lists: Map<K, V[]>, key: K, item: V): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}
