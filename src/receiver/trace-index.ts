@@ -1,7 +1,7 @@
 /** Summarizes the buffered traces, ranks them worst first, and answers the queries of the lists. */
 import { runToEnd } from '../base/job';
-import { analyzeSpans } from '../formats/explain/analyze';
-import { summarizeTrace, worstFirst } from '../formats/explain/trace-list';
+import { analyzeSpans } from '../explain/analysis/analyze';
+import { summarizeTrace, worstFirst } from '../explain/analysis/trace-list';
 import type { Origin, Span } from '../formats/spans/span';
 import { rootOf } from '../formats/spans/trace-groups';
 import type { ListQuery, ReceivedTrace, TraceChoices, TracePage, TraceTimes } from './receiving';

@@ -1,11 +1,11 @@
 /** Derives the status that the lists show for a trace from the findings of its analysis. */
 import { runToEnd } from '../base/job';
-import { analyzeSpans } from '../formats/explain/analyze';
-import { hasFailed } from '../formats/explain/span-error';
+import { analyzeSpans } from '../explain/analysis/analyze';
+import { hasFailed } from '../formats/spans/span-error';
 import { isConnectionLost } from '../formats/spans/outcome';
 import type { Span } from '../formats/spans/span';
-import { SPAN_FLAG } from '../trace/explain/explanation';
-import type { TraceSummary } from '../trace/explain/explanation';
+import { SPAN_FLAG } from '../explain/result/explanation';
+import type { TraceSummary } from '../explain/result/explanation';
 import type { TraceStatus } from './receiving';
 
 /** Returns the most severe status, or undefined if no span failed. */

@@ -2,8 +2,8 @@
  * The story of a trace that was recorded as spans: roots, server and consumer spans, calls, queue messages, and the
  * spans in which a failure begins. It omits other inner spans and all logs.
  */
-import { SPAN_FLAG, SPAN_ROLE } from './explain/explanation';
-import type { Explanation } from './explain/explanation';
+import { SPAN_FLAG, SPAN_ROLE } from '../explain/result/explanation';
+import type { Explanation } from '../explain/result/explanation';
 import { KIND } from './trace';
 import type { Columns } from './trace';
 

@@ -1,7 +1,7 @@
 /** The selected spans of a span trace. The selection is saved in the view state, and lasts until the next step. */
-import type { Explanation } from '../../src/trace/explain/explanation';
-import { findingSelection, initialSelection, rowSelection } from '../../src/trace/explain/selection';
-import type { SpanSelection } from '../../src/trace/explain/selection';
+import type { Explanation } from '../../src/explain/result/explanation';
+import { findingSelection, initialSelection, rowSelection } from '../../src/explain/result/selection';
+import type { SpanSelection } from '../../src/explain/result/selection';
 import type { CurrentStep } from './steps/current-step';
 import type { StoreState } from './store-state';
 import { DEFAULT_VIEW } from './view-state';

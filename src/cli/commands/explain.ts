@@ -1,11 +1,11 @@
 /** `faultline explain`: prints the findings and the time table of a trace that was recorded as spans. */
 import { runToEnd } from '../../base/job';
-import { analyzeSpans } from '../../formats/explain/analyze';
-import { explanationJson } from '../../formats/explain/json';
-import { compareWithFile, findTrace } from '../../formats/explain/span-file';
-import { compareWithTypical } from '../../formats/explain/trace-list';
+import { analyzeSpans } from '../../explain/analysis/analyze';
+import { explanationJson } from '../../explain/analysis/json';
+import { compareWithFile, findTrace } from '../../explain/analysis/span-file';
+import { compareWithTypical } from '../../explain/analysis/trace-list';
 import type { SpanFile, SpanReadOptions } from '../../formats/spans/read';
-import { reportLines } from '../../trace/explain/report';
+import { reportLines } from '../../explain/result/report';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { findInput, isScenario } from '../input';

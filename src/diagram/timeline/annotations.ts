@@ -1,8 +1,8 @@
 /** What the findings add to a timeline: brackets for repeated calls, attempt numbers, errors and late responses. */
 import { grouped } from '../../base/count';
-import { formatDuration } from '../../trace/explain/duration';
-import { SPAN_FLAG } from '../../trace/explain/explanation';
-import type { Explanation, FailureFinding, RepeatedFinding } from '../../trace/explain/explanation';
+import { formatDuration } from '../../explain/result/duration';
+import { SPAN_FLAG } from '../../explain/result/explanation';
+import type { Explanation, FailureFinding, RepeatedFinding } from '../../explain/result/explanation';
 import { oneLine } from '../../trace/labels/text';
 import { SENDS, SLICE, barOfSpan, hasOwnBar } from './bars';
 import type { Bars } from './bars';

@@ -1,6 +1,6 @@
 /** The messages of a timeline as arrows between bars, with an index of the time that they cover. */
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
-import type { Explanation } from '../../trace/explain/explanation';
+import { SPAN_FLAG, SPAN_ROLE } from '../../explain/result/explanation';
+import type { Explanation } from '../../explain/result/explanation';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { SLICE, barOnLane } from './bars';

@@ -2,7 +2,7 @@
  * Finds the idle periods that compressed time removes: long intervals in which no bar or arrow starts or ends. The time
  * of a leaf bar, such as a slow query, is work and is never removed.
  */
-import type { SpanTable } from '../../trace/explain/explanation';
+import type { SpanTable } from '../../explain/result/explanation';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import type { Bars } from './bars';

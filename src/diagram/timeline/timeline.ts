@@ -3,8 +3,8 @@
  * the zoom, and it is built once, in slices.
  */
 import { countText, grouped } from '../../base/count';
-import { SPAN_FLAG } from '../../trace/explain/explanation';
-import type { Explanation } from '../../trace/explain/explanation';
+import { SPAN_FLAG } from '../../explain/result/explanation';
+import type { Explanation } from '../../explain/result/explanation';
 import { hasMessages } from '../../trace/span-story';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';

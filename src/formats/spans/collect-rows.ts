@@ -1,7 +1,7 @@
 /** Creates an unordered row for each event of the spans, messages, logs and pauses, and links it to its cause. */
 import { KIND } from '../../trace/trace';
 import type { PlainObject } from '../../trace/trace';
-import { logText } from '../explain/span-error';
+import { logText } from './span-error';
 import type { Lanes } from './lanes';
 import type { Messages } from './messages';
 import { createRows } from './rows';

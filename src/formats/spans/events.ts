@@ -2,8 +2,8 @@
 import type { TraceBuilder } from '../../trace/builder';
 import { KIND } from '../../trace/trace';
 import type { EventDetail } from '../../trace/trace';
-import type { SpanEvents } from '../explain/analyze';
-import { indexSpanEvents } from '../explain/span-events';
+import type { SpanEvents } from '../../explain/analysis/analyze';
+import { indexSpanEvents } from '../../explain/analysis/span-events';
 import { enforceCausalTimes } from './causal-times';
 import type { TimeAdjustments } from './causal-times';
 import { collectRows } from './collect-rows';

@@ -1,6 +1,6 @@
 /** A message derived from spans, its labels, and the state shared by the functions that derive messages. */
-import { errorText } from '../explain/span-error';
-import { spanName } from '../explain/span-name';
+import { errorText } from './span-error';
+import { spanName } from './span-name';
 import { httpStatus, rpcStatus, textOf } from './attributes';
 import type { Lanes } from './lanes';
 import type { Span } from './span';

@@ -3,9 +3,9 @@
  */
 import { countText, grouped } from '../../base/count';
 import type { Problem } from '../../base/problem';
-import { traceLabel } from '../../trace/explain/text';
-import { listTraces } from '../explain/trace-list';
-import type { ListedTrace } from '../explain/trace-list';
+import { traceLabel } from '../../explain/result/text';
+import { listTraces } from '../../explain/analysis/trace-list';
+import type { ListedTrace } from '../../explain/analysis/trace-list';
 import type { ReadOptions, TraceReader } from '../format';
 import type { JsonStream } from '../io/json-stream';
 import { createReader } from '../io/reader';

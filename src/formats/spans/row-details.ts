@@ -1,7 +1,7 @@
 /** Builds the event details of rows on demand. */
 import { KIND } from '../../trace/trace';
 import type { PlainObject } from '../../trace/trace';
-import { errorText, hasFailed } from '../explain/span-error';
+import { errorText, hasFailed } from './span-error';
 import type { Lanes } from './lanes';
 import type { Messages } from './messages';
 import type { Span } from './span';

@@ -12,9 +12,9 @@ import { opensCompressed, timeScaleOf } from '../../diagram/timeline/time-scale'
 import type { TimeScale } from '../../diagram/timeline/time-scale';
 import { CRITICAL_PATH_LEGEND, buildTimeline, omittedText, overlapText } from '../../diagram/timeline/timeline';
 import type { Timeline } from '../../diagram/timeline/timeline';
-import { formatDuration } from '../../trace/explain/duration';
-import { explainedOf } from '../../trace/explain/explained';
-import type { Explanation } from '../../trace/explain/explanation';
+import { formatDuration } from '../../explain/result/duration';
+import { explainedOf } from '../../explain/result/explained';
+import type { Explanation } from '../../explain/result/explanation';
 import { describeWithNode } from '../../trace/labels/describe';
 import { oneLine } from '../../trace/labels/text';
 import { omittedBySpanStory } from '../../trace/span-story';

@@ -1,7 +1,7 @@
 /** The feed of the live diagram. The receiver builds the trace in its own thread. Independent of VS Code. */
-import { unpackExplained } from '../../formats/explain/packed';
-import { attachExplained } from '../../trace/explain/explained';
-import type { TraceSummary } from '../../trace/explain/explanation';
+import { unpackExplained } from '../../explain/analysis/packed';
+import { attachExplained } from '../../explain/result/explained';
+import type { TraceSummary } from '../../explain/result/explanation';
 import type { EventDetail, Trace } from '../../trace/trace';
 import type { DocumentInfo } from '../../rpc/messages';
 import type {

@@ -1,7 +1,7 @@
 /** “Copy as Markdown” for a trace with spans. */
 import { env, window } from 'vscode';
-import { explainedOf } from '../../trace/explain/explained';
-import { reportMarkdown } from '../../trace/explain/report';
+import { explainedOf } from '../../explain/result/explained';
+import { reportMarkdown } from '../../explain/result/report';
 import type { View } from '../view/views';
 
 /** Copies the report, followed by `footer`. Resolves to the text, or to undefined if the view has no explanation. */

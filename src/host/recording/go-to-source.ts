@@ -1,8 +1,8 @@
 /** Navigates from an event to its source line: in a user-written protocol, or as recorded in its span. */
 import { Range, Uri, ViewColumn, window, workspace } from 'vscode';
 import type { PlainObject, Trace } from '../../trace/trace';
-import { explainedOf } from '../../trace/explain/explained';
-import { spanSource } from '../../trace/explain/span-source';
+import { explainedOf } from '../../explain/result/explained';
+import { spanSource } from '../../explain/result/span-source';
 import { sourceOf } from '../../trace/source-location';
 import type { SourceLocation } from '../../trace/source-location';
 import { goToLineOfEvent } from '../code/go-to-code';

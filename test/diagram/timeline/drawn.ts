@@ -13,7 +13,7 @@ import type { Timeline } from '../../../src/diagram/timeline/timeline';
 import { mapSpans } from '../../../src/formats/spans/map';
 import type { Process, Span } from '../../../src/formats/spans/span';
 import { createTraceBuilder } from '../../../src/trace/builder';
-import { explainedOf } from '../../../src/trace/explain/explained';
+import { explainedOf } from '../../../src/explain/result/explained';
 import type { Trace } from '../../../src/trace/trace';
 import { fixture, open } from '../../formats/drawn';
 

@@ -1,7 +1,7 @@
 /** The side area of a span trace: the findings, the time table, and the selected span. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { Explanation, TimeComparison } from '../../../src/trace/explain/explanation';
+import type { Explanation, TimeComparison } from '../../../src/explain/result/explanation';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { findingsSection } from './findings';

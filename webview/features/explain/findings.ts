@@ -1,10 +1,10 @@
 /** The list of findings. Each selects its spans, and links to a chapter note and a scenario. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { Explanation, Finding } from '../../../src/trace/explain/explanation';
-import { LESSONS } from '../../../src/trace/explain/lessons';
-import { findingSelection } from '../../../src/trace/explain/selection';
-import { NO_FINDINGS, findingPhrase } from '../../../src/trace/explain/text';
+import type { Explanation, Finding } from '../../../src/explain/result/explanation';
+import { LESSONS } from '../../../src/explain/result/lessons';
+import { findingSelection } from '../../../src/explain/result/selection';
+import { NO_FINDINGS, findingPhrase } from '../../../src/explain/result/text';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { icon } from '../../ui/icon';

@@ -2,9 +2,9 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countText } from '../../../src/base/count';
-import { formatDuration } from '../../../src/trace/explain/duration';
-import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../../../src/trace/explain/explanation';
-import { rowSelection } from '../../../src/trace/explain/selection';
+import { formatDuration } from '../../../src/explain/result/duration';
+import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../../../src/explain/result/explanation';
+import { rowSelection } from '../../../src/explain/result/selection';
 import {
   NO_DURATION,
   comparedText,
@@ -15,7 +15,7 @@ import {
   rowName,
   shareText,
   shortName,
-} from '../../../src/trace/explain/text';
+} from '../../../src/explain/result/text';
 import type { Store } from '../../store/store';
 import type { Limits } from './limits';
 

@@ -1,9 +1,9 @@
 /** The title of a span trace: the root span, its duration and outcome, and the size of the trace. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration } from '../../../src/trace/explain/duration';
-import type { Explanation } from '../../../src/trace/explain/explanation';
-import { qualifiedName, titleFacts } from '../../../src/trace/explain/text';
+import { formatDuration } from '../../../src/explain/result/duration';
+import type { Explanation } from '../../../src/explain/result/explanation';
+import { qualifiedName, titleFacts } from '../../../src/explain/result/text';
 import { icon } from '../../ui/icon';
 
 export function explanationTitle(explanation: Explanation): TemplateResult {

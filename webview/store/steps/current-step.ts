@@ -3,7 +3,7 @@
  * the selected event while the run loads.
  */
 import { nearestVisible } from '../../../src/diagram/layout/rows';
-import type { SpanSelection } from '../../../src/trace/explain/selection';
+import type { SpanSelection } from '../../../src/explain/result/selection';
 import type { VisibilityController } from '../visibility/hidden';
 import {
   eventOfMoment,

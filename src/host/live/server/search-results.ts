@@ -1,5 +1,5 @@
 /** Converts the search responses of Jaeger and Tempo to list entries. Each parser returns undefined for another API. */
-import { summarizeTrace, worstFirst } from '../../../formats/explain/trace-list';
+import { summarizeTrace, worstFirst } from '../../../explain/analysis/trace-list';
 import { createJsonStream } from '../../../formats/io/json-stream';
 import { otlpSpans, resourcesOf } from '../../../formats/otlp/json';
 import { asJsonObject, listOf, numberOf, stringOf } from '../../../formats/plain';
@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../formats/plain';
 import { createOrigin } from '../../../formats/spans/span';
 import type { Span } from '../../../formats/spans/span';
 import { rootOf } from '../../../formats/spans/trace-groups';
-import type { TraceSummary } from '../../../trace/explain/explanation';
+import type { TraceSummary } from '../../../explain/result/explanation';
 import { inSlices } from '../../slices';
 
 /** `spans` is 0 if the server does not report it. */

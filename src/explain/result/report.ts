@@ -1,6 +1,6 @@
 /** An explanation as a report in plain text or Markdown. */
 import { countText } from '../../base/count';
-import { oneLine } from '../labels/text';
+import { oneLine } from '../../trace/labels/text';
 import { formatDuration } from './duration';
 import type { Explanation } from './explanation';
 import {

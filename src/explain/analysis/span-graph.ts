@@ -1,11 +1,11 @@
 /** The spans of a trace as a forest in columns, with corrected times, normalized names and flags. */
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
-import type { LinkedSpans } from '../spans/link-spans';
-import type { Process, Span } from '../spans/span';
-import { rootOf } from '../spans/trace-groups';
+import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
+import type { LinkedSpans } from '../../formats/spans/link-spans';
+import type { Process, Span } from '../../formats/spans/span';
+import { rootOf } from '../../formats/spans/trace-groups';
 import { SLICE, inRanges } from '../../base/job';
-import { hasFailed } from './span-error';
-import { httpName, normalizeQuery, queryOf } from './span-name';
+import { hasFailed } from '../../formats/spans/span-error';
+import { httpName, normalizeQuery, queryOf } from '../../formats/spans/span-name';
 
 export interface SpanGraph {
   readonly spans: readonly Span[];

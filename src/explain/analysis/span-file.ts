@@ -1,7 +1,7 @@
 /** Selects and analyzes the traces of a file with spans. */
-import type { Explanation, TimeComparison } from '../../trace/explain/explanation';
-import type { SpanFile } from '../spans/read';
-import type { Span } from '../spans/span';
+import type { Explanation, TimeComparison } from '../result/explanation';
+import type { SpanFile } from '../../formats/spans/read';
+import type { Span } from '../../formats/spans/span';
 import { analyzeSpans } from './analyze';
 import { compareTimes, medianTrace, similarTraces } from './trace-list';
 

@@ -1,7 +1,7 @@
 /** The error of a failed span, and the text of its log lines. */
-import { errorLine } from '../../trace/explain/text';
+import { errorLine } from '../../explain/result/text';
 import type { Plain, PlainObject } from '../../trace/trace';
-import type { Span, SpanNote } from '../spans/span';
+import type { Span, SpanNote } from './span';
 
 export interface SpanError {
   readonly type: string | undefined;

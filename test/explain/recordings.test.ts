@@ -1,27 +1,27 @@
 /** The analysis of traces that real SDKs recorded. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../../src/base/job';
-import { analyzeSpans } from '../../../src/formats/explain/analyze';
-import { packExplained, unpackExplained } from '../../../src/formats/explain/packed';
-import { compareWithFile, findTrace } from '../../../src/formats/explain/span-file';
-import { compareWithTypical } from '../../../src/formats/explain/trace-list';
-import { detectReader } from '../../../src/host/recording/trace-run';
-import { readAll } from '../../../src/formats/format';
-import { explanationChunk, fetchExplanation, packExplanation } from '../../../src/rpc/packed-explanation';
-import { explainedOf } from '../../../src/trace/explain/explained';
-import { spanSource } from '../../../src/trace/explain/span-source';
-import { createQueryMatcher } from '../../../src/trace/find/match';
-import { parseQuery } from '../../../src/trace/find/parse';
-import { describeWithNode } from '../../../src/trace/labels/describe';
-import { KIND } from '../../../src/trace/trace';
-import type { Trace } from '../../../src/trace/trace';
-import { open } from '../drawn';
+import { runToEnd } from '../../src/base/job';
+import { analyzeSpans } from '../../src/explain/analysis/analyze';
+import { packExplained, unpackExplained } from '../../src/explain/analysis/packed';
+import { compareWithFile, findTrace } from '../../src/explain/analysis/span-file';
+import { compareWithTypical } from '../../src/explain/analysis/trace-list';
+import { detectReader } from '../../src/host/recording/trace-run';
+import { readAll } from '../../src/formats/format';
+import { explanationChunk, fetchExplanation, packExplanation } from '../../src/rpc/packed-explanation';
+import { explainedOf } from '../../src/explain/result/explained';
+import { spanSource } from '../../src/explain/result/span-source';
+import { createQueryMatcher } from '../../src/trace/find/match';
+import { parseQuery } from '../../src/trace/find/parse';
+import { describeWithNode } from '../../src/trace/labels/describe';
+import { KIND } from '../../src/trace/trace';
+import type { Trace } from '../../src/trace/trace';
+import { open } from '../formats/drawn';
 import { explainAll, recorded, spanFile } from './spans';
 
 const CUSTOMER = 'mysql SELECT * FROM customer WHERE customer_id=?';
 const ITEMS = 'SELECT * FROM items WHERE order_id = ?';
-const JAEGER_UI = new URL('../../../../shared/data/otlp/jaeger-ui/getTrace-response.json', import.meta.url);
+const JAEGER_UI = new URL('../../../shared/data/otlp/jaeger-ui/getTrace-response.json', import.meta.url);
 
 const about = (ms: number): unknown => expect.closeTo(ms, 0);
 const hotrod = (calls: number, failures: number, service = 'redis') => [

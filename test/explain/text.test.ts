@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { analyzeSpans } from '../../src/formats/explain/analyze';
+import { analyzeSpans } from '../../src/explain/analysis/analyze';
 import { linkedScenarioPaths, pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
-import { formatDuration } from '../../src/trace/explain/duration';
-import { LESSONS } from '../../src/trace/explain/lessons';
-import { reportMarkdown } from '../../src/trace/explain/report';
-import { parseStack, throwSite } from '../../src/trace/explain/stack';
+import { formatDuration } from '../../src/explain/result/duration';
+import { LESSONS } from '../../src/explain/result/lessons';
+import { reportMarkdown } from '../../src/explain/result/report';
+import { parseStack, throwSite } from '../../src/explain/result/stack';
 import { root } from '../bundled';
-import { span } from '../formats/explain/spans';
+import { span } from './spans';
 
 it.each(Object.entries(LESSONS))(
   'links a finding of kind %s to a note and a scenario',

@@ -1,10 +1,10 @@
 /** Finds the spans in which failures begin, groups them, and identifies the group that made the request fail. */
 import { addTo } from '../../base/collections';
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
+import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
 import { hasSucceeded } from './calls';
 import type { Calls } from './calls';
 import { sortSpans } from './sort-spans';
-import type { SpanError } from './span-error';
+import type { SpanError } from '../../formats/spans/span-error';
 import { SLICE } from '../../base/job';
 import { TOLERANCE_NS } from './span-graph';
 import type { SpanGraph } from './span-graph';

@@ -1,14 +1,14 @@
 /** Lists of traces: their summaries, their order, and the comparison of a trace with another one. */
-import type { Explanation, TimeComparison, TraceSummary } from '../../trace/explain/explanation';
-import { linkSpans } from '../spans/link-spans';
-import type { LinkOptions } from '../spans/link-spans';
-import type { Span } from '../spans/span';
-import { rootOf } from '../spans/trace-groups';
+import type { Explanation, TimeComparison, TraceSummary } from '../result/explanation';
+import { linkSpans } from '../../formats/spans/link-spans';
+import type { LinkOptions } from '../../formats/spans/link-spans';
+import type { Span } from '../../formats/spans/span';
+import { rootOf } from '../../formats/spans/trace-groups';
 import { analyzeSpans, summaryOf } from './analyze';
 import { lateServersOf } from './late-responses';
-import { hasFailed } from './span-error';
+import { hasFailed } from '../../formats/spans/span-error';
 import { spanGraphOf } from './span-graph';
-import { spanName } from './span-name';
+import { spanName } from '../../formats/spans/span-name';
 import { subtractTimeTables } from './time-table';
 
 export interface ListedTrace {

@@ -1,14 +1,14 @@
 /** Analyzes the spans of one request: the critical path, the time table and the findings. */
-import type { Explained, SpanDetail } from '../../trace/explain/explained';
-import { SPAN_FLAG } from '../../trace/explain/explanation';
-import type { Explanation, TraceSummary } from '../../trace/explain/explanation';
-import { rpcStatus, textOf } from '../spans/attributes';
-import { linkSpans } from '../spans/link-spans';
-import type { LinkOptions, LinkedSpans } from '../spans/link-spans';
-import type { Span, SpanNote } from '../spans/span';
+import type { Explained, SpanDetail } from '../result/explained';
+import { SPAN_FLAG } from '../result/explanation';
+import type { Explanation, TraceSummary } from '../result/explanation';
+import { rpcStatus, textOf } from '../../formats/spans/attributes';
+import { linkSpans } from '../../formats/spans/link-spans';
+import type { LinkOptions, LinkedSpans } from '../../formats/spans/link-spans';
+import type { Span, SpanNote } from '../../formats/spans/span';
 import { criticalPathOf } from './critical-path';
 import { findingsOf } from './findings';
-import { errorText, logText, spanError } from './span-error';
+import { errorText, logText, spanError } from '../../formats/spans/span-error';
 import { spanGraphOf } from './span-graph';
 import type { SpanGraph } from './span-graph';
 import { timeTableOf } from './time-table';

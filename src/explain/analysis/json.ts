@@ -1,7 +1,7 @@
 /** An explanation in the JSON format of `faultline explain`. */
-import type { Explanation, Finding, TraceSummary } from '../../trace/explain/explanation';
-import { findingText } from '../../trace/explain/text';
-import type { Span } from '../spans/span';
+import type { Explanation, Finding, TraceSummary } from '../result/explanation';
+import { findingText } from '../result/text';
+import type { Span } from '../../formats/spans/span';
 
 /** `explanation` must have times relative to the root's start. `traces` are all traces of the file. */
 export function explanationJson(explanation: Explanation, spans: readonly Span[], traces: readonly TraceSummary[]) {

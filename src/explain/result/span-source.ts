@@ -1,7 +1,7 @@
 /** The stack trace and the source location of a span. */
-import { sourceOf } from '../source-location';
-import type { SourceLocation } from '../source-location';
-import type { PlainObject } from '../trace';
+import { sourceOf } from '../../trace/source-location';
+import type { SourceLocation } from '../../trace/source-location';
+import type { PlainObject } from '../../trace/trace';
 import type { SpanDetail } from './explained';
 import { throwSite } from './stack';
 

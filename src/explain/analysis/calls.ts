@@ -1,13 +1,13 @@
 /** Groups the calls of a trace, and finds the retries and the repeated calls among them. */
 import { addTo } from '../../base/collections';
 import { createHeap } from '../../base/heap';
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
-import { addressOf, textOf } from '../spans/attributes';
+import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
+import { addressOf, textOf } from '../../formats/spans/attributes';
 import { sortSpans } from './sort-spans';
 import { SLICE, inRanges } from '../../base/job';
 import { TOLERANCE_NS, nameKey } from './span-graph';
 import type { SpanGraph } from './span-graph';
-import { pathOf, urlPath } from './span-name';
+import { pathOf, urlPath } from '../../formats/spans/span-name';
 
 export interface Calls {
   /** The attempts of each retried call, in order. */

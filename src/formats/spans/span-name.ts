@@ -1,6 +1,6 @@
 /** Normalized span names. Calls that differ only in their arguments get the same name. */
-import { attribute, textOf } from '../spans/attributes';
-import type { Attributes, Span } from '../spans/span';
+import { attribute, textOf } from './attributes';
+import type { Attributes, Span } from './span';
 
 const TEXT = /'[^']*(?:''[^']*)*'/;
 /** Double quotes delimit an identifier in standard SQL, so they mark a text only after a comparison operator. */

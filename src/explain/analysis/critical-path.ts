@@ -2,8 +2,8 @@
  * Computes the critical path by walking back from the root's end. In each span the walk enters the child that ends
  * last, and continues from that child's start. Time between children is the span's own.
  */
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
-import type { CriticalPath } from '../../trace/explain/explanation';
+import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
+import type { CriticalPath } from '../result/explanation';
 import { sortSpans } from './sort-spans';
 import { SLICE, inRanges } from '../../base/job';
 import { TOLERANCE_NS } from './span-graph';

@@ -1,5 +1,5 @@
 /** Finds the source locations in the stack traces of common runtimes. */
-import type { SourceLocation } from '../source-location';
+import type { SourceLocation } from '../../trace/source-location';
 
 /** A line of a stack trace. `text.slice(frame.from, frame.to)` names the location. */
 export interface StackLine {

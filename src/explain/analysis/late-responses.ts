@@ -1,7 +1,7 @@
 /** Finds the server spans that succeeded after their caller had given up. */
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explain/explanation';
-import { textOf } from '../spans/attributes';
-import { outcomeOf } from '../spans/outcome';
+import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
+import { textOf } from '../../formats/spans/attributes';
+import { outcomeOf } from '../../formats/spans/outcome';
 import { hasSucceeded } from './calls';
 import type { Calls } from './calls';
 import { SLICE } from '../../base/job';

@@ -1,7 +1,7 @@
 /** An analysis as plain data, for the transfer between threads. Span details are parsed on demand. */
-import type { Explained, SpanDetail } from '../../trace/explain/explained';
-import type { Explanation } from '../../trace/explain/explanation';
-import { decodeUtf8, encodeUtf8 } from '../io/utf8';
+import type { Explained, SpanDetail } from '../result/explained';
+import type { Explanation } from '../result/explanation';
+import { decodeUtf8, encodeUtf8 } from '../../formats/io/utf8';
 
 export interface PackedExplained {
   readonly explanation: Explanation;

@@ -1,5 +1,5 @@
 /** The time table: the critical path summed by service and name. */
-import type { ComparedTimeRow, CriticalPath, TimeRow } from '../../trace/explain/explanation';
+import type { ComparedTimeRow, CriticalPath, TimeRow } from '../result/explanation';
 import { sortSpans } from './sort-spans';
 import { inRanges } from '../../base/job';
 import { nameKey } from './span-graph';

@@ -1,7 +1,7 @@
 /** Indexes the relation between spans and the events that were built from them. */
 import { KIND } from '../../trace/trace';
-import type { Message } from '../spans/message';
-import type { RowColumns } from '../spans/rows';
+import type { Message } from '../../formats/spans/message';
+import type { RowColumns } from '../../formats/spans/rows';
 import type { SpanEvents } from './analyze';
 import { inRanges } from '../../base/job';
 

@@ -1,5 +1,5 @@
 /** Associates a trace with the analysis of the spans that it was built from. */
-import type { PlainObject, Trace } from '../trace';
+import type { PlainObject, Trace } from '../../trace/trace';
 import type { Explanation, TraceSummary } from './explanation';
 
 export interface Explained {

@@ -1,11 +1,11 @@
 /** Builds the findings of a trace, in order of importance. */
-import { SPAN_FLAG } from '../../trace/explain/explanation';
-import type { Finding } from '../../trace/explain/explanation';
-import { peerOf } from '../spans/lanes';
+import { SPAN_FLAG } from '../result/explanation';
+import type { Finding } from '../result/explanation';
+import { peerOf } from '../../formats/spans/lanes';
 import { callsOf, hasSucceeded } from './calls';
 import { failuresOf } from './failures';
 import { duplicateDetector, lateServersOf } from './late-responses';
-import type { SpanError } from './span-error';
+import type { SpanError } from '../../formats/spans/span-error';
 import type { SpanGraph } from './span-graph';
 
 const SLICE = 2_000;

@@ -1,10 +1,10 @@
 /** Builds spans for tests, and reduces an analysis to the JSON of `faultline explain`. */
-import { runToEnd } from '../../../src/base/job';
-import { analyzeSpans } from '../../../src/formats/explain/analyze';
-import { explanationJson } from '../../../src/formats/explain/json';
-import type { SpanFile, SpanReadOptions } from '../../../src/formats/spans/read';
-import type { Process, Span } from '../../../src/formats/spans/span';
-import { fixture, open } from '../drawn';
+import { runToEnd } from '../../src/base/job';
+import { analyzeSpans } from '../../src/explain/analysis/analyze';
+import { explanationJson } from '../../src/explain/analysis/json';
+import type { SpanFile, SpanReadOptions } from '../../src/formats/spans/read';
+import type { Process, Span } from '../../src/formats/spans/span';
+import { fixture, open } from '../formats/drawn';
 
 export type SpanOptions = Partial<Span> & { readonly service?: string; readonly machine?: string };
 

@@ -1,6 +1,6 @@
 /** The wording of an explanation, shared by the view, the command line and the Markdown export. */
 import { countText, grouped } from '../../base/count';
-import { truncateText } from '../labels/text';
+import { truncateText } from '../../trace/labels/text';
 import { formatDuration } from './duration';
 import type { ComparedTimeRow, Explanation, Finding, TimeComparison, TimeRow, TraceSummary } from './explanation';
 
