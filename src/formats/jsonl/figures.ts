@@ -1,13 +1,31 @@
 /** Validates the entries of `show.figures` in a trace header. */
 import { isRecord } from '../../base/plain';
-import type { Figure } from '../../trace/trace';
+import type {
+  BarsFigure,
+  BoxesFigure,
+  BoxesRow,
+  CellsFigure,
+  CellsSource,
+  Figure,
+  PendingRequest,
+  PendingState,
+  RangesFigure,
+  SpreadFigure,
+} from '../../kernel/api/figures';
 
 type Check = (value: unknown) => boolean;
-type Shape = { readonly [member: string]: Check };
+/** A check for every member of `T`, so that a new member of a figure does not compile without one. */
+type Shape<T> = { readonly [K in keyof T]-?: Check };
+/** The record in an optional member, or in its list. */
+type Part<T> = T extends readonly (infer Item)[] ? Item : NonNullable<T>;
+/** The alternative of a union that has the member `K`. */
+type Variant<T, K extends string> = Extract<T, { readonly [Name in K]: unknown }>;
 
 const text: Check = (value) => typeof value === 'string';
 const number: Check = (value) => Number.isFinite(value);
 const count: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const fraction: Check = (value) => typeof value === 'number' && value >= 0 && value <= 1;
+const absent: Check = () => false;
 const on: Check = (value) => value === true;
 const off: Check = (value) => value === false;
 
@@ -23,27 +41,31 @@ function mapOf(check: Check): Check {
   return (value) => isRecord(value) && Object.values(value).every(check);
 }
 
-/** Accepts a record with all `required` members, any `optional` ones, and at least one of `anyOf`. */
-function record(required: Shape, optional: Shape = {}, anyOf: readonly string[] = []): Check {
-  const members = new Map(Object.entries({ ...required, ...optional }));
+/** Accepts a record that has only members of `T`: all that are `required`, and at least one of `anyOf`. */
+function record<T>(
+  shape: Shape<T>,
+  required: readonly (keyof T & string)[] = [],
+  anyOf: readonly (keyof T & string)[] = [],
+): Check {
+  const members = new Map<string, Check>(Object.entries(shape));
   return (value) =>
     isRecord(value) &&
-    Object.keys(required).every((name) => Object.hasOwn(value, name)) &&
+    required.every((name) => Object.hasOwn(value, name)) &&
     (anyOf.length === 0 || anyOf.some((name) => Object.hasOwn(value, name))) &&
     Object.entries(value).every(([name, member]) => members.get(name)?.(member) === true);
 }
 
 const texts = either(text, listOf(text));
-const HEAD: Shape = { is: text, title: text };
-const COMMON: Shape = {
-  caption: text,
+const HEAD = { is: text, title: text, caption: text };
+const COMMON = {
+  ...HEAD,
   role: texts,
   lane: off,
   story: off,
-  words: record({}, { safe: text, pending: text, lost: text }),
+  words: record<Part<BoxesFigure['words']>>({ safe: text, pending: text, lost: text }),
 };
-const ROW: Shape = { name: text, list: text, safe: either(text, off), pending: text, lost: text };
-const SOURCE: Shape = {
+const ROW: Shape<BoxesRow> = { name: text, list: text, safe: either(text, off), pending: text, lost: text };
+const SOURCE: Shape<CellsSource> = {
   role: texts,
   map: text,
   key: text,
@@ -53,63 +75,65 @@ const SOURCE: Shape = {
   order: text,
 };
 const pending = either(
-  record({}, { map: text, key: text, say: texts }, ['map', 'say']),
-  record({ sends: text, key: text }, { value: text, adds: on, from: text, until: listOf(text) }),
+  record<PendingState>({ map: text, key: text, say: texts }, [], ['map', 'say']),
+  record<PendingRequest>({ sends: text, key: text, value: text, adds: on, from: text, until: listOf(text) }, [
+    'sends',
+    'key',
+  ]),
 );
+const RANGES: Shape<RangesFigure> = {
+  ...COMMON,
+  members: text,
+  ring: listOf(record<Part<RangesFigure['ring']>>({ at: fraction, node: text }, ['at', 'node'])),
+  keys: listOf(record<Part<RangesFigure['keys']>>({ name: text, hash: count }, ['name', 'hash'])),
+  owners: text,
+  bounds: record<Part<RangesFigure['bounds']>>({ list: text, from: text, owner: text }, ['list', 'from', 'owner']),
+};
 
 const CHECKS: { readonly [K in Figure['is']]: Check } = {
-  boxes: record(
-    HEAD,
+  boxes: record<BoxesFigure>(
     {
       ...COMMON,
       ...ROW,
-      rows: listOf(record({}, ROW, ['list', 'pending'])),
+      rows: listOf(record<BoxesRow>(ROW, [], ['list', 'pending'])),
       files: on,
       link: on,
       say: texts,
       colour: text,
       first: count,
       queue: on,
-      marks: listOf(record({ field: text, word: text })),
+      marks: listOf(record<Part<BoxesFigure['marks']>>({ field: text, word: text }, ['field', 'word'])),
       completeOn: text,
-      carried: listOf(record({ sends: text, list: text })),
+      carried: listOf(record<Part<BoxesFigure['carried']>>({ sends: text, list: text }, ['sends', 'list'])),
     },
+    ['title'],
     ['list', 'pending', 'rows', 'files', 'link'],
   ),
-  cells: record(
-    HEAD,
+  cells: record<CellsFigure>(
     {
       ...COMMON,
       ...SOURCE,
-      also: listOf(record({}, SOURCE, ['map', 'fields'])),
+      also: listOf(record<CellsSource>(SOURCE, [], ['map', 'fields'])),
       truth: text,
       pending: either(pending, listOf(pending)),
       locks: either(
-        record({ role: texts, field: text }),
-        record({ sends: text, field: text }, { until: listOf(text) }),
+        record<Variant<CellsFigure['locks'], 'role'>>({ role: texts, field: text }, ['role', 'field']),
+        record<Variant<CellsFigure['locks'], 'sends'>>({ sends: text, field: text, until: listOf(text) }, [
+          'sends',
+          'field',
+        ]),
       ),
-      seen: record({ sends: text, map: text }),
+      seen: record<Part<CellsFigure['seen']>>({ sends: text, map: text }, ['sends', 'map']),
       strips: listOf(text),
     },
+    ['title'],
     ['map', 'fields'],
   ),
   ranges: either(
-    record(
-      { ...HEAD, members: text },
-      {
-        ...COMMON,
-        ring: listOf(record({ at: (at) => typeof at === 'number' && at >= 0 && at <= 1, node: text })),
-        keys: listOf(record({ name: text, hash: count })),
-      },
-      ['ring', 'keys'],
-    ),
-    record(HEAD, { ...COMMON, members: text, owners: text, bounds: record({ list: text, from: text, owner: text }) }, [
-      'owners',
-      'bounds',
-    ]),
+    record<RangesFigure>({ ...RANGES, owners: absent, bounds: absent }, ['title', 'members'], ['ring', 'keys']),
+    record<RangesFigure>({ ...RANGES, ring: absent, keys: absent }, ['title'], ['owners', 'bounds']),
   ),
-  bars: record(
-    HEAD,
+  bars: record<BarsFigure>(
     {
       ...COMMON,
       value: either(text, mapOf(text)),
@@ -122,15 +146,20 @@ const CHECKS: { readonly [K in Figure['is']]: Check } = {
       limit: either(number, text),
       limitWord: text,
     },
+    ['title'],
     ['value', 'operations'],
   ),
-  spread: record(
-    { ...HEAD, stat: text },
+  spread: record<SpreadFigure>(
     {
-      caption: text,
+      ...HEAD,
+      stat: text,
       runs: count,
-      variants: either(record({ param: text, values: Array.isArray }), record({ role: text, counts: listOf(count) })),
+      variants: either(
+        record<Variant<SpreadFigure['variants'], 'param'>>({ param: text, values: Array.isArray }, ['param', 'values']),
+        record<Variant<SpreadFigure['variants'], 'role'>>({ role: text, counts: listOf(count) }, ['role', 'counts']),
+      ),
     },
+    ['title', 'stat'],
   ),
 };
 
