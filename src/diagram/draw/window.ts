@@ -142,6 +142,7 @@ export function* drawInSlices(
     knowledge,
     labelRequests: [],
     obstacles: [],
+    rowSpaces: [],
     arrowInsets: new Map(),
     spots: [],
     strokes: [],

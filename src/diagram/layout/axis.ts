@@ -26,7 +26,7 @@ export interface Axis {
   readonly rows?: Rows | undefined;
   /** The rows of a story. Absent if each visible event has its own row. */
   readonly moments?: Moments | undefined;
-  /** Replaces `moments.offsets`, if rows have grown to make space for labels. */
+  /** Replaces `moments.offsets`, if rows have grown to make space for labels. An extra entry ends the last row. */
   readonly offsets?: readonly number[] | undefined;
   /** Returns the fold that contains an event. The fold's first visible event represents it; the others are hidden. */
   readonly foldOf?: ((event: number) => Fold | undefined) | undefined;
@@ -109,6 +109,7 @@ export function heightOf(axis: Axis): number {
   const { columns, rows } = axis;
   if (axis.spacing === 'even') {
     const count = drawnRowCount(axis);
+    if (axis.offsets?.[count] !== undefined) return axis.marginPx + yOfRow(axis, count) - axis.rowPx / 2;
     return axis.marginPx + (count === 0 ? axis.marginPx : yOfRow(axis, count - 1) + axis.rowPx / 2);
   }
   // End at the last visible event; the rest would be one long empty period.

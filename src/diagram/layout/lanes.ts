@@ -13,7 +13,7 @@ export interface Lanes {
   /** The custom lane order. Absent if all lanes are shown in trace order. */
   readonly order?: LaneOrder | undefined;
   /** Half the width of a lane that a figure widens to strips, or 0 for a line. */
-  readonly halfPx?: ((node: number) => number) | undefined;
+  readonly halfPx?: ((node: number, event?: number) => number) | undefined;
 }
 
 /** A user-defined order of the visible lanes. */
@@ -64,8 +64,9 @@ export function laneX(lanes: Lanes, node: number): number {
   return index >= 0 ? gutterPx + (index + 0.5) * lanePx : gutterPx + order.lanesBefore(node) * lanePx;
 }
 
-export function laneHalfPx({ halfPx }: Lanes, node: number): number {
-  return halfPx?.(node) ?? 0;
+/** Returns half the width of a lane in the row of an event or, without one, at its widest. */
+export function laneHalfPx({ halfPx }: Lanes, node: number, event?: number): number {
+  return halfPx?.(node, event) ?? 0;
 }
 
 /** Returns the edge of a node's lane that faces another node. Arrows start and end there. */

@@ -3,6 +3,7 @@ import { KIND } from '../../trace/trace';
 import type { Frame } from '../frame';
 import { yOfRow } from '../layout/axis';
 import type { Axis } from '../layout/axis';
+import { rowYs, withRowYs } from './row-space';
 
 /** Min distance from an arrow to the centre of a mark. */
 const CLEARANCE_PX = 10.5;
@@ -37,7 +38,7 @@ export function rowAbove(axis: Axis, y: number): number {
 
 /** `drawn` is the story on an axis with the same rows, which may be at other positions. */
 export function clearMarks(axis: Axis, drawn: Frame): Axis {
-  const ys = axis.moments!.all.map((_, row) => yOfRow(axis, row));
+  const ys = rowYs(axis);
   const yOf = ({ row, belowPx }: RowPoint): number => ys[row]! + belowPx;
   const passages = passagesOf(drawn);
   const fans = passages.filter(({ from, to, mark }) => to.row === from.row + 1 && mark.row <= to.row);
@@ -45,7 +46,7 @@ export function clearMarks(axis: Axis, drawn: Frame): Axis {
   let rounds = 0;
   while (rounds < MAX_ROUNDS && passages.filter((passage) => clear(passage, CLEARANCE_PX, MAX_GAP_ROWS)).length > 0)
     rounds++;
-  return spread + rounds === 0 ? axis : { ...axis, offsets: ys.map((y) => (y - axis.marginPx) / axis.rowPx) };
+  return spread + rounds === 0 ? axis : withRowYs(axis, ys);
 
   /** Returns true if it moved rows. */
   function clear({ from, to, mark, fraction, spanPx }: Passage, clearancePx: number, maxRows: number): boolean {

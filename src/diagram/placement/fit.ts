@@ -7,6 +7,7 @@ import { growRow, heightOf } from '../layout/axis';
 import type { Axis } from '../layout/axis';
 import { clearMarks, rowAbove } from './clear-marks';
 import type { Misfit } from './place';
+import { reserveRowSpaces } from './row-space';
 import { isShortStory } from './short-story';
 
 const GROWTH = 1.4;
@@ -78,7 +79,7 @@ function growRows(options: FitOptions): Axis {
       find: { active: false, filter: false, hits: { length: 0, at: () => -1, before: () => 0 }, isHit: () => false },
     });
   const first = draw(options.axis);
-  const cleared = clearMarks(options.axis, first.frame);
+  const cleared = clearMarks(reserveRowSpaces(options.axis, first.frame), first.frame);
   const start = cleared === options.axis ? first : draw(cleared);
   const { drawn, growths } = growUntilFit(start, draw);
   const unsolved = new Set(drawn.misfits.map(({ key }) => key));
