@@ -33,7 +33,17 @@ const ARROW = new RegExp(
   String.raw`(?:^|[\s|])\[?${NAME}\]?\s*(-->|->|→|=>|<--|<-|←|<=)\s*\[?${NAME}\]?(?:\s*[:,]?\s+(.*))?$`,
   'u',
 );
-const VERB = /\b(?:(?:re-?)?(sent|sends?|sending)|received?|receives|receiving|recv|got)\b/i;
+/** The verbs that state a message. A past form reports a fact, whereas another form may only announce an attempt. */
+const VERB_FORMS: { readonly [K in Phrase['kind']]: { readonly past: string[]; readonly other: string[] } } = {
+  send: { past: ['sent'], other: ['send', 'sends', 'sending'] },
+  deliver: { past: ['received', 'got'], other: ['receive', 'receives', 'receiving', 'recv'] },
+};
+const formsOf = (kind: Phrase['kind']): string => Object.values(VERB_FORMS[kind]).flat().join('|');
+/** Matches a verb. The group is set for a send. */
+const VERB = new RegExp(String.raw`\b(?:(?:re-?)?(${formsOf('send')})|${formsOf('deliver')})\b`, 'i');
+const PAST = new RegExp(`(?:${[...VERB_FORMS.send.past, ...VERB_FORMS.deliver.past].join('|')})$`, 'i');
+/** Matches a line that may have a message. It is cheap enough to search a long text. */
+export const MESSAGE_MARKER = new RegExp(String.raw`${VERB.source} [^\n]{0,200}?\b(?:to|from) \S|\w (?:->|→) \w`, 'gi');
 const VERBS = new RegExp(VERB.source, 'gi');
 const QUOTED_NAME = String.raw`(?:the\s+)?[/['"(<]?${NAME}[\]'")>]?`;
 const TO = new RegExp(String.raw`(?:\s[Ff]rom\s+${QUOTED_NAME})?\s(?:[Tt]o|TO):?\s+${QUOTED_NAME}`, 'u');
@@ -189,7 +199,7 @@ function furtherPeers(first: string, tail: string): string[] {
 }
 
 function isPast(verb: string): boolean {
-  return /(?:sent|received|got)$/i.test(verb);
+  return PAST.test(verb);
 }
 
 function isDenied(before: string, verb: string, after: string): boolean {

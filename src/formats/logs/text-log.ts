@@ -7,6 +7,7 @@ import { NO_REPORTS } from '../io/accounting';
 import type { ReadContext } from '../io/reader';
 import { createLogReader, firstItems, logFiles, logLines } from './log-lines';
 import type { LogLine } from './log-lines';
+import { MESSAGE_MARKER } from './message-patterns';
 import { textEvents } from './text-events';
 import type { TextEvents } from './text-events';
 import { traceTableLines } from './trace-table';
@@ -24,7 +25,7 @@ export const textLog: Format = {
   extensions: ['log', 'txt'],
   read: (options) => createLogReader('log', options, (text, context) => addTextLog(linesOf(text), context)),
   detect: ({ text, values }) => (values.length > 0 ? 0 : textLogLikelihood(linesOf(text))),
-  marker: /\b(?:sen[dt]|receiv)\w* [^\n]{0,200}?\b(?:to|from) \S|\w (?:->|→) \w/gi,
+  marker: MESSAGE_MARKER,
 };
 
 function linesOf(text: string): Iterable<LogLine> {

@@ -187,6 +187,7 @@ it('draws all lines even if their order contradicts the messages', () => {
 describe('detection', () => {
   it.each([
     ['log', '09:00:00.000 n1 loaded a segment of its log\n'.repeat(2000) + log(...PING)],
+    ['log', 'n1 loaded a segment of its log\n'.repeat(3000) + log('n1 got Ping from n2', 'n2 got Pong from n1')],
     [
       'field-log',
       'node=n1 msg="loaded a segment of its log"\n'.repeat(2000) +
