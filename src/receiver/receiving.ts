@@ -2,7 +2,7 @@
  * The interface between the extension host and the trace receiver. Types only, because the web host has no receiver.
  */
 import type { PackedExplained } from '../explain/analysis/packed';
-import type { Explanation, TraceSummary } from '../explain/result/explanation';
+import type { Explanation, TraceStatus, TraceSummary } from '../explain/result/explanation';
 import type { TraceHeader } from '../trace/trace';
 
 /** Requests from the host. The receiver runs in a worker thread, so that the editor stays responsive under any load. */
@@ -38,9 +38,6 @@ export type ReceiverEvent =
   | { readonly type: 'defect'; readonly message: string }
   /** The thread has ended, and its traces are lost. */
   | { readonly type: 'crashed'; readonly message: string };
-
-/** The most severe problem of a trace. Only `failed` means that the request as a whole failed. */
-export type TraceStatus = 'failed' | 'late' | 'lost' | 'retried' | 'errors';
 
 export interface ReceivedTrace extends TraceSummary {
   readonly status?: TraceStatus | undefined;

@@ -8,13 +8,13 @@ import { analyzeSpans } from '../../src/explain/analysis/analyze';
 import { linkedScenarioPaths, pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
 import { formatDuration } from '../../src/explain/result/duration';
-import { LESSONS } from '../../src/explain/result/lessons';
+import { FINDING_KINDS } from '../../src/explain/result/finding-kinds';
 import { reportMarkdown } from '../../src/explain/result/report';
 import { parseStack, throwSite } from '../../src/explain/result/stack';
 import { root } from '../bundled';
 import { span } from './spans';
 
-it.each(Object.entries(LESSONS))(
+it.each(Object.entries(FINDING_KINDS).map(([kind, { lesson }]) => [kind, lesson] as const))(
   'links a finding of kind %s to a note and a scenario',
   (_, { page, anchor, scenario }) => {
     const note = readPage(page, readFileSync(join(root, pathOfPage(page)), 'utf8'));

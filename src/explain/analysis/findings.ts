@@ -1,6 +1,7 @@
 /** Builds the findings of a trace, in order of importance. */
 import { SPAN_FLAG } from '../result/explanation';
 import type { Finding } from '../result/explanation';
+import { rankOf } from '../result/finding-kinds';
 import { peerOf } from '../../formats/spans/lanes';
 import { callsOf, hasSucceeded } from './calls';
 import { failuresOf } from './failures';
@@ -44,11 +45,6 @@ export function* findingsOf(graph: SpanGraph, errorOf: (span: number) => SpanErr
   for (const { spans, coveredNs, atOnce } of calls.repeated)
     if (add(Object.assign(base('repeated', spans, coveredNs), { atOnce }))) yield;
   return findings.sort((a, b) => rankOf(a) - rankOf(b) || b.us - a.us);
-}
-
-function rankOf(finding: Finding): number {
-  if (finding.kind === 'failure') return finding.fatal ? 0 : 3;
-  return finding.kind === 'late' ? 1 : 2;
 }
 
 /** Returns the two ends of a call. Other spans have neither. */

@@ -38,6 +38,9 @@ export interface TraceSummary {
   readonly late: boolean;
 }
 
+/** The most severe problem of a trace. Only `failed` means that the request as a whole failed. */
+export type TraceStatus = 'failed' | 'lost' | 'late' | 'retried' | 'errors';
+
 /** The spans in columns. A span's index is the `work` of its `begin` event minus 1. */
 export interface SpanTable {
   readonly length: number;

@@ -3,6 +3,7 @@ import { countText, grouped } from '../../base/count';
 import { truncateText } from '../../trace/labels/text';
 import { formatDuration } from './duration';
 import type { ComparedTimeRow, Explanation, Finding, TimeComparison, TimeRow, TraceSummary } from './explanation';
+import { FINDING_KINDS } from './finding-kinds';
 
 /** A finding as a sentence around the name of its spans. */
 export interface FindingPhrase {
@@ -20,7 +21,8 @@ export interface MainRows {
   readonly othersUs: number;
 }
 
-export const NO_FINDINGS = 'No findings: no failures, late responses, retries or repeated calls.';
+const PLURALS = Object.values(FINDING_KINDS).map(({ plural }) => plural);
+export const NO_FINDINGS = `No findings: no ${PLURALS.slice(0, -1).join(', ')} or ${PLURALS.at(-1)}.`;
 export const NO_DURATION = 'The root span has no duration.';
 const MAX_NAME_CHARS = 120;
 const MAX_LABEL_NAME_CHARS = 60;

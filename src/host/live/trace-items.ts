@@ -1,6 +1,7 @@
 /** The texts of a trace in the lists of received traces and of a server's traces. Independent of VS Code. */
 import { countText } from '../../base/count';
-import type { ReceivedTrace, TraceStatus } from '../../receiver/receiving';
+import type { ReceivedTrace } from '../../receiver/receiving';
+import type { TraceStatus } from '../../explain/result/explanation';
 import { formatDuration } from '../../explain/result/duration';
 
 /** `failedSpans` is set if only the number of failed spans is known. `spans` is 0 if it is unknown. */

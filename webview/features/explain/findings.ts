@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Explanation, Finding } from '../../../src/explain/result/explanation';
-import { LESSONS } from '../../../src/explain/result/lessons';
+import { FINDING_KINDS } from '../../../src/explain/result/finding-kinds';
 import { findingSelection } from '../../../src/explain/result/selection';
 import { NO_FINDINGS, findingPhrase } from '../../../src/explain/result/text';
 import type { Store } from '../../store/store';
@@ -11,12 +11,6 @@ import { icon } from '../../ui/icon';
 import type { Limits } from './limits';
 
 const INITIAL_FINDINGS = 5;
-const ICONS: { readonly [K in Finding['kind']]: string } = {
-  failure: 'error',
-  late: 'warning',
-  retry: 'debug-restart',
-  repeated: 'sync',
-};
 
 export function findingsSection(
   explanation: Explanation,
@@ -28,12 +22,13 @@ export function findingsSection(
   const shown = limits.of('findings', INITIAL_FINDINGS);
   const item = (finding: Finding, index: number): TemplateResult => {
     const { before, subject, after, warning } = findingPhrase(finding, summary.failed);
-    const { title, page, anchor, scenario } = LESSONS[finding.kind];
+    const kind = FINDING_KINDS[finding.kind];
+    const { title, page, anchor, scenario } = kind.lesson;
     const open = (href: string) => () => transport.send({ type: 'openLink', href, base: page });
     const isSelected = store.spanSelection?.finding === index;
     return html`<li class="finding ${finding.kind} ${isSelected ? 'selected' : ''}">
       <button class="select" aria-pressed=${String(isSelected)} @click=${() => store.selectSpans(findingSelection(explanation, index))}>
-        ${icon(ICONS[finding.kind])}<span>${before}<bdi class="subject">${subject}</bdi>${withWholeDurations(after)}${warning === undefined ? nothing : html`<strong>${warning}</strong>`}</span>
+        ${icon(kind.icon)}<span>${before}<bdi class="subject">${subject}</bdi>${withWholeDurations(after)}${warning === undefined ? nothing : html`<strong>${warning}</strong>`}</span>
       </button>
       <p class="lesson">
         <button class="link" title="Read the chapter note" @click=${open(`#${anchor}`)}>${title}</button> ·

@@ -1,0 +1,66 @@
+/** The table of the kinds of finding. The compiler requires an entry for each member of `Finding`. */
+import type { Finding, TraceStatus } from './explanation';
+
+/** The chapter note and the bundled scenario that explain a kind of finding. */
+interface Lesson {
+  /** The link text of the note. */
+  readonly title: string;
+  /** `chapter/page` */
+  readonly page: string;
+  readonly anchor: string;
+  /** The scenario, as a link relative to the page. */
+  readonly scenario: string;
+}
+
+interface FindingKind {
+  /** The position in a list of findings, lowest first. A fatal failure precedes all kinds. */
+  readonly rank: number;
+  /** The plural in the sentence for a trace without findings. */
+  readonly plural: string;
+  /** The status that the finding gives its trace in a list. */
+  readonly status: TraceStatus | undefined;
+  /** A codicon. */
+  readonly icon: string;
+  readonly lesson: Lesson;
+}
+
+const NETWORKS = 'ch8/unreliable-networks';
+
+export const FINDING_KINDS: { readonly [K in Finding['kind']]: FindingKind } = {
+  failure: {
+    rank: 3,
+    plural: 'failures',
+    status: 'errors',
+    icon: 'error',
+    lesson: lesson('Partial failure', NETWORKS, 'partial-failure', 'ch8/shop-down'),
+  },
+  late: {
+    rank: 1,
+    plural: 'late responses',
+    status: 'late',
+    icon: 'warning',
+    lesson: lesson('Timeouts: unknown outcome', NETWORKS, 'unknown-outcome', 'ch8/reply-late'),
+  },
+  retry: {
+    rank: 2,
+    plural: 'retries',
+    status: 'retried',
+    icon: 'debug-restart',
+    lesson: lesson('Retries and idempotency keys', NETWORKS, 'idempotency-keys', 'ch8/reply-lost-with-key'),
+  },
+  repeated: {
+    rank: 2,
+    plural: 'repeated calls',
+    status: undefined,
+    icon: 'sync',
+    lesson: lesson('Sequential and parallel requests', 'ch1-4/response-time', 'fan-out', 'ch1-4/fan-out-slowest'),
+  },
+};
+
+export function rankOf(finding: Finding): number {
+  return finding.kind === 'failure' && finding.fatal ? 0 : FINDING_KINDS[finding.kind].rank;
+}
+
+function lesson(title: string, page: string, anchor: string, scenario: string): Lesson {
+  return { title, page, anchor, scenario: `../../scenarios/${scenario}.scenario.yaml` };
+}
