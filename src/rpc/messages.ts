@@ -15,6 +15,7 @@ import type { Spacing, TimeDirection } from '../diagram/layout/axis-options';
 import type { Vocabulary } from '../trace/find/vocabulary';
 import type { GlyphName } from '../trace/labels/used-glyphs';
 import type { FieldChanges } from '../trace/state/field-changes';
+import type { Decisive } from '../trace/lesson';
 import type { LedgerPage } from '../trace/quorums/ledger';
 import type { FigureData, SpreadData } from '../trace/figures/data';
 import type { Viewer } from '../trace/figures/reader';
@@ -353,6 +354,7 @@ export type HostMessage =
       readonly missing: readonly string[];
       readonly restored?: readonly RestoredInvariant[];
       readonly unchecked?: readonly UncheckedInvariant[];
+      readonly decisive?: Decisive;
     }
   /** Notes and verdicts for a run whose trace was streamed. */
   | {

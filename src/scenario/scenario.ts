@@ -114,6 +114,15 @@ export interface ScenarioNote {
   readonly span: Span;
 }
 
+/** The sentence that a remedy earns at its decisive event, and the conditions under which it is true. */
+export interface ScenarioVerdict {
+  readonly at: EventRule;
+  readonly text: string;
+  /** The parameter values that the sentence assumes. */
+  readonly params: PlainObject;
+  readonly expect: readonly Expectation[];
+}
+
 export interface Scenario {
   readonly title: string;
   /** A short description for a first-time viewer of the diagram. */
@@ -131,6 +140,7 @@ export interface Scenario {
   /** The clients of each user that has more than one. */
   readonly sessions?: Sessions;
   readonly notes: readonly ScenarioNote[];
+  readonly verdict?: ScenarioVerdict;
   /** The faults that *Find a Failure* may use. */
   readonly explore?: Exploration;
   /** The axes along which the scenario is varied to produce a table of runs. */

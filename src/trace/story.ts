@@ -26,6 +26,7 @@ import { deepEqual } from '../base/plain';
 import { explainedOf } from '../explain/result/explained';
 import { isFigureChange } from './figures/figure-index';
 import { roleBefore, matchPhrase } from './labels/phrases';
+import { decisiveOf } from './lesson';
 import { omittedBySpanStory } from './span-story';
 import { createCountedVotes } from './story-tallies';
 import { deliveryOf } from './trace';
@@ -115,7 +116,8 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
   let awaitsStoppedMessage = false;
   let lastViolation = { invariant: '', events: '' };
   let next = 0;
-  for (const event of noted) if (event >= 0 && event < length) showWithRequest(event);
+  for (const event of [...noted, decisiveOf(trace)?.event ?? -1])
+    if (event >= 0 && event < length) showWithRequest(event);
 
   return {
     hidden,

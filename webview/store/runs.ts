@@ -52,6 +52,7 @@ export function createRunReceiver(
         target.missing = message.missing;
         target.restored = message.restored && eventsByInvariant(message.restored);
         target.unchecked = message.unchecked;
+        target.decisive = message.decisive;
         state.progress = undefined;
         if (target !== incoming) return onComplete();
         if (!isHeldBack(target)) {

@@ -1,9 +1,9 @@
 /** The text of a what-if: a self-contained copy of a scenario, without the claims that hold only for the original run. */
-import { standaloneText, withoutSections } from '../parse/standalone';
+import { standaloneText, standaloneVerdict, withoutSections } from '../parse/standalone';
 import type { Draft } from './draft';
 import type { Gesture } from './gesture';
 
-const ABOUT_THE_ORIGINAL = ['faultline', 'title', 'about', 'expect', 'notes', 'compare'];
+const ABOUT_THE_ORIGINAL = ['faultline', 'title', 'about', 'expect', 'notes', 'compare', 'verdict'];
 
 /** Whether a gesture changes the run, as opposed to its notes or expectations. */
 export function changesRun(gesture: Gesture): boolean {
@@ -19,5 +19,6 @@ export function selfContainedText({ text, files, scenario }: Draft): string {
 export function whatIfText(draft: Draft, name: string): string {
   const text = selfContainedText(draft);
   const rest = withoutSections(text, ABOUT_THE_ORIGINAL);
-  return rest === undefined ? text : `faultline: 1\ntitle: ${JSON.stringify(`What-if copy of ${name}`)}\n${rest}`;
+  if (rest === undefined) return text;
+  return `faultline: 1\ntitle: ${JSON.stringify(`What-if copy of ${name}`)}\n${rest}${standaloneVerdict(text)}`;
 }

@@ -44,6 +44,12 @@ export const MAX_EXTENDED = 8;
 /** Sections that are merged key by key. */
 export const MERGED_SECTIONS: ReadonlySet<string> = new Set(['params', 'network']);
 
+/** Keys that a variant does not inherit if it has one of the listed keys, because they describe the other run. */
+const INVALIDATED_BY: ReadonlyMap<string, readonly string[]> = new Map([
+  ['about', ['title']],
+  ['verdict', ['title', 'expect', 'model']],
+]);
+
 /** Lists that `also` can append to. */
 export const APPENDABLE_SECTIONS: ReadonlySet<string> = new Set(['workload', 'faults', 'expect', 'notes']);
 
@@ -168,8 +174,8 @@ function mergeRoots(base: MapTree, override: MapTree): MapTree {
   const entries: Entry[] = base.entries.flatMap((entry) => {
     if (entry.key === 'extend' || entry.key === 'faultline') return [];
     const own = entryAt(override, entry.key);
-    // The base file's `about` does not apply to a new title.
-    if (own === undefined) return entry.key === 'about' && entryAt(override, 'title') !== undefined ? [] : [entry];
+    if (own === undefined)
+      return INVALIDATED_BY.get(entry.key)?.some((key) => entryAt(override, key) !== undefined) === true ? [] : [entry];
     const isMerged = MERGED_SECTIONS.has(entry.key) && own.value.kind === 'map' && entry.value.kind === 'map';
     return [isMerged ? { ...own, value: mergeEntries(entry.value as MapTree, own.value as MapTree) } : own];
   });

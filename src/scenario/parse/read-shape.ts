@@ -175,7 +175,9 @@ function readRecord(
     // A key that selects the variant must have a value: `- lose:` alone is not a fault.
     const selectsVariant = shape.exactlyOne?.includes(entry.key) === true;
     if (isNullScalar(entry.value) && !field.required && !selectsVariant && canBeEmpty(field.shape)) continue;
-    const part = read(field.shape, entry.value, { name: `"${entry.key}"`, head: entry.keySpan, parent: tree }, context);
+    const readField = field.isDisplay === true ? readOrWarn : read;
+    const fieldSubject = { name: `"${entry.key}"`, head: entry.keySpan, parent: tree };
+    const part = readField(field.shape, entry.value, fieldSubject, context);
     if (part !== undefined) value[entry.key] = part;
   }
   for (const [key, field] of Object.entries(shape.fields)) {
@@ -188,6 +190,17 @@ function readRecord(
   usable = checkGroups(shape, tree, subject, report) && usable;
   shape.check?.(value as never, contextOf(tree, subject, context));
   return usable ? value : undefined;
+}
+
+/** Like `read`, but reports errors as warnings. After any error, it returns undefined. */
+function readOrWarn(shape: ShapeData, tree: Tree, subject: Subject, context: ParseContext): unknown {
+  let isValid = true;
+  const error: Report['error'] = (code, span, message, suggestion) => {
+    isValid = false;
+    context.report.warn(code, span, `${message}; the run is drawn without ${subject.name}`, suggestion);
+  };
+  const value = read(shape, tree, subject, { ...context, report: { ...context.report, error } });
+  return isValid ? value : undefined;
 }
 
 /** Reports an unknown key and returns the suggested key, if any. */

@@ -15,6 +15,7 @@ import type {
   WorldSpec,
 } from '../../kernel/api/spec';
 import type { EventRule } from '../../trace/match';
+import { oneLine } from '../../trace/labels/text';
 import { objectFor } from '../../check/specification';
 import { FAULT_KINDS } from '../schema/faults';
 import type { FaultValue } from '../schema/faults';
@@ -55,6 +56,10 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     untilUs: value.until ?? DEFAULT_UNTIL_US,
     limits: { ...DEFAULT_LIMITS, ...limits },
   };
+  const expectationsOf = (items: NonNullable<ScenarioValue['expect']>, parent: Tree): Expectation[] =>
+    items.map((item, i) => expectationOf(item, value.sessions, model, spanOf(parent, 'expect', i)));
+  const expect = expectationsOf(value.expect ?? [], root);
+  const { verdict } = value;
   return {
     title: value.title,
     ...(value.about === undefined ? {} : { about: value.about }),
@@ -63,9 +68,15 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     world,
     faultSpans: world.faults.map((_, i) => spanOf(root, 'faults', i)),
     workloadSpans: world.workload.map((_, i) => spanOf(root, 'workload', i)),
-    expect: (value.expect ?? []).map((item, i) =>
-      expectationOf(item, value.sessions, model, spanOf(root, 'expect', i)),
-    ),
+    expect,
+    ...(verdict && {
+      verdict: {
+        at: { ...verdict.at } as EventRule,
+        text: oneLine(verdict.text),
+        params: { ...verdict.params },
+        expect: verdict.expect === undefined ? expect : expectationsOf(verdict.expect, valueAt(root, 'verdict')!),
+      },
+    }),
     ...(value.sessions === undefined ? {} : { sessions: value.sessions }),
     ...(value.vary === undefined
       ? {}

@@ -9,6 +9,7 @@ import { eventSources } from '../../kernel/user-code';
 import type { EventSource } from '../../kernel/user-code';
 import { createWorld, runSlice, worldView } from '../../kernel/world';
 import type { RunEnd, World, WorldOptions } from '../../kernel/world';
+import { attachLesson } from '../../trace/lesson';
 import { matches } from '../../trace/match';
 import { hashTrace } from '../../trace/hash';
 import { traceOf } from '../../trace/trace';
@@ -18,6 +19,7 @@ import type { Verdict } from './expect';
 import type { Scenario } from '../scenario';
 import { uncheckedInvariants } from './unchecked';
 import { defaultLanesOf } from './lane-order';
+import { createLesson } from './lesson';
 
 export interface ScenarioRun {
   readonly scenario: Scenario;
@@ -54,7 +56,9 @@ interface RunStats {
 /** Creates a run in which only the initial states are recorded. */
 export function startRun(scenario: Scenario, options?: WorldOptions): ScenarioRun {
   const world = createWorld(scenario.world, options);
-  return { scenario, world, trace: traceOf(headerOf(scenario), world.log) };
+  const trace = traceOf(headerOf(scenario), world.log);
+  if (scenario.verdict !== undefined) attachLesson(trace, createLesson(scenario, world, trace));
+  return { scenario, world, trace };
 }
 
 /** Runs up to `maxSteps` steps. Returns true once the run has finished. */

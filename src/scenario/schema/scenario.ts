@@ -33,6 +33,7 @@ import {
   args,
   choice,
   dictionary,
+  display,
   duration,
   either,
   fields,
@@ -250,6 +251,17 @@ const workload = list(workloadItem, 'a workload item', 0, MAX_WORKLOAD);
 const expectations = list(expectation, 'an expectation', 0, MAX_EXPECTATIONS);
 const notes = list(note, 'a note', 0, MAX_NOTES);
 
+const MAX_VERDICT_CHARS = 200;
+const verdict = record('"verdict"', {
+  at: required(eventRule, 'The decisive event, at which the remedy takes effect.'),
+  text: required(text(MAX_VERDICT_CHARS), 'What the remedy achieved and why, in one sentence.'),
+  params: optional(params, 'The parameter values that the sentence assumes. With other values, it is not shown.'),
+  expect: optional(
+    expectations,
+    'What the run must show for the sentence to be true. Default: "expect" of the scenario.',
+  ),
+});
+
 export const scenario = record(
   'a scenario',
   {
@@ -310,6 +322,10 @@ export const scenario = record(
     expect: optional(expectations, 'What the run must show. Faultline checks it after each run.'),
     explore: optional(exploration, 'The faults that *Find a Failure* may use.'),
     notes: optional(notes, 'Notes pinned to events.'),
+    verdict: display(
+      verdict,
+      'A green sentence at the decisive event. It is shown only if the run meets the expectations.',
+    ),
     story: optional(
       record('"story"', {
         without: required(

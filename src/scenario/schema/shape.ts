@@ -70,6 +70,8 @@ export interface FieldData {
   readonly shape: ShapeData;
   readonly required: boolean;
   readonly summary: string;
+  /** The field affects only the picture. Its errors are warnings, and the scenario runs without it. */
+  readonly isDisplay?: true;
 }
 
 export interface CheckContext {
@@ -148,6 +150,11 @@ export const plainObject: Shape<PlainObject> = { type: 'plain', mapOnly: true };
 
 export const required = <T>(shape: Shape<T>, summary: string): Field<T, true> => ({ shape, required: true, summary });
 export const optional = <T>(shape: Shape<T>, summary: string): Field<T, false> => ({ shape, required: false, summary });
+
+export const display = <T>(shape: Shape<T>, summary: string): Field<T, false> => ({
+  ...optional(shape, summary),
+  isDisplay: true,
+});
 
 /** A map with these keys and no others. */
 export function record<F extends Fields>(
