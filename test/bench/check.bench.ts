@@ -2,23 +2,21 @@
  * Benchmarks the linearizability checker on Porcupine's test histories, if they are available. The notes give
  * Porcupine's own times; see docs/performance.md.
  */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
+import { publicData } from '../public-data';
 import { check } from '../../src/check/check';
 import type { CheckOptions } from '../../src/check/check';
 import { historyOf } from '../../src/check/history';
 import type { History } from '../../src/check/history';
 import { open } from '../formats/drawn';
-import { root } from '../bundled';
 import { median } from './figure';
 import type { Figure } from './figure';
 
-const DATA = `${root}/../shared/data/linearizability`;
 const RUNS = 7;
 const MAX_STATES = 3_000_000;
 
 export function bench(): Promise<Figure[]> {
-  if (!existsSync(DATA)) return Promise.resolve([]);
-  const etcd = readdirSync(`${DATA}/porcupine-etcd`)
+  const etcd = readdirSync(publicData('linearizability/porcupine-etcd')!)
     .filter((name) => name.endsWith('.log'))
     .map((name) => read(`porcupine-etcd/${name}`));
   const store = (name: string): History[] => [read(`porcupine-kv/${name}.txt`)];
@@ -28,7 +26,7 @@ export function bench(): Promise<Figure[]> {
     ['c10-bad', ''],
     ['c50-ok', 'Porcupine: 250'],
     ['c50-bad', 'Porcupine: 6 to 100'],
-  ].filter(([name]) => existsSync(`${DATA}/porcupine-kv/${name}.txt`));
+  ].filter(([name]) => publicData(`linearizability/porcupine-kv/${name}.txt`));
   return Promise.resolve([
     measure(
       `${etcd.length} logs of etcd`,
@@ -47,7 +45,7 @@ export function bench(): Promise<Figure[]> {
 
 /** Reads a history with the product's reader. As in Porcupine, a failed compare-and-set counts as a response. */
 function read(name: string): History {
-  return historyOf(open(readFileSync(`${DATA}/${name}`)).trace);
+  return historyOf(open(readFileSync(publicData(`linearizability/${name}`)!)).trace);
 }
 
 function measure(name: string, histories: readonly History[], options: CheckOptions, note: string): Figure {

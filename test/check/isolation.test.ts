@@ -1,6 +1,7 @@
 /** Tests isolation anomalies on examples from Elle and from Adya's definitions. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it, test } from 'vitest';
+import { publicData } from '../public-data';
 import { checkIsolation } from '../../src/check/isolation/isolation';
 import type { IsolationResult } from '../../src/check/isolation/isolation';
 import type { TransactionModel } from '../../src/check/isolation/dependencies';
@@ -90,9 +91,9 @@ describe('rw-register', () => {
   });
 });
 
-const DATA = new URL('../../../shared/data/linearizability/elle/', import.meta.url);
-test.skipIf(!existsSync(DATA))('reports only G2 for a history that is snapshot-isolated but not serializable', () => {
-  const text = readFileSync(new URL('si-without-g-single.edn', DATA), 'utf8');
+const ELLE_HISTORY = publicData('linearizability/elle/si-without-g-single.edn');
+test.skipIf(!ELLE_HISTORY)('reports only G2 for a history that is snapshot-isolated but not serializable', () => {
+  const text = readFileSync(ELLE_HISTORY!, 'utf8');
   const lines = [...text.matchAll(/:type :ok.*:value (\[.*\])\}/g)].map(([, value]) =>
     value!
       .replaceAll(':', '')

@@ -1,6 +1,7 @@
 /** The analysis of traces that real SDKs recorded. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { publicData } from '../public-data';
 import { runToEnd } from '../../src/base/job';
 import { analyzeSpans } from '../../src/explain/analysis/analyze';
 import { packExplained, unpackExplained } from '../../src/explain/analysis/packed';
@@ -21,7 +22,7 @@ import { explainAll, recorded, spanFile } from './spans';
 
 const CUSTOMER = 'mysql SELECT * FROM customer WHERE customer_id=?';
 const ITEMS = 'SELECT * FROM items WHERE order_id = ?';
-const JAEGER_UI = new URL('../../../shared/data/otlp/jaeger-ui/getTrace-response.json', import.meta.url);
+const JAEGER_UI = publicData('otlp/jaeger-ui/getTrace-response.json')!;
 
 const about = (ms: number): unknown => expect.closeTo(ms, 0);
 const hotrod = (calls: number, failures: number, service = 'redis') => [
@@ -92,9 +93,8 @@ describe('the findings and the time table', () => {
     ],
   ])('of %s', (name, total, first, ms, findings) => expectAnalysis(recorded(name), total, first, ms, findings));
 
-  it.skipIf(!existsSync(JAEGER_UI))('of HotROD with the OpenTelemetry SDK', () =>
-    expectAnalysis(readFileSync(JAEGER_UI), 703, CUSTOMER, 257, hotrod(13, 3, 'redis-manual')),
-  );
+  it('of HotROD with the OpenTelemetry SDK', () =>
+    expectAnalysis(readFileSync(JAEGER_UI), 703, CUSTOMER, 257, hotrod(13, 3, 'redis-manual')));
 });
 
 describe('comparisons', () => {

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { publicData } from '../public-data';
 import { readAll } from '../../src/formats/format';
 import type { ReadOptions } from '../../src/formats/format';
 import { detectFormat } from '../../src/formats/formats';
@@ -392,10 +393,11 @@ const REAL: readonly (readonly [
     true,
   ],
 ];
-/** Directories with real logs: the bundled traces, and an optional data set outside the repository. */
-const LOG_DIRS = ['../../media/traces/', '../../../shared/data/shiviz/'].map((url) => new URL(url, import.meta.url));
-const findLog = (file: string): URL | undefined =>
-  LOG_DIRS.map((url) => new URL(file, url)).find((url) => existsSync(url));
+/** Finds a real log among the bundled traces or the public data. */
+function findLog(file: string): URL | string | undefined {
+  const bundled = new URL(`../../media/traces/${file}`, import.meta.url);
+  return existsSync(bundled) ? bundled : publicData(`shiviz/${file}`);
+}
 
 describe('real logs', () => {
   for (const [file, options, facts, timed] of REAL) {
