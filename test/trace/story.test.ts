@@ -57,6 +57,21 @@ describe('story', () => {
     expect(story(exchange, ROUTINE, [1])).toEqual([0, 1]);
   });
 
+  it('keeps a response with its request after one service timer, but not after two', () => {
+    const served = (timers: number): readonly object[] => [
+      ...exchange.slice(0, 2),
+      ...Array.from({ length: timers }, (_, k) => [
+        { t: 2 + k, node: 'b', kind: 'timer-set', timer: k + 1, name: 'work', due: 3 + k, cause: 1 + 2 * k },
+        { t: 3 + k, node: 'b', kind: 'timer', timer: k + 1, name: 'work', cause: 2 + 2 * k },
+      ]).flat(),
+      ...message(2 + timers, 2, 'b', 'a', 'Answer', 1 + 2 * timers),
+      { t: 9, node: 'a', kind: 'deliver', msg: 2, from: 'b', type: 'Answer', cause: 2 + 2 * timers },
+    ];
+    const show: Show = { says: [{ sends: 'Answer', story: false }] };
+    expect(story(served(1), show)).toEqual(expect.arrayContaining([0, 1, 4, 5]));
+    expect(story(served(2), show)).toEqual([0, 1]);
+  });
+
   it('treats a message as routine only if it is ignored for the given reason', () => {
     const late = (ignored: object): readonly object[] => [
       ...message(1, 1, 'a', 'b', 'Vote'),

@@ -58,6 +58,15 @@ describe('a log', () => {
     expect(large(trace, 5)![1]).toBe('s2 (leader): jam (term 2, lost)');
   });
 
+  it('does not say that a crashed leader lacks an entry', () => {
+    const crashed = traceWith({ show: { figures: [LOG] } }, [
+      ...steps.slice(0, 5),
+      { t: 4, node: 's2', kind: 'crash' },
+    ]);
+    expect(large(crashed, 4)![1]).toContain('is missing');
+    expect(large(crashed, 5)![1]).not.toContain('is missing');
+  });
+
   it('shows no such knowledge under a question, and only its own log to a node', () => {
     expect(large(trace, 4, { isObserver: false })![1]).toBe('s2 (leader): empty');
     expect(large(trace, 5, { isObserver: false, node: 1 })).toEqual(['s2 (leader): jam (term 2, not committed)']);
