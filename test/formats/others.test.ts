@@ -260,6 +260,13 @@ it('preserves messages in an OTLP round trip', () => {
   expect(reread.trace.header.nodes.map(({ id }) => id).sort()).toEqual(run.header.nodes.map(({ id }) => id).sort());
 });
 
+it('exports different runs with the same header under different trace IDs', () => {
+  const idOf = (steps: typeof LOST_REPLY) =>
+    /"traceId":"(\w{32})"/.exec(writeAll(formatById('otlp')!, traceOfSteps(steps)))![1];
+  expect(idOf(LOST_REPLY)).toBe(idOf(LOST_REPLY));
+  expect(idOf(LOST_REPLY)).not.toBe(idOf(LOST_REPLY.slice(0, -1)));
+});
+
 it('reads back an exported Mermaid diagram', () => {
   const reread = open(writeAll(formatById('mermaid')!, traceOfSteps(LOST_REPLY)));
   expect(arrows(reread).length).toBeGreaterThan(2);

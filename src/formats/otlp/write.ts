@@ -2,6 +2,7 @@
  * Writes a trace as OTLP JSON, so that Jaeger or Tempo can display a simulated run. Each node is a service. A message
  * becomes a producer span and a consumer span; the latter lasts until the message's last effect on that node.
  */
+import { quickHash } from '../../trace/hash';
 import { createDigest } from '../../base/hash';
 import { KIND, kindOf, labelOf, nodeOf } from '../../trace/trace';
 import type { Plain, Trace } from '../../trace/trace';
@@ -15,9 +16,7 @@ const [INTERNAL, PRODUCER, CONSUMER] = [1, 4, 5];
 const MAX_CHARS = 4000;
 
 export function* writeOtlp(trace: Trace): Generator<string> {
-  const digest = createDigest();
-  digest.update(headerLine(trace.header));
-  const traceId = digest.hex().slice(0, 32).padStart(32, '1');
+  const traceId = quickHash(trace) ?? hashOfColumns(trace);
   const { length, kind, node, cause, partner, t } = trace;
   const isSpan = (i: number): boolean =>
     kind[i] === KIND.send || kind[i] === KIND.deliver || kind[i] === KIND.invoke || kind[i] === KIND.begin;
@@ -124,4 +123,12 @@ function attributes(fields: { readonly [name: string]: Plain | undefined }): rea
       { key, value: { stringValue: (typeof value === 'string' ? value : JSON.stringify(value)).slice(0, MAX_CHARS) } },
     ];
   });
+}
+
+/** Identifies a run whose states are too large to hash, by its header and the time, node and kind of each event. */
+function hashOfColumns({ header, length, t, node, kind }: Trace): string {
+  const digest = createDigest();
+  digest.update(headerLine(header));
+  for (let i = 0; i < length; i++) digest.update(`${t[i]} ${node[i]} ${kind[i]}\n`);
+  return digest.hex();
 }
