@@ -69,7 +69,7 @@ export function readScenario(name: string, io: Io): NamedScenario | undefined {
   }
   const { scenario, problems } = parseScenario(text, MODELS, scenarioFileAccess(input));
   const located = problems.map(({ inFile, ...problem }) =>
-    inFile === undefined || problem.code !== 'protocol'
+    inFile === undefined
       ? { ...problem, inFile }
       : { ...problem, inFile: { ...inFile, file: pathFromWorkingDirectory(input, inFile.file) } },
   );

@@ -23,16 +23,18 @@ interface ReportedFrame {
   readonly place?: string;
 }
 
+/** `pathOf` converts the path of an extended file or of user code to the form of `file`. */
 export function testedFile(
   file: string,
+  pathOf: (included: string) => string,
   text: string,
   scenario: Scenario,
   cases: readonly TestCase[],
   seconds: number,
 ): TestedFile {
   const locationText = (span: Span): string => {
-    const { file: other = file, line } = spanLocation(text, scenario, span);
-    return `${other}:${line}`;
+    const { file: included, line } = spanLocation(text, scenario, span);
+    return `${included === undefined ? file : pathOf(included)}:${line}`;
   };
   return {
     file,
@@ -43,7 +45,7 @@ export function testedFile(
       ...rest,
       place: at === undefined ? `${file}:1` : locationText(at),
       past: past.map(({ text, at, source }): ReportedFrame => {
-        if (source !== undefined) return { text, place: `${source.file}:${source.line}` };
+        if (source !== undefined) return { text, place: `${pathOf(source.file)}:${source.line}` };
         return at === undefined ? { text } : { text, place: locationText(at) };
       }),
     })),

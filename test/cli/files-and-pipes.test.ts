@@ -1,10 +1,11 @@
 /** Tests the CLI among other programs: pipes, `--out`, and files that cannot be read or written. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { buildProgram } from './program';
 import type { Program } from './program';
 
@@ -107,6 +108,17 @@ describe('output', () => {
       'junit',
     );
     expect(out).toContain('classname="child.scenario.yaml" file="base.scenario.yaml" line="6"');
+  });
+
+  it('names an extended file outside the working directory with its folder', async () => {
+    const outside = mkdtempSync(join(tmpdir(), 'faultline-outside-'));
+    onTestFinished(() => rmSync(outside, { recursive: true }));
+    const [base, child] = [join(outside, 'base.scenario.yaml'), join(outside, 'child.scenario.yaml')];
+    writeFileSync(base, FAILING);
+    writeFileSync(child, 'faultline: 1\nextend: base.scenario.yaml\n');
+    expect((await program.faultline('test', child, '--format', 'junit')).out).toContain(`file="${base}" line="6"`);
+    writeFileSync(base, 'faultline: 1\nmodel: rafft\n');
+    expect((await program.faultline('run', child)).err).toContain(`${base}:2:`);
   });
 });
 

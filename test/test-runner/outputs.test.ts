@@ -24,7 +24,7 @@ const scenarioOf = (extra: string) => parseScenario(CHARGES + extra, MODELS).sce
 
 function runTests(extra: string): TestedFile {
   const scenario = scenarioOf(extra);
-  return testedFile('charges.scenario.yaml', CHARGES + extra, scenario, testScenario(scenario), 0.25);
+  return testedFile('charges.scenario.yaml', (path) => path, CHARGES + extra, scenario, testScenario(scenario), 0.25);
 }
 
 const mixed = runTests(

@@ -13,7 +13,7 @@ import type { TestedFile } from '../../test-runner/tested-file';
 import { countText } from '../../base/count';
 import { codeProblemText } from '../code-problems';
 import type { Command } from '../command';
-import { scenarioFileAccess } from '../files-around';
+import { pathFromWorkingDirectory, scenarioFileAccess } from '../files-around';
 import { EXIT, formatLines, reportError } from '../io';
 import type { Io } from '../io';
 import { readScenario } from '../read-scenarios';
@@ -101,7 +101,8 @@ async function testFile(name: string, runs: number, explores: boolean, io: Io): 
         searchDriver(io, EXPLORE_TIMEOUT_SECONDS),
       ),
     );
-  return testedFile(displayPath, text, scenario, cases, (performance.now() - startMs) / 1000);
+  const pathOf = (included: string): string => pathFromWorkingDirectory(source, included);
+  return testedFile(displayPath, pathOf, text, scenario, cases, (performance.now() - startMs) / 1000);
 }
 
 /** An unreadable folder is treated as a file, so that it is reported as an error and the other tests still run. */
