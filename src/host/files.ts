@@ -1,5 +1,6 @@
 /** Reads and watches single files, consistently with VS Code's own editors. */
 import { Disposable, FileSystemError, FileType, RelativePattern, Uri, window, workspace } from 'vscode';
+import { writeVerified } from './write-file';
 import { decodeFileText } from '../formats/io/normalize';
 import { isUtf8 } from '../formats/io/utf8';
 import { detectUtf16 } from '../formats/io/utf16';
@@ -22,7 +23,7 @@ function isMisread(text: string, bytes: Uint8Array): boolean {
 export async function repairEncoding(uri: Uri): Promise<void> {
   const bytes = await workspace.fs.readFile(uri);
   if (!isMisread(await workspace.decode(bytes, { uri }), bytes)) return;
-  await workspace.fs.writeFile(uri, new TextEncoder().encode(decodeFileText(bytes)));
+  await writeVerified(uri, decodeFileText(bytes));
 }
 
 export async function exists(uri: Uri): Promise<boolean> {

@@ -1,5 +1,6 @@
 /** Writes the files of a protocol or a puzzle into the workspace, and opens the code beside its diagram. */
 import { Uri, ViewColumn, commands, window, workspace } from 'vscode';
+import { writeVerified } from '../write-file';
 import { exists } from '../files';
 import type { Host } from '../host';
 import { SCENARIO_EDITOR } from '../open';
@@ -42,7 +43,7 @@ export async function createProject(host: Host, root: Uri, path: string, project
   await workspace.fs.createDirectory(folder);
   for (const [name, text] of Object.entries(files)) {
     const uri = Uri.joinPath(folder, name);
-    if (!(await exists(uri))) await workspace.fs.writeFile(uri, new TextEncoder().encode(text));
+    if (!(await exists(uri))) await writeVerified(uri, text);
   }
   const [code, scenario] = [Uri.joinPath(folder, project.code), Uri.joinPath(folder, project.scenario)];
   if (workspace.getWorkspaceFolder(folder) !== undefined) await openProject(code, scenario);

@@ -1,5 +1,6 @@
 /** Copies a bundled scenario into the workspace, where it can be edited. */
 import { Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
+import { writeVerified } from '../write-file';
 import { exists, readText } from '../files';
 import { currentText, loadExtendedFiles, mayExtend, workspaceFolderOf } from './extended-files';
 import { targetColumn } from '../active-file';
@@ -17,7 +18,7 @@ export async function copyToWorkspace(source: Uri): Promise<Uri | undefined> {
   const folder = folderInWorkspace(source);
   const target = folder ? await freeUri(folder, nameOf(source)) : await chooseScenarioTarget(nameOf(source));
   if (!target) return undefined;
-  await writeText(target, folder ? text : await withBase(source, text, Uri.joinPath(target, '..')));
+  await writeVerified(target, folder ? text : await withBase(source, text, Uri.joinPath(target, '..')));
   await openDiagram(target, column);
   return target;
 }
@@ -58,17 +59,13 @@ async function withBase(source: Uri, text: string, folder: Uri): Promise<string>
     return (await exists(uri)) && (await currentText(uri)) !== baseText;
   };
   const name = await freeName(nameOf(base), isTaken);
-  if (!(await exists(Uri.joinPath(folder, name)))) await writeText(Uri.joinPath(folder, name), baseText);
+  if (!(await exists(Uri.joinPath(folder, name)))) await writeVerified(Uri.joinPath(folder, name), baseText);
   const { withExtendPath: extending } = await import('../../scenario/parse/extend');
   return extending(text, name);
 }
 
 export function nameOf({ path }: Uri): string {
   return path.slice(path.lastIndexOf('/') + 1);
-}
-
-function writeText(uri: Uri, text: string): Thenable<void> {
-  return workspace.fs.writeFile(uri, new TextEncoder().encode(text));
 }
 
 /** Returns a URI for a new file: an unused name in a workspace folder. */

@@ -1,6 +1,7 @@
 /** “Insert Diagram…” and “Refresh Diagrams”: SVG files of stories next to a Markdown file, and their image links. */
 import { Position, ProgressLocation, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
+import { writeVerified } from '../write-file';
 import { countText } from '../../base/count';
 import { pictureMarkdown, picturesIn, scenarioOfPicture, withScenarioMarker } from '../../notes/own/inserted-picture';
 import { runName } from '../../notes/own/run-name';
@@ -93,12 +94,10 @@ async function pictureName(document: Uri, scenario: Uri): Promise<string> {
   }
 }
 
-/** Returns the scenario's title. The file is read back, because a full disk may truncate it without an error. */
+/** Returns the scenario's title. */
 async function writePicture(host: Host, target: Uri, scenario: Uri): Promise<string> {
   const { svg, title } = await drawStory(scenario, host.onError);
-  const bytes = new TextEncoder().encode(withScenarioMarker(svg, nameInLink(scenario)));
-  await workspace.fs.writeFile(target, bytes);
-  if ((await workspace.fs.readFile(target)).length !== bytes.length) throw new Error('the disk may be full');
+  await writeVerified(target, withScenarioMarker(svg, nameInLink(scenario)));
   return title;
 }
 

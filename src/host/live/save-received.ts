@@ -1,5 +1,6 @@
 /** Saves all received traces as OTLP, or the displayed diagram as a Faultline trace. */
 import { ProgressLocation, Uri, commands, window, workspace } from 'vscode';
+import { writeVerified } from '../write-file';
 import { countText } from '../../base/count';
 import { openAsDiagram } from '../recording/open-recording';
 import type { LiveFeed } from './live-feed';
@@ -11,7 +12,7 @@ export async function saveReceived(feed: LiveFeed): Promise<void> {
     { location: ProgressLocation.Notification, title: 'Saving the received traces…' },
     async () => {
       const exported = await feed.export();
-      await workspace.fs.writeFile(to, exported.bytes);
+      await writeVerified(to, exported.bytes);
       return exported;
     },
   );
@@ -26,7 +27,7 @@ export async function saveDiagram(feed: LiveFeed): Promise<void> {
   const to = await promptFile(trace !== undefined, 'received.trace.jsonl', 'Faultline Trace');
   if (trace === undefined || to === undefined) return;
   const { writeJsonl } = await import('../../formats/jsonl/write');
-  await workspace.fs.writeFile(to, new TextEncoder().encode([...writeJsonl(trace)].join('')));
+  await writeVerified(to, [...writeJsonl(trace)].join(''));
   await commands.executeCommand('vscode.open', to);
 }
 

@@ -1,5 +1,5 @@
 /** Saves a failing run that a search found as a scenario file beside the checked scenario. */
-import { workspace } from 'vscode';
+import { writeVerified } from '../write-file';
 import type { Host } from '../host';
 import { openRun } from '../notes/run-locations';
 import { chooseScenarioTarget, folderInWorkspace, freeUri, nameOf } from '../documents/copy-to-workspace';
@@ -11,6 +11,6 @@ export async function saveFailingRun(host: Host, { uri }: View, text: string, ev
   const folder = folderInWorkspace(uri);
   const target = await (folder ? freeUri(folder, name) : chooseScenarioTarget(name));
   if (target === undefined) return;
-  await workspace.fs.writeFile(target, new TextEncoder().encode(text));
+  await writeVerified(target, text);
   await openRun(host, target, { kind: 'step', event });
 }

@@ -40,7 +40,7 @@ export function memoryFiles(scheme: string, isReadonly: boolean) {
         put(uri.path, bytes.slice(0, maxBytes));
       },
       createDirectory: refuse,
-      delete: refuse,
+      delete: (uri) => (isReadonly ? refuse(uri) : void contents.delete(uri.path)),
       rename: refuse,
     },
     { isReadonly, isCaseSensitive: true },

@@ -142,6 +142,32 @@ test('stores notes on a recorded trace in a notes file, and reports an unknown l
   await removeFile('traces/two-nodes.notes.md');
 });
 
+test('keeps the unsaved changes if a full disk truncates their variant', async () => {
+  const files = memoryFiles('faultline-short', false);
+  try {
+    files.write('/run.scenario.yaml', await textOf(SCENARIO));
+    const uri = vscode.Uri.parse('faultline-short:/run.scenario.yaml');
+    await openView(uri);
+    await (await extensionApi()).runOf(uri);
+    await vscode.commands.executeCommand('faultline.addNote', { event: LOST, text: 'Not saved yet.' });
+    files.truncateAt(20);
+    const failure = await vscode.commands
+      .executeCommand('faultline.keepVariant', 'kept.scenario.yaml')
+      .then(undefined, String);
+    assert(String(failure).includes('kept.scenario.yaml could not be saved: the disk may be full'), String(failure));
+    const document = await vscode.workspace.openTextDocument(uri);
+    assertEqual(
+      [document.getText().includes('Not saved yet.'), files.read('/kept.scenario.yaml')],
+      [true, ''],
+      'texts',
+    );
+    await vscode.commands.executeCommand('workbench.action.files.revert');
+  } finally {
+    await closeAll();
+    files.dispose();
+  }
+});
+
 test('reports a note that cannot be saved, and still writes later notes', async () => {
   const files = memoryFiles('faultline-full', false);
   try {

@@ -4,6 +4,7 @@
  */
 import { ConfigurationTarget, ProgressLocation, Uri, window, workspace } from 'vscode';
 import type { ExtensionContext, QuickPickItem } from 'vscode';
+import { writeVerified } from '../../write-file';
 import { openAsDiagram } from '../../recording/open-recording';
 import { quickPickItemOf } from '../trace-items';
 import { AuthError } from './http-get';
@@ -39,7 +40,7 @@ export async function openFromServer({
     // The ID may come from the server, so it is escaped for use as a file name.
     const name = `${id.replace(/\W/g, '_')}${bytes[0] === 0x7b ? '.json' : '.pb'}`;
     const file = Uri.joinPath(globalStorageUri, 'traces', name);
-    await workspace.fs.writeFile(file, bytes);
+    await writeVerified(file, bytes);
     await openAsDiagram(file);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);

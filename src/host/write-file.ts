@@ -1,0 +1,73 @@
+/**
+ * All writes of user data. Each one is verified, because VS Code reports success even if a full disk has truncated the
+ * file.
+ */
+import { workspace } from 'vscode';
+import type { TextDocument, Uri } from 'vscode';
+
+/** A write that failed. Its message is for the user. */
+export class WriteError extends Error {}
+
+/** Larger files are not kept in memory as a backup. They are exports, which can be repeated. */
+const MAX_BACKUP_BYTES = 16 * 1024 * 1024;
+
+/**
+ * Writes a file, or throws a `WriteError`. After a failure, an existing file gets its previous content back, and a new
+ * one is removed.
+ */
+export async function writeVerified(uri: Uri, content: string | Uint8Array): Promise<void> {
+  const previousSize = await sizeOf(uri);
+  const backup = previousSize === undefined || previousSize > MAX_BACKUP_BYTES ? undefined : await bytesOf(uri);
+  const cause = await tryWrite(uri, typeof content === 'string' ? new TextEncoder().encode(content) : content);
+  if (cause === undefined) return;
+  const isRestored = await restore(uri, previousSize, backup);
+  const name = uri.path.slice(uri.path.lastIndexOf('/') + 1);
+  throw new WriteError(`${name} could not be saved${isRestored ? '' : ' and may be incomplete'}: ${cause}`);
+}
+
+/** Saves a document. `truncated` means that the file now has only a part of the text. */
+export async function saveVerified(document: TextDocument): Promise<'saved' | 'rejected' | 'truncated'> {
+  if (!(await document.save())) return 'rejected';
+  const { uri } = document;
+  const bytes = await bytesOf(uri);
+  const isComplete = bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
+  return isComplete ? 'saved' : 'truncated';
+}
+
+/** Compares two texts, ignoring the style of their line endings. */
+export function isSameText(a: string, b: string): boolean {
+  return a.replaceAll(/\r\n?/g, '\n') === b.replaceAll(/\r\n?/g, '\n');
+}
+
+/** Resolves to the cause of a failure, or to undefined. */
+async function tryWrite(uri: Uri, bytes: Uint8Array): Promise<string | undefined> {
+  try {
+    await workspace.fs.writeFile(uri, bytes);
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+  return (await sizeOf(uri)) === bytes.length ? undefined : 'the disk may be full';
+}
+
+/** Resolves to whether the file is as it was before the write. */
+async function restore(uri: Uri, previousSize: number | undefined, backup: Uint8Array | undefined): Promise<boolean> {
+  if (previousSize === undefined) {
+    await workspace.fs.delete(uri).then(undefined, () => {});
+    return (await sizeOf(uri)) === undefined;
+  }
+  if (backup === undefined) return false;
+  const current = await bytesOf(uri);
+  const isIntact = current?.length === backup.length && current.every((byte, i) => byte === backup[i]);
+  return isIntact || (await tryWrite(uri, backup)) === undefined;
+}
+
+function sizeOf(uri: Uri): Thenable<number | undefined> {
+  return workspace.fs.stat(uri).then(
+    ({ size }) => size,
+    () => undefined,
+  );
+}
+
+function bytesOf(uri: Uri): Thenable<Uint8Array | undefined> {
+  return workspace.fs.readFile(uri).then(undefined, () => undefined);
+}
