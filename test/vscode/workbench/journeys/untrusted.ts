@@ -1,4 +1,5 @@
 /** A workspace in Restricted Mode that contains hostile notes. */
+import type { Frame } from 'playwright-core';
 import { expect } from 'vitest';
 import { HOSTILE } from '../../../notes/hostile';
 import { quickInput, quickPickItem, statusBarItem } from '../controls';
@@ -53,11 +54,24 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
 
   await addNote(view, 'Written where nothing is trusted.');
   await expect.poll(() => view.locator('fl-note-editor').count()).toBe(0);
+  await undoInSecondNote(view);
   await workbench.execute('workbench.action.files.save');
   await expect.poll(() => workbench.readFile(SCENARIO)).toContain('Written where nothing is trusted.');
   await view.getByRole('button', { name: /All notes/ }).click();
   await view.locator('fl-notes-panel').getByText('Written where nothing is trusted.').first().waitFor();
   await workbench.screenshot('untrusted');
+}
+
+/** Undo and redo act on the text field, so the note that was saved before stays in the scenario. */
+async function undoInSecondNote(view: Frame): Promise<void> {
+  await view.locator('.diagram .view').press('a');
+  const field = view.getByRole('textbox', { name: 'Text of the note, in Markdown' });
+  await field.pressSequentially('tpyo');
+  await field.press('Control+z');
+  await expect.poll(() => field.inputValue()).not.toContain('tpyo');
+  await field.press('Control+Shift+z');
+  await expect.poll(() => field.inputValue()).toBe('tpyo');
+  await field.press('Escape');
 }
 
 async function previewDiagram(workbench: Workbench): Promise<void> {
