@@ -70,3 +70,12 @@ test('keeps a draft after a reload, a new run, a cancel and a rejected save', as
   await view.screenshot('note-editor-light');
   expect(await view.errors()).toEqual([]);
 });
+
+test('asks for a reload if the host never responds to a save, and keeps the text', async () => {
+  await view.page.clock.install();
+  await field().fill('ignore me');
+  await field().press('Control+Enter');
+  await view.page.clock.fastForward(10_000);
+  await expect.poll(() => editor().getByRole('alert').innerText()).toContain('Reload the window');
+  expect(await field().inputValue()).toBe('ignore me');
+});

@@ -21,6 +21,9 @@ import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { eventRef } from '../../store/event-labels';
 
+const SAVE_TIMEOUT_MS = 10_000;
+const NO_RESPONSE = 'the extension does not respond. Reload the window; your text stays in this form';
+
 export interface NoteEditorController {
   /** Opens the editor with the host's proposed note, unless there is already a draft with unsaved changes. */
   open(offer: NoteOffer): void;
@@ -138,11 +141,17 @@ export function createNoteEditorController(
     }
     saving = true;
     onChange();
+    // The request stays pending, because a second one could write the note twice if the host is only slow.
+    const timeout = setTimeout(() => {
+      problem = NO_RESPONSE;
+      onChange();
+    }, SAVE_TIMEOUT_MS);
     try {
       problem = (await transport.request('writeNote', { run: run.number, note })).problem;
     } catch (error) {
       problem = messageOf(error);
     }
+    clearTimeout(timeout);
     saving = false;
     if (problem !== '') return onChange();
     cancelledDraft = undefined;
