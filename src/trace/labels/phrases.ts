@@ -7,7 +7,7 @@ import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
 import type { Phrase, Show } from '../../kernel/api/show';
 import { grouped } from '../../base/count';
-import { deepEqual } from '../../base/plain';
+import { deepEqual, isRecord } from '../../base/plain';
 import { statesOf } from '../state/state-index';
 import { formatTime } from '../../base/time';
 import { truncateText, oneLine, plainText } from './text';
@@ -22,6 +22,8 @@ export interface PhraseMatch {
 /** Maximum length of one value in a phrase, and of the whole phrase. */
 const VALUE_CHARS = 48;
 const MAX_CHARS = 160;
+
+const PLACEHOLDER = /\{([^{}:]+)(?::(time|count|delta))?\}/g;
 
 /** Returns the first phrase that matches event `i`. The phrase of a send also applies to its delivery or loss. */
 export function matchPhrase(trace: Trace, i: number): PhraseMatch | undefined {
@@ -38,7 +40,20 @@ export function matchPhrase(trace: Trace, i: number): PhraseMatch | undefined {
 
 /** Returns the protocol's phrase for event `i`, or undefined if it has none. */
 export function phraseTextOf(trace: Trace, i: number): string | undefined {
-  return matchPhrase(trace, i)?.words;
+  // The default label would list the initial values, although the node recovers its data in the same instant.
+  return isReset(trace, i) ? '' : matchPhrase(trace, i)?.words;
+}
+
+/** Whether event `i` sets the initial state of a node, which includes the changes of its start handler. */
+function isInitialState({ kind, cause }: Trace, i: number): boolean {
+  const start = cause[i]!;
+  return kind[i] === KIND.state && (start < 0 || (kind[start] === KIND.state && cause[start]! < 0));
+}
+
+/** Whether event `i` is the reset of a node's state at a restart. The changes of its restart handler are not. */
+function isReset(trace: Trace, i: number): boolean {
+  if (trace.kind[i] !== KIND.state || trace.cause[i] !== i - 1 || trace.kind[i - 1] !== KIND.restart) return false;
+  return (trace.detail(i) as EventDetails['state']).role === trace.header.nodes[trace.node[i]!]!.role;
 }
 
 // Phrases indexed by event kind, so that most events need only one lookup.
@@ -68,19 +83,19 @@ function kindOf({ field, becomes, timer, sends, decides, event }: Phrase): numbe
 
 function firstMatch(trace: Trace, i: number, phrases: readonly Phrase[] | undefined): PhraseMatch | undefined {
   if (phrases === undefined) return undefined;
-  // A node's initial state is not a change.
-  if (trace.kind[i] === KIND.state && trace.cause[i]! < 0) return undefined;
+  // Initial values and a reset are not changes. A phrase for the role still decides whether the story shows them.
+  const isChange = !isInitialState(trace, i) && !isReset(trace, i);
   const node = trace.node[i]!;
   for (const phrase of phrases) {
     if (phrase.role !== undefined && phrase.role !== trace.header.nodes[node]!.role) continue;
-    if (!appliesTo(phrase, trace, i)) continue;
+    if ((!isChange && phrase.field !== undefined) || !appliesTo(phrase, trace, i)) continue;
     const value = valuesAt(phrase, trace, i);
     if (
       phrase.where !== undefined &&
       !Object.entries(phrase.where).every(([path, expected]) => deepEqual(valueAtPath(path, value) ?? null, expected))
     )
       continue;
-    if (phrase.say === undefined) return { phrase };
+    if (phrase.say === undefined || !isChange) return { phrase };
     const words = fillTemplate(phrase.say, value);
     if (words !== undefined) return { phrase, words };
   }
@@ -121,7 +136,27 @@ function valuesAt(phrase: Phrase, trace: Trace, i: number): Values {
   }
   if (phrase.event !== undefined) return fieldsOf(detail);
   const set = fieldsOf(detail['set']);
-  return (name) => set(name) ?? statesUpTo(trace, i).valueAt(trace.node[i]!, name, i);
+  const valueAt = (name: string, event: number): Plain | undefined =>
+    statesUpTo(trace, i).valueAt(trace.node[i]!, name, event);
+  const { field } = phrase;
+  return (name) => {
+    const value = set(name) ?? valueAt(name, i);
+    if (value !== undefined || field === undefined) return value;
+    if (name === 'added') return itemsOnlyIn(set(field), valueAt(field, i - 1));
+    return name === 'removed' ? itemsOnlyIn(valueAt(field, i - 1), set(field)) : undefined;
+  };
+}
+
+/** Returns the items of a list, or the keys of a record, that `other` lacks; undefined if there are none. */
+function itemsOnlyIn(collection: Plain | undefined, other: Plain | undefined): readonly Plain[] | undefined {
+  const known = new Set(itemsOf(other).map((item) => JSON.stringify(item)));
+  const items = itemsOf(collection).filter((item) => !known.has(JSON.stringify(item)));
+  return items.length === 0 ? undefined : items;
+}
+
+function itemsOf(value: Plain | undefined): readonly Plain[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Array.isArray(value) ? (value as readonly Plain[]) : Object.keys(value);
 }
 
 function fieldsOf(value: Plain | undefined): Values {
@@ -146,14 +181,27 @@ function memberOf(value: PlainObject | readonly Plain[], part: string): Plain | 
 /** Fills in a template. Returns undefined if a placeholder has no value. */
 export function fillTemplate(template: string, values: Values): string | undefined {
   let isComplete = true;
-  const text = template.replace(/\{([^{}:]+)(?::(time|count))?\}/g, (_, path: string, format: string | undefined) => {
-    const value = valueAtPath(path, values);
+  const text = template.replace(PLACEHOLDER, (_, path: string, format: string | undefined) => {
+    const value = format === 'delta' ? asDelta(valueAtPath(path, values)) : valueAtPath(path, values);
     if (value === undefined || value === null || value === '') isComplete = false;
     if (format === 'time' && typeof value === 'number') return formatTime(value);
     if (format === 'count' && Number.isInteger(value)) return grouped(value as number);
     return truncateText(formatValue(value), VALUE_CHARS);
   });
   return isComplete ? oneLine(truncateText(text, MAX_CHARS)) : undefined;
+}
+
+/**
+ * Formats a number, or the numbers of a record, with a sign. A text is a delta only if it is a signed integer, such as
+ * `+30`; any other text has no value.
+ */
+function asDelta(value: Plain | undefined): string | undefined {
+  if (typeof value === 'number') return `${value < 0 ? '' : '+'}${value}`;
+  if (typeof value === 'string') return /^[+-]\d+$/.test(value.trim()) ? value.trim() : undefined;
+  if (!isRecord(value)) return undefined;
+  return Object.entries(value)
+    .map(([name, item]) => `${name} ${asDelta(item as Plain) ?? formatValue(item as Plain)}`)
+    .join(', ');
 }
 
 /** Formats a value as prose: the items of a list or record without brackets and quotes. */

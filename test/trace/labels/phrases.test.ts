@@ -19,9 +19,14 @@ const STEPS = [
 ] as const;
 
 function traceWithPhrases(...says: Phrase[]): Trace {
-  const trace = traceOfSteps(STEPS as never);
+  return withPhrases(STEPS, says);
+}
+
+function withPhrases(steps: readonly unknown[], says: Phrase[]): Trace {
+  const trace = traceOfSteps(steps as never);
   const show: Show = { says };
-  return { ...trace, header: { ...trace.header, show }, length: trace.length };
+  const nodes = trace.header.nodes.map((node) => ({ ...node, role: 'node' }));
+  return { ...trace, header: { ...trace.header, nodes, show }, length: trace.length };
 }
 
 describe('protocol phrases', () => {
@@ -67,6 +72,56 @@ describe('protocol phrases', () => {
       { field: 'term', say: 'term {term}' },
     );
     expect([0, 3].map((i) => phraseTextOf(trace, i))).toEqual([undefined, 'term 1']);
+  });
+
+  it('skip the start handler and the reset at a restart, but not the recovery', () => {
+    const steps = [
+      { t: 0, node: 'n1', kind: 'state', role: 'node', set: { flushed: 0 } },
+      { t: 0, node: 'n1', kind: 'state', cause: 0, set: { flushed: 1 } },
+      { t: 0, node: 'n1', kind: 'state', cause: 0, set: {}, role: 'leader' },
+      { t: 1, node: 'n1', kind: 'crash' },
+      { t: 2, node: 'n1', kind: 'restart', cause: 3 },
+      { t: 2, node: 'n1', kind: 'state', cause: 4, role: 'node', set: { flushed: 0 } },
+      { t: 2, node: 'n1', kind: 'state', cause: 4, set: { flushed: 1 } },
+    ];
+    const trace = withPhrases(steps, [
+      { field: 'flushed', say: 'flushed {flushed}' },
+      { becomes: 'leader', say: 'wins the election' },
+    ]);
+    expect([1, 2, 5, 6].map((i) => phraseTextOf(trace, i))).toEqual([undefined, undefined, '', 'flushed 1']);
+  });
+
+  it('distinguish an addition from a removal', () => {
+    const steps = [[], ['a'], ['a', 'b'], ['b']].map((held, t) => ({ t, node: 'n1', kind: 'state', set: { held } }));
+    const trace = withPhrases(
+      [
+        steps[0],
+        { t: 0, node: 'n1', kind: 'note', text: '' },
+        ...steps.slice(1).map((step) => ({ ...step, cause: 1 })),
+      ],
+      [
+        { field: 'held', say: 'holds {added.last}' },
+        { field: 'held', say: 'releases {removed}' },
+      ],
+    );
+    expect([2, 3, 4].map((i) => phraseTextOf(trace, i))).toEqual(['holds a', 'holds b', 'releases a']);
+  });
+
+  it.each([
+    ['+7', 'add +7'],
+    ['-30', 'add -30'],
+    ['30', 'set 30'],
+    ['at home', 'set at home'],
+    [{ anna: -5, ben: 5 }, 'add anna -5, ben +5'],
+  ])('word a relative change as a delta: %j', (to, words) => {
+    const trace = withPhrases(
+      [{ t: 0, node: 'n1', kind: 'send', msg: 1, to: 'n2', type: 'Update', body: { to } }],
+      [
+        { sends: 'Update', say: 'add {to:delta}' },
+        { sends: 'Update', say: 'set {to}' },
+      ],
+    );
+    expect(phraseTextOf(trace, 0)).toBe(words);
   });
 
   it('are excluded from the trace hash', () => {

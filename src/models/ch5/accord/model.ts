@@ -108,7 +108,7 @@ export const model: Model = {
       { sends: 'RecoverOk', say: 'state: {found.phase}' },
       { sends: 'Fetch', say: 'Fetch missed writes' },
       { sends: 'Fetched', say: 'Fetched “{txns.last.args.value}”' },
-      { event: 'quorum', where: { reached: true }, say: '{have} of {of} agree', story: true },
+      { event: 'quorum', where: { reached: true }, say: 'quorum: {have} of {of}', story: true },
       { event: 'timer', say: 'timeout: {name}', story: true },
       { event: 'return', where: { f: 'put', status: 'ok' }, say: 'write acknowledged' },
       { decides: true, where: { path: 'recovery' }, say: 'commits the recovered write' },

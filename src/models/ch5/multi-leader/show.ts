@@ -28,7 +28,7 @@ export function show(params: PlainObject): Show {
       { event: 'return', where: { f: 'get', status: 'ok', result: null }, say: 'reads nothing' },
       { event: 'return', where: { f: 'get', status: 'ok' }, say: 'reads {result}' },
       { field: 'held', where: { held: [] }, say: 'buffer is empty' },
-      { field: 'held', say: 'buffers “{held.last.value}”', story: true },
+      { field: 'held', say: 'buffers “{added.last.value}”', story: true },
       { field: 'lost', say: 'keeps {lost.kept}, discards {lost.lost}', story: true },
       { field: 'tooEarly', say: 'applies the write too early', story: true },
       { sends: 'Put', say: 'Put {key} = “{value}”' },

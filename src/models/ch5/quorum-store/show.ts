@@ -38,7 +38,7 @@ export function show(params: PlainObject): Show {
       { event: 'invoke', where: { f: 'get' }, say: 'reads {key}' },
       { event: 'invoke', where: { f: 'put' }, say: 'writes “{value}”' },
       { event: 'return', where: { f: 'get', status: 'ok', result: null }, say: 'reads nothing' },
-      { event: 'return', where: { 'result.length': 2 }, say: 'reads “{result.0}” and “{result.1}”' },
+      { event: 'return', where: { f: 'get', 'result.length': 2 }, say: 'reads “{result.0}” and “{result.1}”' },
       { event: 'return', where: { f: 'put', status: 'ok' }, say: 'acknowledged' },
       { event: 'return', where: { status: 'unknown' }, say: 'no quorum: outcome unknown' },
       { event: 'return', say: 'reads “{result}”' },
@@ -46,7 +46,8 @@ export function show(params: PlainObject): Show {
       { event: 'quorum', say: '{have} of {of}, needs {need}' },
       { field: 'latest', where: { 'latest.value.length': 2 }, say: 'keeps both as siblings', story: true },
       { field: 'hints', where: { hints: {} }, say: 'deletes the hint' },
-      { field: 'hints', say: 'stores a hint' },
+      { field: 'hints', where: { 'added.length': 1 }, say: 'stores a hint' },
+      { field: 'hints', say: 'updates its hints' },
       { sends: 'Put', say: 'Put “{value}” for {hint}' },
       {
         sends: 'Put',

@@ -9,9 +9,6 @@ import type { Params } from './state';
 /** Labels for the predicates that the schedules use. */
 const PREDICATE_LABELS = { '= on call': 'who is on call?', '= noon': 'bookings at noon?' };
 
-/** The relative updates of the bundled scenarios. */
-const INCREMENTS = ['+1', '+30', '-30'];
-
 const LEVEL_LABELS: { readonly [L in Level]: string } = {
   none: 'no isolation',
   'read-committed': 'read committed',
@@ -53,6 +50,7 @@ export function showFor(params: Params, nodes: readonly Pick<NodeView, 'id' | 'r
         { sends: 'Read', where: { where: rows }, say },
       ]),
       { event: 'invoke', where: { f: 'read' }, say: 'reads {value.where}' },
+      { event: 'invoke', where: { f: 'update' }, say: 'adds {value.to:delta} to {value.where}' },
       { event: 'invoke', where: { f: 'update' }, say: 'sets {value.where} to {value.to}' },
       { event: 'invoke', where: { f: 'insert' }, say: 'inserts {value.row} = {value.to}' },
       { event: 'invoke', where: { f: 'report' }, say: 'sums all rows' },
@@ -65,7 +63,7 @@ export function showFor(params: Params, nodes: readonly Pick<NodeView, 'id' | 'r
       { event: 'return', where: { f: 'txn' }, say: 'committed' },
       { event: 'return', where: { f: 'abort' }, say: 'rolled back' },
       { sends: 'Read', say: 'read {where}' },
-      ...INCREMENTS.map((to): Phrase => ({ sends: 'Update', where: { to }, say: 'add {to} to {where}' })),
+      { sends: 'Update', say: 'add {to:delta} to {where}' },
       { sends: 'Update', say: 'set {where} = {to}' },
       { sends: 'Insert', say: 'insert {row} = {to}' },
       { sends: 'Delete', say: 'delete {where}' },

@@ -102,7 +102,7 @@ export const model: Model = {
       { event: 'note', where: { text: 'takes those who have not answered for dead' }, say: 'assumes the rest crashed' },
       { event: 'quorum', where: { reached: true }, say: 'quorum: {have} of {of}' },
       { event: 'quorum', say: '{have} of {of}, needs {need}' },
-      { timer: 'retry', say: 'no quorum: retries', story: true },
+      { timer: 'retry', say: 'timeout: retries', story: true },
       { timer: 'bound', say: 'delay bound expires' },
       { becomes: 'faulty', say: 'becomes Byzantine', story: false },
     ],

@@ -44,7 +44,7 @@ export function show({ algorithm }: Params, nodes: readonly Node[]): Show {
       { sends: 'Relay', say: 'relays reports' },
       { sends: 'Signed', where: { 'signatures.length': 1 }, say: '“{order}”, signed' },
       { sends: 'Signed', say: '“{order}”, {signatures.length} signatures' },
-      { event: 'vote', say: 'received “{for}”' },
+      { event: 'vote', say: 'counts “{for}”' },
       { event: 'quorum', say: '{have} of {of} say “attack”', story: true },
       { timer: 'end of round', say: 'round {round} ends' },
     ],
