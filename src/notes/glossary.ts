@@ -9,9 +9,9 @@ import { parseMarkdown } from './markdown';
 import type { Token } from 'markdown-it';
 
 /**
- * Each level-2 heading is a term, optionally followed by a line in italics. `*Also: leader lease.*` adds synonyms and
- * their plurals. `*Found as: term, ballot.*` lists the exact forms to match, for an ambiguous word. The remaining
- * paragraphs are the definition.
+ * Each level-2 heading is a term, optionally followed by lines in italics. `*Also: primary.*` adds synonyms, and
+ * `*Related: jitter.*` adds other terms that the entry covers, both with their plurals. `*Found as: term, ballot.*`
+ * lists the exact forms to match, for an ambiguous word. The remaining paragraphs are the definition.
  */
 export function readGlossary(text: string): Term[] {
   const tokens = parseMarkdown(text);
@@ -27,7 +27,7 @@ export function readGlossary(text: string): Term[] {
       if (term) terms.push(term);
     } else if (token.type === 'paragraph_open' && term) {
       const paragraph = inlinePlainText(inline);
-      const forms = parseForms(inline, paragraph, term.title);
+      const forms = parseForms(inline, paragraph, term.forms);
       if (forms) term.forms = forms;
       else term.text = term.text === '' ? paragraph : `${term.text} ${paragraph}`;
     }
@@ -35,12 +35,12 @@ export function readGlossary(text: string): Term[] {
   return terms;
 }
 
-function parseForms(inline: Token | undefined, paragraph: string, title: string): readonly string[] | undefined {
+function parseForms(inline: Token | undefined, paragraph: string, known: Term['forms']): Term['forms'] | undefined {
   const firstType = inline?.children?.find(({ type, content }) => type !== 'text' || content !== '')?.type;
-  const line = firstType === 'em_open' ? /^(Also|Found as): (.+?)\.?$/.exec(paragraph) : null;
+  const line = firstType === 'em_open' ? /^(Also|Related|Found as): (.+?)\.?$/.exec(paragraph) : null;
   if (line === null) return undefined;
   const listed = line[2]!.split(',').map((form) => form.trim().toLowerCase());
-  return line[1] === 'Also' ? [title.toLowerCase(), ...listed].flatMap(withPlural) : listed;
+  return line[1] === 'Found as' ? listed : [...known, ...listed.flatMap(withPlural)];
 }
 
 function inlinePlainText(inline: Token | undefined): string {

@@ -7,14 +7,14 @@ import type { Block, Inline } from '../../src/rpc/messages';
 import { bundledFiles } from '../bundled';
 
 const TEXT =
-  '# Glossary\n\nWhat words mean.\n\n## Lease\n\n*Also: leader lease.*\n\nA lock with an [end](#end). Until `t`.\n\n*Really.*\n\n## Term\n\n*Found as: term, currentTerm.*\n\nA number.\n';
+  '# Glossary\n\nWhat words mean.\n\n## Lease\n\n*Also: leader lease.*\n\n*Related: timer.*\n\nA lock with an [end](#end). Until `t`.\n\n*Really.*\n\n## Term\n\n*Found as: term, currentTerm.*\n\nA number.\n';
 
 test('parses glossary terms with their word forms and definitions', () => {
   expect(readGlossary(TEXT)).toEqual([
     {
       anchor: 'lease',
       title: 'Lease',
-      forms: ['lease', 'leases', 'leader lease', 'leader leases'],
+      forms: ['lease', 'leases', 'leader lease', 'leader leases', 'timer', 'timers'],
       text: 'A lock with an end. Until t. Really.',
     },
     { anchor: 'term', title: 'Term', forms: ['term', 'currentterm'], text: 'A number.' },

@@ -1,7 +1,6 @@
 /**
  * The knowledge of one node at a step: its own events so far and their causal past, because only those can have reached
- * it through messages. It cannot know any other event, however old ("A node in the network cannot know anything for
- * sure", DDIA ch. 8).
+ * it through messages. It has no information about any other event, however old (DDIA ch. 8).
  *
  * Even within that past, some events are unobservable (perspective.ts): message losses, crashes, pauses, partitions and
  * clock errors. A node can only observe that a response is missing.

@@ -1,0 +1,33 @@
+faultline: 1
+title: "Quorum: w + r > n does not make reads linearizable"
+about: alice’s write has reached one of three replicas, and bob reads twice with r = 2. His first read returns the new value, and his second read returns no value.
+topics: [quorum reads and writes, leaderless replication]
+model: quorum-store
+covers: [R14]
+params: { n: 3, r: 2, w: 2, repair: false }
+seed: 1
+nodes: { client: [alice, bob], replica: [replica-1, replica-2, replica-3] }
+network:
+  latency: 10ms
+  links:
+    - { from: alice, to: replica-2, latency: 500ms }
+    - { from: alice, to: replica-3, latency: 500ms }
+    - { from: replica-1, to: bob, latency: 5ms }
+workload:
+  - { at: 0ms, client: alice, op: put, args: { key: dinner, value: pasta } }
+  - { at: 50ms, client: bob, op: get, args: { key: dinner } }
+  - { at: 150ms, client: bob, op: get, args: { key: dinner } }
+faults:
+  - lose: { type: Get, to: replica-1, nth: 2 }
+until: 2s
+expect:
+  - notLinearizable: kv
+  - notSession: monotonic-reads
+  - holds: fresh-read
+notes:
+  - at: { kind: return, node: bob, nth: 1 }
+    see: ch5/quorums#limitations-of-quorums
+    text: The first read includes replica-1, the only replica that has stored the write, and returns “pasta”.
+  - at: { kind: return, node: bob, nth: 2 }
+    see: ch5/quorums#limitations-of-quorums
+    text: The second read gets its quorum from replica-2 and replica-3, and returns no value. A single copy of the data could not have produced both results.
