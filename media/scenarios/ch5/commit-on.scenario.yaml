@@ -1,7 +1,7 @@
 faultline: 1
 extend: commit-remote-write.scenario.yaml
 title: "synchronous_commit=on: the commit is on two disks"
-about: The standby flushes the write to disk before the primary acknowledges it. Both machines lose power, and the promoted standby still has the write.
+about: The standby flushes the write to disk before the primary acknowledges it. The primary crashes and the standby loses power, but the promoted standby still has the write.
 topics: [synchronous_commit, commit durability]
 covers: [R2]
 params: { commit: 'on' }

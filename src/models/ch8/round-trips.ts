@@ -3,10 +3,10 @@
  *
  * A client sends requests to a server that responds immediately, and gives up after a timeout. Only the network varies:
  * it has unbounded latency, or a queue in front of a link that several senders share (DDIA ch. 8, "Timeouts and
- * Unbounded Delays"). A timeout can be wrong in the same two ways as a failure detector (Chandra and Toueg, "Unreliable
- * Failure Detectors for Reliable Distributed Systems", J. ACM 43(2), 1996, §2). It violates accuracy if the response
- * arrives later, and completeness if the client keeps waiting for a response that never arrives. Without a bound on
- * delay, no timeout guarantees both.
+ * Unbounded Delays"). A timeout acts as a failure detector (Chandra and Toueg, "Unreliable Failure Detectors for
+ * Reliable Distributed Systems", J. ACM 43(2), 1996, §2). It violates accuracy if the response arrives later. Every
+ * finite timeout is complete, but a long one exceeds the required detection time. Without a bound on delay, no timeout
+ * meets both requirements.
  *
  * The queue is that of the kernel's links: FIFO, one message at a time, with tail drop when it is full (RFC 7567 §2).
  */
@@ -121,9 +121,9 @@ function answeredLate(view: WorldView): ReadonlySet<number> {
   return new Set([...view.observe(lateResponses), ...current]);
 }
 
-const completeness: Invariant = {
+const detectionTime: Invariant = {
   id: 'noticed-within-patience',
-  summary: 'A request that gets no response times out within `patience` (completeness).',
+  summary: 'A request that gets no response times out within `patience` (a limit on the detection time).',
   when: 'end',
   check(view) {
     const tooEarly = answeredLate(view);
@@ -223,7 +223,7 @@ export const model: Model = {
     ask: { summary: 'Send one request.', role: 'client', args: {} },
   },
   show,
-  invariants: [accuracy, completeness],
+  invariants: [accuracy, detectionTime],
   stats(view) {
     const answered = view.operations
       .filter(({ status }) => status === 'ok')
