@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fieldLabel, valueLabel } from '../../src/diagram/labels/field-labels';
+import { fieldLabel, valueLabel } from '../../src/trace/labels/field-labels';
 
 test('formats state fields as labels and durations with their unit', () => {
   expect(['votedFor', 'expiresUs', 'currentTerm', 'inUS', 'x'].map(fieldLabel)).toEqual([

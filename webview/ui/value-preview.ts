@@ -5,7 +5,7 @@
 import type { Plain } from '../../src/trace/trace';
 import { childrenOf, valuesEqual, childCount } from './value-diff';
 import type { ValueChild } from './value-diff';
-import { timeOf } from '../../src/diagram/labels/field-labels';
+import { timeOf } from '../../src/trace/labels/field-labels';
 import { shortString, shortText } from '../../src/diagram/labels/plain-text';
 
 type TokenKind = 'name' | 'string' | 'number' | 'boolean' | 'null' | 'sign';

@@ -3,7 +3,7 @@
  * that large values can be tested without a DOM.
  */
 import type { Plain, PlainObject } from '../../src/trace/trace';
-import { timeOf } from '../../src/diagram/labels/field-labels';
+import { timeOf } from '../../src/trace/labels/field-labels';
 import { shortString, shortText } from '../../src/diagram/labels/plain-text';
 import { childrenOf, countRemoved, valuesEqual, childCount } from './value-diff';
 import type { ValueChild } from './value-diff';

@@ -1,19 +1,29 @@
 /** `faultline explain`: selects the explanation for the kind of input. */
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
+import { findInput } from '../input';
+import { EXIT, reportError } from '../io';
+import { SCENARIO_OPTIONS, explainScenario, namesScenario } from './explain-scenario';
 import { SPAN_OPTIONS, explainSpans } from './explain-spans';
 
 export const explain: Command = {
   name: 'explain',
-  usage: 'explain FILE [--trace ID] [--against FILE] [--json]',
-  summary: 'Explain a recorded trace: where the time went, and what failed.',
+  usage: 'explain FILE [--step N] [--trace ID] [--against FILE] [--json]',
+  summary: 'Explain why a scenario fails and what prevents it, or what failed in a recorded trace.',
   details: [
-    'FILE has spans, for example from OpenTelemetry, Jaeger or Zipkin.',
+    'FILE is a scenario, or has spans, for example from OpenTelemetry, Jaeger or Zipkin.',
     'The exit status is 0 also if there are findings.',
   ],
-  options: [...SPAN_OPTIONS, JSON_OPTION],
+  options: [...SCENARIO_OPTIONS, ...SPAN_OPTIONS, JSON_OPTION],
   files: { min: 1, max: 1, what: 'FILE' },
   async run(args, io) {
+    const isScenario = namesScenario(args);
+    const misplaced = (isScenario ? SPAN_OPTIONS : SCENARIO_OPTIONS).find(({ name }) => args.has(name));
+    if (misplaced !== undefined && (isScenario || 'path' in findInput(args.files[0]!))) {
+      reportError(io, `--${misplaced.name} is for ${isScenario ? 'recorded traces' : 'scenarios'} only`);
+      return EXIT.wrongInput;
+    }
+    if (isScenario) return explainScenario(args, io);
     return explainSpans(args, io);
   },
 };

@@ -5,7 +5,7 @@ import type { Plain, PlainObject, TagShow } from '../../trace/trace';
 import { detailIn, labelAt } from '../frame';
 import type { Frame } from '../frame';
 import type { MessageRef } from '../layout/messages';
-import { bodyValue } from './body-value';
+import { bodyValue } from '../../trace/labels/body-value';
 import { operationOn } from './calls';
 import { markText } from './mark-text';
 import { shortText } from './plain-text';

@@ -10,7 +10,7 @@ import type { Frame } from '../frame';
 import { momentsOf } from '../layout/axis';
 import { markOf } from '../layout/moments';
 import { isHidden } from '../layout/rows';
-import { carries } from './body-value';
+import { carries } from '../../trace/labels/body-value';
 
 /** Returns the send whose arrow stands for a call or a return, or -1 if the event needs its own label. */
 export function sendStandingFor(frame: Frame, event: number): number {

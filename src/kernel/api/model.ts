@@ -200,6 +200,20 @@ export interface Invariant {
   skipped?(view: WorldView): string | undefined;
 }
 
+/**
+ * A parameter value that is meant to protect invariants, as opposed to one that sets up a situation. *Why* offers only
+ * these as remedies. A test checks each of them by a search.
+ */
+export interface DesignChoice {
+  readonly param: string;
+  /** A function computes a value that depends on the scenario, such as a majority. */
+  readonly value: Plain | ((params: PlainObject, nodes: readonly Pick<NodeView, 'id' | 'role'>[]) => Plain);
+  /** The ids of the invariants. */
+  readonly protects: readonly string[];
+  /** The timing that it relies on, after “It assumes that”. The search then adds no delays to a run without faults. */
+  readonly assumes?: string;
+}
+
 export interface Model {
   /** As written in scenario files. */
   readonly id: string;
@@ -229,6 +243,7 @@ export interface Model {
    */
   readonly objects?: readonly string[];
   readonly invariants: readonly Invariant[];
+  readonly designChoices?: readonly DesignChoice[];
   /**
    * The durability rules. By default, syncing a file makes all changes to it durable, renames included. With `posix`,
    * names and contents are synced separately, and a file is written sector by sector (src/kernel/disk/posix-files.ts).

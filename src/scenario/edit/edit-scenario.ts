@@ -17,7 +17,7 @@ import { draftOf } from './draft';
 import type { Draft } from './draft';
 import { expectChange } from './expect-changes';
 import { choiceChanges } from './choice-changes';
-import type { ChoiceGesture, Gesture } from './gesture';
+import type { ChoiceGesture, Gesture, RemoveGesture } from './gesture';
 import { faultChange, laneChange } from './lane-changes';
 import { messageChange } from './message-changes';
 import { noteChange } from './note-changes';
@@ -41,6 +41,7 @@ export interface Edited {
  */
 export function editScenario(draft: Draft, gesture: Gesture, trace?: Trace): Edited | Refusal {
   if (gesture.do === 'choose') return applyChoices(draft, gesture);
+  if (gesture.do === 'remove') return applyRemovals(draft, gesture);
   const change = planChange(draft, gesture, trace);
   if (isRefusal(change)) return change;
   // A multi-line item is not overwritten in place: the new item is inserted before it, and then it is removed.
@@ -69,6 +70,16 @@ function applyChoices(draft: Draft, { choices }: ChoiceGesture): Edited | Refusa
       if (next.ok) last = next;
       else if (next.code !== NO_CHANGE.code) return next;
     }
+  }
+  return last === undefined ? NO_CHANGE : { ...last, edit: differenceOf(draft.text, last.draft.text) };
+}
+
+function applyRemovals(draft: Draft, { paths }: RemoveGesture): Edited | Refusal {
+  let last: Edited | undefined;
+  for (const path of paths) {
+    const next = applyToDraft(last?.draft ?? draft, { do: 'remove', path });
+    if (!next.ok) return next;
+    last = next;
   }
   return last === undefined ? NO_CHANGE : { ...last, edit: differenceOf(draft.text, last.draft.text) };
 }
@@ -139,7 +150,7 @@ function writeAndVerify(
  * enough to decide which menu items to enable.
  */
 export function precheckGesture(draft: Draft, gesture: Gesture, trace?: Trace): Refusal | undefined {
-  if (gesture.do === 'choose') return undefined;
+  if (gesture.do === 'choose' || gesture.do === 'remove') return undefined;
   const change = planChange(draft, gesture, trace);
   if (isRefusal(change)) return change;
   return isSameScenario(applyChange(draft.value, change), draft.value) ? NO_CHANGE : undefined;
@@ -151,7 +162,7 @@ const SYNTAX_ERROR_CODES: ReadonlySet<string> = new Set(['yaml', 'duplicate-key'
 
 function planChange(
   draft: Draft,
-  gesture: Exclude<Gesture, ChoiceGesture>,
+  gesture: Exclude<Gesture, ChoiceGesture | RemoveGesture>,
   trace: Trace | undefined,
 ): Change | Refusal {
   switch (gesture.do) {

@@ -8,6 +8,7 @@ import type { Cut } from '../../kernel/event';
 import type { EventRule } from '../../trace/match';
 import type { DistributionValue } from '../schema/network';
 import type { Choice } from '../vary/choice';
+import type { Path } from './written';
 
 export type Gesture =
   | MessageGesture
@@ -17,7 +18,8 @@ export type Gesture =
   | SettingGesture
   | NoteGesture
   | ExpectGesture
-  | ChoiceGesture;
+  | ChoiceGesture
+  | RemoveGesture;
 
 /** `event` is the send, deliver or lose event of the message. */
 export type MessageGesture =
@@ -106,6 +108,12 @@ export type ExpectGesture =
 export interface ChoiceGesture {
   readonly do: 'choose';
   readonly choices: readonly Choice[];
+}
+
+/** Removes several values in one edit, in this order. */
+export interface RemoveGesture {
+  readonly do: 'remove';
+  readonly paths: readonly Path[];
 }
 
 /** An undefined value removes the setting from the file, so that the default applies. */

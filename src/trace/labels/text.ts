@@ -19,6 +19,11 @@ export function truncateText(text: string, maxChars: number): string {
   return text.slice(0, maxChars - (last >= 0xd800 && last <= 0xdbff ? 2 : 1)) + '…';
 }
 
+/** Truncates a text and keeps it on one line. */
+export function truncatedLine(text: string, maxChars: number): string {
+  return oneLine(truncateText(text, maxChars));
+}
+
 /** Escapes control characters and line breaks, so that a text stays on one line. */
 export function oneLine(text: string): string {
   return text.replace(UNPRINTABLE, (character) => {

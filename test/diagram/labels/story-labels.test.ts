@@ -1,6 +1,6 @@
 /** The labels, marks, colours and partitions of a story, on small hand-written traces. */
 import { describe, expect, test } from 'vitest';
-import { bodyValue } from '../../../src/diagram/labels/body-value';
+import { bodyValue } from '../../../src/trace/labels/body-value';
 import type { Show } from '../../../src/kernel/api/show';
 import { traceOf } from '../../../src/trace/trace';
 import type { Plain, PlainObject } from '../../../src/trace/trace';

@@ -5,7 +5,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { NodeState } from '../../../src/rpc/messages';
-import { fieldLabel, valueLabel } from '../../../src/diagram/labels/field-labels';
+import { fieldLabel, valueLabel } from '../../../src/trace/labels/field-labels';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import type { Plain } from '../../../src/trace/trace';
 import { valuesEqual } from '../../ui/value-diff';

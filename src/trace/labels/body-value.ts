@@ -1,9 +1,9 @@
 /** Picks the value of a message body that an arrow shows after its type, if the model has no phrase for it. */
 import { isRecord } from '../../base/plain';
 import { formatTime } from '../../base/time';
-import type { Plain, PlainObject } from '../../trace/trace';
+import type { Plain, PlainObject } from '../trace';
 import { fieldLabel, timeOf } from './field-labels';
-import { shortString } from './plain-text';
+import { truncatedLine } from './text';
 
 /** Fields that only match a response to its request. */
 const ID_FIELD =
@@ -65,7 +65,7 @@ function inline(value: Plain): string {
 }
 
 function limited(text: string): string {
-  return text.length > MAX_CHARS ? '' : shortString(text, MAX_CHARS);
+  return text.length > MAX_CHARS ? '' : truncatedLine(text, MAX_CHARS);
 }
 
 /** Whether every scalar in `value` also occurs in `body`. */

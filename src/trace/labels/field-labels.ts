@@ -1,12 +1,12 @@
 /** Formats state fields for display: `votedFor` as “voted for”, and `expiresUs: 10000000` as “expires 10 s”. */
 import { formatTime } from '../../base/time';
-import type { Plain, PlainObject } from '../../trace/trace';
-import { shortString, shortText } from './plain-text';
+import type { Plain, PlainObject } from '../trace';
+import { plainText, truncatedLine } from './text';
 
 const IN_US = /[a-z]Us$/;
 
 export function fieldLabel(name: string): string {
-  return shortString(
+  return truncatedLine(
     name
       .replace(IN_US, (end) => end[0]!)
       .replace(/([a-z])([A-Z])(?=[a-z])/g, (_, before: string, letter: string) => `${before} ${letter.toLowerCase()}`),
@@ -35,7 +35,7 @@ export function valueLabel(name: string, value: Plain): string {
     (IN_US.test(name) && Number(value) < EARLIEST_US)
   )
     return '–';
-  if (typeof value !== 'object') return timeOf(name, value) ?? shortText(value, 24);
+  if (typeof value !== 'object') return timeOf(name, value) ?? plainText(value, 24);
   const size = Object.keys(value).length;
   if (size === 0) return '–';
   return formatInline(name, value) ?? (size === 1 ? '1 entry' : `${size} entries`);
@@ -52,9 +52,9 @@ function formatInline(field: string, value: PlainObject | readonly Plain[]): str
     if (typeof each === 'string' ? each === '' : Array.isArray(value) || (each !== true && typeof each !== 'number'))
       return undefined;
     const text =
-      typeof each === 'string' ? shortString(each, MAX_INLINE_CHARS + 1) : (timeOf(field, each) ?? String(each));
+      typeof each === 'string' ? truncatedLine(each, MAX_INLINE_CHARS + 1) : (timeOf(field, each) ?? String(each));
     parts.push(Array.isArray(value) ? text : each === true ? name : `${name} ${text}`);
   }
   const joined = parts.join(', ');
-  return joined.length <= MAX_INLINE_CHARS ? shortString(joined, MAX_INLINE_CHARS) : undefined;
+  return joined.length <= MAX_INLINE_CHARS ? truncatedLine(joined, MAX_INLINE_CHARS) : undefined;
 }

@@ -1,0 +1,171 @@
+/** `faultline explain` for a scenario: prints its steps, why it violates an invariant, and what prevents that. */
+import { runToEnd } from '../../base/job';
+import { formatTime } from '../../base/time';
+import { pinNote } from '../../notes/own/pins';
+import type { ParameterChange, Suspect } from '../../rpc/why';
+import { runScenario } from '../../scenario/run/run';
+import type { Scenario } from '../../scenario/scenario';
+import { eventCaption } from '../../trace/labels/caption';
+import { fieldLabel } from '../../trace/labels/field-labels';
+import { proseValue } from '../../trace/labels/wording';
+import { statesOf } from '../../trace/state/state-index';
+import { KIND, labelOf } from '../../trace/trace';
+import type { Trace } from '../../trace/trace';
+import { violationAt, violationEvents } from '../../why/property';
+import { answerLines, remedyText, reportOf, safeguardText, whyLines } from '../../why/report';
+import type { WhyReport } from '../../why/report';
+import { stepsOf } from '../../why/steps';
+import type { Steps } from '../../why/steps';
+import { answerWhy } from '../../why/why';
+import type { Args, Option } from '../args';
+import { findInput, isScenario } from '../input';
+import { EXIT, formatLines, reportError } from '../io';
+import type { ExitStatus, Io } from '../io';
+import { readScenarios } from '../read-scenarios';
+
+export const SCENARIO_OPTIONS: readonly Option[] = [
+  { name: 'step', value: 'N', summary: 'For a scenario: explain this step, with its note and the state of the nodes.' },
+  { name: 'seed', value: 'N', summary: 'For a scenario: use this seed.' },
+  { name: 'set', value: 'NAME=VALUE', repeatable: true, summary: 'For a scenario: set a parameter.' },
+];
+
+/** The text lists at most this many steps. */
+const MAX_LISTED_STEPS = 500;
+
+interface Explained {
+  readonly scenario: Scenario;
+  readonly trace: Trace;
+  readonly steps: Steps;
+  readonly notes: readonly { readonly event: number; readonly text?: string }[];
+}
+
+export function namesScenario({ files }: Args): boolean {
+  const input = files.length === 1 ? findInput(files[0]!) : undefined;
+  return input !== undefined && 'path' in input && isScenario(input.path);
+}
+
+export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
+  const scenario = readScenarios(args, io)?.[0]?.scenario;
+  if (scenario === undefined) return EXIT.wrongInput;
+  const { trace, end } = runScenario({ ...scenario, expect: [] });
+  const notes = scenario.notes.map((note) => pinNote(note, trace));
+  const steps = stepsOf(
+    trace,
+    notes.map(({ event }) => event),
+  );
+  const requested = args.value('step');
+  const step = requested === undefined ? undefined : /^\d+$/.test(requested) ? Number(requested) : 0;
+  if (step !== undefined && (step < 1 || step > steps.count)) {
+    const range = steps.count === 0 ? 'this run has no steps' : `the steps are 1 to ${steps.count}`;
+    reportError(io, `--step cannot be "${requested}"; ${range}`);
+    return EXIT.wrongInput;
+  }
+  const run = { scenario, trace, steps, notes };
+  const { json, lines } = step === undefined ? explainRun(run) : explainStep(run, step);
+  const stopped = end.reason === 'error' || end.reason === 'limit' ? end.text : undefined;
+  if (args.has('json')) await io.out(`${JSON.stringify({ ...json(), stopped }, undefined, 2)}\n`);
+  else await io.out(formatLines([...lines(), ...(stopped ? ['', `The run ended early: ${stopped}`] : [])]));
+  return EXIT.ok;
+}
+
+interface Output {
+  json(): object;
+  lines(): string[];
+}
+
+function explainRun(run: Explained): Output {
+  const { scenario, trace, steps } = run;
+  const report = runToEnd(reportOf(scenario, trace, steps));
+  const numbers = (count: number): number[] => Array.from({ length: count }, (_, k) => k + 1);
+  const others = violationEvents(trace).filter((event) => event !== report.violation?.event);
+  return {
+    json: () => ({ steps: numbers(steps.count).map((step) => stepJson(steps, step)), ...reportJson(report, steps) }),
+    lines: () => [
+      scenario.title,
+      '',
+      ...numbers(Math.min(steps.count, MAX_LISTED_STEPS)).map((step) => stepLine(run, step)),
+      ...(steps.count > MAX_LISTED_STEPS ? [`… and ${steps.count - MAX_LISTED_STEPS} more; --json lists all.`] : []),
+      ...(steps.count === 0 ? ['Nothing happens in this run.'] : []),
+      '',
+      ...whyLines(report, steps),
+      ...(others.length === 0 ? [] : ['', 'Other violations, which --step explains']),
+      ...others.map((event) => `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`),
+    ],
+  };
+}
+
+function explainStep(run: Explained, step: number): Output {
+  const { scenario, trace, steps } = run;
+  const event = steps.eventOf(step);
+  const report =
+    trace.kind[event] === KIND.violation
+      ? runToEnd(reportOf(scenario, trace, steps, violationAt(scenario, trace, event)))
+      : undefined;
+  const answer = report?.violation === undefined ? answerWhy(trace, event, steps.isShown) : report.answer;
+  const notes = run.notes.flatMap((note) =>
+    note.event >= 0 && note.text !== undefined && steps.stepOf(note.event) === step ? [note.text] : [],
+  );
+  const states = statesOf(trace);
+  states.update(Infinity);
+  const nodes = states.at(steps.endOf(step)).map(({ id, role, status, state }) => ({ id, role, status, state }));
+  return {
+    json: () => ({
+      steps: [stepJson(steps, step)],
+      ...(report === undefined ? { causes: [], remedies: [] } : reportJson(report, steps)),
+      chain: answer.sentences.map(({ event: each, text }) => ({ step: steps.stepOf(each), event: each, text })),
+      notes,
+      nodes,
+    }),
+    lines: () => [
+      stepLine(run, step).trimStart(),
+      ...notes.flatMap((note) => ['', ...note.trim().split('\n')]),
+      '',
+      ...(report === undefined ? answerLines(answer, steps) : whyLines(report, steps)),
+      '',
+      'State',
+      ...nodes.map(({ id, role, status, state }) => {
+        const fields = Object.entries(state).map(([field, value]) => `${fieldLabel(field)}: ${proseValue(value, field)}`);
+        return `- ${id} (${role}${status === 'up' ? '' : `, ${status}`}) ${fields.join('; ')}`.trimEnd();
+      }),
+    ],
+  };
+}
+
+function stepLine({ trace, steps }: Explained, step: number): string {
+  const number = String(step).padStart(String(steps.count).length);
+  return `${number}. ${formatTime(trace.t[steps.eventOf(step)]!)}: ${steps.captionOf(step)}`;
+}
+
+function stepJson(steps: Steps, step: number): object {
+  return { step, event: steps.eventOf(step), text: steps.captionOf(step) };
+}
+
+function reportJson(report: WhyReport, steps: Steps): object {
+  const changeJson = (change: ParameterChange, text: string): object => {
+    const { param, value, setting, violates } = change;
+    // A duration is written with its unit, as in a scenario and in `--set`.
+    const written = setting.slice(param.length + 2);
+    return { param, value: written === String(value) ? value : written, violates, text };
+  };
+  if (report.violation === undefined)
+    return { causes: [], remedies: [], safeguards: report.safeguards.map((each) => changeJson(each, safeguardText(each))) };
+  const { violation, answer, causes, remedies } = report;
+  const suspectJson = ({ kind, text, event, removal }: Suspect): object => ({
+    kind,
+    text,
+    ...('index' in removal && { index: removal.index }),
+    ...(event >= 0 && { step: steps.stepOf(event) }),
+  });
+  return {
+    violation: { invariant: violation.id, step: steps.stepOf(violation.event), text: violation.text },
+    chain: answer.sentences.map(({ event, text }) => ({ step: steps.stepOf(event), event, text })),
+    causes: causes.needed.map((cause) => ({
+      ...suspectJson(cause),
+      text: `${cause.text}. ${cause.proof}.`,
+      ...(cause.remove.length > 1 && { together: true }),
+    })),
+    notNeeded: causes.notNeeded.map(suspectJson),
+    remedies: remedies.checked.map((each) => changeJson(each, remedyText(each))),
+    remarks: [...causes.remarks, ...remedies.remarks],
+  };
+}

@@ -1,0 +1,78 @@
+/** The answer to “why did this happen?”, as plain data with final wording. */
+import type { Plain } from '../base/plain';
+import type { WhyChain } from '../trace/causality/why';
+
+/** A part of a scenario that an experiment removes. `index` is the position in `faults` or in `network.links`. */
+export type Removal =
+  | { readonly of: 'fault' | 'link'; readonly index: number }
+  | { readonly of: 'clocks' | 'loss' | 'duplicate' };
+
+/** A change of a scenario that an experiment has tried, and that the user can apply as a what-if. */
+export type Experiment = { readonly remove: readonly Removal[] } | { readonly param: string; readonly value: Plain };
+
+/** A fault, the clock errors, or a slow or lossy link. */
+export interface Suspect {
+  readonly removal: Removal;
+  /** The key of the fault in the scenario, or `clocks` or `link`. */
+  readonly kind: string;
+  readonly text: string;
+  /** The event at which it takes effect, or -1 if it has no single one. */
+  readonly event: number;
+}
+
+export interface Cause extends Suspect {
+  /** The result of the run without it: `Without this fault: no violation`. */
+  readonly proof: string;
+  /** What that run removes. More than this cause, if each of several faults suffices for the violation. */
+  readonly remove: readonly Removal[];
+}
+
+export interface Causes {
+  readonly needed: readonly Cause[];
+  readonly notNeeded: readonly Suspect[];
+  /** Sentences about the experiments as a whole: what is not needed, or why they were skipped. */
+  readonly remarks: readonly string[];
+}
+
+export interface ParameterChange {
+  readonly param: string;
+  readonly value: Plain;
+  /** As written in a scenario: `timeout: 200ms`. */
+  readonly setting: string;
+  /** The invariants that hold in the original run, but not with this change. */
+  readonly violates: readonly string[];
+  /** The result of the experiment, in sentences. */
+  readonly result: string;
+}
+
+export interface Remedies {
+  /** Design choices for which a search found no failure. */
+  readonly checked: readonly ParameterChange[];
+  /** Design choices that avoid the violation in this run, but fail in a similar one. */
+  readonly lucky: readonly ParameterChange[];
+  readonly remarks: readonly string[];
+}
+
+export interface WhySentence {
+  readonly event: number;
+  readonly text: string;
+  /** The trace records no cause, so the link to the next sentence is a guess. */
+  readonly isGuess?: true;
+  /** Set if an experiment has shown that the violation needs this event. */
+  readonly cause?: Cause;
+}
+
+export interface Chain {
+  /** In chronological order. */
+  readonly sentences: readonly WhySentence[];
+  /** The causal paths to highlight, each ending at a sentence. */
+  readonly paths: readonly WhyChain[];
+}
+
+export interface WhyAnswer extends Chain {
+  /** The event being explained. */
+  readonly event: number;
+  /** The needed causes that have no sentence in the chain. */
+  readonly otherCauses: readonly Cause[];
+  readonly remarks: readonly string[];
+}

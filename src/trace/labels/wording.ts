@@ -1,0 +1,60 @@
+/** English grammar and the prose form of values, for captions. */
+import type { Plain } from '../trace';
+import { fieldLabel, timeOf } from './field-labels';
+import { truncateText } from './text';
+
+const MAX_LISTED = 4;
+const MAX_VALUE_CHARS = 48;
+const MAX_DEPTH = 2;
+
+/** `s1, s2 and s3`, or `s1, s2, s3 and 5 more`. */
+export function listText(items: readonly string[]): string {
+  const shown =
+    items.length > MAX_LISTED ? [...items.slice(0, MAX_LISTED - 1), `${items.length - MAX_LISTED + 1} more`] : items;
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+/** Quotes a label, unless it is a capitalized name, such as a message type. */
+export function quoted(label: string): string {
+  return /^\p{Lu}\S*$/u.test(label) ? label : `“${label.replaceAll('“', '‘').replaceAll('”', '’')}”`;
+}
+
+/** Words at the start of a phrase that end like a verb. */
+const PLURAL_NOUNS = /^(?:keys|its|this|as|yes|always|status|\w+ss|\w+ies:|\w+s:)$/;
+
+/** Whether a phrase continues the name of its node: “stands for term 3”, but not “charge 1: alice pays 10”. */
+export function startsWithVerb(phrase: string): boolean {
+  const [first = ''] = phrase.split(/[ ,]/, 1);
+  return /^(?:[a-z]+s|cannot)$/.test(first) && !PLURAL_NOUNS.test(first);
+}
+
+/** Conjugates the first verb of a clause, and one that follows “and”, for several subjects. */
+export function pluralVerb(clause: string): string {
+  return clause.replace(/(^| and )([a-z]+s)\b(?![^“]*”)/g, (whole, before: string, verb: string) =>
+    startsWithVerb(verb) ? before + baseForm(verb) : whole,
+  );
+}
+
+function baseForm(verb: string): string {
+  if (verb === 'is') return 'are';
+  if (verb === 'has') return 'have';
+  return verb.replace(/(?<=\w\w)ies$/, 'y').replace(/(?<=ss|sh|ch|x|o)es$|(?<!s)s$/, '');
+}
+
+/** Formats a value without brackets. A long or deeply nested collection is summarized by its size. */
+export function proseValue(value: Plain | undefined, field = '', depth = MAX_DEPTH): string {
+  if (value === undefined || value === null) return 'nothing';
+  if (typeof value !== 'object') return timeOf(field, value) ?? truncateText(String(value), MAX_VALUE_CHARS);
+  const size = Array.isArray(value) ? value.length : Object.keys(value).length;
+  if (size === 0) return 'empty';
+  const summary = size === 1 ? '1 entry' : `${size} entries`;
+  if (depth === 0 || size > MAX_VALUE_CHARS / 3) return summary;
+  const text = Object.entries(value)
+    .map(([name, item]: [string, Plain]) =>
+      Array.isArray(value)
+        ? proseValue(item, field, depth - 1)
+        : `${fieldLabel(name)} ${proseValue(item, name, depth - 1)}`,
+    )
+    .join(', ');
+  return text.length > MAX_VALUE_CHARS ? summary : text;
+}

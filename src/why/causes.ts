@@ -1,0 +1,99 @@
+/**
+ * Finds the causes that a violation needs, by running the scenario without each suspect.
+ *
+ * If no single removal helps, several faults may each suffice. All are then removed, and put back one by one while the
+ * property still holds, which leaves a minimal set.
+ */
+import type { Cause, Causes, Suspect } from '../rpc/why';
+import { listText } from '../trace/labels/wording';
+import { SKIPPED, verdictOf } from './experiment';
+import type { Lab, Trial } from './experiment';
+import type { Violation } from './property';
+import { suspectsOf, without } from './suspects';
+
+const MAX_SUSPECTS = 200;
+
+export function* findCauses(lab: Lab, violation: Violation): Generator<void, Causes> {
+  const { world } = lab.scenario;
+  const count = world.faults.length + world.network.links.length;
+  if (count > MAX_SUSPECTS)
+    return only(`The experiments were skipped, because the scenario has more than ${MAX_SUSPECTS} faults and links.`);
+  if (!lab.affords(2 * count + 4)) return only(SKIPPED);
+  const suspects = suspectsOf(world, lab.trace);
+  if (suspects.length === 0) return only('No fault is needed: the scenario has none.');
+  const run = (removed: readonly Suspect[]): Generator<void, Trial | undefined> =>
+    lab.run(without(world, removalsOf(removed)));
+
+  const needed: Cause[] = [];
+  const notNeeded: Suspect[] = [];
+  const undecided: Suspect[] = [];
+  for (const suspect of suspects) {
+    const trial = yield* run([suspect]);
+    const verdict = verdictOf(trial, violation);
+    if (verdict === 'holds') needed.push(causeOf(suspect, [suspect], trial!, violation));
+    else (verdict === 'violated' ? notNeeded : undecided).push(suspect);
+  }
+  const undecidedRemarks = listRemark('Not decided, because the run without it gives no verdict', undecided);
+  if (needed.length > 0)
+    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded), ...undecidedRemarks] };
+
+  let removed = suspects;
+  let trial = yield* run(removed);
+  const verdict = verdictOf(trial, violation);
+  if (verdict === 'violated') {
+    const remark = `No fault is needed: ${violation.id} is also violated without ${namesOf(suspects)}.`;
+    return { needed, notNeeded, remarks: [remark] };
+  }
+  if (verdict === 'unknown') return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded), ...undecidedRemarks] };
+  for (const suspect of suspects) {
+    const fewer = removed.filter((each) => each !== suspect);
+    const next = yield* run(fewer);
+    if (verdictOf(next, violation) === 'holds') [removed, trial] = [fewer, next];
+  }
+  const others = notNeeded.filter((each) => !removed.includes(each));
+  return {
+    needed: removed.map((suspect) => causeOf(suspect, removed, trial!, violation)),
+    notNeeded: others,
+    remarks: ['Removing any single fault is not enough.', ...listRemark('Not needed', others)],
+  };
+}
+
+function only(remark: string): Causes {
+  return { needed: [], notNeeded: [], remarks: [remark] };
+}
+
+function removalsOf(suspects: readonly Suspect[]): Cause['remove'] {
+  return suspects.map(({ removal }) => removal);
+}
+
+function causeOf(suspect: Suspect, removed: readonly Suspect[], { violated }: Trial, { id }: Violation): Cause {
+  const others = [...violated.keys()];
+  const result =
+    others.length === 0
+      ? 'no violation'
+      : `${id} holds, but ${listText(others)} ${others.length === 1 ? 'is' : 'are'} violated`;
+  const subject =
+    removed.length > 1
+      ? `Without ${removed.length === 2 ? 'both' : `all ${removed.length}`} of these faults`
+      : suspect.kind === 'clocks'
+        ? 'With exact clocks'
+        : suspect.removal.of === 'link'
+          ? 'With the default link'
+          : 'Without this fault';
+  return { ...suspect, proof: `${subject}: ${result}`, remove: removalsOf(removed) };
+}
+
+/** Names the kinds of the suspects: `the faults and the clock errors`. */
+function namesOf(suspects: readonly Suspect[]): string {
+  const name = ({ kind }: Suspect): string =>
+    kind === 'clocks' ? 'the clock errors' : kind === 'link' ? 'the slow or lossy links' : 'the faults';
+  return listText([...new Set(suspects.map(name))]);
+}
+
+const MAX_LISTED = 3;
+
+function listRemark(heading: string, suspects: readonly Suspect[]): string[] {
+  const texts = suspects.slice(0, MAX_LISTED).map(({ text }) => text);
+  if (suspects.length > MAX_LISTED) texts.push(`and ${suspects.length - MAX_LISTED} more`);
+  return texts.length === 0 ? [] : [`${heading}: ${texts.join('; ')}.`];
+}

@@ -1,0 +1,174 @@
+/**
+ * The chain of causes of an event in a few sentences, one for each mark of the story.
+ *
+ * If there are too many, the needed faults come first, then the evidence of a violation, then timeouts and other
+ * faults, and then the marks nearest to the event. A mark that only receives a message adds nothing to the mark that
+ * sent it.
+ */
+import { addTo } from '../base/collections';
+import { formatTime } from '../base/time';
+import type { Cause, Chain, WhySentence } from '../rpc/why';
+import type { Missed } from '../trace/causality/missed';
+import type { WhyChain } from '../trace/causality/why';
+import { captionSourceOf, messageCaption, stepCaption } from '../trace/labels/caption';
+import type { CaptionSource } from '../trace/labels/caption';
+import { KIND, nodeOf } from '../trace/trace';
+import type { EventDetails, Trace } from '../trace/trace';
+import { causalPast } from './causal-past';
+import type { CausalPast } from './causal-past';
+
+export interface ChainOptions {
+  /** Whether an event is part of the story. */
+  isShown(event: number): boolean;
+  /** The needed causes, which get a sentence if they have an event. */
+  readonly causes?: readonly Cause[];
+}
+
+const MAX_SENTENCES = 7;
+/** The sentences that needed faults leave for the evidence. */
+const RESERVED_SENTENCES = 1;
+const MAX_EVIDENCE = 8;
+/** Max number of events of one handler on each side of a chain's event. */
+const MAX_HANDLER_EVENTS = 100;
+/** A longer path between two sentences is not highlighted. */
+const MAX_PATH_LINKS = 12;
+
+const PRIORITY = { target: 400, evidence: 300, timeout: 200, fault: 200, action: 100, message: 0 } as const;
+const FAULT_KINDS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND.partition]);
+const OWN_MARK: ReadonlySet<number> = new Set([...FAULT_KINDS, KIND.restart, KIND.resume, KIND.heal, KIND.violation]);
+
+interface Candidate extends WhySentence {
+  readonly priority: number;
+  /** The last event of the mark that is in the causal past. */
+  readonly last: number;
+}
+
+export function chainOf(trace: Trace, event: number, { isShown, causes = [] }: ChainOptions): Chain {
+  const source = captionSourceOf(trace);
+  const isViolation = trace.kind[event] === KIND.violation;
+  const evidence = isViolation ? evidenceOf(trace, event) : [];
+  const past = causalPast(trace, isViolation ? evidence : [event], isViolation);
+  const proven = causes
+    .filter((cause) => cause.event >= 0 && cause.event < event)
+    .slice(0, MAX_SENTENCES - RESERVED_SENTENCES)
+    .map((cause): Candidate => ({ event: cause.event, text: cause.text, cause, priority: Infinity, last: cause.event }));
+
+  const marks = new Map<number, number[]>();
+  for (const each of [...past.events.keys()].sort((a, b) => a - b)) addTo(marks, handlerOf(trace, each), each);
+  const candidates = [...marks].flatMap(([handler, inPast]): Candidate[] => {
+    if (proven.some((each) => each.event === handler && OWN_MARK.has(trace.kind[handler]!))) return [];
+    const isTarget = inPast.includes(event);
+    const isEvidence = inPast.some((each) => evidence.includes(each));
+    const missed = past.missed.get(handler);
+    const events = markEvents(trace, handler, past, isShown);
+    const isInitialState = trace.kind[handler] === KIND.state && trace.t[handler] === 0;
+    if (events.length === 0 && !isTarget && (!isEvidence || isInitialState)) return [];
+    if (!isTarget && !isEvidence && events.every((each) => isPlainDelivery(trace, each))) return [];
+    const told = events.length > 0 ? events : inPast.filter((each) => each === event || evidence.includes(each));
+    const role = isTarget ? 'target' : isEvidence ? 'evidence' : missed ? 'timeout' : roleOf(source, told);
+    const distance = Math.min(...inPast.map((each) => past.events.get(each)!.distance));
+    const isGuess = inPast.some((each) => past.events.get(each)!.link === 'heard');
+    return [
+      {
+        event: isTarget ? event : (told.find((each) => evidence.includes(each)) ?? told[0]!),
+        text: stepCaption(source, told) + missedText(trace, source, handler, missed ?? []),
+        priority: PRIORITY[role] + 100 / (2 + distance),
+        last: inPast.at(-1)!,
+        ...(isGuess && { isGuess }),
+      },
+    ];
+  });
+
+  const chosen = withoutRepeats([...proven, ...candidates.sort((a, b) => b.priority - a.priority)])
+    .slice(0, MAX_SENTENCES)
+    .sort((a, b) => a.event - b.event || a.priority - b.priority);
+  return {
+    sentences: chosen.map(({ priority: _, last: __, ...sentence }) => sentence),
+    paths: chosen.map((each) => pathTo(trace, each, past, chosen)),
+  };
+}
+
+/** Returns the first and the last events that prove a violation, or else the event after which it was detected. */
+function evidenceOf(trace: Trace, violation: number): number[] {
+  const { events } = trace.detail(violation) as Partial<EventDetails['violation']>;
+  const valid = [...new Set(Array.isArray(events) ? (events as readonly number[]) : [])]
+    .filter((each) => Number.isInteger(each) && each >= 0 && each < violation)
+    // An operation is explained by its return, whose chain leads back to its call.
+    .map((each) => {
+      const end = trace.partner[each]!;
+      return trace.kind[each] === KIND.invoke && end > each && end < violation ? end : each;
+    })
+    .sort((a, b) => a - b);
+  if (valid.length > 0) return valid.length > MAX_EVIDENCE ? [valid[0]!, ...valid.slice(1 - MAX_EVIDENCE)] : valid;
+  let cause = trace.cause[violation]!;
+  while (cause >= 0 && trace.kind[cause] === KIND.violation && trace.cause[cause]! < cause) cause = trace.cause[cause]!;
+  return cause >= 0 && cause < violation ? [cause] : [];
+}
+
+/** Returns the first event of a mark: the earliest cause on the same node at the same time. */
+function handlerOf({ t, node, kind, cause }: Trace, event: number): number {
+  let handler = event;
+  while (!OWN_MARK.has(kind[handler]!) && kind[handler] !== KIND.deliver && kind[handler] !== KIND.timer) {
+    const next = cause[handler]!;
+    if (next < 0 || next >= handler || node[next] !== node[event] || t[next] !== t[event]) break;
+    if (FAULT_KINDS.has(kind[next]!)) break;
+    handler = next;
+  }
+  return handler;
+}
+
+/** Returns the story's events of a mark. A message that leads elsewhere is left out, unless it is part of a broadcast. */
+function markEvents(trace: Trace, handler: number, past: CausalPast, isShown: (event: number) => boolean): number[] {
+  const { kind, label, t } = trace;
+  const all: number[] = [];
+  for (let i = handler; i < Math.min(trace.length, handler + MAX_HANDLER_EVENTS) && t[i] === t[handler]; i++)
+    if (handlerOf(trace, i) === handler && isShown(i)) all.push(i);
+  const isRelevant = (send: number): boolean =>
+    all.some((other) => kind[other] === KIND.send && label[other] === label[send] && past.events.has(other));
+  const events = all.filter((each) => kind[each] !== KIND.send || isRelevant(each));
+  return events.length > 0 && past.missed.has(handler) && !events.includes(handler) ? [handler, ...events] : events;
+}
+
+function isPlainDelivery(trace: Trace, event: number): boolean {
+  if (trace.kind[event] !== KIND.deliver || trace.partner[event]! < 0) return false;
+  const { ignored, duplicate } = trace.detail(event) as EventDetails['deliver'];
+  return ignored === undefined && duplicate === undefined;
+}
+
+function roleOf({ columns: { kind } }: CaptionSource, events: readonly number[]): keyof typeof PRIORITY {
+  if (events.some((each) => FAULT_KINDS.has(kind[each]!))) return 'fault';
+  return events.some((each) => kind[each] !== KIND.send && kind[each] !== KIND.deliver) ? 'action' : 'message';
+}
+
+/** Says how long a timeout waited, and for which message. */
+function missedText(trace: Trace, source: CaptionSource, timer: number, missed: readonly Missed[]): string {
+  const [first] = missed;
+  if (first === undefined) return '';
+  const waited = formatTime(trace.t[timer]! - trace.t[trace.partner[timer]!]!);
+  const message = first.role === undefined ? messageCaption(source, first.event) : `the ${first.role}`;
+  const reason = {
+    lost: `${message} was lost`,
+    late: `${message} had not been received yet`,
+    unanswered: `${nodeOf(trace, first.event)} had not responded`,
+  }[first.how];
+  return `. It waited ${waited}, but ${reason}`;
+}
+
+/** Keeps the first of several sentences with the same text, unless they are evidence, such as two equal charges. */
+function withoutRepeats(candidates: readonly Candidate[]): Candidate[] {
+  const seen = new Set<string>();
+  return candidates.filter(({ text, priority }) => priority >= PRIORITY.evidence || (!seen.has(text) && seen.add(text)));
+}
+
+/** Returns the causal path to a sentence from the nearest earlier one. */
+function pathTo(trace: Trace, { event, last }: Candidate, past: CausalPast, chosen: readonly Candidate[]): WhyChain {
+  const own = handlerOf(trace, last);
+  const others = new Set(chosen.map((each) => handlerOf(trace, each.last)));
+  const steps: WhyChain['steps'][number][] = [];
+  for (let at = last; at >= 0 && steps.length <= MAX_PATH_LINKS; at = past.events.get(at)?.before ?? -1) {
+    steps.unshift({ event: at, link: past.events.get(at)?.link ?? 'first' });
+    const handler = handlerOf(trace, at);
+    if (handler !== own && others.has(handler)) return { to: event, steps, truncated: false };
+  }
+  return { to: event, steps: [], truncated: true };
+}

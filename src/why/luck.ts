@@ -1,0 +1,70 @@
+/**
+ * Checks that a remedy is not luck, by a short search near the scenario.
+ *
+ * Each fault in turn is replaced by any one fault of the scenario's kinds, while the others stay. A scenario without
+ * such faults gets a delayed message instead, which changes the order of events.
+ */
+import { boundsOf } from '../explore/choices';
+import { startExploring } from '../explore/explore';
+import type { Goal } from '../explore/goal';
+import type { SearchFault } from '../explore/search-fault';
+import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
+import type { ExploredFaultKind } from '../scenario/explore-options';
+import type { Scenario } from '../scenario/scenario';
+
+export interface LuckCheck {
+  readonly schedules: number;
+  /** What the schedules vary: `with one fault`. */
+  readonly scope: string;
+  /** The faults with which the violation returns, if there are any. */
+  readonly failure?: readonly SearchFault[];
+}
+
+/** Max number of faults that are replaced. */
+const MAX_REPLACED = 8;
+
+export function* checkLuck(scenario: Scenario, goal: Goal, maxSchedules: number, mayDelay = true): Generator<void, LuckCheck> {
+  const { world } = scenario;
+  const replaceable = world.faults.filter((fault) => kindOf(fault, world) !== undefined);
+  const kinds = new Set(replaceable.map((fault) => kindOf(fault, world)!));
+  if ([world.network, ...world.network.links].some(({ loss = 0 }) => loss > 0)) kinds.add('lose');
+  const only = kinds.size > 0 ? [...kinds] : (['delay'] as const);
+  const scope = scopeOf(replaceable.length, kinds.size > 0);
+  if (kinds.size === 0 && !mayDelay) return { schedules: 1, scope };
+  const replaced = replaceable.length === 0 ? [undefined] : replaceable.slice(-MAX_REPLACED);
+  let schedules = 0;
+  for (const [k, fault] of replaced.entries()) {
+    const faults = world.faults.filter((each) => each !== fault && !isDiskOf(each, fault));
+    const rest = { ...scenario, world: { ...world, faults } };
+    const job = startExploring(rest, [goal], { ...boundsOf(rest, { faults: 1, only }), isSystematic: true });
+    const share = (maxSchedules - schedules) / (replaced.length - k);
+    while (!job.advance(1) && job.progress.schedules < share) yield;
+    schedules += job.progress.schedules;
+    if (job.found !== undefined) return { schedules, scope, failure: job.found.faults };
+  }
+  return { schedules, scope };
+}
+
+function kindOf(fault: FaultSpec, { faults }: WorldSpec): ExploredFaultKind | undefined {
+  switch (fault.kind) {
+    case 'crash':
+      return faults.some((each) => isDiskOf(each, fault)) ? 'power-cut' : 'crash';
+    case 'lose':
+    case 'delay':
+    case 'duplicate':
+    case 'pause':
+    case 'partition':
+      return fault.kind;
+    default:
+      return undefined;
+  }
+}
+
+function isDiskOf(disk: FaultSpec, crash: FaultSpec | undefined): boolean {
+  return disk.kind === 'disk' && crash?.kind === 'crash' && disk.node === crash.node;
+}
+
+function scopeOf(faults: number, hasKinds: boolean): string {
+  if (!hasKinds) return 'with one delayed message';
+  return faults > 1 ? `that replace one of the ${faults} faults` : 'with one fault';
+}

@@ -1,0 +1,78 @@
+/** The property that a run violates, and how an experiment checks it. */
+import { expectationGoal, goalForInvariant } from '../explore/goal';
+import type { Goal } from '../explore/goal';
+import { judge } from '../scenario/run/expect';
+import type { Expectation, Scenario } from '../scenario/scenario';
+import { eventCaption } from '../trace/labels/caption';
+import { KIND, labelOf } from '../trace/trace';
+import type { Trace } from '../trace/trace';
+
+export interface Violation {
+  /** The id of the invariant, or the name of a checker's property. */
+  readonly id: string;
+  readonly event: number;
+  readonly text: string;
+  /** Undefined if the model does not declare the invariant. */
+  readonly goal: Goal | undefined;
+  /** For a checker's property: the expectations that it holds, and that it does not. A check can leave both unmet. */
+  readonly checker?: { readonly holds: Expectation; readonly fails: Expectation };
+}
+
+/** Returns the first violation of each invariant, in order. */
+export function violationEvents(trace: Trace): number[] {
+  const first = new Map<number, number>();
+  for (let i = 0; i < trace.length; i++)
+    if (trace.kind[i] === KIND.violation && !first.has(trace.label[i]!)) first.set(trace.label[i]!, i);
+  return [...first.values()];
+}
+
+export function violationAt(scenario: Scenario, trace: Trace, event: number): Violation {
+  const id = labelOf(trace, event);
+  return { id, event, text: eventCaption(trace, event), goal: goalForInvariant(scenario, id) };
+}
+
+/** Returns the first violation of an invariant, or else of a consistency property that the scenario names. */
+export function firstViolation(scenario: Scenario, trace: Trace): Violation | undefined {
+  const [event] = violationEvents(trace);
+  if (event !== undefined) return violationAt(scenario, trace, event);
+  for (const expectation of scenario.expect) {
+    const checker = checkerOf(expectation);
+    const [verdict] = checker === undefined ? [] : judge([checker.fails], trace);
+    if (checker === undefined || verdict?.ok !== true) continue;
+    const { id, text } = checker;
+    const goal = { ...expectationGoal(checker.holds, id, undefined), needsEnd: false };
+    return { id, event: verdict.event < 0 ? trace.length - 1 : verdict.event, text, goal, checker };
+  }
+  return undefined;
+}
+
+function checkerOf(each: Expectation): (Pick<Violation, 'id' | 'text'> & Violation['checker']) | undefined {
+  switch (each.kind) {
+    case 'linearizable':
+    case 'notLinearizable':
+      return {
+        id: 'linearizable',
+        text: 'the history is not linearizable',
+        holds: { ...each, kind: 'linearizable' },
+        fails: { ...each, kind: 'notLinearizable' },
+      };
+    case 'session':
+    case 'notSession':
+      return {
+        id: each.guarantee,
+        text: `the history violates ${each.guarantee}`,
+        holds: { ...each, kind: 'session' },
+        fails: { ...each, kind: 'notSession' },
+      };
+    case 'isolation':
+    case 'notIsolation':
+      return {
+        id: each.level,
+        text: `the transactions violate the isolation level ${each.level}`,
+        holds: { ...each, kind: 'isolation' },
+        fails: { ...each, kind: 'notIsolation' },
+      };
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,65 @@
+/** The complete explanation of a scenario's run, for the command line and for exports. */
+import type { Causes, ParameterChange, Remedies, WhyAnswer } from '../rpc/why';
+import type { Scenario } from '../scenario/scenario';
+import type { Trace } from '../trace/trace';
+import { findCauses } from './causes';
+import { createLab } from './experiment';
+import { firstViolation } from './property';
+import type { Violation } from './property';
+import { findRemedies, findSafeguards } from './remedies';
+import type { Steps } from './steps';
+import { answerWhy } from './why';
+
+export type WhyReport =
+  | { readonly violation: Violation; readonly answer: WhyAnswer; readonly causes: Causes; readonly remedies: Remedies }
+  | { readonly violation?: undefined; readonly safeguards: readonly ParameterChange[] };
+
+/** Explains `violation`, by default the first one. */
+export function* reportOf(
+  scenario: Scenario,
+  trace: Trace,
+  steps: Steps,
+  violation = firstViolation(scenario, trace),
+): Generator<void, WhyReport> {
+  const lab = createLab(scenario, trace);
+  if (violation === undefined) return { safeguards: yield* findSafeguards(lab) };
+  const causes = yield* findCauses(lab, violation);
+  const answer = answerWhy(trace, violation.event, steps.isShown, causes);
+  return { violation, answer, causes, remedies: yield* findRemedies(lab, violation) };
+}
+
+export function whyLines(report: WhyReport, steps: Steps): string[] {
+  if (report.violation === undefined) {
+    const { safeguards } = report;
+    const heading = safeguards.length === 0 ? [] : ['', 'What prevents a violation'];
+    return ['No invariant is violated.', ...heading, ...safeguards.map((each) => `- ${safeguardText(each)}`)];
+  }
+  const { violation, answer, remedies } = report;
+  const changes = [...remedies.checked, ...remedies.lucky].map((each) => `- ${remedyText(each)}`);
+  return [
+    `Step ${steps.stepOf(violation.event)} violates ${violation.id}: ${violation.text}.`,
+    '',
+    ...answerLines(answer, steps),
+    ...(changes.length === 0 ? [] : ['', 'What prevents it', ...changes]),
+    ...remedies.remarks,
+  ];
+}
+
+export function answerLines({ sentences, otherCauses, remarks }: WhyAnswer, steps: Steps): string[] {
+  return [
+    'Why',
+    ...otherCauses.map(({ text, proof }) => `- ${text}. ${proof}.`),
+    ...sentences.map(
+      ({ event, text, cause }) => `- Step ${steps.stepOf(event)}: ${text}.${cause ? ` ${cause.proof}.` : ''}`,
+    ),
+    ...remarks,
+  ];
+}
+
+export function remedyText({ setting, result }: ParameterChange): string {
+  return `${setting}. ${result}`;
+}
+
+export function safeguardText({ setting, result }: ParameterChange): string {
+  return `With ${setting}, ${result}`;
+}

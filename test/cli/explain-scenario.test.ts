@@ -1,0 +1,41 @@
+/** The output of `faultline explain` for a scenario. */
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { parseArgs } from '../../src/cli/args';
+import { explain } from '../../src/cli/commands/explain';
+import { root } from '../bundled';
+
+async function run(...argv: string[]): Promise<{ status: number; out: string; err: string }> {
+  const file = join(root, 'media/scenarios/ch8/reply-lost.scenario.yaml');
+  const parsed = parseArgs([file, ...argv], explain.options, explain.files);
+  if (!('args' in parsed)) throw new Error(parsed.message);
+  const text = { out: '', err: '' };
+  const io = { out: async (out: string) => void (text.out += out), err: (err: string) => void (text.err += err) };
+  return { status: await explain.run(parsed.args, io), ...text };
+}
+
+it('prints the steps, the violation, its cause and its remedy as JSON', async () => {
+  const json = JSON.parse((await run('--json')).out);
+  expect(json.steps.map(({ step }: { step: number }) => step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
+  expect(json).toMatchObject({
+    violation: { invariant: 'charged-at-most-once', step: 8, text: json.steps[7].text },
+    causes: [{ kind: 'lose', index: 0, step: 4 }],
+    remedies: [{ param: 'idempotencyKey', value: true, violates: [] }],
+  });
+  expect(JSON.parse((await run('--json', '--set', 'idempotencyKey=true')).out)).not.toHaveProperty('violation');
+});
+
+it('explains one step with its note and the states', async () => {
+  const { out } = await run('--step', '5');
+  expect(out).toMatch(/^5\. 100 ms: alice times out/);
+  expect(out).toMatch(/she retries\.\n[^]*the response was lost[^]*- shop \(server\) /);
+  expect(out).not.toMatch(/[{}]/);
+});
+
+it.each([
+  [['--step', '10'], 'the steps are 1 to 9'],
+  [['--step', '1.5'], 'the steps are 1 to 9'],
+  [['--trace', 'a'], 'for recorded traces only'],
+])('rejects %j', async (argv, message) => {
+  expect(await run(...argv)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });
+});

@@ -1,0 +1,103 @@
+/** Explains every bundled scenario, and checks each reported cause and remedy by running the edited text. */
+import { expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
+import { goalForInvariant } from '../../src/explore/goal';
+import { MODELS } from '../../src/models/registry';
+import type { Experiment } from '../../src/rpc/why';
+import { openDraft } from '../../src/scenario/edit/draft';
+import type { Draft } from '../../src/scenario/edit/draft';
+import { editScenario } from '../../src/scenario/edit/edit-scenario';
+import { selfContainedText } from '../../src/scenario/edit/what-if';
+import { runScenario } from '../../src/scenario/run/run';
+import type { Scenario } from '../../src/scenario/scenario';
+import { findCauses } from '../../src/why/causes';
+import { createLab } from '../../src/why/experiment';
+import { gestureOf } from '../../src/why/gesture';
+import { checkLuck } from '../../src/why/luck';
+import { withSetting } from '../../src/why/parameters';
+import { firstViolation } from '../../src/why/property';
+import { findRemedies, findSafeguards } from '../../src/why/remedies';
+import { stepsOf } from '../../src/why/steps';
+import { answerWhy } from '../../src/why/why';
+import { bundledFiles, idOf } from '../bundled';
+import { IS_SOAK, shareOf } from '../sampling';
+
+function open(text: string, files?: Draft['files']): Draft {
+  const opened = openDraft(text, MODELS, files);
+  if (!opened.ok) throw new Error(opened.message);
+  return opened.draft;
+}
+
+function violatedIn(scenario: Scenario): string[] {
+  return runScenario({ ...scenario, expect: [] }).invariants.flatMap(({ id, holds, notChecked }) =>
+    holds || notChecked ? [] : [id],
+  );
+}
+
+const BUNDLED = bundledFiles('.scenario.yaml').map(({ path, text, files }) => ({
+  id: idOf(path),
+  draft: open(text, files),
+}));
+
+test('each cause, remedy and safeguard is confirmed by a run of the edited text', { tags: 'slow' }, () => {
+  const explained: boolean[] = [];
+  for (const { id, draft } of BUNDLED) {
+    const { scenario } = draft;
+    const { trace } = runScenario({ ...scenario, expect: [] });
+    let standalone: Draft | undefined;
+    const violatedWith = (experiment: Experiment): string[] => {
+      standalone ??= scenario.extended === undefined ? draft : open(selfContainedText(draft), draft.files);
+      const edited = editScenario(standalone, gestureOf(experiment));
+      if (!edited.ok) throw new Error(`${id}: ${edited.message}`);
+      return violatedIn(edited.draft.scenario);
+    };
+    const lab = createLab(scenario, trace);
+    const steps = stepsOf(trace);
+    const captions = Array.from({ length: steps.count }, (_, k) => steps.captionOf(k + 1));
+    expect(captions.join('\n'), id).not.toMatch(/[{}]|timer \S+ fires|undefined|\[object/);
+    const violation = firstViolation(scenario, trace);
+    if (violation === undefined) {
+      for (const each of runToEnd(findSafeguards(lab)))
+        expect(violatedWith(each).sort(), id).toEqual(each.violates.toSorted());
+      continue;
+    }
+    const causes = runToEnd(findCauses(lab, violation));
+    const { checked } = runToEnd(findRemedies(lab, violation, IS_SOAK ? undefined : 0));
+    const { sentences, otherCauses } = answerWhy(trace, violation.event, steps.isShown, causes);
+    expect(sentences.length, id).toBeLessThanOrEqual(7);
+    expect(sentences.filter(({ cause }) => cause).length + otherCauses.length, id).toBe(causes.needed.length);
+    explained.push(causes.needed.length + checked.length > 0);
+    if (violation.checker !== undefined) continue;
+    for (const { remove } of causes.needed) expect(violatedWith({ remove }), id).not.toContain(violation.id);
+    for (const { removal } of causes.notNeeded) expect(violatedWith({ remove: [removal] }), id).toContain(violation.id);
+    for (const remedy of checked) {
+      const violated = violatedWith(remedy);
+      expect(violated, id).not.toContain(violation.id);
+      expect(violated.filter((each) => !lab.violated.has(each)).sort(), id).toEqual(remedy.violates.toSorted());
+    }
+  }
+  expect(shareOf(explained, Boolean)).toBeGreaterThan(0.85);
+});
+
+test('each design choice protects its invariants in a search', { tags: 'slow' }, () => {
+  const unconfirmed = MODELS.flatMap((model) => {
+    const scenarios = BUNDLED.map(({ draft }) => draft.scenario).filter(({ world }) => world.model === model);
+    return (model.designChoices ?? []).flatMap(({ param, value, protects, assumes }) =>
+      protects.flatMap((invariant) => {
+        const failing = scenarios.filter(({ expect: expected }) =>
+          expected.some((each) => each.kind === 'violated' && each.invariant === invariant),
+        );
+        const isConfirmed = [...failing, ...scenarios].some((scenario) => {
+          const { params, nodes } = scenario.world;
+          const setting = { param, value: typeof value === 'function' ? value(params, nodes) : value };
+          const changed = { ...scenario, world: withSetting(scenario.world, setting) };
+          const goal = goalForInvariant(changed, invariant)!;
+          if (violatedIn(changed).includes(invariant)) return false;
+          return runToEnd(checkLuck(changed, goal, IS_SOAK ? 2_000 : 20, assumes === undefined)).failure === undefined;
+        });
+        return isConfirmed ? [] : [`${model.id} ${param} ${invariant}`];
+      }),
+    );
+  });
+  expect(unconfirmed).toEqual([]);
+});

@@ -1,0 +1,143 @@
+/** The answers of `faultline explain` for scenarios, and the experiments behind them. */
+import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../src/base/job';
+import { MODELS } from '../../src/models/registry';
+import { parseScenario } from '../../src/scenario/parse/parse';
+import { runScenario } from '../../src/scenario/run/run';
+import type { Scenario } from '../../src/scenario/scenario';
+import { reportOf, whyLines } from '../../src/why/report';
+import { stepsOf } from '../../src/why/steps';
+import { answerWhy } from '../../src/why/why';
+import { bundledFiles, idOf } from '../bundled';
+import { IMPORTS, scenarioOf } from '../own/protocols';
+
+function bundled(id: string): Scenario {
+  const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
+  return parseScenario(text, MODELS, files).scenario!;
+}
+
+function shop(keys: string, workload = '{ at: 0ms, client: alice, op: charge, args: { amount: 10 } }'): Scenario {
+  const text = `faultline: 1\ntitle: t\nmodel: request-reply\nworkload: [${workload}]\n${keys}\n`;
+  const { scenario, problems } = parseScenario(text, MODELS);
+  if (scenario === undefined) throw new Error(JSON.stringify(problems));
+  return scenario;
+}
+
+function explain(scenario: Scenario) {
+  const { trace } = runScenario({ ...scenario, expect: [] });
+  const steps = stepsOf(trace);
+  const report = runToEnd(reportOf(scenario, trace, steps));
+  return { trace, steps, report, text: whyLines(report, steps).join('\n') };
+}
+
+const RETRY = 'params: { timeout: 100ms, retries: 1, work: 20ms }\nnetwork: { latency: 10ms }';
+
+describe('the chain', () => {
+  it.each([
+    ['lose: { type: Reply, nth: 1 }', 'the response was lost'],
+    ['lose: { type: Charge, nth: 1 }', 'the request was lost'],
+    ['delay: { type: Reply, nth: 1, by: 150ms }', 'the response had not been received yet'],
+    ['crash: { node: shop, at: 15ms }', 'shop had not responded'],
+  ])('says what a timeout missed: %s', (fault, reason) => {
+    const { trace, steps } = explain(shop(`${RETRY}\nfaults: [{ ${fault} }]`));
+    const step = Array.from({ length: steps.count }, (_, k) => k + 1).find((k) => /times out/.test(steps.captionOf(k)))!;
+    const { sentences } = answerWhy(trace, steps.eventOf(step), steps.isShown);
+    expect(sentences.at(-1)!.text).toContain(`It waited 100 ms, but ${reason}`);
+    if (fault.startsWith('crash')) expect(sentences.map(({ text }) => text)).toContain('shop crashes');
+  });
+
+  it('blames no message for a service time', () => {
+    const { text } = explain(bundled('reply-lost'));
+    expect(text.match(/It waited/g)).toHaveLength(1);
+    expect(text).toMatch(/Step 4: “Reply.*” from shop to alice is lost\. Without this fault: no violation\./);
+  });
+});
+
+describe('causes', () => {
+  it('separates the needed faults from the others', () => {
+    const { text } = explain(
+      shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 900ms, for: 5ms } }]`),
+    );
+    expect(text.match(/Without this fault/g)).toHaveLength(1);
+    expect(text).toContain('Not needed: shop is paused for 5 ms.');
+  });
+
+  it('names a pair if each of two faults suffices', () => {
+    const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
+    const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 900ms, for: 5ms } }]`));
+    expect(text.match(/Without both of these faults: no violation/g)).toHaveLength(2);
+    expect(text).toContain('Not needed: shop is paused');
+  });
+
+  it('says that no fault is needed only after a run without any', () => {
+    const keys = 'params: { timeout: 10ms, retries: 1, work: 20ms }\nfaults: [{ lose: { type: Reply, nth: 1 } }]';
+    expect(explain(shop(keys)).text).toContain('No fault is needed: charged-at-most-once is also violated without');
+  });
+
+  it('counts clock errors and random loss as causes', () => {
+    expect(explain(bundled('last-write-loses')).text).toMatch(/is \d+ ms ahead\. With exact clocks: no violation/);
+    const lossy = 'params: { retries: 1 }\nnetwork: { links: [{ from: shop, to: alice, loss: 1 }] }';
+    expect(explain(shop(lossy)).text).toContain('the link from shop to alice loses 100 % of messages. With the default');
+  });
+
+  it('skips the experiments for a long run', { tags: 'slow' }, () => {
+    const repeated = '{ at: 0ms, client: alice, op: charge, args: { amount: 1 }, repeat: { count: 400, every: 1ms } }';
+    const faults = Array.from({ length: 200 }, (_, k) => `{ lose: { type: Reply, nth: ${k + 1} } }`).join(', ');
+    const { text } = explain(shop(`params: { retries: 1, work: 0ms }\nfaults: [${faults}]`, repeated));
+    expect(text).toContain('The experiments were skipped, because this run is too long to repeat.');
+    expect(text).not.toMatch(/Without|No fault/);
+  });
+});
+
+describe('remedies', () => {
+  const settings = (id: string): string[] => {
+    const { report } = explain(bundled(id));
+    return report.violation === undefined ? [] : report.remedies.checked.map(({ setting }) => setting);
+  };
+
+  it('omits a lucky change of timing, and the setup', { tags: 'slow' }, () => {
+    expect(settings('raft-figure-8-three')).toEqual(['onlyCurrentTerm: true']);
+    expect(settings('generals-three-lieutenant-lies')).toEqual(['algorithm: signed']);
+  });
+
+  it('names the invariant that a remedy breaks', () => {
+    expect(explain(bundled('voice-over-tcp')).text).toMatch(/transport: udp\..* But this violates nothing-lost\./);
+  });
+
+  it('asks the reverse in a run without a violation', () => {
+    expect(explain(bundled('lease-pause-fenced')).text).toMatch(/With fencing: false, node-1 /);
+  });
+});
+
+describe('a protocol of the user', () => {
+  const code = `${IMPORTS}
+    const params = parameters({ dedupe: false, tries: 2, lucky: false });
+    export class Shop extends Node {
+      charges = 0;
+      charge() { if (!params.dedupe || this.charges === 0) this.charges++; return 'ok'; }
+      ping() { return 'ok'; }
+    }
+    export class User extends Client {
+      async buy() {
+        if (params.lucky) await this.one(Shop).ping();
+        for (let n = 0; n < params.tries; n++)
+          try { return await this.within(100, this.one(Shop).charge()); } catch {}
+      }
+    }
+    export const always: Rules = { once: (world) => world.one(Shop).charges <= 1 };`;
+  const keys = 'workload: [{ at: 0ms, client: user, op: buy }]\nfaults: [{ lose: { from: shop, to: user, nth: 1 } }]';
+
+  it('has all its parameters as candidates, and a lucky one is no remedy', { tags: 'slow' }, () => {
+    const { report, text } = explain(scenarioOf(code, keys));
+    expect(report.violation && report.remedies.checked.map(({ setting }) => setting)).toEqual(['dedupe: true', 'tries: 1']);
+    expect(text).toContain('lucky: true. Avoids it in this run only');
+    expect(text).toContain('but the response was lost');
+  });
+
+  it('gets causes but no remedies as a puzzle', () => {
+    const answer = "import { Shop } from './p'; export default class extends Shop {}";
+    const { text } = explain(scenarioOf({ 'p.ts': code, 'a.ts': answer }, `answer: ./a.ts\n${keys}`));
+    expect(text).toContain('Without this fault: no violation');
+    expect(text).not.toMatch(/dedupe|tries/);
+  });
+});
