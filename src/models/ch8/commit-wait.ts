@@ -199,6 +199,7 @@ export const model: Model = {
     ],
     violations: { 'began after': 'started after', 'write of ': '' },
   },
+  designChoices: [{ param: 'commitWait', value: true, protects: ['external-consistency'] }],
   invariants: [externalConsistency],
   stats(view) {
     const done = view.operations.filter((operation) => operation.returnedUs !== undefined);

@@ -246,6 +246,7 @@ export const model: Model = {
     ],
     violations: { refuses: 'rejects', 'begins to work on': 'starts' },
   },
+  designChoices: [{ param: 'deadline', value: 'remaining', protects: ['refused-only-if-expired'] }],
   invariants: [refusedOnlyIfExpired, noExpiredWork],
   stats(view) {
     const { begun, refused } = serverOf(view).state as ServerState;

@@ -165,6 +165,7 @@ export const model: Model = {
     ],
     violations: { 'for what took': 'for a lookup that took' },
   },
+  designChoices: [{ param: 'clock', value: 'monotonic', protects: ['elapsed-not-negative', 'elapsed-accurate'] }],
   invariants: [notNegative, accurate],
   stats(view) {
     const all = view.operations.filter(({ status }) => status === 'ok').map(measurementOf);

@@ -258,6 +258,7 @@ export const model: Model = {
     },
   },
   show,
+  designChoices: [{ param: 'order', value: 'version-vector', protects: ['later-write-survives'] }],
   invariants: [laterWriteSurvives, converged],
   stats: (view) => ({
     dropped: view.byRole('replica').reduce((sum, node) => sum + stateOf(node).dropped.length, 0),

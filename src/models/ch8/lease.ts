@@ -317,6 +317,7 @@ export const model: Model = {
     ],
     routine: [{ type: 'Acquire' }, { type: 'Granted' }, { type: 'Denied' }],
   },
+  designChoices: [{ param: 'fencing', value: true, protects: ['no-old-writer'] }],
   invariants: [noOldWriter],
   stats: (view) => ({
     writes: (view.byRole('storage')[0]!.state as StorageState).writes.length,

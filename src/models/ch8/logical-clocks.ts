@@ -382,6 +382,11 @@ export const model: Model = {
       'though neither writer had read the other’s': 'although they are concurrent',
     },
   },
+  designChoices: [
+    { param: 'clock', value: 'lamport', protects: ['cause-first'] },
+    { param: 'clock', value: 'vector', protects: ['cause-first', 'order-means-cause'] },
+    { param: 'clock', value: 'hybrid', protects: ['cause-first', 'near-true-time'] },
+  ],
   invariants: [causeFirst, orderIsCause, nearTrueTime],
   stats(view): { readonly [name: string]: number } {
     const byNode = [...view.observe(anomalies).values()];

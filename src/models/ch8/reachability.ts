@@ -174,6 +174,7 @@ export const model: Model = {
     violations: { 'thinks that it reaches': 'sees', ', and': ', but', 'that it does not reach': 'does not see' },
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },
+  designChoices: [{ param: 'evidence', value: 'answered', protects: ['agree-on-the-link'] }],
   invariants: [agreeOnLink],
   stats: (view) => ({ disagreements: countDisagreements(view) }),
 };

@@ -295,6 +295,7 @@ export const model: Model = {
       { sends: 'Charge', say: 'Charge {amount}, order {order}' },
     ],
   },
+  designChoices: [{ param: 'idempotencyKey', value: true, protects: ['charged-at-most-once'] }],
   invariants: [chargedAtMostOnce, okMeansCharged, ledgerNonNegative],
   stats(view) {
     const ledger = ledgerOf(view);

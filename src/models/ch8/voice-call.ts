@@ -411,6 +411,10 @@ export const model: Model = {
     violations: { 'is heard': 'is played' },
     routine: [{ type: 'Ack' }],
   }),
+  designChoices: [
+    { param: 'transport', value: 'udp', protects: ['steady-delay'] },
+    { param: 'transport', value: 'tcp', protects: ['nothing-lost'] },
+  ],
   invariants: [inOrder, nothingLost, steadyDelay],
   stats(view) {
     const stats: { [name: string]: number } = {};

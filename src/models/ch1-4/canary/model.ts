@@ -157,6 +157,7 @@ export const model: Model = {
   },
   objects: [],
   show: (values) => show(values as Params),
+  designChoices: [{ param: 'keepUnknown', value: true, protects: ['no-field-lost'] }],
   invariants: [noFieldLost, fewSeeErrors],
   stats: (view) => ({
     failed: view.operations.filter(({ status }) => status === 'fail').length,

@@ -141,6 +141,7 @@ export const model: Model = {
     ],
     routine: [{ type: 'Get' }, { type: 'Got' }, { type: 'Put' }, { type: 'Stored' }, { type: 'Gossip' }],
   },
+  designChoices: [{ param: 'mode', value: 'refuse', protects: ['no-stale-read'] }],
   invariants: [noStaleRead, replicasAgree],
   stats: (view) => ({
     refused: view.operations.filter(({ status }) => status === 'fail' || status === 'unknown').length,

@@ -102,6 +102,16 @@ export const model: Model = {
   },
   objects: ['kv'],
   show,
+  designChoices: [
+    { param: 'lease', value: true, protects: ['cache-catches-up', 'one-database-read'] },
+    {
+      param: 'invalidate',
+      value: 'by-stream',
+      protects: ['cache-catches-up'],
+      assumes: 'no read that fills the cache is delayed past the invalidation',
+    },
+    { param: 'marker', value: true, protects: ['reads-own-write'] },
+  ],
   invariants,
   stats: (view) => ({
     databaseReads: view.byRole('database').reduce((sum, { state }) => sum + (state as DatabaseState).reads, 0),

@@ -137,5 +137,9 @@ export const model: Model = {
     },
     routine: [{ type: 'Ping' }, { type: 'Pong' }, { type: 'Ack' }, { type: 'Chain' }],
   },
+  designChoices: [
+    { param: 'answers', value: 'tail', protects: ['acknowledged-survives'] },
+    { param: 'resend', value: true, protects: ['sent-fills-the-gap'] },
+  ],
   invariants,
 };

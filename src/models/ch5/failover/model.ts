@@ -134,6 +134,13 @@ export const model: Model = {
     promote: { summary: 'Start a manual failover.', role: 'operator', args: {} },
   },
   show,
+  designChoices: [
+    { param: 'fence', value: true, protects: ['one-leader'] },
+    { param: 'rejoin', value: 'rewind', protects: ['logs-agree'] },
+    { param: 'numbers', value: 'by-epoch', protects: ['key-used-once'] },
+    { param: 'recovery', value: 'manual', protects: ['one-leader'] },
+    { param: 'waitFor', value: 1, protects: ['acknowledged-survives'] },
+  ],
   invariants,
   stats(view): { readonly [name: string]: number } {
     const successful = view.operations.filter(({ name, status }) => name !== 'promote' && status === 'ok');

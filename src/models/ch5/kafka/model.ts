@@ -225,6 +225,13 @@ export const model: Model = {
       { type: 'EpochEnd' },
     ],
   },
+  designChoices: [
+    { param: 'acks', value: 'all', protects: ['acknowledged-survives'] },
+    { param: 'unclean', value: false, protects: ['acknowledged-survives', 'committed-survives'] },
+    { param: 'truncateBy', value: 'epoch', protects: ['acknowledged-survives', 'same-offset-same-record'] },
+    { param: 'eligible', value: true, protects: ['committed-survives', 'acknowledged-survives'] },
+    { param: 'minInsync', value: 2, protects: ['acknowledged-survives'] },
+  ],
   invariants,
   stats: (view) => ({
     produced: view.operations.filter(({ name, status }) => name === 'enqueue' && status === 'ok').length,

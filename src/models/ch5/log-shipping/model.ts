@@ -117,6 +117,12 @@ export const model: Model = {
   },
   objects: ['register'],
   show,
+  designChoices: [
+    { param: 'waitFor', value: 1, protects: ['acknowledged-survives'] },
+    { param: 'commit', value: 'local', protects: ['acknowledged-survives'] },
+    { param: 'commit', value: 'on', protects: ['acknowledged-survives'] },
+    { param: 'commit', value: 'remote_apply', protects: ['acknowledged-survives', 'visible-after-ok'] },
+  ],
   invariants,
   stats(view) {
     const writes = view.operations.filter(({ name }) => name === 'write');

@@ -90,6 +90,13 @@ export const model: Model = {
   },
   objects: ['kv'],
   show,
+  designChoices: [
+    { param: 'causal', value: true, protects: ['cause-before-effect'] },
+    { param: 'topology', value: 'all-to-all', protects: ['leaders-converge'] },
+    { param: 'merge', value: 'siblings', protects: ['no-write-vanishes'] },
+    { param: 'merge', value: 'counter', protects: ['every-write-counts'] },
+    { param: 'merge', value: 'set', protects: ['no-write-vanishes'] },
+  ],
   invariants,
   stats,
 };

@@ -84,6 +84,10 @@ export const model: Model = {
   },
   objects: [],
   show,
+  designChoices: [
+    { param: 'merge', value: 'keep-both', protects: ['no-edit-lost'] },
+    { param: 'merge', value: 'three-way', protects: ['no-edit-lost'] },
+  ],
   invariants,
   stats: (view) => ({
     conflicts: (view.byRole('server')[0]!.state as ServerState).conflicts.length,

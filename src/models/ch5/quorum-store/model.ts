@@ -96,6 +96,14 @@ export const model: Model = {
   },
   objects: ['kv'],
   show,
+  designChoices: [
+    { param: 'versions', value: 'vector', protects: ['no-write-vanishes'] },
+    { param: 'sloppy', value: false, protects: ['fresh-read'] },
+    { param: 'repair', value: true, protects: ['replicas-converge'] },
+    { param: 'antiEntropy', value: 800_000, protects: ['replicas-converge'] },
+    { param: 'r', value: ({ n, w }) => Number(n) - Number(w) + 1, protects: ['fresh-read'] },
+    { param: 'w', value: ({ n, r }) => Number(n) - Number(r) + 1, protects: ['fresh-read'] },
+  ],
   invariants,
   stats,
   samples: (view: WorldView) => ({

@@ -100,6 +100,12 @@ export const model: Model = {
   },
   objects: ['kv'],
   show,
+  designChoices: [
+    { param: 'readFrom', value: 'leader-after-write', protects: ['reads-own-write'] },
+    { param: 'readFrom', value: 'position', protects: ['reads-own-write', 'reads-move-forward'] },
+    { param: 'readFrom', value: 'sticky', protects: ['reads-move-forward'] },
+    { param: 'shared', value: true, protects: ['reads-own-write'] },
+  ],
   invariants,
   stats(view): { readonly [name: string]: number } {
     const us = convergenceUs(view);

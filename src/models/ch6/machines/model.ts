@@ -121,6 +121,11 @@ export const model: Model = {
       'is gone': 'is missing',
     },
   },
+  designChoices: [
+    { param: 'locking', value: true, protects: ['one-writer-per-block', 'no-change-lost'] },
+    { param: 'architecture', value: 'shared-nothing', protects: ['nobody-waits'] },
+    { param: 'architecture', value: 'shared-disk', protects: ['every-request-answered'] },
+  ],
   invariants,
   stats,
 };

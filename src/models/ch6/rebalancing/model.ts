@@ -117,6 +117,11 @@ export const model: Model = {
       values as Params,
       nodes.filter(({ role }) => role === 'node').map(({ id }) => id),
     ),
+  designChoices: [
+    { param: 'strategy', value: 'partitions', protects: ['moves-little', 'even-load'] },
+    { param: 'strategy', value: 'ring', protects: ['moves-little'] },
+    { param: 'virtualNodes', value: 100, protects: ['even-load'] },
+  ],
   invariants: [movesLittle, evenLoad],
   stats(view) {
     const { moved, movedPercent } = plannerOf(view).state as PlannerState;

@@ -132,6 +132,11 @@ export const model: Model = {
       'has other amounts than one order would give': 'has balances that differ from the serial execution',
     },
   },
+  designChoices: [
+    { param: 'scheme', value: 'blocking', protects: ['serializable'] },
+    { param: 'scheme', value: 'speculative', protects: ['serializable', 'never-idle'] },
+    { param: 'oneOrder', value: true, protects: ['no-deadlock'] },
+  ],
   invariants,
   stats({ operations }) {
     const returnTimesUs = operations.flatMap(({ returnedUs }) => (returnedUs === undefined ? [] : [returnedUs]));

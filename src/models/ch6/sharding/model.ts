@@ -81,6 +81,10 @@ export const model: Model = {
   },
   objects: ['kv'],
   show: (values) => show(values as Params),
+  designChoices: [
+    { param: 'by', value: 'hash', protects: ['no-hot-shard'] },
+    { param: 'salt', value: 4, protects: ['no-hot-shard'] },
+  ],
   invariants,
   stats(view) {
     const ok = view.operations.filter(({ status }) => status === 'ok');

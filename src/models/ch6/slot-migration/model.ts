@@ -99,5 +99,10 @@ export const model: Model = {
     ],
     violations: { ', and there are': ', but there are' },
   },
+  designChoices: [
+    { param: 'ids', value: true, protects: ['served-once'] },
+    { param: 'handover', value: 'redirect', protects: ['nothing-lost'] },
+    { param: 'redirect', value: true, protects: ['nothing-lost', 'key-has-one-home'] },
+  ],
   invariants,
 };

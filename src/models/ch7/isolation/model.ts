@@ -184,6 +184,53 @@ export const model: Model = {
   },
   objects: [],
   show: (values, nodes) => showFor(values as Params, nodes),
+  designChoices: [
+    { param: 'level', value: 'read-committed', protects: ['no-dirty-write', 'no-dirty-read'] },
+    {
+      param: 'level',
+      value: 'snapshot',
+      protects: ['no-dirty-write', 'no-dirty-read', 'no-read-skew', 'no-lost-update', 'no-phantom'],
+    },
+    {
+      param: 'level',
+      value: 'ssi',
+      protects: [
+        'no-dirty-write',
+        'no-dirty-read',
+        'no-read-skew',
+        'no-lost-update',
+        'no-phantom',
+        'no-write-skew',
+        'serializable',
+      ],
+    },
+    {
+      param: 'level',
+      value: '2pl',
+      protects: [
+        'no-dirty-write',
+        'no-dirty-read',
+        'no-read-skew',
+        'no-lost-update',
+        'no-phantom',
+        'no-write-skew',
+        'serializable',
+      ],
+    },
+    {
+      param: 'level',
+      value: 'serial',
+      protects: [
+        'no-dirty-write',
+        'no-dirty-read',
+        'no-read-skew',
+        'no-lost-update',
+        'no-phantom',
+        'no-write-skew',
+        'serializable',
+      ],
+    },
+  ],
   invariants: [...anomalyInvariants, serializable],
   /** Reports whether the anomaly of the schedule occurred or, without a schedule, whether any anomaly did. */
   outcome(view) {

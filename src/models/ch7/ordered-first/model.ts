@@ -106,6 +106,7 @@ export const model: Model = {
   },
   objects: [],
   show: (_, nodes) => showFor(nodes),
+  designChoices: [{ param: 'order', value: 'planned', protects: ['same-order', 'sum-is-right'] }],
   invariants,
   stats: (view) => ({
     slowestUs: Math.max(

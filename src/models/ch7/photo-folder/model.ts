@@ -84,5 +84,10 @@ export const model: Model = {
     ],
     violations: { 'a whole copy': 'a complete copy', 'counted, and there are': 'counted, but the photo has' },
   },
+  designChoices: [
+    { param: 'method', value: 'part-and-rename', protects: ['copies-are-whole'] },
+    { param: 'syncOutput', value: true, protects: ['no-photo-lost'] },
+    { param: 'names', value: 'same', protects: ['one-copy-each'] },
+  ],
   invariants,
 };

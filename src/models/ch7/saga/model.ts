@@ -179,6 +179,7 @@ export const model: Model = {
     ],
     violations: { ', and no trip': ' booked, but no complete trip', 'was refused, and now': 'was refused, but now' },
   },
+  designChoices: [{ param: 'idempotent', value: true, protects: ['booked-once', 'all-or-compensated'] }],
   invariants: [allOrCompensated, bookedOnce, noNeedlessRefusal],
   outcome(view) {
     const services = view.byRole('service');

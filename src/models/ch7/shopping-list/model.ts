@@ -90,5 +90,12 @@ export const model: Model = {
       ', and the list says': ', but the last line is',
     },
   },
+  designChoices: [
+    { param: 'method', value: 'journal', protects: ['list-is-whole', 'sum-is-right'] },
+    { param: 'method', value: 'log', protects: ['list-is-whole', 'sum-is-right'] },
+    { param: 'method', value: 'new-file', protects: ['list-is-whole', 'sum-is-right'] },
+    { param: 'syncFirst', value: true, protects: ['list-is-whole'] },
+    { param: 'syncDirectory', value: true, protects: ['saved-stays-saved'] },
+  ],
   invariants,
 };

@@ -156,6 +156,10 @@ export const model: Model = {
     ],
     violations: { ', and the database says': ', but the database contains', 'page 1 says': 'page 1 contains' },
   },
+  designChoices: [
+    { param: 'synchronous', value: 'full', protects: ['committed-survives'] },
+    { param: 'synchronous', value: 'extra', protects: ['committed-survives'] },
+  ],
   invariants,
   stats(view) {
     const latenciesUs = view.operations.flatMap(({ name, invokedUs, returnedUs }) =>

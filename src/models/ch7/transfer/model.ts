@@ -178,6 +178,11 @@ export const model: Model = {
       'are left of': 'in total, instead of',
     },
   }),
+  designChoices: [
+    { param: 'write', value: 'intents', protects: ['sum-is-constant', 'transfer-all-or-nothing'] },
+    { param: 'read', value: 'twice', protects: ['sum-is-constant'] },
+    { param: 'read', value: 'abort', protects: ['sum-is-constant'] },
+  ],
   invariants: [sumIsConstant, allOrNothing, noIntentLeft],
   outcome(view) {
     if (allOrNothing.check(view) !== undefined) return { word: 'money lost', bad: true };

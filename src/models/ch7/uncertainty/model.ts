@@ -167,6 +167,7 @@ export const model: Model = {
     },
     routine: [{ type: 'Compare' }, { type: 'Compared' }],
   },
+  designChoices: [{ param: 'restart', value: true, protects: ['no-stale-read'] }],
   invariants,
   stats: (view) => ({
     restarts: view.byRole('node').reduce((sum, { state }) => sum + (state as NodeState).restarts, 0),

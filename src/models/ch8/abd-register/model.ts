@@ -70,6 +70,12 @@ export const model: Model = {
     read: { summary: 'Read the value; null if nothing has been written.', role: 'client', args: {} },
   },
   objects: ['register'],
+  designChoices: [
+    { param: 'rule', value: 'majority', protects: ['no-stale-read'] },
+    { param: 'rule', value: 'masking', protects: ['no-invented-value'] },
+    { param: 'storage', value: 'synced', protects: ['no-stale-read', 'atomic'] },
+    { param: 'writeBack', value: true, protects: ['atomic'] },
+  ],
   invariants,
   lies,
   show: {

@@ -141,6 +141,7 @@ export const model: Model = {
     ],
     violations: { 'which runs': 'which is running', 'the answer took': 'the round trip took' },
   },
+  designChoices: [{ param: 'karn', value: true, protects: ['measured-truly'] }],
   invariants: [
     accuracyOf('fixed', 'The fixed timeout'),
     accuracyOf('tcp', 'TCP’s timer'),

@@ -103,6 +103,14 @@ export const model: Model = {
     },
   },
   operations: {},
+  designChoices: [
+    {
+      param: 'algorithm',
+      value: 'signed',
+      protects: ['ic1', 'ic2'],
+      assumes: 'every message arrives within its round',
+    },
+  ],
   invariants: [ic1, ic2],
   lies,
   lieArgs,

@@ -146,6 +146,7 @@ export const model: Model = {
     },
   },
   objects: ['register'],
+  designChoices: [{ param: 'trust', value: 'majority', protects: ['no-answer-after-death'] }],
   invariants: [noAnswerAfterDeath],
   show: {
     figures: [

@@ -185,6 +185,7 @@ export const model: Model = {
     email: { summary: 'Send an e-mail. Customers and nodes are chosen round-robin.', role: 'dispatcher', args: {} },
   },
   show,
+  designChoices: [{ param: 'queueLimit', value: 1, protects: ['some-node-left'] }],
   invariants: [strongAccuracy, sentOnce, someNodeLeft],
   stats(view) {
     const history = view.observe(suspicions);

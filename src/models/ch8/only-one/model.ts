@@ -173,6 +173,7 @@ export const model: Model = {
     get: { summary: 'Read the owner of a key.', role: 'client', args: nameArgs },
   },
   objects: ['lock', 'kv'],
+  designChoices: [{ param: 'decide', value: 'quorum', protects: ['one-owner'] }],
   invariants: [oneOwner],
   show,
   stats(view) {

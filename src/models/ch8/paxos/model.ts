@@ -137,6 +137,7 @@ export const model: Model = {
       { type: 'Chosen' },
     ],
   },
+  designChoices: [{ param: 'storage', value: 'synced', protects: ['agreement'] }],
   invariants,
   stats(view) {
     const { decidedUs, prepares } = view.observe(progress);
