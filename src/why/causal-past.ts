@@ -71,7 +71,8 @@ function earlierWrites(trace: Trace, event: number): { readonly event: number; r
     if (isWrite(i) && cause[i] === handler) for (const field of fieldsOf(i)) fields.add(field);
   const writes = new Map<number, number>();
   for (let i = handler - 1; i > Math.max(-1, handler - MAX_DISTANCE) && writes.size < MAX_WRITES; i--)
-    if (isWrite(i) && !writes.has(cause[i]!) && fieldsOf(i).some((field) => fields.has(field))) writes.set(cause[i]!, i);
+    if (isWrite(i) && !writes.has(cause[i]!) && fieldsOf(i).some((field) => fields.has(field)))
+      writes.set(cause[i]!, i);
   return [...writes.values()].map((write, k) => ({ event: write, distance: (k + 1) * WRITE_DISTANCE }));
 }
 

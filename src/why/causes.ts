@@ -44,7 +44,8 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
     const remark = `No fault is needed: ${violation.id} is also violated without ${namesOf(suspects)}.`;
     return { needed, notNeeded, remarks: [remark] };
   }
-  if (verdict === 'unknown') return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded), ...undecidedRemarks] };
+  if (verdict === 'unknown')
+    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded), ...undecidedRemarks] };
   for (const suspect of suspects) {
     const fewer = removed.filter((each) => each !== suspect);
     const next = yield* run(fewer);

@@ -51,7 +51,13 @@ export function chainOf(trace: Trace, event: number, { isShown, causes = [] }: C
   const proven = causes
     .filter((cause) => cause.event >= 0 && cause.event < event)
     .slice(0, MAX_SENTENCES - RESERVED_SENTENCES)
-    .map((cause): Candidate => ({ event: cause.event, text: cause.text, cause, priority: Infinity, last: cause.event }));
+    .map((cause): Candidate => ({
+      event: cause.event,
+      text: cause.text,
+      cause,
+      priority: Infinity,
+      last: cause.event,
+    }));
 
   const marks = new Map<number, number[]>();
   for (const each of [...past.events.keys()].sort((a, b) => a - b)) addTo(marks, handlerOf(trace, each), each);
@@ -157,7 +163,9 @@ function missedText(trace: Trace, source: CaptionSource, timer: number, missed: 
 /** Keeps the first of several sentences with the same text, unless they are evidence, such as two equal charges. */
 function withoutRepeats(candidates: readonly Candidate[]): Candidate[] {
   const seen = new Set<string>();
-  return candidates.filter(({ text, priority }) => priority >= PRIORITY.evidence || (!seen.has(text) && seen.add(text)));
+  return candidates.filter(
+    ({ text, priority }) => priority >= PRIORITY.evidence || (!seen.has(text) && seen.add(text)),
+  );
 }
 
 /** Returns the causal path to a sentence from the nearest earlier one. */

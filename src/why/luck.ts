@@ -23,7 +23,12 @@ export interface LuckCheck {
 /** Max number of faults that are replaced. */
 const MAX_REPLACED = 8;
 
-export function* checkLuck(scenario: Scenario, goal: Goal, maxSchedules: number, mayDelay = true): Generator<void, LuckCheck> {
+export function* checkLuck(
+  scenario: Scenario,
+  goal: Goal,
+  maxSchedules: number,
+  mayDelay = true,
+): Generator<void, LuckCheck> {
   const { world } = scenario;
   const replaceable = world.faults.filter((fault) => kindOf(fault, world) !== undefined);
   const kinds = new Set(replaceable.map((fault) => kindOf(fault, world)!));

@@ -56,13 +56,23 @@ export function* findRemedies(lab: Lab, violation: Violation, searchEvents = SEA
     const { param, value, assumes } = setting;
     const change = { param, value, setting: settingText(world, setting), violates };
     const assumption = assumes === undefined ? '' : ` It assumes that ${assumes}.`;
-    if (check.failure === undefined) checked.push({ ...change, result: passedText(check, violation, trial, violates) + assumption });
+    if (check.failure === undefined)
+      checked.push({ ...change, result: passedText(check, violation, trial, violates) + assumption });
     else if (!isRedundant(lucky)) lucky.push({ ...change, result: luckyText(check) });
   }
-  return { checked, lucky: lucky.filter((each) => !isNumeric(world, each.param) || checked.every(({ param }) => param !== each.param)), remarks: [] };
+  return {
+    checked,
+    lucky: lucky.filter((each) => !isNumeric(world, each.param) || checked.every(({ param }) => param !== each.param)),
+    remarks: [],
+  };
 }
 
-function passedText({ schedules, scope }: LuckCheck, { id }: Violation, trial: Trial, violates: readonly string[]): string {
+function passedText(
+  { schedules, scope }: LuckCheck,
+  { id }: Violation,
+  trial: Trial,
+  violates: readonly string[],
+): string {
   const still = [...trial.violated.keys()].filter((each) => !violates.includes(each));
   const runs = schedules > 1 ? `in ${grouped(schedules)} schedules ${scope}` : 'in this run';
   return [

@@ -11,7 +11,13 @@ import { listText } from '../trace/labels/wording';
 import { KIND, labelOf, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
-const FAULT_STARTS: ReadonlySet<number> = new Set([KIND.crash, KIND.pause, KIND.partition, KIND['clock-set'], KIND.note]);
+const FAULT_STARTS: ReadonlySet<number> = new Set([
+  KIND.crash,
+  KIND.pause,
+  KIND.partition,
+  KIND['clock-set'],
+  KIND.note,
+]);
 
 export function suspectsOf(world: WorldSpec, trace: Trace): Suspect[] {
   const starts = new Map<number | undefined, number>();
@@ -59,7 +65,8 @@ function firstMatch({ type, from, to, nth = 1 }: MessageRule, trace: Trace): num
   for (let i = 0, count = 0; i < trace.length; i++) {
     if (trace.kind[i] !== KIND.send || (type !== undefined && labelOf(trace, i) !== type)) continue;
     const [sender, receiver] = [nodeOf(trace, i), (trace.detail(i) as EventDetails['send']).to];
-    if (sender !== receiver && (from ?? sender) === sender && (to ?? receiver) === receiver && ++count === nth) return i;
+    if (sender !== receiver && (from ?? sender) === sender && (to ?? receiver) === receiver && ++count === nth)
+      return i;
   }
   return -1;
 }

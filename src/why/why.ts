@@ -3,7 +3,12 @@ import type { Causes, WhyAnswer } from '../rpc/why';
 import type { Trace } from '../trace/trace';
 import { chainOf } from './chain';
 
-export function answerWhy(trace: Trace, event: number, isShown: (event: number) => boolean, causes?: Causes): WhyAnswer {
+export function answerWhy(
+  trace: Trace,
+  event: number,
+  isShown: (event: number) => boolean,
+  causes?: Causes,
+): WhyAnswer {
   const needed = causes?.needed ?? [];
   const chain = chainOf(trace, event, { isShown, causes: needed });
   return {

@@ -40,7 +40,9 @@ describe('the chain', () => {
     ['crash: { node: shop, at: 15ms }', 'shop had not responded'],
   ])('says what a timeout missed: %s', (fault, reason) => {
     const { trace, steps } = explain(shop(`${RETRY}\nfaults: [{ ${fault} }]`));
-    const step = Array.from({ length: steps.count }, (_, k) => k + 1).find((k) => /times out/.test(steps.captionOf(k)))!;
+    const step = Array.from({ length: steps.count }, (_, k) => k + 1).find((k) =>
+      /times out/.test(steps.captionOf(k)),
+    )!;
     const { sentences } = answerWhy(trace, steps.eventOf(step), steps.isShown);
     expect(sentences.at(-1)!.text).toContain(`It waited 100 ms, but ${reason}`);
     if (fault.startsWith('crash')) expect(sentences.map(({ text }) => text)).toContain('shop crashes');
@@ -77,13 +79,17 @@ describe('causes', () => {
   it('counts clock errors and random loss as causes', () => {
     expect(explain(bundled('last-write-loses')).text).toMatch(/is \d+ ms ahead\. With exact clocks: no violation/);
     const lossy = 'params: { retries: 1 }\nnetwork: { links: [{ from: shop, to: alice, loss: 1 }] }';
-    expect(explain(shop(lossy)).text).toContain('the link from shop to alice loses 100 % of messages. With the default');
+    expect(explain(shop(lossy)).text).toContain(
+      'the link from shop to alice loses 100 % of messages. With the default',
+    );
   });
 
   it('skips the experiments for a long run', { tags: 'slow' }, () => {
     const repeated = '{ at: 0ms, client: alice, op: charge, args: { amount: 1 }, repeat: { count: 400, every: 1ms } }';
     const faults = Array.from({ length: 200 }, (_, k) => `{ lose: { type: Reply, nth: ${k + 1} } }`).join(', ');
-    const { text } = explain(shop(`params: { retries: 1, work: 0ms }\nfaults: [${faults}]`, repeated));
+    const { text } = explain(
+      shop(`params: { retries: 1, work: 1ms, timeout: 1s, balance: 1000 }\nuntil: 5s\nfaults: [${faults}]`, repeated),
+    );
     expect(text).toContain('The experiments were skipped, because this run is too long to repeat.');
     expect(text).not.toMatch(/Without|No fault/);
   });
@@ -129,7 +135,10 @@ describe('a protocol of the user', () => {
 
   it('has all its parameters as candidates, and a lucky one is no remedy', { tags: 'slow' }, () => {
     const { report, text } = explain(scenarioOf(code, keys));
-    expect(report.violation && report.remedies.checked.map(({ setting }) => setting)).toEqual(['dedupe: true', 'tries: 1']);
+    expect(report.violation && report.remedies.checked.map(({ setting }) => setting)).toEqual([
+      'dedupe: true',
+      'tries: 1',
+    ]);
     expect(text).toContain('lucky: true. Avoids it in this run only');
     expect(text).toContain('but the response was lost');
   });

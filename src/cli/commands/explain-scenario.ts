@@ -89,7 +89,9 @@ function explainRun(run: Explained): Output {
       '',
       ...whyLines(report, steps),
       ...(others.length === 0 ? [] : ['', 'Other violations, which --step explains']),
-      ...others.map((event) => `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`),
+      ...others.map(
+        (event) => `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`,
+      ),
     ],
   };
 }
@@ -124,7 +126,9 @@ function explainStep(run: Explained, step: number): Output {
       '',
       'State',
       ...nodes.map(({ id, role, status, state }) => {
-        const fields = Object.entries(state).map(([field, value]) => `${fieldLabel(field)}: ${proseValue(value, field)}`);
+        const fields = Object.entries(state).map(
+          ([field, value]) => `${fieldLabel(field)}: ${proseValue(value, field)}`,
+        );
         return `- ${id} (${role}${status === 'up' ? '' : `, ${status}`}) ${fields.join('; ')}`.trimEnd();
       }),
     ],
@@ -148,7 +152,11 @@ function reportJson(report: WhyReport, steps: Steps): object {
     return { param, value: written === String(value) ? value : written, violates, text };
   };
   if (report.violation === undefined)
-    return { causes: [], remedies: [], safeguards: report.safeguards.map((each) => changeJson(each, safeguardText(each))) };
+    return {
+      causes: [],
+      remedies: [],
+      safeguards: report.safeguards.map((each) => changeJson(each, safeguardText(each))),
+    };
   const { violation, answer, causes, remedies } = report;
   const suspectJson = ({ kind, text, event, removal }: Suspect): object => ({
     kind,

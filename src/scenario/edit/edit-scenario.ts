@@ -137,7 +137,9 @@ function writeAndVerify(
   }
   // A value that is removed here may be defined in the base file, and then applies again.
   const actual =
-    requested.do === 'remove' && !APPENDABLE_SECTIONS.has(String(requested.path[0]))
+    requested.do === 'remove' &&
+    typeof requested.path.at(-1) === 'string' &&
+    !APPENDABLE_SECTIONS.has(String(requested.path[0]))
       ? applyChange(source.value, requested)
       : source.value;
   if (wanted !== undefined && !isSameScenario(wanted, actual))

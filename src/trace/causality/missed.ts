@@ -79,7 +79,9 @@ function missedResponse(columns: Columns, request: number, timer: number): Misse
   const missed = (response === undefined ? sends : [response]).flatMap((send): Missed[] => {
     const fate = fateOf(columns, send, timer);
     if (fate === undefined) return [];
-    return [send === request || send === response ? { ...fate, role: send === request ? 'request' : 'response' } : fate];
+    return [
+      send === request || send === response ? { ...fate, role: send === request ? 'request' : 'response' } : fate,
+    ];
   });
   const delivery = partner[request]!;
   return missed[0] ?? (kind[delivery] === KIND.deliver ? { how: 'unanswered', event: delivery } : undefined);

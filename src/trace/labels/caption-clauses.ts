@@ -191,7 +191,8 @@ function defaultClause(source: CaptionSource, event: number): readonly [Clause['
 
 export function partitionCaption(cut: EventDetails['partition'] | undefined): string {
   if (cut === undefined) return 'the network is partitioned';
-  if (!('groups' in cut)) return `a one-way partition blocks messages from ${listText(cut.from)} to ${listText(cut.to)}`;
+  if (!('groups' in cut))
+    return `a one-way partition blocks messages from ${listText(cut.from)} to ${listText(cut.to)}`;
   const [first = [], ...others] = cut.groups;
   return `a network partition separates ${listText(first)} from ${others.map(listText).join(', and from ') || 'the others'}`;
 }
@@ -231,6 +232,7 @@ function returnCaption(name: string, returned: EventDetails['return'] | undefine
   const { status, result } = returned;
   if (status === 'unknown') return `does not know the outcome of ${call}`;
   const value = result === undefined ? undefined : result === null ? 'nothing' : `“${proseValue(result)}”`;
-  if (status === 'fail') return `gets ${value === undefined || result === null ? 'an error' : `the error ${value}`} for ${call}`;
+  if (status === 'fail')
+    return `gets ${value === undefined || result === null ? 'an error' : `the error ${value}`} for ${call}`;
   return value === undefined ? `completes ${call}` : `gets ${value} for ${call}`;
 }

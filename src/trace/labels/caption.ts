@@ -68,7 +68,8 @@ function sentenceOf(names: readonly string[], clauses: readonly Clause[]): strin
     const { form, text } = clauses[from]!;
     while (form === 'verb' && clauses[to]?.form === 'verb') to++;
     const verbs = clauses.slice(from, to).map((each) => (names.length > 1 ? pluralVerb(each.text) : each.text));
-    if (form === 'label') sentence += `${from === 0 ? names[0] : ''}${clauses[from - 1]?.form === form ? ',' : ':'} ${text}`;
+    if (form === 'label')
+      sentence += `${from === 0 ? names[0] : ''}${clauses[from - 1]?.form === form ? ',' : ':'} ${text}`;
     else sentence += `${from === 0 ? '' : '; '}${form === 'verb' ? `${listText(names)} ${clauseList(verbs)}` : text}`;
   }
   return sentence;

@@ -90,6 +90,8 @@ export function gestureOf({ what, a, b, c }: GestureSeed, draft: Draft, trace: T
         ...(b % 3 === 0 ? {} : { untilUs: atUs + lengthUs }),
         cut: b % 2 === 0 ? { groups: [[node], [other]] } : { from: [node], to: [other] },
       };
+    case 'remove':
+      return { do: what, paths: [['faults', a % Math.max(1, faults.length)]] };
     case 'choose':
       return {
         do: what,

@@ -360,6 +360,7 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: Gesture, tr
 }
 
 const AFFECTED_PART: { readonly [K in Gesture['do']]: keyof Scenario['world'] } = {
+  remove: 'faults',
   lose: 'faults',
   delay: 'faults',
   arrive: 'faults',
