@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail, root, say } from '../shell.mjs';
 
-const SHEETS = ['diagram', 'clocks', 'tracks', 'figures', 'compare', 'rightward', 'timeline'];
+const SHEETS = ['diagram', 'clocks', 'tracks', 'figures', 'strips', 'compare', 'rightward', 'timeline'];
 const THEMES = {
   light: {
     paper: '#ffffff',
@@ -18,7 +18,7 @@ const THEMES = {
     work: '#8250df',
     timer: '#bc4c00',
     bad: '#cf222e',
-    time: '#1a7f37',
+    time: '#8250df',
     accent: '#0969da',
     yellow: '#bf8803',
     cyan: '#1b7c83',
@@ -40,7 +40,7 @@ const THEMES = {
     work: '#bc8cff',
     timer: '#f0883e',
     bad: '#ff7b72',
-    time: '#56d364',
+    time: '#bc8cff',
     accent: '#58a6ff',
     yellow: '#d29922',
     cyan: '#39c5cf',

@@ -38,19 +38,21 @@ export function operationClass(scene: ColouredScene, event: number): string {
   if (clientsOf(scene).size === 0) return '';
   const returned = columns.kind[event] === KIND.send ? returnCausedBy(columns, columns.partner[event]!) : -1;
   const owner = returned >= 0 ? returned : callBehind(columns, event);
-  if (owner < 0) return declaredClientClass(scene, event) || 'protocol';
+  if (owner < 0) return endClientClass(scene, event) || 'protocol';
   const node = columns.node[owner]!;
   return clientClass(scene, node) || `client-${node % CLIENT_COLOURS}`;
 }
 
-/** Returns the class of the declared client that sends or receives a message, or ''. */
-function declaredClientClass(scene: ColouredScene, send: number): string {
+/** Returns the class of the client at one end of a message, or ''. Between two clients, only a declared one counts. */
+function endClientClass(scene: ColouredScene, send: number): string {
   const { columns, info } = scene;
-  const declared = info.header.show?.clients;
-  if (declared === undefined) return '';
   const ends = [send, columns.partner[send]!].filter((event) => event >= 0).map((event) => columns.node[event]!);
-  const client = ends.find((node) => declared.some((name) => columns.nodeIndex(name) === node));
-  return client === undefined ? '' : clientClass(scene, client);
+  const declared = ends.find((node) => info.header.show?.clients?.some((name) => columns.nodeIndex(name) === node));
+  if (declared !== undefined) return clientClass(scene, declared);
+  const roleOf = (node: number): string | undefined => columns.nodes[node]?.role;
+  const clients = ends.filter((node) => clientsOf(scene).has(node));
+  const isRequest = columns.kind[send] === KIND.send && ends.length === 2 && roleOf(ends[0]!) !== roleOf(ends[1]!);
+  return isRequest && clients.length === 1 ? clientClass(scene, clients[0]!) : '';
 }
 
 /** Returns the return of an operation that a delivery completes, or -1. */

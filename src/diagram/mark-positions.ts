@@ -28,6 +28,7 @@ const BOOKKEEPING_KINDS: ReadonlySet<number> = new Set([
   KIND.disk,
   KIND.clock,
 ]);
+const STATUS_KINDS: ReadonlySet<number> = new Set([KIND.crash, KIND.restart, KIND.pause, KIND.resume]);
 const MAX_FAN_SCAN = 48;
 /** Offset of the marks of network events from the gutter, left of the first lane. */
 const NETWORK_PX = 12;
@@ -59,15 +60,17 @@ export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: num
   if (kind === KIND.partition || kind === KIND.heal) return frame.lanes.gutterPx + NETWORK_PX;
   const { node, partner } = frame.scene.columns;
   const lane = node[event]!;
-  if (laneHalfPx(frame.lanes, lane) === 0 || kind === KIND.violation)
+  if (laneHalfPx(frame.lanes, lane, event) === 0 || kind === KIND.violation)
     return laneX(frame.lanes, lane) + fanOffsetPx(frame, event);
   // On a widened lane, a mark is on the edge at which its arrows end.
   const message = [event, ...markAt(frame, event)].find(
     (i) => isMessage(frame.scene.columns.kind[i]!) && partner[i]! >= 0,
   );
-  return (
-    laneEdgeX(frame.lanes, lane, message === undefined ? lane : node[partner[message]!]!) + fanOffsetPx(frame, event)
-  );
+  if (message !== undefined) return laneEdgeX(frame.lanes, lane, node[partner[message]!]!, event);
+  // A change of status is the edge of a block. Any other mark leaves the middle to the lane's text.
+  return STATUS_KINDS.has(frame.scene.columns.kind[markAt(frame, event)[0]!]!)
+    ? laneX(frame.lanes, lane)
+    : laneEdgeX(frame.lanes, lane, lane, event);
 }
 
 /** Returns the offset from the lane of the last mark in this event's fan. */

@@ -1,11 +1,11 @@
 /** Draws what changes with each step: the dimmed future, the now line, the current event and its related events. */
 import { veilFutureMarks, drawFocus } from '../../src/diagram/draw/focus';
-import { VEIL_PX } from '../../src/diagram/draw/marks';
+import { futureFrom, nowLineGaps } from '../../src/diagram/draw/now-line';
 import { drawMarked } from '../../src/diagram/draw/marked';
 import { drawCurrentOrigin } from '../../src/diagram/draw/origins';
 import { drawSkew } from '../../src/diagram/draw/skew';
 import { drawWhy } from '../../src/diagram/draw/why';
-import { PARTS, TYPE_PART } from '../../src/diagram/frame';
+import { PARTS, STRIP_PART, TYPE_PART } from '../../src/diagram/frame';
 import type { OverlayFrame } from '../../src/diagram/frame';
 import { yOf } from '../../src/diagram/layout/axis';
 import { isHidden } from '../../src/diagram/layout/rows';
@@ -53,6 +53,7 @@ export function createStepDrawing({
     // Nothing is dimmed at the first step, so that the whole run is readable before the user starts stepping.
     const atFirst = isFirstStep(store);
     const end = store.endOf(step);
+    const futureY = futureFrom(axis, lanes, step);
     surface.patches.begin();
     surface.focus.begin();
     surface.nowTime.begin();
@@ -77,13 +78,14 @@ export function createStepDrawing({
       // A node's perspective does not include the clocks of other nodes.
       if (run.seenBy === undefined)
         drawSkew(surface.focus, context, step, ruler, skew.current(), camera.alongPx - y - edges.endStripPx);
-      surface.veil(atFirst ? Infinity : y + (axis.spacing === 'even' ? axis.rowPx / 2 : VEIL_PX), y);
+      surface.veil(atFirst ? Infinity : futureY - camera.along, y);
+      surface.interruptNow(nowLineGaps(context, step).map(([from, to]) => [from - camera.across, to - camera.across]));
       if (!atFirst && axis.spacing !== 'even' && drawn !== undefined && !crowded)
         veilFutureMarks(surface.patches, drawn, end);
       drawNowTime(timeLabel(axis, step, isTimed(run)), y);
       drawCurrentOrigin(surface.nowTime, run, step, camera.rightward);
     }
-    const nowAlong = yOf(axis, step) - base + (axis.spacing === 'even' ? axis.rowPx / 2 : VEIL_PX);
+    const nowAlong = futureY - base;
     surface.markAhead((labelKey, along) => !atFirst && isAhead(labelKey, along, end, nowAlong, camera.rightward));
     surface.patches.end();
     surface.focus.end();
@@ -123,5 +125,6 @@ const LINE_PX = 13;
  */
 function isAhead(key: number, along: number, step: number, now: number, rightward: boolean): boolean {
   if (key < 0 || Math.floor(key) % PARTS === TYPE_PART) return along > now;
-  return Math.floor(key / PARTS) > step || (!rightward && along > now + LINE_PX);
+  const isOfStrip = Math.floor(key) % PARTS === STRIP_PART;
+  return Math.floor(key / PARTS) > step || (!rightward && !isOfStrip && along > now + LINE_PX);
 }

@@ -131,6 +131,7 @@ export function createDrawnWindow({
     state.dirty = true;
   });
   clocks.onChange(() => {
+    storyFit.invalidate();
     state.dirty = true;
     render();
   });

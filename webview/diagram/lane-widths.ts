@@ -1,8 +1,8 @@
 /** Computes the sizes of the lanes, their heads and the gutter. */
-import { withStrips } from '../../src/diagram/figures/strips';
 import { heightOf } from '../../src/diagram/layout/axis';
 import { layoutLanes } from '../../src/diagram/layout/lanes';
 import type { LaneOptions, Lanes } from '../../src/diagram/layout/lanes';
+import { isShortStory } from '../../src/diagram/placement/short-story';
 import type { Ruler } from '../../src/diagram/ruler';
 import { formatTime } from '../../src/base/time';
 import type { Store } from '../store/store';
@@ -92,7 +92,9 @@ export function createLaneSizer({ element, surface, store, camera, ruler, state 
       options,
       store.visible.lanes,
     );
-    state.lanes = state.run === undefined ? lanes : withStrips(lanes, state.run.info.header);
+    // The strips of a story are laid out with its rows (story-fit.ts), and stay valid while the lanes are the same.
+    const { strips, halfPx } = state.lanes;
+    state.lanes = isShortStory(axis, lanes) ? { ...lanes, strips, halfPx } : lanes;
     surface.resize(camera.widthPx, camera.heightPx, state.lanes.gutterPx, camera.rightward);
     camera.setContent(heightOf(axis), state.lanes.widthPx + trailPx());
   }

@@ -1,7 +1,8 @@
-/** Grows the rows of a short story for its labels, once for each change of the story, the lanes or the loaded details. */
+/** Lays out the strips of a short story and grows its rows, once for each change of the story, the lanes or the loaded details. */
 import { heightOf, nearestEvent, yOf } from '../../src/diagram/layout/axis';
 import { fitStory } from '../../src/diagram/placement/fit';
 import type { FitOptions } from '../../src/diagram/placement/fit';
+import { withStrips } from '../../src/diagram/strips/layout';
 import type { Store } from '../store/store';
 import { DEFAULT_VIEW } from '../store/view-state';
 import type { Camera } from './camera';
@@ -25,12 +26,16 @@ export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSize
   return {
     invalidate,
     update(axis, options) {
-      const key = `${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind}`;
+      const key = `${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
       if (axis === fitted && key === fittedKey) return false;
       const unfitted = { ...axis, offsets: undefined };
       // A story that would fit the viewport without growing should still fit, unless the user has zoomed.
       const mustFit = store.view.rowPx === DEFAULT_VIEW.rowPx && heightOf(unfitted) <= camera.alongPx;
-      const { offsets } = fitStory({ ...options, axis: unfitted }, mustFit ? camera.alongPx : Infinity);
+      state.lanes = withStrips({ ...options, axis: unfitted });
+      const { offsets } = fitStory(
+        { ...options, lanes: state.lanes, axis: unfitted },
+        mustFit ? camera.alongPx : Infinity,
+      );
       [state.axis, fittedKey] = [(fitted = { ...axis, offsets }), key];
       laneSizer.fit(fitted);
       keepPosition(axis, fitted);

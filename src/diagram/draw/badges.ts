@@ -30,7 +30,7 @@ export function drawLostBadge(frame: Frame, i: number, noted: ReadonlyMap<number
 export function drawBadge(frame: Frame, i: number, x: number, noted: ReadonlyMap<number, number>): void {
   if (!noted.has(i)) return;
   const y = yOf(frame.axis, i);
-  const offsetPx = 20 + laneHalfPx(frame.lanes, frame.scene.columns.node[i]!);
+  const offsetPx = Math.max(20, 14 + laneHalfPx(frame.lanes, frame.scene.columns.node[i]!, i));
   const offsets = [0, -17, 17].flatMap((down) => [-offsetPx, offsetPx].map((right): Offset => [right, down]));
   drawBadgeAt(frame, i, ...clearestOf(frame, x, y, offsets));
 }

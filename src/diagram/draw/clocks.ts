@@ -47,7 +47,8 @@ const BAR_SLOTS = 4;
 /** `noted` contains the events that have a note badge. */
 export function drawClocks(frame: Frame, noted: ReadonlyMap<number, number>): void {
   const { kind, readings } = frame.clocks;
-  if (kind === 'none') return;
+  // The lanes of a short story show the readings as cards.
+  if (kind === 'none' || frame.lanes.strips !== undefined) return;
   const { columns } = frame.scene;
   const slotEnds = new Map<number, number[]>();
   for (const i of frame.events) {

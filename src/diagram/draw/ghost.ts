@@ -177,7 +177,8 @@ function drawCounts(
       gutter.text(
         -3 - group[0]!,
         'origin-sign of-left gone',
-        `−${group.length}`,
+        // In a story, the number would count events that the reader never saw.
+        frame.axis.moments === undefined ? `−${group.length}` : '−',
         at.x,
         at.y + 3.5,
         frame.rightward ? 'middle' : 'start',

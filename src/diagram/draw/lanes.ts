@@ -5,6 +5,8 @@ import { KIND } from '../../trace/trace';
 import type { SceneColumns } from '../scene';
 import { nodesIn } from '../frame';
 import type { Frame } from '../frame';
+import { rowYs } from '../placement/row-space';
+import { yOfPosition } from '../strips/positions';
 import { round } from '../round';
 
 export type LaneStatus = 'up' | 'paused' | 'crashed';
@@ -50,6 +52,7 @@ function drawLane(frame: Frame, lane: number): void {
       laneX(frame.lanes, lane),
       joinsY - frame.base,
     );
+  if (frame.lanes.strips !== undefined) return drawBetweenStrips(frame, lane, y, end);
   let segment = 0;
   for (; position < list.length && segment < SEGMENTS - 1; position++) {
     const event = list.at(position);
@@ -60,6 +63,21 @@ function drawLane(frame: Frame, lane: number): void {
     status = statusAfter(columns.kind[event]!);
   }
   drawSegment(frame, lane, segment, status, y, end);
+}
+
+/** In a short story, blocks show the status, and the line remains only where the lane has no block or strip. */
+function drawBetweenStrips(frame: Frame, lane: number, top: number, bottom: number): void {
+  const { axis, lanes } = frame;
+  const ys = rowYs(axis);
+  const segments = lanes.strips!.lanes.find(({ node }) => node === lane)?.segments ?? [];
+  let y = top;
+  segments
+    .toSorted((a, b) => a.from - b.from)
+    .forEach(({ from, to }, k) => {
+      drawSegment(frame, lane, k, 'up', y, yOfPosition(axis, ys, from));
+      y = Math.max(y, yOfPosition(axis, ys, to));
+    });
+  drawSegment(frame, lane, segments.length, 'up', y, bottom);
 }
 
 /** Returns the y at which a simulated node joins, or -Infinity if it exists from the start. */

@@ -16,6 +16,9 @@ import { clientClass } from '../colours';
 import { markAt, sendStandingFor } from '../labels/calls';
 import { mainEventOf } from '../layout/moments';
 import { DOT, FAILED, GLYPHS, MORE, NOT_REACHED, REFUSED, WRITES_LOST } from '../glyphs';
+import { approximateDuration } from '../gutter';
+import { isTimed } from '../scene';
+import { timerStartOf } from '../strips/timers';
 import { markText } from '../labels/mark-text';
 import { tallyOf, tallyPx, tallyLabel } from '../tally';
 import { tracksOffsetPx } from '../tracks/draw';
@@ -60,7 +63,8 @@ function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<numb
   // The labels of a partition are drawn with its wall or bracket.
   const isOfPartition =
     kind === 'partition' || (kind === 'heal' && frame.whole && frame.scene.columns.partner[i]! >= 0);
-  if (!isOfPartition && !hasChip(frame, i) && sendStandingFor(frame, i) < 0)
+  const isReplaced = hasChip(frame, i) || frame.lanes.strips?.replaced.has(i) === true;
+  if (!isOfPartition && !isReplaced && sendStandingFor(frame, i) < 0)
     requestMarkLabel(frame, i, kind, x, y, detail, noted);
   drawBadge(
     frame,
@@ -166,7 +170,7 @@ function requestMarkLabel(
           )
         : tallyLabel(tally);
   const fates = kind === 'deliver' ? fateNames(scene, i) : '';
-  const label = [fates, base].filter((part) => part !== '').join(', ');
+  const label = [fates, base].filter((part) => part !== '').join(', ') + (base === '' ? '' : waitText(frame, i));
   if (label === '') return;
   const fullText = late && tally === undefined ? `${label}, late` : label;
   const dots = tally === undefined ? 0 : tallyPx(tally);
@@ -233,6 +237,15 @@ function requestStripeLabel(frame: Frame, i: number, y: number): void {
     priority: IMPORTANCE.violation,
     candidates,
   });
+}
+
+/** Returns ` after 150 ms` for a timer of a story that has no block to show its duration. */
+function waitText({ lanes: { strips }, scene }: Frame, i: number): string {
+  const { kind, partner, t } = scene.columns;
+  if (strips === undefined || kind[i] !== KIND.timer || partner[i]! < 0 || !isTimed(scene)) return '';
+  const start = timerStartOf(scene, i);
+  const isSaid = strips.isNamed('timer', start) || /\d/.test(scene.details.description(i) ?? '');
+  return isSaid || t[i] === t[start] ? '' : ` after ${approximateDuration(t[i]! - t[start]!)}`;
 }
 
 /** Whether a vote or a tally came after its round had reached a quorum. */

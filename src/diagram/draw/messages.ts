@@ -64,7 +64,8 @@ function drawMessage(frame: Frame, line: MessageLine): string {
   const { layers, base } = frame;
   const event = line.end >= 0 ? line.end : line.send;
   const detail = line.end >= 0 ? detailIn(frame, line.end) : undefined;
-  const ignored = detail?.['ignored'] !== undefined;
+  // A message that a card shows as rejected keeps its colour.
+  const ignored = detail?.['ignored'] !== undefined && frame.lanes.strips?.replaced.has(line.end) !== true;
   const owner = line.fate === 'lost' || line.send < 0 ? '' : operationClass(frame.scene, line.send);
   const classes = `${line.fate}${owner === '' ? '' : ` ${owner}`}${ignored ? ' ignored' : ''}`;
   const shown = messagePath(line, frame.top - 60, frame.bottom + 60);

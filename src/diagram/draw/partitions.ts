@@ -1,11 +1,13 @@
 /**
  * Network partitions. If the lanes of each side are adjacent, the partition is one wall between them for its duration.
  * Otherwise a wall would be crossed by delivered messages, so a bracket in the partition's row joins the affected
- * lanes, and a bar next to the gutter shows the duration.
+ * lanes, and shading across them shows the duration.
  */
 import { KIND } from '../../trace/trace';
 import { detailIn, keyOf } from '../frame';
 import type { Frame } from '../frame';
+import { approximateDuration } from '../gutter';
+import { isTimed } from '../scene';
 import { markText } from '../labels/mark-text';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
@@ -51,7 +53,10 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
   const heal = scene.columns.partner[start]!;
 
   if (wallX !== undefined) drawWall(frame, start, extent, gaps[0]!, wallX);
-  else layers.bands.path(keyOf(start, 5), 'cut-edge lasting', `M0 0V${height}`, markX(frame, start), y1 - base);
+  else if (frame.whole && sides.length > 1) {
+    const [from, to] = [sides[0]!.x, sides.at(-1)!.x];
+    layers.lines.path(keyOf(start, 0), 'cut-band', `M${from} 0H${to}V${height}H${from}z`, 0, y1 - base);
+  } else layers.bands.path(keyOf(start, 5), 'cut-edge lasting', `M0 0V${height}`, markX(frame, start), y1 - base);
   if (!frame.whole) {
     const edges = `${begins ? `M0 0H${width}` : ''}${ends ? `M0 ${height}H${width}` : ''}`;
     if (edges !== '') layers.bands.path(keyOf(start, 2), 'cut-edge', edges, left, y1 - base);
@@ -62,9 +67,19 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
   // A wall shows the sides by itself, unless some lanes are on neither.
   const groups = frame.whole && wallX !== undefined && sides.length === lanes.count ? undefined : detail;
   const x = wallX ?? (gaps.length > 0 ? gaps[0]!.x1 + lanes.lanePx / 2 : markX(frame, start));
-  if (begins) requestLabel(frame, start, markText('partition', '', groups), x);
+  if (begins)
+    requestLabel(frame, start, markText('partition', '', groups).replace(/^[^:]*/, `$&${durationOf(frame, start)}`), x);
   if (frame.whole && ends && !isHidden(frame.axis.rows, heal))
     requestLabel(frame, heal, markText('heal', '', undefined), x);
+}
+
+/** Returns ` for 2 s`, or '' if the partition never heals or the viewer cannot know when. */
+function durationOf({ scene, knowledge }: Frame, start: number): string {
+  const { partner, t } = scene.columns;
+  const heal = partner[start]!;
+  return heal > start && isTimed(scene) && knowledge === undefined
+    ? ` for ${approximateDuration(t[heal]! - t[start]!)}`
+    : '';
 }
 
 /** Returns the x of the wall in a gap. In a story, returns undefined if a delivered message would cross it anywhere. */
@@ -122,7 +137,8 @@ function drawBracket(
   const ticks = sides.map(({ x, group }) => `M${x - TICK_PX} 0l${TICK_PX} ${tipOf(group)}L${x + TICK_PX} 0z`).join('');
   const breaks = gaps.map(({ x1, direction }) => ({ x: round(x1 + frame.lanes.lanePx / 2), direction }));
   const line = `M${left} 0${breaks.map(({ x }) => `H${x - BREAK_PX}M${x + BREAK_PX} 0`).join('')}H${right}`;
-  const { bars } = frame.layers;
+  // A bracket runs over the strips.
+  const bars = frame.lanes.strips === undefined ? frame.layers.bars : frame.layers.lines;
   frame.obstacles.push({ left, right, top: y - 1.5, bottom: y + 1.5 });
   bars.path(keyOf(event, 2), gaps.length === 0 ? 'bracket healed' : 'bracket', line + ticks, 0, y);
   if (gaps.length === 0) return;

@@ -1,7 +1,7 @@
 /** Pinned fields as narrow strips along their node's lane: one segment per value, labelled at its start. */
 import { heightOf, yOf } from '../layout/axis';
 import { IMPORTANCE_OF } from '../layout/importance';
-import { laneX } from '../layout/lanes';
+import { laneHalfPx, laneX } from '../layout/lanes';
 import { splitJsonPointer } from '../../trace/state/field-changes';
 import { shortString } from '../labels/plain-text';
 import { isLaneIn, keyOf, maxLabelPx } from '../frame';
@@ -91,7 +91,13 @@ function strips(frame: Frame): readonly Strip[] {
     if (lane < 0 || !isLaneIn(frame, lane)) return [];
     const slot = counts.get(lane) ?? 0;
     counts.set(lane, slot + 1);
-    return [{ pin, number, x: laneX(frame.lanes, lane) + FROM_PX + slot * SPACING_PX }];
+    return [
+      {
+        pin,
+        number,
+        x: laneX(frame.lanes, lane) + Math.max(FROM_PX, laneHalfPx(frame.lanes, lane) + SPACING_PX) + slot * SPACING_PX,
+      },
+    ];
   });
 }
 

@@ -98,7 +98,7 @@ function extent(frame: Frame, start: number): Extent {
 
 function drawTimer(frame: Frame, start: number, lane: number): void {
   const end = frame.scene.columns.partner[start]!;
-  if (end <= start) return;
+  if (end <= start || frame.lanes.strips?.isNamed('timer', start) === true) return;
   const { y1, y2, begins, ends } = extent(frame, start);
   const height = round(y2 - y1);
   if (height < 8) return;

@@ -31,6 +31,7 @@ import { drawSameIdLinks } from './same';
 import { drawInstants, drawSpans } from './spans';
 import { drawStripes } from './stripes';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
+import { drawVectorClocks } from '../figures/small';
 import { onScreen, rightwardBounds } from '../frame';
 import type { ClockDisplay, Frame, Label, PrintOptions } from '../frame';
 import { drawGutter } from '../gutter';
@@ -41,6 +42,7 @@ import type { PlacedLabels } from '../labels/draw-labels';
 import { placeStoryLabels } from '../placement/place';
 import type { Misfit } from '../placement/place';
 import { isShortStory } from '../placement/short-story';
+import { drawStrips } from '../strips/draw';
 import { drawTracks } from '../tracks/draw';
 
 /** Half the size of the area around a mark that labels must not cover. */
@@ -209,6 +211,7 @@ function* drawEvents(
   drawSpans(frame);
   if (frame.axis.spacing === 'even' && frame.axis.moments === undefined) drawInstants(frame);
   yield;
+  drawVectorClocks(frame);
   drawMessages(frame);
   drawSameIdLinks(frame);
   yield;
@@ -216,6 +219,7 @@ function* drawEvents(
   yield;
   drawClocks(frame, noted);
   drawUnknownFates(frame);
+  drawStrips(frame);
   removeUnknown(frame);
   const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
   yield;

@@ -4,17 +4,18 @@ import type { Box } from '../../trace/figures/data';
 import { figuresOf } from '../../trace/figures/figure-index';
 import type { ChangeSource, Changes } from '../../trace/state/track-changes';
 
-/** Maximum number of boxes in a change. */
+/** Maximum number of boxes in a change. Its texts are those of the boxes, the note of the first box, and the key. */
 const MAX_BOXES = 6;
 /** The values of a change start with its figure, its part, and 1 if it is on an arrow. One follows for each box. */
 const HEAD_VALUES = 3;
-const MAX_STRIPS = 3;
 /** The value of a box combines its colour with its style: a look, with or without a lock. */
 const STYLES = 2 * LOOKS.length;
 
 export interface SmallFigure {
   readonly figure: number;
   readonly part: number;
+  /** The key of a cell, or ''. */
+  readonly key: string;
   readonly isOnArrow: boolean;
   readonly boxes: readonly Box[];
 }
@@ -22,10 +23,9 @@ export interface SmallFigure {
 export const readSmallFigures: ChangeSource['read'] = (trace, emit) => {
   const index = figuresOf(trace);
   return (event) => {
-    for (const { figure, part, place, boxes } of index.changesAt(event)) {
-      if (place === 'strip') continue;
-      const { values, texts } = encode(boxes, MAX_BOXES);
-      emit(event, [figure, part, place === 'arrow' ? 1 : 0, ...values], texts);
+    for (const { figure, part, key = '', place, boxes } of index.changesAt(event)) {
+      const { values, texts } = encode(boxes);
+      emit(event, [figure, part, place === 'arrow' ? 1 : 0, ...values], [...texts, boxes[0]?.note ?? '', key]);
     }
   };
 };
@@ -34,47 +34,31 @@ export function smallFigureAt(changes: Changes, k: number): SmallFigure {
   return {
     figure: changes.value(k),
     part: changes.value(k, 1),
+    key: changes.text(k, MAX_BOXES + 1),
     isOnArrow: changes.value(k, 2) === 1,
-    boxes: Array.from({ length: MAX_BOXES }, (_, n) => decode(changes, k, n, HEAD_VALUES) ?? []).flat(),
+    boxes: Array.from({ length: MAX_BOXES }, (_, n) => decode(changes, k, n) ?? []).flat(),
   };
 }
 
-/** Each change has the current box of every strip of the lane. */
-export const readStrips: ChangeSource['read'] = (trace, emit) => {
-  const index = figuresOf(trace);
-  const current: (Box | undefined)[][] = [];
-  return (event) => {
-    const changes = index.changesAt(event).filter(({ place }) => place === 'strip');
-    if (changes.length === 0) return;
-    const strips = (current[trace.node[event]!] ??= []);
-    for (const { part, boxes } of changes) strips[part] = boxes[0];
-    const { values, texts } = encode(strips, MAX_STRIPS);
-    emit(event, values, texts);
-  };
-};
-
-export function stripAt(changes: Changes, k: number, strip: number): Box | undefined {
-  return decode(changes, k, strip, 0);
-}
-
-function encode(boxes: readonly (Box | undefined)[], count: number): { values: number[]; texts: string[] } {
+function encode(boxes: readonly Box[]): { values: number[]; texts: string[] } {
   const values: number[] = [];
   const texts: string[] = [];
-  for (let n = 0; n < count; n++) {
-    const { text = '', look = 'pending', colour = 0, note, lock } = boxes[n] ?? {};
+  for (let n = 0; n < MAX_BOXES; n++) {
+    const { text = '', look = 'pending', colour = 0, lock } = boxes[n] ?? {};
     values.push(LOOKS.indexOf(look) + (lock === undefined ? 0 : LOOKS.length) + STYLES * colour);
-    texts.push(note === undefined ? text : `${text} · ${note}`);
+    texts.push(text);
   }
   return { values, texts };
 }
 
-function decode(changes: Changes, k: number, n: number, offset: number): Box | undefined {
+function decode(changes: Changes, k: number, n: number): Box | undefined {
   const text = changes.text(k, n);
   if (text === '') return undefined;
-  const value = changes.value(k, offset + n);
+  const value = changes.value(k, HEAD_VALUES + n);
   const [style, colour] = [value % STYLES, Math.floor(value / STYLES)];
   return {
     text,
+    note: (n === 0 && changes.text(k, MAX_BOXES)) || undefined,
     look: LOOKS[style % LOOKS.length]!,
     colour: colour === 0 ? undefined : colour,
     lock: style >= LOOKS.length ? '' : undefined,

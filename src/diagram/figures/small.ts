@@ -9,6 +9,7 @@ import { keyOf, maxLabelPx, onScreen } from '../frame';
 import type { Frame } from '../frame';
 import { requestLaneInset, setArrowInset } from '../labels/insets';
 import type { Inset } from '../labels/insets';
+import { vectorOn } from '../labels/vector-clocks';
 import type { Slant } from '../layer';
 import { yOf } from '../layout/axis';
 import { round } from '../round';
@@ -55,6 +56,7 @@ export const smallFigures: Track = {
     )
       return;
     for (const event of marks) drawOnArrow(frame, changes, event);
+    if (frame.lanes.strips !== undefined) return;
     // A story omits the events that set the initial values, so these have no mark.
     const first = changes.event(0);
     if (frame.scene.columns.t[first] === 0 && yOf(frame.axis, first) >= frame.top && !(marks[0]! < first))
@@ -76,11 +78,9 @@ export const smallFigures: Track = {
 
 /** Whether a figure shows the change that an event makes, so that the event needs no default label. */
 export function hasSmallFigure({ columns, tracks }: Pick<Scene, 'columns' | 'tracks'>, event: number): boolean {
-  return ['figures', 'strips'].some((id) => {
-    const changes = tracks.of(id, columns.node[event]!);
-    const k = changes.at(event);
-    return k >= 0 && changes.event(k) === event;
-  });
+  const changes = tracks.of(smallFigures.id, columns.node[event]!);
+  const k = changes.at(event);
+  return k >= 0 && changes.event(k) === event;
 }
 
 /** Groups the changes by the mark that shows them. Those in the row of a violation go to the mark that caused it. */
@@ -124,7 +124,10 @@ function drawAtMark(frame: Frame, changes: Changes, event: number, indices: read
   }
   const maxPx = Math.max(MIN_WIDTH_PX, maxLabelPx(frame, LANE_MARGINS_PX));
   const groups: Box[][] = [];
-  for (const { boxes } of latest.values()) {
+  for (const small of latest.values()) {
+    const boxes = small.boxes.map(({ note, ...box }) =>
+      note === undefined ? box : { ...box, text: `${box.text} · ${note}` },
+    );
     const group = groups.at(-1);
     if (group !== undefined && widthOf(frame, [...group, ...boxes]) <= maxPx) group.push(...boxes);
     else groups.push([...boxes]);
@@ -145,6 +148,15 @@ function drawOnArrow(frame: Frame, changes: Changes, event: number): void {
   for (let k = changes.at(event); k >= 0 && changes.event(k) === event; k--) {
     const { isOnArrow, boxes } = smallFigureAt(changes, k);
     if (isOnArrow) setArrowInset(frame, event, insetOf(frame, event, MAX_INSETS, boxes, MIN_WIDTH_PX));
+  }
+}
+
+/** Puts the vector clocks of a story's messages on their arrows. */
+export function drawVectorClocks(frame: Frame): void {
+  if (!frame.whole) return;
+  for (const send of frame.events) {
+    const vector = frame.scene.columns.kind[send] === KIND.send ? vectorOn(frame, send) : undefined;
+    if (vector !== undefined) setArrowInset(frame, send, insetOf(frame, send, MAX_INSETS, vector.boxes, Infinity));
   }
 }
 

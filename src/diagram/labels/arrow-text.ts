@@ -9,6 +9,7 @@ import { bodyValue } from '../../trace/labels/body-value';
 import { operationOn } from './calls';
 import { markText } from './mark-text';
 import { shortText } from './plain-text';
+import { vectorOn } from './vector-clocks';
 
 export interface ArrowText {
   /** The phrase or the type. */
@@ -26,6 +27,8 @@ export function arrowText(frame: Frame, { send, end }: MessageRef): ArrowText {
   const isResult = columns.kind[operation] === KIND.return;
   const phrase = details.description(send) || (operation < 0 ? undefined : details.description(operation));
   const tags = tagsOf(frame, send);
+  const vector = vectorOn(frame, send);
+  if (vector !== undefined) return { name: vector.phrase, suffix: unsaid(tags, vector.phrase), isResult };
   if (phrase) return { name: phrase, suffix: unsaid(tags, phrase), isResult };
   if (details.description(send) === '' && operation < 0) return { name: '', suffix: '', isResult };
   const value = valueOf(frame, send);

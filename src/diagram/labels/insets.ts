@@ -4,7 +4,7 @@ import type { Frame, Inset } from '../frame';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE_OF } from '../layout/importance';
 import type { LabelBox } from '../layout/labels';
-import { laneHalfPx, laneX } from '../layout/lanes';
+import { laneX } from '../layout/lanes';
 
 export type { Inset };
 
@@ -22,11 +22,10 @@ export function requestLaneInset(
 ): void {
   const x = laneX(frame.lanes, node);
   const y = yOf(frame.axis, event) - frame.base;
-  const offsetPx = laneHalfPx(frame.lanes, node) + LANE_GAP_PX;
   const box = { y: y + 4, widthPx: inset.widthPx, padPx: Math.max(0, inset.heightPx - 13) / 2 };
   const candidates: LabelBox[] = [
-    { ...box, x: x + offsetPx, anchor: 'start' },
-    { ...box, x: x - offsetPx, anchor: 'end' },
+    { ...box, x: x + LANE_GAP_PX, anchor: 'start' },
+    { ...box, x: x - LANE_GAP_PX, anchor: 'end' },
   ];
   frame.labelRequests.push({
     label: { key: keyOf(event, INSET_PART), className: 'inset', text: '', event, inset },

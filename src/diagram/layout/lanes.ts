@@ -2,6 +2,7 @@
  * Lane positions. They are computed rather than stored, so that 60,000 nodes cost no more than two and a renderer can
  * query only the visible lanes.
  */
+import type { Strips } from '../strips/strip';
 
 /** Equal-width lanes, indexed from 0 on the left. x grows to the right, in pixels. */
 export interface Lanes {
@@ -12,7 +13,8 @@ export interface Lanes {
   readonly widthPx: number;
   /** The custom lane order. Absent if all lanes are shown in trace order. */
   readonly order?: LaneOrder | undefined;
-  /** Half the width of a lane that a figure widens to strips, or 0 for a line. */
+  /** The strips and blocks of a short story, and half the width that they give a lane: 0 for a line. */
+  readonly strips?: Strips | undefined;
   readonly halfPx?: ((node: number, event?: number) => number) | undefined;
 }
 
@@ -69,10 +71,10 @@ export function laneHalfPx({ halfPx }: Lanes, node: number, event?: number): num
   return halfPx?.(node, event) ?? 0;
 }
 
-/** Returns the edge of a node's lane that faces another node. Arrows start and end there. */
-export function laneEdgeX(lanes: Lanes, node: number, facing: number): number {
+/** Returns the edge of a node's lane that faces another node, in the row of an event. Arrows start and end there. */
+export function laneEdgeX(lanes: Lanes, node: number, facing: number, event: number): number {
   const x = laneX(lanes, node);
-  return lanes.halfPx === undefined ? x : x + lanes.halfPx(node) * (laneX(lanes, facing) < x ? -1 : 1);
+  return lanes.halfPx === undefined ? x : x + lanes.halfPx(node, event) * (laneX(lanes, facing) < x ? -1 : 1);
 }
 
 /** The node whose lane is at x, or -1 when x lies left of the first or right of the last. */

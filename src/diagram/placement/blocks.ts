@@ -29,7 +29,7 @@ const MIN_WRAP_PX = 56;
 /** Height of a clock reading with its outline. */
 const CHIP_PX = 17;
 /** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. */
-const BREAKABLE = / (?!\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
+const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
 /** The classes that the style sheet makes bold. */
 const BOLD = /\b(?:violation|decide|crash|leads|result)\b/;
 

@@ -1,10 +1,11 @@
 /** Grows the rows of a short story until its arrows avoid the marks of other nodes and its labels fit. */
 import { drawWindow } from '../draw/window';
 import type { DrawWindowOptions, DrawnWindow } from '../draw/window';
-import type { Surfaces } from '../frame';
+import type { Frame, Surfaces } from '../frame';
 import type { Layer } from '../layer';
 import { growRow, heightOf } from '../layout/axis';
 import type { Axis } from '../layout/axis';
+import { fitStrips } from '../strips/place';
 import { clearMarks, rowAbove } from './clear-marks';
 import type { Misfit } from './place';
 import { reserveRowSpaces } from './row-space';
@@ -79,15 +80,21 @@ function growRows(options: FitOptions): Axis {
       find: { active: false, filter: false, hits: { length: 0, at: () => -1, before: () => 0 }, isHit: () => false },
     });
   const first = draw(options.axis);
-  const cleared = clearMarks(reserveRowSpaces(options.axis, first.frame), first.frame);
+  const cleared = spaceRows(reserveRowSpaces(options.axis, first.frame), first.frame);
   const start = cleared === options.axis ? first : draw(cleared);
   const { drawn, growths } = growUntilFit(start, draw);
   const unsolved = new Set(drawn.misfits.map(({ key }) => key));
   const useful = growths.filter(({ keys }) => keys.some((key) => !unsolved.has(key)));
   if (useful.length === growths.length) return drawn.frame.axis;
   // Undo the growth that did not help any label, unless other labels have come to depend on it.
-  const lean = useful.length === 0 ? start : draw(clearMarks(withGrowths(cleared, useful), start.frame));
+  const lean = useful.length === 0 ? start : draw(spaceRows(withGrowths(cleared, useful), start.frame));
   return (majorCount(lean) <= majorCount(drawn) ? lean : drawn).frame.axis;
+}
+
+/** Moves the rows apart for the marks and the strips, which needs no label placement. */
+function spaceRows(axis: Axis, drawn: Frame): Axis {
+  const cleared = clearMarks(fitStrips(axis, drawn), drawn);
+  return fitStrips(cleared, drawn);
 }
 
 function majorCount({ misfits }: DrawnWindow): number {
@@ -120,7 +127,7 @@ function growUntilFit(
     if (keysByRow.size === 0) break;
     const added = [...keysByRow].map(([row, keys]) => ({ row, keys }));
     growths.push(...added);
-    drawn = draw(clearMarks(withGrowths(axis, added), drawn.frame));
+    drawn = draw(spaceRows(withGrowths(axis, added), drawn.frame));
   }
   return { drawn, growths };
 }

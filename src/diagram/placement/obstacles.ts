@@ -1,7 +1,7 @@
 /** Collects what labels must avoid in a frame: arrows, marks, reserved areas and lanes, in screen coordinates. */
 import { nodesIn, onScreen } from '../frame';
 import type { Frame } from '../frame';
-import { laneHalfPx, laneX } from '../layout/lanes';
+import { laneX } from '../layout/lanes';
 import type { Extent } from '../layout/occupied';
 import { KIND } from '../../trace/trace';
 import { createShapeIndex, shapeOfExtent, shapeOfLine } from './shapes';
@@ -54,8 +54,7 @@ export function obstaclesOf(frame: Frame): Obstacles {
     all.add(shapeOfExtent(transposed(area)), area.coverable === true ? COST.lane : COST.mark);
   for (const node of nodesIn(frame)) {
     const x = laneX(lanes, node);
-    const half = Math.max(LANE_HALF_PX, laneHalfPx(lanes, node));
-    all.add(shapeOfExtent(transposed({ left: x - half, right: x + half, top, bottom })), COST.lane);
+    all.add(shapeOfExtent(transposed({ left: x - LANE_HALF_PX, right: x + LANE_HALF_PX, top, bottom })), COST.lane);
   }
   const beyondPx = frame.printed?.beyondPx ?? 0;
   const area = { left: frame.left + 1, right: frame.right - 2, top, bottom: bottom + (rightward ? beyondPx : 0) };

@@ -46,6 +46,7 @@ interface Position {
 /** A request without a subject is placed before the others from this priority on, and else in the space left over. */
 const FIXED_PRIORITY = 6;
 const MARK_GAP_PX = 12;
+const STRIP_GAP_PX = 8;
 const RIGHTWARD_GAP_PX = 9;
 /** Clearance around a placed label. */
 const PAD_X_PX = 4;
@@ -67,7 +68,10 @@ export function placeStoryLabels(frame: Frame): Placement {
   const { all, arrows, bounds } = obstaclesOf(frame);
   const placed: [Label, LabelBox][] = [];
   const misfits: Misfit[] = [];
-  const gapPx = frame.rightward ? Infinity : frame.lanes.lanePx - 2 * MARK_GAP_PX;
+  const widestPx = Math.max(0, ...(frame.lanes.strips?.lanes ?? []).map(({ widthPx }) => widthPx));
+  const gapPx = frame.rightward
+    ? Infinity
+    : frame.lanes.lanePx - Math.max(2 * MARK_GAP_PX, widestPx + 2 * STRIP_GAP_PX);
   const requests = [...frame.labelRequests].sort((a, b) => b.priority - a.priority);
   const plain = requests.filter(({ subject }) => subject === undefined);
 
@@ -188,13 +192,14 @@ function offerDistant(frame: Frame, sink: PositionSink, block: Block, subject: S
 
 function offerAtPoint(frame: Frame, sink: PositionSink, block: Block, { x, y, node, wide }: PointSubject): void {
   const { lanes, rightward, scene } = frame;
-  const gapPx = (rightward ? RIGHTWARD_GAP_PX : MARK_GAP_PX) + (node === undefined ? 0 : laneHalfPx(lanes, node));
+  const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, block.lines[0]!.label.event);
+  const gapPx = rightward ? RIGHTWARD_GAP_PX : halfPx > 0 ? halfPx + STRIP_GAP_PX : MARK_GAP_PX;
   const at = onScreen(frame, node === undefined ? x : laneX(lanes, node), y);
   const anchor: Anchor = {
     x: at.x,
     y: at.y,
     beforePx: gapPx,
-    afterPx: gapPx + (node === undefined ? 0 : tracksOffsetPx(scene, node)),
+    afterPx: gapPx + (node === undefined || lanes.strips !== undefined ? 0 : tracksOffsetPx(scene, node)),
     slidePx: wide === true ? frame.right - frame.left : node === undefined ? 14 : Math.min(SLIDE_PX, lanes.lanePx / 2),
     staysInRow: wide === true,
   };

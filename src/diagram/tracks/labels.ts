@@ -2,7 +2,7 @@
 import { shortString } from '../labels/plain-text';
 import type { Frame } from '../frame';
 import { eventsBetween, timeAt } from '../layout/axis';
-import { laneAt, laneX } from '../layout/lanes';
+import { laneAt, laneHalfPx, laneX } from '../layout/lanes';
 import type { Scene } from '../scene';
 import { TRACKS } from './all';
 import { tracksOffsetPx } from './draw';
@@ -16,7 +16,8 @@ export function describeTracksAt(frame: Frame, x: number, y: number): string {
   const { axis, lanes, scene } = frame;
   const lane = laneAt(lanes, x);
   const offset = lane < 0 ? Infinity : x - laneX(lanes, lane);
-  if (offset < -LEFT_PX || offset > RIGHT_PX + tracksOffsetPx(scene, lane)) return '';
+  const isOnStrip = Math.abs(offset) <= laneHalfPx(lanes, lane);
+  if (!isOnStrip && (offset < -LEFT_PX || offset > RIGHT_PX + tracksOffsetPx(scene, lane))) return '';
   const { to } = eventsBetween(axis, -Infinity, y);
   const parts = describeTracks(scene, lane, to - 1, frame.knowledge !== undefined, { us: timeAt(axis, y), event: -1 });
   return parts.length === 0 ? '' : `${shortString(scene.columns.nodes[lane]?.id ?? '', 60)}: ${parts.join('; ')}`;

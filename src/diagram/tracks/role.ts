@@ -9,13 +9,13 @@ import { fieldOf, maySetFields, textOf } from '../../trace/state/state-fields';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { BandLook, BandShow, EventDetail, EventDetails, Trace, TraceHeader } from '../../trace/trace';
-import { termClass } from '../colours';
+import { clientClass, termClass } from '../colours';
 import { markAt } from '../labels/calls';
 import { detailIn, maxLabelPx } from '../frame';
 import type { Frame } from '../frame';
 import { yOf } from '../layout/axis';
 import { laneLabelBox } from '../layout/labels';
-import { laneHalfPx } from '../layout/lanes';
+import type { Axis } from '../layout/axis';
 import { trackSegments } from '../layout/pieces';
 import type { TrackSegment } from '../layout/pieces';
 import { isHidden } from '../layout/rows';
@@ -23,6 +23,8 @@ import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import { isTimed } from '../scene';
 import type { Scene } from '../scene';
+import { eventsAt, positionOf } from '../strips/positions';
+import type { Period } from '../strips/strip';
 import type { Track, TrackPen } from './track';
 
 /** Half the width of a band. */
@@ -31,6 +33,8 @@ const HALF_PX = 6;
 const FAR_PX = 6;
 /** Max number of changes at one position that are searched for a label. */
 const MAX_MERGED = 8;
+/** A longer phrase for a role change stays next to the block. */
+const MAX_NAME_CHARS = 24;
 
 export const role: Track = {
   id: 'role',
@@ -49,6 +53,7 @@ export const role: Track = {
   },
   read,
   draw,
+  periodAt,
   describe(scene, changes, k, { event }) {
     const [name, inRound] = [changes.text(k), changes.text(k, 1)];
     const parts = [
@@ -134,18 +139,51 @@ function draw(pen: TrackPen): void {
   const { frame, lane, changes, laneX: x, path } = pen;
   const { axis, crowded, lanes, scene } = frame;
   // When zoomed out, the band must be wider than the density bars to be visible.
-  const half = round(crowded ? Math.min(66, lanes.lanePx * 0.44) : HALF_PX + laneHalfPx(lanes, lane));
+  const half = round(crowded ? Math.min(66, lanes.lanePx * 0.44) : HALF_PX);
   const shapes = new Map<string, string>();
   for (const segment of trackSegments(axis, changes, frame.top, frame.bottom, crowded ? FAR_PX : undefined)) {
     const { k, y1, y2, begins } = segment;
     const look = lookOf(scene, changes, k);
     if (!crowded && begins && needsLabel(frame, lane, changes, k)) requestRoleLabel(pen, segment);
-    if (look === 'rests') continue;
+    if (look === 'rests' || lanes.strips !== undefined) continue;
     const className = `band ${styleOf(scene, changes, k)}${crowded ? ' far' : ''}`;
     const box = `M${-half} ${round(y1 - frame.top)}h${2 * half}v${round(y2 - y1)}h${-2 * half}z`;
     shapes.set(className, (shapes.get(className) ?? '') + box);
   }
   for (const [className, d] of shapes) path(className, d, x, 'bands');
+}
+
+/** The block of a role is named by the protocol's phrase for the change, if that is short. */
+function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period | undefined {
+  const { columns, details } = scene;
+  const [from, look, name, inRound] = [
+    changes.event(k),
+    lookOf(scene, changes, k),
+    changes.text(k),
+    changes.text(k, 1),
+  ];
+  const lane = columns.node[from]!;
+  // The lane's head already names a role that never changes.
+  if (look === 'rests' || (changes.length === 1 && name === columns.nodes[lane]?.role && inRound === ''))
+    return undefined;
+  const setsRole = (event: number): boolean =>
+    columns.kind[event] === KIND.state &&
+    (event === from || (details.get(event) as EventDetails['state'] | undefined)?.role === name);
+  const said = eventsAt(axis, lane, positionOf(axis, from)).find(
+    (event) => setsRole(event) && details.description(event),
+  );
+  const phrase = said === undefined ? '' : details.description(said)!;
+  const isName = phrase !== '' && phrase.length <= MAX_NAME_CHARS && phrase.includes(inRound);
+  const client = look === 'leads' && inRound === '' ? clientClass(scene, lane) : '';
+  return {
+    kind: 'role',
+    from,
+    to: k + 1 < changes.length ? changes.event(k + 1) : -1,
+    lines: isName ? phrase.split(', ') : [name, ...(inRound === '' ? [] : [`${roundWord(scene, lane)} ${inRound}`])],
+    style: `role ${client === '' ? styleOf(scene, changes, k) : `${look} ${client}`}`,
+    hasDuration: false,
+    replaces: isName ? said : undefined,
+  };
 }
 
 /** Returns the look after change `k`. A node without a role rests. */
@@ -193,7 +231,7 @@ function needsLabel(frame: Frame, lane: number, changes: Changes, k: number): bo
   const { axis, scene } = frame;
   const { cause, kind, node } = scene.columns;
   const event = changes.event(k);
-  if (!changesBand(frame, changes, k)) return false;
+  if (!changesBand(frame, changes, k) || frame.lanes.strips?.isNamed(role.id, event) === true) return false;
   if (!frame.whole) return isHidden(axis.rows, event) || cause[event]! < 0;
   // The lane's head already names the scenario's role.
   if (changes.text(k) === scene.columns.nodes[lane]?.role && changes.text(k, 1) === '') return false;

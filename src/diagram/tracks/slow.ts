@@ -4,6 +4,7 @@ import { slowFactorOf } from '../../trace/legacy-facts';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { EventDetail, EventDetails, Trace } from '../../trace/trace';
+import { laneHalfPx } from '../layout/lanes';
 import { trackSegments } from '../layout/pieces';
 import { round } from '../round';
 import { isTimed } from '../scene';
@@ -24,11 +25,12 @@ export const slow: Track = {
     shapes: [{ className: 'slow', d: wave(22), x: 0, y: -11 }],
   },
   read,
-  draw({ frame: { axis, bottom, top }, changes, laneX, path }) {
+  draw({ frame: { axis, bottom, lanes, top }, lane, changes, laneX, path }) {
     const waves = trackSegments(axis, changes, top, bottom).map(({ y1, y2 }) =>
       wave(y2 - y1).replace('M0 0', `M0 ${round(y1 - top)}`),
     );
-    path('slow', waves.join(''), laneX, 'lanes');
+    const halfPx = laneHalfPx(lanes, lane);
+    path('slow', waves.join(''), laneX - (halfPx === 0 ? 0 : halfPx + AMPLITUDE_PX), 'lanes');
   },
   describe(scene, changes, k, { event }) {
     if (changes.value(k) === -Infinity) return changes.event(k) === event ? 'no longer slow' : '';

@@ -21,6 +21,7 @@ export function* drawLaneHeaders(
   rightward: boolean,
   edge: number,
   top: number,
+  clockOf: (node: number) => string = () => '',
 ): Generator<string> {
   const { nodes } = header;
   const width = rightward ? RIGHTWARD_PX : Math.min(MAX_PX, lanes.lanePx - 16);
@@ -29,7 +30,7 @@ export function* drawLaneHeaders(
     const node = nodeAt(lanes, index);
     const { id, role } = nodes[node]!;
     const [x, bottom] = rightward ? [edge - width / 2 - 6, top + laneX(lanes, node) + 22] : [laneX(lanes, node), edge];
-    const subtitle = [regionOf(header, id), role === id ? '' : role].filter(Boolean).join(' · ');
+    const subtitle = [regionOf(header, id), clockOf(node) || (role === id ? '' : role)].filter(Boolean).join(' · ');
     const hasSubtitle = subtitle !== '';
     yield (
       `<rect class="page-box" x="${px(x - width / 2)}" y="${px(bottom - 40)}" width="${px(width)}" height="36" rx="5"/>` +

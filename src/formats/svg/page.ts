@@ -3,7 +3,7 @@
  * view.
  */
 import type { DrawWindowOptions } from '../../diagram/draw/window';
-import { withStrips } from '../../diagram/figures/strips';
+import { withStrips } from '../../diagram/strips/layout';
 import { countText } from '../../base/count';
 import { formatTime } from '../../base/time';
 import { heightOf, momentsOf, readableScale, yOf } from '../../diagram/layout/axis';
@@ -95,8 +95,8 @@ export interface Page {
 }
 
 export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string, Page> {
-  const lanes = withStrips(lanesOf(trace, options), trace.header);
-  const shown = selectEvents(trace, options, lanes);
+  const plainLanes = lanesOf(trace, options);
+  const shown = selectEvents(trace, options, plainLanes);
   const { from, to, crowded } = shown;
   const { compared } = options;
   const rightward = options.timeDirection === 'right';
@@ -107,6 +107,8 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const readings = yield* readClocks(trace, clocks, to);
   const notes = notesIn(shown, unfitted, options.notes ?? []);
   const numbers = noteBadges(notes);
+  const display = { kind: clocks, readings };
+  const lanes = withStrips({ scene, axis: unfitted, lanes: plainLanes, ruler: RULER, rightward, clocks: display });
   const content = {
     scene,
     lanes,
@@ -114,7 +116,7 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
     contentWidthPx: lanes.widthPx + (rightward ? BOTTOM_MARGIN_PX : RIGHT_PX),
     ruler: RULER,
     noted: new Map([...numbers.keys()].map((event) => [event, 1])),
-    clocks: { kind: clocks, readings },
+    clocks: display,
   };
   const axis = fitStory({ ...content, axis: unfitted, printed: { numbers, beyondPx: RIGHT_PX } });
 

@@ -45,7 +45,7 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
   const requestRules = rules.filter((rule): rule is PendingRequest => 'sends' in rule);
   const stateRules = rules.filter((rule): rule is PendingState => !('sends' in rule));
   const usesMessages = requestRules.length > 0 || seen !== undefined || (locks !== undefined && 'sends' in locks);
-  const strips = stripKeysOf(trace.header, figure);
+  const strips = stripKeysOf(figure);
   const history = createCellHistory();
   const columns = new Map<number, Column | undefined>();
   /** The keys that each client has written, for its column of `seen`. */
@@ -189,6 +189,15 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     };
   }
 
+  /** A value that a restart resets is shown as lost. Any other empty cell has no value. */
+  function afterRestart(event: number, boxes: readonly Box[], before: Cell | undefined): readonly Box[] {
+    if (boxes.length > 0 && boxes[0]!.look !== 'plain') return boxes;
+    const cause = trace.kind[trace.cause[event]!];
+    if (before?.stored?.look === 'safe' && (cause === KIND.restart || cause === KIND.crash))
+      return [{ text: `${before.stored.text} lost`, look: 'lost' }];
+    return boxes.length === 0 ? boxes : [plain('no value')];
+  }
+
   function record(event: number, column: Column, keys: readonly string[], ended?: ReadonlyMap<string, Draft>): void {
     let shown = 0;
     for (const key of new Set(keys)) {
@@ -197,24 +206,18 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
       if (!history.add(column.node, key, cell)) continue;
       const boxes = boxesOf(cell);
       const isNew = before?.stored?.text !== cell.stored?.text || before?.pending?.text !== cell.pending?.text;
-      if (strips.includes(key) && column.source === figure) {
-        emit({ event, part: strips.indexOf(key), boxes: boxes.slice(-1), isNew, place: 'strip' });
-        continue;
-      }
-      if (
-        (before === undefined && column.source.fields !== undefined && UNSET.has(boxes[0]?.text)) ||
-        shown++ >= LANE_KEYS
-      )
-        continue;
+      const isUnset = before === undefined && column.source.fields !== undefined && UNSET.has(boxes[0]?.text);
+      if (!strips.includes(key) && (isUnset || shown++ >= LANE_KEYS)) continue;
       const draft = ended?.get(key);
       const undone: Box[] =
         draft?.isConfirmed && !wasApplied(draft, cell.stored?.text) ? [{ text: draft.text, look: 'lost' }] : [];
-      const [first = plain('removed'), ...rest] = [...boxes, ...undone];
+      const [first = plain('removed'), ...rest] = [...afterRestart(event, boxes, before), ...undone];
       const name =
         key === 'value' || Object.keys(column.source.fields ?? {}).length === 1 ? '' : `${textOf(undefined, key)}: `;
       emit({
         event,
         part: history.indexOf(key),
+        key: textOf(undefined, key),
         boxes: [{ ...first, text: name + first.text, lock: rest.length > 0 ? undefined : first.lock }, ...rest],
         isNew,
       });

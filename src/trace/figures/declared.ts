@@ -5,9 +5,7 @@ import type { FigureHead } from './data';
 import { isList } from './values';
 
 const MAX_FIGURES = 8;
-/** Limits for drawing a lane as strips. */
 const MAX_STRIPS = 3;
-const MAX_STRIP_LANES = 4;
 
 const DISKS: Figure = { is: 'boxes', title: 'Files', files: true, story: false };
 
@@ -54,9 +52,9 @@ function positionFigures({ show }: TraceHeader): readonly BarsFigure[] {
   }));
 }
 
-/** Returns the keys that a figure draws as strips on the lane; none if there is no room for them. */
-export function stripKeysOf({ nodes }: TraceHeader, { strips = [], lane }: CellsFigure): readonly string[] {
-  return lane !== false && strips.length <= MAX_STRIPS && nodes.length <= MAX_STRIP_LANES ? strips : [];
+/** Returns the keys that a figure draws side by side on the lane; none if there are too many. */
+export function stripKeysOf({ strips = [], lane }: CellsFigure): readonly string[] {
+  return lane !== false && strips.length <= MAX_STRIPS ? strips : [];
 }
 
 /** Returns the terms for a figure's filled, hollow and dashed boxes. */

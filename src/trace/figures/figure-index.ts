@@ -51,9 +51,9 @@ export function isFigureChange(trace: Trace, event: number): boolean {
 function createFigureIndex(trace: Trace): FigureIndex {
   const changes: FigureChange[] = [];
   const readers = figuresIn(trace.header).map((figure, index) =>
-    readerOf(trace, figure, ({ event, part, boxes, isNew, place }) => {
+    readerOf(trace, figure, ({ event, part, key, boxes, isNew, place }) => {
       if (figure.is === 'spread' || figure.lane === false) return;
-      changes.push({ event, part, boxes, place, figure: index, isNew: isNew && figure.story !== false });
+      changes.push({ event, part, key, boxes, place, figure: index, isNew: isNew && figure.story !== false });
     }),
   );
   const readersByKind = EVENT_KINDS.map((_, kind) =>

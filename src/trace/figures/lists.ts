@@ -107,13 +107,14 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       (before === undefined ? lists.length > 0 : hasNewEntry(before, lists));
     if (!isNew && (before === undefined || hasSamePositions(before, lists))) return;
     const { name } = rows[part]!;
-    const boxes = [...(name === undefined ? [] : [plain(name)]), ...laneBoxes(lists, before, removed)];
+    const entries = laneBoxes(lists, before, removed);
+    const boxes = name === undefined ? entries : [plain(name), ...(entries.length > 0 ? entries : [plain('empty')])];
     emit({ event, part, boxes, isNew });
   }
 
   function laneBoxes(lists: Lists, before: Lists | undefined, removed: readonly Box[]): readonly Box[] {
     const { length } = lists;
-    if (length + removed.length === 0) return [plain('empty')];
+    if (length + removed.length === 0) return [];
     const count = Math.max(1, LANE_ENTRIES - removed.length);
     const hidden = length - count;
     const moved = lists.marks.find(({ at }, k) => before !== undefined && at !== before.marks[k]!.at);

@@ -32,8 +32,10 @@ export interface LaneChange {
   readonly boxes: readonly Box[];
   /** True for a new value, which belongs to the story. */
   readonly isNew: boolean;
-  /** Default: next to the lane. A `strip` lasts until the next change of its part. */
-  readonly place?: 'arrow' | 'strip' | undefined;
+  /** The key of a cell. The text of the first box starts with it, unless the figure has only one key. */
+  readonly key?: string | undefined;
+  /** Default: on the lane. */
+  readonly place?: 'arrow' | undefined;
 }
 export type Emit = (change: LaneChange) => void;
 

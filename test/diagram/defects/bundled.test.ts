@@ -22,13 +22,24 @@ beforeAll(() => {
   }
 });
 
-/** `onLanes` is the share of texts that may cover a lane, each on a plate. */
-const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number })[] = [
-  { name: 'a window of 1440 × 900', timeDirection: 'down', size: { acrossPx: 950, alongPx: 660 }, onLanes: 0.01 },
-  { name: 'half a window', timeDirection: 'down', size: { acrossPx: 640, alongPx: 520 }, onLanes: 0.03 },
-  { name: 'a rightward diagram', timeDirection: 'right', size: { acrossPx: 700, alongPx: 860 }, onLanes: 0.01 },
-  { name: 'an export', timeDirection: 'down', onLanes: 0.01 },
-];
+/** `onLanes` and `onStrips` are the shares of texts that may cover a lane's line and a strip, each on a plate. */
+const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number; readonly onStrips: number })[] =
+  [
+    { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.01, onStrips: 0.025 },
+    { name: 'half a window, with lanes down to 96 px', ...downward(640, 520), onLanes: 0.03, onStrips: 0.09 },
+    {
+      name: 'a rightward diagram',
+      timeDirection: 'right',
+      size: { acrossPx: 700, alongPx: 860 },
+      onLanes: 0.01,
+      onStrips: 0,
+    },
+    { name: 'an export', timeDirection: 'down', onLanes: 0.01, onStrips: 0.025 },
+  ];
+
+function downward(acrossPx: number, alongPx: number): Viewport {
+  return { timeDirection: 'down', size: { acrossPx, alongPx } };
+}
 
 describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
   let measured: readonly (readonly [id: string, defects: Defects])[];
@@ -57,11 +68,20 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
 
   test('few texts lie on a lane or bar, and those have a plate', () => {
     expectShare('onLane', 'texts', layout.onLanes);
+    expectShare('onStrip', 'texts', layout.onStrips);
     expect(all('onLaneWithoutPlate')).toEqual([]);
   });
 
   test('no text covers a mark or another text, or leaves the diagram', () => {
     expect([...all('onMark'), ...all('onText'), ...all('outside')]).toEqual([]);
+  });
+
+  test('no plate or box hides a sign, and the line of a step strikes no text', () => {
+    expect([...all('hiddenSigns'), ...all('onStepLine')]).toEqual([]);
+  });
+
+  test('state stands inside the strip of its own node, and strips and blocks do not overlap', () => {
+    expect([...all('outsideStrip'), ...all('nearOtherLane'), ...all('overlappingStrips')]).toEqual([]);
   });
 
   test('every arrow has a label, and at most 5 % omit their value', () => {

@@ -1,12 +1,14 @@
 /** Draws a story as the view does in a given window, and records its shapes and texts in screen coordinates. */
+import { nowLineGaps } from '../../../src/diagram/draw/now-line';
 import { drawWindow } from '../../../src/diagram/draw/window';
 import type { DrawWindowOptions } from '../../../src/diagram/draw/window';
 import { PARTS } from '../../../src/diagram/frame';
 import type { Layer } from '../../../src/diagram/layer';
-import { heightOf } from '../../../src/diagram/layout/axis';
+import { heightOf, yOf } from '../../../src/diagram/layout/axis';
 import { fitText } from '../../../src/diagram/layout/labels';
-import { layoutLanes } from '../../../src/diagram/layout/lanes';
+import { laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
 import { fitStory } from '../../../src/diagram/placement/fit';
+import { withStrips } from '../../../src/diagram/strips/layout';
 import { layOutPage } from '../../../src/formats/svg/page';
 import { storyOptions } from '../../../src/formats/svg/story';
 import type { Trace } from '../../../src/trace/trace';
@@ -43,9 +45,12 @@ export interface Drawing {
   /** The size on screen. */
   readonly size: Point;
   readonly fits: boolean;
+  /** The x of each node's lane, and the visible parts of the line at each step. */
+  readonly laneXs: readonly number[];
+  readonly stepLines: readonly Edge[];
 }
 
-const BOLD = ['violation', 'decide', 'crash', 'result', 'leads'];
+const BOLD = ['main', 'safe', 'violation', 'decide', 'crash', 'result', 'leads'];
 const [ASCENT_PX, DESCENT_PX] = [8, 2];
 
 /** Returns the input of the renderer, before the rows have grown if the viewport has a size. */
@@ -63,20 +68,26 @@ export function storyWindow(
   const [trailPx, limits] =
     timeDirection === 'right'
       ? [16, { gutterPx: 30, minLanePx: 60, maxLanePx: 150 }]
-      : [64, { gutterPx: 92, minLanePx: 124, maxLanePx: 360 }];
-  const laidOut = layoutLanes(window.lanes.count, size.acrossPx - trailPx, limits, window.lanes.order);
-  const lanes = { ...laidOut, halfPx: window.lanes.halfPx };
+      : [64, { gutterPx: 92, minLanePx: 96, maxLanePx: 360 }];
+  const tight = layoutLanes(window.lanes.count, size.acrossPx - trailPx, limits, window.lanes.order);
+  // The view uses lanes below 124 px only if all of them then fit.
+  const isTooWide = timeDirection === 'down' && tight.widthPx > size.acrossPx - trailPx;
+  const laidOut = isTooWide ? layoutLanes(tight.count, 0, { ...limits, minLanePx: 124 }, tight.order) : tight;
   const rows = (window.axis.moments?.offsets.at(-1) ?? 0) + 0.5;
   const rowPx =
     rowPxFor({ rowPx: DEFAULT_VIEW.rowPx, timeDirection }, rows, size.alongPx) * axisStretch({ timeDirection });
-  return {
+  const options = {
     ...window,
-    lanes,
+    lanes: laidOut,
     axis: { ...window.axis, rowPx, marginPx: MARGIN_PX, offsets: undefined },
     widthPx: size.acrossPx,
-    contentWidthPx: Math.max(size.acrossPx, lanes.widthPx + trailPx),
-    ruler: { widthPx: (text) => measuredPx(text), fit: (text, maxPx) => fitText(text, maxPx, 11) },
+    contentWidthPx: Math.max(size.acrossPx, laidOut.widthPx + trailPx),
+    ruler: {
+      widthPx: (text: string) => measuredPx(text),
+      fit: (text: string, maxPx: number) => fitText(text, maxPx, 11),
+    },
   };
+  return { ...options, lanes: withStrips(options) };
 }
 
 export function drawStory(trace: Trace, noted: readonly number[], viewport: Viewport): Drawing {
@@ -103,10 +114,9 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
         shapes.push({ ...element(key, className), at, edges: polylinesOf(d, ...at).flatMap(edgesOf) });
       },
       text(key, className, text, x, y, anchor = 'start', { cos, sin } = { cos: 1, sin: 0 }) {
-        const width = measuredPx(
-          text,
-          className.split(' ').some((name) => BOLD.includes(name)),
-        );
+        const classes = className.split(' ');
+        const isBold = classes.some((name) => BOLD.includes(name));
+        const width = classes.includes('tight') ? (measuredPx(text) * 10) / 11 : measuredPx(text, isBold);
         const left = { start: 0, middle: -width / 2, end: -width }[anchor];
         const corner = (right: number, down: number): Point => [
           x + right * cos - down * sin,
@@ -136,7 +146,7 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
   };
   const other = layerOf('other');
   const bottom = heightOf(axis);
-  drawWindow(
+  const { frame } = drawWindow(
     { layers, grid: other, times: layerOf('times'), ghosts: other, changes: other },
     { ...window, axis, bottom },
   );
@@ -145,6 +155,13 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
     shapes,
     texts,
     size: onScreen([window.contentWidthPx, alongPx]),
+    laneXs: window.rightward ? [] : trace.header.nodes.map((_, node) => laneX(window.lanes, node)),
+    // An export has no step line.
+    stepLines: (viewport.size === undefined ? [] : (axis.moments?.all ?? [])).flatMap(({ events: [step] }) => {
+      const ends = [0, ...nowLineGaps(frame, step!).flat(), window.contentWidthPx];
+      const points = ends.map((x) => onScreen([x, yOf(axis, step!)]));
+      return edgesOf(points).filter((_, k) => k % 2 === 0);
+    }),
     fits: bottom <= (viewport.size?.alongPx ?? 0),
   };
 }

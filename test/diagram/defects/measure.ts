@@ -3,7 +3,7 @@ import { KIND } from '../../../src/trace/trace';
 import type { EventDetails, Trace } from '../../../src/trace/trace';
 import type { Drawing, DrawnShape, DrawnText } from './drawing';
 import { contains, distance, intersect, touches } from './geometry';
-import type { Edge } from './geometry';
+import type { Edge, Point } from './geometry';
 
 /** Radius of a dot and of any other mark, with the width of a line. */
 const [DOT_PX, GLYPH_PX] = [5, 8];
@@ -26,8 +26,42 @@ function overlap(a: DrawnText, b: DrawnText): boolean {
   return hits(a, b) || contains(a.edges, [(x1 + x2) / 2, (y1 + y2) / 2]);
 }
 
+type Outlined = { readonly edges: readonly Edge[] };
+
+function boundsOf({ edges }: Outlined): readonly [Point, Point] {
+  const [xs, ys] = [edges.flat().map(([x]) => x), edges.flat().map(([, y]) => y)];
+  return [
+    [Math.min(...xs), Math.min(...ys)],
+    [Math.max(...xs), Math.max(...ys)],
+  ];
+}
+
+function centreOf(element: Outlined): Point {
+  const [[left, top], [right, bottom]] = cachedBounds(element);
+  return [(left + right) / 2, (top + bottom) / 2];
+}
+
+const boundsCache = new WeakMap<Outlined, readonly [Point, Point]>();
+
+function cachedBounds(element: Outlined): readonly [Point, Point] {
+  if (!boundsCache.has(element)) boundsCache.set(element, boundsOf(element));
+  return boundsCache.get(element)!;
+}
+
+/** A plate may be slanted, so its bounds are only a first test. */
+function isInside(point: Point, shape: DrawnShape, marginPx = 0): boolean {
+  const [[left, top], [right, bottom]] = cachedBounds(shape);
+  const [x, y] = point;
+  if (x < left - marginPx || x > right + marginPx || y < top - marginPx || y > bottom + marginPx) return false;
+  return shape.edges.length !== 4 || contains(shape.edges, point);
+}
+
+function covers(shape: DrawnShape, text: DrawnText): boolean {
+  return isInside(centreOf(text), shape);
+}
+
 /** Returns a description of each defect, by kind. `arrows` and `texts` list all of them, as the bases of shares. */
-export function defectsOf(trace: Trace, { shapes, texts: allTexts, size }: Drawing) {
+export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs, stepLines }: Drawing) {
   const texts = allTexts.filter(({ layer }) => layer === 'labels');
   // The texts of a figure and the numbers in badges lie on their own shapes.
   const words = texts.filter((text) => is(text, 'label') && !text.classes.some((name) => name.includes('figure')));
@@ -37,7 +71,16 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size }: Drawi
   const lanes = shapes.filter((shape) => shape.layer !== 'marks' && is(shape, ...LANES_AND_BARS));
   const plates = shapes.filter((shape) => is(shape, 'plate'));
   const walls = shapes.filter((shape) => is(shape, 'wall'));
+  const strips = shapes.filter((shape) => is(shape, 'strip', 'strip-block') && !is(shape, 'hatch'));
+  const cards = shapes.filter((shape) => shape.layer === 'lines' && is(shape, 'chip', 'strip-card'));
   const onLanes = words.filter((text) => lanes.some((lane) => hits(text, lane)));
+  const onStrips = words.filter((text) => strips.some((strip) => hits(text, strip) || covers(strip, text)));
+  const captions = texts.filter(
+    (text) =>
+      is(text, 'strip-text') || (strips.length > 0 && is(text, 'figure-text') && trace.kind[text.event] !== KIND.send),
+  );
+  const signs = shapes.filter((shape) => shape.layer === 'marks' && !is(shape, 'tally'));
+  const opaque = [...plates, ...shapes.filter((shape) => is(shape, 'figure-box'))];
   const sendOf = ({ event }: DrawnShape): number => (trace.kind[event] === KIND.send ? event : trace.partner[event]!);
   const labelOf = ({ event }: DrawnShape): string =>
     texts.flatMap((text) => (text.event === event && is(text, 'type') ? [text.text] : [])).join(' ');
@@ -58,7 +101,8 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size }: Drawi
     // The number of a note is on an opaque badge.
     struck: texts.filter((text) => !is(text, 'badge-number') && arrows.some((arrow) => hits(text, arrow))).map(quote),
     onLane: onLanes.map(quote),
-    onLaneWithoutPlate: (trace.header.nodes.length > MAX_PLATED_LANES ? [] : onLanes)
+    onStrip: onStrips.map(quote),
+    onLaneWithoutPlate: (trace.header.nodes.length > MAX_PLATED_LANES ? [] : [...onLanes, ...onStrips])
       // A clock reading has an opaque outline.
       .filter((text) => !is(text, 'chip'))
       .filter(({ edges }) => !plates.some((plate) => edges.every(([corner]) => contains(plate.edges, corner))))
@@ -68,6 +112,25 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size }: Drawi
         marks.some(({ at }) => contains(edges, at) || edges.some((edge) => distance(edge, at) < 3)),
       )
       .map(quote),
+    hiddenSigns: signs
+      .filter((sign) => opaque.some((cover) => isInside(centreOf(sign), cover)))
+      .map(({ classes, event }) => `#${event} ${classes.join(' ')}`),
+    onStepLine: texts.filter((text) => hits(text, { edges: stepLines })).map(quote),
+    outsideStrip: captions
+      .filter(
+        ({ edges }) => !edges.every(([corner]) => [...strips, ...cards].some((strip) => isInside(corner, strip, 1.5))),
+      )
+      .map(quote),
+    nearOtherLane: captions
+      .filter((text) => text.event >= 0 && !is(text, 'duration'))
+      .filter((text) => {
+        const distances = laneXs.map((x) => Math.abs(centreOf(text)[0] - x));
+        return distances[trace.node[text.event]!]! > Math.min(...distances);
+      })
+      .map(quote),
+    overlappingStrips: strips
+      .filter((strip) => strips.some((other) => other !== strip && isInside(centreOf(strip), other)))
+      .map(({ classes, event }) => `#${event} ${classes.join(' ')}`),
     onText: texts.filter((text, k) => texts.slice(k + 1).some((other) => overlap(text, other))).map(quote),
     outside: texts
       .filter(({ edges }) => edges.some(([[x, y]]) => x < 0 || y < 0 || x > size[0] || y > size[1]))
@@ -76,11 +139,10 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size }: Drawi
       .filter((arrow) => labelOf(arrow) === trace.labels[trace.label[sendOf(arrow)]!])
       .filter((arrow) => !hasInset(arrow) && hasValue(trace, sendOf(arrow)))
       .map(name),
-    // The arrows of a broadcast start at one point and share a label.
+    // The arrows of a broadcast share a label.
     unlabelled: arrows
       .filter(
-        ({ at }) =>
-          !arrows.some((other) => other.at.join() === at.join() && (labelOf(other) !== '' || hasInset(other))),
+        (arrow) => !arrows.some((other) => isSameBroadcast(arrow, other) && (labelOf(other) !== '' || hasInset(other))),
       )
       .map(name),
     counts: words.filter(({ text }) => /^\+\d+$/.test(text)).map(quote),
@@ -91,6 +153,12 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size }: Drawi
       .filter((time) => !times.some((other) => Math.abs(parseFloat(other.text) - parseFloat(time.text) || 1) < 0.01))
       .map(quote),
   };
+
+  /** The arrows of a broadcast start at one point, or at both edges of a strip. */
+  function isSameBroadcast(a: DrawnShape, b: DrawnShape): boolean {
+    const isOnStrip = strips.length > 0 && trace.node[sendOf(a)] === trace.node[sendOf(b)];
+    return a.at[1] === b.at[1] && (a.at[0] === b.at[0] || isOnStrip);
+  }
 
   function isPassedBy(arrow: DrawnShape): (mark: DrawnShape) => boolean {
     const ends = [trace.node[sendOf(arrow)], trace.node[arrow.event]];

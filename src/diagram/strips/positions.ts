@@ -1,0 +1,43 @@
+/** Converts events and times to positions in a story, and positions to pixels. */
+import { firstWhere } from '../../base/binary-search';
+import type { Axis } from '../layout/axis';
+import type { Position } from './strip';
+
+export const START: Position = -1;
+/** How far the lanes extend into the margins. */
+const OVERHANG_PX = 14;
+/** Min distance of a time between two rows from either row. */
+const MIN_FRACTION = 0.25;
+
+export function endOf({ moments }: Axis): Position {
+  return moments!.all.length;
+}
+
+/** A hidden event between two rows is halfway between them. */
+export function positionOf({ moments }: Axis, event: number): Position {
+  const row = moments!.rowAt(event);
+  if (row < 0) return START;
+  return event < moments!.all[row]!.to ? row : row + 0.5;
+}
+
+export function positionOfTime({ moments, columns }: Axis, us: number): Position {
+  const rows = moments!.all;
+  const timeOf = (row: number): number => columns.t[rows[row]!.events[0]!]!;
+  const next = firstWhere(0, rows.length, (row) => timeOf(row) >= us);
+  if (next === 0 || next === rows.length || timeOf(next) === us) return next;
+  const fraction = (us - timeOf(next - 1)) / (timeOf(next) - timeOf(next - 1));
+  return next - 1 + Math.min(1 - MIN_FRACTION, Math.max(MIN_FRACTION, fraction));
+}
+
+/** `ys` comes from `rowYs`. */
+export function yOfPosition({ marginPx, rowPx }: Axis, ys: readonly number[], position: Position): number {
+  const yOfRow = (row: number): number =>
+    row < 0 ? marginPx - OVERHANG_PX : row < ys.length - 1 ? ys[row]! : ys.at(-1)! - rowPx / 2 + OVERHANG_PX;
+  const row = Math.floor(position);
+  return yOfRow(row) + (position - row) * (yOfRow(row + 1) - yOfRow(row));
+}
+
+/** Returns the visible events of a node in a row. */
+export function eventsAt({ moments, columns }: Axis, node: number, position: Position): readonly number[] {
+  return moments!.all[position]?.events.filter((event) => columns.node[event] === node) ?? [];
+}

@@ -1,0 +1,142 @@
+/**
+ * The cards of clock readings. An uncertainty interval is a bar, below the bar of the reading that it must follow, so
+ * that commit wait shows as two bars that no longer overlap.
+ */
+import { formatTime } from '../../base/time';
+import { boundsOf, violatesBounds } from '../../trace/clocks/bounds';
+import type { ReadingBounds } from '../../trace/clocks/bounds';
+import { computedTexts } from '../../trace/clocks/labels';
+import { KIND } from '../../trace/trace';
+import type { EventDetails } from '../../trace/trace';
+import { hasClockErrors } from '../clock-error';
+import type { ClockDisplay } from '../frame';
+import { recordedTexts } from '../labels/clock-labels';
+import type { Axis } from '../layout/axis';
+import { isHidden } from '../layout/rows';
+import { isTimed } from '../scene';
+import type { Scene } from '../scene';
+import { eventsAt } from './positions';
+import { timerStartOf } from './timers';
+import type { IntervalBar, Item } from './strip';
+
+/** The content of a card. */
+export interface CardContent {
+  readonly event: number;
+  readonly className: string;
+  readonly items: readonly Item[];
+}
+
+/** A story with more wall clock readings shows only those that belong to it. */
+const MAX_EXTRA_READINGS = 8;
+/** Max number of events of one row that are searched for readings. */
+const MAX_ROW_EVENTS = 200;
+/** Intervals share one scale if together they span at most this many times the widest. */
+const MAX_SHARED_SPAN = 6;
+
+interface Reading {
+  readonly event: number;
+  readonly detail: EventDetails['clock'];
+  readonly bounds: ReadingBounds | undefined;
+}
+
+export function readingCards(scene: Scene, axis: Axis, { kind, readings }: ClockDisplay): readonly CardContent[] {
+  if (kind === 'none') return [];
+  if (kind === 'recorded') return recordedCards(scene, recordedReadings(scene, axis));
+  const { node, nodes, kind: kinds } = scene.columns;
+  return axis.moments!.all.flatMap(({ events }) => {
+    // A mark that several events share shows the clock after the last of them.
+    const lasts = new Map(events.filter((i) => kinds[i] !== KIND.lose).map((i) => [node[i]!, i]));
+    return [...lasts].flatMap(([lane, event]) => {
+      const [text] = computedTexts(kind, readings, event, lane, nodes.length, formatTime);
+      return text === undefined ? [] : [{ event, className: 'chip', items: [{ text, className: 'chip' }] }];
+    });
+  });
+}
+
+/** Returns the readings of the story. If a clock is wrong, these include the wall clock readings at its marks. */
+function recordedReadings(scene: Scene, axis: Axis): readonly Reading[] {
+  const { kind, node } = scene.columns;
+  const needsAll = hasClockErrors(scene);
+  const [own, extra]: [Reading[], Reading[]] = [[], []];
+  axis.moments!.all.forEach(({ from, to }, row) => {
+    const seen = new Set<string>();
+    for (let event = from; event < Math.min(to, from + MAX_ROW_EVENTS); event++) {
+      if (kind[event] !== KIND.clock) continue;
+      const isExtra = isHidden(axis.rows, event);
+      if (isExtra && (!needsAll || eventsAt(axis, node[event]!, row).length === 0)) continue;
+      scene.details.want(event, event + 1);
+      const detail = scene.details.get(event) as EventDetails['clock'] | undefined;
+      if (detail === undefined || (isExtra && detail.clock !== 'wall')) continue;
+      const key = `${node[event]} ${detail.clock} ${JSON.stringify(detail.reading)}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      (isExtra ? extra : own).push({ event, detail, bounds: boundsOf(detail) });
+    }
+  });
+  return extra.length > MAX_EXTRA_READINGS ? own : [...own, ...extra].sort((a, b) => a.event - b.event);
+}
+
+function recordedCards(scene: Scene, readings: readonly Reading[]): readonly CardContent[] {
+  const { cause, kind, node, t } = scene.columns;
+  const intervals = readings.filter(({ bounds }) => bounds !== undefined && bounds.latest > bounds.earliest);
+  const isAfterWait = ({ event }: Reading): boolean => kind[cause[event]!] === KIND.timer;
+  return readings.map((reading) => {
+    const { event, detail, bounds } = reading;
+    const isWrong = bounds !== undefined && isTimed(scene) && violatesBounds(bounds, t[event]!);
+    const className = isWrong ? 'chip recorded wrong' : 'chip recorded';
+    const items: Item[] = [];
+    if (intervals.includes(reading)) {
+      // A reading after a wait follows the one that started the wait. Any other follows the previous request's.
+      const before = isAfterWait(reading) ? timerStartOf(scene, cause[event]!) : event;
+      const earlier = intervals.findLast(
+        (other) =>
+          other.event < before &&
+          !isAfterWait(other) &&
+          (node[other.event] === node[event] || (!isAfterWait(reading) && scene.seenBy === undefined)),
+      );
+      items.push(
+        ...intervalItems(
+          bounds!,
+          earlier?.bounds,
+          intervals.map((each) => each.bounds!),
+        ),
+      );
+    } else {
+      items.push({ text: recordedTexts(detail, undefined).at(-1)!, className: 'main chip', icon: 'clock' });
+      if (detail.clock !== 'wall') items.push({ text: String(detail.clock), className: 'title' });
+    }
+    if (isWrong) items.push({ text: 'misses true time', className: 'detail lost' });
+    return { event, className, items };
+  });
+}
+
+function intervalItems(now: ReadingBounds, earlier: ReadingBounds | undefined, all: readonly ReadingBounds[]): Item[] {
+  const rangeOf = (list: readonly ReadingBounds[]): readonly [number, number] => [
+    Math.min(...list.map(({ earliest }) => earliest)),
+    Math.max(...list.map(({ latest }) => latest)),
+  ];
+  const shown = earlier === undefined ? [now] : [earlier, now];
+  const [first, last] = rangeOf(all);
+  const widestUs = Math.max(...all.map(({ earliest, latest }) => latest - earliest));
+  const [from, to] = last - first <= MAX_SHARED_SPAN * widestUs ? [first, last] : rangeOf(shown);
+  const bars = shown.map((bounds): IntervalBar => ({
+    from: (bounds.earliest - from) / (to - from),
+    to: (bounds.latest - from) / (to - from),
+    isEarlier: bounds !== now,
+  }));
+  const overlaps = earlier !== undefined && now.earliest <= earlier.latest && earlier.earliest <= now.latest;
+  return [
+    { text: rangeText(now), className: 'main chip', icon: 'clock' },
+    { intervals: bars },
+    ...(earlier === undefined ? [] : [{ text: overlaps ? 'overlap' : 'no overlap', className: 'detail chip' }]),
+  ];
+}
+
+/** `3–17 ms`, or `990 ms – 1.01 s` if the units differ. */
+function rangeText({ earliest, latest }: ReadingBounds): string {
+  const [from, to] = [earliest, latest].map((us) => formatTime(Math.abs(us) < 1e6 ? Math.round(us / 10) * 10 : us));
+  const unit = / \D+$/.exec(to!)?.[0] ?? '';
+  return /^[\d.]+ \D+$/.test(from!) && from!.endsWith(unit)
+    ? `${from!.slice(0, -unit.length)}–${to}`
+    : `${from} to ${to}`;
+}

@@ -1,0 +1,43 @@
+/** The cards of rejected messages and values, with the comparison that rejected them: “rejects, 1 < 2”. */
+import { isRecord } from '../../base/plain';
+import { KIND } from '../../trace/trace';
+import type { EventDetails } from '../../trace/trace';
+import type { Axis } from '../layout/axis';
+import type { Scene } from '../scene';
+import { comparisonText, rejectionAt } from '../tracks/rejects';
+import type { Rejection } from '../tracks/rejects';
+import { roundWord } from '../tracks/role';
+import type { CardContent } from './readings';
+
+export function rejectionCards(scene: Scene, { moments }: Axis): readonly CardContent[] {
+  return moments!.all.flatMap(({ events }) => {
+    const cards = new Map<number, CardContent>();
+    for (const event of events) {
+      const node = scene.columns.node[event]!;
+      const rejection = rejectionAt(scene.tracks.of('rejects', node), event) ?? staleRoundAt(scene, event);
+      if (rejection === undefined || cards.has(node)) continue;
+      const style = rejection.isLoss ? 'lost' : 'rejects';
+      const items = [
+        { text: rejection.verb, className: `main ${style}` },
+        { text: rejection.comparison, className: `detail ${style}` },
+      ];
+      cards.set(node, { event, className: `strip-card ${style}`, items });
+    }
+    return [...cards.values()];
+  });
+}
+
+/** A message that is ignored because of its term, epoch or view needs no declaration. */
+function staleRoundAt(scene: Scene, event: number): Rejection | undefined {
+  const { kind, node, partner } = scene.columns;
+  if (kind[event] !== KIND.deliver || partner[event]! < 0) return undefined;
+  const word = roundWord(scene, node[event]!);
+  const { ignored = '' } = (scene.details.get(event) ?? {}) as Partial<EventDetails['deliver']>;
+  if (!ignored.split(' ').includes(word)) return undefined;
+  const { body } = (scene.details.get(partner[event]!) ?? {}) as Partial<EventDetails['send']>;
+  const roles = scene.tracks.of('role', node[event]!);
+  const k = roles.at(event);
+  const [sent, own] = [isRecord(body) ? body[word] : undefined, k < 0 ? NaN : parseFloat(roles.text(k, 1))];
+  if (typeof sent !== 'number' || !(sent < own)) return undefined;
+  return { verb: 'rejects', comparison: `${word} ${comparisonText(sent, own, false)}`, isLoss: false };
+}

@@ -1,0 +1,111 @@
+/**
+ * In a short story, a lane widens to show what lasts: a strip with the node's state, and a block for each period such
+ * as a lease or a pause. This file has the layout's types. The layout refers to rows, so it stays valid when they grow.
+ */
+import type { Box } from '../../trace/figures/data';
+
+/**
+ * A position along the time axis, in rows. A fraction lies between two rows, -1 is the start of the lanes, and the
+ * number of rows is their end.
+ */
+export type Position = number;
+
+/** A period of one node. */
+export interface Period {
+  readonly kind: 'down' | 'paused' | 'waits' | 'role' | 'lease' | 'holds' | 'timer';
+  readonly from: number;
+  /** The event that ends it or, with `untilUs`, the first event after its end. -1 if it outlasts the run. */
+  readonly to: number;
+  readonly untilUs?: number | undefined;
+  /** The name, and further lines. */
+  readonly lines: readonly string[];
+  /** The classes of its style and colour. */
+  readonly style: string;
+  readonly hasDuration: boolean;
+  /** The event whose label the name replaces. */
+  readonly replaces?: number | undefined;
+}
+
+/** A box with the class of its colour. */
+export interface HuedBox extends Box {
+  readonly hue: string;
+}
+
+/** An interval of a clock reading, in fractions of the card's width. */
+export interface IntervalBar {
+  readonly from: number;
+  readonly to: number;
+  readonly isEarlier: boolean;
+}
+
+/** A paragraph of a caption or a card. */
+export type Item =
+  | {
+      readonly text: string;
+      readonly className: string;
+      readonly icon?: 'clock' | 'lock';
+      /** The event that reveals the text, if it is later than the caption's, such as the end of a duration. */
+      readonly event?: number;
+    }
+  | { readonly boxes: readonly HuedBox[] }
+  | { readonly intervals: readonly IntervalBar[] };
+
+/** A text or a shape, relative to the top centre of its caption. */
+export type Piece = { readonly className: string; readonly x: number; readonly y: number } & (
+  | { readonly text: string; readonly event?: number | undefined }
+  | { readonly d: string }
+);
+
+export interface Typeset {
+  readonly pieces: readonly Piece[];
+  readonly widthPx: number;
+  readonly heightPx: number;
+}
+
+/** A range of a lane with one background. */
+export interface Segment {
+  /** The event that starts it, or -1. */
+  readonly event: number;
+  readonly from: Position;
+  readonly to: Position;
+  readonly className: string;
+  readonly isHatched?: boolean | undefined;
+  /** The offset of its centre from the lane. */
+  readonly x: number;
+  readonly widthPx: number;
+}
+
+/** Text in a segment. It stands as close to `from` as the arrows allow, and ends before `to`. */
+export interface Caption extends Typeset {
+  readonly event: number;
+  readonly from: Position;
+  readonly to: Position;
+  readonly x: number;
+  /** Set if it should stand in the middle of the free space instead. */
+  readonly isCentred?: boolean | undefined;
+}
+
+/** An outlined text that is centred on a mark: a clock reading or a rejection. */
+export interface Card extends Typeset {
+  readonly event: number;
+  readonly row: number;
+  readonly className: string;
+}
+
+export interface LaneStrip {
+  readonly node: number;
+  readonly widthPx: number;
+  readonly segments: readonly Segment[];
+  /** In the order of their positions. */
+  readonly captions: readonly Caption[];
+  readonly cards: readonly Card[];
+}
+
+export interface Strips {
+  /** The lanes that are wide anywhere. */
+  readonly lanes: readonly LaneStrip[];
+  /** The events whose labels a block or a card replaces. */
+  readonly replaced: ReadonlySet<number>;
+  /** Whether a block names the change that an event makes to a track. */
+  isNamed(track: string, event: number): boolean;
+}

@@ -1,0 +1,167 @@
+/** Wraps the items of a caption or a card to the width of its lane. */
+import { LOCK, roundedRect } from '../figures/pen';
+import { round } from '../round';
+import { BOLD_WIDTH_FACTOR } from '../ruler';
+import type { Ruler } from '../ruler';
+import type { HuedBox, IntervalBar, Item, Piece, Typeset } from './strip';
+
+const LINE_PX = 13;
+const BASELINE_PX = 10;
+const MAX_LINES = 4;
+const ICON_PX = 13;
+const ICONS = { clock: 'M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0zM0 -2.6V0H2.2', lock: LOCK };
+/** Space between a box and its text, on both sides together, and between two boxes. */
+const BOX_PAD_PX = 7;
+const BOX_GAP_PX = 2;
+/** A list with more lines of boxes omits its oldest boxes. */
+const MAX_BOX_LINES = 3;
+const BAR_PX = 8;
+const MIN_BARS_PX = 64;
+/** A space, except before a unit of time. */
+const UNIT_SAFE = / (?![mµ]?s\b)/;
+/** Width of the smaller, regular font for words that would not fit otherwise, relative to the normal font. */
+const TIGHT_FACTOR = 0.91;
+/** A space, except within “term 2” or “10 ms”. */
+const BREAKABLE = / (?!\d{1,3}$|[mµ]?s\b|[=<>–] )/;
+
+/** Returns the width that items need without wrapping, and with as much wrapping as possible. */
+export function widthsOf(items: readonly Item[], ruler: Ruler): { readonly fullPx: number; readonly minPx: number } {
+  let [fullPx, minPx] = [0, 0];
+  const add = (text: string, factor: number, padPx: number): void => {
+    fullPx = Math.max(fullPx, ruler.widthPx(text) * factor + padPx);
+    for (const word of text.split(UNIT_SAFE)) minPx = Math.max(minPx, ruler.widthPx(word) * factor + padPx);
+  };
+  for (const item of items) {
+    if ('text' in item) add(item.text, factorOf(item.className), item.icon === undefined ? 0 : ICON_PX);
+    else if ('intervals' in item) fullPx = Math.max(fullPx, MIN_BARS_PX);
+    else {
+      for (const box of item.boxes) add(box.text, boxFactor(box), padOf(box));
+      const widths = item.boxes.map((box) => ruler.widthPx(box.text) * boxFactor(box) + padOf(box) + BOX_GAP_PX);
+      fullPx = Math.max(
+        fullPx,
+        widths.reduce((sum, px) => sum + px, 0),
+      );
+    }
+  }
+  return { fullPx, minPx };
+}
+
+export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Typeset {
+  const pieces: Piece[] = [];
+  let [widthPx, y] = [0, 0];
+  for (const item of items) {
+    if ('text' in item) addText(item);
+    else if ('intervals' in item) item.intervals.forEach(addInterval);
+    else addBoxes(item.boxes);
+  }
+  return { pieces, widthPx, heightPx: y };
+
+  function addText({ text, className, icon, event }: Extract<Item, { text: string }>): void {
+    const iconPx = icon === undefined ? 0 : ICON_PX;
+    const isTight = isTooWide(ruler, text, (maxPx - iconPx) / factorOf(className));
+    const factor = isTight ? TIGHT_FACTOR : factorOf(className);
+    const classes = `strip-text ${className}${isTight ? ' tight' : ''}`;
+    for (const [k, line] of wrap(ruler, text, (maxPx - iconPx) / factor).entries()) {
+      const [linePx, indentPx] = [ruler.widthPx(line) * factor, k === 0 ? iconPx : 0];
+      if (indentPx > 0)
+        pieces.push({ className: `strip-icon ${icon}-icon`, d: ICONS[icon!], x: -linePx / 2 - 2, y: y + 6 });
+      pieces.push({ className: classes, text: line, event, x: indentPx / 2, y: y + BASELINE_PX });
+      widthPx = Math.max(widthPx, linePx + indentPx);
+      y += LINE_PX;
+    }
+  }
+
+  function addInterval({ from, to, isEarlier }: IntervalBar): void {
+    const lengthPx = round(Math.max(2, (to - from) * maxPx));
+    const className = isEarlier ? 'interval earlier' : 'interval';
+    pieces.push({ className, d: `M0 -3v6M0 0H${lengthPx}M${lengthPx} -3v6`, x: (from - 0.5) * maxPx, y: y + 4 });
+    widthPx = maxPx;
+    y += BAR_PX;
+  }
+
+  function addBoxes(boxes: readonly HuedBox[]): void {
+    for (const line of flowed(boxes, ruler, maxPx)) {
+      const linePx = line.reduce((sum, { px }) => sum + px + BOX_GAP_PX, -BOX_GAP_PX);
+      const isPlain = line.every(({ box }) => box.look === 'plain');
+      const heightPx = Math.max(...line.map(({ lines }) => lines.length)) * 12 + (isPlain ? 0 : 4);
+      let x = -linePx / 2;
+      for (const { box, lines, px, isTight } of line) {
+        const { look, hue } = box;
+        const className = `figure-box ${look}${look === 'lost' ? '' : ` ${hue}`}`;
+        if (look !== 'plain') pieces.push({ className, d: roundedRect(px, heightPx), x, y: y + 1 });
+        const top = y + 1 + (heightPx - 12 * lines.length) / 2;
+        for (const [k, text] of lines.entries())
+          pieces.push({
+            className: `figure-text ${look}${isTight ? ' tight' : ''}`,
+            text,
+            x: x + px / 2,
+            y: top + 12 * k + 9.8,
+          });
+        x += px + BOX_GAP_PX;
+      }
+      widthPx = Math.max(widthPx, linePx);
+      y += heightPx + BOX_GAP_PX;
+    }
+  }
+}
+
+interface SizedBox {
+  readonly box: HuedBox;
+  readonly lines: readonly string[];
+  readonly px: number;
+  readonly isTight: boolean;
+}
+
+/** Breaks boxes into lines. If there are too many, an ellipsis replaces the oldest boxes. */
+function flowed(boxes: readonly HuedBox[], ruler: Ruler, maxPx: number): readonly (readonly SizedBox[])[] {
+  const lines: SizedBox[][] = [];
+  let freePx = 0;
+  for (const box of boxes) {
+    const text = box.note === undefined ? box.text : `${box.text} · ${box.note}`;
+    const isTight = isTooWide(ruler, text, (maxPx - padOf(box)) / boxFactor(box));
+    const [factor, padPx] = isTight ? [TIGHT_FACTOR, padOf(box) / 2] : [boxFactor(box), padOf(box)];
+    const texts = wrap(ruler, text, (maxPx - padPx) / factor);
+    const px = Math.max(...texts.map((line) => ruler.widthPx(line))) * factor + padPx;
+    if (px > freePx || lines.length === 0) {
+      lines.push([]);
+      freePx = maxPx;
+    }
+    lines.at(-1)!.push({ box, lines: texts, px, isTight });
+    freePx -= px + BOX_GAP_PX;
+  }
+  const first = boxes.findIndex(({ look }) => look !== 'plain');
+  const textLines = lines.reduce((sum, line) => sum + Math.max(...line.map((each) => each.lines.length)), 0);
+  if (textLines <= MAX_BOX_LINES || boxes.filter(({ look }) => look !== 'plain').length < 3) return lines;
+  if (boxes[first]!.look === 'lost') return lines;
+  const ellipsis: HuedBox[] = boxes[first - 1]?.text === '…' ? [] : [{ text: '…', look: 'plain', hue: '' }];
+  return flowed([...boxes.slice(0, first), ...ellipsis, ...boxes.slice(first + 1)], ruler, maxPx);
+}
+
+function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {
+  // The lane's width was computed from the same texts, so allow for rounding.
+  const maxPx = limitPx + 0.01;
+  const words = text.split(BREAKABLE).flatMap((word) => (ruler.widthPx(word) > maxPx ? word.split(' ') : word));
+  const lines: string[] = [];
+  for (const word of words) {
+    const joined = `${lines.at(-1)} ${word}`;
+    if (lines.length === 0 || (lines.length < MAX_LINES && ruler.widthPx(joined) > maxPx)) lines.push(word);
+    else lines[lines.length - 1] = joined;
+  }
+  return lines.map((line) => (ruler.widthPx(line) > maxPx ? ruler.fit(line, maxPx) : line));
+}
+
+function factorOf(className: string): number {
+  return className.startsWith('main') ? BOLD_WIDTH_FACTOR : 1;
+}
+
+function boxFactor({ look }: HuedBox): number {
+  return look === 'safe' ? BOLD_WIDTH_FACTOR : 1;
+}
+
+function padOf({ look }: HuedBox): number {
+  return look === 'plain' ? 0 : BOX_PAD_PX;
+}
+
+function isTooWide(ruler: Ruler, text: string, maxPx: number): boolean {
+  return text.split(' ').some((word) => ruler.widthPx(word) > maxPx + 0.01);
+}
