@@ -6,7 +6,7 @@ common knowledge:
   russian: [общее знание]
   start: two-generals-all-arrive
 Byzantine fault:
-  aliases: [Byzantine failure, Byzantine node, Byzantine replica, arbitrary fault, malicious node]
+  aliases: [Byzantine failure, Byzantine node, Byzantine replica, arbitrary fault, malicious node, Byzantine]
   russian: [византийский сбой, византийский отказ, византийская ошибка, византийский узел]
   start: generals-three-lieutenant-lies
 Byzantine generals:
@@ -50,8 +50,9 @@ crash-stop:
   russian: [отказ-остановка, модель отказ-остановка]
   start: register-minority-crashes
 crash-recovery:
-  aliases: [crash-recovery fault, crash-recovery model, amnesia]
+  aliases: [crash-recovery fault, crash-recovery model]
   russian: [отказ-восстановление, модель отказ-восстановление]
+  related: [amnesia]
   start: register-forgets
 safety and liveness:
   aliases: [safety, liveness, safety property, liveness property, correctness of an algorithm]
@@ -62,8 +63,8 @@ timing model:
   russian: [частично синхронная модель, асинхронная модель, частичная синхронность]
   start: register-bound-broken
 synchronous model:
-  aliases: [synchronous system]
-  russian: [синхронная модель, синхронная система]
+  russian: [синхронная модель]
+  related: [synchronous system, синхронная система]
   start: register-bound-broken
 masking quorum:
   aliases: [masking quorum system, Byzantine quorum system]

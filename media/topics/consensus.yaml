@@ -101,16 +101,18 @@ consensus:
   russian: [консенсус, алгоритм консенсуса, отказоустойчивый консенсус]
   start: raft-election
 Raft:
-  aliases: [Raft consensus, etcd]
+  aliases: [Raft consensus]
   russian: [Рафт, алгоритм Raft]
+  related: [etcd]
   start: raft-election
 leader election:
   aliases: [RequestVote, electing a leader]
   russian: [выборы лидера, выбор лидера, выбор ведущего узла]
   start: raft-election
 majority quorum:
-  aliases: [majority, majority vote, the truth is defined by the majority, 2f+1]
+  aliases: [majority, the truth is defined by the majority, 2f+1]
   russian: [большинство, кворум большинства, истина определяется большинством]
+  related: [majority vote]
   start: raft-two-of-five
 split vote:
   aliases: [tied election]
@@ -160,6 +162,12 @@ FLP result:
   russian: [теорема FLP, невозможность консенсуса]
   start: paxos-duel
 stable storage:
-  aliases: [persistent state, amnesia]
+  aliases: [persistent state]
   russian: [надёжное хранилище, устойчивое хранилище]
+  related: [amnesia]
   start: paxos-forgetful
+linearizability:
+  aliases: [linearizable, strong consistency, recency guarantee]
+  russian: [линеаризуемость, линеаризуемый, строгая согласованность, сильная согласованность]
+  related: [atomic consistency]
+  start: cap-answer

@@ -1,23 +1,24 @@
 # Chapter 8: networks, timeouts, clocks, process pauses and majority decisions.
 unreliable network:
-  aliases: [network faults, network faults in practice, asynchronous packet network, the trouble with distributed systems]
-  russian: [ненадёжная сеть, сетевой сбой, проблемы распределённых систем]
+  aliases: [network faults, network faults in practice, asynchronous packet network]
+  russian: [ненадёжная сеть, сетевой сбой, сетевые сбои на практике]
+  related: [the trouble with distributed systems, проблемы распределённых систем]
   start: reply-lost
 partial failure:
-  aliases: [faults and partial failures, partial fault]
-  russian: [частичный отказ, частичный сбой]
+  aliases: [faults and partial failures, partial fault, reliable system from unreliable components]
+  russian: [частичный отказ, частичный сбой, сбои и частичные отказы]
   start: request-lost
 lost reply:
-  aliases: [lost response, lost acknowledgement]
-  russian: [потеря ответа, потерянный ответ]
+  aliases: [lost response, lost acknowledgement, response may be lost, response is lost]
+  russian: [потеря ответа, потерянный ответ, ответ мог потеряться]
   start: reply-lost
 delayed response:
   aliases: [late reply, late response, delayed message]
   russian: [задержка ответа, опоздавший ответ]
   start: reply-late
 packet loss:
-  aliases: [lost request, lost message, message loss, dropped packet]
-  russian: [потеря пакетов, потеря запроса, потеря сообщения]
+  aliases: [lost request, lost message, message loss, dropped packet, request may be lost, request is lost]
+  russian: [потеря пакетов, потеря запроса, потеря сообщения, запрос мог потеряться]
   start: request-lost
 node crash:
   aliases: [server crash, node failure, node down]
@@ -64,24 +65,26 @@ heartbeat:
   russian: [хартбит, контрольный сигнал]
   start: timeout-short
 false suspicion:
-  aliases: [false positive, premature timeout]
-  russian: [ложное срабатывание, ложное подозрение]
+  aliases: [false positive, premature timeout, short timeout]
+  russian: [ложное срабатывание, ложное подозрение, короткий таймаут]
   start: timeout-short
 detection time:
-  aliases: [time to detect]
-  russian: [время обнаружения]
+  aliases: [time to detect, long timeout]
+  russian: [время обнаружения, длинный таймаут]
   start: timeout-long
 cascading failure:
-  aliases: [cascade, metastable failure]
+  aliases: [metastable failure]
   russian: [каскадный отказ, каскадный сбой]
+  related: [cascade]
   start: take-over-cascade
 load shedding:
   aliases: [bounded queue, admission control, overload protection]
   russian: [сброс нагрузки, защита от перегрузки]
   start: take-over-shedding
 load balancer:
-  aliases: [load balancing, HAProxy]
+  aliases: [load balancing]
   russian: [балансировщик нагрузки, балансировка нагрузки]
+  related: [HAProxy]
   start: health-checks
 health check:
   aliases: [healthcheck, readiness probe, out of rotation]
@@ -100,8 +103,9 @@ adaptive timeout:
   russian: [адаптивный таймаут]
   start: adaptive-timeouts
 phi accrual failure detector:
-  aliases: [phi accrual, φ accrual, accrual failure detector, Akka]
+  aliases: [phi accrual, φ accrual, accrual failure detector]
   russian: [накопительный детектор отказов, фи-детектор]
+  related: [Akka]
   start: adaptive-timeouts
 retransmission timeout:
   aliases: [RTO, TCP retransmission timer, RFC 6298, Jacobson's algorithm]
@@ -128,8 +132,9 @@ UDP:
   russian: [датаграмма, дейтаграмма]
   start: voice-over-udp
 TCP versus UDP:
-  aliases: [TCP vs UDP, TCP and UDP, VoIP, voice over IP]
+  aliases: [TCP vs UDP, TCP and UDP, voice over IP]
   russian: [TCP и UDP, IP-телефония]
+  related: [VoIP]
   start: voice-over-tcp
 retransmission:
   aliases: [fast retransmit, TCP retransmit]
@@ -165,11 +170,12 @@ network congestion:
   start: queue-fills
 queueing delay:
   aliases: [queueing, queuing]
-  russian: [задержка в очереди, очередь]
+  russian: [задержка в очереди]
+  related: [очередь]
   start: queue-fills
 unbounded delay:
-  aliases: [synchronous versus asynchronous networks, network delay, packet switching]
-  russian: [неограниченная задержка, сетевая задержка]
+  aliases: [synchronous versus asynchronous networks, network delay, packet switching, asynchronous network, circuit switching]
+  russian: [неограниченная задержка, сетевая задержка, синхронные и асинхронные сети, коммутация пакетов]
   start: seven-latencies
 unreliable clocks:
   aliases: [monotonic versus time-of-day clocks]
@@ -184,8 +190,9 @@ monotonic clock:
   russian: [монотонные часы, монотонное время]
   start: clock-step-monotonic
 NTP:
-  aliases: [Network Time Protocol, clock synchronization, clock synchronization and accuracy, chrony]
+  aliases: [Network Time Protocol, clock synchronization, clock synchronization and accuracy]
   russian: [синхронизация часов, синхронизация времени]
+  related: [chrony]
   start: clock-step
 clock step:
   aliases: [clock jump, clock reset, negative duration]
@@ -212,12 +219,13 @@ leap smearing:
   russian: [размазывание секунды, размытие секунды координации]
   start: leap-second-smeared
 deadline propagation:
-  aliases: [deadline, gRPC deadline, grpc-timeout]
+  aliases: [gRPC deadline, grpc-timeout]
   russian: [дедлайн, передача дедлайна]
+  related: [deadline]
   start: deadline-monotonic
 timestamps for ordering events:
   aliases: [relying on synchronized clocks, ordering events, event ordering, timestamp ordering]
-  russian: [упорядочение событий, метки времени]
+  russian: [упорядочение событий, метки времени, ненадёжность синхронизированных часов, метки даты/времени и упорядочение событий]
   start: last-write-loses
 logical clock:
   aliases: [logical time]
@@ -244,36 +252,36 @@ total order:
   russian: [полный порядок, полная упорядоченность]
   start: chat-lamport-clocks
 clock confidence interval:
-  aliases: [clock uncertainty, confidence interval, clock readings have a confidence interval, ClockBound]
-  russian: [доверительный интервал, погрешность часов]
+  aliases: [clock uncertainty, confidence interval, clock readings have a confidence interval]
+  russian: [доверительный интервал, погрешность часов, у показаний часов есть доверительный интервал]
+  related: [ClockBound]
   start: no-commit-wait
 commit wait:
   aliases: [synchronized clocks for global snapshots]
   russian: [ожидание фиксации]
   start: commit-wait
 TrueTime:
-  aliases: [Spanner, Google Spanner]
-  russian: [Спаннер]
+  related: [Spanner, Google Spanner, Спаннер]
   start: commit-wait
 external consistency:
   aliases: [real-time order]
   russian: [внешняя согласованность]
   start: commit-wait
 process pause:
-  aliases: [GC pause, garbage collection pause, stop-the-world, paused node, VM pause]
-  russian: [пауза процесса, пауза сборщика мусора, сборка мусора]
+  aliases: [GC pause, garbage collection pause, stop-the-world, paused node, VM pause, garbage collection, response time guarantees, node can be paused]
+  russian: [пауза процесса, пауза сборщика мусора, сборка мусора, паузы при выполнении процессов]
   start: lease-pause
 lease:
   aliases: [leader lease, the leader and the lock]
   russian: [аренда, договор аренды, лиз]
   start: lease-pause
 fencing token:
-  aliases: [sequencer, Chubby]
   russian: [ограждающий маркер, ограждающий токен, фенсинг-токен]
+  related: [sequencer, Chubby]
   start: lease-pause-fenced
 distributed lock:
   aliases: [lock service, distributed locking, locking and leader election]
-  russian: [распределённая блокировка]
+  russian: [распределённая блокировка, ведущий узел и блокировки]
   start: lease-pause
 stale leader:
   aliases: [zombie leader, stale primary, deposed leader]
@@ -288,8 +296,9 @@ stepping down:
   russian: [сложение полномочий лидера]
   start: stepping-down
 majority decision:
-  aliases: [the truth is defined by the majority, knowledge truth and lies, majority vote]
-  russian: [истина определяется большинством, решение большинства]
+  aliases: [the truth is defined by the majority, knowledge truth and lies, quorum]
+  russian: [истина определяется большинством, решение большинства, "знание, истина и ложь"]
+  related: [majority vote]
   start: stepping-down
 check-then-act:
   aliases: [TOCTOU, time of check to time of use]

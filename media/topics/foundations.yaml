@@ -1,14 +1,17 @@
 response time:
-  aliases: [latency, describing performance, SLA, SLO]
-  russian: [время ответа, время отклика, задержка]
+  aliases: [describing performance]
+  russian: [время ответа, время отклика]
+  related: [latency, SLA, SLO, задержка]
   start: fan-out-slowest
 percentile:
-  aliases: [p50, p95, p99, p999, median, quantile]
-  russian: [перцентиль, процентиль, медиана, квантиль]
+  aliases: [p50, p95, p99, p999, quantile]
+  russian: [перцентиль, процентиль, квантиль]
+  related: [median, медиана]
   start: fan-out-tail
 tail latency:
-  aliases: [tail latency amplification, the tail at scale, long tail, straggler]
+  aliases: [tail latency amplification, the tail at scale, straggler]
   russian: [хвостовая задержка, хвост задержек, усиление хвостового времени ожидания]
+  related: [long tail]
   start: fan-out-tail
 fan-out:
   aliases: [parallel backend calls]
@@ -19,8 +22,9 @@ hedged request:
   russian: [хеджирование запросов, хеджированный запрос, подстраховочный запрос]
   start: fan-out-hedged
 CAP theorem:
-  aliases: [CAP, Brewer’s theorem, consistency or availability, partition tolerance, the cost of linearizability]
+  aliases: [CAP, Brewer’s theorem, consistency or availability, the cost of linearizability]
   russian: [теорема CAP, CAP-теорема, теорема Брюера, согласованность или доступность]
+  related: [partition tolerance]
   start: cap-answer
 AP system:
   aliases: [AP, choosing availability]
@@ -43,16 +47,18 @@ forward compatibility:
   russian: [прямая совместимость, прямая и обратная совместимость, неизвестные поля]
   start: rolling-upgrade-keeps-field
 schema evolution:
-  aliases: [encoding and evolution, dataflow through databases, evolvability, Protocol Buffers, protobuf]
+  aliases: [encoding and evolution, dataflow through databases]
   russian: [эволюция схемы, кодирование и эволюция]
+  related: [evolvability, Protocol Buffers, protobuf]
   start: rolling-upgrade-loses-field
 canary release:
   aliases: [canary, canary deployment, gradual rollout, progressive delivery]
   russian: [канареечный релиз, канареечное развёртывание, канарейка]
   start: canary-rolled-back
 snowflake server:
-  aliases: [SnowflakeServer, snowflake]
+  aliases: [SnowflakeServer]
   russian: [сервер-снежинка, снежинка]
+  related: [snowflake]
   start: snowflake-failover
 configuration drift:
   aliases: [config drift, manual configuration change]

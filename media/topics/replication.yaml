@@ -1,14 +1,16 @@
 replication:
-  aliases: [database replication, replica, data replication]
-  russian: [репликация, реплика, репликация данных]
+  aliases: [database replication, data replication, reasons to replicate, why replicate]
+  russian: [репликация, репликация данных]
+  related: [replica, реплика]
   start: replication-asynchronous
 single-leader replication:
-  aliases: [leaders and followers, leader-based replication, leader-follower, master-slave, primary-secondary, primary-standby, primary-backup, active/passive]
-  russian: [репликация с одним лидером, репликация с одним ведущим узлом, ведущие и ведомые узлы, лидер и фолловеры, мастер-слейв]
+  aliases: [leaders and followers, leader-based replication, leader-follower, master-slave, primary-secondary, primary-standby, primary-backup, active/passive, single leader, leader and followers, master and slave]
+  russian: [репликация с одним лидером, репликация с одним ведущим узлом, ведущие и ведомые узлы, лидер и фолловеры, мастер-слейв, один лидер]
   start: replication-asynchronous
 log shipping:
-  aliases: [WAL shipping, write-ahead log shipping, streaming replication, physical replication, replication log, implementation of replication logs, PostgreSQL replication]
+  aliases: [WAL shipping, write-ahead log shipping, streaming replication, physical replication, replication log, implementation of replication logs, WAL replication]
   russian: [потоковая репликация, журнал репликации, перенос журнала упреждающей записи, физическая репликация]
+  related: [PostgreSQL replication]
   start: follower-catches-up
 asynchronous replication:
   aliases: [async replication, asynchronous follower, synchronous versus asynchronous replication]
@@ -28,31 +30,32 @@ synchronous_commit:
   start: commit-off
 commit durability:
   aliases: [durable commit, asynchronous commit, when is a write safe]
-  russian: [надёжность коммита, потеря коммита, асинхронный коммит, когда коммит не потеряется]
+  russian: [надёжность коммита, потеря коммита, асинхронный коммит, коммит не потеряется]
   start: commit-off
 hot standby:
   aliases: [read on a standby, replay lag]
   russian: [горячий резерв]
   start: commit-on-not-visible
 follower failure:
-  aliases: [catch-up recovery, follower recovery, standby failure, setting up new followers]
-  russian: [отказ ведомого узла, отказ реплики, отказ фолловера, упал follower, навёрстывающее восстановление]
+  aliases: [catch-up recovery, follower recovery, standby failure, setting up new followers, new follower, adding a follower, adding a replica]
+  russian: [отказ ведомого узла, отказ реплики, отказ фолловера, упал follower, навёрстывающее восстановление, создание новых ведомых узлов, новый ведомый узел, выход из строя follower, выход из строя ведомого узла, выход из строя реплики]
   start: follower-catches-up
 WAL retention:
   aliases: [wal_keep_size, log retention, base backup]
   russian: [хранение журнала, базовая резервная копия]
   start: follower-too-far-behind
 failover:
-  aliases: [leader failure, leader failover, handling node outages, follower promotion]
-  russian: [отказ лидера, отказ ведущего узла, восстановление после отказа, аварийное переключение, фейловер, файловер, перебои в обслуживании узлов]
+  aliases: [leader failure, leader failover, handling node outages, follower promotion, master failure, node outages]
+  russian: [отказ лидера, отказ ведущего узла, восстановление после отказа, аварийное переключение, фейловер, файловер, перебои в обслуживании узлов, выход из строя leader, выход из строя ведущего узла, отказ мастера]
   start: leader-fails
 log rewind:
   aliases: [pg_rewind, old leader rejoins, timeline fork]
   russian: [возвращение старого лидера, перемотка журнала]
   start: leader-fails-keeps-writes
 auto-increment key:
-  aliases: [reused primary key, autoincrement, GitHub incident, epoch in the key]
+  aliases: [reused primary key, autoincrement, epoch in the key]
   russian: [автоинкремент, повторное использование первичных ключей]
+  related: [GitHub incident]
   start: leader-fails-key-reused
 split brain:
   aliases: [two leaders, dual primary]
@@ -71,8 +74,9 @@ manual failover:
   russian: [ручное переключение, ручное восстановление, ручной фейловер]
   start: failover-manual-crash
 eventual consistency:
-  aliases: [eventually consistent, convergence]
+  aliases: [eventually consistent]
   russian: [конечная согласованность, согласованность в конечном счёте, итоговая согласованность]
+  related: [convergence]
   start: eventually-consistent
 replication lag:
   aliases: [replica lag, follower lag, replication delay, inconsistency window, problems with replication lag]
@@ -83,7 +87,7 @@ read replica:
   russian: [реплика для чтения, чтение с реплик, масштабирование чтения]
   start: own-write-vanishes
 read-after-write consistency:
-  aliases: [read-after-write, read your writes, read your own writes, reading your own writes, read my writes, RYW]
+  aliases: [read-after-write, read your writes, read your own writes, reading your own writes, read my writes, RYW, read your own write, read-your-write consistency]
   russian: [чтение после записи, чтение своих записей, чтение собственных записей, читаем свои же записи]
   start: own-write-vanishes
 cross-device read-after-write:
@@ -115,8 +119,8 @@ multi-leader replication:
   russian: [репликация с несколькими лидерами, репликация с несколькими ведущими узлами, несколько лидеров, мультимастер, мультилидер]
   start: two-centres-last-write
 write conflict:
-  aliases: [handling write conflicts, conflict resolution, converging toward a consistent state]
-  russian: [конфликт записи, обработка конфликтов записи, разрешение конфликтов]
+  aliases: [handling write conflicts, conflict resolution, converging toward a consistent state, conflict avoidance, conflicting writes]
+  russian: [конфликт записи, обработка конфликтов записи, разрешение конфликтов, конфликт при записи, предотвращение конфликтов, сходимость к согласованному состоянию]
   start: two-centres-last-write
 last write wins:
   aliases: [LWW, last writer wins]
@@ -132,8 +136,9 @@ CRDT:
   russian: [бесконфликтные реплицируемые типы данных, автоматическое разрешение конфликтов]
   start: two-centres-set
 replication topology:
-  aliases: [multi-leader replication topologies, topology]
+  aliases: [multi-leader replication topologies]
   russian: [топология репликации]
+  related: [topology]
   start: ring-one-leader-down
 circular topology:
   aliases: [ring topology, circular replication]
@@ -148,16 +153,17 @@ all-to-all topology:
   russian: [каждый с каждым, полносвязная топология]
   start: all-to-all-one-leader-down
 offline operation:
-  aliases: [clients with offline operation, offline client, offline edit, offline sync, offline-first, local-first, sync engine, CouchDB]
+  aliases: [clients with offline operation, offline client, offline edit, offline sync, offline-first, local-first, sync engine]
   russian: [офлайн, оффлайн, офлайн-клиенты, работа офлайн, автономная работа, синхронизация устройств]
+  related: [CouchDB]
   start: offline-last-write-wins
 conflict detection:
   aliases: [asynchronous conflict detection, keep both versions]
   russian: [обнаружение конфликтов]
   start: offline-keep-both
 three-way merge:
-  aliases: [3-way merge, field-level merge]
-  russian: [трёхстороннее слияние]
+  aliases: [3-way merge, field-level merge, collaborative editing]
+  russian: [трёхстороннее слияние, совместное редактирование]
   start: offline-three-way
 manual conflict resolution:
   aliases: [custom conflict resolution, merge conflict]
@@ -168,12 +174,13 @@ tombstone:
   russian: [отметка об удалении, надгробие, томбстоун]
   start: offline-delete-against-edit
 leaderless replication:
-  aliases: [leaderless, masterless, Dynamo, Dynamo-style, Cassandra, Riak, Voldemort, writing to the database when a node is down]
-  russian: [репликация без лидера, репликация без ведущего узла, безлидерная репликация]
+  aliases: [leaderless, masterless, Dynamo-style, writing to the database when a node is down, Dynamo-style database]
+  russian: [репликация без лидера, репликация без ведущего узла, безлидерная репликация, запись в базу данных при отказе одного из узлов]
+  related: [Dynamo, Cassandra, Riak, Voldemort]
   start: quorum-overlaps
 quorum reads and writes:
   aliases: [quorum, read quorum, write quorum, quorum condition, quorum consistency, quorums for reading and writing, w + r > n, r + w > n, tunable consistency]
-  russian: [кворум, кворум чтения, кворум записи, чтение и запись по кворуму]
+  russian: [кворум, кворум чтения, кворум записи, чтение и запись по кворуму, операции записи и чтения по кворуму]
   start: quorum-overlaps
 stale read:
   aliases: [stale data, stale value]
@@ -184,7 +191,7 @@ probabilistically bounded staleness:
   russian: [мониторинг устаревания, вероятность устаревшего чтения]
   start: staleness-ssd
 concurrent writes:
-  aliases: [detecting concurrent writes, discarding concurrent writes]
+  aliases: [detecting concurrent writes, discarding concurrent writes, capturing the happens-before relationship, happens-before relationship and concurrency]
   russian: [конкурентная запись, одновременная запись, обнаружение конкурентных операций записи]
   start: quorum-last-write
 read repair:
@@ -199,8 +206,8 @@ Merkle tree:
   russian: [дерево Меркла, хеш-дерево]
   start: anti-entropy
 partial write:
-  aliases: [failed write, failed quorum write, limitations of quorum consistency]
-  russian: [частичная запись, неудавшаяся запись, ограничения согласованности по кворуму]
+  aliases: [failed write, failed quorum write]
+  russian: [частичная запись, неудавшаяся запись]
   start: failed-write-appears
 sloppy quorum:
   aliases: [sloppy quorums and hinted handoff, fallback replica]
@@ -218,8 +225,9 @@ slow replica:
   russian: [медленная реплика]
   start: jitter-wait-for-all
 cache invalidation:
-  aliases: [log-based invalidation, cache consistency, look-aside cache, cache-aside, memcache, memcached, cache, Instagram]
-  russian: [инвалидация кеша, инвалидация кэша, кеш, кэш]
+  aliases: [log-based invalidation, cache consistency, look-aside cache, cache-aside]
+  russian: [инвалидация кеша, инвалидация кэша]
+  related: [memcache, memcached, cache, Instagram, кеш, кэш]
   start: cache-invalidated-too-early
 stale cache:
   aliases: [stale set, stale cache entry, cache race]
@@ -240,3 +248,7 @@ multi-region replication:
 remote marker:
   russian: [удалённый маркер]
   start: cache-remote-marker
+limitations of quorums:
+  aliases: [limitations of quorum consistency, linearizability and quorums]
+  russian: [ограничения согласованности по кворуму, линеаризуемость и кворумы]
+  start: quorum-not-linearizable

@@ -1,18 +1,20 @@
 scalability:
   aliases: [scaling, scaling to higher load, scaling a database]
-  russian: [масштабирование, масштабируемость, масштабирование базы данных]
+  russian: [масштабирование, масштабируемость, масштабирование базы данных, масштабировать базу]
   start: machines-shared-memory
 bottleneck:
-  aliases: [throughput limit, saturation]
+  aliases: [throughput limit]
   russian: [узкое место, бутылочное горлышко]
+  related: [saturation]
   start: machines-shared-memory
 shared memory:
   aliases: [shared-memory architecture, vertical scaling, scaling up, scale up]
   russian: [общая память, разделяемая память, вертикальное масштабирование]
   start: machines-shared-memory
 shared disk:
-  aliases: [shared-disk architecture, shared storage, SAN, NAS, Oracle RAC]
+  aliases: [shared-disk architecture, shared storage, SAN, NAS]
   russian: [общий диск, разделяемый диск, общее хранилище]
+  related: [Oracle RAC]
   start: machines-shared-disk
 shared nothing:
   aliases: [shared-nothing architecture, horizontal scaling, scaling out, scale out]
@@ -27,11 +29,12 @@ lock manager:
   russian: [менеджер блокировок, диспетчер блокировок]
   start: machines-change-locked
 sharding:
-  aliases: [partitioning, shard, data partitioning, horizontal partitioning, partitioning of key-value data]
-  russian: [шардирование, шардинг, шард, секционирование, партиционирование, секция, партиция]
+  aliases: [partitioning, data partitioning, horizontal partitioning, partitioning of key-value data, partitioning and replication]
+  russian: [шардирование, шардинг, секционирование, партиционирование, секционирование и репликация, секционирование данных типа ключ-значение]
+  related: [shard, шард, секция, партиция]
   start: shard-hash-scan
 hash partitioning:
-  aliases: [hash sharding, partitioning by hash of key, sharding by hash, hash-based partitioning]
+  aliases: [hash sharding, partitioning by hash of key, sharding by hash, hash-based partitioning, partitioning by hash, hash of key, key hash]
   russian: [шардирование по хешу, секционирование по хешу ключа, по хешу, по хэшу, хеш-партиционирование]
   start: shard-hash-scan
 key-range partitioning:
@@ -41,14 +44,13 @@ key-range partitioning:
     - partitioning by key range
     - sharding by range
     - key range
-    - Bigtable
-    - HBase
-    - tablet
+    - range-based partitioning
   russian:
     - шардирование по диапазону
     - секционирование по диапазонам значений ключа
     - по диапазону ключей
     - диапазон ключей
+  related: [Bigtable, HBase, tablet]
   start: shard-range-scan
 range scan:
   aliases: [range query]
@@ -86,11 +88,12 @@ hot key:
   russian: [горячий ключ, популярный ключ, проблема знаменитости]
   start: shard-hash-hot-key
 key salting:
-  aliases: [salted key, salt, random suffix, write sharding, key splitting]
-  russian: [соль, соление ключа, случайный суффикс]
+  aliases: [salted key, random suffix, write sharding, key splitting]
+  russian: [соление ключа, случайный суффикс]
+  related: [salt, соль]
   start: shard-hash-salted
 rebalancing:
-  aliases: [rebalancing partitions, strategies for rebalancing, resharding, repartitioning, adding a node]
+  aliases: [rebalancing partitions, strategies for rebalancing, resharding, repartitioning, adding a node, automatic or manual rebalancing, partition rebalancing]
   russian: [ребалансировка, перебалансировка, решардинг, добавление узла]
   start: rebalance-mod
 hash mod N:
@@ -110,16 +113,18 @@ virtual nodes:
   russian: [виртуальные узлы, виртуальные ноды]
   start: ring-many-virtual-nodes
 request routing:
-  aliases: [routing, partition-aware client, service discovery]
-  russian: [маршрутизация запросов, маршрутизация, обнаружение сервисов]
+  aliases: [partition-aware client, service discovery, routing tier, client-side routing]
+  russian: [маршрутизация запросов, маршрутизация, обнаружение сервисов, маршрутизирующее звено]
+  related: [routing]
   start: stale-map
 partition map:
   aliases: [routing table, shard map, slot map, stale map]
   russian: [карта партиций, карта шардов, таблица маршрутизации]
   start: stale-map-trusted
 MOVED redirect:
-  aliases: [redirect, redirection]
+  aliases: [redirection]
   russian: [перенаправление, редирект]
+  related: [redirect]
   start: stale-map
 ASK redirect:
   aliases: [ASK redirection, ASK error]
@@ -142,21 +147,21 @@ serial execution:
     - single-threaded execution
     - single-partition transaction
     - stored procedure
-    - H-Store
-    - VoltDB
   russian:
     - последовательное выполнение
     - по-настоящему последовательное выполнение
     - однопоточное выполнение
     - хранимая процедура
+  related: [H-Store, VoltDB]
   start: serial-single
 multi-partition transaction:
   aliases: [cross-partition transaction, cross-shard transaction]
   russian: [межсекционная транзакция, кросс-шардовая транзакция, транзакция на нескольких партициях]
   start: serial-multi-stalls
 speculative execution:
-  aliases: [speculation, speculative concurrency control]
+  aliases: [speculative concurrency control]
   russian: [спекулятивное выполнение, упреждающее выполнение]
+  related: [speculation]
   start: serial-multi-speculative
 distributed deadlock:
   aliases: [global deadlock]

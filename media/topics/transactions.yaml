@@ -1,32 +1,36 @@
 ACID:
   aliases:
-    - transaction
     - database transaction
     - The Meaning of ACID
     - The Slippery Concept of a Transaction
     - ACID properties
     - ACID consistency
-  russian: [транзакция, свойства ACID]
+    - ACID guarantees
+  russian: [свойства ACID, неустоявшаяся концепция транзакции]
+  related: [transaction, транзакция]
   start: transfer-crash
 atomicity:
-  aliases: [all or nothing, abortability, rollback, transaction abort, Handling errors and aborts]
-  russian: [атомарность, откат транзакции, всё или ничего]
+  aliases: [all or nothing, transaction abort, Handling errors and aborts, single-object writes]
+  russian: [атомарность, откат транзакции, всё или ничего, обработка ошибок и прерывание транзакций]
+  related: [rollback, abortability]
   start: transfer-crash
 isolation:
   aliases: [transaction isolation, intermediate state]
   russian: [изоляция, изолированность, изоляция транзакций]
   start: transfer-naive
 durability:
-  aliases: [durable write, persistence, power failure, power loss]
+  aliases: [durable write, power failure, power loss]
   russian: [долговечность, сохраняемость, надёжность хранения, отключение питания]
+  related: [persistence]
   start: sqlite-wal-normal
 multi-object transaction:
-  aliases: [multi-key transaction, Single-Object and Multi-Object Operations, money transfer, bank transfer]
-  russian: [многообъектная транзакция, перевод денег, перевод между счетами]
+  aliases: [multi-key transaction, Single-Object and Multi-Object Operations, money transfer, bank transfer, multi-object operations]
+  russian: [многообъектная транзакция, перевод денег, перевод между счетами, однообъектные и многообъектные операции]
   start: transfer-naive
 write intent:
-  aliases: [intent, provisional write, transaction record, Percolator, TiDB]
+  aliases: [provisional write, transaction record]
   russian: [намерение записи, интент, запись транзакции]
+  related: [intent, Percolator, TiDB]
   start: transfer-record-only
 intent resolution:
   aliases: [roll forward, intent cleanup, abandoned transaction, lock cleanup]
@@ -46,9 +50,9 @@ isolation level:
     - Weak Isolation Levels
     - isolation anomalies
     - concurrency control
-    - Hermitage
     - ANSI SQL isolation
   russian: [уровень изоляции, слабая изоляция, аномалии изоляции, управление конкурентным доступом]
+  related: [Hermitage]
   start: isolation-table
 read uncommitted:
   russian: [чтение незафиксированных данных]
@@ -59,11 +63,12 @@ read committed:
   start: isolation-dirty-read-prevented
 dirty read:
   aliases: [uncommitted read, No dirty reads, aborted read, G1a]
-  russian: [грязное чтение]
+  russian: [грязное чтение, грязные операции чтения]
   start: isolation-dirty-read
 dirty write:
-  aliases: [No dirty writes, G0]
-  russian: [грязная запись]
+  aliases: [No dirty writes]
+  russian: [грязная запись, грязные операции записи]
+  related: [G0]
   start: isolation-dirty-write
 row lock:
   aliases: [row-level lock, write lock, exclusive lock]
@@ -82,8 +87,9 @@ multi-version concurrency control:
   russian: [многоверсионность, многоверсионное управление конкурентным доступом, версии строк]
   start: report-snapshot
 lost update:
-  aliases: [Preventing Lost Updates, counter increment, P4]
-  russian: [потерянное обновление, потеря обновления]
+  aliases: [Preventing Lost Updates, counter increment, atomic write operations, explicit locking]
+  russian: [потерянное обновление, потеря обновления, потерянная запись, атомарные операции записи, явные блокировки]
+  related: [P4]
   start: isolation-lost-update
 lost update detection:
   aliases: [Automatically detecting lost updates, first updater wins, first committer wins, could not serialize access]
@@ -95,11 +101,12 @@ read-modify-write:
   start: isolation-lost-update
 race condition:
   aliases: [concurrency bug]
-  russian: [состояние гонки, гонка]
+  russian: [состояние гонки]
+  related: [гонка]
   start: isolation-lost-update
 phantom:
-  aliases: [phantom read, phantom row]
-  russian: [фантом, фантомное чтение]
+  aliases: [phantom read, phantom row, materializing conflicts]
+  russian: [фантом, фантомное чтение, материализация конфликтов]
   start: isolation-phantom
 write skew:
   aliases: [Write Skew and Phantoms, doctors on call, on-call doctors, G2-item]
@@ -110,15 +117,16 @@ serializability:
   russian: [сериализуемость, упорядочиваемость]
   start: isolation-write-skew-prevented
 serializable snapshot isolation:
-  aliases: [SSI, optimistic concurrency control, OCC, serialization failure, outdated premise]
-  russian: [сериализуемая изоляция снимков, оптимистическое управление конкурентным доступом, оптимистичная блокировка]
+  aliases: [SSI, optimistic concurrency control, OCC, serialization failure, outdated premise, pessimistic versus optimistic concurrency control, detecting stale MVCC reads, detecting writes that affect prior reads]
+  russian: [сериализуемая изоляция снимков, оптимистическое управление конкурентным доступом, оптимистичная блокировка, сериализуемая изоляция снимков состояния]
   start: isolation-write-skew-prevented
 two-phase locking:
   aliases: [2PL, strict two-phase locking, SS2PL, pessimistic concurrency control, pessimistic locking]
   russian: [двухфазная блокировка, пессимистическая блокировка]
   start: isolation-write-skew-locks
 predicate lock:
-  russian: [предикатная блокировка]
+  russian: [предикатная блокировка, блокировка по диапазону значений индекса]
+  aliases: [index-range lock, next-key locking]
   start: isolation-write-skew-locks
 shared lock:
   aliases: [read lock, readers block writers]
@@ -129,12 +137,14 @@ deadlock:
   russian: [взаимная блокировка, взаимоблокировка, дедлок]
   start: isolation-write-skew-locks
 long-running read:
-  aliases: [long-running query, analytic query, report, long transaction]
-  russian: [долгое чтение, аналитический запрос, отчёт, долгая транзакция]
+  aliases: [long-running query, analytic query, long transaction]
+  russian: [долгое чтение, аналитический запрос, долгая транзакция]
+  related: [report, отчёт]
   start: report-skewed
 data warehouse:
-  aliases: [data warehousing, DWH, OLAP, OLTP versus OLAP, Transaction Processing or Analytics, ETL]
+  aliases: [data warehousing, DWH, OLAP, OLTP versus OLAP, Transaction Processing or Analytics]
   russian: [хранилище данных, склад данных]
+  related: [ETL]
   start: report-on-a-copy
 two-phase commit:
   aliases:
@@ -177,8 +187,9 @@ heuristic decision:
   russian: [эвристическое решение]
   start: commit-heuristic
 saga:
-  aliases: [saga pattern, saga orchestration, orchestrator, long-lived transaction, microservice transaction]
+  aliases: [saga pattern, saga orchestration, long-lived transaction, microservice transaction]
   russian: [сага, паттерн сага, оркестрация]
+  related: [orchestrator]
   start: saga-ok
 compensating transaction:
   aliases: [compensation, compensating action]
@@ -219,8 +230,9 @@ write-ahead log:
   russian: [журнал упреждающей записи, журнал предзаписи, упреждающая журнализация]
   start: list-log
 atomic rename:
-  aliases: [rename, atomic file replace, temporary file]
+  aliases: [atomic file replace, temporary file]
   russian: [атомарное переименование, атомарная замена файла]
+  related: [rename]
   start: list-new-file
 fsync:
   aliases: [file sync, flush to disk, page cache, fdatasync]
@@ -263,8 +275,9 @@ maximum clock offset:
   russian: [максимальное смещение часов]
   start: uncertainty-clock-too-wrong
 deterministic transactions:
-  aliases: [deterministic database, Calvin, YDB]
+  aliases: [deterministic database]
   russian: [детерминированные транзакции, детерминированная база данных]
+  related: [Calvin, YDB]
   start: order-planned
 global order:
   aliases: [transaction ordering]

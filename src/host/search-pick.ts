@@ -9,3 +9,43 @@ export function createSearchPick<T extends QuickPickItem>(placeholder: string): 
   // VS Code sorts matching labels first. `sortByLabel` turns that off; it is not in the stable typings.
   return Object.assign(window.createQuickPick<T>(), { placeholder, sortByLabel: false });
 }
+
+export interface SearchChoices<T> {
+  /** The items for an empty query. */
+  readonly all: readonly T[];
+  search(query: string): readonly T[];
+}
+
+/** Shows a search pick while its choices load. An item without a value, such as a message, cannot be accepted. */
+export function showSearchPick<T extends QuickPickItem, V>(
+  placeholder: string,
+  choices: Promise<SearchChoices<T>>,
+  valueOf: (item: T) => V | undefined,
+): Promise<V | undefined> {
+  const pick = createSearchPick<T>(placeholder);
+  return new Promise((resolve, reject) => {
+    let isHidden = false;
+    pick.onDidAccept(() => {
+      const value = pick.activeItems[0] && valueOf(pick.activeItems[0]);
+      if (value === undefined) return;
+      resolve(value);
+      pick.hide();
+    });
+    pick.onDidHide(() => {
+      isHidden = true;
+      resolve(undefined);
+      pick.dispose();
+    });
+    pick.busy = true;
+    pick.show();
+    choices.then(({ all, search }) => {
+      if (isHidden) return;
+      const list = (): void => {
+        pick.items = pick.value.trim() === '' ? all : search(pick.value);
+      };
+      pick.onDidChangeValue(list);
+      list();
+      pick.busy = false;
+    }, reject);
+  });
+}

@@ -3,8 +3,10 @@ import { parse } from 'yaml';
 
 export interface Topic {
   readonly term: string;
-  /** Abbreviations, synonyms and product names, followed by Russian equivalents. */
+  /** Abbreviations and synonyms, followed by Russian equivalents and the related words. */
   readonly aliases: readonly string[];
+  /** Product names and general words. The search finds the topic by them, but they are no link in study notes. */
+  readonly related: readonly string[];
   /** Id of the scenario that a search for this topic finds first. */
   readonly start?: string;
 }
@@ -12,6 +14,7 @@ export interface Topic {
 interface TopicEntry {
   readonly aliases?: readonly string[];
   readonly russian?: readonly string[];
+  readonly related?: readonly string[];
   readonly start?: string;
 }
 
@@ -21,11 +24,10 @@ export function readTopics(texts: readonly string[]): Topic[] {
   for (const text of texts) {
     for (const [term, entry] of Object.entries(parse(text) as { readonly [term: string]: TopicEntry | null })) {
       const known = topics.get(term);
-      const aliases = [
-        ...new Set([...(known?.aliases ?? []), ...(entry?.aliases ?? []), ...(entry?.russian ?? [])].map(String)),
-      ];
+      const related = union(known?.related, entry?.related);
+      const aliases = union(known?.aliases, entry?.aliases, entry?.russian, related);
       const start = known?.start ?? entry?.start;
-      topics.set(term, { term, aliases, ...(start === undefined ? {} : { start }) });
+      topics.set(term, { term, aliases, related, ...(start === undefined ? {} : { start }) });
     }
   }
   return [...topics.values()];
@@ -35,4 +37,8 @@ export function readTopics(texts: readonly string[]): Topic[] {
 export function withAliases(terms: readonly string[], topics: readonly Topic[]): string[] {
   const aliases = terms.flatMap((term) => topics.find((topic) => topic.term === term)?.aliases ?? []);
   return [...new Set([...terms, ...aliases])];
+}
+
+function union(...lists: readonly (readonly string[] | undefined)[]): string[] {
+  return [...new Set(lists.flatMap((list) => list ?? []).map(String))];
 }

@@ -11,6 +11,8 @@ export interface Puzzle {
   readonly see: string;
   /** Terms and phrases by which a reader's notes may name the puzzle. */
   readonly topics: readonly string[];
+  /** Its numbers in a club's list of tasks. In a title, they outrank every topic. */
+  readonly labels?: readonly string[];
   /** From the most general hint to the most specific. */
   readonly hints: readonly [string, string, string];
   /** The roles that an answer may replace. */
@@ -39,7 +41,8 @@ const DEFINITIONS: readonly Definition[] = [
     chapter: 'ch7',
     covers: ['T1'],
     see: 'ch7/files-and-crashes',
-    topics: ['Task A', 'Puzzle A', 'Задача A', 'Задача 1', 'atomic operation', 'atomicity', 'атомарность'],
+    labels: ['Task A', 'Puzzle A', 'Задача A', 'Задача 1'],
+    topics: ['atomic operation', 'atomicity', 'атомарность'],
     hints: [
       'Two writes are never atomic together. Which single disk operation can switch from the old list to the new list?',
       'Write the whole new list to another file, and rename that file. Its lines must be durable before the rename.',
@@ -55,7 +58,8 @@ const DEFINITIONS: readonly Definition[] = [
     chapter: 'ch7',
     covers: ['T2'],
     see: 'ch7/transfer',
-    topics: ['Task B', 'Puzzle B', 'Задача B', 'Задача 2', 'write intent', 'commit point'],
+    labels: ['Task B', 'Puzzle B', 'Задача B', 'Задача 2'],
+    topics: ['write intent', 'commit point'],
     hints: [
       'Only a write to one key is atomic. Which single write can be the commit point of the whole transfer?',
       'Store the pending change in each account, with the key of a transaction record. A teller that finds ' +
@@ -74,7 +78,8 @@ const DEFINITIONS: readonly Definition[] = [
     chapter: 'ch7',
     covers: ['T3'],
     see: 'ch7/files-and-crashes',
-    topics: ['Task C', 'Puzzle C', 'Задача C', 'Задача 3', 'exactly-once processing', 'idempotent recovery'],
+    labels: ['Task C', 'Puzzle C', 'Задача C', 'Задача 3'],
+    topics: ['exactly-once processing', 'idempotent recovery'],
     hints: [
       'After the original is removed, the copy is the only data. What must be durable before that?',
       'Sync the lines of the copy before the rename, and sync the folder `output` before you remove the original.',

@@ -201,7 +201,7 @@ describe('scenarios', { tags: 'slow' }, () => {
     expect(await faultline('scenarios', '--search', 'xyzzy')).toEqual({
       status: 0,
       out: '',
-      err: 'No scenario matches "xyzzy".\n',
+      err: 'No scenario shows “xyzzy”.\n',
     });
   });
 });

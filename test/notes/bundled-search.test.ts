@@ -1,12 +1,11 @@
 /** The book's terms find the bundled scenarios that show them. */
 import { expect, test } from 'vitest';
-import { scenarioEntries } from '../../src/notes/search/scenarios';
-import { createSearch } from '../../src/notes/search/search-index';
+import { createScenarioSearch } from '../../src/notes/search/scenarios';
 import { bundledGallery } from '../bundled';
 
 const gallery = bundledGallery();
-const search = createSearch(scenarioEntries(gallery));
-const idsFor = (query: string): string[] => search(query).map(({ item }) => item.id);
+const search = createScenarioSearch(gallery);
+const idsFor = (query: string): string[] => search(query).map(({ id }) => id);
 
 test.each([
   ['read-after-write', /^own-write-vanishes/],
@@ -29,6 +28,11 @@ test.each([
   ['replication lag', /^(eventually-consistent|own-write)/],
   ['idempotency', /^reply-lost/],
   ['linearizability', /^(lock-|user-name|register-|cap-)/],
+  ['линеаризуемость', /^cap-answer$/],
+  ['глава 8', /^reply-lost$/],
+  ['lease', /^lease-pause$/],
+  ['Riak', /^quorum-/],
+  ['why is alice charged twice', /^reply-/],
   ['GC pause', /^lease-pause$/],
   ['шардирование', /^shard-/],
   ['failover', /^(leader-fails|failover-)/],
@@ -38,6 +42,13 @@ test.each([
 ])('“%s” finds %s first', (query, id) => {
   expect(idsFor(query)[0]).toMatch(id);
 });
+
+test.each(['secondary index', 'LSM', 'вторичные индексы', 'chapter 3', 'graph database', 'column storage'])(
+  '“%s” finds nothing',
+  (query) => {
+    expect(idsFor(query)).toEqual([]);
+  },
+);
 
 test('a term with two meanings finds both', () => {
   expect(idsFor('fencing').slice(0, 6)).toEqual(expect.arrayContaining(['split-brain-fenced', 'lease-pause-fenced']));

@@ -1,7 +1,7 @@
 faultline: 1
 title: "CAP, availability first: a partition causes a stale read"
 about: Each replica responds with its local value, and a network partition isolates the replica on the right. alice writes “closed” on the left, but bob then reads no value on the right.
-topics: [CAP theorem, AP system, network partition, stale read]
+topics: [CAP theorem, AP system, network partition, stale read, linearizability]
 model: cut-register
 covers: [F2]
 params: { mode: answer, gossip: 1.6s }

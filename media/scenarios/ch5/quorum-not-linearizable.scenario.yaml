@@ -1,7 +1,7 @@
 faultline: 1
 title: "Quorum: w + r > n does not make reads linearizable"
 about: alice’s write has reached one of three replicas, and bob reads twice with r = 2. His first read returns the new value, and his second read returns no value.
-topics: [quorum reads and writes, leaderless replication]
+topics: [limitations of quorums, linearizability, quorum reads and writes, leaderless replication]
 model: quorum-store
 covers: [R14]
 params: { n: 3, r: 2, w: 2, repair: false }

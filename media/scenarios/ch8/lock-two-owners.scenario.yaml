@@ -2,7 +2,7 @@
 faultline: 1
 title: "Check-then-act: two nodes grant the same lock"
 about: Each node checks only its own table before it grants a lock. alice and bob request the lock at different nodes 4 ms apart, and both get it.
-topics: [check-then-act, distributed lock]
+topics: [check-then-act, distributed lock, linearizability]
 model: only-one
 covers: [U17]
 params: { decide: own-belief }

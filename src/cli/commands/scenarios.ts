@@ -1,6 +1,5 @@
 /** `faultline scenarios`: lists or searches the bundled scenarios. */
-import { scenarioEntries } from '../../notes/search/scenarios';
-import { createSearch } from '../../notes/search/search-index';
+import { createScenarioSearch, noScenarioText } from '../../notes/search/scenarios';
 import { withAliases } from '../../notes/topics';
 import { gallery } from '../bundled';
 import { JSON_OPTION, NO_FILES } from '../command';
@@ -20,12 +19,12 @@ export const scenarios: Command = {
   async run(args, io) {
     const index = gallery();
     const query = args.value('search')?.trim() ?? '';
-    const list = query === '' ? index.scenarios : createSearch(scenarioEntries(index))(query).map(({ item }) => item);
+    const list = query === '' ? index.scenarios : createScenarioSearch(index)(query);
     if (args.has('json')) {
       const expanded = list.map((scenario) => ({ ...scenario, topics: withAliases(scenario.topics, index.topics) }));
       await io.out(`${JSON.stringify(expanded, null, 2)}\n`);
     } else if (list.length === 0) {
-      printDiagnostic(io, `No scenario matches "${query}".`);
+      printDiagnostic(io, noScenarioText(query));
     } else {
       const rows = list.map(({ id, chapter, model, title, topics }) => [id, chapter, model, title, topics.join(', ')]);
       await io.out(table([['id', 'chapter', 'model', 'title', 'topics'], ...rows]));

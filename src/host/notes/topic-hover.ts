@@ -1,15 +1,13 @@
 /** The hover on a line of study notes that names a topic: its puzzle, its best scenario with a picture, and a few more. */
 import { ColorThemeKind, Hover, MarkdownString, Range, window } from 'vscode';
 import type { TextDocument } from 'vscode';
+import { topicLinksOf } from './topic-links';
+import { PUZZLES } from '../../puzzles/catalogue';
 import type { GalleryScenario } from '../../notes/gallery';
 import { markdownText } from '../../notes/markdown-text';
-import { studyLineAt } from '../../notes/own/study-lines';
-import { createTopicMatcher } from '../../notes/own/topic-matcher';
-import type { TopicMatcher } from '../../notes/own/topic-matcher';
 import type { InsertDiagramArgs } from '../export/insert-diagram';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
-import { puzzleForLine } from '../puzzles/puzzle-topics';
 
 const OPEN = 'faultline.openDiagram';
 const INSERT = 'faultline.insertDiagram';
@@ -19,13 +17,9 @@ const PICTURE_HEIGHT_PX = 170;
 /** VS Code truncates a hover at 100,000 characters. */
 const MAX_PICTURE_CHARS = 95_000;
 
-let matcher: TopicMatcher | undefined;
-
 export async function topicHover(host: Host, document: TextDocument, line: number): Promise<Hover | undefined> {
-  const studyLine = studyLineAt(document.getText().split(/\r?\n/), line);
-  if (studyLine === undefined) return undefined;
-  matcher ??= createTopicMatcher(await host.gallery());
-  const [best, ...further] = matcher(studyLine);
+  const link = (await topicLinksOf(host, document)).at(line);
+  const [best, ...further] = link?.scenarios ?? [];
   const { firstNonWhitespaceCharacterIndex: start, range } = document.lineAt(line);
   const hoverOf = (texts: readonly string[]): Hover | undefined => {
     const contents = texts
@@ -35,7 +29,7 @@ export async function topicHover(host: Host, document: TextDocument, line: numbe
       );
     return contents.length === 0 ? undefined : new Hover(contents, new Range(line, start, line, range.end.character));
   };
-  const puzzle = puzzleForLine(studyLine);
+  const puzzle = PUZZLES.find(({ id }) => id === link?.puzzle);
   const solve = puzzle ? `**Puzzle: ${markdownText(puzzle.title)}** — ${commandLink('Solve', SOLVE, puzzle.id)}` : '';
   if (best === undefined) return hoverOf([solve]);
   const actions = (scenario: GalleryScenario): string => {

@@ -3,11 +3,12 @@ import { QuickPickItemKind, workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { chaptersOf } from '../../notes/chapters';
 import type { Gallery, GalleryScenario } from '../../notes/gallery';
-import type { Search, SearchEntry } from '../../notes/search/search-index';
+import type { SearchEntry } from '../../notes/search/search-index';
 import { uriOf } from '../gallery';
 import type { ListedFile } from '../gallery-view';
 import type { Host } from '../host';
-import { createSearchPick } from '../search-pick';
+import { showSearchPick } from '../search-pick';
+import type { SearchChoices } from '../search-pick';
 import { titleOf, workspaceFiles } from '../workspace-view';
 
 type ListedKinds = 'scenarios' | 'scenarios and traces';
@@ -15,53 +16,28 @@ type Choice = QuickPickItem & { readonly file?: ListedFile };
 
 /** Resolves to undefined if the user cancels. */
 export function pickScenario(host: Host, kinds: ListedKinds = 'scenarios and traces'): Promise<ListedFile | undefined> {
-  const pick = createSearchPick<Choice>('Search scenarios by topic or title, such as “write skew” or “2PC”');
-  return new Promise((resolve, reject) => {
-    let isHidden = false;
-    pick.onDidAccept(() => {
-      const file = pick.activeItems[0]?.file;
-      if (file === undefined) return;
-      resolve(file);
-      pick.hide();
-    });
-    pick.onDidHide(() => {
-      isHidden = true;
-      resolve(undefined);
-      pick.dispose();
-    });
-    pick.busy = true;
-    pick.show();
-    loadChoices(host, kinds).then(({ all, search }) => {
-      if (isHidden) return;
-      const list = (): void => {
-        pick.items = pick.value.trim() === '' ? all : search(pick.value).map(({ item }) => item);
-      };
-      pick.onDidChangeValue(list);
-      list();
-      pick.busy = false;
-    }, reject);
-  });
+  const placeholder = 'Search scenarios by topic or title, such as “write skew” or “2PC”';
+  return showSearchPick(placeholder, loadChoices(host, kinds), ({ file }) => file);
 }
 
-async function loadChoices(
-  host: Host,
-  kinds: ListedKinds,
-): Promise<{ readonly all: readonly Choice[]; readonly search: Search<Choice> }> {
-  const [files, gallery, { createSearch }, { scenarioEntries }] = await Promise.all([
+async function loadChoices(host: Host, kinds: ListedKinds): Promise<SearchChoices<Choice>> {
+  const [files, gallery, { createScenarioSearch, noScenarioText }] = await Promise.all([
     workspaceFiles().then((all) => all.filter(({ kind }) => kind === 'scenario' || kinds !== 'scenarios')),
     host.gallery(),
-    import('../../notes/search/search-index'),
     import('../../notes/search/scenarios'),
   ]);
   const own = await Promise.all(files.map(workspaceEntry));
-  const bundled = scenarioEntries(gallery).map((entry) => ({ ...entry, item: bundledChoice(entry.item) }));
+  const search = createScenarioSearch(gallery, own);
   return {
     all: [
       ...(own.length > 0 ? [separator('In this workspace')] : []),
       ...own.map(({ item }) => item),
       ...byChapter(gallery),
     ],
-    search: createSearch([...own, ...bundled]),
+    search(query) {
+      const found = search(query).map((item) => ('label' in item ? item : bundledChoice(item)));
+      return found.length > 0 ? found : [{ label: noScenarioText(query), alwaysShow: true }];
+    },
   };
 }
 

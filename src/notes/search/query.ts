@@ -10,10 +10,9 @@ export interface QueryWord {
 }
 
 const MAX_QUERY_WORDS = 16;
-const MAX_LINE_WORDS = 80;
 const MAX_WORD_CHARS = 40;
 /** Minimum length of a word that is corrected; shorter words are one edit away from too many others. */
-const MIN_CORRECTED_CHARS = 3;
+const MIN_CORRECTED_CHARS = 4;
 const GUESS_CONFIDENCE = 0.7;
 
 export class Lexicon {
@@ -41,13 +40,6 @@ export class Lexicon {
     words.slice(1).forEach((word, i) => this.compounds.set(words[i]! + word, [words[i]!, word]));
     if (words.length > 2) this.compounds.set(words.join(''), words);
     return keywordsOf(name).map((word) => this.add(word));
-  }
-
-  /** Interprets a line of finished text. Unlike a query, its last word is not completed. */
-  parseLine(line: string): (QueryWord & { readonly word: string })[] {
-    return this.regroup(splitWords(line).slice(0, MAX_LINE_WORDS))
-      .filter((word) => !isStopWord(word) && word.length <= MAX_WORD_CHARS)
-      .map((word) => ({ ...this.interpret(word, false), word }));
   }
 
   parse(query: string): QueryWord[] {
@@ -87,7 +79,7 @@ export class Lexicon {
 
   /** Stems are compared too, so that a Russian word may have both a typo and another ending. */
   private isTypoOf(word: string, wordStem: string, other: string): boolean {
-    if (word.length < MIN_CORRECTED_CHARS || other.length < MIN_CORRECTED_CHARS) return false;
+    if (Math.max(word.length, other.length) < MIN_CORRECTED_CHARS) return false;
     const otherStem = this.stems.get(other) ?? other;
     return isOneEditApart(word, other) || (otherStem.length > 4 && isOneEditApart(wordStem, otherStem));
   }

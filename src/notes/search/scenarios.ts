@@ -1,4 +1,8 @@
-/** Search entries for the bundled scenarios: their topics, titles, ids, protocols, sections and glossary terms. */
+/** The search for scenarios, by their topics, titles, ids, protocols, sections and glossary terms. */
+import { chaptersNumberedIn } from '../matching/book-chapters';
+import { queryLine } from '../matching/study-lines';
+import { createTopicMatcher } from '../matching/topic-matcher';
+import { createSearch } from './search-index';
 import { chaptersOf } from '../chapters';
 import type { Gallery, GalleryScenario } from '../gallery';
 import { ROWS } from '../rows';
@@ -18,8 +22,33 @@ const WEIGHTS = {
 /** The part of a weight that prefers a scenario that comes earlier in the notes. */
 const ORDER_WEIGHT = 0.05;
 
+/**
+ * Returns a search over the bundled scenarios and further entries, best first. The topic matcher reads the query first,
+ * so a chapter gives its path, and a topic that no scenario shows gives no bundled scenario.
+ */
+export function createScenarioSearch<T = never>(
+  gallery: Gallery,
+  further: readonly SearchEntry<T>[] = [],
+): (query: string) => (GalleryScenario | T)[] {
+  const search = createSearch<GalleryScenario | T>([...further, ...scenarioEntries(gallery)], { isStrict: true });
+  const match = createTopicMatcher(gallery);
+  const furtherItems = new Set<unknown>(further.map(({ item }) => item));
+  return (query) => {
+    const found = search(query).map(({ item }) => item);
+    const link = match(queryLine(query));
+    const isChapter = chaptersNumberedIn(query).length > 0;
+    if (link?.kind !== 'notShown' && !isChapter) return found;
+    return [...found.filter((item) => furtherItems.has(item)), ...(link?.scenarios ?? [])];
+  };
+}
+
+/** The message for a search without results. */
+export function noScenarioText(query: string): string {
+  return `No scenario shows “${query.trim()}”.`;
+}
+
 /** Returns an entry for each bundled scenario, in the order of the notes. */
-export function scenarioEntries(gallery: Gallery): SearchEntry<GalleryScenario>[] {
+function scenarioEntries(gallery: Gallery): SearchEntry<GalleryScenario>[] {
   const ordered = chaptersOf(gallery).flatMap(({ pages, rest }) => [
     ...pages.flatMap(({ scenarios }) => scenarios),
     ...rest,

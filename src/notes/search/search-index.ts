@@ -47,8 +47,11 @@ const GENERIC_FACTOR = 0.2;
 /** Hits below this share of the best score are dropped. */
 const MIN_RELATIVE_SCORE = 0.1;
 
-/** Indexes the entries and returns a search over them, best first. */
-export function createSearch<T>(entries: readonly SearchEntry<T>[]): Search<T> {
+/**
+ * Indexes the entries and returns a search over them, best first. With `isStrict`, an entry must have a whole name that
+ * is in the query, or most of the query's words.
+ */
+export function createSearch<T>(entries: readonly SearchEntry<T>[], { isStrict = false } = {}): Search<T> {
   const lexicon = new Lexicon();
   const names = entries.map((entry) =>
     entry.names.map(({ name, weight }) => ({ stems: lexicon.addName(name), weight })),
@@ -75,17 +78,22 @@ export function createSearch<T>(entries: readonly SearchEntry<T>[]): Search<T> {
     const words = lexicon.parse(query);
     const hits = index
       .search(words.flatMap(({ stems }) => stems).join(' '))
-      .map(({ id, match, terms, score }) => ({
-        id: id as number,
-        terms,
-        bm25: score,
-        score: wordScore(words, match) + nameScore(words, names[id as number]!),
-      }))
+      .flatMap(({ id, match, terms, score: bm25 }) => {
+        const byName = nameScore(words, names[id as number]!);
+        if (isStrict && byName === 0 && !hasMostWords(words, match)) return [];
+        return [{ id: id as number, terms, bm25, score: wordScore(words, match) + byName }];
+      })
       .sort((a, b) => b.score - a.score || b.bm25 - a.bm25 || a.id - b.id);
     return hits
       .filter(({ score }) => score >= hits[0]!.score * MIN_RELATIVE_SCORE)
       .map(({ id, terms }) => ({ item: entries[id]!.item, stems: terms }));
   };
+}
+
+function hasMostWords(words: readonly QueryWord[], fieldsByStem: object): boolean {
+  const specific = words.filter(({ stems }) => !stems.some((each) => GENERIC_STEMS.has(each)));
+  const found = specific.filter(({ stems }) => stems.some((each) => Object.hasOwn(fieldsByStem, each)));
+  return specific.length === 0 || found.length * 2 > specific.length;
 }
 
 /** Sums the score of each query word. `fieldsByStem` lists the fields of the entry that contain a stem. */

@@ -1,0 +1,126 @@
+/** Reads the lines of a user's study notes: which of them may name a topic, and under which headings and bullets. */
+import { chaptersNamedIn, chaptersNumberedIn, chaptersOfPath } from './book-chapters';
+
+export interface StudyLine {
+  /** The line, with spaces in place of its markers, tags and link targets. Columns and bold markers are kept. */
+  readonly text: string;
+  readonly isHeading: boolean;
+  /** The texts of the enclosing bullets, plan lines and headings, innermost first. */
+  readonly parents: readonly string[];
+  /** The chapters that the line belongs to. Empty if they are unknown. */
+  readonly chapters: readonly number[];
+  /** Whether the line is the heading of these chapters. */
+  readonly isChapterHeading: boolean;
+}
+
+export interface StudyOutline {
+  /** The zero-based lines of the headings. */
+  readonly headings: readonly number[];
+  /** Returns undefined for code, for an empty line, and for a line that only organizes the group's meetings. */
+  lineAt(line: number): StudyLine | undefined;
+}
+
+const MAX_LINES = 50_000;
+const MAX_LINE_CHARS = 1_000;
+const MAX_PARENTS = 12;
+const PARAGRAPH_DEPTH = 7;
+
+const ORGANIZATIONAL_HEADING =
+  /организаци\p{L}*(?:\s+(?:вопрос|момент)\p{L}*)?\W*$|оргвопрос|что дальше|содержание|оглавление|расписание|участники|объявлени|\b(?:contents|table of content|organi[sz]ation(?:al)?|logistics|housekeeping|admin|schedule|attendees|announcements|action items|next (?:steps|meeting|time)|what.s next|to-?do)\b/iu;
+const ORGANIZATIONAL_LINE =
+  /встреч|созвон|собираемся|ведущий:|\b(?:meet(?:ings?|up)|zoom|facilitator|volunteer\w*|snacks|pizza)\b/iu;
+const MARKERS = /^[\s>]*((?:(?:[-+*]|\d{1,3}[.)])\s+)*)(?:\[[ xX]\]\s+)?(#{1,6}\s+)?/;
+const UNDERLINE = /^ {0,3}(?:={2,}|-{2,})\s*$/;
+const FENCE = /^\s*(?:`{3}|~{3})/;
+const NOT_TEXT = /!\[[^\]]*\]\([^)]*\)|\]\([^)]*\)|<\/?[a-z][^>]*>|<!--.*/g;
+
+/** Finds the structure in one pass, without a Markdown parser, because it runs on every edit. */
+export function studyOutline(markdown: string, path = ''): StudyOutline {
+  const lines = markdown.split(/\r\n|[\r\n]/, MAX_LINES);
+  // A depth of 0 marks code and empty lines.
+  const depths = new Int32Array(lines.length);
+  const parentOf = new Int32Array(lines.length);
+  const headings: number[] = [];
+  const enclosing: number[] = [];
+  let isInCode = false;
+  lines.forEach((line, i) => {
+    const isFence = FENCE.test(line);
+    if (isFence) isInCode = !isInCode;
+    const depth = (depths[i] = isFence || isInCode ? 0 : depthOf(line, lines[i + 1]));
+    if (depth === 0) return;
+    while (enclosing.length > 0 && depths[enclosing.at(-1)!]! >= depth) enclosing.pop();
+    parentOf[i] = enclosing.at(-1) ?? -1;
+    enclosing.push(i);
+    if (depth < PARAGRAPH_DEPTH) headings.push(i);
+  });
+  const fileChapters = chaptersOfPath(path);
+  const read = new Map<number, StudyLine>();
+  return {
+    headings,
+    lineAt(at) {
+      const line = (depths[at] ?? 0) === 0 ? undefined : readLine(at, MAX_PARENTS);
+      return line === undefined || isOrganizational(line) ? undefined : line;
+    },
+  };
+
+  function readLine(at: number, maxParents: number): StudyLine {
+    const known = read.get(at);
+    if (known !== undefined) return known;
+    const parent = parentOf[at]! < 0 || maxParents === 0 ? undefined : readLine(parentOf[at]!, maxParents - 1);
+    const text = plainText(lines[at]!.slice(0, MAX_LINE_CHARS));
+    const isHeading = depths[at]! < PARAGRAPH_DEPTH;
+    const inherited = parent?.chapters ?? fileChapters;
+    const own = isHeading ? chaptersOfHeading(text, inherited) : [];
+    const line: StudyLine = {
+      text,
+      isHeading,
+      parents: parent === undefined ? [] : [parent.text, ...parent.parents],
+      chapters: own.length > 0 ? own : inherited,
+      isChapterHeading: own.length > 0,
+    };
+    read.set(at, line);
+    return line;
+  }
+}
+
+/** Reads a search query as a heading on its own. */
+export function queryLine(query: string): StudyLine {
+  const text = query.slice(0, MAX_LINE_CHARS);
+  const chapters = chaptersNamedIn(text);
+  return { text, isHeading: true, parents: [], chapters, isChapterHeading: chapters.length > 0 };
+}
+
+/** Inside a chapter, a heading such as “Partitioning” names a section. Only a number starts another chapter there. */
+function chaptersOfHeading(text: string, enclosing: readonly number[]): readonly number[] {
+  const named = chaptersNamedIn(text);
+  const isSection = enclosing.length > 0 && !enclosing.includes(named[0]!) && chaptersNumberedIn(text).length === 0;
+  return isSection ? [] : named;
+}
+
+function isOrganizational({ text, isHeading, parents }: StudyLine): boolean {
+  if (isHeading) return ORGANIZATIONAL_HEADING.test(text);
+  return (ORGANIZATIONAL_LINE.test(text) && text.length < 120) || ORGANIZATIONAL_HEADING.test(parents[0] ?? '');
+}
+
+/** Orders the kinds of line: headings by level, then paragraphs, then bullets by indentation. */
+function depthOf(line: string, next = ''): number {
+  const [markers, bullets, hashes] = MARKERS.exec(line)!;
+  if (markers.length === line.length || line.length > MAX_LINE_CHARS * 10 || UNDERLINE.test(line)) return 0;
+  if (hashes !== undefined) return hashes.trimEnd().length;
+  if (markers === '' && UNDERLINE.test(next)) return next.includes('=') ? 1 : 2;
+  return PARAGRAPH_DEPTH + (bullets === '' ? 0 : 1) + line.length - line.trimStart().length;
+}
+
+/** Keeps the text of a link, and the first and last name in a bare URL, which often give the topic. */
+function plainText(line: string): string {
+  const blank = (text: string): string => ' '.repeat(text.length);
+  return line
+    .replace(MARKERS, blank)
+    .replace(NOT_TEXT, blank)
+    .replace(/https?:\/\/\S+/g, (url) => {
+      const [, scheme = '', host = ''] = /^(\w+:\/\/)(\w*)/.exec(url)!;
+      const last = /(?<=[^/][/#])[\w-]+(?=(?:\.html?)?\/?$)/.exec(url);
+      const head = `${blank(scheme)}${host}`;
+      return (last === null ? head : head.padEnd(last.index) + last[0]).padEnd(url.length);
+    });
+}

@@ -1,0 +1,159 @@
+/**
+ * Matches a line of study notes, or a query, to bundled scenarios and puzzles.
+ *
+ * 1. A link needs a whole name of a topic (names.ts, occurrences.ts), in a place where that name is evidence
+ *    (name-scope.ts).
+ * 2. A phrase beats a word, and the subject of the line beats the rest of it.
+ * 3. The line beats its heading, which can only complete a name.
+ * 4. The enclosing chapter breaks ties.
+ */
+import type { Gallery, GalleryScenario } from '../gallery';
+import { pathOf } from '../paths';
+import { pathFoldersOf, topicFoldersOf } from './book-chapters';
+import { SOURCE_WEIGHTS, indexNames } from './names';
+import type { Name, NamedPuzzle } from './names';
+import { correctedStem, isWholeTitle, occurrencesOf } from './occurrences';
+import type { LineWords, Occurrence } from './occurrences';
+import type { StudyLine } from './study-lines';
+import { subjectsOf, tokensOf } from './tokens';
+import type { Token } from './tokens';
+
+export interface TopicLink {
+  /** `notShown` is a topic of the book that no scenario shows. */
+  readonly kind: 'topic' | 'chapter' | 'notShown';
+  /** The columns of the matched term. */
+  readonly start: number;
+  readonly end: number;
+  /** Best first. */
+  readonly scenarios: readonly GalleryScenario[];
+  /** The id of the puzzle on this topic. */
+  readonly puzzle?: string | undefined;
+}
+
+export type TopicMatcher = (line: StudyLine) => TopicLink | undefined;
+
+interface Match extends Occurrence {
+  readonly name: Name;
+  readonly score: number;
+}
+
+const SCORES = {
+  borrowedWord: -0.2,
+  typo: -0.5,
+  inSubject: 0.4,
+  wholeTitle: 0.4,
+  inChapter: 0.3,
+  perDistance: -0.001,
+  perColumn: -0.0001,
+} as const;
+/** The number of enclosing lines that can complete a name. */
+export const CONTEXT_LINES = 2;
+const MIN_CORRECTED_CHARS = 8;
+const MAX_SCENARIOS = 12;
+
+export function createTopicMatcher(gallery: Gallery, puzzles: readonly NamedPuzzle[] = []): TopicMatcher {
+  const names = indexNames(gallery, puzzles);
+  return (line) => {
+    const folders = line.chapters.length === 0 ? undefined : topicFoldersOf(line.chapters);
+    const tokens = tokensOf(line.text);
+    const matches = [...matchesIn(line, tokens, folders), ...withTypos(line, tokens, folders)];
+    matches.sort((a, b) => b.score - a.score);
+    return line.isChapterHeading ? chapterLink(line, matches) : topicLink(matches, folders);
+  };
+
+  /** `folders` is undefined if the line's chapter is unknown. */
+  function matchesIn(line: StudyLine, tokens: readonly Token[], folders: readonly string[] | undefined): Match[] {
+    const subjects = subjectsOf(line.text, tokens, line.isHeading);
+    const parents = subjects.length === 0 ? [] : line.parents.slice(0, CONTEXT_LINES).flatMap(titleWordsOf);
+    const words = { tokens, subjects, parents };
+    return [...new Set(tokens.flatMap(({ stem }) => names.get(stem) ?? []))].flatMap((name) =>
+      occurrencesOf(name, words).flatMap((found) => matchOf(name, found, words, folders) ?? []),
+    );
+  }
+
+  /** Corrects the words of a title. A typo counts only in a phrase or in a long word. */
+  function withTypos(line: StudyLine, tokens: readonly Token[], folders: readonly string[] | undefined): Match[] {
+    if (subjectsOf(line.text, tokens, line.isHeading)[0]?.tokens.length !== tokens.length) return [];
+    const corrected = tokens.map((token) => {
+      const stem = token.isStopWord || names.has(token.stem) ? undefined : correctedStem(token, names.keys());
+      return stem === undefined ? token : { ...token, stem };
+    });
+    const isTypo = (word: Token): boolean => !tokens.includes(word);
+    if (!corrected.some(isTypo)) return [];
+    return matchesIn(line, corrected, folders)
+      .filter(
+        ({ words }) => words.some(isTypo) && (!words.every(isTypo) || words[0]!.stem.length >= MIN_CORRECTED_CHARS),
+      )
+      .map((match) => ({ ...match, score: match.score + SCORES.typo }));
+  }
+
+  /** The title of a chapter is too general to select a scenario, but a phrase after its number is not. */
+  function chapterLink({ text, chapters }: StudyLine, matches: readonly Match[]): TopicLink | undefined {
+    const folders = pathFoldersOf(chapters);
+    const path = folders.flatMap((folder) => pathOf(gallery, folder));
+    if (path.length === 0) return undefined;
+    const phrase = chapters.length > 1 ? undefined : matches.find(({ words }) => words.length > 1);
+    const specific = phrase?.name.scenarios.find((each) => path.includes(each));
+    const scenarios = [...new Set([...(specific === undefined ? [] : [specific]), ...path])];
+    return { kind: 'chapter', start: text.length - text.trimStart().length, end: text.trimEnd().length, scenarios };
+  }
+}
+
+/** Returns the words of an enclosing line if it is a title. A sentence is no context. */
+function titleWordsOf(text: string): readonly Token[] {
+  const subject = subjectsOf(text, tokensOf(text), false)[0];
+  return subject?.isTitle === true ? subject.tokens : [];
+}
+
+function matchOf(
+  name: Name,
+  found: Occurrence,
+  line: LineWords,
+  folders: readonly string[] | undefined,
+): Match | undefined {
+  const { words, isExact, borrowed } = found;
+  const isInChapter = folders?.some((folder) => name.folders.has(folder)) === true;
+  const isInSubject = line.subjects.some(({ tokens }) => tokens.includes(words[0]!));
+  const isTitle = isWholeTitle(words, line);
+  const mayBeInChapter = isInChapter || folders === undefined;
+  const isEvidence = {
+    anywhere: isExact || mayBeInChapter || name.source === 'notShown',
+    chapter: isInChapter || (isInSubject && mayBeInChapter) || (isTitle && isExact && words.length > 1),
+    title: isTitle && mayBeInChapter,
+  }[name.scope];
+  if (!isEvidence) return undefined;
+  const score =
+    words.filter(({ isStopWord }) => !isStopWord).length +
+    SOURCE_WEIGHTS[name.source] +
+    (borrowed === undefined ? 0 : SCORES.borrowedWord + SCORES.perDistance * borrowed.distance) +
+    (isInSubject ? SCORES.inSubject : 0) +
+    (isTitle ? SCORES.wholeTitle : 0) +
+    (isInChapter ? SCORES.inChapter : 0) +
+    SCORES.perColumn * words[0]!.start;
+  return { ...found, name, score };
+}
+
+function topicLink(matches: readonly Match[], folders: readonly string[] | undefined): TopicLink | undefined {
+  const rangeOf = ({ words }: Match) => ({ start: words[0]!.start, end: words.at(-1)!.end });
+  const notShown = matches.find(({ name, borrowed }) => name.source === 'notShown' && borrowed === undefined);
+  if (notShown !== undefined) return { kind: 'notShown', ...rangeOf(notShown), scenarios: [] };
+  const shown = matches.filter(({ name }) => name.scenarios.length > 0);
+  const puzzle = matches.find(({ name, borrowed }) => name.puzzle !== undefined && borrowed === undefined);
+  const best = shown[0] ?? puzzle;
+  if (best === undefined) return undefined;
+  // A name inside a longer one, such as “snapshot isolation” in “serializable snapshot isolation”, is not a topic here.
+  const isPartOfBest = ({ words }: Match): boolean =>
+    words.length < best.words.length && words.every((word) => best.words.includes(word));
+  const scenarios = shown.filter((match) => !isPartOfBest(match)).flatMap(({ name }) => inChapterFirst(name, folders));
+  return {
+    kind: 'topic',
+    ...rangeOf(best),
+    scenarios: [...new Set(scenarios)].slice(0, MAX_SCENARIOS),
+    puzzle: puzzle !== undefined && !isPartOfBest(puzzle) ? puzzle.name.puzzle : undefined,
+  };
+}
+
+function inChapterFirst({ scenarios }: Name, folders: readonly string[] = []): GalleryScenario[] {
+  const isOutside = ({ chapter }: GalleryScenario): number => Number(!folders.includes(chapter));
+  return scenarios.toSorted((a, b) => isOutside(a) - isOutside(b));
+}

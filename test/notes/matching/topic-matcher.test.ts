@@ -1,0 +1,213 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { createLinkReader, sectionsOfLink } from '../../../src/notes/matching/document-links';
+import { SCOPE_EXCEPTIONS } from '../../../src/notes/matching/name-scope';
+import { introducesTheBook, studyKindOf } from '../../../src/notes/matching/study-notes';
+import { ROWS } from '../../../src/notes/rows';
+import { PUZZLES } from '../../../src/puzzles/catalogue';
+import { bundledGallery, root } from '../../bundled';
+
+const gallery = bundledGallery();
+const readLinks = createLinkReader(gallery, PUZZLES);
+const club = readFileSync(join(root, 'test/fixtures/club-notes.md'), 'utf8');
+
+/** Returns the link of the last line with this text, or of the last line. */
+function linkOf(markdown: string, text = '', path = '') {
+  const at = markdown.split('\n').findLastIndex((line) => line.includes(text));
+  expect(at, text).toBeGreaterThanOrEqual(0);
+  return readLinks(markdown, path).at(at);
+}
+
+const offersOf = (markdown: string, text = '', path = ''): string[] =>
+  linkOf(markdown, text, path)?.scenarios.map(({ id }) => id) ?? [];
+
+describe('the notes of a study club', () => {
+  test.each([
+    ['перцентили (p99)', /^fan-out/],
+    ['Теорема CAP', /^cap-/],
+    ['Канареечный релиз', /^canary/],
+    ['SnowflakeServer', /^snowflake/],
+    ['Как масштабировать базу', /^machines/],
+    ['shared nothing vs shared disk', /^machines-shared-(nothing|disk)/],
+    ['синхронная, асинхронная и semi-sync', /^replication-/],
+    ['коммит уже не потеряется', /^commit-(off|local|on)/],
+    ['Упал follower', /^follower-/],
+    ['Отказ лидера, failover', /^leader-fails/],
+    ['Splt brain и STONITH', /^split-brain/],
+    ['Отставание реплик', /^eventually-consistent/],
+    ['read after write', /^own-write-vanishes/],
+    ['монотонное чтение', /^reads-go-back/],
+    ['Consistent Prefix', /^answer-before-question/],
+    ['Несколько лидеров', /^two-centres/],
+    ['Репликация без лидера', /^quorum-/],
+    ['Приложение работает офлайн', /^offline-/],
+    ['Kafka: acks=all, ISR', /^kafka-acks-all/],
+    ['по диапазону ключей', /^shard-range/],
+    ['по хешу', /^shard-hash/],
+    ['горячие ключи', /^shard-hash-hot-key/],
+    ['ребалансировка', /^rebalance/],
+    ['read-your-writes', /^own-write/],
+    ['kafka.apache.org', /^kafka/],
+    ['Задача 1 (атомарность)', /^(list|transfer|photos)-/],
+    ['Уровни изоляции', /^isolation-/],
+    ['грязное чтение', /^isolation-dirty-read/],
+    ['потерянное обновление', /^isolation-lost-update/],
+    ['write-skew', /^isolation-write-skew/],
+    ['Двухфазный коммит', /^commit-(all-yes|in-doubt)/],
+    ['Сага', /^saga-/],
+    ['WAL', /^(sqlite-wal|list-log|list-journal)/],
+    ['The request may be lost', /^(request|reply)-lost/],
+    ['идемпотентный', /^reply-lost/],
+    ['Как выбрать **таймаут**', /^(timeout|declared-dead)/],
+    ['monotonic clock', /monotonic/],
+    ['**LWW**', /^last-write-loses/],
+    ['GC pause', /^lease-pause/],
+    ['fencing token', /^lease-pause-fenced/],
+    ['выборы лидера в Raft', /^raft-election/],
+    ['Византийские генералы', /^generals-/],
+  ])('“%s” offers %s first', (text, id) => {
+    expect(offersOf(club, text)[0]).toMatch(id);
+  });
+
+  test('a heading with two chapters offers the paths of both', () => {
+    expect(offersOf(club, '## CHAPTER 5')).toEqual(expect.arrayContaining(['split-brain', 'rebalance-mod']));
+  });
+
+  test.each([
+    'Организационное',
+    'по четвергам',
+    'Нужен leader',
+    'Заказать пиццу',
+    'Выбрать следующую',
+    'LSM-дерево',
+    '### Plan',
+  ])('“%s” offers nothing', (text) => {
+    expect(offersOf(club, text)).toEqual([]);
+  });
+});
+
+test.each([
+  ['# Chapter 6\n## Partitioning of key-value data\n### Partition by key range', 'shard-range-scan'],
+  ['## Ведущие и ведомые узлы\n### Создание новых ведомых узлов', 'follower-catches-up'],
+  ['## Synchronous vs. asynchronous replication\n### Synchronous replication', 'replication-synchronous'],
+  ['- Выход из строя leader', 'leader-fails'],
+  ['- Выход из строя follower', 'follower-catches-up'],
+  [
+    '- A lock is held to the end (**two-phase**: first take all locks, then release them at commit)',
+    'isolation-write-skew-locks',
+  ],
+  ['- If one part of the network is cut off, that is called a **network partition or netsplit**', 'partition-two-way'],
+  ['- So-called **logical clocks** are counters, and they are a safer way to order events', 'chat-lamport-clocks'],
+  ['- A **long timeout** means a long wait until a node is declared dead', 'timeout-long'],
+  ['# Chapter 8\n- Last write wins', 'last-write-loses'],
+  ['# Chapter 5\n- Quorum', 'quorum-overlaps'],
+  ['# Chapter 8: Transactions', 'list-in-place'],
+  ['# Chapter 9. The Trouble with Distributed Systems', 'reply-lost'],
+  ['# Ch. 8 – second evening', 'reply-lost'],
+  ['Fencing tokens\n---', 'lease-pause-fenced', 'Fencing'],
+  ['### Task A (Atomic operation)', 'list-in-place'],
+  ['### Task C (atomicity of files)', 'photos-output-not-synced'],
+])('%j offers %s first', (markdown, id, text = '') => {
+  expect(offersOf(markdown, text)[0]).toBe(id);
+});
+
+test.each([
+  '- We ran out of time, continue on Friday',
+  '- Read chapter 5 by next week',
+  '```\nsplit brain',
+  '- The same city, San Francisco, is repeated in each document',
+  '- **Riak**: nodes gossip about the cluster',
+  '- Each **transaction** in the log belongs to one partition of the table',
+  '- A garbage collection process in the database removes the rows that were deleted',
+  '- There are two general ways to do this, and we compare both below',
+  '## Logical (row-based) log replication',
+  '## Secondary indexes and partitioning',
+  '# Chapter 2: Data models',
+  '# Chapter 3\n- Tombstones',
+  '# Chapter 7\n## Actual serial execution\n### Partitioning',
+  ...[
+    'Our leaders',
+    'Questions',
+    'Messages',
+    'Term',
+    'How to vote',
+    'Summary',
+    'Chapter 80',
+    'Chapter 8.2',
+    '8',
+    '🍕',
+  ].map((title) => `## ${title}`),
+  `${'#'.repeat(50_000)} Chapter 8\n${'> '.repeat(50_000)}# Chapter 8`,
+])('line %# offers nothing', (markdown) => {
+  expect(offersOf(markdown)).toEqual([]);
+});
+
+test('allows at most two other words inside a name', () => {
+  expect(offersOf('## Hinted asynchronous background handoff')[0]).toBe('hinted-handoff');
+  expect(offersOf('## Hinted use and implementation details handoff')).toEqual([]);
+});
+
+test('takes the chapter from the name of the file', () => {
+  const line = '- The replicas compare versions, and the old one keeps a tombstone for each deleted item';
+  expect([offersOf(line, '', 'notes/05-replication.md')[0], offersOf(line, '', 'notes/ch03.md')[0]]).toEqual([
+    'offline-delete-against-edit',
+    undefined,
+  ]);
+});
+
+test('gives the columns of the term, and its section of the chapter notes', () => {
+  const line = '  - [The storage](https://example.org/a) checks **fencing tokens** on each write';
+  const link = linkOf(line)!;
+  expect(line.slice(link.start, link.end)).toBe('fencing tokens');
+  expect(sectionsOfLink(gallery, link, 'fencing tokens')).toEqual(['ch8/process-pauses#fencing-tokens']);
+});
+
+test.each([
+  ['### Task A (Atomic operation)', 'list'],
+  ['#### Задача 1 (атомарность)', 'list'],
+  ['### Task B* (Isolation)', 'transfer'],
+  ['#### Задача 2* (Isolation)', 'transfer'],
+  ['### Task C (atomic operation on files)', 'photos'],
+  ['### Задачи', undefined],
+  ['# Chapter 5\n### Task A', undefined],
+  ['We compared the prices of several databases, and atomicity came up only at the very end.', undefined],
+  ...PUZZLES.map(({ id, topics }): [string, string] => [`## ${topics[0]}`, id]),
+])('%j leads to the puzzle %s', (markdown, id) => {
+  expect(linkOf(markdown)?.puzzle).toBe(id);
+});
+
+test.each([
+  [
+    'docs/server.md',
+    '# Chapter 2\n\n## Timeout\n\n- The leader sends a request.\n- Set the **timeout** to 5 s.',
+    undefined,
+  ],
+  ['db/manual.md', '## Репликация\n\n- кворум\n- split brain', 'related'],
+  ['club/ch5.md', '## Репликация\n\n- кворум\n- split brain', 'notes'],
+  ['club/notes.md', '# Проблемы распределенных систем\n\n## Ненадежные сети', 'notes'],
+  ['ddia-club/notes.md', '## Timeouts', 'notes'],
+])('recognizes %s', (path, markdown, kind) => {
+  expect(studyKindOf(markdown, path)).toBe(kind);
+});
+
+test('a README makes study notes of its folder only if it starts with the book', () => {
+  const mention = 'We read Designing Data-Intensive Applications.';
+  expect([introducesTheBook(mention), introducesTheBook(`${'A queue. '.repeat(500)}${mention}`)]).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test('every exception of scope is a name in the vocabulary', () => {
+  const names = new Set(gallery.topics.flatMap(({ term, aliases }) => [term, ...aliases]));
+  expect(
+    Object.values(SCOPE_EXCEPTIONS)
+      .flat()
+      .filter((name) => !names.has(name)),
+  ).toEqual([]);
+});
+
+test('every row that a scenario covers has a topic', () => {
+  expect(gallery.scenarios.flatMap(({ covers }) => covers).filter((row) => !Object.hasOwn(ROWS, row))).toEqual([]);
+});
