@@ -8,6 +8,14 @@ export function markdownText(text: string): string {
   );
 }
 
+/** Reverses `markdownText`. */
+export function unescapedText(markdown: string): string {
+  return markdown.replace(
+    /\\([\\`*_{}[\]#|!~])|&(lt|gt|amp);/g,
+    (_, char: string | undefined, entity: string) => char ?? (entity === 'lt' ? '<' : entity === 'gt' ? '>' : '&'),
+  );
+}
+
 /** Percent-encodes each path segment, so that spaces and brackets cannot end the link target. */
 export function linkPath(path: string): string {
   return path

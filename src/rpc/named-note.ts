@@ -31,6 +31,14 @@ export function findNote(notes: readonly Note[], named: NamedNote): number {
   return notes.flatMap((note, index) => (isSameNote(note, named) ? [index] : []))[named.after] ?? -1;
 }
 
+/**
+ * Whether the user wrote a note. A bundled note links to its chapter with `see`, which the note form never writes, so
+ * that tells them apart in a copy of a bundled scenario too.
+ */
+export function isOwnNote(note: Note & { readonly see?: string }, isBundled: boolean): boolean {
+  return note.side === true || (!isBundled && note.see === undefined);
+}
+
 function isSameNote(a: Note, b: Note): boolean {
   return (a.text ?? '') === (b.text ?? '') && a.pin === b.pin && a.side === b.side;
 }

@@ -9,7 +9,7 @@ import { freeName } from '../free-name';
 import type { FileViews } from '../view/file-views';
 import { isWritable } from '../writable';
 
-/** Copies the file and the files it extends, and opens the copy. Prompts for the folder if there are several. */
+/** Copies the file, the files it extends and the user's notes, and opens the copy. Prompts for the folder if there are several. */
 export async function copyToWorkspace(source: Uri): Promise<Uri | undefined> {
   // Prefer the editor's text, which may be unsaved.
   const text = (await currentText(source)) ?? (await readText(source));
@@ -19,6 +19,7 @@ export async function copyToWorkspace(source: Uri): Promise<Uri | undefined> {
   const target = folder ? await freeUri(folder, nameOf(source)) : await chooseScenarioTarget(nameOf(source));
   if (!target) return undefined;
   await writeVerified(target, folder ? text : await withBase(source, text, Uri.joinPath(target, '..')));
+  await (await import('./copy-side-notes')).copySideNotes(source, target);
   await openDiagram(target, column);
   return target;
 }

@@ -7,12 +7,6 @@ import { latestTextOf, readSide } from './side-notes';
 export async function pinnedSideNotes(uri: Uri, trace: Trace): Promise<PinnedNote[]> {
   const side = await readSide(uri, latestTextOf);
   if (side === undefined) return [];
-  const { pinNote } = await import('../../notes/own/pins');
-  return side.file.notes.map(({ place, heading, text, author, date }) => ({
-    ...pinNote(
-      { ...place, text, ...(author === undefined ? {} : { author }), ...(date === undefined ? {} : { date }) },
-      trace,
-    ),
-    ...(place === undefined ? { was: `under “${heading}”` } : {}),
-  }));
+  const { pinSideNote } = await import('../../notes/own/pins');
+  return side.file.notes.map((note) => pinSideNote(note, trace));
 }

@@ -45,17 +45,21 @@ export function sideFileCandidates(uri: Uri): readonly Uri[] {
 
 /**
  * Returns the run's side file with its current text, including unsaved edits, or undefined. Skips a file that belongs
- * to another run of the same name.
+ * to another run of the same name, except that the copy of a bundled scenario shares the notes on the original.
  */
 export async function findSide(
   run: Uri,
   read = textOf,
 ): Promise<{ readonly uri: Uri; readonly text: string } | undefined> {
+  let shared: { readonly uri: Uri; readonly text: string } | undefined;
   for (const uri of sideFileCandidates(run)) {
     const text = await read(uri);
-    if (text !== undefined && (await belongsTo(uri, text, run))) return { uri, text };
+    if (text === undefined) continue;
+    if (await belongsTo(uri, text, run)) return { uri, text };
+    const { areNotesOfOriginal } = await import('../../notes/own/side-owner');
+    if (areNotesOfOriginal(text, run.path.slice(run.path.lastIndexOf('/') + 1))) shared ??= { uri, text };
   }
-  return undefined;
+  return shared;
 }
 
 /** Like `findSide`, but parses the file. */
@@ -130,18 +134,8 @@ export function createSideNotes(onError: (error: unknown) => void): SideNotes {
     inlineNotes.set(run, first);
     const notes: PinnedNote[] = [];
     if (side !== undefined) {
-      const { pinNote } = await import('../../notes/own/pins');
-      for (const { place: candidate, heading, text, author, date } of side.file.notes) {
-        const pinned = pinNote(
-          { ...candidate, text, ...(author === undefined ? {} : { author }), ...(date === undefined ? {} : { date }) },
-          run.trace,
-        );
-        notes.push({
-          ...pinned,
-          ...(candidate === undefined ? { was: `under “${heading}”`, pin: heading } : {}),
-          side: true,
-        });
-      }
+      const { pinSideNote } = await import('../../notes/own/pins');
+      notes.push(...side.file.notes.map((note) => pinSideNote(note, run.trace)));
       if (!isCurrent()) return;
       diagnostics.set(
         side.uri,

@@ -1,7 +1,7 @@
 /**
  * Formats and parses the location of a note as a readable heading:
  *
- *     The whole
+ *     The whole run
  *     Lane shop
  *     At the first lose of Reply from shop to alice
  *     From the first send of Charge up to the 2nd timer on alice
@@ -54,7 +54,7 @@ const MAX_CHARS = 2_000;
 /** Formats a location as the heading of a note. */
 export function formatLocationHeading({ at, until, lane }: NoteLocation): string {
   if (lane !== undefined) return `Lane ${valueText(lane)}`;
-  if (at === undefined) return 'The whole';
+  if (at === undefined) return 'The whole run';
   return until === undefined
     ? `At ${formatEventRule(at)}`
     : `From ${formatEventRule(at)} up to ${formatEventRule(until)}`;
@@ -77,7 +77,7 @@ export function parseLocationHeading(heading: string): NoteLocationResult {
   if (heading.length > MAX_CHARS) return failure('the heading is too long');
   const words = heading.match(/`[^`]*`|\S+/g) ?? [];
   const first = (words[0] ?? '').toLowerCase();
-  if (first === 'the' && words.length === 2 && words[1]!.toLowerCase() === 'whole') return { ok: true, place: {} };
+  if (/^the whole(?: run)?$/i.test(words.join(' '))) return { ok: true, place: {} };
   if (first === 'lane' && words.length === 2) {
     const lane = parseValue(words[1]!, 'text');
     return lane === undefined
@@ -96,7 +96,7 @@ export function parseLocationHeading(heading: string): NoteLocationResult {
     return 'message' in until ? failure(until.message) : { ok: true, place: { at, until } };
   }
   return failure(
-    'a heading says where its note belongs: “The whole”, “Lane shop”, “At the first lose of Reply”, “From the first send up to the first lose”',
+    'a heading says where its note belongs: “The whole run”, “Lane shop”, “At the first lose of Reply”, “From the first send up to the first lose”',
   );
 }
 

@@ -1,10 +1,12 @@
 /**
  * Parses and edits `NAME.notes.md`, the notes file next to a run. It is plain Markdown: each note has a `##` heading
- * with its location (location-heading.ts), an optional line with author and date, and free text.
+ * with its location (location-heading.ts), an optional line with author and date, and free text. The location of an
+ * event is a comment in the heading, so that a reader on GitHub sees only its caption.
  *
  * User content is never lost. A heading without a valid location makes a note on the whole run, conflict markers are
  * reported and kept, and each change is a single edit of the affected part.
  */
+import { markdownText, unescapedText } from '../markdown-text';
 import { lineStarts, positionAt } from '../../scenario/parse/lines';
 import type { Span } from '../../scenario/scenario';
 import type { TextEdit } from '../../scenario/edit/text-edit';
@@ -15,6 +17,7 @@ import type { NoteLocation } from './location-heading';
 export interface SideNote {
   /** Undefined if the heading cannot be parsed. The note then applies to the whole run, and a warning is reported. */
   readonly place: NoteLocation | undefined;
+  /** The visible text of the heading. */
   readonly heading: string;
   readonly author?: string;
   /** The date as written, e.g. 2026-11-23. */
@@ -42,6 +45,8 @@ export type SideEdit =
 
 export interface NewNote {
   readonly place: NoteLocation;
+  /** The visible heading, as plain text. Without it, the location is visible. */
+  readonly caption?: string | undefined;
   readonly text: string;
   readonly author?: string;
   readonly date?: string;
@@ -91,8 +96,9 @@ export function parseSideFile(source: string): SideFile {
     return heading === undefined ? [] : [{ k, ...heading }];
   });
   const notes: SideNote[] = [];
-  headings.forEach(({ k, level, words: title }, index) => {
-    const parsed = parseLocationHeading(title);
+  headings.forEach(({ k, level, words }, index) => {
+    const { title, location } = splitHeading(words);
+    const parsed = parseLocationHeading(location);
     // The first level-1 heading is the title of the file, unless it is a location.
     if (level === 1 && index === 0 && !parsed.ok) return;
     const to = headings[index + 1]?.k ?? lines.length;
@@ -117,11 +123,6 @@ export function parseSideFile(source: string): SideFile {
   return { source, notes, problems };
 }
 
-/** Returns the initial text of a notes file for the run `title`, which `link` points to. */
-export function newSideText(title: string, link: string): string {
-  return `# Notes on [${title}](${link})\n`;
-}
-
 /** Returns the edit that appends a note. */
 export function addSideNote(file: SideFile, note: NewNote): SideEdit {
   const { source } = file;
@@ -131,7 +132,7 @@ export function addSideNote(file: SideFile, note: NewNote): SideEdit {
   const gap =
     source === '' || /(?:\r\n|\n|\r)[ \t]*(?:\r\n|\n|\r)$/.test(source) ? '' : /[\r\n]$/.test(source) ? eol : eol + eol;
   const meta = metaOf(note);
-  const parts = [`## ${formatLocationHeading(note.place)}`, ...(meta === '' ? [] : [meta]), ...bodyParts(note.text)];
+  const parts = [headingOf(note), ...(meta === '' ? [] : [meta]), ...bodyParts(note.text)];
   const edit = {
     start: source.length,
     end: source.length,
@@ -153,10 +154,7 @@ export function changeSideNote(file: SideFile, index: number, text: string, head
   const body = bodyParts(text).join('').replaceAll('\n', eol);
   const { start, end } = note.bodySpan;
   if (header !== undefined) {
-    const head = [
-      `## ${formatLocationHeading(header.place)}`,
-      ...[metaOf({ ...header, text })].filter((line) => line !== ''),
-    ]
+    const head = [headingOf(header), ...[metaOf({ ...header, text })].filter((line) => line !== '')]
       .join('\n\n')
       .replaceAll('\n', eol);
     return {
@@ -212,6 +210,21 @@ function parseHeading(line: string): { readonly level: number; readonly words: s
   const title = stripClosingHashes(rest.trim());
   if (rest !== '' && !/^\s/.test(rest) && !parseLocationHeading(title).ok) return undefined;
   return { level: hashes[1]!.length, words: title };
+}
+
+function headingOf({ place, caption }: Pick<NewNote, 'place' | 'caption'>): string {
+  const location = formatLocationHeading(place);
+  if (caption === undefined || caption === location) return `## ${location}`;
+  // A `>` can only occur inside a JSON string, where its escape keeps the comment open.
+  return `## ${markdownText(caption)} <!-- ${location.replaceAll('>', '\\u003e')} -->`;
+}
+
+/** Separates the visible text of a heading from the location in its comment. */
+function splitHeading(words: string): { readonly title: string; readonly location: string } {
+  const start = words.endsWith('-->') ? words.indexOf('<!--') : -1;
+  if (start < 0) return { title: words, location: words };
+  const location = words.slice(start + '<!--'.length, -'-->'.length).trim();
+  return { title: unescapedText(words.slice(0, start).trim()), location };
 }
 
 /** Removes the optional closing hashes of a heading: `## The whole ##`. */

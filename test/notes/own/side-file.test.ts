@@ -2,14 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatLocationHeading, parseLocationHeading } from '../../../src/notes/own/location-heading';
 import type { NoteLocation } from '../../../src/notes/own/location-heading';
-import {
-  addSideNote,
-  bodyText,
-  changeSideNote,
-  newSideText,
-  parseSideFile,
-  removeSideNote,
-} from '../../../src/notes/own/side-file';
+import { addSideNote, bodyText, changeSideNote, parseSideFile, removeSideNote } from '../../../src/notes/own/side-file';
 import type { SideEdit } from '../../../src/notes/own/side-file';
 import { EVENT_KINDS } from '../../../src/trace/trace';
 import type { EventRule } from '../../../src/trace/match';
@@ -74,7 +67,7 @@ function applyEdit(source: string, edit: SideEdit): string {
 describe('note heading', () => {
   test('formats a location as readable text', () => {
     const heading = (location: NoteLocation): string => formatLocationHeading(location);
-    expect(heading({})).toBe('The whole');
+    expect(heading({})).toBe('The whole run');
     expect(heading({ lane: 'shop' })).toBe('Lane shop');
     expect(heading({ at: { kind: 'lose', type: 'Reply', from: 'shop', to: 'alice' } })).toBe(
       'At the first lose of Reply from shop to alice',
@@ -159,7 +152,7 @@ describe('notes file', () => {
       FILE,
       addSideNote(file, { place: {}, text: 'All of it.', author: 'Ben', date: '2026-11-24' }),
     );
-    expect(added).toBe(`${FILE}\n## The whole\n\n*— Ben, 2026-11-24*\n\nAll of it.\n`);
+    expect(added).toBe(`${FILE}\n## The whole run\n\n*— Ben, 2026-11-24*\n\nAll of it.\n`);
   });
 
   test('preserves line endings', () => {
@@ -206,7 +199,7 @@ describe('notes file', () => {
   test('reads back added and changed notes and leaves the others unchanged', () => {
     fc.assert(
       fc.property(
-        fc.constantFrom('', newSideText('a', 'a.scenario.yaml'), FILE),
+        fc.constantFrom('', '# Notes on [a](a.scenario.yaml)\n', FILE),
         fc.array(fc.record({ place: location, text: markdown }), { minLength: 1, maxLength: 3 }),
         fc.constantFrom('\n', '\r\n'),
         markdown,
@@ -281,4 +274,18 @@ test('reports notes beyond the limit and refuses to add more', () => {
   });
   // A heading with a long run of spaces must not cause quadratic parsing.
   expect(parseSideFile(`## Lane desk${' '.repeat(200_000)}x`).notes).toHaveLength(1);
+});
+
+test('shows only the caption of an event in a heading, and reads its location back', () => {
+  const added = (place: NoteLocation, caption: string): string => {
+    const result = addSideNote(parseSideFile(''), { place, caption, text: 'Text.' });
+    return result.ok ? result.edit.text : '';
+  };
+  expect(added({ at: { kind: 'timer', node: 'alice' } }, 'alice times out')).toBe(
+    '## alice times out <!-- At the first timer on alice -->\n\nText.\n',
+  );
+  const place: NoteLocation = { at: { kind: 'send', type: 'a --> b' } };
+  const source = added(place, '1 < 2 <!-- *x* --> & #');
+  expect(parseSideFile(source).notes).toMatchObject([{ place, heading: '1 < 2 <!-- *x* --> & #' }]);
+  expect(source.match(/-->/g)).toHaveLength(1);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { areNotesOf, retitleEdit } from '../../../src/notes/own/side-owner';
+import { areNotesOf, areNotesOfOriginal, retitleEdit, sideTitle, withOwner } from '../../../src/notes/own/side-owner';
 
 const titled = (target: string): string =>
   `<!-- ours -->\n# Notes on [The reply is lost](${target})\n\n## The whole\n\nSee [another](other.scenario.yaml).\n`;
@@ -45,4 +45,15 @@ test('updates a generated title when the run is renamed and leaves other titles 
       '',
     ].map(retitle),
   ).toEqual(Array(4).fill('as it was'));
+});
+
+test.each([
+  sideTitle('The reply is lost', 'faultline:/scenarios/ch8/lost.scenario.yaml'),
+  titled('faultline:/scenarios/ch8/lost.scenario.yaml'),
+])('notes on a bundled scenario follow its copies (%#)', (notes) => {
+  expect(areNotesOf(notes, 'faultline:/scenarios/ch8/lost.scenario.yaml')).toBe(true);
+  expect(
+    ['lost.scenario.yaml', 'lost.trace.jsonl', 't.scenario.yaml'].map((name) => areNotesOfOriginal(notes, name)),
+  ).toEqual([true, false, false]);
+  expect(withOwner(notes, 'lost-2.scenario.yaml')).toContain('# Notes on [The reply is lost](lost-2.scenario.yaml)');
 });

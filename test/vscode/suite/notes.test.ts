@@ -124,7 +124,7 @@ test('stores notes on a recorded trace in a notes file, and reports an unknown l
   const file = await vscode.workspace.openTextDocument(inWorkspace('traces/two-nodes.notes.md'));
   const written = file.getText();
   assert(
-    /^# Notes on \[.+\]\(two-nodes\.trace\.jsonl\)\n\n## At the first .+\n\nFirst\.\n\n- seen\n\n## From the first .+ up to the .+\n\nA stretch\.\n$/.test(
+    /^# Notes on \[.+\]\(two-nodes\.trace\.jsonl\)\n\n## \w.+ <!-- At the first .+ -->\n\nFirst\.\n\n- seen\n\n## .+ … .+ <!-- From the first .+ up to the .+ -->\n\nA stretch\.\n$/.test(
       written,
     ),
     written,
@@ -140,6 +140,22 @@ test('stores notes on a recorded trace in a notes file, and reports an unknown l
   await file.save();
   await closeAll();
   await removeFile('traces/two-nodes.notes.md');
+});
+
+test('gives each copy of a bundled scenario the notes on the original', async () => {
+  const original = bundled(SCENARIO);
+  const title = `# Notes on “Lost reply” <!-- faultline:/${SCENARIO} -->`;
+  await fileWith('reply-lost.notes.md', `${title}\n\n## The whole run\n\nMine.\n`);
+  const copy = () => vscode.commands.executeCommand<vscode.Uri>('faultline.copyToWorkspace', original);
+  await (await extensionApi()).runOf(await copy());
+  await vscode.commands.executeCommand('faultline.addNote', { event: LOST, text: 'On the copy.' });
+  const second = (await copy()).path.replace(/.*\//, '');
+  const secondNotes = second.replace('scenario.yaml', 'notes.md');
+  const [shared, copied] = [await textOf('reply-lost.notes.md'), await textOf(secondNotes)];
+  assert(/Mine\.[^]*On the copy\./.test(shared), shared);
+  assertEqual(copied, shared.replace(title, `# Notes on [Lost reply](${second})`), 'the notes of the second copy');
+  await closeAll();
+  for (const name of ['reply-lost.notes.md', 'reply-lost.scenario.yaml', second, secondNotes]) await removeFile(name);
 });
 
 test('keeps the unsaved changes if a full disk truncates their variant', async () => {

@@ -24,7 +24,6 @@ export async function useUntrustedWorkspace(workbench: Workbench): Promise<void>
     if (request.url().includes('evil.example')) sideEffects.push(request.url());
   });
   await statusBarItem(page, 'Restricted Mode').waitFor();
-  await workbench.writeFile(NOTES_FILE, `# Notes on [The reply is lost](reply-lost.scenario.yaml)\n\n${NOTES}`);
   await annotateWithKeyboard(workbench);
   await previewDiagram(workbench);
   await showNotesAsComments(workbench);
@@ -59,6 +58,8 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await expect.poll(() => workbench.readFile(SCENARIO)).toContain('Written where nothing is trusted.');
   await view.getByRole('button', { name: /All notes/ }).click();
   await view.locator('fl-notes-panel').getByText('Written where nothing is trusted.').first().waitFor();
+  await workbench.writeFile(NOTES_FILE, `# Notes on [The reply is lost](reply-lost.scenario.yaml)\n\n${NOTES}`);
+  await expect.poll(() => view.locator('fl-notes-panel .all li').count()).toBeGreaterThan(Object.keys(HOSTILE).length);
   await workbench.screenshot('untrusted');
 }
 

@@ -1,0 +1,49 @@
+/** The rows of the My Notes view. */
+import { ThemeIcon, TreeItem, TreeItemCollapsibleState, workspace } from 'vscode';
+import { addTo } from '../../base/collections';
+import { countText } from '../../base/count';
+import { CHAPTERS } from '../../notes/chapters';
+import { searchableNote } from '../../notes/search/notes';
+import { isBundled } from '../bundled-files';
+import type { Host } from '../host';
+import { ownNotes } from './own-notes';
+import type { OwnNote } from './own-notes';
+
+export interface NoteItem {
+  readonly row: TreeItem;
+  readonly children: NoteItem[];
+}
+
+const OTHER_RUNS = 'Other runs';
+
+export async function noteItems(host: Host): Promise<NoteItem[]> {
+  const byChapter = new Map<string, OwnNote[]>([...CHAPTERS.keys()].map((id) => [id, []]));
+  for (const note of await ownNotes(host))
+    if (note.isOwn) addTo(byChapter, CHAPTERS.has(note.chapter) ? note.chapter : OTHER_RUNS, note);
+  return [...byChapter].flatMap(([id, notes]) => {
+    if (notes.length === 0) return [];
+    const row = new TreeItem(CHAPTERS.get(id)?.join(' · ') ?? id, TreeItemCollapsibleState.Expanded);
+    row.description = countText(notes.length, 'note');
+    const byRun = new Map<string, OwnNote[]>();
+    for (const note of notes) addTo(byRun, note.run.toString(), note);
+    return [{ row, children: [...byRun.values()].map(runItem) }];
+  });
+}
+
+function runItem(notes: readonly OwnNote[]): NoteItem {
+  const { run, title } = notes[0]!;
+  const row = new TreeItem(title, TreeItemCollapsibleState.Expanded);
+  row.id = run.toString();
+  row.description = isBundled(run) ? '' : workspace.asRelativePath(run);
+  row.iconPath = new ThemeIcon(run.path.endsWith('.scenario.yaml') ? 'git-compare' : 'pulse');
+  return { row, children: notes.map(noteItem) };
+}
+
+function noteItem(note: OwnNote): NoteItem {
+  const row = new TreeItem(searchableNote(note.text, note.where).title);
+  row.description = note.where;
+  row.tooltip = note.text;
+  row.iconPath = new ThemeIcon('edit');
+  row.command = { command: 'faultline.openOwnNote', title: 'Open', arguments: [note] };
+  return { row, children: [] };
+}

@@ -1,0 +1,44 @@
+/** The My Notes view: the user's notes by chapter and run. It reads the workspace only once it is expanded. */
+import { Disposable, EventEmitter, commands, window, workspace } from 'vscode';
+import type { TreeDataProvider } from 'vscode';
+import type { Host } from '../host';
+import type { NoteItem } from './note-items';
+import type { OwnNote } from './own-notes';
+
+export function registerNotesView(host: Host): Disposable {
+  const changed = new EventEmitter<undefined>();
+  const refresh = (): void => changed.fire(undefined);
+  let watching: Disposable | undefined;
+  const provider: TreeDataProvider<NoteItem> = {
+    onDidChangeTreeData: changed.event,
+    async getChildren(item) {
+      if (item) return item.children;
+      watching ??= watchNotes(refresh);
+      return (await import('./note-items')).noteItems(host);
+    },
+    getTreeItem: ({ row }) => row,
+  };
+  return Disposable.from(
+    changed,
+    window.createTreeView('faultline.myNotes', { treeDataProvider: provider, showCollapseAll: true }),
+    commands.registerCommand('faultline.openOwnNote', async (note: OwnNote) =>
+      (await import('./own-notes')).openOwnNote(host, note),
+    ),
+    new Disposable(() => watching?.dispose()),
+  );
+}
+
+function watchNotes(refresh: () => void): Disposable {
+  const watcher = workspace.createFileSystemWatcher('**/*.{scenario.yaml,notes.md}');
+  return Disposable.from(
+    watcher,
+    watcher.onDidCreate(refresh),
+    watcher.onDidChange(refresh),
+    watcher.onDidDelete(refresh),
+    workspace.onDidChangeWorkspaceFolders(refresh),
+    // A note in a scenario is an unsaved edit at first. VS Code coalesces frequent refreshes.
+    workspace.onDidChangeTextDocument(
+      ({ document }) => /\.(?:scenario\.yaml|notes\.md)$/.test(document.uri.path) && refresh(),
+    ),
+  );
+}
