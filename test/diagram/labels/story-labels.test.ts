@@ -178,10 +178,21 @@ test('the measurement finds each kind of defect in a faulty drawing', () => {
       shape(1, 'mark', [100, 20]),
       shape(-1, 'lane', [100, 0], [100, 40]),
       shape(0, 'wall', [50, 0], [50, 40], [150, 40]),
+      { ...shape(1, 'marks', [98, 18], [102, 22]), classes: ['badge'] },
+      shape(1, 'figure-box', [90, 10], [110, 30]),
+      shape(0, 'strip', [95, 0], [105, 40]),
+      shape(1, 'strip-block', [95, 10], [105, 30]),
     ],
-    texts: [text(2, 'Write', 'type'), text(1, '+3'), text(1, 'L 1')],
+    texts: [text(2, 'Write', 'type'), text(1, '+3'), text(1, 'L 1'), text(0, 'x', 'strip-text')],
     size: [105, 40],
     fits: true,
+    laneXs: [0, 100, 200],
+    stepLines: [
+      [
+        [0, 20],
+        [200, 20],
+      ],
+    ],
   });
   expect(Object.entries(defects).flatMap(([kind, found]) => (found.length === 0 ? [kind] : []))).toEqual([
     'unlabelled',
