@@ -224,8 +224,9 @@ deadline propagation:
   related: [deadline]
   start: deadline-monotonic
 timestamps for ordering events:
-  aliases: [relying on synchronized clocks, ordering events, event ordering, timestamp ordering]
+  aliases: [relying on synchronized clocks, ordering events, event ordering]
   russian: [упорядочение событий, метки времени, ненадёжность синхронизированных часов, метки даты/времени и упорядочение событий]
+  related: [timestamp ordering]
   start: last-write-loses
 logical clock:
   aliases: [logical time]
@@ -268,7 +269,7 @@ external consistency:
   russian: [внешняя согласованность]
   start: commit-wait
 process pause:
-  aliases: [GC pause, garbage collection pause, stop-the-world, paused node, VM pause, garbage collection, response time guarantees, node can be paused]
+  aliases: [GC pause, garbage collection pause, stop-the-world, paused node, VM pause, garbage collection, response time guarantees, node can be paused, impact of garbage collection]
   russian: [пауза процесса, пауза сборщика мусора, сборка мусора, паузы при выполнении процессов]
   start: lease-pause
 lease:

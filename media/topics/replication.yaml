@@ -119,7 +119,7 @@ multi-leader replication:
   russian: [репликация с несколькими лидерами, репликация с несколькими ведущими узлами, несколько лидеров, мультимастер, мультилидер]
   start: two-centres-last-write
 write conflict:
-  aliases: [handling write conflicts, conflict resolution, converging toward a consistent state, conflict avoidance, conflicting writes]
+  aliases: [handling write conflicts, conflict resolution, converging toward a consistent state, conflict avoidance, conflicting writes, conflict resolution and replication]
   russian: [конфликт записи, обработка конфликтов записи, разрешение конфликтов, конфликт при записи, предотвращение конфликтов, сходимость к согласованному состоянию]
   start: two-centres-last-write
 last write wins:

@@ -37,8 +37,8 @@ intent resolution:
   russian: [разрешение интентов, брошенная транзакция]
   start: transfer-abandoned
 commit point:
-  aliases: [point of no return]
   russian: [точка фиксации, точка коммита]
+  related: [point of no return]
   start: transfer-crash-anywhere
 double collect:
   aliases: [atomic snapshot, consistent read]
@@ -267,8 +267,9 @@ CockroachDB:
   russian: [кокроуч]
   start: uncertainty-restart
 uncertainty interval:
-  aliases: [uncertainty restart, read restart, observed timestamp, ReadWithinUncertaintyInterval]
+  aliases: [uncertainty restart, read restart, ReadWithinUncertaintyInterval]
   russian: [интервал неопределённости, перезапуск чтения]
+  related: [observed timestamp]
   start: uncertainty-restart
 maximum clock offset:
   aliases: [max offset, clock offset monitoring, Monitoring clock offsets]

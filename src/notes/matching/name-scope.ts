@@ -21,11 +21,11 @@ export const SCOPE_EXCEPTIONS: { readonly [S in NameScope]: readonly string[] } 
     log replication, replicated log, replication log, write-ahead log, consistent snapshot, consistent read, key range,
     stale data, stale value, two leaders, multiple devices, write conflict, conflict resolution,
     conflict detection, concurrent writes, concurrency control, write lock, read lock, exclusive lock, shared lock,
-    all or nothing, crash recovery, network delay, network faults, node failure, node crash, response time,
+    all or nothing, crash recovery, network faults, node failure, node crash, response time,
     round-trip time, shared memory, range scan, range query, scaling out, scaling up, scale out, scale up,
     service discovery, load balancer, load balancing, stable storage, total order, total ordering, data warehouse,
     leader election, manual recovery, automatic recovery, read replica, partial write, failed write, fan-out,
-    lock service, serial order, hash tree, timestamp ordering, event ordering, ordering events, in doubt,
+    lock service, serial order, hash tree, event ordering, ordering events, in doubt,
     hash of key, key hash,
     кворум, фейловер, ребалансировка, перебалансировка, фантом, сага, перцентиль, процентиль, взаимоблокировка, дедлок,
     офлайн, оффлайн, репликация журнала, журнал репликации, снимок состояния, время ответа`),
@@ -39,7 +39,7 @@ export const SCOPE_EXCEPTIONS: { readonly [S in NameScope]: readonly string[] } 
     term number, shared storage, money transfer, bank transfer, counter increment, analytic query, commit point,
     update in place, in-place update, conflicting messages, merge conflict, digital signature, common knowledge,
     real-time order, transaction ordering, transaction dependencies, fault detection, time to detect,
-    garbage collection, multiple datacenters, abandoned transaction, сборка мусора`),
+    network delay, garbage collection, multiple datacenters, abandoned transaction, сборка мусора`),
 };
 
 const exceptions = new Map(

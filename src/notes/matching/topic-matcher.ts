@@ -118,7 +118,7 @@ function matchOf(
   const mayBeInChapter = isInChapter || folders === undefined;
   const isEvidence = {
     anywhere: isExact || mayBeInChapter || name.source === 'notShown',
-    chapter: isInChapter || (isInSubject && mayBeInChapter) || (isTitle && isExact && words.length > 1),
+    chapter: isInChapter || (isInSubject && mayBeInChapter),
     title: isTitle && mayBeInChapter,
   }[name.scope];
   if (!isEvidence) return undefined;
