@@ -22,3 +22,4 @@ else {
   writeFileSync(target, generated);
   say('Wrote media/schema/scenario.schema.json.');
 }
+await import('./log-patterns.mjs');

@@ -6,6 +6,7 @@
  */
 import type { Problem } from '../base/problem';
 import type { Trace } from '../trace/trace';
+import type { LogPatterns } from './cluster/patterns';
 
 /** The first bytes of a file, from which its format is detected. */
 export interface FileHead {
@@ -67,8 +68,12 @@ export interface ReadOptions {
   readonly pattern?: string;
   /** Regular expression for the lines that separate the executions of a log. */
   readonly delimiter?: string;
+  /** The user's pattern files for the logs of a cluster. */
+  readonly patterns?: readonly LogPatterns[];
   /** For joined files: the id of their format. By default it is detected. */
   readonly filesFormat?: string;
+  /** For joined files: logs are read as those of a cluster even without a pattern, and other files are not read. */
+  readonly asCluster?: boolean;
   /** 1-based number of the execution to read. */
   readonly execution?: number;
   /** File name, used as the title of a trace that has none. */

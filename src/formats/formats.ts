@@ -2,6 +2,7 @@
 import type { Format } from './format';
 import { detectAmong } from './detect';
 import { createFilesFormat } from './files/files';
+import { clusterLog } from './cluster/read';
 import { chrome } from './events/chrome';
 import { otelConsole } from './console/console';
 import { har } from './vendors/har';
@@ -82,6 +83,7 @@ export const FORMATS: readonly Format[] = [
   jsonLog,
   fieldLog,
   etcdTranscript,
+  clusterLog,
   textLog,
   createFilesFormat({ detect: detectFormat, byId: formatById }),
   { id: 'json', title: 'JSON document', extensions: ['json'], write: writeJson },

@@ -22,6 +22,8 @@ export interface PairingOptions {
   readonly oneClock?: boolean;
   /** True if equal messages are known to arrive in order and at most once. Pairing by order is then no guess. */
   readonly inOrder?: boolean;
+  /** True if both ends of a message have the same type, so that different types are never paired. */
+  readonly exactTypes?: boolean;
 }
 
 /** Returns the group of an event, or undefined if the rule does not apply to it. */
@@ -59,7 +61,7 @@ export function* pairMessages(
   sends.sort(compare);
   arrivals.sort(compare);
 
-  for (const rule of rulesFor(events)) {
+  for (const rule of rulesFor(events, options)) {
     if (sends.length === 0 || arrivals.length === 0) break;
     for (const group of groupsOf(events, sends, arrivals, rule)) {
       if (group === undefined) yield;
@@ -109,7 +111,7 @@ export function* pairMessages(
 }
 
 /** Yields the rules from the strongest evidence to the weakest. An event with a key is paired only by that key. */
-function* rulesFor(events: readonly RawEvent[]): Generator<Rule> {
+function* rulesFor(events: readonly RawEvent[], { exactTypes }: PairingOptions): Generator<Rule> {
   if (events.some(({ key }) => key !== undefined)) {
     yield {
       send: ({ key, content }) => (key === undefined || content === undefined ? undefined : `${key}\n${content}`),
@@ -131,7 +133,7 @@ function* rulesFor(events: readonly RawEvent[]): Generator<Rule> {
         : `${event.detail['from']}\n${self}\n${name}`;
     };
   yield { send: onLink((event) => `${typeOf(event)}\n${event.content ?? ''}`) };
-  yield { send: onLink(({ content }) => content) };
+  if (exactTypes !== true) yield { send: onLink(({ content }) => content) };
   // Only one end logs the content.
   const withoutContent = (nameOf: GroupOf): GroupOf =>
     onLink((event) => (event.content === undefined ? nameOf(event) : undefined));
@@ -143,6 +145,14 @@ function* rulesFor(events: readonly RawEvent[]): Generator<Rule> {
     arrival: (event) =>
       event.key === undefined && event.detail['from'] === UNKNOWN_NODE ? `${event.node}\n${typeOf(event)}` : undefined,
   };
+  if (exactTypes === true) {
+    // The send does not name its receiver.
+    yield {
+      send: (event) => (event.detail['to'] === UNKNOWN_NODE ? `${event.node}\n${typeOf(event)}` : undefined),
+      arrival: (event) => `${event.detail['from']}\n${typeOf(event)}`,
+    };
+    return;
+  }
   // One end knows the other only by an IP address that no lane has.
   const nodes = new Set(events.map(({ node, address }) => address ?? node));
   const isForeign = (name: unknown): boolean => IP_ADDRESS.test(String(name)) && !nodes.has(String(name));

@@ -4,6 +4,8 @@
  */
 import { countText } from '../../base/count';
 import type { Problem } from '../../base/problem';
+import { CLUSTER_LOG } from '../../trace/cluster/report';
+import { selectPatterns } from '../cluster/select';
 import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
 import { createReader, textInput } from '../io/reader';
 import type { ReadContext } from '../io/reader';
@@ -11,7 +13,8 @@ import { QUICK_BYTES, headOfText } from '../io/sniff';
 import { encodeUtf8 } from '../io/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { fieldRecords } from '../logs/field-records';
-import { firstItems } from '../logs/log-lines';
+import { firstItems, withSources } from '../logs/log-lines';
+import { hasMessages } from './has-messages';
 import { MAX_JOINED_MB, NOT_TEXT, countLines, headerOf, isJoined, splitJoined } from './joined';
 import type { JoinedFile } from './joined';
 
@@ -22,7 +25,7 @@ export interface Registry {
 }
 
 /** The formats whose readers take the node names from the file headers. */
-const LOG_FORMATS: ReadonlySet<string> = new Set(['maelstrom', 'json-log', 'field-log', 'log']);
+const LOG_FORMATS: ReadonlySet<string> = new Set(['maelstrom', 'json-log', 'field-log', 'log', CLUSTER_LOG]);
 /** The formats, besides those with spans, whose files can be concatenated. */
 const CONCATENABLE: ReadonlySet<string> = new Set(['shiviz', 'raft-ndjson', 'jsonl']);
 const CHUNK_BYTES = 256 * 1024;
@@ -115,16 +118,29 @@ interface Selection {
 /** Chooses the format and the files that have it, and reports the other files. */
 function* selectFiles(
   all: readonly JoinedFile[],
-  { filesFormat, pattern, delimiter }: ReadOptions,
+  { filesFormat, pattern, delimiter, patterns = [], asCluster = false }: ReadOptions,
   registry: Registry,
-  { error, hole }: ReadContext,
+  { error, hole, note }: ReadContext,
 ): Generator<void, Selection | undefined> {
   const nonEmpty = all.filter(({ text }) => /\S/.test(text));
   const texts = nonEmpty.filter(({ text }) => !text.startsWith(NOT_TEXT));
   if (texts.length === 0) return void error(`the files are ${nonEmpty.length === 0 ? 'empty' : 'not text'}`);
   const id = filesFormat ?? ((pattern ?? delimiter) === undefined ? undefined : 'shiviz');
   const requested = id === undefined || id === 'files' ? undefined : registry.byId(id);
-  const { format, files } = requested ? { format: requested, files: texts } : yield* commonFormat(texts, registry);
+  let { format, files } = requested ? { format: requested, files: texts } : yield* commonFormat(texts, registry);
+  if (requested === undefined && LOG_FORMATS.has(format.id)) {
+    const isMatched = (yield* selectPatterns(withSources(files), patterns)).length > 0;
+    const keepsFormat =
+      !isMatched &&
+      !asCluster &&
+      (format.id === 'maelstrom' || files.length < 2 || (yield* hasMessages(files, format)));
+    if (!isMatched) for (const { file } of patterns) note(`No rule of ${file} matches a line.`);
+    if (!keepsFormat) {
+      format = registry.byId(CLUSTER_LOG)!;
+      files = all.filter((file) => files.includes(file) || !nonEmpty.includes(file));
+    }
+  }
+  if (asCluster && format.id !== CLUSTER_LOG) return undefined;
   if (files.length > 1 && !LOG_FORMATS.has(format.id) && !isConcatenable(format))
     return void error(`each of these files is a whole run (${format.title}); open one of them`);
   const omitted = nonEmpty.filter((file) => !files.includes(file)).map(({ path }) => path);

@@ -1,5 +1,5 @@
 /** Selects and joins the logs of a folder. The editor and the command line each supply the file access. */
-import { MAX_JOINED_MB, joinedPart } from './joined';
+import { MAX_JOINED_MB, ROTATION, joinedPart } from './joined';
 
 interface FolderEntry {
   readonly name: string;
@@ -19,8 +19,11 @@ export class FolderError extends Error {}
 
 const MAX_FILES = 1000;
 /** Matches the names of logs, including rotated and compressed ones and names without an extension. */
-const LOG_NAME =
-  /\.(?:log(?:\.[\d-]+)?|txt|out|err|stdout|stderr|shiviz|jsonl|ndjson|json|csv|tsv)(?:\.(?:gz|zst))?$|^[^.]+$/i;
+const LOG_NAME = new RegExp(
+  String.raw`\.(?:log${ROTATION}|txt|out|err|stdout|stderr|shiviz|jsonl|ndjson|json|csv|tsv)(?:\.(?:gz|zst))?$|^[^.]+$`,
+  'i',
+);
+export const PATTERN_FILE = /(?:^|[./\\])log-patterns\.ya?ml$/;
 const NOT_A_LOG = /^(?:\.|readme|licen[cs]e|makefile|dockerfile|requirements|package(?:-lock)?\.json|node_modules$)/i;
 /** The folder in which Maelstrom stores the logs of the nodes, beside the results of the test. */
 const NODE_LOGS = 'node-logs';
@@ -28,9 +31,24 @@ const NODE_LOGS = 'node-logs';
 /** Returns the paths of a selection, with each folder replaced by its logs. */
 export async function logsIn(selection: readonly string[], files: Files): Promise<string[]> {
   const paths = new Set<string>();
-  for (const path of selection)
+  for (const path of selection.filter((each) => !PATTERN_FILE.test(each)))
     for (const each of (await files.isFolder(path)) ? await logsInFolder(path, files) : [path]) paths.add(each);
   return [...paths];
+}
+
+/** Returns the paths of the pattern files in the folders of a selection, and beside its files. */
+export async function patternFilesIn(selection: readonly string[], files: Files): Promise<string[]> {
+  const prefixes = new Set<string>();
+  for (const path of selection)
+    prefixes.add((await files.isFolder(path)) ? path.replace(/[\\/]*$/, '/') : path.replace(/[^\\/]*$/, ''));
+  const paths: string[] = [];
+  for (const prefix of prefixes) {
+    // A log can be readable in a folder that cannot be listed.
+    const entries = await files.list(prefix || '.').catch(() => []);
+    for (const { name, isFolder } of entries)
+      if (!isFolder && PATTERN_FILE.test(name)) paths.push(prefix.replace(/^\.\/$/, '') + name);
+  }
+  return paths.sort();
 }
 
 /**

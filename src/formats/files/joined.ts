@@ -56,11 +56,23 @@ export function countLines(text: string): number {
   return count;
 }
 
-const EXTENSIONS = /(?:\.(?:log(?:\.[\d-]+)?|txt|out|err|stdout|stderr|jsonl|ndjson|json|csv|tsv|gz|zst))+$/i;
+/** Matches what log rotation adds after `.log`: `.1`, `-20260302` or `.2026-03-02T10-00-00`. */
+export const ROTATION = String.raw`(?:[.-]\d[\dT_.-]*?)?`;
+const EXTENSIONS = new RegExp(
+  String.raw`(?:\.(?:log${ROTATION}|txt|out|err|stdout|stderr|jsonl|ndjson|json|csv|tsv|gz|zst))+$`,
+  'i',
+);
+/** Matches what log rotation adds before `.log`: a date with an optional time, or a weekday. */
+const DATE_SUFFIX = /(?<=.)[-_.](?:20\d\d-?[01]\d-?[0-3]\d(?:[-_T.][\d_.-]*)?|Mon|Tue|Wed|Thu|Fri|Sat|Sun)$/;
+
+/** Returns the segments of a path, without the file's extensions and rotation suffix. */
+export function segmentsOf(path: string): string[] {
+  return path.replace(EXTENSIONS, '').replace(DATE_SUFFIX, '').split(/[\\/]/);
+}
 
 /** Returns the node name that each path suggests: `n1` for `logs/n1.log`, and for `n1/out.log` beside `n2/out.log`. */
 export function nodeNamesOf(paths: readonly string[]): string[] {
-  const parts = paths.map((path) => path.replace(EXTENSIONS, '').split(/[\\/]/));
+  const parts = paths.map(segmentsOf);
   const folderOf = (each: readonly string[]): string => each.slice(0, -1).join('/');
   const folders = new Map<string, string>();
   const isAmbiguous = parts.some((each) => {
@@ -68,5 +80,9 @@ export function nodeNamesOf(paths: readonly string[]): string[] {
     if (!folders.has(name)) folders.set(name, folderOf(each));
     return folders.get(name) !== folderOf(each);
   });
-  return parts.map((each) => (isAmbiguous ? each.at(-2) : undefined) ?? each.at(-1)!);
+  if (!isAmbiguous) return parts.map((each) => each.at(-1)!);
+  // The node's folder is the innermost one that differs, as in `n1/log/out.log`.
+  let depth = 2;
+  while (depth < parts[0]!.length && parts.every((each) => each.at(-depth) === parts[0]!.at(-depth))) depth++;
+  return parts.map((each) => each.at(-depth) ?? each.at(-1)!);
 }

@@ -110,7 +110,7 @@ function exactDifference(t: number | string, origin: number | string): number {
 }
 
 /** Formats microseconds since 1970 as `2024-06-10 06:13:20.003`. The core must not use `Date`. */
-function dateText(us: number): string {
+export function dateText(us: number): string {
   const ms = Math.floor(us / 1000);
   const seconds = Math.floor(ms / 1000);
   const pad2 = (value: number): string => String(value).padStart(2, '0');

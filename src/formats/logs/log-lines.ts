@@ -1,6 +1,7 @@
 /** The lines of a log, or of the joined logs of several nodes, with the container or file that each comes from. */
 import { grouped } from '../../base/count';
 import { nodeNamesOf, splitJoined } from '../files/joined';
+import type { JoinedFile } from '../files/joined';
 import type { ReadOptions, TraceReader } from '../format';
 import { outputLines } from '../io/line-prefix';
 import { createReader, textInput } from '../io/reader';
@@ -25,39 +26,53 @@ export interface LogSource {
 }
 
 export interface LogFile {
+  /** Undefined unless the text joins several files. */
+  readonly path?: string | undefined;
   readonly source: LogSource | undefined;
   /** The number of lines that precede this file. */
   readonly offset: number;
   readonly text: string;
 }
 
+interface LogLimits {
+  readonly chars: number;
+  readonly lines: number;
+}
+
 /** The limits of a log. They keep the memory for reading a logfmt log under 1 GB. */
-const MAX_LOG_CHARS = 128 * 1024 * 1024;
-const MAX_LOG_LINES = 1_000_000;
+const LOG_LIMITS: LogLimits = { chars: 128 * 1024 * 1024, lines: 1_000_000 };
 
 /** Creates a reader that passes the text of a log, within the limits, to `read`. */
-export function createLogReader(id: string, options: ReadOptions, read: ReadJob<string>): TraceReader {
+export function createLogReader(
+  id: string,
+  options: ReadOptions,
+  read: ReadJob<string>,
+  limits = LOG_LIMITS,
+): TraceReader {
   return withDecoding(
-    createReader(id, options, textInput(MAX_LOG_CHARS), ({ text, isTruncated }, context) =>
-      read(withinLimits(text, isTruncated, context), context),
+    createReader(id, options, textInput(limits.chars), ({ text, isTruncated }, context) =>
+      read(withinLimits(text, isTruncated, limits, context), context),
     ),
   );
 }
 
-function withinLimits(text: string, isTruncated: boolean, { hole }: ReadContext): string {
+function withinLimits(text: string, isTruncated: boolean, limits: LogLimits, { hole }: ReadContext): string {
   let [lines, end] = [0, 0];
-  for (let feed = text.indexOf('\n'); feed >= 0 && lines < MAX_LOG_LINES; feed = text.indexOf('\n', end)) {
+  for (let feed = text.indexOf('\n'); feed >= 0 && lines < limits.lines; feed = text.indexOf('\n', end)) {
     lines++;
     end = feed + 1;
   }
-  if (!isTruncated && (lines < MAX_LOG_LINES || !/\S/.test(text.slice(end)))) return text;
-  const limit = lines < MAX_LOG_LINES ? `${grouped(MAX_LOG_CHARS)} characters` : `${grouped(MAX_LOG_LINES)} lines`;
+  if (!isTruncated && (lines < limits.lines || !/\S/.test(text.slice(end)))) return text;
+  const limit = lines < limits.lines ? `${grouped(limits.chars)} characters` : `${grouped(limits.lines)} lines`;
   hole(`A log can have at most ${limit}. The rest of this log is not drawn.`);
   return end === 0 ? text : text.slice(0, end);
 }
 
 export function logFiles(text: string): LogFile[] {
-  const files = splitJoined(text);
+  return withSources(splitJoined(text));
+}
+
+export function withSources(files: readonly JoinedFile[]): LogFile[] {
   const sourceOf = createSources(false);
   const names = nodeNamesOf(files.map(({ path = '' }) => path));
   return files.map((file, n) => ({ ...file, source: file.path === undefined ? undefined : sourceOf(names[n]!) }));

@@ -1,5 +1,4 @@
 /** Recognises messages in the text of a log line: `a -> b: text`, “sent X to b”, “received X from a”. */
-import type { PlainObject } from '../../trace/trace';
 import { UNKNOWN_TYPE } from '../events/raw-event';
 
 /** One end of a message, as its line states it. */
@@ -11,7 +10,6 @@ export interface Phrase {
   readonly type: string;
   /** A message id or sequence number. */
   readonly id?: string | undefined;
-  readonly body?: PlainObject;
   readonly impliesDelivery?: boolean;
 }
 
@@ -49,8 +47,6 @@ const QUOTED_NAME = String.raw`(?:the\s+)?[/['"(<]?${NAME}[\]'")>]?`;
 const TO = new RegExp(String.raw`(?:\s[Ff]rom\s+${QUOTED_NAME})?\s(?:[Tt]o|TO):?\s+${QUOTED_NAME}`, 'u');
 const FROM = new RegExp(String.raw`\s(?:[Ff]rom|FROM):?\s+${QUOTED_NAME}`, 'u');
 const NEXT_PEER = new RegExp(String.raw`^(?:,? and |, ?)${NAME}(?=$|[,.]| and )`, 'u');
-/** Matches the vote log of etcd's Raft, which implies both the request and the response. */
-const VOTED = /\b(cast|rejected) (Msg\w+) (?:for|from) (\w+)/;
 const ID = /\b(?:(?:msg|message|req|request)[_ -]?)?(?:id|seq|seqno)(?:\s*[=:#]\s*([\w-]+)|\s+(\d+))/i;
 /** Receivers that are a group and not a node. */
 const GROUP = /^(?:all|every(?:one|body)?|each|others?|peers|nodes|replicas|followers|neighbou?rs|cluster|an?(?= ))$/i;
@@ -93,7 +89,7 @@ const MAX_VERBS = 4;
 /** Returns the messages in a text without a logger prefix, or undefined if it has none. */
 export function parsePhrases(fullText: string): ParsedText | undefined {
   const text = fullText.slice(0, MAX_CHARS);
-  return (HAS_ARROW.test(text) ? parseArrow(text) : undefined) ?? parseVote(text) ?? parseVerbs(text);
+  return (HAS_ARROW.test(text) ? parseArrow(text) : undefined) ?? parseVerbs(text);
 }
 
 /** True if the text says that a message was not sent or not received. */
@@ -125,19 +121,6 @@ function parseArrow(text: string): ParsedText | undefined {
     ? { kind: 'deliver', self, peer, type, id }
     : { kind: 'send', self, peer, type, id, impliesDelivery: !LOSS.test(type) };
   return { phrases: [phrase], head: '' };
-}
-
-function parseVote(text: string): ParsedText | undefined {
-  const match = VOTED.exec(text);
-  if (match === null) return undefined;
-  const [, outcome, type = '', peer = ''] = match;
-  return {
-    phrases: [
-      { kind: 'deliver', peer, type },
-      { kind: 'send', peer, type: `${type}Resp`, body: outcome === 'rejected' ? { rejected: true } : {} },
-    ],
-    head: text.slice(0, match.index),
-  };
 }
 
 function parseVerbs(text: string): ParsedText | undefined {

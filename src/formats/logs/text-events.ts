@@ -73,7 +73,9 @@ export function* textEvents(lines: Iterable<LogLine>, accounting: Reporter): Gen
       continue;
     }
     const owner = source === undefined ? null : (owners.get(source) ?? names.peerIn(source) ?? owners.get(source));
-    const writer = owner === null ? noteWriter(line, names) : owner;
+    // A file is a node even if it logs no message. A container may be a database or a proxy.
+    const writer =
+      owner === null ? noteWriter(line, names) : (owner ?? (source!.isContainer ? undefined : source!.name));
     if (writer !== undefined) {
       const node = names.laneOf(writer, instanceOf(source));
       events.push({ node, kind: 'note', detail: { text: withoutName(text, writer) }, t });
@@ -138,11 +140,11 @@ function messageEvent(
   t: number | undefined,
   names: NodeNames,
 ): RawEvent {
-  const { kind, id: content, body = NO_BODY, impliesDelivery } = phrase;
+  const { kind, id: content, impliesDelivery } = phrase;
   const peer = names.addressOf(phrase.peer);
   // In “n2 received from n1”, the word before the verb is the writer and not a type.
   const type = phrase.type.replace(/:$/, '') === address ? UNKNOWN_TYPE : phrase.type;
-  const detail = kind === 'send' ? { to: peer, type, body } : { from: peer, type };
+  const detail = kind === 'send' ? { to: peer, type, body: NO_BODY } : { from: peer, type };
   return { node, address, kind, detail, t, content, impliesDelivery };
 }
 

@@ -39,7 +39,7 @@ export function scenarioSchema(models: readonly Model[]): Json {
   };
 }
 
-function schemaOf(shape: ShapeData, models: readonly Model[]): Json {
+export function schemaOf(shape: ShapeData, models: readonly Model[]): Json {
   switch (shape.type) {
     case 'text':
       return {

@@ -1,0 +1,63 @@
+/** Pairs the sends and arrivals that the rules found, and adds the sends that only their arrival proves. */
+import { firstWhere } from '../../base/binary-search';
+import { pairMessages } from '../events/pairing';
+import type { Pairs } from '../events/pairing';
+import { UNKNOWN_NODE, isMessage } from '../events/raw-event';
+import { guessNote } from '../events/raw-events';
+import type { ReadContext } from '../io/reader';
+import { infer, laneOf } from './run';
+import type { Lane, LogEvent, Run } from './run';
+
+/** After the clocks are aligned, an arrival that precedes a send by more than this belongs to another send. */
+const MAX_EARLY_US = 10_000_000;
+
+export function* pairLogMessages({ lanes }: Run): Generator<void, { messages: LogEvent[]; pairs: Pairs }> {
+  const messages = [...lanes.values()].flatMap(({ events }) => events.filter(isMessage));
+  // A time is truncated, so an arrival may be up to one unit later than its line says.
+  const times = Float64Array.from(messages, ({ t, kind, line }) => (t || 0) + (kind === 'send' ? 0 : line.resolution));
+  return { messages, pairs: yield* pairMessages(messages, times, { exactTypes: true }) };
+}
+
+/** Completes the details of all messages. Returns the send of each arrival that has one. */
+export function* connectMessages(run: Run, { note }: ReadContext): Generator<void, Map<LogEvent, LogEvent>> {
+  const { messages, pairs } = yield* pairLogMessages(run);
+  if (pairs.guessed.length > 0) note(guessNote(messages, pairs));
+  const sendOf = new Map<LogEvent, LogEvent>();
+  messages.forEach((message, n) => {
+    if (message.kind === 'send') message.detail = { msg: n + 1, ...message.detail, fate: 'unrecorded' };
+  });
+  messages.forEach((arrival, n) => {
+    if (arrival.kind === 'send') return;
+    const { body, ...detail } = arrival.detail;
+    const paired = messages[pairs.sendOf[n]!];
+    const send =
+      paired !== undefined && !(paired.t - arrival.t > MAX_EARLY_US)
+        ? paired
+        : impliedSend(run, arrival, { msg: n + 1, to: arrival.node, type: detail['type'], body, untimed: true });
+    if (send === undefined) return void (arrival.detail = { msg: n + 1, ...detail, fate: 'unrecorded' });
+    const { fate: _, ...sent } = send.detail;
+    send.detail = { ...sent, to: arrival.node };
+    arrival.detail = { msg: sent['msg'], ...detail, from: send.node };
+    sendOf.set(arrival, send);
+  });
+  for (const { kind, detail } of messages)
+    if (kind === 'send' && detail['to'] !== UNKNOWN_NODE) laneOf(run, String(detail['to']));
+  return sendOf;
+}
+
+/** Adds the send at the time of its arrival, unless the sender is unknown or was not running then. */
+function impliedSend(run: Run, arrival: LogEvent, detail: LogEvent['detail']): LogEvent | undefined {
+  if (arrival.detail['from'] === UNKNOWN_NODE) return undefined;
+  const lane = laneOf(run, String(arrival.detail['from']));
+  if (!isRunningAt(lane, arrival.t)) return undefined;
+  const { signs } = lane;
+  // The send precedes the sender's own arrivals at this time, which could otherwise depend on it in a cycle.
+  const rank = firstWhere(0, signs.length, (i) => signs[i]!.t >= arrival.t) - 0.3;
+  return infer(lane, { t: arrival.t, rank, line: arrival.line }, 'send', detail);
+}
+
+function isRunningAt({ changes, stalls }: Lane, t: number): boolean {
+  const change = changes[firstWhere(0, changes.length, (i) => changes[i]!.t >= t) - 1];
+  const stall = stalls[firstWhere(0, stalls.length, (i) => stalls[i]!.from.t >= t) - 1];
+  return change?.kind !== 'crash' && !(stall !== undefined && t < stall.to.t);
+}

@@ -1,0 +1,109 @@
+/** The run that the logs describe, before it becomes a trace. */
+import type { RawEvent } from '../events/raw-event';
+import type { Line } from './scan';
+
+export interface LogEvent extends RawEvent {
+  /** Microseconds. The correction of the clocks changes it. */
+  t: number;
+  /** The position on its lane among the events of one time. An event between two lines has a fraction. */
+  readonly rank: number;
+  /** The line that states the event, or from which it is inferred. */
+  readonly line: Line;
+  detail: RawEvent['detail'];
+  readonly cause?: LogEvent | undefined;
+  /** The index in the trace, once the event is added. */
+  row: number;
+}
+
+export interface Lane {
+  readonly name: string;
+  kind: string;
+  /** False for a node that only other nodes mention. */
+  readonly hasLog: boolean;
+  readonly hasZone: boolean;
+  /** The first event of each line. These prove that the node was running. */
+  readonly signs: LogEvent[];
+  readonly events: LogEvent[];
+  /** The changes of the role, and the starts of the process. */
+  readonly changes: LogEvent[];
+  readonly stalls: Stall[];
+}
+
+export interface Stall {
+  readonly from: LogEvent;
+  readonly to: LogEvent;
+}
+
+/** A period in which a node has the leader's role. */
+export interface Leadership {
+  readonly lane: Lane;
+  term: number | undefined;
+  readonly start: LogEvent;
+  /** `promoted` from another role, `started` as the leader, or leader since `before` its log begins. */
+  readonly origin: 'promoted' | 'started' | 'before';
+  /** Undefined if the node's log shows no end. For `crashed`, the event follows the last line before the crash. */
+  end: { readonly kind: 'stepped-down' | 'shut-down' | 'crashed'; readonly event: LogEvent } | undefined;
+}
+
+/** A statement of one node about another. `node` is undefined if the line names none. */
+export interface Remark {
+  readonly at: LogEvent;
+  readonly node: string | undefined;
+}
+
+export interface LeaderRemark extends Remark {
+  readonly term: number | undefined;
+  readonly isFormer: boolean;
+}
+
+export interface Divergence {
+  readonly at: LogEvent;
+  readonly node: string;
+  readonly text: string;
+  readonly isSafe: boolean;
+}
+
+export interface Run {
+  readonly lanes: Map<string, Lane>;
+  readonly leaderships: Leadership[];
+  readonly leaderRemarks: LeaderRemark[];
+  readonly suspicions: Remark[];
+  readonly divergences: Divergence[];
+  /** The cluster of each node for which a line names one. */
+  readonly clusters: Map<string, string>;
+}
+
+export const DEFAULT_KIND = 'server';
+/** The role of a node after its last line, if another node has taken over. */
+export const UNKNOWN_ROLE = 'unknown';
+
+export function newLane(name: string, hasLog: boolean, hasZone: boolean): Lane {
+  return { name, kind: DEFAULT_KIND, hasLog, hasZone, signs: [], events: [], changes: [], stalls: [] };
+}
+
+/** Returns the lane of a node. A node without a log gets one at its first use. */
+export function laneOf({ lanes }: Run, name: string): Lane {
+  return lanes.get(name) ?? lanes.set(name, newLane(name, false, true)).get(name)!;
+}
+
+/** Adds an event that no line of the lane states. */
+export function infer(
+  lane: Lane,
+  { t, rank, line }: Pick<LogEvent, 't' | 'rank' | 'line'>,
+  kind: LogEvent['kind'],
+  detail: LogEvent['detail'],
+  cause?: LogEvent,
+): LogEvent {
+  const event = { node: lane.name, kind, detail, t, rank, line, cause, content: undefined, row: -1 };
+  lane.events.push(event);
+  return event;
+}
+
+/** Returns the position directly before or after an event of the same lane. */
+export function beside({ t, rank, line }: LogEvent, side: -1 | 1): Pick<LogEvent, 't' | 'rank' | 'line'> {
+  return { t, rank: rank + side / 4, line };
+}
+
+export function roleDetail(role: string, term: number | undefined): LogEvent['detail'] {
+  return { set: term === undefined ? { role } : { role, term }, role };
+}

@@ -1,0 +1,27 @@
+/** Templates in rules: `$name` is the text of a group, and `@name` is the node that this text names. */
+
+export type Values = (name: string) => string | undefined;
+
+const VARIABLE = /([$@])([A-Za-z_]\w*)/g;
+
+/** Returns the names after `$`. An `@` before any other word is ordinary text. */
+export function variablesIn(template: string): string[] {
+  return [...template.matchAll(VARIABLE)].filter(([, sign]) => sign === '$').map(([, , name]) => name!);
+}
+
+/** Returns the filled template, or undefined if it is absent or empty, or if a variable has no value. */
+export function fill(
+  template: string | undefined,
+  values: Values,
+  nodeName: (name: string) => string = (name) => name,
+): string | undefined {
+  if (template === undefined) return undefined;
+  let isComplete = true;
+  const text = template.replace(VARIABLE, (whole, sign: string, name: string) => {
+    const value = values(name);
+    if (sign === '@') return value === undefined ? whole : nodeName(value);
+    isComplete &&= value !== undefined;
+    return value ?? '';
+  });
+  return isComplete && text !== '' ? text : undefined;
+}

@@ -1,0 +1,89 @@
+/** Finds the time of a log line in any layout: in a prefix, or in a field of JSON or logfmt. */
+import { splitLoggerPrefix } from '../io/line-prefix';
+import { createMicrosecondParser } from '../shiviz/timestamps';
+
+export interface LineTime {
+  /** Microseconds since 1970, or since an arbitrary origin if the time has no date. */
+  readonly us: number;
+  /** The unit of the last digit, in microseconds. */
+  readonly resolution: number;
+  /** The zone as the line has it. Undefined for a local time, which is read as UTC. */
+  readonly zone: string | undefined;
+  /** Offset in the line after the time. */
+  readonly end: number;
+}
+
+/** Offsets from UTC in hours. PostgreSQL logs these abbreviations, and a number for other zones. */
+// prettier-ignore
+const ZONES: { readonly [abbreviation: string]: number } = {
+  Z: 0, UTC: 0, GMT: 0, WET: 0, WEST: 1, BST: 1, CET: 1, WAT: 1, CEST: 2, EET: 2, SAST: 2, CAT: 2, EEST: 3, MSK: 3,
+  EAT: 3, IDT: 3, PKT: 5, IST: 5.5, WIB: 7, HKT: 8, AWST: 8, JST: 9, KST: 9, ACST: 9.5, AEST: 10, ACDT: 10.5, AEDT: 11,
+  NZST: 12, NZDT: 13, ADT: -3, AST: -4, EDT: -4, EST: -5, CDT: -5, CST: -6, MDT: -6, MST: -7, PDT: -7, PST: -8,
+  AKDT: -8, AKST: -9, HST: -10,
+};
+/** Abbreviations that several zones use, with the zone that `ZONES` assumes. */
+export const AMBIGUOUS_ZONES: ReadonlyMap<string, string> = new Map([
+  ['CST', 'US Central Time'],
+  ['IST', 'India Standard Time'],
+]);
+
+const DATE =
+  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[/.]\d\d?[/.]\d{4}` +
+  String.raw`|\d\d?[/ -][A-Z][a-z]{2}[/ -]\d{4}|[A-Z][a-z]{2} {1,2}\d\d?`;
+const DATE_TIME = new RegExp(
+  String.raw`(?<![\d:])((?:(?:${DATE})[T ,:]{1,2})?\d\d?:\d\d:\d\d(?:[.,](\d+))?(?: ?[AP]M\b)?)` +
+    String.raw`(?: ?(${Object.keys(ZONES).join('|')}|[+-]\d\d(?::?\d\d)?)\b)?`,
+);
+const TIME_FIELD = /(?:^|[\s{,])"?(?:ts|time|timestamp|@timestamp|t)"? ?[:=] ?"?(\d+(?:\.\d+)?)(?![\d:/-])/i;
+/** A leading number: a Unix time, seconds with decimals, or milliseconds since the start. */
+const LEADING_NUMBER = /^\[? *(\d{5,19}(?:\.\d+)?|\d+\.\d{3,})\]?\s/;
+/** A time later in the line is part of its text. */
+const PREFIX_CHARS = 120;
+const HOUR_US = 3_600_000_000;
+
+/** Creates a reader for the lines of one log, in order. */
+export function createTimeReader(): (line: string) => LineTime | undefined {
+  const parse = createMicrosecondParser();
+  return (line) => {
+    const prefix = line.slice(0, PREFIX_CHARS);
+    const number = LEADING_NUMBER.exec(prefix);
+    const match = number === null ? DATE_TIME.exec(prefix) : null;
+    const us = parse(match?.[1]);
+    if (match === null || us === undefined) {
+      const field = number ?? TIME_FIELD.exec(line);
+      return field === null ? undefined : numericTime(field[1]!, number === null ? 0 : number[0].length);
+    }
+    const [whole, , fraction = '', zone] = match;
+    return {
+      us: us - offsetOf(zone),
+      resolution: 10 ** Math.max(0, 6 - fraction.length),
+      zone,
+      end: match.index + whole.length,
+    };
+  };
+}
+
+/** Reads a Unix time by its length. A smaller number is seconds if it has a decimal point, and else milliseconds. */
+export function numericTime(text: string, end = 0): LineTime {
+  const [whole = '', fraction] = text.split('.');
+  const isUnix = whole.length >= 10;
+  const unit = isUnix ? 10 ** (16 - whole.length) : fraction === undefined ? 1000 : 1e6;
+  const resolution = Math.max(1, unit / 10 ** (fraction?.length ?? 0));
+  return { us: Math.round(Number(text) * unit), resolution, zone: isUnix ? 'UTC' : undefined, end };
+}
+
+function offsetOf(zone: string | undefined): number {
+  if (zone === undefined) return 0;
+  const hours = ZONES[zone];
+  if (hours !== undefined) return hours * HOUR_US;
+  const minutes = zone.length > 3 ? Number(zone.slice(-2)) : 0;
+  return (zone[0] === '-' ? -1 : 1) * (Number(zone.slice(1, 3)) * HOUR_US + minutes * 60_000_000);
+}
+
+const MESSAGE_FIELD = /"(?:msg|message)" ?: ?"((?:[^"\\]|\\.){1,300})/;
+
+/** Returns the text of a line for a label: its message field, or what follows its time and logger prefix. */
+export function lineLabel(line: string, timeEnd: number): string {
+  if (line[0] === '{') return MESSAGE_FIELD.exec(line)?.[1] ?? line;
+  return splitLoggerPrefix(line.slice(timeEnd).replace(/^[\s\]|*#:,-]+/, '')).rest.trim() || line.trim();
+}

@@ -1,0 +1,112 @@
+/** What the logs of a cluster prove: who led when, and the findings. It is attached to the trace of these logs. */
+import type { Trace, TraceHeader } from '../trace';
+
+/** The id of the format whose traces have a report. */
+export const CLUSTER_LOG = 'cluster-log';
+
+export function isClusterLog({ source }: TraceHeader): boolean {
+  return source === CLUSTER_LOG;
+}
+
+/** Times are microseconds on the time axis of the trace. */
+export interface ClusterReport {
+  /** The system's word for its leader. */
+  readonly leaderRole: string;
+  readonly leaders: readonly Leader[];
+  /** In time order. */
+  readonly findings: readonly ClusterFinding[];
+  readonly rules: readonly RuleMatches[];
+}
+
+export interface Leader {
+  readonly node: string;
+  readonly term: number | undefined;
+  readonly fromUs: number;
+  readonly toUs: number;
+  /**
+   * `last-line`: the node crashed or its log ends at an unknown time after `toUs`. `replaced`: its log is missing, and
+   * another node leads from `toUs`. `open`: it leads until the logs end.
+   */
+  readonly end: 'stepped-down' | 'shut-down' | 'last-line' | 'replaced' | 'open';
+  /** The term, the period and the stalls, in words. */
+  readonly text: string;
+  readonly event: number;
+}
+
+export interface ClusterFinding {
+  readonly kind: 'failover' | 'two-leaders' | 'stale-leader' | 'diverged';
+  /** The earlier leader comes first. */
+  readonly nodes: readonly string[];
+  /** For a failover: the max time without a leader. For two leaders: their overlap. Otherwise 0. */
+  readonly us: number;
+  /** For a failover: the min time without a leader. */
+  readonly minUs?: number;
+  readonly atUs: number;
+  /** The time as the logs have it, or '' if they have none. */
+  readonly when: string;
+  /** The result in one sentence. */
+  readonly headline: string;
+  /** The evidence and the consequence. */
+  readonly detail: string;
+  readonly event: number;
+  readonly lesson: ClusterLesson;
+}
+
+export interface RuleMatches {
+  readonly file: string;
+  readonly line: number;
+  readonly match: string;
+  readonly isBundled: boolean;
+  readonly lines: number;
+}
+
+/** The line of a log that an event comes from. */
+export interface LogPosition {
+  /** Undefined if the log is a single file. */
+  readonly file: string | undefined;
+  readonly line: number;
+  /** The line in the joined text of all files. */
+  readonly joinedLine: number;
+  readonly text: string;
+}
+
+export interface ClusterLogs {
+  readonly report: ClusterReport;
+  lineOf(event: number): LogPosition | undefined;
+}
+
+/** The chapter note and the bundled scenario that explain a finding. */
+export const CLUSTER_LESSONS = {
+  failover: lesson('Failover', 'ch5/failover', 'automatic-and-manual-failover', 'ch5/failover-automatic-crash'),
+  election: lesson('Raft failover', 'ch8/consensus', 'log-replication-and-failover', 'ch8/raft-failover'),
+  'split-brain': lesson('Split brain', 'ch5/failover', 'split-brain', 'ch5/split-brain'),
+  'election-safety': lesson('Leader election', 'ch8/consensus', 'leader-election', 'ch8/raft-two-leaders'),
+  'stale-leader': lesson('Stale leader', 'ch8/majority', 'stale-leader', 'ch8/declared-dead'),
+  divergence: lesson('Log divergence', 'ch5/failover', 'log-divergence-and-rewind', 'ch5/leader-fails'),
+};
+export type ClusterLesson = keyof typeof CLUSTER_LESSONS;
+
+/** `scenario` of the result is a link relative to the page. */
+function lesson(
+  title: string,
+  page: string,
+  anchor: string,
+  id: string,
+): { readonly [K in 'title' | 'page' | 'anchor' | 'scenario']: string } {
+  return { title, page, anchor, scenario: `../../scenarios/${id}.scenario.yaml` };
+}
+
+export function noFindingsText({ leaders, leaderRole }: ClusterReport): string {
+  return leaders.length === 0 ? `No line of these logs shows a ${leaderRole}.` : 'These logs show no failover.';
+}
+
+const attached = new WeakMap<Trace, ClusterLogs>();
+
+/** Undefined for any other trace, and while the logs are being read. */
+export function clusterLogsOf(trace: Trace): ClusterLogs | undefined {
+  return attached.get(trace);
+}
+
+export function attachClusterLogs(trace: Trace, logs: ClusterLogs): void {
+  attached.set(trace, logs);
+}

@@ -1,0 +1,68 @@
+/** Opens recorded or edited logs of a cluster, and summarizes the result. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { headerOf } from '../../../src/formats/files/joined';
+import type { TraceReader } from '../../../src/formats/format';
+import { parsePatterns } from '../../../src/log-patterns/parse';
+import { clusterLogsOf } from '../../../src/trace/cluster/report';
+import { eventAt } from '../../../src/trace/trace';
+import { root } from '../../bundled';
+import { open } from '../drawn';
+
+export type Logs = { [path: string]: string };
+
+export function recording(name: string): Logs {
+  const folder = join(root, 'test', 'fixtures', 'clusters', name);
+  return Object.fromEntries(
+    readdirSync(folder).map((file) => {
+      const bytes = readFileSync(join(folder, file));
+      return [file.replace('.gz', ''), String(file.endsWith('.gz') ? gunzipSync(bytes) : bytes)];
+    }),
+  );
+}
+
+/** Opens a folder of logs, or one log. */
+export function openLogs(logs: Logs | string, patternFile?: string) {
+  const text =
+    typeof logs === 'string'
+      ? logs
+      : Object.entries(logs)
+          .map(([path, log]) => `${headerOf(path)}${log}\n`)
+          .join('');
+  const patterns = patternFile === undefined ? [] : [parsePatterns('own.log-patterns.yaml', patternFile).patterns!];
+  return summary(open(text, { patterns }));
+}
+
+export function summary(reader: TraceReader) {
+  const { trace } = reader;
+  const { report, lineOf } = clusterLogsOf(trace)!;
+  const events = Array.from({ length: trace.length }, (_, i) => eventAt(trace, i));
+  return {
+    reader,
+    report,
+    lineOf,
+    events,
+    lanes: trace.header.nodes.map(({ id }) => id).sort(),
+    leaders: report.leaders.map(({ node, term }) => (term === undefined ? node : `${node} ${term}`)),
+    /** Each finding with its duration in tenths of a second. */
+    findings: report.findings.map(({ kind, nodes, us }) => `${kind} ${nodes.join(' ')} ${(us / 1e6).toFixed(1)}`),
+    votes: (round: number) =>
+      events
+        .filter((event) => event.kind === 'vote' && event['round'] === round)
+        .map((vote) => `${vote['voter']} → ${vote['for']}`)
+        .sort(),
+  };
+}
+
+/** Moves every time of day in a log. The recordings are far enough from midnight. */
+export function shifted(log: string, seconds: number): string {
+  return log.replace(/(?<![\d:+])(\d\d):(\d\d):(\d\d)/g, (_, h: string, m: string, s: string) =>
+    new Date((Number(h) * 3600 + Number(m) * 60 + Number(s) + seconds) * 1000).toISOString().slice(11, 19),
+  );
+}
+
+/** Returns the lines of a log from the first that contains `text`. */
+export function from(log: string, text: string): string {
+  return log.slice(log.lastIndexOf('\n', log.indexOf(text)) + 1);
+}

@@ -1,0 +1,98 @@
+/** Tests the patterns that users write. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { compileExpression } from '../../../src/formats/cluster/expression';
+import { formatForPatterns } from '../../../src/formats/cluster/read';
+import { readAll } from '../../../src/formats/format';
+import { headOf } from '../../../src/formats/io/sniff';
+import { parsePatterns } from '../../../src/log-patterns/parse';
+import { root } from '../../bundled';
+import { arrows } from '../drawn';
+import { openLogs, recording, summary } from './clusters';
+
+/** The first example of the documentation. */
+const RAFT = /```yaml\n([^`]+)```/.exec(readFileSync(join(root, 'docs', 'logs.md'), 'utf8'))![1]!;
+const LOGS = {
+  'node1.log': [
+    '10:00:00.000 became candidate in term 1',
+    '10:00:00.001 sent RequestVote to 2 for term 1',
+    '10:00:00.020 became leader in term 1',
+    '10:00:05.000 became follower in term 2',
+  ].join('\n'),
+  'node2.log': [
+    '10:00:00.010 received RequestVote from 1 for term 1',
+    '10:00:00.010 voted for 1 in term 1',
+    '10:00:02.000 became candidate in term 2',
+    '10:00:02.020 became leader in term 2',
+  ].join('\n'),
+  'node3.log': '10:00:02.010 voted for 2 in term 2\n10:00:03.000 compacted its log',
+};
+
+it('reads a Raft with the example of the documentation, and counts the lines of each rule', () => {
+  const { lanes, leaders, findings, votes, reader, report } = openLogs(LOGS, RAFT);
+  expect([lanes, leaders, votes(2), arrows(reader)]).toEqual([
+    ['node1', 'node2', 'node3'],
+    ['node1 1', 'node2 2'],
+    ['node3 → node2'],
+    ['node1 → node2'],
+  ]);
+  expect(findings).toEqual(['failover node1 node2 2.0', 'stale-leader node1 node2 3.0']);
+  expect(report.findings[1]!.detail).toContain('In Raft, a stale leader cannot commit');
+  expect(report.rules.map(({ lines }) => lines)).toEqual([5, 2, 1, 1]);
+});
+
+it('reports two leaders in one term, even without times', () => {
+  const logs = { 'a1.log': 'became leader in term 3', 'b2.log': 'became leader in term 3' };
+  expect(openLogs(logs, RAFT).findings).toEqual(['two-leaders a1 b2 0.0']);
+});
+
+it('claims no stale leader if no rule shows a leader stepping down', () => {
+  const pattern = String.raw`rules: [{ match: 'became leader in term (?<t>\d+)', role: leader, term: $t }]`;
+  expect(openLogs(LOGS, pattern).findings).toEqual(['failover node1 node2 2.0']);
+});
+
+it('splits one file by the group that names the writer', () => {
+  const { patterns } = parsePatterns(
+    '',
+    String.raw`rules: [{ match: '(?<node>S\d) is (?<r>\w+) T(?<t>\d+)', role: $r, term: $t }]`,
+  );
+  const log =
+    '000100 S1 is Leader T1\n000150 S2 is Follower T1\n000300 S1 ticks\n000900 S2 is Leader T2\n001500 S1 is Follower T2';
+  const format = formatForPatterns(undefined, headOf(log), [patterns!])!;
+  const { lanes, findings } = summary(readAll(format.read!({ patterns: [patterns!] }), log));
+  expect([lanes, findings]).toEqual([
+    ['S1', 'S2'],
+    ['failover S1 S2 0.6', 'stale-leader S1 S2 0.6'],
+  ]);
+});
+
+it('adds a user’s rules to a bundled pattern', () => {
+  const { events, findings } = openLogs(
+    recording('postgresql'),
+    'rules: [{ match: received promote, note: Patroni promotes }]',
+  );
+  expect([findings.length, events.filter(({ text }) => /promote/.test(String(text))).map(({ text }) => text)]).toEqual([
+    3,
+    ['Patroni promotes'],
+  ]);
+});
+
+it('bounds the work of an expression that backtracks, and names one that is too slow', () => {
+  const logs = { 'n1.log': `10:00:00 ${'a'.repeat(15_000)}\n`.repeat(25), 'n2.log': '10:00:00 aab' };
+  const { report, reader } = openLogs(
+    logs,
+    `rules:\n  - { match: '(a+)+b', note: x }\n  - { match: '(?=.*x)a', note: y }`,
+  );
+  expect(report.rules.map(({ lines }) => lines)).toEqual([1, 0]);
+  expect(reader.holes).toEqual([expect.stringContaining('own.log-patterns.yaml:3 is too slow')]);
+});
+
+it.each([
+  [String.raw`\w+ became (leader|follower)`, [' became ']],
+  ['ab(cde|fgh)?i', ['ab']],
+  ['x(first|second)', ['first', 'second']],
+  [String.raw`one|\d+`, ['one', '']],
+])('finds the literals that %s requires', (source, literals) =>
+  expect(compileExpression(source)).toMatchObject({ literals }),
+);
