@@ -8,7 +8,7 @@ import { fileErrorCause, isFileError } from './file-error';
 import type { InputLookup } from './input';
 import { keepContent } from './piped-input';
 
-const LOCAL_FILES: Files = {
+export const LOCAL_FILES: Files = {
   isFolder: async (path) => (await stat(path)).isDirectory(),
   list: async (path) => (await readdir(path)).map((name) => ({ name, isFolder: isFolder(join(path, name)) })),
   size: async (path) => (await stat(path)).size,

@@ -77,7 +77,7 @@ async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {
   else for (let at = 0; at < piped.length; at += CHUNK_BYTES) yield piped.subarray(at, at + CHUNK_BYTES);
 }
 
-async function readFileHead(path: string): Promise<FileHead> {
+export async function readFileHead(path: string): Promise<FileHead> {
   const piped = pipedBytes(path);
   if (piped !== undefined) return headOf(piped.subarray(0, HEAD_BYTES));
   const file = await open(path);

@@ -1,5 +1,6 @@
 /** `faultline convert`: converts a trace from any readable format to any writable format. */
 import { basename } from 'node:path';
+import { formatForPatterns } from '../../formats/cluster/read';
 import { FORMATS, formatById } from '../../formats/formats';
 import type { ReadOptions } from '../../formats/format';
 import type { Args } from '../args';
@@ -9,7 +10,8 @@ import { findInput, isScenario } from '../input';
 import { EXIT, printDiagnostic, reportError, reportProblems } from '../io';
 import type { Io } from '../io';
 import { isJoinedInput, joinInput } from '../joined-input';
-import { READABLE, formatOf, readTrace, reportUnknownFormat, fileSizeError } from '../read-trace';
+import { PATTERNS_OPTION, readPatterns } from '../log-patterns';
+import { READABLE, formatOf, readFileHead, readTrace, reportUnknownFormat, fileSizeError } from '../read-trace';
 
 const WRITABLE = FORMATS.filter(({ write }) => write !== undefined).map(({ id }) => id);
 
@@ -40,6 +42,7 @@ export const convert: Command = {
       value: 'REGEX',
       summary: 'For logs: the regular expression of an event, with the groups event, host and clock.',
     },
+    PATTERNS_OPTION,
     {
       name: 'delimiter',
       value: 'REGEX',
@@ -79,7 +82,10 @@ export const convert: Command = {
       return inputError(io, `${input.displayPath} is a scenario, not a trace; use \`faultline run\``);
     // `--pattern` and `--delimiter` apply only to logs, so they imply the format.
     const requested = args.value('from') ?? (args.has('pattern') || args.has('delimiter') ? 'shiviz' : undefined);
-    const from = await formatOf(input.path, isJoined ? 'files' : requested);
+    const detected = await formatOf(input.path, isJoined ? 'files' : requested);
+    const patterns = await readPatterns(args, io);
+    const from =
+      requested === undefined ? formatForPatterns(detected, await readFileHead(input.path), patterns) : detected;
     if (from === undefined) {
       await reportUnknownFormat(io, input);
       return EXIT.wrongInput;
@@ -92,7 +98,11 @@ export const convert: Command = {
     const reader = await readTrace(
       input.path,
       from,
-      { ...optionsOf(args, input.path), ...(isJoined && requested !== undefined ? { filesFormat: requested } : {}) },
+      {
+        ...optionsOf(args, input.path),
+        patterns,
+        ...(isJoined && requested !== undefined ? { filesFormat: requested } : {}),
+      },
       process.stderr.isTTY ? (fraction) => printDiagnostic(io, `${Math.floor(fraction * 100)} % read`) : undefined,
     );
     reportProblems(io, input.displayPath, reader.problems);

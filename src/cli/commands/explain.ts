@@ -3,18 +3,21 @@ import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { findInput } from '../input';
 import { EXIT, reportError } from '../io';
+import { PATTERNS_OPTION } from '../log-patterns';
+import { explainLogs } from './explain-logs';
 import { SCENARIO_OPTIONS, explainScenario, namesScenario } from './explain-scenario';
 import { SPAN_OPTIONS, explainSpans } from './explain-spans';
 
 export const explain: Command = {
   name: 'explain',
-  usage: 'explain FILE [--step N] [--trace ID] [--against FILE] [--json]',
+  usage: 'explain FILE [--step N] [--trace ID] [--against FILE] [--patterns FILE] [--json]',
   summary: 'Explain why a scenario fails and what prevents it, or what failed in a recorded trace.',
   details: [
     'FILE is a scenario, or has spans, for example from OpenTelemetry, Jaeger or Zipkin.',
+    'For the logs of a cluster, FILE is their folder. The result lists the leaders and the failovers.',
     'The exit status is 0 also if there are findings.',
   ],
-  options: [...SCENARIO_OPTIONS, ...SPAN_OPTIONS, JSON_OPTION],
+  options: [...SCENARIO_OPTIONS, ...SPAN_OPTIONS, PATTERNS_OPTION, JSON_OPTION],
   files: { min: 1, max: 1, what: 'FILE' },
   async run(args, io) {
     const isScenario = namesScenario(args);
@@ -24,6 +27,6 @@ export const explain: Command = {
       return EXIT.wrongInput;
     }
     if (isScenario) return explainScenario(args, io);
-    return explainSpans(args, io);
+    return (await explainLogs(args, io)) ?? explainSpans(args, io);
   },
 };

@@ -1,0 +1,40 @@
+/** Reads the pattern files for logs on the command line: those named by `--patterns`, or else those beside the logs. */
+import { readFile } from 'node:fs/promises';
+import type { LogPatterns } from '../formats/cluster/patterns';
+import { patternFilesIn } from '../formats/files/folder';
+import { decodeFileText } from '../formats/io/normalize';
+import { parsePatterns } from '../log-patterns/parse';
+import type { Args, Option } from './args';
+import { fileErrorCause, isFileError } from './file-error';
+import { reportError, reportProblems } from './io';
+import type { Io } from './io';
+import { LOCAL_FILES } from './joined-input';
+
+export const PATTERNS_OPTION: Option = {
+  name: 'patterns',
+  value: 'FILE',
+  repeatable: true,
+  summary: 'For the logs of a cluster: a pattern file. Default: the files *.log-patterns.yaml beside the logs.',
+};
+
+/** Reads the pattern files, and reports their problems. An invalid file is omitted, so that the logs still open. */
+export async function readPatterns(args: Args, io: Io): Promise<LogPatterns[]> {
+  const paths = args.has('patterns')
+    ? args.values('patterns')
+    : await patternFilesIn(
+        args.files.filter((name) => name !== '-'),
+        LOCAL_FILES,
+      ).catch(() => []);
+  const patterns: LogPatterns[] = [];
+  for (const path of paths) {
+    try {
+      const parsed = parsePatterns(path, decodeFileText(await readFile(path)));
+      reportProblems(io, path, parsed.problems);
+      if (parsed.patterns !== undefined) patterns.push(parsed.patterns);
+    } catch (error) {
+      if (!isFileError(error)) throw error;
+      reportError(io, `cannot read ${path}: ${fileErrorCause(error)}`);
+    }
+  }
+  return patterns;
+}
