@@ -10,6 +10,7 @@ import type { FieldDifference } from '../trace/compare/content';
 import type { ComparedSide } from '../trace/compare/of-side';
 import type { Ghost } from '../trace/compare/ghost';
 import type { ClockChange } from '../trace/clocks/wall';
+import type { ClusterReport, LogPosition } from '../trace/cluster/report';
 import type { ClockMode } from '../trace/clocks/labels';
 import type { Spacing, TimeDirection } from '../diagram/layout/axis-options';
 import type { Vocabulary } from '../trace/find/vocabulary';
@@ -437,6 +438,12 @@ export interface Requests {
   explanation: {
     readonly args: { readonly run: number; readonly from: number };
     readonly result: ExplanationChunk | undefined;
+  };
+  /** The leaders and the findings in the logs of a cluster. Undefined for any other run. */
+  clusterReport: { readonly args: { readonly run: number }; readonly result: ClusterReport | undefined };
+  logLine: {
+    readonly args: { readonly run: number; readonly event: number };
+    readonly result: LogPosition | undefined;
   };
   /** The recorded data of a span of the explanation. */
   span: { readonly args: { readonly run: number; readonly span: number }; readonly result: SpanDetail };

@@ -5,6 +5,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { declaresFigures } from '../../src/trace/figures/declared';
+import { isClusterLog } from '../../src/trace/cluster/report';
 import { KIND } from '../../src/trace/trace';
 import type { PanelEvents } from '../ui/emit';
 import type { Causal } from '../store/causal';
@@ -23,6 +24,7 @@ import type { Glossary } from '../store/glossary';
 import { createEventPane } from '../features/events/event-pane';
 import { createExplanationView } from '../features/explain/explanation-view';
 import type { ExplanationView } from '../features/explain/explanation-view';
+import { createClusterView } from '../features/cluster/cluster-view';
 import { createFigures } from '../features/figures/figures';
 import { createNotes } from '../features/notes/notes';
 import { createPanes } from './panes';
@@ -102,6 +104,7 @@ export function createSideArea({
     panes.invalidate();
     requestRender();
   });
+  const clusterView = createClusterView(store, transport, changeListener('details'));
   const notes = createNotes({
     store,
     transport,
@@ -223,7 +226,7 @@ export function createSideArea({
       explanation === undefined || run.seenBy !== undefined
         ? nothing
         : contentOf('explanation', () => explanationView.template(run, explanation));
-    return html`${figures.element}${explained}<section class="reading ${more && run.notes.length === 0 ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>
+    return html`${figures.element}${explained}${clusterView(run)}<section class="reading ${more && run.notes.length === 0 ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>
       ${hasCompareRuns ? perspectivePane() : nothing}
       ${notesSection(run, node)}
       <section class="more ${more ? 'open' : ''}">
@@ -252,7 +255,11 @@ export function createSideArea({
 
   /** “More” is open by default in a comparison and when there are neither notes nor spans. */
   function showsMore(run: Run): boolean {
-    return store.view.more ?? (run.info.comparison !== undefined || (hasNoNotes() && run.info.hasSpans !== true));
+    return (
+      store.view.more ??
+      (run.info.comparison !== undefined ||
+        (hasNoNotes() && run.info.hasSpans !== true && !isClusterLog(run.info.header)))
+    );
   }
 
   /** Returns true if there are no notes, as in most recorded traces. The user can still open a chapter page. */

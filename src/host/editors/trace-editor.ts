@@ -11,6 +11,7 @@ import { openLayouts } from '../recording/layouts';
 import { RECORDING_EDITOR, TRACE_EDITOR } from '../open';
 import { openTrace } from '../recording/open-trace';
 import type { OpenTrace } from '../recording/open-trace';
+import { registerPatternLanguage } from '../recording/pattern-language';
 import { contentOf } from '../recording/trace-content';
 import type { OpenFile } from '../recording/trace-file';
 import { newSignal } from '../signal';
@@ -48,6 +49,7 @@ export function registerTraceEditors(
     const trace = openTrace({
       path: uri.path,
       bytes: () => contentOf(uri, host.onError, openFile),
+      patterns: async () => (await import('../recording/pattern-files')).readPatternFiles(uri),
       layout: () => layouts.of(uri),
       promptLayout: (firstLine) => layouts.prompt(uri, firstLine),
       onLoadStart(done, fraction, stop) {
@@ -93,6 +95,7 @@ export function registerTraceEditors(
   const registered = [TRACE_EDITOR, RECORDING_EDITOR].map((viewType) =>
     window.registerCustomEditorProvider(viewType, provider, { supportsMultipleEditorsPerDocument: true }),
   );
+  registered.push(registerPatternLanguage(host));
   return {
     read,
     find: (uri) => [...documents].find((document) => document.uri.toString() === uri.toString())?.trace,

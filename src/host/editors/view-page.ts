@@ -4,6 +4,7 @@
  */
 import { Range, Uri, commands, env, window } from 'vscode';
 import type { WebviewPanel } from 'vscode';
+import { clusterLogsOf } from '../../trace/cluster/report';
 import type { PerspectiveTable } from '../../rpc/messages';
 import type { ProtocolAction } from '../../rpc/protocol-status';
 import { RequestError, openChannel } from '../view/channel';
@@ -107,7 +108,7 @@ export function openView(
       openSource: () => openSource(uri),
       async goToSource({ location }) {
         const { goToSource, showSource } = await import('../recording/go-to-source');
-        await (location === undefined ? goToSource(view) : showSource(location));
+        await (location === undefined ? goToSource(view) : showSource(location, view));
       },
       compareWith: async () => void (await commands.executeCommand('faultline.compareWith', uri)),
       copyExplanation: async () => void (await (await import('../recording/copy-explanation')).copyExplanation(view)),
@@ -149,6 +150,8 @@ export function openView(
         details: async (args) => (await import('../view/queries')).detailsOf(shown(args.run), args),
         story: async ({ run }) => (await import('../view/story')).storyOf(shown(run)),
         explanation: async ({ run, from }) => (await import('../view/explain-queries')).explanationOf(shown(run), from),
+        clusterReport: ({ run }) => clusterLogsOf(shown(run).trace)?.report,
+        logLine: ({ run, event }) => clusterLogsOf(shown(run).trace)?.lineOf(event),
         span: async ({ run, span }) => (await import('../view/explain-queries')).spanDetailOf(shown(run), span),
         clockChanges: async (args) => (await import('../view/queries')).clockChangesOf(shown(args.run)),
         stateAt: async (args) => (await import('../view/queries')).statesAt(shown(args.run), args),

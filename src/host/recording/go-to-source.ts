@@ -1,18 +1,22 @@
-/** Navigates from an event to its source line: in a user-written protocol, or as recorded in its span. */
+/** Navigates from an event to its source line: in a user-written protocol, in a log, or as recorded in its span. */
 import { Range, Uri, ViewColumn, window, workspace } from 'vscode';
 import type { PlainObject, Trace } from '../../trace/trace';
 import { explainedOf } from '../../explain/result/explained';
 import { spanSource } from '../../explain/result/span-source';
+import { clusterLogsOf } from '../../trace/cluster/report';
 import { sourceOf } from '../../trace/source-location';
 import type { SourceLocation } from '../../trace/source-location';
 import { goToLineOfEvent } from '../code/go-to-code';
 import type { View } from '../view/views';
+import { showLogLine, showRule } from './go-to-log-line';
 
 const EXCLUDED = '**/{node_modules,.git}/**';
 
 export async function goToSource(view: View, event = view.step?.event): Promise<void> {
   const { run } = view.feed;
   if (run?.code !== undefined) return goToLineOfEvent(view, event ?? -1);
+  const line = run && event !== undefined ? clusterLogsOf(run.trace)?.lineOf(event) : undefined;
+  if (line !== undefined) return showLogLine(view.uri, line);
   const location = run === undefined || event === undefined ? undefined : sourceLocationOf(run.trace, event);
   if (location === undefined) {
     await window.showInformationMessage(
@@ -20,10 +24,11 @@ export async function goToSource(view: View, event = view.step?.event): Promise<
     );
     return;
   }
-  await showSource(location);
+  await showSource(location, view);
 }
 
-export async function showSource(location: SourceLocation): Promise<void> {
+export async function showSource(location: SourceLocation, { uri: document, feed }: View): Promise<void> {
+  if (feed.run !== undefined && clusterLogsOf(feed.run.trace) !== undefined) return showRule(document, location);
   const uri = await find(location.path);
   if (uri === undefined) {
     await window.showInformationMessage(`${location.path} is not in this workspace.`);

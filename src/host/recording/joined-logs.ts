@@ -2,7 +2,7 @@
  * A folder or a selection of files as the document of a trace editor. A folder has its own URI. A selection has the URI
  * of the common folder, with the relative paths in the query, so that VS Code can restore its tab.
  */
-import { Disposable, FileType, RelativePattern, Uri, workspace } from 'vscode';
+import { Disposable, FileType, RelativePattern, Uri, languages, workspace } from 'vscode';
 import type { Diagnostic, DiagnosticCollection } from 'vscode';
 import type { Problem } from '../../base/problem';
 import type { Files } from '../../formats/files/folder';
@@ -10,6 +10,7 @@ import { isFolder, watchFile } from '../files';
 import { toDiagnostic } from '../documents/diagnostics';
 
 const SELECTION = 'files=';
+export const PATTERN_FILES = '{*.,}log-patterns.{yaml,yml}';
 
 export function selectionUri(uris: readonly Uri[]): Uri {
   const [first, ...others] = uris.map(({ path }) => path.split('/'));
@@ -20,18 +21,16 @@ export function selectionUri(uris: readonly Uri[]): Uri {
   return uris[0]!.with({ path: first!.slice(0, depth).join('/') || '/', query: SELECTION + JSON.stringify(paths) });
 }
 
-function selectedPaths({ query }: Uri): readonly string[] | undefined {
+export function selectedPaths({ query }: Uri): readonly string[] | undefined {
   return query.startsWith(SELECTION) ? (JSON.parse(query.slice(SELECTION.length)) as string[]) : undefined;
 }
 
-function fileIn(document: Uri, path: string): Uri {
+export function fileIn(document: Uri, path: string): Uri {
   return Uri.joinPath(document.with({ query: '' }), path);
 }
 
-/** Returns the joined logs of a folder or a selection. Rejects with a message for the user. */
-export async function readJoined(document: Uri): Promise<Uint8Array> {
-  const { FolderError, joinFiles, logsIn } = await import('../../formats/files/folder');
-  const files: Files = {
+export function filesIn(document: Uri): Files {
+  return {
     isFolder: (path) => isFolder(fileIn(document, path)),
     list: async (path) =>
       (await workspace.fs.readDirectory(fileIn(document, path))).map(([name, type]) => ({
@@ -41,6 +40,12 @@ export async function readJoined(document: Uri): Promise<Uint8Array> {
     size: async (path) => (await workspace.fs.stat(fileIn(document, path))).size,
     read: async (path) => workspace.fs.readFile(fileIn(document, path)),
   };
+}
+
+/** Returns the joined logs of a folder or a selection. Rejects with a message for the user. */
+export async function readJoined(document: Uri): Promise<Uint8Array> {
+  const { FolderError, joinFiles, logsIn } = await import('../../formats/files/folder');
+  const files = filesIn(document);
   try {
     return await joinFiles(await logsIn(selectedPaths(document) ?? ['.'], files), files);
   } catch (error) {
@@ -48,19 +53,31 @@ export async function readJoined(document: Uri): Promise<Uint8Array> {
   }
 }
 
-/** Calls `changed` when the document's file changes, or a file of its folder or selection. */
+/** Calls `changed` when the document's file changes, a file of its folder or selection, or a pattern file. */
 export function watchDocument(document: Uri, changed: () => void): Disposable {
   const watchers: Disposable[] = [];
   let isDisposed = false;
-  const watchIfFolder = async (uri: Uri): Promise<void> => {
-    if (!(await isFolder(uri)) || isDisposed) return;
-    const watcher = workspace.createFileSystemWatcher(new RelativePattern(uri, '{*,*/*}'));
+  const watch = (pattern: RelativePattern): void => {
+    const watcher = workspace.createFileSystemWatcher(pattern);
     watchers.push(watcher, watcher.onDidChange(changed), watcher.onDidCreate(changed), watcher.onDidDelete(changed));
   };
-  for (const uri of selectedPaths(document)?.map((path) => fileIn(document, path)) ?? [document]) {
+  const watchIfFolder = async (uri: Uri): Promise<void> => {
+    if ((await isFolder(uri)) && !isDisposed) watch(new RelativePattern(uri, '{*,*/*}'));
+  };
+  const uris = selectedPaths(document)?.map((path) => fileIn(document, path)) ?? [document];
+  for (const uri of uris) {
     watchers.push(watchFile(uri, changed));
     void watchIfFolder(uri);
   }
+  const parents = new Map(uris.map((uri) => Uri.joinPath(uri, '..')).map((uri) => [uri.path, uri]));
+  for (const parent of parents.values()) watch(new RelativePattern(parent, PATTERN_FILES));
+  watchers.push(
+    workspace.onDidChangeTextDocument(({ document: edited, contentChanges }) => {
+      if (contentChanges.length === 0 || languages.match({ pattern: `**/${PATTERN_FILES}` }, edited) === 0) return;
+      const folder = Uri.joinPath(edited.uri, '..').path;
+      if (parents.has(folder) || uris.some(({ path }) => path === folder)) changed();
+    }),
+  );
   return new Disposable(() => {
     isDisposed = true;
     Disposable.from(...watchers).dispose();

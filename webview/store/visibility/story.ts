@@ -6,6 +6,7 @@
  */
 import type { Rows } from '../../../src/diagram/layout/rows';
 import type { DocumentInfo } from '../../../src/rpc/messages';
+import { isClusterLog } from '../../../src/trace/cluster/report';
 import { STORY_KINDS } from '../../../src/trace/story';
 import type { ViewColumns } from '../columns';
 import type { GhostView } from '../ghost';
@@ -33,13 +34,13 @@ interface StoryInput {
 
 export const PROVISIONAL_STORY: Story = { hidden: undefined, eventCount: Infinity };
 
-/** Returns true if a run is shown as its story: by the user's choice, or by default for a scenario or spans. */
+/** Returns true if a run is shown as its story: by the user's choice, or by default for a scenario, spans or a cluster. */
 export function shouldShowStory(
   { info }: Pick<StoryInput, 'info'>,
   { show, settings }: Pick<ViewState, 'show' | 'settings'>,
 ): boolean {
   if (show !== 'auto') return show === 'story';
-  const hasStory = info.kind === 'scenario' || info.hasSpans === true;
+  const hasStory = info.kind === 'scenario' || info.hasSpans === true || isClusterLog(info.header);
   return hasStory && info.comparison === undefined && settings?.show !== 'everything';
 }
 
