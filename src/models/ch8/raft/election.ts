@@ -65,6 +65,8 @@ export function onRequestVoteReply(ctx: ServerContext, voter: string, { term, vo
   if (term > ctx.state.currentTerm) return adoptTerm(ctx, term);
   if (term < ctx.state.currentTerm) return ctx.ignore('stale term');
   if (ctx.state.role !== 'candidate') return ctx.ignore('election is over');
+  // A vote is never withdrawn, so a refusal from this voter responds to a request of an earlier term.
+  if (!voteGranted && ctx.state.votes[voter] === true) return ctx.ignore('response to an earlier request');
   if (recordVote(ctx, voter, voteGranted) && hasQuorum(ctx, term)) becomeLeader(ctx);
 }
 

@@ -84,6 +84,9 @@ export function onAppendEntriesReply(
   const { nextIndex, matchIndex } = ctx.state;
   if (!success) {
     if (nextIndex[follower] !== index + 1) return ctx.ignore('already corrected');
+    // A rejection carries the follower's term, so it may respond to a request of an earlier term. The logs match up to
+    // `matchIndex`, so a rejection there is such a response. Above it, a needless retry is harmless.
+    if (index <= matchIndex[follower]!) return ctx.ignore('response to an earlier request');
     ctx.set({ nextIndex: { ...nextIndex, [follower]: index } });
     return sendEntries(ctx, follower);
   }
