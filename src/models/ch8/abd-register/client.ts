@@ -49,8 +49,9 @@ export const client: Process<ClientState, Params, Messages> = {
       return completePhase(ctx);
     }
     const hasQuorum = Object.keys(ctx.state.answers).length >= quorumSize(ctx.nodes('replica').length, ctx.params);
-    // A quorum has responded, but its responses were inconclusive, so the query restarts.
-    if (hasQuorum) startQuery(ctx);
+    // A quorum has responded, but its responses were inconclusive, so the query restarts. The backoff continues, so
+    // that a slow replica eventually responds in time.
+    if (hasQuorum) startPhase(ctx, 'query', null, attempts + 1);
     else sendRequests(ctx, attempts + 1);
   },
 
@@ -66,11 +67,11 @@ function startQuery(ctx: ClientContext): void {
 }
 
 /** Starts a phase with a new request number. */
-function startPhase(ctx: ClientContext, phase: 'query' | 'store', storing: Tagged | null): void {
+function startPhase(ctx: ClientContext, phase: 'query' | 'store', storing: Tagged | null, attempts = 0): void {
   ctx.cancelTimer('bound');
   ctx.cancelTimer('retry');
   ctx.set({ request: ctx.state.request + 1, phase, storing, answers: {} });
-  sendRequests(ctx, 0);
+  sendRequests(ctx, attempts);
 }
 
 /** Sends the request to the replicas that have not responded. Retries back off up to 1,024 times the first delay. */
@@ -96,7 +97,7 @@ function completePhase(ctx: ClientContext): void {
       value: call.value,
       tag: { count: Math.max(highestCount(responses, ctx.params), ctx.state.given ?? 0) + 1, by: ctx.self },
     });
-  const newest = selectNewest(responses, ctx.params);
+  const newest = selectNewest(responses, ctx.nodes('replica').length, ctx.params);
   // No value is confirmed yet, so wait for more responses.
   if (newest === undefined) return;
   if (ctx.params.writeBack) return startPhase(ctx, 'store', newest);

@@ -28,6 +28,7 @@ export const model: Model = {
     'There is one register, the set of replicas is fixed, and tags grow without a bound.',
     'The paper assumes reliable links. Here a client retries with exponential backoff instead.',
     'A read always writes back, even if the whole quorum already has the value.',
+    'With `masking`, a read retries if its responses cannot rule out a newer completed write; the paper’s read may then return anything. After two or more interrupted writes, that can last until the next write.',
     'Only replicas can be Byzantine, not clients.',
   ],
   params,

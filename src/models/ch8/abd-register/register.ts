@@ -80,9 +80,10 @@ export function quorumSize(n: number, { rule, f }: Params): number {
 
 /**
  * Returns the newest value in the responses to a query; with `masking`, the newest that f + 1 replicas report. Returns
- * undefined if more than f report a newer one: one of them is correct, so a write may be in progress.
+ * undefined if the responses of the n replicas do not rule out that a newer write has completed.
  */
-export function selectNewest(answers: readonly Tagged[], { rule, f }: Params): Tagged | undefined {
+export function selectNewest(answers: readonly Tagged[], n: number, params: Params): Tagged | undefined {
+  const { rule, f } = params;
   const minReports = rule === 'masking' ? f + 1 : 1;
   let newest: Tagged | undefined;
   for (const answer of answers) {
@@ -91,7 +92,10 @@ export function selectNewest(answers: readonly Tagged[], { rule, f }: Params): T
   }
   if (newest === undefined || rule !== 'masking') return newest;
   const { tag } = newest;
-  return answers.filter((other) => isNewer(other.tag, tag)).length > f ? undefined : newest;
+  const newer = answers.filter((other) => isNewer(other.tag, tag)).length;
+  // A completed write is in f + 1 responses of any quorum, so the read may discard the responses beyond a quorum.
+  const surplus = Math.max(0, answers.length - quorumSize(n, params));
+  return newer - surplus > f ? undefined : newest;
 }
 
 /** Returns the count that a new tag must exceed. `masking` skips the f highest counts, which may be forged. */

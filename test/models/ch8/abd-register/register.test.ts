@@ -38,15 +38,20 @@ describe('quorums', () => {
 
   test('a majority reader trusts the newest response; a masking reader needs f + 1 matching ones', () => {
     const answers = [held(1, 10), held(1, 10), held(1, 10), held(9, 666)];
-    expect(selectNewest(answers, params({}))?.value).toBe(666);
-    expect(selectNewest(answers, params({ rule: 'masking' }))?.value).toBe(10);
+    expect(selectNewest(answers, 5, params({}))?.value).toBe(666);
+    expect(selectNewest(answers, 5, params({ rule: 'masking' }))?.value).toBe(10);
     expect([highestCount(answers, params({})), highestCount(answers, params({ rule: 'masking' }))]).toEqual([9, 1]);
   });
 
   test('a masking reader rejects a value that f + 1 responses supersede', () => {
     expect(
-      selectNewest([held(1, 10), held(1, 10), held(2, 20), held(3, 30)], params({ rule: 'masking' })),
+      selectNewest([held(1, 10), held(1, 10), held(2, 20), held(3, 30)], 5, params({ rule: 'masking' })),
     ).toBeUndefined();
+  });
+
+  test('a fifth response rules out that the newer values are of a completed write', () => {
+    const answers = [held(1, 10), held(1, 10), held(2, 20), held(3, 30), held(1, 10)];
+    expect(selectNewest(answers, 5, params({ rule: 'masking' }))?.value).toBe(10);
   });
 });
 
