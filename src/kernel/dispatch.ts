@@ -182,7 +182,9 @@ function hold(world: WorldState, node: NodeState, entry: number, arrivedUs: numb
 function handleMessage(world: WorldState, node: NodeState, send: number, arrivedUs: number): void {
   const { log } = world;
   const { process } = node;
+  const hasCopies = world.copies.size > 0;
   world.current = recordDelivery(world, send, node.index, arrivedUs);
+  const isDuplicate = hasCopies && (log.detail(world.current) as EventDetails['deliver']).duplicate === true;
   if (process.onMessage !== undefined) {
     try {
       if (world.triggers !== undefined) matchNewEvents(world, world.triggers);
@@ -190,6 +192,7 @@ function handleMessage(world: WorldState, node: NodeState, send: number, arrived
         from: world.network.ids[log.node[send]!]!,
         type: log.typeOf(send),
         body: log.bodyOf(send),
+        isDuplicate,
       });
     } catch (error) {
       endHandler(world, node, `onMessage(${log.typeOf(send)})`, error);

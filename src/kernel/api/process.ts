@@ -16,7 +16,16 @@ export type EmptyBody = Record<never, never>;
 
 /** A received message. Testing `type` narrows `body`; `T` restricts the message to some of the types. */
 export type Message<M extends MessageTypes = MessageTypes, T extends keyof M = keyof M> = {
-  readonly [K in T & string]: { readonly from: string; readonly type: K; readonly body: M[K] };
+  readonly [K in T & string]: {
+    readonly from: string;
+    readonly type: K;
+    readonly body: M[K];
+    /**
+     * Set if the network has already delivered another copy of this message, which a transport such as TCP detects by
+     * its sequence numbers. Only a model that assumes such a transport may use it. A retry is not a duplicate.
+     */
+    readonly isDuplicate?: boolean;
+  };
 }[T & string];
 
 /** The type and body of a message, without its sender or receiver. Testing `type` narrows `body`. */

@@ -8,6 +8,9 @@ import type { Plain, PlainObject } from '../../base/plain';
 import { withEntry, withoutEntry } from '../../base/persistent';
 import type { Context, MessageTypes, Timer } from '../../kernel/api/process';
 
+/** The reason for ignoring a message that has `isDuplicate`. */
+export const DUPLICATE = 'duplicate on this connection';
+
 /** The body of a request without its `id`, which `sendRequest` adds. */
 export type RequestBody<B> = B extends unknown ? Omit<B, 'id'> : never;
 

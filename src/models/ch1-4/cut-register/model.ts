@@ -52,6 +52,7 @@ export const model: Model = {
   simplifications: [
     'There is one register, and each client always uses the same replica.',
     'No request is retried. An operation fails or has an unknown outcome when its timeout expires.',
+    'A client’s connection discards a duplicated request, also after a restart of the replica.',
     'Conflicting writes are ordered by a counter and then by the name of the replica, not by timestamps.',
     'In the mode `follow`, the first replica is always the leader. There is no failover.',
   ],

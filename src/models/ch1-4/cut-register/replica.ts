@@ -19,9 +19,13 @@ export const replica: Process<ReplicaState, Params, Messages> = {
     if (mode === 'answer' || (mode === 'follow' && isFirst(ctx))) ctx.setTimer('gossip', gossip);
   },
 
-  onMessage(ctx, { from, type, body }) {
-    // Applying a duplicated write again would restore an old value.
-    if ((type === 'Write' || type === 'Read') && isDuplicate(ctx.state, body.id)) return ctx.ignore('knows that');
+  onMessage(ctx, { from, type, body, isDuplicate }) {
+    // A request starts at most one round, also across a restart. A second round would apply a write again, or count the
+    // late responses to the first round, which have the same id.
+    if (type === 'Write' || type === 'Read') {
+      const needsRound = type === 'Write' || ctx.params.mode === 'refuse';
+      if (isKnown(ctx.state, body.id) || (needsRound && isDuplicate)) return ctx.ignore('knows that');
+    }
     switch (type) {
       case 'Read':
         return onRead(ctx, from, body);
@@ -49,7 +53,7 @@ export const replica: Process<ReplicaState, Params, Messages> = {
   },
 };
 
-const isDuplicate = ({ rounds, written }: ReplicaState, id: number): boolean =>
+const isKnown = ({ rounds, written }: ReplicaState, id: number): boolean =>
   rounds[id] !== undefined || written.includes(id);
 const isFirst = (ctx: ReplicaContext): boolean => ctx.nodes('replica')[0] === ctx.self;
 const storedValue = ({ value, tag }: ReplicaState): Tagged => ({ value, tag });

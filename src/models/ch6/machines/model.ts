@@ -24,6 +24,7 @@ export const model: Model = {
     'All data on a disk is in one block, and there is no cache, so every request uses the disk.',
     'Shared memory has no contention for memory or latches; its only bottlenecks are the CPUs and the disk.',
     'The lock manager revokes a lock after a timeout and has no fencing, so a slow lock holder can still write.',
+    'Messages are not deduplicated: a duplicated write or lock grant takes effect twice.',
     'Shared nothing has no replicas and no requests that span machines.',
     'A client retries only with a shared disk, where another machine can serve the same data.',
   ],

@@ -46,8 +46,9 @@ export const node: Process<NodeState, Params, Messages> = {
     ctx.set({ keys: keyDestinations(ctx.self, initial, initial, ctx.params).get(ctx.self) ?? 0 });
   },
 
-  onMessage(ctx, { from, type, body }: Message<Messages, 'Map' | 'Keys'>) {
+  onMessage(ctx, { from, type, body, isDuplicate }: Message<Messages, 'Map' | 'Keys'>) {
     if (type === 'Map') onMap(ctx, from, body);
+    else if (isDuplicate) ctx.ignore('has them already');
     else onKeys(ctx, from, body);
   },
 };
@@ -64,8 +65,9 @@ function onMap(ctx: NodeContext, planner: string, { version, before, now }: Mess
 }
 
 function onKeys(ctx: NodeContext, from: string, { version, keys }: Messages['Keys']): void {
-  if ((ctx.state.got[from] ?? 0) >= version) return ctx.ignore('has them already');
-  ctx.set({ keys: ctx.state.keys + keys, got: { ...ctx.state.got, [from]: version } });
+  // The keys of a later resize can overtake those of an earlier one.
+  const latest = Math.max(version, ctx.state.got[from] ?? 0);
+  ctx.set({ keys: ctx.state.keys + keys, got: { ...ctx.state.got, [from]: latest } });
 }
 
 function initialPlacement(all: readonly string[], { members, strategy, partitions }: Params): Placement {

@@ -5,6 +5,7 @@
  * for Two Phase Commit", §2 and §3.
  */
 import type { Context, Message, Process } from '../../../kernel/api/process';
+import { DUPLICATE } from '../../parts/calls';
 import { forceWrite, LOG, readLog } from './state';
 import type { CoordinatorState, Decision, Messages, Params } from './state';
 
@@ -17,10 +18,10 @@ export const coordinator: Process<CoordinatorState, Params, Messages> = {
   init: () => ({ decision: 'none', client: '', id: 0, yes: [], acks: [] }),
   files: () => ({ [LOG]: [] }),
 
-  onMessage(ctx, { from, type, body }: Message<Messages, 'Transact' | 'Yes' | 'No' | 'Ack' | 'Inquire'>) {
+  onMessage(ctx, { from, type, body, isDuplicate }: Message<Messages, 'Transact' | 'Yes' | 'No' | 'Ack' | 'Inquire'>) {
     switch (type) {
       case 'Transact':
-        return onTransact(ctx, from, body);
+        return onTransact(ctx, from, body, isDuplicate);
       case 'Yes':
         return onYes(ctx, from);
       case 'No':
@@ -50,8 +51,10 @@ export const coordinator: Process<CoordinatorState, Params, Messages> = {
   },
 };
 
-function onTransact(ctx: CoordinatorContext, client: string, { id }: Messages['Transact']): void {
+function onTransact(ctx: CoordinatorContext, client: string, { id }: Messages['Transact'], isDuplicate = false): void {
   if (ctx.state.client !== '') return ctx.ignore('one transaction is enough here');
+  // A restart has aborted the transaction by presumption. A second attempt would count the late votes of the first.
+  if (isDuplicate) return ctx.ignore(DUPLICATE);
   ctx.set({ client, id });
   // Without this record, a transaction that is interrupted by a crash would be presumed committed.
   if (ctx.params.variant === 'presumed-commit') forceWrite(ctx.disk, 'begin');

@@ -27,7 +27,7 @@ export const model: Model = {
     'Each key is stored on one node. CockroachDB replicates it with Raft and can move its lease.',
     'A transaction only reads or only writes. A read restarts completely, whereas CockroachDB first tries to refresh it.',
     'A multi-key write creates its intents sequentially, and the gateway stores its transaction record.',
-    'A lost request makes the operation time out. Only the resolution of intents is retried.',
+    'A lost request makes the operation time out. Only the resolution of intents is retried. Connections discard duplicated writes.',
   ],
   params,
   roles: {

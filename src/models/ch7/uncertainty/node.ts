@@ -1,5 +1,6 @@
 /** A database node. It is the gateway for its clients, and the leaseholder that stores all versions of some keys. */
 import type { Process, Timer } from '../../../kernel/api/process';
+import { DUPLICATE } from '../../parts/calls';
 import { measureOffsets, onCompare, onCompared } from './clock';
 import type { ClientRequest, IgnoreReason, Messages, NodeMessage, Route } from './messages';
 import { onGet, onRead, onUncertain, onValue } from './reading';
@@ -52,13 +53,19 @@ export const node: Process<NodeState, Params, Messages> = {
   onMessage(ctx, message: NodeMessage) {
     if (ctx.state.stopped && isClientRequest(message))
       return ctx.send(message.from, 'Stopped', { id: message.body.id });
-    const reason = ctx.state.stopped ? 'has stopped' : dispatch(ctx, message, createRoute(ctx));
+    if (ctx.state.stopped) return ctx.ignore('has stopped');
+    // A write that is applied again gets a new timestamp, and hides the writes in between.
+    const reason = message.isDuplicate && isWrite(message) ? DUPLICATE : dispatch(ctx, message, createRoute(ctx));
     if (typeof reason === 'string') ctx.ignore(reason);
   },
 };
 
 function isClientRequest(message: NodeMessage): message is ClientRequest {
   return message.type === 'Read' || message.type === 'Write' || message.type === 'WriteTogether';
+}
+
+function isWrite({ type }: NodeMessage): boolean {
+  return type === 'Write' || type === 'WriteTogether' || type === 'Put';
 }
 
 function dispatch(ctx: NodeContext, { from, type, body }: NodeMessage, route: Route): IgnoreReason {
