@@ -10,7 +10,10 @@ export const ANOMALIES = {
     summary: 'Two transactions that write the same rows write them in the same order (G0).',
     find: dirtyWrite,
   },
-  'dirty-read': { summary: 'No transaction reads uncommitted data (G1).', find: dirtyRead },
+  'dirty-read': {
+    summary: 'No read returns an uncommitted write, or misses a row because of one (G1).',
+    find: dirtyRead,
+  },
   'read-skew': {
     summary: 'No transaction reads one row from before another transaction and a second row from after it (G-single).',
     find: readSkew,
@@ -74,8 +77,12 @@ function dirtyWrite(db: Database): Occurrence {
 
 function dirtyRead(db: Database): Occurrence {
   for (const tx of db.transactions.values()) {
-    const read = tx.reads.find(({ dirty }) => dirty);
+    const read = tx.reads.find(({ dirty, omitted }) => dirty || omitted.length > 0);
     if (read === undefined) continue;
+    if (!read.dirty) {
+      const { row, value, by } = read.omitted[0]!;
+      return `${tx.name} misses ${row} because of an uncommitted ${value === null ? 'delete' : 'update'} by ${by}`;
+    }
     const rows = read.rows.map(({ row, value }) => `${row} = ${String(value)}`);
     return `${tx.name} reads ${rows.join(', ')}, which was not committed`;
   }

@@ -196,10 +196,18 @@ function read(db: Database, tx: Transaction, where: string): Outcome {
   const selected = select(db, tx, where);
   if ('waitsFor' in selected) return selected;
   const { rows } = selected;
-  const dirty = rows.some(({ by }) => by !== tx.name && db.transactions.get(by)?.state === 'active');
-  tx.reads.push({ where, rows, visible: new Map(visibleTable(db, tx)), dirty });
+  const visible = new Map(visibleTable(db, tx));
+  const isDirty = ({ by }: Version): boolean => by !== tx.name && by !== '' && !isCommitted(db, by);
+  const omitted = [...visible.values()].filter((version) => {
+    if (!isDirty(version) || rows.includes(version)) return false;
+    const clean = db.versionOrder.get(version.row)!.findLast((each) => !isDirty(each));
+    return matches(where, version.row, clean?.value);
+  });
+  tx.reads.push({ where, rows, visible, dirty: rows.some(isDirty), omitted });
   return selected;
 }
+
+const isCommitted = (db: Database, name: string): boolean => db.transactions.get(name)!.state === 'committed';
 
 /** Executes an update or a delete: replaces each matching row with a version that has this change. */
 function writeMatching(

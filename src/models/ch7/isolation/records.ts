@@ -32,6 +32,8 @@ export interface Read extends Scan {
   readonly rows: readonly Version[];
   /** Whether the read returned an uncommitted write of another transaction. */
   readonly dirty: boolean;
+  /** The uncommitted updates and deletes of other transactions that removed a row from the result. */
+  readonly omitted: readonly Version[];
 }
 
 export interface Transaction {

@@ -1,5 +1,6 @@
 /** The database node. It passes statements to the engine and sends each response when its statement has executed. */
 import type { Context, Message, Process } from '../../../kernel/api/process';
+import { DUPLICATE } from '../../parts/calls';
 import { currentTable } from './database';
 import type { Database, Response, Version } from './records';
 import { databaseAfter, withStatement } from './running';
@@ -16,7 +17,8 @@ export const database: Process<DatabaseState, Params, Messages> = {
   stable: ['issued', 'rows'],
 
   onMessage(ctx, message: StatementMessage | Message<Messages, 'Copy'>) {
-    if (message.type === 'Copy') onCopy(ctx, message.from);
+    if (message.isDuplicate) ctx.ignore(DUPLICATE);
+    else if (message.type === 'Copy') onCopy(ctx, message.from);
     else onStatement(ctx, message.from, message.body.by, toStatement(message));
   },
 

@@ -4,6 +4,7 @@
  */
 import type { Plain } from '../../../base/plain';
 import type { Context, EmptyBody, Message, Operation, Process, Timer } from '../../../kernel/api/process';
+import { DUPLICATE } from '../../parts/calls';
 import { SCHEDULES } from './schedules';
 import { initialRows, sumOf } from './state';
 import type { Messages, MicroOperation, Params, Rows, SessionState, Task } from './state';
@@ -54,7 +55,9 @@ export const session: Process<SessionState, Params, Messages> = {
     else sendStatement(ctx);
   },
 
-  onMessage(ctx, { from, type, body }: Message<Messages, 'Done' | 'Wait' | 'Aborted' | 'Sum' | 'Reset'>) {
+  onMessage(ctx, { from, type, body, isDuplicate }: Message<Messages, 'Done' | 'Wait' | 'Aborted' | 'Sum' | 'Reset'>) {
+    // A response does not name its statement, so a duplicate would complete the next one.
+    if (isDuplicate) return ctx.ignore(DUPLICATE);
     if (type === 'Reset') return onReset(ctx, from);
     const [task] = ctx.state.todo;
     const isExpected =
