@@ -1,5 +1,6 @@
 /** Locking, commits and checkpoints, with a rollback journal or a write-ahead log (WAL). */
 import type { Context, Disk, Message, Process, Timer } from '../../../kernel/api/process';
+import { DUPLICATE } from '../../parts/calls';
 import { runNextStep, startProgram } from '../../parts/disk-steps';
 import type { Continuation, Step } from '../../parts/disk-steps';
 import {
@@ -9,6 +10,7 @@ import {
   readFrames,
   readPages,
   recoverySteps,
+  truncateSteps,
   walCommitSteps,
 } from './programs';
 import { DB, INITIAL_VALUE, pagesOf, WAL } from './state';
@@ -54,7 +56,9 @@ export const database: Process<DatabaseState, Params, Messages> = {
     run(ctx, steps);
   },
 
-  onMessage(ctx, { from: client, type, body }: Message<Messages, 'Read' | 'Update' | 'Checkpoint'>) {
+  onMessage(ctx, { from: client, type, body, isDuplicate }: Message<Messages, 'Read' | 'Update' | 'Checkpoint'>) {
+    // A request stands for a library call, which commits once.
+    if (type === 'Update' && isDuplicate) return ctx.ignore(DUPLICATE);
     const { id } = body;
     switch (type) {
       case 'Read':
@@ -77,11 +81,12 @@ export const database: Process<DatabaseState, Params, Messages> = {
 
 function onStep(ctx: DatabaseContext): void {
   const { todo, readers, log } = ctx.state;
-  const [step, end] = todo as readonly [Step, Continuation];
+  const step = todo[0]!;
   const truncatesWal = 'do' in step && step.do === 'empty' && step.file === WAL;
   if (!truncatesWal || readers.every(({ mark }) => mark === 0))
     return runNextStep(ctx, (continuation) => onContinuation(ctx, continuation));
   // A reader that began during the checkpoint still uses the WAL, so the checkpoint ends as busy without truncating.
+  const end = todo.at(-1) as Continuation;
   run(ctx, [{ ...end, about: { ...(end.about as CheckpointEnd), copied: log, result: [1, log, log] } }]);
 }
 
@@ -158,7 +163,7 @@ function checkpointSteps(ctx: DatabaseContext, mode: CheckpointMode, client: str
     about: { client, id, copied, result } satisfies CheckpointEnd,
   });
   if (isBusy) return [...backfill, finish(copied, [1, frames, copied])];
-  if (mode === 'truncate') return [...backfill, { do: 'empty', file: WAL }, finish(0, [0, 0, 0])];
+  if (mode === 'truncate') return [...backfill, ...truncateSteps(ctx.disk, ctx.params), finish(0, [0, 0, 0])];
   return [...backfill, finish(copied, [0, frames, mode === 'passive' ? copied : frames])];
 }
 

@@ -29,7 +29,8 @@ export const model: Model = {
     'SQLite is a library in the process of each client. Here one node holds the files and the locks, and clients send requests to it.',
     'The database has one data page and a header page, and each page is one sector.',
     'A blocked reader or writer waits without a busy timeout. A checkpoint never waits for readers and reports busy instead.',
-    'The WAL header is not modelled. It costs SQLite one more sync in the first commit after a reset.',
+    'The WAL header shares a sector with the first frame. After a reset, `normal` syncs it before that frame, as SQLite does; `full` and `extra` sync both at once, which saves one sync.',
+    'Frames have no checksums. Instead, a commit invalidates a frame that a power cut has left behind a gap.',
   ],
   params,
   roles: {

@@ -11,6 +11,9 @@ const SYNC_DIRECTORY: Step = { do: 'sync directory', directory: '' };
 /** The last sector of a complete journal. */
 const PAGE_COUNT = '2 pages';
 
+/** A frame whose checksum, which covers all earlier frames, no longer matches. */
+const BAD_CHECKSUM = 'bad checksum';
+
 const when = (condition: boolean, ...steps: readonly Step[]): readonly Step[] => (condition ? steps : []);
 const write = (file: string, line: number, text: string): Step => ({ do: 'write', file, line, text });
 const sync = (file: string): Step => ({ do: 'sync', file });
@@ -45,11 +48,27 @@ export function overwriteSteps(value: string, { synchronous }: Params): readonly
 /** A commit in WAL mode appends one frame. A reset starts at frame 0 with a new salt, which invalidates old frames. */
 export function walCommitSteps(disk: Disk, value: string, resetsWal: boolean, params: Params): readonly Step[] {
   const salt = readSalt(disk) + (resetsWal ? 1 : 0);
+  const position = resetsWal ? 0 : readFrames(disk).length;
+  const sectors = readSectors(disk, WAL) ?? [];
+  // The new salt must be durable before a second frame is written. Otherwise a power cut could keep that frame and
+  // restore a part of the previous log. A full sync of the first frame has the same effect.
+  const needsHeader = position === 0 && sectors.length > 0 && params.synchronous === 'normal';
+  // A power cut can leave frames behind a gap. Closing the gap must not make them valid.
+  const hasOrphan = sectors[position + 1]?.startsWith(`${salt}: `) === true;
   return [
-    write(WAL, resetsWal ? 0 : readFrames(disk).length, `${salt}: ${value}`),
+    ...when(needsHeader, write(WAL, 0, `${salt} (header)`)),
+    ...when(hasOrphan, write(WAL, position + 1, BAD_CHECKSUM)),
+    ...when((needsHeader || hasOrphan) && params.synchronous !== 'off', sync(WAL)),
+    write(WAL, position, `${salt}: ${value}`),
     ...when(isFullSync(params), sync(WAL)),
     { then: 'committed' },
   ];
+}
+
+/** Truncates the WAL. The salt is then 1 again, so the truncation is synced if it removes any other salt. */
+export function truncateSteps(disk: Disk, { synchronous }: Params): readonly Step[] {
+  const isFirstLog = readSalt(disk) === 1 && readFrames(disk).length === readSectors(disk, WAL)?.length;
+  return [{ do: 'empty', file: WAL }, ...when(!isFirstLog && synchronous !== 'off', sync(WAL))];
 }
 
 /**
