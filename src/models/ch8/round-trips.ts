@@ -14,6 +14,7 @@ import type { PlainObject } from '../../base/plain';
 import { withoutEntry } from '../../base/persistent';
 import type { Invariant, Model, Monitor, OperationView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Message, Process, Timer } from '../../kernel/api/process';
+import type { EventDetails } from '../../kernel/event';
 import type { Show } from '../../kernel/api/show';
 
 const params = {
@@ -107,6 +108,16 @@ const accuracy: Invariant = {
   },
 };
 
+/** The operations whose response has been delivered, even to a client that has forgotten them in a restart. */
+const responses: Monitor<Set<number>> = {
+  init: () => new Set(),
+  onDeliver(operations, { type, event }, { log }) {
+    if (type !== 'Reply') return;
+    const { body } = log.detail(log.partner[event]!) as EventDetails['send'];
+    operations.add((body as Messages['Reply']).operation);
+  },
+};
+
 /** The operations whose response came after the timeout. A client's own list does not survive its restart. */
 const lateResponses: Monitor<Set<number>> = {
   init: () => new Set(),
@@ -126,9 +137,9 @@ const detectionTime: Invariant = {
   summary: 'A request that gets no response times out within `patience` (a limit on the detection time).',
   when: 'end',
   check(view) {
-    const tooEarly = answeredLate(view);
+    const answered = view.observe(responses);
     for (const operation of view.operations) {
-      if (operation.status === 'ok' || tooEarly.has(operation.id)) continue;
+      if (answered.has(operation.id)) continue;
       const waitedUs = durationUs(view, operation);
       if (waitedUs <= (view.params as Params).patience) continue;
       return {

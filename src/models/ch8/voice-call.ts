@@ -134,7 +134,12 @@ interface UdpReceiver {
 }
 type Player = 'waiting' | 'playing' | 'stalled' | 'gap' | 'done';
 /** A receiver is null if its transport is not in use. */
-type ListenerState = { readonly tcp: TcpReceiver | null; readonly udp: UdpReceiver | null };
+type ListenerState = {
+  readonly tcp: TcpReceiver | null;
+  readonly udp: UdpReceiver | null;
+  /** Set by a restart, which ends the call. */
+  readonly hasEnded?: true;
+};
 type ListenerContext = Context<ListenerState, Params, Messages>;
 
 const listener: Process<ListenerState, Params, Messages> = {
@@ -142,8 +147,13 @@ const listener: Process<ListenerState, Params, Messages> = {
     tcp: transport === 'udp' ? null : { played: [], expected: 1, held: [], player: 'waiting' },
     udp: transport === 'tcp' ? null : { played: [], due: 0, buffer: [], player: 'waiting' },
   }),
+  optional: ['hasEnded'],
+
+  // A new receiver would acknowledge the frames of the old connection, and play duplicates again.
+  onRestart: (ctx) => ctx.set({ hasEnded: true }),
 
   onMessage(ctx, { from, type, body: { frame } }: Message<Messages, 'Frame' | 'Retransmit'>) {
+    if (ctx.state.hasEnded) return ctx.ignore('the call has ended');
     if (ctx.state.udp !== null && type === 'Frame') bufferDatagram(ctx, ctx.state.udp, frame);
     if (ctx.state.tcp === null) return;
     acceptSegment(ctx, ctx.state.tcp, frame);

@@ -66,11 +66,12 @@ function onProgress(ctx: DatabaseContext, name: string, { written, flushed, appl
 }
 
 /** A standby reports the end of its log and requests the entries after it. */
-function onStartStreaming(ctx: DatabaseContext, name: string, { after }: Messages['Start']): void {
+function onStartStreaming(ctx: DatabaseContext, name: string, request: Messages['Start']): void {
+  const { after, flushed = after, applied = after } = request;
   if (ctx.state.standbys[name] === undefined) return ctx.ignore('follows another');
   if (after < ctx.state.log.length - ctx.params.keep) return ctx.send(name, 'TooOld');
   ctx.set({
-    standbys: { ...ctx.state.standbys, [name]: { sent: after, written: after, flushed: after, applied: after } },
+    standbys: { ...ctx.state.standbys, [name]: { sent: after, written: after, flushed, applied } },
   });
   ship(ctx, name);
   acknowledgeCommits(ctx);

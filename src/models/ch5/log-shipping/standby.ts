@@ -22,11 +22,11 @@ export function onStandbyMessage(ctx: DatabaseContext, { from, type, body }: Mes
 
 function onWal(ctx: DatabaseContext, primary: string, { from, entries }: Messages['Wal']): void {
   if (ctx.state.outdated === true) return ctx.ignore('needs a new copy');
-  const { log, received = [], busy } = ctx.state;
+  const { log, received = [], busy, flushed, applied } = ctx.state;
   const pending = appendMissing(received, from - log.length, entries);
   if (pending === undefined) {
     ctx.ignore('something is missing before it');
-    return ctx.send(primary, 'Start', { after: log.length });
+    return ctx.send(primary, 'Start', { after: log.length, ...(applied < log.length ? { flushed, applied } : {}) });
   }
   if (pending === received) return reportProgress(ctx);
   ctx.set({ received: pending });

@@ -54,7 +54,8 @@ export type Messages = {
   Value: { readonly id: number; readonly value: string | null };
   Wal: { readonly from: number; readonly entries: readonly Entry[] };
   Progress: { readonly written: number; readonly flushed: number; readonly applied: number };
-  Start: { readonly after: number };
+  /** `flushed` and `applied` are omitted if the standby has applied its whole log. */
+  Start: { readonly after: number; readonly flushed?: number; readonly applied?: number };
   TooOld: EmptyBody;
 };
 

@@ -44,6 +44,21 @@ export function prefixOf(key: string): string {
   return key.split(':', 1)[0]!;
 }
 
+/** Whether a bound has a character that does not sort after the `#` of a salt: `new` < `new york` < `new#0`. */
+export function isSaltSensitive(bound: string): boolean {
+  return [...bound].some((character) => character <= '#');
+}
+
+/** Returns an exclusive end that includes the salted forms of all keys from `from` up to `to`. */
+export function saltedEnd(from: string, to: string): string {
+  for (let length = 0; length < to.length; length++) {
+    const key = to.slice(0, length);
+    // `$` is the character after `#`.
+    if (key >= from && to[length]! <= '#') return `${key}$`;
+  }
+  return to;
+}
+
 export function compareKeys(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -5,7 +5,16 @@ import { withEntry, withoutEntry } from '../../../base/persistent';
 import type { Message, Process, Timer } from '../../../kernel/api/process';
 import type { OperationOf } from '../../parts/handler-types';
 import { parsePairs } from '../../parts/pairs';
-import { compareKeys, prefixOf, rangeAt, rangesOf, shardByHash, withRange } from './placement';
+import {
+  compareKeys,
+  isSaltSensitive,
+  prefixOf,
+  rangeAt,
+  rangesOf,
+  saltedEnd,
+  shardByHash,
+  withRange,
+} from './placement';
 import type { Messages, OpenOperation, Operations, Params, Part, RouterContext, RouterState, Row } from './state';
 
 export const router: Process<RouterState, Params, Messages> = {
@@ -18,7 +27,8 @@ export const router: Process<RouterState, Params, Messages> = {
     const timer = ctx.setTimer('timeout', ctx.params.timeout, operation.id);
     const parts = partsOf(ctx, operation);
     if (operation.name === 'put') ctx.set({ puts: ctx.state.puts + 1 });
-    const asked = sendParts(ctx, operation.id, { name: operation.name, waits: {}, asked: 0, found: [], timer }, parts);
+    const open = { name: operation.name, waits: {}, asked: 0, found: [], timer, ...filterOf(ctx, operation) };
+    const asked = sendParts(ctx, operation.id, open, parts);
     if (asked === 0) finish(ctx, operation.id, ctx.state.open[operation.id]!);
   },
 
@@ -59,7 +69,10 @@ function loadRanges(ctx: RouterContext): void {
 /** Returns the requests that an operation needs. */
 function partsOf(ctx: RouterContext, { name, args }: OperationOf<Operations>): readonly Part[] {
   const { salt } = ctx.params;
-  if (name === 'scan') return scanParts(ctx, args.from, args.to === '' ? null : args.to);
+  if (name === 'scan') {
+    const { from, to } = args;
+    return scanParts(ctx, from, to === '' ? null : salt > 1 ? saltedEnd(from, to) : to);
+  }
   const { key } = args;
   // Round-robin salts spread the writes at least as evenly as random ones.
   if (name === 'put')
@@ -69,6 +82,12 @@ function partsOf(ctx: RouterContext, { name, args }: OperationOf<Operations>): r
   // The initial data is stored without a salt.
   const keys = parsePairs(ctx.params.data).has(key) ? [...salted, key] : salted;
   return keys.map((each) => ({ type: 'Get', key: each }));
+}
+
+/** Returns the bounds of a scan if a salted key can be on the other side of one than the key itself. */
+function filterOf({ params }: RouterContext, { name, args }: OperationOf<Operations>): Pick<OpenOperation, 'bounds'> {
+  const needsFilter = name === 'scan' && params.salt > 1 && [args.from, args.to].some(isSaltSensitive);
+  return needsFilter ? { bounds: args } : {};
 }
 
 /** Splits a scan at the boundaries of the ranges. */
@@ -110,14 +129,16 @@ function shardsFor(ctx: RouterContext, { type, key, to }: Part): readonly string
   return type === 'Scan' && !hasOnePrefix ? shards : [shardByHash(by, key, shards)];
 }
 
-function finish(ctx: RouterContext, id: number, { name, found, timer }: OpenOperation): void {
+function finish(ctx: RouterContext, id: number, { name, found, timer, bounds }: OpenOperation): void {
   ctx.cancelTimer(timer);
   closeOperation(ctx, id);
   if (name === 'put') return ctx.return(id, 'ok');
   // The newest salted copy of a key wins.
   const newest = new Map<string, Row>();
   for (const row of found) {
-    const key = ctx.params.salt > 1 ? row.key.replace(/#\d+$/, '') : row.key;
+    // The initial data has no salt, even if a key ends like one.
+    const key = ctx.params.salt > 1 && row.write > 0 ? row.key.replace(/#\d+$/, '') : row.key;
+    if (bounds !== undefined && (key < bounds.from || (bounds.to !== '' && key >= bounds.to))) continue;
     const known = newest.get(key);
     if (known === undefined || known.write < row.write) newest.set(key, { ...row, key });
   }

@@ -102,6 +102,8 @@ export type OpenOperation = {
   readonly asked: number;
   readonly found: readonly Row[];
   readonly timer: number;
+  /** The bounds of a scan, if the shards can return salted keys from outside them. */
+  readonly bounds?: Operations['scan'];
 };
 export type RouterState = {
   readonly ranges: readonly Range[];
