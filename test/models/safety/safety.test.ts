@@ -1,0 +1,30 @@
+/** Runs every model that promises safety with heavy-tailed latency, restarts, late duplicates and edge keys. */
+import { expect, test } from 'vitest';
+import { MODELS } from '../../../src/models/registry';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
+import { find } from '../../../src/trace/match';
+import { freshSeeds, IS_SOAK } from '../../sampling';
+import { withHazards } from './hazards';
+import { PROMISES } from './promises';
+
+/** `freshSeeds` takes a tenth outside a soak run, so `npm test` runs a twentieth of the seeds. */
+const SHARE = IS_SOAK ? 1 : 0.5;
+
+test.for(PROMISES)('$model is safe in an asynchronous network', { tags: 'slow' }, (promised) => {
+  const { model, setup, invariants, seeds = 2_000 } = promised;
+  const { scenario, problems } = parseScenario(`faultline: 1\ntitle: Safety\nmodel: ${model}\n${setup}`, MODELS);
+  expect(problems).toEqual([]);
+  expect(scenario!.world.model.invariants.map(({ id }) => id)).toEqual(expect.arrayContaining([...invariants]));
+  const failures: string[] = [];
+  let hasProgressed = false;
+  for (const seed of freshSeeds(seeds * SHARE)) {
+    const outcome = runScenario({ ...scenario!, world: withHazards(scenario!.world, promised, seed) });
+    for (const { id, holds, notChecked } of outcome.invariants)
+      if (invariants.includes(id) && !holds && notChecked === undefined) failures.push(`seed ${seed}: ${id}`);
+    for (const { ok, text } of outcome.expectations) if (!ok) failures.push(`seed ${seed}: ${text}`);
+    hasProgressed ||= find(outcome.trace, { kind: 'return', status: 'ok' }) >= 0;
+  }
+  expect(failures).toEqual([]);
+  expect(hasProgressed).toBe(true);
+});
