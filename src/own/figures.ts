@@ -4,6 +4,8 @@ import type { Figure } from '../kernel/api/figures';
 import { fieldsOf, tagOf } from './fields';
 
 const MAX_FIGURES = 8;
+/** A server whose state is at most this many single values shows them in its lane. */
+const MAX_LANE_SCALARS = 2;
 
 type FieldKind = 'list' | 'set' | 'map' | 'record' | 'scalar';
 
@@ -63,6 +65,7 @@ function collectionFigure(
 export function figuresOf(
   fields: ReadonlyMap<string, PlainObject>,
   diskRoles: readonly string[],
+  clientRoles: readonly string[],
   code: string,
 ): readonly Figure[] {
   /** Roles that have a collection of the same name and kind share a figure, so that replicas can be compared. */
@@ -79,13 +82,15 @@ export function figuresOf(
       else collections.set(key, { field, kind, roles: [...(collections.get(key)?.roles ?? []), role] });
     }
     const templates = Object.fromEntries(scalars.map((field) => [field, `{${field}}`]));
+    const hasCollections = [...collections.values()].some(({ roles }) => roles.includes(role));
+    const isOnLane = scalars.length <= MAX_LANE_SCALARS && !hasCollections && !clientRoles.includes(role);
     if (scalars.length > 0)
       values.push({
         is: 'cells',
         title: scalars.length === 1 ? scalars[0]! : `Fields of ${role}`,
         role,
         fields: templates,
-        lane: false,
+        ...(!isOnLane && { lane: false }),
       });
   }
   const words = { safe: 'synced', pending: 'not synced', lost: 'lost in the crash' };
@@ -93,6 +98,7 @@ export function figuresOf(
     diskRoles.length === 0 ? [] : [{ is: 'boxes', title: 'Files', role: diskRoles, files: true, words }];
   const allFields = new Set([...fields.values()].flatMap(Object.keys));
   const lists = [...collections.values()].map((each) => collectionFigure(each, allFields, code));
-  // Declared figures replace the table of states, which is the better view if there are only single values.
-  return files.length + lists.length === 0 ? [] : [...files, ...lists, ...values].slice(0, MAX_FIGURES);
+  // Declared figures replace the table of states, which is the better view if no figure is on a lane.
+  const isEmpty = files.length + lists.length === 0 && values.every((figure) => 'lane' in figure);
+  return isEmpty ? [] : [...files, ...lists, ...values].slice(0, MAX_FIGURES);
 }

@@ -61,10 +61,11 @@ export function phrasesOf({ roles }: Description, usesDisk: boolean): readonly P
   ];
 }
 
-/** Returns the messages that the story omits unless they have an effect. */
+/** Returns the messages that the story omits unless they have an effect: heartbeats, and periodic repetitions. */
 export function routineOf({ roles }: Description): readonly Routine[] {
   const names = new Set(Object.values(roles).flatMap(({ methods }) => Object.keys(methods)));
-  return [...names]
-    .filter((name) => /heartbeat|keepalive/i.test(name))
-    .flatMap((type): Routine[] => [{ type }, { type: type + RESPONSE_SUFFIX, answers: true }]);
+  return [...names].flatMap((type): Routine[] => [
+    /heartbeat|keepalive/i.test(type) ? { type } : { type, repeats: true },
+    { type: type + RESPONSE_SUFFIX, answers: true },
+  ]);
 }

@@ -28,6 +28,7 @@ import { isFigureChange } from './figures/figure-index';
 import { roleBefore, matchPhrase } from './labels/phrases';
 import { decisiveOf } from './lesson';
 import { omittedBySpanStory } from './span-story';
+import { createRepeats } from './story-repeats';
 import { createCountedVotes } from './story-tallies';
 import { deliveryOf } from './trace';
 import type { Columns, Trace } from './trace';
@@ -105,6 +106,7 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
   const broadcast = new Uint8Array(length);
   const rules = new Map<string, Routine[]>();
   for (const rule of trace.header.show?.routine ?? []) rules.set(rule.type, [...(rules.get(rule.type) ?? []), rule]);
+  const repeats = trace.header.show?.routine?.some((rule) => rule.repeats) === true ? createRepeats(trace) : undefined;
   const without = new Set(trace.header.show?.without);
   const votes = createCountedVotes(trace);
   /** The excluded responses to each request, by its delivery. */
@@ -156,6 +158,7 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
     } else if (kind === KIND.quorum && (trace.detail(i) as EventDetails['quorum']).reached)
       addTo(quorums, deliveryOf(trace, i), i);
     if (isFirstStopped(i)) show(i);
+    if (kind === KIND.state && repeats?.isRepeatedFlag(i) === true) return;
     if ((story ?? isShownByDefault(i)) && !isInitialState(i)) showWithRequest(i);
   }
 
@@ -236,8 +239,10 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
     const cause = trace.cause[send]!;
     const { body } = trace.detail(send) as EventDetails['send'];
     const request = cause >= 0 && trace.kind[cause] === KIND.deliver ? trace.partner[cause]! : -1;
+    const isRepeated = repeats?.isRepeatedSend(send) === true;
     return rule.some(
-      ({ where, answers, ignored }: Routine) =>
+      ({ where, answers, ignored, repeats: mustRepeat }: Routine) =>
+        (mustRepeat !== true || isRepeated) &&
         (answers !== true || (request >= 0 && (flags[request]! & ROUTINE) !== 0)) &&
         (ignored === undefined || ignored === ignoreReason(send)) &&
         hasAll(body, where),

@@ -3,6 +3,7 @@ import { LOOKS } from '../../trace/figures/data';
 import type { Box } from '../../trace/figures/data';
 import { figuresIn, wordsOf } from '../../trace/figures/declared';
 import { describeBoxes } from '../../trace/figures/describe';
+import { listOf } from '../../trace/figures/values';
 import type { Changes } from '../../trace/state/track-changes';
 import { KIND } from '../../trace/trace';
 import { keyOf, maxLabelPx, onScreen } from '../frame';
@@ -125,7 +126,8 @@ function drawAtMark(frame: Frame, changes: Changes, event: number, indices: read
   const maxPx = Math.max(MIN_WIDTH_PX, maxLabelPx(frame, LANE_MARGINS_PX));
   const groups: Box[][] = [];
   for (const small of latest.values()) {
-    const boxes = small.boxes.map(({ note, ...box }) =>
+    const named = titleOf(frame, event, small);
+    const boxes = [...named, ...small.boxes].map(({ note, ...box }) =>
       note === undefined ? box : { ...box, text: `${box.text} · ${note}` },
     );
     const group = groups.at(-1);
@@ -135,6 +137,20 @@ function drawAtMark(frame: Frame, changes: Changes, event: number, indices: read
   groups
     .slice(0, MAX_INSETS)
     .forEach((boxes, n) => requestLaneInset(frame, event, insetOf(frame, event, n, boxes, maxPx)));
+}
+
+/** Boxes need the title of their figure if their node has several figures. A file is named anyway. */
+function titleOf({ scene }: Frame, event: number, { figure }: SmallFigure): readonly Box[] {
+  const figures = figuresIn(scene.info.header);
+  const role = scene.columns.nodes[scene.columns.node[event]!]!.role ?? '';
+  const own = figures.filter(
+    (each) =>
+      each.is !== 'spread' &&
+      each.lane !== false &&
+      !(each.is === 'boxes' && each.files) &&
+      listOf(each.role ?? role).includes(role),
+  );
+  return own.length > 1 && own.includes(figures[figure]!) ? [{ text: figures[figure]!.title, look: 'plain' }] : [];
 }
 
 /** Whether the viewer can know a change. In a node's perspective, messages in flight are unknown. */

@@ -107,6 +107,11 @@ export interface Routine {
   readonly where?: PlainObject;
   /** Only as the response to a routine message. */
   readonly answers?: true;
+  /**
+   * Only if it repeats the previous message of its type on its link, after a timer or another such message. Flags that
+   * this periodic work sets again are omitted too.
+   */
+  readonly repeats?: true;
   /** Only if the receiver ignores it for this reason: `{ type: 'RequestVoteReply', ignored: 'election is over' }`. */
   readonly ignored?: string;
 }

@@ -1,0 +1,54 @@
+/**
+ * Recognizes idle periodic work without knowing the protocol: a message that only repeats the last one on its link, and
+ * a flag that such work sets again.
+ */
+import { deepEqual } from '../base/plain';
+import { KIND, labelOf } from './trace';
+import type { EventDetails, Trace } from './trace';
+
+export interface Repeats {
+  /** Must be called for every send of a periodic type, in order. */
+  isRepeatedSend(send: number): boolean;
+  /** Must be called for every state event, in order. */
+  isRepeatedFlag(event: number): boolean;
+}
+
+/** Max length of the chain of causes within one handler. */
+const MAX_CAUSES = 16;
+
+export function createRepeats(trace: Trace): Repeats {
+  const lastSends = new Map<string, number>();
+  const repeated = new Set<number>();
+  const flags = new Set<string>();
+
+  return {
+    isRepeatedSend(send) {
+      const { to, type, body } = trace.detail(send) as EventDetails['send'];
+      const link = `${trace.node[send]} ${type} ${to}`;
+      const last = lastSends.get(link);
+      lastSends.set(link, send);
+      if (last === undefined || !isIdle(send)) return false;
+      if (!deepEqual(body, (trace.detail(last) as EventDetails['send']).body)) return false;
+      repeated.add(send);
+      return true;
+    },
+    isRepeatedFlag(event) {
+      const { set, role } = trace.detail(event) as EventDetails['state'];
+      if (role !== undefined || !Object.values(set).every((value) => typeof value === 'boolean')) return false;
+      const key = `${trace.node[event]} ${JSON.stringify(set)}`;
+      const isKnown = flags.has(key);
+      flags.add(key);
+      return isKnown && isIdle(event);
+    },
+  };
+
+  /** Whether a timer or a repeated message caused an event. What follows a timeout is a retry, which is not idle. */
+  function isIdle(event: number): boolean {
+    for (let i = trace.cause[event]!, steps = 0; i >= 0 && steps < MAX_CAUSES; i = trace.cause[i]!, steps++) {
+      if (trace.kind[i] === KIND.timer) return labelOf(trace, i) !== 'timeout';
+      if (trace.kind[i] === KIND.deliver) return repeated.has(trace.partner[i]!);
+      if (trace.kind[i] === KIND.invoke) return false;
+    }
+    return false;
+  }
+}
