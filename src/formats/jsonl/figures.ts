@@ -75,7 +75,7 @@ const SOURCE: Shape<CellsSource> = {
   order: text,
 };
 const pending = either(
-  record<PendingState>({ map: text, key: text, say: texts }, [], ['map', 'say']),
+  record<PendingState>({ map: text, key: text, say: texts, before: text }, [], ['map', 'say', 'before']),
   record<PendingRequest>({ sends: text, key: text, value: text, adds: on, from: text, until: listOf(text) }, [
     'sends',
     'key',

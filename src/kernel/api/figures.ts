@@ -88,6 +88,8 @@ export interface PendingState {
   readonly map?: string;
   readonly key?: string;
   readonly say?: Template;
+  /** Instead of `map`: the path of a copy of the figure's map from before its uncommitted changes. */
+  readonly before?: string;
 }
 
 /** Uncommitted values that are in no state, derived from the requests that the node receives. */
@@ -124,7 +126,7 @@ export interface CellsFigure extends FigureBase, CellsSource {
     | { readonly sends: string; readonly field: string; readonly until?: readonly string[] };
   /** Adds a column for each client, with the values that it last received in `map` of this message. */
   readonly seen?: { readonly sends: string; readonly map: string };
-  /** The lane widens to a strip for each of these keys. Applies to at most three keys and four lanes. */
+  /** At most three keys that stand side by side in the lane, even if that takes most of its width. */
   readonly strips?: readonly string[];
 }
 

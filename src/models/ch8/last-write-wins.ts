@@ -187,6 +187,22 @@ function show({ order }: PlainObject): Show {
         ...(byClock && { version: '{timestamp:time}' }),
       },
     ],
+    ...(byClock && {
+      tracks: {
+        rejects: {
+          replica: [
+            {
+              field: 'dropped',
+              say: 'discards {dropped.last.write.value}',
+              value: 'dropped.last.write.timestamp',
+              against: 'dropped.last.kept.timestamp',
+              unit: 'us',
+              look: 'lost',
+            },
+          ],
+        },
+      },
+    }),
     says: [
       { field: 'dropped', say: 'discards {dropped.last.write.value}, keeps {dropped.last.kept.value}', story: true },
       { field: 'values', where: { 'values.length': 2 }, say: 'concurrent: keeps both', story: true },

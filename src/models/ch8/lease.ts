@@ -297,6 +297,7 @@ export const model: Model = {
       },
     },
     tags: { token: 'token' },
+    tracks: { rejects: { storage: [{ ignored: 'fenced', say: 'rejects', value: 'token', against: 'highestToken' }] } },
     says: [
       { event: 'invoke', where: { f: 'write' }, say: 'checks its lease to write “{value}”' },
       { event: 'return', where: { status: 'ok' }, say: 'write: ok' },

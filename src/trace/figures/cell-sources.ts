@@ -35,6 +35,17 @@ export function createKeyDiffer({ map = '', key, fields }: Source): KeyDiffer {
   };
 }
 
+/** Returns a differ for the entries of a source's map that differ from its earlier copy at the path `before`. */
+export function createUndoDiffer({ map = '' }: Source, before: string): KeyDiffer {
+  const differ = createKeyDiffer({ map: 'changed' });
+  return (values) => {
+    const old = valueAtPath(before, values);
+    const changes = isRecord(old) ? mapChanges(old, valueAtPath(map, values)) : [];
+    const changed = Object.fromEntries(changes.flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])));
+    return differ(() => changed);
+  };
+}
+
 function isPathList(fields: NonNullable<Source['fields']>): fields is readonly string[] {
   return Array.isArray(fields);
 }

@@ -6,7 +6,7 @@ import { boxesOf, createCellHistory } from './cell-history';
 import type { Cell } from './cell-history';
 import { createClientRequests, wasApplied } from './cell-requests';
 import type { ClientRequests, Draft } from './cell-requests';
-import { createKeyDiffer, pathsOf } from './cell-sources';
+import { createKeyDiffer, createUndoDiffer, pathsOf } from './cell-sources';
 import type { KeyDiffer } from './cell-sources';
 import { cellTable } from './cell-table';
 import { colourCode } from './data';
@@ -72,12 +72,15 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     const column = source && {
       node,
       source,
-      mayChange: setsAny(trace, [...pathsOf(source), ...stateRules.map(({ map }) => map)]),
+      mayChange: setsAny(trace, [...pathsOf(source), ...stateRules.map(({ map, before }) => map ?? before)]),
       differ: createKeyDiffer(source),
       stored: new Map(),
       pending: stateRules.map((rule) => ({
         rule,
-        differ: createKeyDiffer(rule.map === undefined ? source : rule),
+        differ:
+          rule.before === undefined
+            ? createKeyDiffer(rule.map === undefined ? source : rule)
+            : createUndoDiffer(source, rule.before),
         texts: new Map(),
       })),
       requests: createClientRequests(requestRules, locks),
@@ -105,7 +108,7 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
         const isEmpty = value === null || (isList(value) && value.length === 0);
         const text = isEmpty
           ? undefined
-          : rule.map === undefined
+          : rule.map === undefined && rule.before === undefined
             ? fillFrom(rule.say, value, valuesFor(key))
             : textOf(rule.say ?? column.source.say, value, valuesFor(key));
         if (text === undefined) texts.delete(key);
@@ -194,7 +197,7 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     if (boxes.length > 0 && boxes[0]!.look !== 'plain') return boxes;
     const cause = trace.kind[trace.cause[event]!];
     if (before?.stored?.look === 'safe' && (cause === KIND.restart || cause === KIND.crash))
-      return [{ text: `${before.stored.text} lost`, look: 'lost' }];
+      return [{ text: `“${before.stored.text}” is lost`, look: 'lost' }];
     return boxes.length === 0 ? boxes : [plain('no value')];
   }
 

@@ -41,6 +41,8 @@ export const show: Show = {
     { field: 'conflicts', say: 'conflict in {removed.last} resolved', story: true },
     { field: 'log', where: { 'log.last.value': null }, say: 'merges the deletion', story: true },
     { field: 'log', say: 'merges the {log.last.part}', story: true },
+    // This adds the response that delivers the edits of other devices.
+    { role: 'device', field: 'notes', say: '', story: true },
     { sends: 'Push', where: { 'changes.last.text': '' }, say: 'Push: delete {changes.last.note}' },
     { sends: 'Push', where: { 'changes.last.atUs': 0 }, say: 'Push “{changes.last.text}”' },
     { sends: 'Push', say: 'Push “{changes.last.text}”, timestamp {changes.last.atUs:time}' },

@@ -88,7 +88,14 @@ export const model: Model = {
       },
     },
     figures: [
-      { is: 'cells', title: 'Balances', role: 'partition', map: 'accounts' },
+      {
+        is: 'cells',
+        title: 'Balances',
+        role: 'partition',
+        map: 'accounts',
+        pending: { before: 'stalled.before' },
+        words: { pending: 'not committed' },
+      },
       {
         is: 'boxes',
         title: 'Queued transactions',

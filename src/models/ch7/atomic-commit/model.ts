@@ -162,7 +162,14 @@ export const model: Model = {
     bands: {
       coordinator: { looks: { coordinator: 'rests' } },
     },
-    tracks: { span: { participant: [{ while: 'holds', word: 'locks' }] } },
+    tracks: {
+      span: {
+        participant: [
+          { while: 'state', is: 'prepared', word: 'in doubt', look: 'waits' },
+          { while: 'holds', word: 'locks' },
+        ],
+      },
+    },
     figures: [
       {
         is: 'cells',

@@ -159,6 +159,8 @@ export const model: Model = {
       { sends: 'Value', where: { value: null }, say: 'no {key} as of {atUs:time}' },
       { sends: 'Value', say: '“{value}”' },
       { sends: 'Stopped', say: 'error: node is shut down' },
+      { sends: 'Compare', say: 'what is your time?' },
+      { sends: 'Compared', say: 'my clock reads {reading:time}' },
       { sends: 'Call', say: 'phone call: “{says}”' },
     ],
     violations: {

@@ -101,6 +101,11 @@ export const model: Model = {
         looks: { idle: 'rests', prepare: 'rests', accept: 'rests', waiting: 'rests', done: 'rests' },
       },
     },
+    tracks: {
+      rejects: {
+        acceptor: [{ ignored: 'promised a higher number', say: 'rejects', value: 'number', against: 'promised' }],
+      },
+    },
     figures: [
       {
         is: 'cells',
