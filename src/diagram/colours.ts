@@ -3,15 +3,18 @@
  * of its term. The style sheet sets `--hue` for each class.
  */
 import { KIND } from '../trace/trace';
-import type { Columns } from '../trace/trace';
+import type { Columns, EventDetails } from '../trace/trace';
 import type { Scene } from './scene';
 
 type ColouredScene = Pick<Scene, 'columns' | 'info'>;
+type OperationScene = ColouredScene & Pick<Scene, 'details'>;
 
 const CLIENT_COLOURS = 3;
 const TERM_COLOURS = 4;
 /** Clients are numbered by their first call within this many events. */
 const MAX_SCANNED = 20_000;
+/** Max length of a run in which messages are matched by their transaction. */
+const MAX_MATCHED = 2_000;
 /** Max length of a chain of causes that is followed. */
 const MAX_CAUSES = 96;
 /** Max number of events that one handler is assumed to emit before it returns. */
@@ -33,14 +36,32 @@ export function clientClass(scene: ColouredScene, node: number): string {
  * Returns the class of the client whose operation an event belongs to, or `protocol` for the protocol's own traffic.
  * Returns '' in a trace without clients, where there is nothing to tell apart.
  */
-export function operationClass(scene: ColouredScene, event: number): string {
+export function operationClass(scene: OperationScene, event: number): string {
   const { columns } = scene;
   if (clientsOf(scene).size === 0) return '';
+  const client = transactionClient(scene, event);
+  if (client >= 0) return clientClass(scene, client);
   const returned = columns.kind[event] === KIND.send ? returnCausedBy(columns, columns.partner[event]!) : -1;
   const owner = returned >= 0 ? returned : callBehind(columns, event);
   if (owner < 0) return endClientClass(scene, event) || 'protocol';
   const node = columns.node[owner]!;
   return clientClass(scene, node) || `client-${node % CLIENT_COLOURS}`;
+}
+
+/**
+ * Returns the client that first sent the transaction id `tx` of an event's message, or -1. Causes cannot tell the
+ * transactions of one batch apart.
+ */
+function transactionClient({ columns, details }: OperationScene, event: number): number {
+  const { cause, kind, length, node, partner } = columns;
+  if (length > MAX_MATCHED) return -1;
+  const idOf = (send: number): unknown => (details.get(send) as EventDetails['send'] | undefined)?.body?.['tx'];
+  const send = kind[event] === KIND.send ? event : kind[cause[event]!] === KIND.deliver ? partner[cause[event]!]! : -1;
+  const id = send < 0 ? undefined : idOf(send);
+  if (typeof id !== 'number') return -1;
+  for (let i = 0; i <= send; i++)
+    if (kind[i] === KIND.send && kind[cause[i]!] === KIND.invoke && idOf(i) === id) return node[i]!;
+  return -1;
 }
 
 /** Returns the class of the client at one end of a message, or ''. Between two clients, only a declared one counts. */

@@ -16,7 +16,7 @@ import { clientClass } from '../colours';
 import { markAt, sendStandingFor } from '../labels/calls';
 import { mainEventOf } from '../layout/moments';
 import { DOT, FAILED, GLYPHS, MORE, NOT_REACHED, REFUSED, WRITES_LOST } from '../glyphs';
-import { approximateDuration } from '../gutter';
+import { durationText } from '../duration';
 import { isTimed } from '../scene';
 import { timerStartOf } from '../strips/timers';
 import { markText } from '../labels/mark-text';
@@ -245,7 +245,7 @@ function waitText({ lanes: { strips }, scene }: Frame, i: number): string {
   if (strips === undefined || kind[i] !== KIND.timer || partner[i]! < 0 || !isTimed(scene)) return '';
   const start = timerStartOf(scene, i);
   const isSaid = strips.isNamed('timer', start) || /\d/.test(scene.details.description(i) ?? '');
-  return isSaid || t[i] === t[start] ? '' : ` after ${approximateDuration(t[i]! - t[start]!)}`;
+  return isSaid || t[i] === t[start] ? '' : ` after ${durationText(t[i]! - t[start]!)}`;
 }
 
 /** Whether a vote or a tally came after its round had reached a quorum. */

@@ -1,5 +1,7 @@
 /** The large form of `cells`: a table of keys and nodes, or the history of a single cell. */
 import type { Box, CellsData, Heading } from '../../trace/figures/data';
+import { findDistinctParts } from '../layout/names';
+import { BOLD_WIDTH_FACTOR } from '../ruler';
 import { boxWidthPx, drawBox, drawHeading, headingsPx, roundedRect, smallPx } from './pen';
 import type { Pen, Rect } from './pen';
 
@@ -50,9 +52,18 @@ function drawTable(pen: Pen, table: Table, top: number, widthPx: number): number
   const left = headingsPx(pen, rows, widthPx);
   const px = Math.min(columnPx(pen, table, widthPx), Math.max(ROOMY_COLUMN_PX, neededPx(pen, table)));
   const headerPx = columns.some(({ detail }) => detail) ? 30 : 18;
+  // Names that are too long for their columns keep the part in which they differ.
+  const parts = findDistinctParts(columns.map(({ name }) => name));
   columns.forEach((heading, k) => {
+    const { at } = parts[k]!;
+    const isCut =
+      at < heading.name.length &&
+      at > 1 &&
+      pen.ruler.widthPx(`${heading.name.slice(0, at + 1)}…`) * BOLD_WIDTH_FACTOR > px - 2 &&
+      pen.ruler.widthPx(heading.name) * BOLD_WIDTH_FACTOR > px - 2;
+    const name = isCut ? `${heading.name[0]}…${heading.name.slice(at)}` : heading.name;
     const y = top + (heading.detail ? 13 : 7);
-    drawHeading(pen, heading, left + (k + 0.5) * px - GAP_PX / 2, y, px - 2, 'middle');
+    drawHeading(pen, { ...heading, name }, left + (k + 0.5) * px - GAP_PX / 2, y, px - 2, 'middle');
   });
   let y = top + headerPx;
   rows.forEach((heading, row) => {

@@ -17,6 +17,7 @@ const HEAD_PX = 13;
 const HEAD_HALF_PX = 4;
 const DOT_HALF_PX = 5;
 const GLYPH_HALF_PX = 8;
+const NOTE_GAP_PX = 3;
 
 export interface Obstacles {
   /** Everything, weighted by `COST`. Placed labels are added to it. */
@@ -48,7 +49,17 @@ export function obstaclesOf(frame: Frame): Obstacles {
     const kind = frame.scene.columns.kind[event];
     const half = note !== true && (kind === KIND.send || kind === KIND.deliver) ? DOT_HALF_PX : GLYPH_HALF_PX;
     const centre = onScreen(frame, x, y - base);
-    all.add({ x: centre.x, y: centre.y, halfWidth: halfPx ?? half, halfHeight: half, cos: 1, sin: 0 }, COST.mark);
+    all.add(
+      {
+        x: centre.x,
+        y: centre.y,
+        halfWidth: (halfPx ?? half) + (note === true ? NOTE_GAP_PX : 0),
+        halfHeight: half,
+        cos: 1,
+        sin: 0,
+      },
+      COST.mark,
+    );
   }
   for (const area of frame.obstacles)
     all.add(shapeOfExtent(transposed(area)), area.coverable === true ? COST.lane : COST.mark);

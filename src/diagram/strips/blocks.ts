@@ -4,7 +4,7 @@
  */
 import { KIND } from '../../trace/trace';
 import { clientClass } from '../colours';
-import { approximateDuration } from '../gutter';
+import { durationText } from '../duration';
 import type { Axis } from '../layout/axis';
 import { isTimed } from '../scene';
 import type { Scene } from '../scene';
@@ -87,8 +87,10 @@ function itemsOf(scene: Scene, period: Period, isWhole: boolean): readonly Item[
   const us = (untilUs ?? t[to < 0 ? length - 1 : to]!) - t[from]!;
   if (!hasDuration || !isWhole || !isTimed(scene) || us <= 0 || (to < 0 && kind !== 'waits' && kind !== 'paused'))
     return items;
-  const text = `${to < 0 ? '≥ ' : ''}${approximateDuration(us)}`;
-  return [...items, { text, className: `duration ${style}`, event: to < 0 ? length - 1 : to }];
+  const text = `${to < 0 ? '≥ ' : ''}${durationText(us)}`;
+  // The duration of a span belongs to its first line.
+  const at = kind === 'waits' || kind === 'holds' ? 1 : items.length;
+  return items.toSpliced(at, 0, { text, className: `duration ${style}`, event: to < 0 ? length - 1 : to });
 }
 
 function replacedBy(scene: Scene, axis: Axis, node: number, period: Period, from: Position): readonly number[] {

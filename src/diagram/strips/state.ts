@@ -2,6 +2,7 @@
  * Turns the changes of a lane's figures into strips. A cell with one value is a strip in the colour of its writer, a
  * few keys stand side by side, and anything else is drawn as boxes.
  */
+import { addTo } from '../../base/collections';
 import { stripKeysOf } from '../../trace/figures/declared';
 import type { Figure } from '../../trace/trace';
 import type { HuedBox, Item, Position } from './strip';
@@ -56,56 +57,55 @@ export function statesOf(
   start: Position,
   ownKey?: string,
 ): readonly StripState[] {
-  const states: StripState[] = [];
   const key = ownKey ?? (role.keys.length === 1 ? role.keys[0] : undefined);
-  const own = changes.filter((change) => role.figures.includes(change.figure) && (key ?? change.key) === change.key);
-  states.push({
-    event: -1,
-    at: start,
-    style: UNTINTED,
-    items: titleOf(role, isTitle(role, ownKey) ? key : undefined, own[0]?.at !== start),
-    boxed: [],
-  });
-  for (const change of own) {
-    const { event, at, figure } = change;
-    const boxes =
-      key === undefined || !isTitle(role, ownKey) ? change.boxes : change.boxes.map((box) => withoutKey(box, key));
-    const last = boxes.findLast(({ look }) => look === 'safe' || look === 'pending');
-    const label: Item[] =
-      role.figures.length > 1 && boxes.length > 0 ? [{ text: figure.title, className: 'title' }] : [];
-    const isSingle = key !== undefined;
+  const heading = isTitle(role, ownKey) ? key : undefined;
+  const byPosition = new Map<Position, ValueChange[]>([[start, []]]);
+  for (const change of changes) {
+    if (!role.figures.includes(change.figure) || (key ?? change.key) !== change.key) continue;
+    const boxes = heading === undefined ? change.boxes : change.boxes.map((box) => withoutKey(box, heading));
+    addTo(byPosition, Math.max(start, change.at), { ...change, boxes });
+  }
+  return [...byPosition].map(([at, own]) => {
+    const last = own.flatMap(({ boxes }) => boxes).findLast(isCurrent);
+    const look = key !== undefined && last?.look === 'pending' ? 'pending' : 'safe';
+    const boxed = boxItems(role, own);
     const isText =
-      figure.is === 'bars' || (figure.is === 'cells' && (isSingle || boxes.every(({ look }) => look !== 'pending')));
-    const look = isSingle && last?.look === 'pending' ? 'pending' : 'safe';
-    const previous = states.at(-1)!;
-    const isSameRow = previous.at === at;
-    const boxed =
-      boxes.length === 0
-        ? []
-        : [
-            ...label,
-            {
-              boxes: isSingle
-                ? boxes.slice(-1)
-                : figure.is === 'boxes' && figure.queue === true
-                  ? counted(boxes)
-                  : boxes,
-            },
-          ];
-    const items = isText ? [...label, ...textItems(boxes, last)] : boxed;
-    const isRepeated = isSameRow && own[own.indexOf(change) - 1]?.figure === figure && label.length > 0;
-    const joined = (before: readonly Item[], now: readonly Item[]): readonly Item[] =>
-      isSameRow ? [...before, ...now.slice(isRepeated ? 1 : 0)] : now;
-    if (isSameRow) states.pop();
-    states.push({
-      event,
+      role.figures.length === 1 && role.figures[0]!.is !== 'boxes' && (key !== undefined || !own.some(hasPending));
+    const title = at === start ? titleOf(role, heading, own.length === 0) : [];
+    return {
+      event: own.at(-1)?.event ?? -1,
       at,
       style: last === undefined || !role.isTinted ? UNTINTED : `${look} ${last.hue}`,
-      items: joined(previous.items, items),
-      boxed: joined(previous.boxed, boxed),
-    });
-  }
-  return states;
+      items: [...title, ...(isText ? own.flatMap(({ boxes }) => textItems(boxes)) : boxed)],
+      boxed,
+    };
+  });
+}
+
+function isCurrent({ look }: HuedBox): boolean {
+  return look === 'safe' || look === 'pending';
+}
+
+function hasPending({ boxes }: ValueChange): boolean {
+  return boxes.some(({ look }) => look === 'pending');
+}
+
+/** The cells of one figure share a paragraph. If the lane has several figures, each paragraph starts with its title. */
+function boxItems({ figures }: RoleState, changes: readonly ValueChange[]): readonly Item[] {
+  return figures.flatMap((figure) => {
+    const rows = changes
+      .filter((change) => change.figure === figure && change.boxes.length > 0)
+      .map(({ boxes }) => boxes);
+    const paragraphs = figure.is !== 'boxes' ? [rows.flat()] : figure.queue === true ? rows.map(counted) : rows;
+    const isNamed = figures.length === 1 || (figure.is === 'boxes' && figure.files === true);
+    const title: HuedBox[] = isNamed ? [] : [{ text: figure.title, look: 'plain', hue: '' }];
+    return rows.length === 0
+      ? []
+      : paragraphs.map((boxes, k) => ({
+          boxes: k === 0 ? [...title, ...boxes] : boxes,
+          isList: figure.is === 'boxes',
+        }));
+  });
 }
 
 /** Whether a strip is headed by its key. Otherwise a value that needs its key starts with it. */
@@ -116,6 +116,9 @@ function isTitle({ figures: [figure] }: RoleState, ownKey: string | undefined): 
 /** A strip starts with its key or the title of its figure. */
 function titleOf({ figures: [figure, second] }: RoleState, key: string | undefined, isEmpty: boolean): Item[] {
   if (second !== undefined || figure!.is === 'bars') return [];
+  const { fields = [] } = figure!.is === 'cells' ? figure! : {};
+  // Each value starts with the name of its field.
+  if (key === undefined && Object.keys(fields).length > 1) return [];
   const isMap = figure!.is === 'cells' && figure!.map !== undefined;
   const name = key !== undefined && key !== 'value' ? key : figure!.title;
   const lines = [
@@ -126,7 +129,8 @@ function titleOf({ figures: [figure, second] }: RoleState, key: string | undefin
 }
 
 /** The current value is a text. A lost value keeps its dashed box. */
-function textItems(boxes: readonly HuedBox[], current: HuedBox | undefined): readonly Item[] {
+function textItems(boxes: readonly HuedBox[]): readonly Item[] {
+  const current = boxes.findLast(isCurrent);
   return boxes.flatMap((box): Item[] => {
     if (box.look === 'lost') return [{ boxes: [box] }];
     if (box.look === 'plain') return current === undefined ? [{ text: box.text, className: 'title' }] : [];

@@ -47,7 +47,11 @@ export type Item =
       /** The event that reveals the text, if it is later than the caption's, such as the end of a duration. */
       readonly event?: number;
     }
-  | { readonly boxes: readonly HuedBox[] }
+  | {
+      readonly boxes: readonly HuedBox[];
+      /** Set if the oldest boxes may be omitted. */
+      readonly isList?: boolean;
+    }
   | { readonly intervals: readonly IntervalBar[] };
 
 /** A text or a shape, relative to the top centre of its caption. */

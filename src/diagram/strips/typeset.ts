@@ -52,7 +52,7 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
   for (const item of items) {
     if ('text' in item) addText(item);
     else if ('intervals' in item) item.intervals.forEach(addInterval);
-    else addBoxes(item.boxes);
+    else addBoxes(item.boxes, item.isList === true);
   }
   return { pieces, widthPx, heightPx: y };
 
@@ -79,20 +79,22 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
     y += BAR_PX;
   }
 
-  function addBoxes(boxes: readonly HuedBox[]): void {
-    for (const line of flowed(boxes, ruler, maxPx)) {
+  function addBoxes(boxes: readonly HuedBox[], isList: boolean): void {
+    for (const line of flowed(boxes, ruler, maxPx, isList ? MAX_BOX_LINES : Infinity)) {
       const linePx = line.reduce((sum, { px }) => sum + px + BOX_GAP_PX, -BOX_GAP_PX);
       const isPlain = line.every(({ box }) => box.look === 'plain');
       const heightPx = Math.max(...line.map(({ lines }) => lines.length)) * 12 + (isPlain ? 0 : 4);
       let x = -linePx / 2;
       for (const { box, lines, px, isTight } of line) {
         const { look, hue } = box;
-        const className = `figure-box ${look}${look === 'lost' ? '' : ` ${hue}`}`;
+        // A value without a writer is pale, so that it does not outweigh the messages.
+        const style = look === 'safe' && hue === 'neutral' ? `${look} pale` : look;
+        const className = `figure-box ${style}${look === 'lost' ? '' : ` ${hue}`}`;
         if (look !== 'plain') pieces.push({ className, d: roundedRect(px, heightPx), x, y: y + 1 });
         const top = y + 1 + (heightPx - 12 * lines.length) / 2;
         for (const [k, text] of lines.entries())
           pieces.push({
-            className: `figure-text ${look}${isTight ? ' tight' : ''}`,
+            className: `figure-text ${style}${isTight ? ' tight' : ''}`,
             text,
             x: x + px / 2,
             y: top + 12 * k + 9.8,
@@ -113,7 +115,12 @@ interface SizedBox {
 }
 
 /** Breaks boxes into lines. If there are too many, an ellipsis replaces the oldest boxes. */
-function flowed(boxes: readonly HuedBox[], ruler: Ruler, maxPx: number): readonly (readonly SizedBox[])[] {
+function flowed(
+  boxes: readonly HuedBox[],
+  ruler: Ruler,
+  maxPx: number,
+  maxLines: number,
+): readonly (readonly SizedBox[])[] {
   const lines: SizedBox[][] = [];
   let freePx = 0;
   for (const box of boxes) {
@@ -131,10 +138,10 @@ function flowed(boxes: readonly HuedBox[], ruler: Ruler, maxPx: number): readonl
   }
   const first = boxes.findIndex(({ look }) => look !== 'plain');
   const textLines = lines.reduce((sum, line) => sum + Math.max(...line.map((each) => each.lines.length)), 0);
-  if (textLines <= MAX_BOX_LINES || boxes.filter(({ look }) => look !== 'plain').length < 3) return lines;
+  if (textLines <= maxLines || boxes.filter(({ look }) => look !== 'plain').length < 3) return lines;
   if (boxes[first]!.look === 'lost') return lines;
   const ellipsis: HuedBox[] = boxes[first - 1]?.text === '…' ? [] : [{ text: '…', look: 'plain', hue: '' }];
-  return flowed([...boxes.slice(0, first), ...ellipsis, ...boxes.slice(first + 1)], ruler, maxPx);
+  return flowed([...boxes.slice(0, first), ...ellipsis, ...boxes.slice(first + 1)], ruler, maxPx, maxLines);
 }
 
 function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {

@@ -25,7 +25,7 @@ export interface ValueChange {
 /** Max number of changes that are examined at one position, and that are shown there. */
 const MAX_CHANGES = 24;
 const MAX_SHOWN = 5;
-/** The colours of values that no client wrote. Clients have other colours. */
+/** The colours of the successive values of a single field that no client wrote. Clients have other colours. */
 const VALUE_HUES = ['owner-2', 'owner-5', 'owner-0'];
 
 interface Found extends SmallFigure {
@@ -60,7 +60,9 @@ export function valueChangesOf(
     if (hue !== undefined && (hue !== 'neutral' || figures[figure]!.is === 'cells')) return hue;
     const writer = at === START ? 'neutral' : operationClass(scene, event);
     if (writer !== '' && writer !== 'protocol') hue ??= writer;
-    hue ??= figures[figure]!.is === 'cells' ? VALUE_HUES[anonymous++ % VALUE_HUES.length]! : 'neutral';
+    const declared = figures[figure]!;
+    const isOnlyValue = declared.is === 'cells' && Object.keys(declared.fields ?? {}).length === 1;
+    hue ??= isOnlyValue ? VALUE_HUES[anonymous++ % VALUE_HUES.length]! : 'neutral';
     hues.set(`${value} ${note}`, hue);
     return hue;
   }

@@ -121,7 +121,7 @@ export class RunsTable extends LitElement {
     return html`<button class="cell ${bad ? 'bad' : 'good'} ${isCurrent ? 'current' : ''}" tabindex=${isTabStop ? 0 : -1} aria-current=${isCurrent ? 'true' : nothing}
       aria-label=${`${word}${runs.length > 1 ? ` ${runs.length} times` : ''}${bad ? ', failure' : ''}: ${describeRun(state, next)}`}
       @focus=${onHover} @mouseenter=${onHover} @click=${() => this.#dispatch('open-run', { run: next })}
-      >${bad ? glyph('lost') : nothing}${shortString(word, 30)}${runs.length > 1 ? html` <span class="count">${runs.length}</span>` : nothing}</button>`;
+      >${bad ? glyph('lost') : nothing}${shortString(word, 30)}${runs.length > 1 ? html` <span class="count">×${runs.length}</span>` : nothing}</button>`;
   }
 
   #caption(state: TableState): TemplateResult {

@@ -1,0 +1,170 @@
+/** The strips, blocks and cards in the lanes of a story, on bundled scenarios and on small traces. */
+import { describe, expect, test } from 'vitest';
+import { clockErrorAt } from '../../src/diagram/clock-error';
+import { durationText } from '../../src/diagram/duration';
+import { withStrips } from '../../src/diagram/strips/layout';
+import { MODELS } from '../../src/models/registry';
+import { parseScenario } from '../../src/scenario/parse/parse';
+import { runScenario } from '../../src/scenario/run/run';
+import { traceOf } from '../../src/trace/trace';
+import type { Trace, TraceHeader } from '../../src/trace/trace';
+import { bundledFiles, idOf } from '../bundled';
+import { traceOfSteps } from '../trace/traces';
+import type { Step } from '../trace/traces';
+import { drawStory, storyWindow } from './defects/drawing';
+
+const VIEWPORT = { timeDirection: 'down', size: { acrossPx: 1400, alongPx: 660 } } as const;
+
+function bundled(id: string): Trace {
+  const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
+  return runScenario(parseScenario(text, MODELS, files).scenario!).trace;
+}
+
+function recorded(steps: readonly Step[], header: Partial<TraceHeader> = {}): Trace {
+  const bare = traceOfSteps(steps);
+  return traceOf({ ...bare.header, ...header }, bare);
+}
+
+/** Returns the texts of a node's captions and cards, and the classes of its segments, from top to bottom. */
+function laneOf(trace: Trace, name: string, lanes = storyWindow(trace, [], VIEWPORT).lanes) {
+  const strip = lanes.strips!.lanes.find(({ node }) => trace.header.nodes[node]!.id === name);
+  const { captions = [], cards = [], segments = [] } = strip ?? {};
+  const textOf = ({ pieces }: (typeof captions | typeof cards)[number]): string =>
+    pieces.flatMap((piece) => ('text' in piece ? [piece.text] : [])).join(' ');
+  return {
+    captions: captions.map(textOf),
+    cards: cards.map(textOf),
+    boxes: captions.flatMap(({ pieces }) => pieces.flatMap((piece) => ('d' in piece ? [piece.className] : []))),
+    segments: segments.toSorted((a, b) => a.from - b.from).map(({ className }) => className),
+  };
+}
+
+describe('a strip', () => {
+  test('has the colour of the client that wrote its value, also on a replica', () => {
+    const trace = bundled('two-centres-last-write');
+    expect(laneOf(trace, 'east')).toMatchObject({
+      captions: ['cart no\u00a0value', 'milk', 'eggs'],
+      segments: ['strip safe neutral', 'strip safe client-0', 'strip safe client-1'],
+    });
+    expect(laneOf(trace, 'alice').segments).toEqual([]);
+  });
+
+  test('takes the colour of its own transaction in a batch', () => {
+    expect(laneOf(bundled('order-planned'), 'rome').segments.slice(1)).toEqual([
+      'strip safe client-0',
+      'strip safe client-1',
+    ]);
+  });
+
+  test('shows speculative values as hollow boxes', () => {
+    const { boxes } = laneOf(bundled('serial-answer-kept-back'), 'partition-1');
+    expect(boxes.filter((name) => name.includes('client'))).toEqual(Array(4).fill('figure-box pending client-0'));
+  });
+
+  test('shows the value that a restart loses', () => {
+    expect(laneOf(bundled('register-forgets'), 'replica-2').captions).toContain('“1” is lost');
+  });
+});
+
+describe('a block', () => {
+  const steps: Step[] = [
+    { t: 0, node: 'a', kind: 'note', text: 'starts' },
+    { t: 1_000, node: 'a', kind: 'state', cause: 0, set: {}, role: 'follower' },
+    { t: 2_000, node: 'a', kind: 'state', cause: 0, set: {}, role: 'leader' },
+    { t: 1_000_000, node: 'a', kind: 'pause' },
+    { t: 71_000_000, node: 'a', kind: 'resume' },
+    { t: 72_000_000, node: 'a', kind: 'crash' },
+    { t: 72_500_000, node: 'a', kind: 'restart' },
+  ];
+
+  test('has a name and a duration, and a pause interrupts a role', () => {
+    expect(laneOf(recorded(steps), 'a').captions).toEqual(['leader', 'paused 70 s', 'leader', 'down 500 ms']);
+  });
+
+  test('shows a lower bound if the run ends first', () => {
+    const trace = recorded([...steps.slice(0, 4), { t: 3_000_000, node: 'b', kind: 'note', text: 'ends' }]);
+    expect(laneOf(trace, 'a').captions).toEqual(['leader', 'paused ≥ 2 s']);
+  });
+
+  test('has no duration in a trace without times', () => {
+    expect(laneOf(recorded(steps, { timed: false }), 'a').captions).toEqual(['leader', 'paused', 'leader', 'down']);
+  });
+
+  test('does not reveal a fault in the perspective of a node', () => {
+    const trace = recorded(steps);
+    const window = storyWindow(trace, [], VIEWPORT);
+    const seenBy = { name: 'a', event: 6, knows: () => true, last: () => 6 };
+    expect(laneOf(trace, 'a', withStrips({ ...window, scene: { ...window.scene, seenBy } })).captions).toEqual([
+      'leader',
+    ]);
+  });
+
+  test('covers a lease with its renewals, a timeout and an in-doubt period', () => {
+    expect(laneOf(bundled('lease-pause'), 'locks').captions).toEqual(['lease of node-1 10 s', 'lease of node-2']);
+    expect(laneOf(bundled('reply-lost'), 'alice').captions).toEqual(['timeout 100 ms']);
+    expect(laneOf(bundled('commit-all-yes'), 'a').captions).toContain('in doubt 25 ms locks x');
+  });
+
+  test.each([
+    [999, '999 µs'],
+    [10_949_000, '10.9 s'],
+    [70_000_000, '70 s'],
+    [150_000_000, '2.5 min'],
+    [10_800_000_000, '3 h'],
+  ])('of %i µs lasts %s', (us, text) => {
+    expect(durationText(us)).toBe(text);
+  });
+});
+
+describe('a clock', () => {
+  test('has its readings on its lane, and its error in the head', () => {
+    const trace = bundled('last-write-loses');
+    const { scene } = storyWindow(trace, [], VIEWPORT);
+    const headOf = (name: string): string => clockErrorAt(scene, scene.columns.nodeIndex(name), 0).text;
+    expect(['node-1', 'node-2', 'alice'].map(headOf)).toEqual(['clock 20 ms ahead', 'clock correct', '']);
+    expect(laneOf(trace, 'node-2').cards).toEqual(['12 ms', 'discards 2 12 < 22 ms']);
+  });
+
+  test('is correct again after it is stepped back', () => {
+    const trace = bundled('clock-step');
+    const { scene } = storyWindow(trace, [], VIEWPORT);
+    const texts = [0, trace.length - 1].map(
+      (event) => clockErrorAt(scene, scene.columns.nodeIndex('alice'), event).text,
+    );
+    expect(texts).toEqual(['clock 150 ms ahead', 'clock correct']);
+  });
+
+  test('has intervals that overlap without commit wait, and no longer overlap after it', () => {
+    expect(laneOf(bundled('no-commit-wait'), 'tokyo').cards).toEqual(['7–15 ms overlap']);
+    expect(laneOf(bundled('commit-wait'), 'berlin').cards).toEqual(['10–18 ms', '18–26 ms no overlap']);
+  });
+
+  test('that is a vector has one box for each node', () => {
+    const { texts } = drawStory(bundled('chat-vector-clocks'), [], VIEWPORT);
+    const at = texts.findIndex(({ text }) => text === '“pizza”');
+    expect(texts.slice(at + 1, at + 4).map(({ text }) => text)).toEqual(['3', '2', '0']);
+  });
+});
+
+describe('a rejection', () => {
+  test('shows its comparison, and only if the message is rejected', () => {
+    expect(laneOf(bundled('lease-pause-fenced'), 'storage').cards).toEqual(['rejects 1 < 2']);
+    expect(laneOf(bundled('lease-pause'), 'storage').cards).toEqual([]);
+  });
+
+  test.each([
+    ['old term', 1, ['rejects term 1 < 2']],
+    ['old term', 2, []],
+    ['duplicate', 1, []],
+  ])('for “%s” of a message of term %i needs no declaration', (ignored, term, cards) => {
+    const trace = recorded(
+      [
+        { t: 0, node: 'b', kind: 'state', set: { term: 2 } },
+        { t: 1, node: 'a', kind: 'send', msg: 1, to: 'b', type: 'Append', body: { term } },
+        { t: 2, node: 'b', kind: 'deliver', cause: 1, msg: 1, from: 'a', type: 'Append', ignored },
+      ],
+      { show: { bands: { '': { round: { field: 'term', word: 'term' } } } } },
+    );
+    expect(laneOf(trace, 'b').cards).toEqual(cards);
+  });
+});
