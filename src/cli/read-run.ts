@@ -1,10 +1,13 @@
 /** Loads the run named on the command line, by running a scenario or reading a recorded trace. */
-import { basename } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { runScenario } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
 import type { Args } from './args';
 import { findInput, isScenario } from './input';
+import type { InputLookup } from './input';
+import { isJoinedInput, joinInput } from './joined-input';
 import { printDiagnostic, reportError, reportProblems } from './io';
 import type { Io } from './io';
 import { readScenarios } from './read-scenarios';
@@ -22,9 +25,19 @@ export interface Run {
   readonly scenario?: Scenario;
 }
 
-/** Loads the run of the first file. On failure, reports the errors and returns undefined. */
+/** The files in which Jepsen and Maelstrom store the history of a test. */
+const HISTORY_NAMES = ['history.edn', 'history.txt'];
+
+/** A folder stands for the history in it, or else for its logs. */
+async function inputOf(name: string): Promise<InputLookup> {
+  if (!isJoinedInput([name])) return findInput(name);
+  const history = HISTORY_NAMES.map((each) => join(name, each)).find((path) => existsSync(path));
+  return history === undefined ? joinInput([name]) : findInput(history);
+}
+
+/** Loads the run of the first file or folder. On failure, reports the errors and returns undefined. */
 export async function readRun(args: Args, io: Io): Promise<Run | undefined> {
-  const input = findInput(args.files[0]!);
+  const input = await inputOf(args.files[0]!);
   if (!('path' in input)) {
     reportError(io, input.message, input.suggestion);
     return undefined;

@@ -27,7 +27,9 @@ export interface ReceiverOptions {
   readonly maxBytes?: number;
   /** Receives unexpected exceptions. The request that caused one gets an error response. */
   readonly onDefect?: (error: unknown) => void;
+  /** Called when a sender begins a TLS handshake on a port. Its connection is closed. */
+  readonly onTls?: (port: number) => void;
 }
 
 /** The options of a request handler. `port` is the port on which the request arrived. */
-export type RequestContext = Required<ReceiverOptions>;
+export type RequestContext = Required<Omit<ReceiverOptions, 'onTls'>>;

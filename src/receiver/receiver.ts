@@ -28,12 +28,15 @@ const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_PORTS = 20;
 /** The first bytes of the HTTP/2 connection preface. */
 const PREFACE = Buffer.from('PRI');
+/** The content type and the major version of the first TLS record. */
+const TLS_HANDSHAKE = Buffer.from([0x16, 0x03]);
 
 export async function startReceiver({
   port: requested,
   ingest,
   maxBytes = MAX_BYTES,
   onDefect = () => {},
+  onTls = () => {},
 }: ReceiverOptions): Promise<Receiver> {
   const sockets = new Set<Socket>();
   const servers = new Map<number, Server>();
@@ -44,7 +47,7 @@ export async function startReceiver({
       server.once('error', reject).listen({ host: LOOPBACK, port: on, exclusive: true }, resolve);
     });
     const { port } = server.address() as AddressInfo;
-    const serve = connectionHandler({ port, ingest, maxBytes, onDefect });
+    const serve = connectionHandler({ port, ingest, maxBytes, onDefect }, () => onTls(port));
     server.on('error', onDefect).on('connection', (socket) => {
       sockets.add(socket);
       socket.once('close', () => sockets.delete(socket));
@@ -79,7 +82,7 @@ export async function startReceiver({
 }
 
 /** Returns a function that serves a connection with HTTP/1.1 or HTTP/2, according to its first bytes. */
-function connectionHandler(context: RequestContext): (socket: Socket) => void {
+function connectionHandler(context: RequestContext, onTls: () => void): (socket: Socket) => void {
   /** An exception in a handler ends only its own request. */
   const isolate = (handling: Promise<void>, request: { destroy(): void }): void =>
     void handling.catch((error: unknown) => {
@@ -101,6 +104,10 @@ function connectionHandler(context: RequestContext): (socket: Socket) => void {
     socket.on('data', function detectProtocol(chunk: Buffer) {
       head = Buffer.concat([head, chunk]);
       if (head.length < PREFACE.length) return;
+      if (head.subarray(0, TLS_HANDSHAKE.length).equals(TLS_HANDSHAKE)) {
+        socket.destroy();
+        return onTls();
+      }
       socket.off('data', detectProtocol).pause().unshift(head);
       if (head.subarray(0, PREFACE.length).equals(PREFACE)) {
         // The socket stays paused: the HTTP/2 server reads the buffered bytes itself, and resuming would lose them.

@@ -2,7 +2,7 @@
  * The interface between the extension host and the trace receiver. Types only, because the web host has no receiver.
  */
 import type { PackedExplained } from '../explain/analysis/packed';
-import type { Explanation, TraceStatus, TraceSummary } from '../explain/result/explanation';
+import type { Explanation, TraceSummary } from '../explain/result/explanation';
 import type { TraceHeader } from '../trace/trace';
 
 /** Requests from the host. The receiver runs in a worker thread, so that the editor stays responsive under any load. */
@@ -34,13 +34,14 @@ export type ReceiverEvent =
   | { readonly type: 'update'; readonly list: TraceChoices; readonly picture?: LiveSnapshot }
   | { readonly type: 'response'; readonly id: number; readonly result: QueryResult }
   | { readonly type: 'query-failed'; readonly id: number; readonly message: string }
+  /** A sender tried to connect with TLS, which the receiver does not support. */
+  | { readonly type: 'tls'; readonly port: number }
   /** An unexpected exception. The receiver keeps running. */
   | { readonly type: 'defect'; readonly message: string }
   /** The thread has ended, and its traces are lost. */
   | { readonly type: 'crashed'; readonly message: string };
 
 export interface ReceivedTrace extends TraceSummary {
-  readonly status?: TraceStatus | undefined;
   /** Start time in milliseconds since 1970. */
   readonly startMs?: number | undefined;
 }
@@ -53,7 +54,7 @@ export interface ListQuery {
   /** The position of the first trace, from 0. */
   readonly from: number;
   readonly count: number;
-  /** Words that must all occur in a trace's service, name, status or ID. */
+  /** Words that must all occur in a trace; see `trace-search.ts`. */
   readonly filter?: string;
   /** Default: worst first. */
   readonly newestFirst?: boolean;

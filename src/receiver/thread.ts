@@ -20,12 +20,13 @@ function run(port: NonNullable<typeof parentPort>): void {
   const onDefect = (error: unknown): void => emit({ type: 'defect', message: stackOf(error) });
   // An uncaught exception would end the thread, and with it the ports and all received traces.
   process.on('uncaughtException', onDefect).on('unhandledRejection', onDefect);
+  const onTls = (on: number): void => emit({ type: 'tls', port: on });
   const liveTraces = createLiveTraces(emit);
   let receiver: Receiver | undefined;
 
   async function start(ports: readonly [number, ...number[]]): Promise<void> {
     try {
-      receiver ??= await startReceiver({ port: ports[0], ingest: liveTraces.ingest, onDefect });
+      receiver ??= await startReceiver({ port: ports[0], ingest: liveTraces.ingest, onDefect, onTls });
     } catch (error) {
       return emit({ type: 'start-failed', message: error instanceof Error ? error.message : String(error) });
     }

@@ -6,12 +6,14 @@ import type { Origin, Span } from '../formats/spans/span';
 import { rootOf } from '../formats/spans/trace-groups';
 import type { ListQuery, ReceivedTrace, TraceChoices, TracePage, TraceTimes } from './receiving';
 import type { BufferedTrace, TraceBuffer } from './trace-buffer';
-import { traceStatus } from './trace-status';
+import { createTraceFilter, searchTextOf } from './trace-search';
 
 interface IndexedTrace {
   readonly summary: ReceivedTrace;
   /** The spans without duplicates. */
   readonly spans: readonly Span[];
+  /** Returns the text that a filter searches. It is built on first use. */
+  searchText(): string;
 }
 
 export interface TraceIndex {
@@ -28,14 +30,6 @@ export interface TraceIndex {
 
 /** Number of traces that are offered above the diagram. */
 const MAX_CHOICES = 190;
-/** The words by which a filter finds each status. */
-const STATUS_WORDS = {
-  failed: 'failed',
-  late: 'late response',
-  lost: 'response lost',
-  retried: 'retried',
-  errors: 'failed spans',
-} as const;
 
 export function createTraceIndex(buffer: TraceBuffer, origin: Origin): TraceIndex {
   /** An entry is valid while the number of buffered spans is unchanged. */
@@ -49,10 +43,17 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin): TraceInde
     const start = rootOf(spans)?.start;
     const summary = runToEnd(summarizeTrace(spans, { oneClock: true }));
     const startMs = start === undefined ? undefined : Number(origin.ns / 1000n) / 1000 + start / 1e6;
+    let search: { readonly logs: number; readonly text: string } | undefined;
     const entry = {
       buffered: trace.spans.length,
       spans,
-      summary: { ...summary, trace: trace.id, status: traceStatus(summary, spans), startMs },
+      summary: { ...summary, trace: trace.id, startMs },
+      searchText(): string {
+        // Log records may arrive after the spans.
+        if (search?.logs !== trace.logs.length)
+          search = { logs: trace.logs.length, text: searchTextOf(summary, spans, trace.logs) };
+        return search.text;
+      },
     };
     entries.set(trace, entry);
     return entry;
@@ -72,9 +73,10 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin): TraceInde
     entryOf,
     ranked,
     list({ from, count, filter = '', newestFirst = false }) {
-      const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
-      const all = ranked().map(({ summary }) => summary);
-      const found = words.length === 0 ? all : all.filter((summary) => matches(summary, words));
+      const matches = createTraceFilter(filter);
+      const found = ranked()
+        .filter((entry) => matches?.(entry.summary.trace, entry.searchText()) ?? true)
+        .map(({ summary }) => summary);
       if (newestFirst) found.sort((a, b) => (b.startMs ?? 0) - (a.startMs ?? 0));
       const failed = found.filter((summary) => summary.failed).length;
       return { traces: found.slice(from, from + count), total: found.length, failed };
@@ -100,12 +102,6 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin): TraceInde
 /** Returns false for an entry that has only log records. */
 export function isTrace({ spans }: BufferedTrace): boolean {
   return spans.length > 0;
-}
-
-/** A word matches the ID only at its beginning, because any short number occurs somewhere in many IDs. */
-function matches({ trace, service, name, status }: ReceivedTrace, words: readonly string[]): boolean {
-  const text = `${service} ${name} ${status === undefined ? '' : STATUS_WORDS[status]}`.toLowerCase();
-  return words.every((word) => text.includes(word) || (word.length >= 4 && trace.startsWith(word)));
 }
 
 /** Removes duplicates. An exporter resends spans if its request times out. */

@@ -600,7 +600,7 @@ export type ViewMessage =
   /** Prompt for a trace to compare with. */
   | { readonly type: 'compareWith' }
   /** Copy the findings and the time table as Markdown. */
-  | { readonly type: 'copyExplanation' }
+  | { readonly type: 'copyExplanation'; readonly span?: number }
   /** A question of the notes was answered. */
   | { readonly type: 'answered'; readonly question: string; readonly how: Answered }
   | { readonly type: 'copyToWorkspace' }

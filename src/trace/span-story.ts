@@ -1,6 +1,6 @@
 /**
  * The story of a trace that was recorded as spans: roots, server and consumer spans, calls, queue messages, and the
- * spans in which a failure begins. It omits other inner spans and all logs.
+ * spans in which a failure begins or that wait long for a pool. It omits other inner spans and all logs.
  */
 import { SPAN_FLAG, SPAN_ROLE } from '../explain/result/explanation';
 import type { Explanation } from '../explain/result/explanation';
@@ -10,14 +10,16 @@ import type { Columns } from './trace';
 /** Returns a predicate for the spans of the story. If the trace has no messages, the story has all spans instead. */
 export function storySpans({ spans, findings }: Explanation): (span: number) => boolean {
   const { parent, lane, peerLane, role, flags } = spans;
-  const failures = new Set(findings.flatMap((finding) => (finding.kind === 'failure' ? finding.spans : [])));
+  const named = new Set(
+    findings.flatMap(({ kind, spans: found }) => (kind === 'failure' || kind === 'pool' ? found : [])),
+  );
   return (span) =>
     parent[span]! < 0 ||
     lane[parent[span]!] !== lane[span] ||
     peerLane[span]! >= 0 ||
     (flags[span]! & SPAN_FLAG.call) !== 0 ||
     (role[span] !== SPAN_ROLE.internal && role[span] !== SPAN_ROLE.client) ||
-    failures.has(span);
+    named.has(span);
 }
 
 /** Returns whether a trace has messages. Without them, its inner spans are its only content. */

@@ -35,21 +35,36 @@ it('prints exactly the documented JSON fields', async () => {
   expect(
     [json, ...json.findings, json.time[0], json.path[0], json.against, json.against.time[0], ...json.traces].map(keys),
   ).toEqual([
-    'trace service name ms spans failed findings time path against traces',
+    'trace service name ms spans failed status rootMissing missingSpans findings time path after against traces',
     'kind service name count ms spans twice text',
-    'kind service name count ms spans ok message text',
+    'kind service name count ms spans ok type message text',
     'service name ms',
     'span startMs ms',
     'trace ms time',
     'service name ms otherMs',
-    'trace service name ms spans failed',
+    'trace service name ms spans failed status rootMissing',
   ]);
   expect(json).toMatchObject({ ms: 546.778, spans: 37, failed: false, against: { ms: 211.558 } });
   expect(json.against.time[0]).toEqual({ service: 'payments', name: 'authorize card', ms: 324.188, otherMs: 45.72 });
   expect(JSON.parse((await run(TIMEOUT, '--json')).out)).not.toHaveProperty('against');
 });
 
+it('reads a folder or several files as one trace', async () => {
+  const folder = fixture('explained/two-services');
+  const { out, err } = await run(folder);
+  expect([out, err]).toEqual([expect.stringMatching(/: 100 ms\n.* 2 services/), '']);
+  expect((await run(join(folder, 'desk.json'), join(folder, 'stock.json'))).out).toBe(out);
+});
+
+it('explains one span', async () => {
+  const [id] = JSON.parse((await run(TIMEOUT, '--json')).out).findings[0].spans;
+  expect((await run(TIMEOUT, '--span', id)).out).toMatch(
+    /^payments POST \/charge: 458 ms\n.* 3 spans .*\nInside storefront POST \/checkout\n/,
+  );
+});
+
 it.each([
+  [[TIMEOUT, '--span', 'abc'], 'there is no span "abc"'],
   [[TIMEOUT, '--trace', 'abcdef0123'], 'there is no trace "abcdef0123"'],
   [[fixture('histories/shop.puml')], 'has no spans'],
   [[TIMEOUT, '--against', fixture('histories/shop.puml')], 'has no spans'],

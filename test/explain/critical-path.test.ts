@@ -58,8 +58,9 @@ describe('the critical path', () => {
       pathOf(
         span('r', 10, 100),
         span('r/a', 0, 30),
-        span('r/b', 80, 150),
-        span('b/c', 120, 140),
+        span('r/b', 80, 104),
+        span('b/c', 101, 103),
+        span('r/background', 85, 150),
         span('r/q', 40, 60, { kind: 'consumer' }),
         span('r/f', 60, 70, { follows: true }),
       ),
@@ -96,7 +97,7 @@ describe('the critical path', () => {
     ).toEqual({ service: 'api', name: 'work', ms: 40 }));
 
   it('accepts missing parents, cycles, missing times and zero durations', () => {
-    expect(pathOf(span('gone/a', 0, 10), span('a/b', 2, 4), span('lost/c', 3, 30))).toBe('a 2, b 2, a 6');
+    expect(pathOf(span('gone/a', 0, 10), span('a/b', 2, 4), span('lost/c', 3, 30))).toBe('a 3, c 27');
     expect(pathOf(span('b/a', 0, 10), span('a/b', 2, 4), span('y/x', 0, 5), span('x/y', 0, 5), span('z/z', 0, 1))).toBe(
       'a 2, b 2, a 6',
     );

@@ -88,7 +88,7 @@ describe('a late response', () => {
 
   it('needs a server that succeeded over 1 ms after its caller failed without a response', () => {
     expect(late(timeout, 12)).toMatchObject([{ service: 'api', spans: ['s'], ms: 2, twice: false }]);
-    const answered = { ...url('/pay', { 'http.response.status_code': 504 }), ...FAILED };
+    const answered = { ...url('/pay', { 'http.response.status_code': 500 }), ...FAILED };
     expect(
       [late(timeout, 11), late(timeout, 12, FAILED), late(timeout, undefined), late(answered, 12), late({}, 12)].flat(),
     ).toEqual([]);
@@ -190,5 +190,53 @@ describe('repeated calls', () => {
     expect(findings(span('r', 0, 999), ...wrapped)).toMatchObject([{ kind: 'repeated', count: 5 }]);
     const attempts = series(5, 20).map((each, n) => ({ ...each, ...url(`/${Math.max(n, 1)}`), failed: n === 0 }));
     expect(kinds(999, attempts)).toEqual(['retry']);
+  });
+});
+
+describe('no claim without evidence', () => {
+  const post = (path: string, status?: number, more = {}): SpanOptions =>
+    url(path, { 'http.request.method': 'POST', ...(status && { 'http.response.status_code': status }), ...more });
+  const query = (path: string, start: number, text: string, options: SpanOptions = {}): Span =>
+    call(path, start, start + 2, { attributes: { 'db.system': 'postgresql', 'db.statement': text }, ...options });
+  const root = span('r', 0, 200);
+  const api = { service: 'api' };
+
+  it('does not blame a failure that the span outlived, or that other work followed', () => {
+    const failed = [span('r', 0, 500, FAILED), call('r/a', 1, 10, { ...FAILED, message: 'no' })];
+    expect(brief(...failed)).toEqual(['fatal r', 'failure a']);
+    expect(brief(span('r', 0, 30, FAILED), failed[1]!, query('r/q', 12, 'SELECT 1'))).toEqual(['fatal r', 'failure a']);
+    expect(brief(span('r', 0, 30, FAILED), failed[1]!, query('r/q', 12, 'ROLLBACK'))).toEqual(['fatal a']);
+  });
+
+  it('reports a miss if a job fails with it', () => {
+    const miss = { ...FAILED, message: 'sql: no rows in result set' };
+    const job = (options: SpanOptions): Span[] => [root, span('r/j', 5, 9, { kind: 'consumer', ...options })];
+    expect([{}, miss].map((options) => brief(...job(options), query('j/q', 6, 'SELECT 1', miss)))).toEqual([
+      [],
+      ['failure q'],
+    ]);
+  });
+
+  it('sees no duplicate if the second execution only reads, and names no write that was rolled back', () => {
+    const first = [root, call('r/c', 0, 10, { ...post('/pay'), ...FAILED }), server('c/s', 1, 30)];
+    const insert = query('s/w', 20, 'INSERT INTO t', api);
+    const retry = [call('r/d', 40, 60, post('/pay', 200)), server('d/t', 41, 59), query('t/q', 45, 'SELECT 1', api)];
+    expect(findings(...first, insert, ...retry)[0]).toMatchObject({ twice: false, write: { spans: ['w'] } });
+    expect(findings(...first, insert, query('s/x', 24, 'ROLLBACK', api))[0]).toMatchObject({ write: undefined });
+  });
+
+  it('takes calls without a status as successful if no span has one', () =>
+    expect(brief(root, call('r/a', 0, 10, post('/x')), server('a/s', 1, 13), call('r/b', 20, 30, post('/x')))).toEqual(
+      [],
+    ));
+
+  it.each([
+    ['/api/users /api/orders /api/prices /api/stock /api/cart', []],
+    ['/v1/user/profile /v1/user/theme /v1/user/cart /v1/user/feed /v1/user/inbox', []],
+    ['/users/ann /users/bob /users/cy /users/di /users/ed', ['POST /users/?']],
+    ['/p/OLJCESPC7Z/x /p/66VCHSJNUP/x /p/1YMWWN1N4O/x /p/LSPVECAV/x /p/2ZYFJ3GM2N/x', ['POST /p/?/x']],
+  ])('tells keys from routes in %s', (paths, names) => {
+    const calls = paths.split(' ').map((path, n) => call(`r/c${n}`, 20 * n, 20 * n + 20, post(path, 200)));
+    expect(findings(root, ...calls).map(({ name }) => name)).toEqual(names);
   });
 });

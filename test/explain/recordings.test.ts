@@ -125,7 +125,7 @@ describe('comparisons', () => {
     const view = readAll(detectReader('200.jsonl.gz', content, { execution: 2 }).reader!, content);
     expect(view.executions!.slice(0, 2)).toEqual([
       'storefront POST /checkout · 101 ms · failed · 26 spans',
-      'storefront GET /history · 1.09 s · 35 spans',
+      'storefront GET /history · 1.09 s · N+1 calls · 35 spans',
     ]);
     expect(explainedOf(view.trace)!.explanation.comparison!.medianOf).toBe(198);
     expect(explainedOf(open(content).trace)!.explanation.summary.spans).toBe(35);

@@ -2,6 +2,7 @@
 import { request as httpRequest } from 'node:http';
 import type { IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:http2';
+import { connect as connectTls } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { PbfReader } from 'pbf';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
@@ -275,4 +276,12 @@ test('reports an exception, responds with 500 and keeps serving', async () => {
   open.push(started);
   expect((await send(started.port, { path: '/v1/logs' })).status).toBe(500);
   expect([(await send(started.port)).status, defects]).toEqual([200, [error]]);
+});
+
+test('reports a sender that begins a TLS handshake, and closes its connection', async () => {
+  const ports: number[] = [];
+  const started = await startReceiver({ port: 0, ingest: () => ({}), onTls: (port) => ports.push(port) });
+  open.push(started);
+  await new Promise((resolve) => connectTls({ host: '127.0.0.1', port: started.port }).once('error', resolve));
+  expect(ports).toEqual([started.port]);
 });

@@ -18,7 +18,7 @@ async function receive(traces: readonly RequestOptions[]): Promise<Diagram> {
 }
 const healthy = (count: number): RequestOptions[] => Array.from({ length: count }, (_, i) => ({ ms: 10 + (i % 7) }));
 
-test('lists failed traces, then late responses, then the slowest, each with its status', async () => {
+test('lists failed traces, then lost and late responses, then other failures, each with its status', async () => {
   const { feed } = await receive([
     { ms: 20, outcome: 'errors' },
     { ms: 5, outcome: 'failed' },
@@ -29,14 +29,14 @@ test('lists failed traces, then late responses, then the slowest, each with its 
   ]);
   const labels = [
     '5 ms · failed · web checkout',
-    '8 ms · late response · web checkout',
-    '1.9 s · web checkout',
     '40 ms · response lost · web checkout',
+    '8 ms · late response · web checkout',
     '30 ms · retried · web checkout',
     '20 ms · failed spans · web checkout',
+    '1.9 s · web checkout',
   ];
   expect((await feed.list({ from: 0, count: 10 })).traces.map(labelOf)).toEqual(labels);
-  expect(feed.run!.info.executions).toEqual({ labels: ['All traces', ...labels], shown: 7, received: 6 });
+  expect(feed.run!.info.executions).toEqual({ labels: ['All traces', ...labels], shown: 6, received: 6 });
 });
 
 test('keeps old failures at the top and reaches every trace through the tree', { tags: 'slow' }, async () => {
@@ -66,6 +66,7 @@ test('filters by name, status and the beginning of an ID, and sorts by time on r
   const find = async (query: Partial<ListQuery>): Promise<string[]> =>
     (await feed.list({ from: 0, count: 10, ...query })).traces.map(({ trace }) => trace);
   expect(await find({ filter: 'web SEARCH' })).toEqual([2, 3].map(traceId));
+  expect(await find({ filter: 'payments timeout' })).toEqual([traceId(1)]);
   expect(await find({ filter: 'late' })).toEqual([traceId(1)]);
   expect(await find({ filter: traceId(4).slice(0, 7) })).toEqual([traceId(4)]);
   expect(await find({ newestFirst: true })).toEqual([4, 3, 2, 1].map(traceId));

@@ -34,7 +34,8 @@ export function createHeading(store: Store): Heading {
       const { title, about } = run?.info ?? { title: 'Faultline' };
       // Hide the title in a perspective or during a question, because it can reveal the outcome.
       const hidden = run?.seenBy !== undefined;
-      if (run?.explanation !== undefined && !hidden) return void render(explanationTitle(run.explanation), element);
+      if (run?.explanation !== undefined && !hidden)
+        return void render(explanationTitle(run.explanation, store), element);
       render(
         html`<h1 title=${hidden ? nothing : title}>${hidden ? (run?.info.modelTitle ?? 'What comes next?') : shortString(title || 'Untitled run', 300)}</h1>${about === undefined || hidden ? nothing : html`<p title=${about}>${shortString(about, 400)}</p>`}`,
         element,

@@ -8,7 +8,7 @@ import type { HostMessage } from '../../src/rpc/messages';
 import { createCurrentStep } from './steps/current-step';
 import { createVisibilityController } from './visibility/hidden';
 import { createRunReceiver } from './runs';
-import { selectSpans } from './span-selection';
+import { explainFrom, selectSpans } from './span-selection';
 import type { StoreState } from './store-state';
 import { viewChangesForSettings } from './view-settings';
 import type { ViewState } from './view-state';
@@ -45,6 +45,7 @@ export function createStore(options: StoreOptions): Store {
     get spanSelection() {
       return state.spanSelection;
     },
+    explainFrom: (span) => explainFrom(state, current, span),
     selectSpans: (selection) => selectSpans(state, current, selection),
     get view() {
       return state.view;

@@ -1,7 +1,10 @@
 /** The selected spans of a span trace. The selection is saved in the view state, and lasts until the next step. */
+import { runToEnd } from '../../src/base/job';
+import { focusOn } from '../../src/explain/result/focus';
 import type { Explanation } from '../../src/explain/result/explanation';
-import { findingSelection, initialSelection, rowSelection } from '../../src/explain/result/selection';
+import { findingSelection, initialSelection, rowSelection, timeRows } from '../../src/explain/result/selection';
 import type { SpanSelection } from '../../src/explain/result/selection';
+import { setFocus } from './span-focus';
 import type { CurrentStep } from './steps/current-step';
 import type { StoreState } from './store-state';
 import { DEFAULT_VIEW } from './view-state';
@@ -16,20 +19,34 @@ export function selectSpans(state: StoreState, current: CurrentStep, selection: 
   current.goTo(event < 0 ? state.step : event, { selection, saved: savedOf(selection, span) });
 }
 
+export function explainFrom(state: StoreState, current: CurrentStep, span: number): void {
+  setFocus(state, span);
+  selectSpans(state, current, { spans: [span] });
+}
+
 /**
  * Call when the current run has received its explanation. Restores the selection if the view showed this trace before.
  * Otherwise resets the zoom and selects the first finding, unless the user or the host has already chosen an event.
  */
 export function startSelection(state: StoreState, current: CurrentStep): void {
-  const explanation = state.run?.explanation;
-  if (explanation === undefined) return;
+  const { run } = state;
+  if (run?.explanation === undefined) return;
+  const { explanation } = run;
   const { trace } = explanation.summary;
   if (state.view.traceId === trace) {
+    const { focusSpan = Infinity } = state.view;
+    if (focusSpan < explanation.spans.length) run.explanation = runToEnd(focusOn(explanation, focusSpan));
     if (current.hasMoved) state.view = { ...state.view, selection: undefined };
-    state.spanSelection = restore(explanation, state.view.selection);
+    state.spanSelection = restore(run.explanation, state.view.selection);
     return state.notify('step');
   }
-  state.view = { ...state.view, traceId: trace, selection: undefined, timeline: DEFAULT_VIEW.timeline };
+  state.view = {
+    ...state.view,
+    traceId: trace,
+    focusSpan: undefined,
+    selection: undefined,
+    timeline: DEFAULT_VIEW.timeline,
+  };
   if (!current.hasMoved) selectSpans(state, current, initialSelection(explanation));
 }
 
@@ -42,6 +59,6 @@ function restore(explanation: Explanation, saved: SavedSelection | undefined): S
   if (saved === undefined) return undefined;
   const { of, index } = saved;
   if (of === 'finding') return index < explanation.findings.length ? findingSelection(explanation, index) : undefined;
-  if (of === 'row') return index < explanation.time.length ? rowSelection(explanation, index) : undefined;
+  if (of === 'row') return index < timeRows(explanation).length ? rowSelection(explanation, index) : undefined;
   return index < explanation.spans.length ? { spans: [index] } : undefined;
 }

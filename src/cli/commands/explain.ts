@@ -10,7 +10,7 @@ import { SPAN_OPTIONS, explainSpans } from './explain-spans';
 
 export const explain: Command = {
   name: 'explain',
-  usage: 'explain FILE [--step N] [--trace ID] [--against FILE] [--patterns FILE] [--json]',
+  usage: 'explain FILE… [--step N] [--trace ID] [--span ID] [--against FILE] [--patterns FILE] [--json]',
   summary: 'Explain why a scenario fails and what prevents it, or what failed in a recorded trace.',
   details: [
     'FILE is a scenario, or has spans, for example from OpenTelemetry, Jaeger or Zipkin.',
@@ -18,7 +18,7 @@ export const explain: Command = {
     'The exit status is 0 also if there are findings.',
   ],
   options: [...SCENARIO_OPTIONS, ...SPAN_OPTIONS, PATTERNS_OPTION, JSON_OPTION],
-  files: { min: 1, max: 1, what: 'FILE' },
+  files: { min: 1, max: Infinity, what: 'FILE' },
   async run(args, io) {
     const isScenario = namesScenario(args);
     const misplaced = (isScenario ? SPAN_OPTIONS : SCENARIO_OPTIONS).find(({ name }) => args.has(name));

@@ -2,7 +2,8 @@
 import { grouped } from '../../base/count';
 import { formatDuration } from '../../explain/result/duration';
 import { SPAN_FLAG } from '../../explain/result/explanation';
-import type { Explanation, FailureFinding, RepeatedFinding } from '../../explain/result/explanation';
+import type { Explanation, Finding, RepeatedFinding, Write } from '../../explain/result/explanation';
+import { errorLine } from '../../explain/result/text';
 import { oneLine } from '../../trace/labels/text';
 import { SENDS, SLICE, barOfSpan, hasOwnBar } from './bars';
 import type { Bars } from './bars';
@@ -10,7 +11,7 @@ import type { Bars } from './bars';
 /** Max number of brackets. The findings are ordered by importance. */
 const MAX_BRACKETS = 100;
 const MAX_TEXT_CHARS = 300;
-const TIMEOUT = /time[d_ ]*-?out|deadline/i;
+const TIMEOUT = /time[d_ ]*-?out|deadline|^status 504/i;
 
 /** A bracket below the repeated calls on one lane. Its label is `prefix`, `name` and `suffix`. */
 export interface Bracket {
@@ -31,8 +32,8 @@ export interface Annotations {
   readonly attempts: ReadonlyMap<number, number>;
   /** The error of each span for which a finding has one. */
   readonly errors: ReadonlyMap<number, string>;
-  /** For each late server span, the time by which it ended after its caller. */
-  readonly lateUs: ReadonlyMap<number, number>;
+  /** What happened late or twice, for the spans that did it. */
+  readonly warnings: ReadonlyMap<number, string>;
   /** The failed calls whose failure no bar shows, ordered by their end. */
   readonly failedCalls: readonly number[];
 }
@@ -41,31 +42,67 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
   const { spans, findings } = explanation;
   const brackets: Bracket[] = [];
   const isBracketed = new Uint8Array(bars.length);
-  const [attempts, errors, lateUs] = [new Map<number, number>(), new Map<number, string>(), new Map<number, number>()];
+  const [attempts, errors, warnings] = [
+    new Map<number, number>(),
+    new Map<number, string>(),
+    new Map<number, string>(),
+  ];
   for (const [index, finding] of findings.entries()) {
-    if (finding.kind === 'late') lateUs.set(finding.spans[0]!, finding.us);
-    else if (finding.kind === 'failure') {
-      const error = errorText(finding);
-      if (error !== '') for (const span of finding.spans) errors.set(span, error);
-    } else if (finding.kind === 'retry') {
-      for (const [k, span] of finding.spans.entries()) if (k > 0) attempts.set(span, k + 1);
-      const first = finding.spans[0]!;
-      if (finding.message !== undefined && !errors.has(first)) errors.set(first, shortText(finding.message));
-    } else if (brackets.length < MAX_BRACKETS) addBrackets(finding, index);
+    annotate(finding, index);
     if (index % SLICE === SLICE - 1 || finding.spans.length > SLICE) yield;
   }
   const hasFailed = (span: number): boolean => ((spans.flags[span] ?? 0) & SPAN_FLAG.failed) !== 0;
+  const isAbandoned = (span: number): boolean => (spans.flags[span]! & SPAN_FLAG.abandoned) !== 0;
   const failedCalls: number[] = [];
   for (let span = 0; span < spans.length; span++)
     if (
       bars.sends[span] === SENDS.toSpan &&
-      hasFailed(span) &&
+      (hasFailed(span) || isAbandoned(span)) &&
       !hasOwnBar(bars, span) &&
       !(hasFailed(bars.span[bars.calleeOf[span]!]!) && bars.end[bars.calleeOf[span]!]! <= spans.end[span]!)
     )
       failedCalls.push(span);
   failedCalls.sort((a, b) => spans.end[a]! - spans.end[b]!);
-  return { brackets, isBracketed, attempts, errors, lateUs, failedCalls };
+  return { brackets, isBracketed, attempts, errors, warnings, failedCalls };
+
+  function annotate(finding: Finding, index: number): void {
+    switch (finding.kind) {
+      case 'failure':
+        return addError(finding.spans, errorLine(finding));
+      case 'late': {
+        const [server] = finding.spans as [number];
+        const last = barOfSpan(bars, finding.lastSpan) < 0 ? server : finding.lastSpan;
+        addRepeatedWrite(finding.write);
+        return void warnings.set(
+          last,
+          `${last === finding.lastSpan ? 'ends' : 'work ends'} ${formatDuration(finding.us)} too late`,
+        );
+      }
+      case 'duplicate':
+        for (const span of finding.spans.slice(1)) warnings.set(span, 'duplicate');
+        return addRepeatedWrite(finding.write);
+      case 'retry':
+        for (const [k, span] of finding.spans.entries()) if (k > 0) attempts.set(span, k + 1);
+        return addError(finding.spans.slice(0, 1), errorLine(finding.error));
+      case 'repeated':
+        if (brackets.length < MAX_BRACKETS) addBrackets(finding, index);
+        return;
+      case 'pool':
+        return void warnings.set(finding.spans[0]!, 'waits for a connection');
+      default:
+        return finding satisfies never;
+    }
+  }
+
+  function addError(failed: readonly number[], error: string | undefined): void {
+    const text = error === undefined ? '' : shortText(error);
+    for (const span of failed) if (text !== '' && !errors.has(span)) errors.set(span, text);
+  }
+
+  function addRepeatedWrite(write: Write | undefined): void {
+    if (write !== undefined && write.spans.length > 1)
+      for (const span of write.spans) warnings.set(span, `runs ${write.spans.length} times`);
+  }
 
   /** Adds one bracket for each lane that handles the calls. The covered time is known only for all of them together. */
   function addBrackets({ spans: calls, name, us }: RepeatedFinding, finding: number): void {
@@ -89,7 +126,8 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
 
 /** Returns the label of a failed call. It says “timeout” only if the error does. */
 export function failedCallText({ spans }: Explanation, { errors }: Annotations, span: number): string {
-  const cause = TIMEOUT.test(errors.get(span) ?? '') ? 'timeout' : 'failed';
+  const hasFailed = (spans.flags[span]! & SPAN_FLAG.failed) !== 0;
+  const cause = TIMEOUT.test(errors.get(span) ?? '') ? 'timeout' : hasFailed ? 'failed' : 'no response';
   return `${cause} after ${formatDuration(spans.end[span]! - spans.start[span]!)}`;
 }
 
@@ -107,21 +145,13 @@ export function durationText({ spans }: Explanation, span: number): string {
 /** Describes a span in one line, for tooltips and screen readers. */
 export function describeSpan(explanation: Explanation, span: number, annotations?: Annotations): string {
   const { texts, service, flags } = explanation.spans;
-  const [error, late] = [annotations?.errors.get(span), annotations?.lateUs.get(span)];
+  const [error, warning] = [annotations?.errors.get(span), annotations?.warnings.get(span)];
   return [
     `${shortText(texts[service[span]!]!)} ${spanName(explanation, span)}`,
     durationText(explanation, span),
     ...((flags[span]! & SPAN_FLAG.failed) === 0 ? [] : [error === undefined ? 'failed' : `failed: ${error}`]),
-    ...(late === undefined ? [] : [lateText(late)]),
+    ...(warning === undefined ? [] : [warning]),
   ].join(' · ');
-}
-
-export function lateText(us: number): string {
-  return `ends ${formatDuration(us)} too late`;
-}
-
-function errorText({ type, message = '' }: FailureFinding): string {
-  return shortText(type === undefined || message.includes(type) ? message : [type, message].filter(Boolean).join(': '));
 }
 
 function shortText(text: string): string {

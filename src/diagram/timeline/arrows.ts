@@ -1,6 +1,7 @@
 /** The messages of a timeline as arrows between bars, with an index of the time that they cover. */
 import { SPAN_FLAG, SPAN_ROLE } from '../../explain/result/explanation';
 import type { Explanation } from '../../explain/result/explanation';
+import { isEventInFocus } from '../../explain/result/focus';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { SLICE, barOnLane } from './bars';
@@ -34,12 +35,17 @@ export interface Arrow {
   readonly fate: 'delivered' | 'late' | 'lost' | 'unrecorded';
 }
 
-export function* indexArrows({ length, kind, partner, t }: Columns): Generator<undefined, Arrows> {
+export function* indexArrows(
+  { length, kind, partner, t }: Columns,
+  explanation: Explanation,
+): Generator<undefined, Arrows> {
   const events: number[] = [];
   const [blockStart, blockEnd]: [number[], number[]] = [[], []];
   for (let event = 0; event < length; event++) {
     if (event % (4 * SLICE) === 0) yield;
     if (kind[event] !== KIND.send && (kind[event] !== KIND.deliver || partner[event]! >= 0)) continue;
+    const other = partner[event]! < 0 ? event : partner[event]!;
+    if (!isEventInFocus(explanation, event) || !isEventInFocus(explanation, other)) continue;
     const block = Math.floor((events.push(event) - 1) / BLOCK);
     const otherUs = t[partner[event]!] ?? t[event]!;
     blockStart[block] = Math.min(blockStart[block] ?? Infinity, t[event]!, otherUs);
@@ -106,7 +112,7 @@ export function arrowOf(columns: Columns, { spans, spanOfEvent }: Explanation, b
   function hasFailedBefore(caller: number, us: number): boolean {
     return (
       caller >= 0 &&
-      (spans.flags[caller]! & SPAN_FLAG.failed) !== 0 &&
+      (spans.flags[caller]! & (SPAN_FLAG.failed | SPAN_FLAG.abandoned)) !== 0 &&
       spans.lastEvent[caller] !== arrival &&
       spans.end[caller]! < us
     );

@@ -2,7 +2,7 @@
 import { grouped } from '../../base/count';
 import { SPAN_FLAG } from '../../explain/result/explanation';
 import type { Extent } from '../layout/occupied';
-import { durationText, lateText, spanName } from './annotations';
+import { durationText, spanName } from './annotations';
 import type { Bracket } from './annotations';
 import { clampedXAt, keyFor } from './frame';
 import type { DrawnBar, TimelineFrame } from './frame';
@@ -95,18 +95,20 @@ function labelInside(frame: TimelineFrame, drawn: DrawnBar): 'name' | 'duration'
   const write = (text: string, x: number, anchor: 'start' | 'middle' | 'end', look = ''): void =>
     frame.layers.labels.text(keyFor(frame), `span-text${look}`, text, x, y, anchor);
   let roomPx = drawn.bottom - drawn.top < LINE_PX - 1 ? 0 : right - left - 2 * PAD_PX;
-  const lateUs = annotations.lateUs.get(span);
-  if (roomPx <= 0 && lateUs === undefined) return 'nothing';
+  // A call with both a local and a remote bar has its warning at the remote one.
+  const isLocalHalf = bars.remoteOf[span]! >= 0 && bars.remoteOf[span] !== drawn.bar;
+  const warning = isLocalHalf ? undefined : annotations.warnings.get(span);
+  if (roomPx <= 0 && warning === undefined) return 'nothing';
   const sign = (explanation.spans.flags[span]! & SPAN_FLAG.failed) === 0 ? '' : '✕ ';
   const [name, duration] = [spanName(explanation, span), durationText(explanation, span)];
   const fixedPx = ruler.widthPx(`${sign} · ${duration}`);
   const minPx = fixedPx + Math.min(MIN_NAME_PX, ruler.widthPx(name));
-  if (lateUs !== undefined) {
-    const latePx = ruler.widthPx(lateText(lateUs)) + 3 * PAD_PX;
-    if (roomPx - latePx < minPx) requestFailureLabel(frame, drawn, '', lateText(lateUs));
+  if (warning !== undefined) {
+    const warningPx = ruler.widthPx(warning) + 3 * PAD_PX;
+    if (roomPx - warningPx < minPx) requestFailureLabel(frame, drawn, '', warning);
     else {
-      write(lateText(lateUs), right - PAD_PX, 'end', ' late');
-      roomPx -= latePx;
+      write(warning, right - PAD_PX, 'end', ' late');
+      roomPx -= warningPx;
     }
   }
   // The bracket has the name of repeated calls, so they repeat it only in full.

@@ -4,6 +4,7 @@
  */
 import { SPAN_FLAG, SPAN_ROLE } from '../../explain/result/explanation';
 import type { Explanation, SpanTable } from '../../explain/result/explanation';
+import { isInFocus } from '../../explain/result/focus';
 import { storySpans } from '../../trace/span-story';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
@@ -72,6 +73,11 @@ export function* barsOf(columns: Columns, explanation: Explanation, everything: 
   };
   for (let k = 0; k < count; k++) {
     const span = order[k]!;
+    if (!isInFocus(explanation, span)) {
+      bars.localOf[span] = -1;
+      sends[span] = SENDS.nothing;
+      continue;
+    }
     const enclosing = hasLocalParent(spans, span) ? bars.localOf[parent[span]!]! : -1;
     const hasBar = everything || hasStoryBar(span);
     bars.localOf[span] = hasBar ? add(span, spans.lane[span]!, enclosing) : enclosing;

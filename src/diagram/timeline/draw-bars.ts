@@ -104,7 +104,7 @@ function lookOf({ timeline: { bars, explanation } }: TimelineFrame, bar: number)
 /** Draws each segment of the critical path along the bar of its span. It samples one segment per pixel. */
 export function drawCriticalPath(frame: TimelineFrame): void {
   const { bars, explanation } = frame.timeline;
-  const { length, span, start, end } = explanation.path;
+  const { length, span, start, end, wait } = explanation.path;
   let open: { readonly bar: number; readonly left: number; right: number } | undefined;
   const close = (): void => {
     const row = open && rowAt(frame, bars.lane[open.bar]!, open.bar);
@@ -115,7 +115,9 @@ export function drawCriticalPath(frame: TimelineFrame): void {
     drawRect(frame.layers.path, keyFor(frame), 'critical-path', extent);
   };
   for (let k = firstWhere(0, length, (n) => end[n]! > frame.fromUs); k < length && start[k]! < frame.toUs;) {
-    const bar = bars.remoteOf[span[k]!]! >= 0 ? bars.remoteOf[span[k]!]! : bars.localOf[span[k]!]!;
+    const own = bars.remoteOf[span[k]!]! >= 0 ? bars.remoteOf[span[k]!]! : bars.localOf[span[k]!]!;
+    // A wait precedes the bar of its span.
+    const bar = wait[k] === 0 ? own : -1;
     const [left, right] = [clampedXAt(frame, start[k]!), clampedXAt(frame, end[k]!)];
     if (open?.bar === bar && left - open.right < 1) open.right = right;
     else {

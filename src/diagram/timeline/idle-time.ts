@@ -2,7 +2,8 @@
  * Finds the idle periods that compressed time removes: long intervals in which no bar or arrow starts or ends. The time
  * of a leaf bar, such as a slow query, is work and is never removed.
  */
-import type { SpanTable } from '../../explain/result/explanation';
+import type { Explanation } from '../../explain/result/explanation';
+import { isEventInFocus } from '../../explain/result/focus';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import type { Bars } from './bars';
@@ -25,7 +26,7 @@ export interface TimeExtent extends TimeRange {
 
 export function* timeExtentOf(
   columns: Columns,
-  { parent }: SpanTable,
+  explanation: Explanation,
   bars: Bars,
   withLogs: boolean,
 ): Generator<undefined, TimeExtent> {
@@ -36,7 +37,7 @@ export function* timeExtentOf(
   const { length, kind, t } = columns;
   for (let event = 0; event < length; event++)
     if (kind[event] !== KIND.begin && kind[event] !== KIND.end && (withLogs || kind[event] !== KIND.note))
-      all[count++] = t[event]!;
+      if (isEventInFocus(explanation, event)) all[count++] = t[event]!;
   yield;
   const times = all.subarray(0, count).sort();
   yield;
@@ -56,7 +57,7 @@ export function* timeExtentOf(
     const drop = lengthOf(gap) / lengthOf(longest[k + 1] ?? gap);
     if (drop > maxDrop && lengthOf(gap) > IDLE_SHARE * remainingUs) [idle, maxDrop] = [k + 1, drop];
   }
-  const gaps = withoutWork(longest.slice(0, idle), bars, parent).sort((a, b) => a.start - b.start);
+  const gaps = withoutWork(longest.slice(0, idle), bars, explanation.spans.parent).sort((a, b) => a.start - b.start);
   return { start, end: Math.max(end, start + 1), gaps };
 }
 

@@ -37,6 +37,8 @@ export interface LaneLayout {
   /** The visible lanes from top to bottom. */
   readonly boxes: readonly LaneBox[];
   readonly heightPx: number;
+  /** Number of lanes that the user has hidden. */
+  readonly hidden: number;
   /** Returns undefined for a hidden lane. */
   boxOf(node: number): LaneBox | undefined;
 }
@@ -50,7 +52,8 @@ export function layOutLanes(
   maxSparePx = MAX_SPARE_PX,
 ): LaneLayout {
   const { firstRow } = timeline.rows;
-  const nodes = Array.from({ length: order?.count ?? firstRow.length - 1 }, (_, k) => order?.nodeAt(k) ?? k);
+  const visible = Array.from({ length: order?.count ?? firstRow.length - 1 }, (_, k) => order?.nodeAt(k) ?? k);
+  const nodes = visible.filter((node) => timeline.focusLanes?.has(node) ?? true);
   const levels = bracketLevels(timeline);
   const rowCount = (node: number): number => Math.max(1, firstRow[node + 1]! - firstRow[node]!);
   const belowPx = (node: number): number => Math.max(BELOW_PX, (levels.get(node) ?? 0) * BRACKET_PX + 2);
@@ -73,7 +76,8 @@ export function layOutLanes(
     top = bottom;
     return box;
   });
-  return { boxes, heightPx: top, boxOf: (node) => boxes[order === undefined ? node : order.indexOf(node)] };
+  const byNode = new Map(boxes.map((box) => [box.node, box]));
+  return { boxes, heightPx: top, hidden: firstRow.length - 1 - visible.length, boxOf: (node) => byNode.get(node) };
 }
 
 /** Returns the lanes that intersect a vertical range. */

@@ -5,6 +5,7 @@
 import { countText, grouped } from '../../base/count';
 import { SPAN_FLAG } from '../../explain/result/explanation';
 import type { Explanation } from '../../explain/result/explanation';
+import { isEventInFocus } from '../../explain/result/focus';
 import { hasMessages } from '../../trace/span-story';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
@@ -34,6 +35,8 @@ export interface Timeline {
   /** The log events, ascending. */
   readonly logs: readonly number[];
   readonly pauses: readonly LanePause[];
+  /** The lanes that the focused span and its descendants use. Undefined without a focus. */
+  readonly focusLanes: ReadonlySet<number> | undefined;
 }
 
 /** A set of bars, as ascending positions in `BarRows.order`. */
@@ -53,9 +56,9 @@ export function* buildTimeline(
 ): Generator<undefined, Timeline> {
   const bars = yield* barsOf(columns, explanation, everything || !hasMessages(columns));
   const rows = yield* assignRows(bars, laneCount);
-  const arrows = yield* indexArrows(columns);
+  const arrows = yield* indexArrows(columns, explanation);
   const annotations = yield* annotationsOf(explanation, bars);
-  const extent = yield* timeExtentOf(columns, explanation.spans, bars, everything);
+  const extent = yield* timeExtentOf(columns, explanation, bars, everything);
   const { flags } = explanation.spans;
   const failed: number[] = [];
   for (let position = 0; position < bars.length; position++)
@@ -65,7 +68,7 @@ export function* buildTimeline(
   const logs: number[] = [];
   const pauses = new Map<number, LanePause>();
   for (let event = 0; event < length; event++) {
-    if (kind[event] === KIND.note) logs.push(event);
+    if (kind[event] === KIND.note && isEventInFocus(explanation, event)) logs.push(event);
     else if (kind[event] === KIND.pause) pauses.set(event, { lane: node[event]!, start: t[event]!, end: extent.end });
     else if (kind[event] === KIND.resume && pauses.has(cause[event]!))
       pauses.set(cause[event]!, { ...pauses.get(cause[event]!)!, end: t[event]! });
@@ -82,7 +85,15 @@ export function* buildTimeline(
     failed: Int32Array.from(failed),
     logs,
     pauses: [...pauses.values()],
+    focusLanes: focusLanesOf(explanation),
   };
+}
+
+function focusLanesOf({ focus, spans: { length, lane, peerLane } }: Explanation): Set<number> | undefined {
+  if (focus === undefined) return undefined;
+  const lanes = new Set<number>();
+  for (let span = 0; span < length; span++) if (focus.inside[span] === 1) lanes.add(lane[span]!).add(peerLane[span]!);
+  return lanes;
 }
 
 /** Returns the set of the given bars. Negative entries are skipped. */

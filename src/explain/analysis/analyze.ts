@@ -1,17 +1,20 @@
 /** Analyzes the spans of one request: the critical path, the time table and the findings. */
 import type { Explained, SpanDetail } from '../result/explained';
 import { SPAN_FLAG } from '../result/explanation';
-import type { Explanation, TraceSummary } from '../result/explanation';
+import type { Explanation, Finding, SpanError, SpanTable, TraceStatus } from '../result/explanation';
+import { FINDING_KINDS, TRACE_STATUSES } from '../result/finding-kinds';
+import { timingOf } from '../result/timing';
+import { OUTCOME } from '../../formats/spans/call-outcomes';
 import { rpcStatus, textOf } from '../../formats/spans/attributes';
 import { linkSpans } from '../../formats/spans/link-spans';
 import type { LinkOptions, LinkedSpans } from '../../formats/spans/link-spans';
 import type { Span, SpanNote } from '../../formats/spans/span';
-import { criticalPathOf } from './critical-path';
 import { findingsOf } from './findings';
+import { repeatedCallsOf } from './repeated-calls';
+import { retriesOf } from './retries';
 import { errorText, logText, spanError } from '../../formats/spans/span-error';
-import { spanGraphOf } from './span-graph';
+import { hasFlag, spanGraphOf, spansWith } from './span-graph';
 import type { SpanGraph } from './span-graph';
-import { timeTableOf } from './time-table';
 
 /** The relation between the spans and the events that were built from them. */
 export interface SpanEvents {
@@ -25,6 +28,8 @@ export interface SpanEvents {
   readonly peerLane: Int32Array;
 }
 
+const MISSING_ROOT = '(root span missing)';
+
 /** Analyzes at least one span without building events. Times are relative to the root's start. */
 export function* analyzeSpans(spans: readonly Span[], options: LinkOptions = {}): Generator<void, Explanation> {
   return (yield* explainSpans(yield* linkSpans(spans, options))).explanation;
@@ -34,52 +39,58 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
   const graph = yield* spanGraphOf(linked);
   const { spans, root, parent, role, flags, texts, service, name, start, end } = graph;
   const logs = yield* logsBySpan(linked);
-  const path = yield* criticalPathOf(graph);
-  const time = yield* timeTableOf(graph, path);
-  const findings = yield* findingsOf(graph, (span) => spanError(spans[span]!, logs.get(span)));
-  yield;
+  const retries = yield* retriesOf(graph);
+  // This renames spans, so it precedes all that uses their names.
+  const repeated = yield* repeatedCallsOf(graph, retries);
   const lane = linked.lanes.of;
   const origin = events?.origin ?? start[root]!;
-  const shifts = linked.lanes.lanes.map((_, n) => (events?.asRecorded === true ? linked.clockOffset(n) : 0) - origin);
-  const onAxis = (ns: number, span: number): number => (ns + shifts[lane[span]!]!) / 1000;
-  /** Converts times to the axis. `spanOf` has the span of each time, unless they are indexed by span. */
-  const allOnAxis = (times: Float64Array, spanOf?: Int32Array): Float64Array => {
-    const converted = new Float64Array(times.length);
-    for (let n = 0; n < times.length; n++) converted[n] = onAxis(times[n]!, spanOf === undefined ? n : spanOf[n]!);
-    return converted;
-  };
+  const skewUs = linked.lanes.lanes.map((_, n) => (events?.asRecorded === true ? linked.clockOffset(n) / 1000 : 0));
+  const onAxis = (ns: number, span: number): number => (ns - origin) / 1000 + skewUs[lane[span]!]!;
   const none = new Int32Array(events === undefined ? spans.length : 0).fill(-1);
-  const { attributes } = spans[root]!;
+  const table: SpanTable = {
+    length: spans.length,
+    texts,
+    service,
+    name,
+    lane,
+    peerLane: events?.peerLane ?? none,
+    start: start.map(onAxis),
+    end: end.map(onAxis),
+    skewUs,
+    parent,
+    role,
+    flags,
+    firstEvent: events?.firstEvent ?? none,
+    lastEvent: events?.lastEvent ?? none,
+  };
+  yield;
+  const { us, isStep, path, time, after } = yield* timingOf(table, graph, root, true);
+  const errorOf = (span: number): SpanError => spanError(spans[span]!, logs.get(span));
+  // One of several steps does not represent the request.
+  const findings = yield* findingsOf(graph, { retries, repeated, hasRoot: !isStep, errorOf });
+  const failed = !isStep && hasFlag(graph, root, SPAN_FLAG.failed);
+  const { trace, attributes } = spans[root]!;
   const explanation: Explanation = {
-    summary: summaryOf(
-      graph,
-      findings.some(({ kind }) => kind === 'late'),
-    ),
+    summary: {
+      trace,
+      service: texts[service[root]!]!,
+      name: isStep ? MISSING_ROOT : texts[name[root]!]!,
+      us,
+      spans: spans.length,
+      failed,
+      late: findings.some(({ kind }) => kind === 'late'),
+      status: failed ? 'failed' : statusOf(graph, findings),
+      rootMissing: hasFlag(graph, root, SPAN_FLAG.orphan),
+    },
     root,
-    status: textOf(attributes, 'http.response.status_code') ?? rpcStatus(attributes),
-    ...sizeOf(graph),
-    spans: {
-      length: spans.length,
-      texts,
-      service,
-      name,
-      lane,
-      peerLane: events?.peerLane ?? none,
-      start: allOnAxis(start),
-      end: allOnAxis(end),
-      parent,
-      role,
-      flags,
-      firstEvent: events?.firstEvent ?? none,
-      lastEvent: events?.lastEvent ?? none,
-    },
+    status: isStep ? undefined : (textOf(attributes, 'http.response.status_code') ?? rpcStatus(attributes)),
+    services: serviceCount(graph),
+    missingSpans: new Set(spansWith(graph, SPAN_FLAG.orphan).map((i) => `${spans[i]!.trace} ${spans[i]!.parent}`)).size,
+    spans: table,
     spanOfEvent: events?.spanOfEvent ?? new Int32Array(0),
-    path: {
-      ...path,
-      start: allOnAxis(path.start, path.span),
-      end: allOnAxis(path.end, path.span),
-    },
+    path,
     time,
+    after,
     findings,
   };
   return { explanation, detail };
@@ -104,29 +115,18 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
   }
 }
 
-export function summaryOf(
-  { spans, root, texts, service, name, start, end, flags }: SpanGraph,
-  late: boolean,
-): TraceSummary {
-  return {
-    trace: spans[root]!.trace,
-    service: texts[service[root]!]!,
-    name: texts[name[root]!]!,
-    us: (end[root]! - start[root]!) / 1000,
-    spans: spans.length,
-    failed: (flags[root]! & SPAN_FLAG.failed) !== 0,
-    late,
-  };
+/** Returns the most severe status of a trace whose root did not fail. */
+function statusOf({ outcomes }: SpanGraph, findings: readonly Finding[]): TraceStatus | undefined {
+  if (findings.length === 0) return undefined;
+  const statuses = new Set(findings.map(({ kind }) => FINDING_KINDS[kind].status));
+  if (outcomes.of.includes(OUTCOME.broken)) statuses.add('lost');
+  return (Object.keys(TRACE_STATUSES) as TraceStatus[]).find((status) => statuses.has(status));
 }
 
-function sizeOf({ root, service, start, end }: SpanGraph): Pick<Explanation, 'services' | 'extentUs'> {
+function serviceCount({ service }: SpanGraph): number {
   const services = new Set<number>();
-  let last = root;
-  for (let i = 0; i < end.length; i++) {
-    if (i === 0 || service[i] !== service[i - 1]) services.add(service[i]!);
-    if (end[i]! > end[last]!) last = i;
-  }
-  return { services: services.size, extentUs: (end[last]! - start[root]!) / 1000 };
+  for (let i = 0; i < service.length; i++) if (service[i] !== service[i - 1]) services.add(service[i]!);
+  return services.size;
 }
 
 function* logsBySpan({ logs, ids }: LinkedSpans): Generator<void, ReadonlyMap<number, readonly SpanNote[]>> {

@@ -1,12 +1,14 @@
 /** Finds the spans in which failures begin, groups them, and identifies the group that made the request fail. */
 import { addTo } from '../../base/collections';
-import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
-import { hasSucceeded } from './calls';
-import type { Calls } from './calls';
-import { sortSpans } from './sort-spans';
-import type { SpanError } from '../../formats/spans/span-error';
 import { SLICE } from '../../base/job';
-import { TOLERANCE_NS } from './span-graph';
+import { httpCode } from '../../formats/spans/attributes';
+import { DISCONNECT_LEAD_NS } from '../../formats/spans/call-outcomes';
+import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
+import type { SpanError } from '../result/explanation';
+import { sortSpans } from '../result/sort-spans';
+import { causeOf, isInterruption, isMiss } from './causes';
+import type { Retries } from './retries';
+import { hasFlag, spansWith } from './span-graph';
 import type { SpanGraph } from './span-graph';
 
 export interface FailureGroup {
@@ -15,78 +17,94 @@ export interface FailureGroup {
   readonly fatal: boolean;
 }
 
-/** Returns the groups, and sets the flag `failureOrigin` in the graph. */
+/** Returns the groups, and sets the flag `failureOrigin` in the graph. Without `hasRoot`, no failure is fatal. */
 export function* failuresOf(
   graph: SpanGraph,
-  calls: Calls,
-  errorOf: (span: number) => SpanError,
+  { chains, chainOf }: Retries,
+  hasRoot: boolean,
+  readError: (span: number) => SpanError,
 ): Generator<void, FailureGroup[]> {
-  const { service, name, role, flags, start, end } = graph;
-  const byMessage = new Map<string, number[]>();
-  for (const [n, span] of markOrigins(graph).entries()) {
+  const { root, service, name, role, flags, start, end } = graph;
+  const failed = spansWith(graph, SPAN_FLAG.failed);
+  if (failed.length === 0) return [];
+  const errors = new Array<SpanError | undefined>(flags.length).fill(undefined);
+  const errorOf = (span: number): SpanError => (errors[span] ??= readError(span));
+  const isFinal = (span: number): boolean =>
+    chainOf[span]! < 0 || !hasFlag(graph, chains[chainOf[span]!]!.at(-1)!, SPAN_FLAG.succeeded);
+  const cause = new Int32Array(flags.length).fill(-1);
+  for (const [n, span] of failed.entries()) {
     if (n % (SLICE / 4) === 0) yield;
-    const { message } = errorOf(span);
-    addTo(byMessage, message === undefined ? `${service[span]}#${name[span]}` : `${service[span]} ${message}`, span);
+    cause[span] = causeOf(graph, span, isFinal, errorOf);
   }
-  const isCall = (span: number): boolean => (flags[span]! & SPAN_FLAG.call) !== 0;
-  const groups = [...byMessage.values()].map((group) => (group.some(isCall) ? group.filter(isCall) : group));
-  yield;
-  const propagates = propagatingSpans(graph, calls);
-  let fatal = -1;
-  let fatalGroup: number[] | undefined;
-  for (const group of groups)
-    for (const span of group)
-      if (propagates[span] === 1 && (fatal < 0 || end[span]! < end[fatal]!)) [fatal, fatalGroup] = [span, group];
+  let fatal = hasRoot && hasFlag(graph, root, SPAN_FLAG.failed) ? root : -1;
+  while (fatal >= 0 && cause[fatal]! >= 0) fatal = cause[fatal]!;
+
+  const isHarmless = harmlessFailures(graph, cause);
+  const byMessage = new Map<string, number[]>();
+  let fatalKey: string | undefined;
+  for (const [n, span] of failed.entries()) {
+    if (n % (SLICE / 4) === 0) yield;
+    if (cause[span]! >= 0 || (span !== fatal && isHarmless(span))) continue;
+    flags[span]! |= SPAN_FLAG.failureOrigin;
+    const { message, status } = errorOf(span);
+    // A status alone does not show that two operations failed for one reason.
+    const key =
+      (message ?? status) === status ? `${service[span]}#${name[span]} ${status}` : `${service[span]} ${message}`;
+    addTo(byMessage, key, span);
+    if (span === fatal) fatalKey = key;
+  }
+  const isCall = (span: number): boolean => hasFlag(graph, span, SPAN_FLAG.call);
   const isConsequence = (span: number): boolean =>
     fatal >= 0 &&
     service[span] === service[fatal] &&
     role[span] === SPAN_ROLE.internal &&
     !isCall(span) &&
-    end[span]! > end[fatal]!;
+    end[span]! > end[fatal]! &&
+    end[span]! <= end[root]!;
 
   const failures: FailureGroup[] = [];
-  for (const [n, group] of groups.entries()) {
-    if (n % SLICE === 0) yield;
-    const spans = group === fatalGroup ? group : group.filter((span) => !isConsequence(span));
-    if (group !== fatalGroup && spans.every((span) => calls.retryOf[span]! >= 0)) continue;
-    const sorted = spans.length === 1 ? spans : yield* sortSpans(spans, (span) => start[span]!);
-    failures.push({ spans: sorted, fatal: group === fatalGroup });
+  let count = 0;
+  for (const [key, group] of byMessage) {
+    if (++count % (SLICE / 4) === 0) yield;
+    const isFatal = key === fatalKey;
+    const own = isFatal ? group : group.filter((span) => !isConsequence(span));
+    const spans = own.some(isCall) ? own.filter(isCall) : own;
+    if (!isFatal && spans.every((span) => chainOf[span]! >= 0)) continue;
+    failures.push({
+      spans: spans.length === 1 ? spans : yield* sortSpans(spans, (span) => start[span]!),
+      fatal: isFatal,
+    });
   }
   return failures;
 }
 
-/** Flags and returns the failed spans that have no failed descendant that ended before them. */
-function markOrigins({ order, parent, flags, end }: SpanGraph): number[] {
-  const origins: number[] = [];
-  /** The earliest end of a failed descendant. */
-  const firstFailure = new Float64Array(order.length).fill(Infinity);
-  for (let n = order.length - 1; n >= 0; n--) {
-    const i = order[n]!;
-    let first = firstFailure[i]!;
-    if ((flags[i]! & SPAN_FLAG.failed) !== 0) {
-      if (first > end[i]! + TOLERANCE_NS) {
-        flags[i]! |= SPAN_FLAG.failureOrigin;
-        origins.push(i);
-      }
-      first = Math.min(first, end[i]!);
-    }
-    if (parent[i]! >= 0 && first < firstFailure[parent[i]!]!) firstFailure[parent[i]!] = first;
-  }
-  return origins.reverse();
-}
-
 /**
- * Returns 1 for each span from which a failure can have reached the failed root: every client and server span on the
- * way failed, and none is an attempt of a call that finally succeeded.
+ * Returns a predicate for the failures that are no problem of their own: a miss that led to no other failure, the
+ * exception with which a server responds 404, and work that was cancelled because its caller had given up.
  */
-function propagatingSpans(graph: SpanGraph, { retries, retryOf }: Calls): Uint8Array {
-  const { root, order, parent, role, flags } = graph;
-  const propagates = new Uint8Array(order.length);
-  for (const i of order) {
-    const failed = (flags[i]! & SPAN_FLAG.failed) !== 0;
-    const isBoundary = i === root || role[i] === SPAN_ROLE.client || role[i] === SPAN_ROLE.server;
-    const isRecovered = retryOf[i]! >= 0 && hasSucceeded(graph, retries[retryOf[i]!]!.at(-1)!);
-    if ((i === root || propagates[parent[i]!] === 1) && (failed || !isBoundary) && !isRecovered) propagates[i] = 1;
+function harmlessFailures(graph: SpanGraph, cause: Int32Array): (span: number) => boolean {
+  const { spans, order, parent, scope, role, end } = graph;
+  /** The earliest time at which a caller above each span gave up. */
+  const abandonedAt = new Float64Array(order.length).fill(Infinity);
+  /** The outermost span that each failure made fail, or -1. */
+  const effect = new Int32Array(order.length).fill(-1);
+  for (let n = 0; n < order.length; n++) {
+    const i = order[n]!;
+    if (cause[i]! >= 0) effect[cause[i]!] = effect[i]! < 0 ? i : effect[i]!;
+    const up = parent[i]!;
+    if (up < 0 || role[i] === SPAN_ROLE.consumer) continue;
+    const isCallee = role[i] === SPAN_ROLE.server && hasFlag(graph, up, SPAN_FLAG.abandoned);
+    abandonedAt[i] = isCallee ? Math.min(abandonedAt[up]!, end[up]!) : abandonedAt[up]!;
   }
-  return propagates;
+  const isNotFound = (span: number): boolean => {
+    const outer = scope[span]!;
+    const isInner = role[span] === SPAN_ROLE.internal && !hasFlag(graph, span, SPAN_FLAG.call);
+    return (
+      isMiss(spans[span]!) ||
+      (isInner && role[outer] === SPAN_ROLE.server && httpCode(spans[outer]!.attributes) === 404)
+    );
+  };
+  return (span) =>
+    (isNotFound(span) && (effect[span]! < 0 || isNotFound(effect[span]!))) ||
+    (end[span]! >= abandonedAt[span]! - DISCONNECT_LEAD_NS && isInterruption(spans[span]!));
 }

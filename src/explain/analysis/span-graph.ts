@@ -2,29 +2,33 @@
 import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
 import type { LinkedSpans } from '../../formats/spans/link-spans';
 import type { Process, Span } from '../../formats/spans/span';
-import { rootOf } from '../../formats/spans/trace-groups';
 import { SLICE, inRanges } from '../../base/job';
+import { httpCode, rpcStatus } from '../../formats/spans/attributes';
+import { OUTCOME } from '../../formats/spans/call-outcomes';
+import type { CallOutcomes } from '../../formats/spans/call-outcomes';
+import { peerOf } from '../../formats/spans/lanes';
+import { isConnectionSetup, isPoolWait } from '../../formats/spans/queues';
 import { hasFailed } from '../../formats/spans/span-error';
 import { httpName, normalizeQuery, queryOf } from '../../formats/spans/span-name';
+import type { Tree } from '../result/tree';
 
-export interface SpanGraph {
+export interface SpanGraph extends Tree {
   readonly spans: readonly Span[];
   readonly root: number;
-  /** The parent of each span, or -1. The links have no cycles. */
-  readonly parent: Int32Array;
-  /** All spans, each after its parent. */
-  readonly order: Int32Array;
-  /** The children of span `i` are `children[firstChild[i]]` to `children[firstChild[i + 1] - 1]`. */
-  readonly firstChild: Int32Array;
-  readonly children: Int32Array;
+  readonly outcomes: CallOutcomes;
+  readonly lane: Int32Array;
+  /** The nearest server, consumer or call span above each span. It is negative if there is none. */
+  readonly scope: Int32Array;
   /** The first server child of each client span, or -1. */
   readonly server: Int32Array;
   /** Nanoseconds, corrected for clock skew. `end` is never before `start`. */
   readonly start: Float64Array;
   readonly end: Float64Array;
   readonly role: Uint8Array;
-  readonly flags: Uint8Array;
+  readonly flags: Uint32Array;
   readonly texts: readonly string[];
+  /** Returns the index of a text, and adds the text if it is new. */
+  readonly intern: (text: string) => number;
   readonly service: Uint32Array;
   readonly name: Uint32Array;
 }
@@ -34,14 +38,10 @@ export const TOLERANCE_NS = 1e6;
 
 /** Builds the graph of at least one span. */
 export function* spanGraphOf(linked: LinkedSpans): Generator<void, SpanGraph> {
-  const { spans } = linked;
-  const root = spans.indexOf(rootOf(spans)!);
-  const parent = parentsOf(linked, root);
+  const { spans, root, tree, outcomes, lanes } = linked;
+  const columns = yield* columnsOf(linked);
   yield;
-  const tree = treeOf(parent);
-  yield;
-  const columns = yield* columnsOf(linked, parent, tree);
-  const graph = { spans, root, parent, ...tree, ...columns };
+  const graph = { spans, root, outcomes, lane: lanes.of, ...tree, ...columns, scope: scopesOf(linked, columns) };
   yield;
   if (graph.flags.some((flags) => (flags & (SPAN_FLAG.noStart | SPAN_FLAG.noEnd)) !== 0)) estimateMissingTimes(graph);
   return graph;
@@ -52,59 +52,62 @@ export function nameKey({ service, name, texts }: SpanGraph, span: number): numb
   return service[span]! * texts.length + name[span]!;
 }
 
-function parentsOf({ spans, pairs }: LinkedSpans, root: number): Int32Array {
-  const parent = pairs.parents.slice();
-  // In Zipkin's format, a server span has the id and the parent of its client span.
-  pairs.servers.forEach((servers, client) => {
-    for (let n = 0; n < servers.length; n++) parent[servers[n]!] = client;
-  });
-  for (const [consumer, [producer = -1]] of pairs.producers)
-    if (spans[producer]?.id === spans[consumer]!.id) parent[consumer] = producer;
-  parent[root] = -1;
-  // A walk that reaches a span with its own mark has closed a cycle.
-  const marks = new Int32Array(parent.length).fill(-1);
-  for (let i = 0; i < parent.length; i++) {
-    let at = i;
-    for (; at >= 0 && marks[at]! < 0; at = parent[at]!) marks[at] = i;
-    if (at >= 0 && marks[at] === i) parent[at] = -1;
-  }
-  return parent;
+/** Returns the service that a call went to, or the name of a peer without spans. */
+export function calleeOf({ spans, texts, service, server }: SpanGraph, call: number): string | undefined {
+  return server[call]! < 0 ? peerOf(spans[call]!) : texts[service[server[call]!]!];
 }
 
-function treeOf(parent: Int32Array): Pick<SpanGraph, 'order' | 'firstChild' | 'children'> {
-  const { length } = parent;
-  const firstChild = new Int32Array(length + 1);
-  for (let i = 0; i < length; i++) if (parent[i]! >= 0) firstChild[parent[i]! + 1]!++;
-  for (let i = 0; i < length; i++) firstChild[i + 1]! += firstChild[i]!;
-  const next = firstChild.slice();
-  const children = new Int32Array(length);
-  const order = new Int32Array(length);
-  let count = 0;
-  for (let i = 0; i < length; i++) {
-    if (parent[i]! >= 0) children[next[parent[i]!]!++] = i;
-    else order[count++] = i;
-  }
-  for (let n = 0; n < count; n++)
-    for (let at = firstChild[order[n]!]!; at < firstChild[order[n]! + 1]!; at++) order[count++] = children[at]!;
-  return { order, firstChild, children };
+export function hasFlag({ flags }: Pick<SpanGraph, 'flags'>, span: number, flag: number): boolean {
+  return (flags[span]! & flag) !== 0;
 }
 
-type Columns = Pick<SpanGraph, 'server' | 'start' | 'end' | 'role' | 'flags' | 'texts' | 'service' | 'name'>;
+/** Returns the spans that have one of these flags. */
+export function spansWith({ flags }: SpanGraph, flag: number): number[] {
+  const found: number[] = [];
+  for (let i = 0; i < flags.length; i++) if ((flags[i]! & flag) !== 0) found.push(i);
+  return found;
+}
 
-function* columnsOf(
-  { spans, lanes, clockOffset }: LinkedSpans,
-  parent: Int32Array,
-  { firstChild, children }: Pick<SpanGraph, 'firstChild' | 'children'>,
-): Generator<void, Columns> {
+/** Returns whether a span handles a request or a message. */
+export function isExecution({ role }: Pick<SpanGraph, 'role'>, span: number): boolean {
+  return role[span] === SPAN_ROLE.server || role[span] === SPAN_ROLE.consumer;
+}
+
+/** The spans without a parent share one scope if they are in the root's trace. */
+function scopesOf({ spans, root, tree: { order, parent } }: LinkedSpans, columns: Columns): Int32Array {
+  const scope = new Int32Array(order.length);
+  for (let n = 0; n < order.length; n++) {
+    const i = order[n]!;
+    const up = parent[i]!;
+    if (up < 0) scope[i] = spans[i]!.trace === spans[root]!.trace ? -1 : -2 - i;
+    else scope[i] = hasFlag(columns, up, SPAN_FLAG.call) || isExecution(columns, up) ? up : scope[up]!;
+  }
+  return scope;
+}
+
+/** Returns the flags that describe how a span ended. */
+function outcomeFlags(span: Span, outcome: number): number {
+  const failed = hasFailed(span) ? SPAN_FLAG.failed : 0;
+  if (span.end === undefined) return failed | SPAN_FLAG.noEnd;
+  const code = httpCode(span.attributes);
+  const isOk = failed === 0 && !(code >= 400 || code < 100) && (rpcStatus(span.attributes) ?? 'OK') === 'OK';
+  if (outcome <= OUTCOME.answered) return isOk ? SPAN_FLAG.succeeded : failed;
+  if (isOk && outcome === OUTCOME.replaced) return SPAN_FLAG.succeeded;
+  return isOk && span.outcomeUnknown === true ? 0 : failed | SPAN_FLAG.abandoned;
+}
+
+type Columns = Pick<SpanGraph, 'server' | 'start' | 'end' | 'role' | 'flags' | 'texts' | 'intern' | 'service' | 'name'>;
+
+function* columnsOf({ spans, ids, lanes, tree, outcomes, clockOffset }: LinkedSpans): Generator<void, Columns> {
+  const { parent, firstChild, children } = tree;
   const { length } = spans;
   const server = new Int32Array(length).fill(-1);
   const start = new Float64Array(length);
   const end = new Float64Array(length);
   const role = new Uint8Array(length);
-  const flags = new Uint8Array(length);
+  const flags = new Uint32Array(length);
   const service = new Uint32Array(length);
   const name = new Uint32Array(length);
-  const hasQuery = new Uint8Array(length);
   const texts: string[] = [];
   const textIds = new Map<string, number>();
   const queryIds = new Map<string, number>();
@@ -123,10 +126,11 @@ function* columnsOf(
     end[i] = Math.max(span.start ?? -Infinity, span.end ?? NaN) - offset;
     role[i] = SPAN_ROLE[span.kind];
     flags[i] =
-      (hasFailed(span) ? SPAN_FLAG.failed : 0) |
+      outcomeFlags(span, outcomes.of[i]!) |
+      (isConnectionSetup(span) ? SPAN_FLAG.setup : 0) |
       (span.follows === true ? SPAN_FLAG.follows : 0) |
       (span.start === undefined ? SPAN_FLAG.noStart : 0) |
-      (span.end === undefined ? SPAN_FLAG.noEnd : 0);
+      (parent[i]! < 0 && span.parent !== undefined && ids.first(span.trace, span.parent) < 0 ? SPAN_FLAG.orphan : 0);
     service[i] = span.process === previous ? service[i - 1]! : intern(span.process.service);
     previous = span.process;
     const query = queryOf(span.attributes);
@@ -134,19 +138,24 @@ function* columnsOf(
       let id = queryIds.get(query);
       if (id === undefined) queryIds.set(query, (id = intern(normalizeQuery(query))));
       name[i] = id;
-      hasQuery[i] = 1;
+      flags[i]! |= SPAN_FLAG.query;
     } else if (span.kind !== 'client') name[i] = intern(httpName(span) ?? span.name);
+    // A wait for a pool sends nothing, so it is no call that could be abandoned.
+    if (query === undefined && span.kind !== 'server' && isPoolWait(span))
+      flags[i] = (flags[i]! & ~SPAN_FLAG.abandoned) | SPAN_FLAG.poolWait;
   };
-  const isCallLike = (i: number): boolean => role[i] === SPAN_ROLE.client || hasQuery[i] === 1;
+  const isCallLike = (i: number): boolean => role[i] === SPAN_ROLE.client || (flags[i]! & SPAN_FLAG.query) !== 0;
   const readCall = (i: number): void => {
     const outer = parent[i]!;
-    if (outer < 0 || service[outer] !== service[i] || !isCallLike(outer)) flags[i]! |= SPAN_FLAG.call;
+    const hasQuery = (flags[i]! & SPAN_FLAG.query) !== 0;
+    const isInner =
+      outer >= 0 && service[outer] === service[i] && isCallLike(outer) && !(hasQuery && isPoolWait(spans[outer]!));
+    if (!isInner && (flags[i]! & SPAN_FLAG.poolWait) === 0) flags[i]! |= SPAN_FLAG.call;
     if (role[i] !== SPAN_ROLE.client) return;
     for (let at = firstChild[i]!; at < firstChild[i + 1]! && server[i]! < 0; at++)
       if (role[children[at]!] === SPAN_ROLE.server) server[i] = children[at]!;
     if (server[i]! >= 0) flags[i]! |= SPAN_FLAG.hasServer;
-    if (hasQuery[i] === 0)
-      name[i] = server[i]! >= 0 ? name[server[i]!]! : intern(httpName(spans[i]!) ?? spans[i]!.name);
+    if (!hasQuery) name[i] = server[i]! >= 0 ? name[server[i]!]! : intern(httpName(spans[i]!) ?? spans[i]!.name);
   };
   yield* inRanges(
     length,
@@ -158,7 +167,7 @@ function* columnsOf(
   yield* inRanges(length, (from, to) => {
     for (let i = from; i < to; i++) if (isCallLike(i)) readCall(i);
   });
-  return { server, start, end, role, flags, texts, service, name };
+  return { server, start, end, role, flags, texts, intern, service, name };
 }
 
 /** Extends a span without a start or an end to the times of its descendants. A span without any takes its parent's. */

@@ -1,15 +1,17 @@
 /** Lists of traces: their summaries, their order, and the comparison of a trace with another one. */
 import type { Explanation, TimeComparison, TraceSummary } from '../result/explanation';
-import { linkSpans } from '../../formats/spans/link-spans';
+import { HEALTHY_RANK, TRACE_STATUSES } from '../result/finding-kinds';
+import { subtractTimeTables } from '../result/time-table';
+import { httpCode } from '../../formats/spans/attributes';
 import type { LinkOptions } from '../../formats/spans/link-spans';
+import { outcomeOf } from '../../formats/spans/outcome';
+import { isPoolWait } from '../../formats/spans/queues';
 import type { Span } from '../../formats/spans/span';
-import { rootOf } from '../../formats/spans/trace-groups';
-import { analyzeSpans, summaryOf } from './analyze';
-import { lateServersOf } from './late-responses';
 import { hasFailed } from '../../formats/spans/span-error';
-import { spanGraphOf } from './span-graph';
 import { spanName } from '../../formats/spans/span-name';
-import { subtractTimeTables } from './time-table';
+import { rootOf } from '../../formats/spans/trace-groups';
+import { analyzeSpans } from './analyze';
+import { MIN_REPEATED } from './repeated-calls';
 
 export interface ListedTrace {
   readonly summary: TraceSummary;
@@ -23,28 +25,30 @@ const SLICE = 10_000;
 /** Summarizes at least one span. */
 export function* summarizeTrace(spans: readonly Span[], options: LinkOptions = {}): Generator<void, TraceSummary> {
   const root = rootOf(spans)!;
-  const { start, end } = root;
-  // Most summaries follow from the root alone. The others need the links between the spans.
-  if (start !== undefined && end !== undefined && root.kind !== 'client' && !spans.some(hasFailed)) {
-    const { trace, process } = root;
-    const us = Math.max(0, end - start) / 1000;
-    return {
-      trace,
-      service: process.service,
-      name: spanName(root),
-      us,
-      spans: spans.length,
-      failed: false,
-      late: false,
-    };
-  }
-  const graph = yield* spanGraphOf(yield* linkSpans(spans, options));
-  return summaryOf(graph, (yield* lateServersOf(graph)).length > 0);
+  const { trace, process, start, end } = root;
+  if (start === undefined || end === undefined || !isTrivial(spans, root))
+    return (yield* analyzeSpans(spans, options)).summary;
+  const us = Math.max(0, end - start) / 1000;
+  return { trace, service: process.service, name: spanName(root), us, spans: spans.length, failed: false, late: false };
 }
 
-/** Orders traces: failed ones, then those with a late response, then the others; each by duration, longest first. */
+/** Returns whether a trace is one server span with too few healthy spans for a finding. Its root gives its summary. */
+function isTrivial(spans: readonly Span[], root: Span): boolean {
+  const isPlain = (span: Span): boolean =>
+    span === root ||
+    (!isPoolWait(span) && (span.kind === 'internal' || (span.kind === 'client' && outcomeOf(span) === 'answered')));
+  return (
+    spans.length <= MIN_REPEATED &&
+    root.kind === 'server' &&
+    root.parent === undefined &&
+    spans.every((span) => isPlain(span) && !hasFailed(span) && !(httpCode(span.attributes) >= 400))
+  );
+}
+
+/** Orders traces by the rank of their status, and then by duration, longest first. */
 export function worstFirst(a: TraceSummary, b: TraceSummary): number {
-  const rank = ({ failed, late }: TraceSummary): number => (failed ? 0 : late ? 1 : 2);
+  const rank = ({ failed, status }: TraceSummary): number =>
+    failed ? 0 : status === undefined ? HEALTHY_RANK : TRACE_STATUSES[status].rank;
   return rank(a) - rank(b) || b.us - a.us;
 }
 

@@ -5,7 +5,7 @@
  * All times are microseconds on the time axis of the trace's events, and may have a fraction.
  */
 
-export interface Explanation {
+export interface Explanation extends Timing {
   readonly summary: TraceSummary;
   /** Index of the root span. */
   readonly root: number;
@@ -13,33 +13,60 @@ export interface Explanation {
   readonly status: string | undefined;
   /** Number of services that recorded spans. */
   readonly services: number;
-  /** Time from the root's start to the end of the last span. It exceeds the root's duration if work continues. */
-  readonly extentUs: number;
+  /** Number of spans that are named as a parent and are not in the trace. */
+  readonly missingSpans: number;
   readonly spans: SpanTable;
   /** The span of each event, or -1. A message event belongs to the span on its lane, else to the other end's span. */
   readonly spanOfEvent: Int32Array;
-  readonly path: CriticalPath;
-  /** The critical path summed by service and name, largest first. */
-  readonly time: readonly TimeRow[];
   /** Most important first. */
   readonly findings: readonly Finding[];
   readonly comparison?: TimeComparison | undefined;
+  /** Set if this explains only the subtree of `root`. */
+  readonly focus?: Focus;
 }
 
-/** One entry of a list of traces. All fields except `spans` and `late` describe the root span. */
+interface Focus {
+  /** The explanation of the whole trace. */
+  readonly whole: Explanation;
+  /** 1 for each span of the subtree. */
+  readonly inside: Uint8Array;
+}
+
+export interface Timing {
+  readonly path: CriticalPath;
+  /** The critical path summed by service and name, largest first. */
+  readonly time: readonly TimeRow[];
+  /** The work that continues after the end of the path. */
+  readonly after?: LaterWork | undefined;
+}
+
+export interface LaterWork {
+  /** Time from the root's start to the end of the work. */
+  readonly untilUs: number;
+  /** The sum of the rows. A wait in a queue counts from the send, which may precede the response. */
+  readonly us: number;
+  readonly time: readonly TimeRow[];
+}
+
+/** One entry of a list of traces. */
 export interface TraceSummary {
   readonly trace: string;
   readonly service: string;
   readonly name: string;
+  /** The length of the critical path. This is the root's duration, unless the root only starts the work. */
   readonly us: number;
   readonly spans: number;
+  /** True if the root span failed. */
   readonly failed: boolean;
   /** True if the trace has a finding of kind `late`. */
   readonly late: boolean;
+  readonly status?: TraceStatus | undefined;
+  /** True if every span has a parent. The earliest span whose parent is missing then serves as the root. */
+  readonly rootMissing?: boolean;
 }
 
 /** The most severe problem of a trace. Only `failed` means that the request as a whole failed. */
-export type TraceStatus = 'failed' | 'lost' | 'late' | 'retried' | 'errors';
+export type TraceStatus = 'failed' | 'lost' | 'late' | 'twice' | 'retried' | 'errors' | 'repeated' | 'pool';
 
 /** The spans in columns. A span's index is the `work` of its `begin` event minus 1. */
 export interface SpanTable {
@@ -56,12 +83,14 @@ export interface SpanTable {
   /** Start and end. A missing time is estimated; see the flags `noStart` and `noEnd`. */
   readonly start: Float64Array;
   readonly end: Float64Array;
+  /** For each lane, how far its times are ahead of the corrected ones. It is 0 unless they are shown as recorded. */
+  readonly skewUs: readonly number[];
   /** The parent span, or -1. The links have no cycles. */
   readonly parent: Int32Array;
   /** A value of `SPAN_ROLE`. */
   readonly role: Uint8Array;
   /** A combination of `SPAN_FLAG` bits. */
-  readonly flags: Uint8Array;
+  readonly flags: Uint32Array;
   /** The span's `begin` event, else the `send` of its request, else -1. */
   readonly firstEvent: Int32Array;
   /** The span's `end` event, else the arrival or loss that ends its call, else `firstEvent`. */
@@ -71,9 +100,9 @@ export interface SpanTable {
 export const SPAN_ROLE = { internal: 0, server: 1, client: 2, producer: 3, consumer: 4 } as const;
 
 export const SPAN_FLAG = {
-  /** The status is error, or the span has `error.type`. */
+  /** The status is error, or the span has `error.type` or the HTTP or gRPC status of a failure. */
   failed: 1,
-  /** The span failed, and no failed descendant ended before it. */
+  /** The span failed, and no evidence shows that its failure follows from another one. */
   failureOrigin: 2,
   /** A client span or a span with a query, unless it is directly inside another call of its service. */
   call: 4,
@@ -85,6 +114,17 @@ export const SPAN_FLAG = {
   follows: 32,
   noStart: 64,
   noEnd: 128,
+  /** A wait for a connection of a pool. */
+  poolWait: 256,
+  /** A call that ended without success and without the response of its callee. */
+  abandoned: 512,
+  /** The span names a parent that is not in the trace. */
+  orphan: 1024,
+  query: 2048,
+  /** The span ended without an error, and its status is that of a success. A call also has its response. */
+  succeeded: 4096,
+  /** The span opens a connection. After the response, that is no work for the request. */
+  setup: 8192,
 } as const;
 
 /** The segments of the critical path in time order. Each is time that its span spent outside its children. */
@@ -93,22 +133,32 @@ export interface CriticalPath {
   readonly span: Int32Array;
   readonly start: Float64Array;
   readonly end: Float64Array;
+  /** An index of `WAITS`. If it is not 0, the segment is the time before the start of its span. */
+  readonly wait: Uint8Array;
 }
 
-export interface TimeRow {
+/** Why no span covers a segment of the path: a message is in a queue, or nothing was recorded. */
+export const WAITS = [undefined, 'queue', 'gap'] as const;
+
+/** What the time of a row is, if it is not the work of its spans. */
+export interface RowKind {
+  /** Set if the time is that of client spans outside their server spans: the service that they call. */
+  readonly transitTo?: string | undefined;
+  readonly wait?: 'queue' | 'gap' | 'pool' | undefined;
+}
+
+export interface TimeRow extends RowKind {
   readonly service: string;
   readonly name: string;
   readonly us: number;
   /** The span that contributes the most time. */
   readonly span: number;
-  /** Set if the time is that of client spans outside their server spans: the service that they call. */
-  readonly transitTo?: string;
 }
 
 interface FindingBase {
   readonly service: string;
   readonly name: string;
-  /** The spans in order of their start: the calls or failed spans, or for `late` the server span. */
+  /** The spans in order of their start: for `late` and `duplicate` the server or consumer spans. */
   readonly spans: readonly number[];
   readonly us: number;
   /** The calling service, if the spans are calls or the finding is `late`. */
@@ -117,22 +167,58 @@ interface FindingBase {
   readonly callee?: string | undefined;
 }
 
-/** Spans in which a failure begins. `us` is the sum of their durations. */
-export interface FailureFinding extends FindingBase {
-  readonly kind: 'failure';
+export interface SpanError {
   readonly type: string | undefined;
+  /** The most specific message. */
   readonly message: string | undefined;
-  /** True if the failure propagated to the root. */
-  readonly fatal: boolean;
-  /** True if the failure begins in the root span itself. */
-  readonly atRoot: boolean;
+  /** A second message of the span that says something else. */
+  readonly detail?: string | undefined;
+  /** The HTTP or gRPC status, unless it is that of a success. */
+  readonly status?: string | undefined;
 }
 
-/** A server span that succeeded `us` after its caller had failed without a response. */
-interface LateFinding extends FindingBase {
+/** Spans in which a failure begins. `us` is the sum of their durations. */
+export interface FailureFinding extends FindingBase, SpanError {
+  readonly kind: 'failure';
+  /** True if the failure begins in the root, or propagated to it. */
+  readonly fatal: boolean;
+  /** The span that a fatal failure reached, unless the failure begins there. */
+  readonly propagatedTo: string | undefined;
+  /** True if the root is the span of a request that succeeded. */
+  readonly requestSucceeded: boolean;
+  /** Number of names that the spans have besides `name`. */
+  readonly otherNames: number;
+  /** True if the spans are calls that got no response before their time limit. */
+  readonly timedOut: boolean;
+}
+
+/** A successful span that changes data or passes work on, inside a server or consumer span. */
+export interface Write {
+  readonly spans: readonly number[];
+  /** The query, or the service and the name of the call. */
+  readonly name: string;
+}
+
+/** A server span whose work succeeded `us` after its caller had given up. */
+export interface LateFinding extends FindingBase {
   readonly kind: 'late';
-  /** True if the server of another attempt also succeeded. */
+  /** The span in which the work ends. */
+  readonly lastSpan: number;
+  /** The status with which the caller gave up. */
+  readonly status: string | undefined;
+  /** A write that ended after the caller had given up. */
+  readonly write: Write | undefined;
+  /** True if another execution of the same request also succeeded. `write` then has its span too, if it has one. */
   readonly twice: boolean;
+}
+
+/** Successful executions of one request or message, none of which is late. `us` is the duration of all but the first. */
+export interface DuplicateFinding extends FindingBase {
+  readonly kind: 'duplicate';
+  /** The ID of the message, if the spans are consumers. */
+  readonly messageId: string | undefined;
+  /** A write that each execution has. */
+  readonly write: Write | undefined;
 }
 
 /** The attempts of one call. `us` is the time from the first start to the last start. */
@@ -141,7 +227,12 @@ interface RetryFinding extends FindingBase {
   /** True if the last attempt succeeded. */
   readonly ok: boolean;
   /** The error of the first attempt. */
-  readonly message: string | undefined;
+  readonly error: SpanError;
+}
+
+/** Long waits for a connection of a pool. `us` is the time that they cover. */
+interface PoolFinding extends FindingBase {
+  readonly kind: 'pool';
 }
 
 /** Many calls with the same name, mostly in sequence. `us` is the time that they cover. */
@@ -151,7 +242,7 @@ export interface RepeatedFinding extends FindingBase {
   readonly atOnce: number;
 }
 
-export type Finding = FailureFinding | LateFinding | RetryFinding | RepeatedFinding;
+export type Finding = FailureFinding | LateFinding | DuplicateFinding | RetryFinding | RepeatedFinding | PoolFinding;
 
 /** The time table of another trace, subtracted from this one's. */
 export interface TimeComparison {
@@ -162,7 +253,7 @@ export interface TimeComparison {
   readonly time: readonly ComparedTimeRow[];
 }
 
-export interface ComparedTimeRow {
+export interface ComparedTimeRow extends RowKind {
   readonly service: string;
   readonly name: string;
   readonly us: number;

@@ -18,7 +18,7 @@ interface FindingKind {
   /** The plural in the sentence for a trace without findings. */
   readonly plural: string;
   /** The status that the finding gives its trace in a list. */
-  readonly status: TraceStatus | undefined;
+  readonly status: TraceStatus;
   /** A codicon. */
   readonly icon: string;
   readonly lesson: Lesson;
@@ -41,6 +41,13 @@ export const FINDING_KINDS: { readonly [K in Finding['kind']]: FindingKind } = {
     icon: 'warning',
     lesson: lesson('Timeouts: unknown outcome', NETWORKS, 'unknown-outcome', 'ch8/reply-late'),
   },
+  duplicate: {
+    rank: 1,
+    plural: 'duplicates',
+    status: 'twice',
+    icon: 'warning',
+    lesson: lesson('Retries and idempotency keys', NETWORKS, 'idempotency-keys', 'ch8/reply-lost-with-key'),
+  },
   retry: {
     rank: 2,
     plural: 'retries',
@@ -51,10 +58,31 @@ export const FINDING_KINDS: { readonly [K in Finding['kind']]: FindingKind } = {
   repeated: {
     rank: 2,
     plural: 'repeated calls',
-    status: undefined,
+    status: 'repeated',
     icon: 'sync',
     lesson: lesson('Sequential and parallel requests', 'ch1-4/response-time', 'fan-out', 'ch1-4/fan-out-slowest'),
   },
+  pool: {
+    rank: 2,
+    plural: 'long waits for a connection',
+    status: 'pool',
+    icon: 'watch',
+    lesson: lesson('Queueing delay', NETWORKS, 'queueing-delay', 'ch8/queued-and-late'),
+  },
+};
+
+export const HEALTHY_RANK = 3;
+
+/** The statuses of a trace, most severe first. A list orders traces by `rank`, and then by duration. */
+export const TRACE_STATUSES: { readonly [S in TraceStatus]: { readonly text: string; readonly rank: number } } = {
+  failed: { text: 'failed', rank: 0 },
+  lost: { text: 'response lost', rank: 1 },
+  late: { text: 'late response', rank: 1 },
+  twice: { text: 'processed twice', rank: 1 },
+  retried: { text: 'retried', rank: 2 },
+  errors: { text: 'failed spans', rank: 2 },
+  repeated: { text: 'N+1 calls', rank: HEALTHY_RANK },
+  pool: { text: 'pool wait', rank: HEALTHY_RANK },
 };
 
 export function rankOf(finding: Finding): number {

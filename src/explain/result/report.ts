@@ -2,15 +2,18 @@
 import { countText } from '../../base/count';
 import { oneLine } from '../../trace/labels/text';
 import { formatDuration } from './duration';
-import type { Explanation } from './explanation';
+import type { Explanation, TimeRow } from './explanation';
+import { callersOf, namesOf } from './focus';
 import {
   NO_DURATION,
   NO_FINDINGS,
+  afterHeading,
   comparedText,
   comparisonTitle,
   findingText,
   mainDifferences,
   mainRows,
+  missingText,
   qualifiedName,
   rowName,
   shareText,
@@ -27,7 +30,7 @@ const MAX_FINDINGS = 50;
 export function reportLines(explanation: Explanation): string[] {
   return [
     titleOf(explanation),
-    factsOf(explanation),
+    ...factsOf(explanation),
     ...sectionsOf(explanation).flatMap(({ heading, items }) => ['', heading, ...items.map((item) => `  ${item}`)]),
   ];
 }
@@ -37,32 +40,44 @@ export function reportMarkdown(explanation: Explanation): string {
   const sections = sectionsOf(explanation).map(
     ({ heading, items }) => `**${escape(heading)}**\n\n${items.map((item) => `- ${escape(item)}`).join('\n')}`,
   );
-  return `${[`### ${escape(titleOf(explanation))}`, escape(factsOf(explanation)), ...sections].join('\n\n')}\n`;
+  return `${[`### ${escape(titleOf(explanation))}`, ...factsOf(explanation).map(escape), ...sections].join('\n\n')}\n`;
 }
 
 function titleOf({ summary }: Explanation): string {
   return `${qualifiedName(summary)}: ${formatDuration(summary.us)}${summary.failed ? ', failed' : ''}`;
 }
 
-function factsOf(explanation: Explanation): string {
-  return [`Trace ${explanation.summary.trace}`, ...titleFacts(explanation)].join(' · ');
+function factsOf(explanation: Explanation): string[] {
+  const facts = [`Trace ${explanation.summary.trace}`, ...titleFacts(explanation)].join(' · ');
+  const callers = callersOf(explanation).map((span) => qualifiedName(namesOf(explanation.spans, span)));
+  const missing = missingText(explanation);
+  return [
+    facts,
+    ...(callers.length === 0 ? [] : [`Inside ${callers.join(' › ')}`]),
+    ...(missing === undefined ? [] : [missing]),
+  ];
+}
+
+function timeItems(time: readonly TimeRow[], totalUs: number): string[] {
+  const { rows, others, othersUs } = mainRows(time, totalUs);
+  const amount = (us: number): string => `${formatDuration(us)} (${shareText(us, totalUs)})`;
+  const items = rows.map((row) => `${row.service} ${rowName(row)}: ${amount(row.us)}`);
+  return others === 0 ? items : [...items, `${countText(others, 'other')}: ${amount(othersUs)}`];
 }
 
 function sectionsOf(explanation: Explanation): Section[] {
-  const { summary, findings, comparison } = explanation;
-  const { rows, others, othersUs } = mainRows(explanation);
-  const amount = (us: number): string => `${formatDuration(us)} (${shareText(us, summary.us)})`;
-  const texts = findings.slice(0, MAX_FINDINGS).map((finding) => findingText(finding, summary.failed));
+  const { summary, findings, time, after, comparison } = explanation;
+  const texts = findings.slice(0, MAX_FINDINGS).map(findingText);
   if (findings.length > MAX_FINDINGS) texts.push(`… and ${countText(findings.length - MAX_FINDINGS, 'more finding')}`);
-  const time = rows.map((row) => `${row.service} ${rowName(row)}: ${amount(row.us)}`);
-  if (others > 0) time.push(`${countText(others, 'other')}: ${amount(othersUs)}`);
   const sections = [
     { heading: 'Findings', items: texts.length > 0 ? texts : [NO_FINDINGS] },
-    { heading: 'Where the time went', items: time.length > 0 ? time : [NO_DURATION] },
+    { heading: 'Where the time went', items: time.length > 0 ? timeItems(time, summary.us) : [NO_DURATION] },
   ];
+  if (after !== undefined)
+    sections.push({ heading: afterHeading(explanation), items: timeItems(after.time, after.us) });
   if (comparison === undefined) return sections;
   const differences = mainDifferences(comparison, summary.us).map(
-    (row) => `${qualifiedName(row)}: ${comparedText(row.us, row.otherUs, comparison)}`,
+    (row) => `${row.service} ${rowName(row)}: ${comparedText(row.us, row.otherUs, comparison)}`,
   );
   const total = `Total: ${comparedText(summary.us, comparison.other.us, comparison)}`;
   return [...sections, { heading: `Compared with ${comparisonTitle(comparison)}`, items: [total, ...differences] }];

@@ -2,8 +2,21 @@
 import { countText, grouped } from '../../base/count';
 import { truncateText } from '../../trace/labels/text';
 import { formatDuration } from './duration';
-import type { ComparedTimeRow, Explanation, Finding, TimeComparison, TimeRow, TraceSummary } from './explanation';
-import { FINDING_KINDS } from './finding-kinds';
+import type {
+  ComparedTimeRow,
+  DuplicateFinding,
+  Explanation,
+  FailureFinding,
+  Finding,
+  LateFinding,
+  RowKind,
+  SpanError,
+  TimeComparison,
+  TimeRow,
+  TraceSummary,
+} from './explanation';
+import { SPAN_ROLE } from './explanation';
+import { FINDING_KINDS, TRACE_STATUSES } from './finding-kinds';
 
 /** A finding as a sentence around the name of its spans. */
 export interface FindingPhrase {
@@ -30,13 +43,12 @@ const MAX_MESSAGE_CHARS = 300;
 /** Rows with a smaller share of the root's duration are summed. */
 const MIN_SHARE = 0.05;
 const MAX_COMPARED_ROWS = 5;
-/** Work that ends less than this after the root is within the precision of the times. */
-const MIN_OVERRUN_US = 1000;
+const TWICE = 'the work may have been done twice.';
 
 /** Returns the entry of a trace in a list: `storefront POST /checkout · 547 ms · late response · 37 spans`. */
 export function traceLabel(summary: TraceSummary): string {
-  const { us, spans, failed, late } = summary;
-  const trouble = failed ? ['failed'] : late ? ['late response'] : [];
+  const { us, spans, status } = summary;
+  const trouble = status === undefined ? [] : [TRACE_STATUSES[status].text];
   return [
     truncateText(qualifiedName(summary), MAX_LABEL_NAME_CHARS),
     formatDuration(us),
@@ -54,81 +66,135 @@ export function shortName(name: string): string {
 }
 
 /** Returns the facts that follow the root's name and duration in a title. */
-export function titleFacts({ summary, services, status, extentUs }: Explanation): string[] {
-  const extent = formatDuration(extentUs);
-  const continues = extentUs - summary.us > MIN_OVERRUN_US && extent !== formatDuration(summary.us);
+export function titleFacts({ summary, services, status, after }: Explanation): string[] {
   return [
     spanCount(summary.spans),
     countText(services, 'service'),
     ...(status === undefined ? [] : [`status ${status}`]),
-    ...(continues ? [`work continues until ${extent}`] : []),
+    ...(after === undefined ? [] : [`work continues until ${formatDuration(after.untilUs)}`]),
   ];
 }
 
-/** Joins the type and the message of an error, unless the type is a bare code or the message repeats it. */
-export function errorLine({ type, message }: Record<'type' | 'message', string | undefined>): string | undefined {
-  if (type === undefined || message === undefined) return message ?? type;
-  return message.includes(type) || /^\d+$/.test(type) ? message : `${type}: ${message}`;
+/** Says which spans are missing, and what follows for the explanation. Undefined for a complete trace. */
+export function missingText({ summary, missingSpans }: Explanation): string | undefined {
+  if (summary.rootMissing === true) return 'The root span is missing, so the outcome of the request is unknown.';
+  if (missingSpans === 0) return undefined;
+  const [subject, owner] = missingSpans === 1 ? ['1 span is', 'Its'] : [`${grouped(missingSpans)} spans are`, 'Their'];
+  return `${subject} missing. ${owner} children are placed by their times, which is a guess.`;
 }
 
-/** `rootFailed` adds the outcome of the request to a failure that did not propagate. */
-export function findingPhrase(finding: Finding, rootFailed?: boolean): FindingPhrase {
+export function afterHeading({ spans, root }: Explanation): string {
+  return spans.role[root] === SPAN_ROLE.server ? 'After the response' : 'After the span ended';
+}
+
+/** Returns an error as one line. It omits a type that is a bare code or that the message repeats. */
+export function errorLine(error: SpanError): string | undefined {
+  const { type, message, detail, status } = error;
+  if (hasOnlyStatus(error)) return `status ${status}`;
+  const isTypeShown = type !== undefined && !message?.includes(type) && !/^\d+$/.test(type);
+  const line = message === undefined ? type : isTypeShown ? `${type}: ${message}` : message;
+  return detail === undefined ? line : `${line} · ${detail}`;
+}
+
+function hasOnlyStatus({ type, message, status }: SpanError): boolean {
+  return status !== undefined && (message ?? status) === status && (type ?? status) === status;
+}
+
+export function findingPhrase(finding: Finding): FindingPhrase {
   const { service, name, caller = service, callee, spans } = finding;
   const duration = formatDuration(finding.us);
   const times = `${grouped(spans.length)} times`;
   const target = qualifiedName({ service: callee ?? '', name });
   switch (finding.kind) {
-    case 'failure': {
-      const error = errorLine(finding);
-      const isOutgoing = finding.caller === service;
-      const failed = ` failed${spans.length > 1 ? ` ${times}` : ''}${error === undefined ? '' : `: ${quote(error)}`}.`;
-      const phrase = isOutgoing
-        ? { before: `The call from ${service} to `, subject: target }
-        : { before: '', subject: qualifiedName(finding) };
-      if (finding.fatal && !finding.atRoot)
-        return { ...phrase, after: `${failed} `, warning: 'The failure propagated to the root span.' };
-      return { ...phrase, after: rootFailed === false ? `${failed} The request did not fail.` : failed };
-    }
+    case 'failure':
+      return failurePhrase(finding, target);
     case 'late':
-      return {
-        before: `${service} finished `,
-        subject: shortName(name),
-        after: ` ${duration} after ${caller} had given up.${finding.twice ? ' Another attempt also succeeded, so ' : ''}`,
-        ...(finding.twice ? { warning: 'the work may have been done twice.' } : {}),
-      };
-    case 'retry':
+      return latePhrase(finding);
+    case 'duplicate':
+      return duplicatePhrase(finding);
+    case 'retry': {
+      const error = errorLine(finding.error);
+      const outcome = finding.ok ? 'The last attempt succeeded.' : 'No attempt got a successful response.';
+      const first = error === undefined ? '' : ` First error: ${hasOnlyStatus(finding.error) ? error : quote(error)}.`;
       return {
         before: `${caller} tried `,
         subject: target,
-        after: ` ${times}, which added ${duration}. ${finding.ok ? 'The last attempt' : 'No attempt'} succeeded.${
-          finding.message === undefined ? '' : ` First error: ${quote(finding.message)}.`
-        }`,
+        after: ` ${times}, which added ${duration}. ${outcome}${first}`,
       };
+    }
     case 'repeated':
       return {
         before: `${caller} calls `,
         subject: target,
         after: ` ${times}, ${finding.atOnce > 1 ? `at most ${finding.atOnce} concurrently` : 'sequentially'}: ${duration}.`,
       };
+    case 'pool':
+      return {
+        before: `${service} waited ${duration} for ${spans.length > 1 ? 'connections' : 'a connection'} from its pool, in `,
+        subject: shortName(name),
+        after: spans.length > 1 ? ` (${grouped(spans.length)} waits).` : '.',
+      };
   }
 }
 
-export function findingText(finding: Finding, rootFailed?: boolean): string {
-  const { before, subject, after, warning = '' } = findingPhrase(finding, rootFailed);
+function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {
+  const { service, caller, spans, status, timedOut, otherNames, propagatedTo } = finding;
+  const count = spans.length > 1 ? ` ${grouped(spans.length)} times` : '';
+  const verb = timedOut ? `timed out${count || ` after ${formatDuration(finding.us)}`}` : `failed${count}`;
+  const error = hasOnlyStatus(finding) ? undefined : errorLine(finding);
+  const withStatus = status !== undefined && (timedOut || error === undefined) ? ` with status ${status}` : '';
+  const others = otherNames === 0 ? '' : ` and ${countText(otherNames, 'other operation')}`;
+  const after = `${others} ${verb}${withStatus}${error === undefined ? '' : `: ${quote(error)}`}.`;
+  const phrase =
+    caller === service
+      ? { before: `The call from ${service} to `, subject: target }
+      : { before: '', subject: qualifiedName(finding) };
+  if (propagatedTo !== undefined)
+    return { ...phrase, after: `${after} `, warning: `The failure propagated to ${propagatedTo}.` };
+  return { ...phrase, after: finding.requestSucceeded ? `${after} The request did not fail.` : after };
+}
+
+function latePhrase({ service, name, us, caller, status, write, twice }: LateFinding): FindingPhrase {
+  const phrase = { before: `${service} finished `, subject: shortName(name) };
+  const late = ` ${formatDuration(us)} after ${caller} had given up${status === undefined ? '' : ` with status ${status}`}.`;
+  const written = write && `${quote(shortName(write.name))} completed after that.`;
+  if (!twice)
+    return written === undefined ? { ...phrase, after: late } : { ...phrase, after: `${late} `, warning: written };
+  const other = `Another attempt also succeeded${(write?.spans.length ?? 0) > 1 ? ' and ran it too' : ''}, so `;
+  return { ...phrase, after: [late, ...(written === undefined ? [] : [written]), other].join(' '), warning: TWICE };
+}
+
+function duplicatePhrase({ service, name, spans, messageId, write }: DuplicateFinding): FindingPhrase {
+  const times = spans.length === 2 ? 'twice' : `${grouped(spans.length)} times`;
+  const runs = spans.length === 2 ? 'Both runs' : 'All runs';
+  const request = messageId === undefined ? 'one request' : `the message ${quote(messageId)}`;
+  const evidence = write === undefined ? 'succeeded' : `completed ${quote(shortName(write.name))}`;
+  return {
+    before: `${service} ran `,
+    subject: shortName(name),
+    after: ` ${times} for ${request}. ${runs} ${evidence}, so `,
+    warning: TWICE,
+  };
+}
+
+export function findingText(finding: Finding): string {
+  const { before, subject, after, warning = '' } = findingPhrase(finding);
   return `${before}${subject}${after}${warning}`;
 }
 
-/** Returns the rows with at least `MIN_SHARE` of the root's duration; at least the first one. */
-export function mainRows({ time, summary }: Explanation): MainRows {
-  const cut = time.findIndex(({ us }, n) => n > 0 && us < summary.us * MIN_SHARE);
+/** Returns the rows with at least `MIN_SHARE` of the total; at least the first one. */
+export function mainRows(time: readonly TimeRow[], totalUs: number): MainRows {
+  const cut = time.findIndex(({ us }, n) => n > 0 && us < totalUs * MIN_SHARE);
   const rows = cut < 0 ? time : time.slice(0, cut);
   const othersUs = time.slice(rows.length).reduce((sum, { us }) => sum + us, 0);
   return { rows, others: time.length - rows.length, othersUs };
 }
 
 /** Returns the description of a row that follows its service. */
-export function rowName({ name, transitTo }: TimeRow): string {
+export function rowName({ name, transitTo, wait }: RowKind & { readonly name: string }): string {
   const shown = shortName(name);
+  if (wait !== undefined)
+    return `${{ queue: 'in the queue before', gap: 'no span recorded before', pool: 'waiting for a connection in' }[wait]} ${shown}`;
   return transitTo === undefined ? shown : `on the way to and from ${transitTo} (${shown})`;
 }
 

@@ -36,6 +36,6 @@ function countBelow(sorted: readonly number[], limit: number): number {
   return firstWhere(0, sorted.length, (i) => sorted[i]! >= limit);
 }
 
-function resendCount({ attributes }: Span): number {
+export function resendCount({ attributes }: Span): number {
   return Number(attribute(attributes, 'http.request.resend_count') ?? 0);
 }

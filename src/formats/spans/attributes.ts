@@ -21,6 +21,12 @@ const LEGACY_NAMES: { readonly [name: string]: readonly string[] } = {
   'http.request.method': ['http.method'],
   'http.response.status_code': ['http.status_code'],
   'rpc.status_code': ['rpc.response.status_code', 'rpc.grpc.status_code'],
+  'messaging.message.id': ['messaging.message_id'],
+  'messaging.destination.partition.id': ['messaging.kafka.destination.partition', 'messaging.kafka.partition'],
+  'messaging.kafka.offset': ['messaging.kafka.message.offset'],
+  'messaging.consumer.group.name': ['messaging.kafka.consumer.group', 'messaging.kafka.consumer_group'],
+  'http.request.resend_count': ['http.resend_count', 'http.retry_count'],
+  'http.request.body.size': ['http.request_content_length'],
   'gen_ai.provider.name': ['gen_ai.system'],
 };
 
@@ -62,18 +68,24 @@ export function textOf(attributes: Attributes, name: string): string | undefined
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : undefined;
 }
 
-/** Returns the status of an HTTP response. Clients record 0 or -1 if there was none. */
+/** Returns the recorded HTTP status, or NaN. Clients record 0 or -1 if there was no response. */
+export function httpCode(attributes: Attributes): number {
+  const code = attributes['http.response.status_code'] ?? attributes['http.status_code'];
+  return typeof code === 'number' ? code : typeof code === 'string' ? Number.parseInt(code, 10) : NaN;
+}
+
+/** Returns the status of an HTTP response, if there was one. */
 export function httpStatus(attributes: Attributes): string | undefined {
-  const status = textOf(attributes, 'http.response.status_code');
-  return status !== undefined && Number.parseInt(status, 10) >= 100 ? status : undefined;
+  return httpCode(attributes) >= 100 ? textOf(attributes, 'http.response.status_code') : undefined;
 }
 
 /** Returns the gRPC name of a call's status. */
 export function rpcStatus(attributes: Attributes): string | undefined {
-  const status = textOf(attributes, 'rpc.status_code');
-  return status !== undefined && /^\d{1,2}$/.test(status)
-    ? (GRPC_STATUS_NAMES[Number(status)] ?? status)
-    : status?.toUpperCase();
+  const code =
+    attributes['rpc.status_code'] ?? attributes['rpc.response.status_code'] ?? attributes['rpc.grpc.status_code'];
+  if (typeof code === 'number') return GRPC_STATUS_NAMES[code] ?? String(code);
+  if (typeof code !== 'string' || code === '') return undefined;
+  return /^\d{1,2}$/.test(code) ? (GRPC_STATUS_NAMES[Number(code)] ?? code) : code.toUpperCase();
 }
 
 /** Returns the peer's address as `host:port`, or `host` if the port is not recorded. */

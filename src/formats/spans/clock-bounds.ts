@@ -1,7 +1,7 @@
 /** Derives bounds on the clock offset between lanes from calls that have both a client and a server span. */
 import type { ClockBound } from './clocks';
 import type { Lanes } from './lanes';
-import { outcomeOf } from './outcome';
+import { contradicts, outcomeOf } from './outcome';
 import type { Span } from './span';
 import type { SpanPairs } from './span-pairs';
 
@@ -31,7 +31,8 @@ export function* clockBoundsOf(
         c.end !== undefined &&
         s.end !== undefined &&
         s.end - s.start <= c.end - c.start &&
-        outcomeOf(c) === 'answered';
+        outcomeOf(c) === 'answered' &&
+        !contradicts(c, s);
       bounds.push({
         from: lane[client]!,
         to: lane[server]!,

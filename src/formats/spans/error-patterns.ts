@@ -45,3 +45,27 @@ export const DATABASE_ERROR = anyOf(
   /(?:Integrity|Programming|Data|MongoServer)Error|Undefined(?:Table|Column)|ConditionalCheckFailed|no rows in result/i,
   /\bER_[A-Z]|\bE11000\b|\bORA-0[0-2]\d{3}|\b(?:WRONGTYPE|NOSCRIPT|NOAUTH|CROSSSLOT|EXECABORT)\b|^(?:ERR|MOVED|redis: nil)\b/i,
 );
+
+/** Errors that report an expired time limit. */
+export const TIMEOUT = /time[d_ ]*-?out|deadline/i;
+
+/** Errors of work that was interrupted because its caller or a sibling had given up. */
+export const INTERRUPTED = anyOf(/cancel|abort|deadline|disconnect|client closed/i, CONNECTION_LOST);
+
+/** Errors with which a cache or a store reports that a key does not exist. */
+export const MISS = anyOf(
+  /redis: nil|cache[ _]?miss|no rows in result|ErrNoRows|no documents in result/i,
+  /\b(?:record|key) not found|NoSuchKey/i,
+);
+
+/** Errors of a defect in the program itself, which no failed call explains. */
+export const DEFECT = anyOf(
+  /Cannot (?:read|set) propert|is not (?:a function|defined|iterable)|Null(?:Pointer|Reference)|nil pointer|NoneType/,
+  /\b(?:Key|Index|Attribute|Reference|ZeroDivision)Error|IndexOutOf|index out of range|ClassCast/,
+);
+
+/** Messages that say only that an error occurred. */
+export const CONTENTLESS = /^(?:(?:an |internal |server |unknown )*error(?: occurred)?|(?:fetch|request) failed)\.?$/i;
+
+/** Messages that an instrumentation or a library writes for any error. */
+export const GENERIC = anyOf(CONTENTLESS, /error of type .* occurred/);

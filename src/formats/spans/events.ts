@@ -13,7 +13,7 @@ import type { Message } from './message';
 import type { Messages } from './messages';
 import { createRowDetails, workName } from './row-details';
 import type { RowDetails } from './row-details';
-import { radixSortRows } from './rows';
+import { radixSortRows } from '../../base/radix-sort';
 import type { RowColumns } from './rows';
 import type { Span } from './span';
 import type { SpanPairs } from './span-pairs';

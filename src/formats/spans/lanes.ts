@@ -28,6 +28,7 @@ export interface Lanes {
   readonly notes: readonly string[];
 }
 
+const MACHINE_ALIASES = ['host.name', 'hostname', 'ip', 'ipv4'];
 const LOOPBACK = /^(?:127\.|::1$|localhost$)/i;
 
 /** Assigns the lanes. `parentOf` returns the index of a span's parent, or -1. Processes with only logs come last. */
@@ -61,10 +62,16 @@ export function* lanesOf(
   for (const i of firstSpansOfLanes(spans, nameOf)) laneNamed(nameOf(i), false);
   yield;
   const of = new Int32Array(spans.length);
+  const placed: { readonly lane: number; readonly process: Process }[] = [];
   for (let i = 0; i < spans.length; i++) {
-    of[i] = byName.get(nameOf(i))!;
-    const { machine } = spans[i]!.process;
-    if (machine !== undefined && !LOOPBACK.test(machine)) lanes[of[i]!]!.machines.add(machine);
+    const { process } = spans[i]!;
+    if (agents === undefined && process === spans[i - 1]?.process) of[i] = of[i - 1]!;
+    else placed.push({ lane: (of[i] = byName.get(nameOf(i))!), process });
+  }
+  const machineOf = machineResolver(new Set(placed.map(({ process }) => process)));
+  for (const { lane, process } of placed) {
+    const machine = machineOf(process);
+    if (machine !== undefined) lanes[lane]!.machines.add(machine);
   }
   const ofProcess = (process: Process): number => laneNamed(processName(process), false);
   for (const { process } of logs) ofProcess(process);
@@ -76,6 +83,24 @@ export function* lanesOf(
     hasInstances: hasInstances || agents !== undefined,
     notes,
   };
+}
+
+/**
+ * Returns a function that identifies the machine of a process. A process that records only a host name or an address is
+ * on the machine of the others with that name, unless their host IDs conflict.
+ */
+function machineResolver(processes: Iterable<Process>): (process: Process) => string | undefined {
+  const byAlias = new Map<string, Set<string>>();
+  for (const { machine, attributes } of processes) {
+    for (const name of MACHINE_ALIASES) {
+      const alias = textOf(attributes, name);
+      if (machine === undefined || alias === undefined || alias === machine || LOOPBACK.test(alias)) continue;
+      byAlias.set(alias, (byAlias.get(alias) ?? new Set<string>()).add(machine));
+    }
+  }
+  const resolve = (name: string): string => (byAlias.get(name)?.size === 1 ? [...byAlias.get(name)!][0]! : name);
+  // An address may lead to a host name, and that to a host ID.
+  return ({ machine }) => (machine === undefined || LOOPBACK.test(machine) ? undefined : resolve(resolve(machine)));
 }
 
 /** Returns the first span of each lane, in lane order: the earliest root first, then by start time. */

@@ -1,4 +1,11 @@
-/** Assigns the lanes of spans, pairs the spans, and estimates the clock offsets. Events and analysis build on this. */
+/**
+ * Assigns the lanes of spans, pairs the spans, estimates the clock offsets, and decides the outcome of each call. The
+ * events and the analysis both build on this.
+ */
+import { treeOf } from '../../explain/result/tree';
+import type { Tree } from '../../explain/result/tree';
+import { callOutcomesOf } from './call-outcomes';
+import type { CallOutcomes } from './call-outcomes';
 import { clockBoundsOf } from './clock-bounds';
 import { estimateClocks } from './clocks';
 import type { ClockBound, ClockEstimate } from './clocks';
@@ -7,7 +14,7 @@ import type { Lanes } from './lanes';
 import type { Log, Span } from './span';
 import { pairSpans } from './span-pairs';
 import type { SpanPairs } from './span-pairs';
-import { indexSpanIds } from './trace-groups';
+import { indexSpanIds, rootOf } from './trace-groups';
 import type { SpanIds } from './trace-groups';
 
 export interface LinkOptions {
@@ -24,6 +31,10 @@ export interface LinkedSpans {
   readonly ids: SpanIds;
   readonly lanes: Lanes;
   readonly pairs: SpanPairs;
+  /** The earliest span without a parent in the file, or -1 if there are no spans. */
+  readonly root: number;
+  readonly tree: Tree;
+  readonly outcomes: CallOutcomes;
   readonly clocks: ClockEstimate;
   /** Returns how far a lane's clock is ahead, in nanoseconds. */
   readonly clockOffset: (lane: number) => number;
@@ -51,8 +62,36 @@ export function* linkSpans(
   yield;
   const clocks = clocksOf(oneClock ? [] : yield* clockBoundsOf(spans, lanes, pairs), lanes);
   const offsets = new Map(clocks.shifted.map(({ lane, offset }) => [lane, offset]));
+  const clockOffset = (lane: number): number => offsets.get(lane) ?? 0;
   yield;
-  return { spans, logs, ids, lanes, pairs, clocks, clockOffset: (lane) => offsets.get(lane) ?? 0 };
+  const root = spans.indexOf(rootOf(spans)!);
+  const tree = treeOf(parentsOf(spans, pairs, root));
+  yield;
+  const outcomes = yield* callOutcomesOf(spans, pairs, tree, (span) => clockOffset(lanes.of[span]!));
+  return { spans, logs, ids, lanes, pairs, root, tree, outcomes, clocks, clockOffset };
+}
+
+/** Returns the parent of each span, without cycles. */
+function parentsOf(spans: readonly Span[], pairs: SpanPairs, root: number): Int32Array {
+  const parent = pairs.parents.slice();
+  // In Zipkin's format, a server span has the id and the parent of its client span.
+  pairs.servers.forEach((servers, client) => {
+    for (let n = 0; n < servers.length; n++) parent[servers[n]!] = client;
+  });
+  // A consumer may also start its own trace, and only link to the producer.
+  for (const [consumer, [producer = -1]] of pairs.producers) {
+    const { id, kind, parent: parentId } = spans[consumer]!;
+    if (spans[producer]?.id === id || (kind === 'consumer' && parentId === undefined)) parent[consumer] = producer;
+  }
+  parent[root] = -1;
+  // A walk that reaches a span with its own mark has closed a cycle.
+  const marks = new Int32Array(parent.length).fill(-1);
+  for (let i = 0; i < parent.length; i++) {
+    let at = i;
+    for (; at >= 0 && marks[at]! < 0; at = parent[at]!) marks[at] = i;
+    if (at >= 0 && marks[at] === i) parent[at] = -1;
+  }
+  return parent;
 }
 
 /** Estimates the offsets. A contradiction that the imprecision of spans explains is no evidence of a changed clock. */

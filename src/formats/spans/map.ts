@@ -15,7 +15,7 @@ import { START_PRECISION_NS, linkSpans } from './link-spans';
 import type { LinkOptions } from './link-spans';
 import { messagesOf } from './messages';
 import type { SpanIds } from './trace-groups';
-import { radixSortRows } from './rows';
+import { radixSortRows } from '../../base/radix-sort';
 import type { Log, Process, Span } from './span';
 
 const MAX_SPANS = 300_000;
@@ -63,7 +63,7 @@ export function* mapSpans(
   const { ids, lanes, pairs, clockOffset } = linked;
   const { shifted, inconsistent } = linked.clocks;
   if (lanes.hasInstances) onInstances?.();
-  const messages = yield* messagesOf(spans, lanes, pairs, clockOffset, oneClock);
+  const messages = yield* messagesOf(linked, oneClock);
   yield;
   for (const { name, inferred } of lanes.lanes) builder.node(name, inferred ? 'inferred' : undefined);
   if (shifted.length > 0) onClocks?.();

@@ -1,7 +1,7 @@
 /** A message derived from spans, its labels, and the state shared by the functions that derive messages. */
-import { errorText } from './span-error';
 import { spanName } from './span-name';
 import { httpStatus, rpcStatus, textOf } from './attributes';
+import type { CallOutcomes } from './call-outcomes';
 import type { Lanes } from './lanes';
 import type { Span } from './span';
 import type { SpanPairs } from './span-pairs';
@@ -28,6 +28,7 @@ export interface MessageContext {
   readonly spans: readonly Span[];
   readonly lanes: Lanes;
   readonly pairs: SpanPairs;
+  readonly outcomes: CallOutcomes;
   /** Returns the offset of a lane's clock, in nanoseconds. */
   readonly clockOffset: (lane: number) => number;
   /** True if all spans were recorded with the same clock. */
@@ -56,8 +57,4 @@ export function replyType(...halves: readonly Span[]): string {
     if (status !== undefined) return status;
   }
   return 'reply';
-}
-
-export function errorOf(span: Span): string | undefined {
-  return errorText(span);
 }

@@ -5,13 +5,11 @@
 import { createAttemptCounter } from './attempts';
 import { guessNotes } from './guesses';
 import { peerOf } from './lanes';
-import type { Lanes } from './lanes';
+import type { LinkedSpans } from './link-spans';
 import { requestType } from './message';
 import type { Message, MessageContext } from './message';
 import { addCallMessages, addParentMessages, addQueueMessage } from './paired-messages';
 import { createPeers } from './peers';
-import type { Span } from './span';
-import type { SpanPairs } from './span-pairs';
 import { addUnpairedMessages, findWrapperCalls } from './unpaired-messages';
 
 const SLICE = 10_000;
@@ -26,13 +24,9 @@ export interface Messages {
   readonly notes: readonly string[];
 }
 
-/** Derives the messages. `clockOffset` returns how far a lane's clock is ahead, in nanoseconds. */
 export function* messagesOf(
-  spans: readonly Span[],
-  lanes: Lanes,
-  pairs: SpanPairs,
-  clockOffset: (lane: number) => number,
-  oneClock = false,
+  { spans, lanes, pairs, outcomes, clockOffset }: LinkedSpans,
+  oneClock: boolean,
 ): Generator<void, Messages> {
   const { of: lane } = lanes;
   const { parents, servers, producers, paired } = pairs;
@@ -44,6 +38,7 @@ export function* messagesOf(
     spans,
     lanes,
     pairs,
+    outcomes,
     clockOffset,
     oneClock,
     attemptOf,

@@ -1,13 +1,15 @@
 /**
- * Classifies the outcome of a call. A response needs evidence: a status code that only a server sends, an error that
- * only a server produces, or a call that ended without an error. A timeout proves neither arrival nor loss.
+ * The evidence that single spans give for the outcome of a call; `call-outcomes.ts` combines it. A response needs a
+ * status code that only a server sends, an error that only a server produces, or a call that ended without an error. A
+ * timeout proves neither arrival nor loss.
  */
-import { attribute, httpStatus, rpcStatus, textOf } from './attributes';
+import { attribute, httpCode, rpcStatus, textOf } from './attributes';
 import { CLIENT_SIDE, CONNECTION_LOST, DATABASE_ERROR, GAVE_UP, NOT_SENT } from './error-patterns';
 import type { Attributes, Span } from './span';
+import { hasFailed } from './span-error';
 
 /** `never` means that the request was provably not sent. */
-export type Outcome = 'answered' | 'never' | 'unknown';
+type Outcome = 'answered' | 'never' | 'unknown';
 
 /** gRPC statuses that the client library sets when it has no response. */
 const RPC_NO_RESPONSE = /^(?:CANCELL?ED|DEADLINE_EXCEEDED|UNAVAILABLE)$/;
@@ -32,12 +34,12 @@ export function outcomeOf(span: Span): Outcome {
   const proxyFlags = attributes['response_flags'];
   if (typeof proxyFlags === 'string' && PROXY_NOT_SENT.test(proxyFlags)) return 'never';
   if (isProxyError(attributes)) return 'unknown';
-  if (httpStatus(attributes) !== undefined) return 'answered';
+  if (httpCode(attributes) >= 100) return 'answered';
   const status = rpcStatus(attributes);
   if (status !== undefined) return rpcOutcome(span, status);
   const type = textOf(attributes, 'error.type');
   if (!span.failed && type === undefined && !hasPlaceholderStatus(attributes))
-    return span.outcomeUnknown === true || hasNetworkException(span) ? 'unknown' : 'answered';
+    return span.outcomeUnknown === true || hasNetworkException(span) || lacksStatus(span) ? 'unknown' : 'answered';
   // By convention, `error.type` is the status code if the response had an error status.
   if (type !== undefined && /^[45]\d\d$/.test(type)) return 'answered';
   const errors = errorTexts(span);
@@ -64,7 +66,7 @@ function rpcOutcome(span: Span, status: string): Outcome {
  * if it explains the client's failure.
  */
 export function receivedResponse(client: Span, server: Span): boolean {
-  if (outcomeOf(client) === 'answered') return true;
+  if (outcomeOf(client) === 'answered') return !contradicts(client, server);
   if (client.end === undefined || server.end === undefined) return false;
   if (hasPlaceholderStatus(client.attributes) || isProxyError(client.attributes)) return false;
   const errors = errorTexts(client);
@@ -74,11 +76,55 @@ export function receivedResponse(client: Span, server: Span): boolean {
     const isShared = status === rpcStatus(server.attributes) && !/CANCEL|DEADLINE/.test(status);
     return isShared && (status !== 'UNAVAILABLE' || !matches(CONNECTION_LOST, errors));
   }
-  const serverStatus = Number(httpStatus(server.attributes) ?? 0);
-  const serverFailed = server.failed || serverStatus >= 400;
+  const serverFailed = server.failed || httpCode(server.attributes) >= 400;
   // Without any error text, a failed client and a failed server are taken as one failure that was passed on.
   if (client.failed) return serverFailed && !isNetworkError(errors);
   return client.outcomeUnknown === true && !isNetworkError(errors);
+}
+
+/**
+ * Returns whether the status that a client received is not the response of this server span. A proxy has then generated
+ * it, or has sent the request again.
+ */
+export function contradicts(client: Span, server: Span): boolean {
+  const [received, sent] = [httpCode(client.attributes), httpCode(server.attributes)];
+  if (received === sent || !(received >= 100)) return false;
+  // Caches and redirects change a status below 400. A framework may set 500 after the failed span has recorded 200.
+  if (sent >= 100) return received >= 400 ? sent >= 400 || !server.failed : sent >= 400;
+  return isGatewayStatus(client) && (!hasFailed(server) || wasInterrupted(server));
+}
+
+export function isGatewayStatus({ attributes }: Span): boolean {
+  const code = httpCode(attributes);
+  return code === 502 || code === 504;
+}
+
+/**
+ * Returns whether an HTTP client span has neither a status nor an error, which is how the semantic conventions record
+ * a cancellation. Older tracers, which write `http.method`, may omit the status of a success.
+ */
+export function lacksStatus({ kind, failed, attributes }: Span): boolean {
+  return (
+    kind === 'client' &&
+    !failed &&
+    attributes['http.request.method'] !== undefined &&
+    Number.isNaN(httpCode(attributes)) &&
+    ['error.type', 'db.system.name', 'rpc.system', 'messaging.system'].every(
+      (name) => attribute(attributes, name) === undefined,
+    )
+  );
+}
+
+/** Returns whether the status of a server span says that its client went away before the response. */
+export function wasInterrupted({ attributes }: Span): boolean {
+  const code = httpCode(attributes);
+  const flags = attributes['response_flags'];
+  return (
+    code < 100 ||
+    code === 499 ||
+    (typeof flags === 'string' && /\bDC\b/.test(flags)) ||
+    /^CANCELL?ED$/.test(rpcStatus(attributes) ?? '')
+  );
 }
 
 /** Returns whether the connection broke before the response, which proves its loss. A timeout does not. */
@@ -88,7 +134,7 @@ export function isConnectionLost(span: Span): boolean {
 
 /** Returns whether the HTTP status is 0 or -1, which clients record when there was no response. */
 function hasPlaceholderStatus(attributes: Attributes): boolean {
-  return Number(textOf(attributes, 'http.response.status_code')) < 100;
+  return httpCode(attributes) < 100;
 }
 
 function isProxyError({ response_flags: flags }: Attributes): boolean {

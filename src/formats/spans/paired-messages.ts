@@ -1,10 +1,12 @@
 /** Messages that have a span at both ends: client and server, producer and consumer, or parent and child. */
 import { textOf } from './attributes';
+import { OUTCOME } from './call-outcomes';
 import { peerOf } from './lanes';
-import { errorOf, replyType, requestType } from './message';
+import { replyType, requestType } from './message';
 import type { Message, MessageContext } from './message';
-import { isConnectionLost, outcomeOf, receivedResponse } from './outcome';
+import { receivedResponse } from './outcome';
 import { isEnqueue } from './queues';
+import { errorText } from './span-error';
 import { isPoll } from './span-pairs';
 
 /** The part of a message that says what became of it. */
@@ -15,10 +17,11 @@ const TIME_PRECISION_NS = 1e6;
 
 /** Adds the request and the response for each server span of a client span. */
 export function addCallMessages(context: MessageContext, client: number, serverSpans: readonly number[]): void {
-  const { spans, attemptOf, messages } = context;
+  const { spans, outcomes, attemptOf, messages } = context;
   const lane = context.lanes.of;
   const c = spans[client]!;
-  const responder = serverSpans.length === 1 ? serverSpans[0]! : findResponder(context, client, serverSpans);
+  const responder = outcomes.callee[client]!;
+  if (serverSpans.length > 1 && outcomes.of[client] === OUTCOME.answered) context.guessedResponses.push(client);
   const attempt = attemptOf(client);
   for (const server of serverSpans) {
     const s = spans[server]!;
@@ -41,18 +44,18 @@ export function addCallMessages(context: MessageContext, client: number, serverS
 
 /** Adds the response of a server span, unless nothing shows that one was sent. */
 function addResponse(context: MessageContext, client: number, server: number, isResponder: boolean): void {
+  const { spans, lanes, outcomes, messages, bars } = context;
+  // Without a response, only the bar shows when and how the call ended.
+  if (outcomes.of[client] !== OUTCOME.answered) bars[client] = 1;
   const delivery = responseDelivery(context, client, server, isResponder);
   if (delivery === undefined) return;
-  const { spans, lanes, messages, bars } = context;
   const { sentAt, arrivedAt, fate, detail } = delivery;
-  // Without a response, only the bar shows when and how the call ended.
-  if (fate !== 'arrives' && outcomeOf(spans[client]!) !== 'answered') bars[client] = 1;
   messages.push({
     from: lanes.of[server]!,
     to: lanes.of[client]!,
     sender: server,
     receiver: client,
-    type: isResponder ? replyType(spans[server]!, spans[client]!) : replyType(spans[server]!),
+    type: isResponder && fate === 'arrives' ? replyType(spans[server]!, spans[client]!) : replyType(spans[server]!),
     isReply: true,
     sentAt,
     arrivedAt,
@@ -68,11 +71,11 @@ function responseDelivery(
   server: number,
   isResponder: boolean,
 ): Delivery | undefined {
-  const { spans, bars } = context;
+  const { spans, outcomes, bars } = context;
   const [c, s] = [spans[client]!, spans[server]!];
   const clientEnd = correctedTime(context, client, c.end);
   const endsAfterClient = correctedTime(context, server, s.end) > clientEnd;
-  if (outcomeOf(c) === 'answered') {
+  if (outcomes.of[client] === OUTCOME.answered) {
     if (correctedTime(context, server, s.start) > clientEnd + TIME_PRECISION_NS && !fitsInto(context, server, client)) {
       context.detached.push(server);
       bars[client] = 1;
@@ -85,15 +88,10 @@ function responseDelivery(
       endsAfterClient && (shareClock(context, client, server) || s.end! - s.start! > c.end! - c.start!);
     return { sentAt: respondedEarlier ? undefined : s.end, arrivedAt: c.end, fate: 'arrives' };
   }
-  if (s.end === undefined) {
-    bars[client] = 1;
-    return undefined;
-  }
-  if (isResponder && !endsAfterClient && receivedResponse(c, s))
-    return { sentAt: s.end, arrivedAt: c.end, fate: 'arrives' };
+  if (s.end === undefined || outcomes.sentNoResponse(server)) return undefined;
   // If the server ended after the client, the time of the loss is unknown.
-  if (isResponder && isConnectionLost(c))
-    return { sentAt: s.end, arrivedAt: endsAfterClient ? undefined : c.end, fate: 'broken', detail: errorOf(c) };
+  if (isResponder && outcomes.of[client] === OUTCOME.broken)
+    return { sentAt: s.end, arrivedAt: endsAfterClient ? undefined : c.end, fate: 'broken', detail: errorText(c) };
   return { sentAt: s.end, fate: endsAfterClient ? 'late' : 'unrecorded' };
 }
 
@@ -112,20 +110,6 @@ function shareClock({ lanes, oneClock }: MessageContext, a: number, b: number): 
 function fitsInto(context: MessageContext, server: number, client: number): boolean {
   const [c, s] = [context.spans[client]!, context.spans[server]!];
   return !shareClock(context, client, server) && s.end! - s.start! <= c.end! - c.start! + TIME_PRECISION_NS;
-}
-
-/**
- * Guesses the server span whose response ended the call: the last one that ended before the client span, or else the
- * one that ended first.
- */
-function findResponder(context: MessageContext, client: number, serverSpans: readonly number[]): number {
-  const { spans } = context;
-  const endOf = (i: number): number => correctedTime(context, i, spans[i]!.end ?? Infinity);
-  const sorted = [...serverSpans].sort((a, b) => endOf(a) - endOf(b) || a - b);
-  const inTime = sorted.filter((server) => endOf(server) <= endOf(client));
-  const responder = inTime.at(-1) ?? sorted[0]!;
-  if (receivedResponse(spans[client]!, spans[responder]!)) context.guessedResponses.push(client);
-  return responder;
 }
 
 /** Adds the message from a producer to a consumer. `producer` is -1 if its span is not in the file. */

@@ -1,10 +1,23 @@
-/** Recognizes sends to a queue, whose children consume the message later and do not respond to the sender. */
+/** Recognizes the spans that are no request to a server: sends to a queue, waits for a pool, and connection setup. */
 import { attribute, textOf } from './attributes';
 import type { Span } from './span';
 
 /** The operations of SQS, SNS, Kinesis, EventBridge and Step Functions that accept a message for later processing. */
 const AWS_SEND = /^(?:SendMessage|Publish|PutRecords?|PutEvents|StartExecution)(?:Batch)?$/;
 
+/** The span names of node-postgres, generic-pool, pgx and JDBC data sources. */
+const POOL_WAIT = /pool[. ](?:connect|acquire)$|DataSource\.getConnection$/i;
+
+export function isPoolWait({ name }: Span): boolean {
+  return POOL_WAIT.test(name);
+}
+
+/** Node.js may record a later reconnect of an idle connection in the trace that first used it. */
+export function isConnectionSetup({ name }: Span): boolean {
+  return name === 'tcp.connect' || name === 'tls.connect' || name === 'dns.lookup';
+}
+
+/** The children of such a span consume the message later, and do not respond to the sender. */
 export function isEnqueue({ kind, attributes }: Span): boolean {
   if (kind !== 'client') return kind === 'producer';
   if (attribute(attributes, 'messaging.system') !== undefined)

@@ -1,10 +1,11 @@
 /** Messages that have a span at one end only. The other end is inferred from the attributes of that span. */
+import { OUTCOME } from './call-outcomes';
 import { peerOf } from './lanes';
-import { errorOf, replyType, requestType } from './message';
+import { replyType, requestType } from './message';
 import type { MessageContext } from './message';
-import { outcomeOf } from './outcome';
 import type { Peers } from './peers';
-import { isEnqueue } from './queues';
+import { isEnqueue, isPoolWait } from './queues';
+import { errorText } from './span-error';
 
 /** Adds the messages of a span that has no counterpart, or marks the span as a bar. */
 export function addUnpairedMessages(context: MessageContext, i: number, peers: Peers, wrappers: Uint8Array): void {
@@ -15,7 +16,7 @@ export function addUnpairedMessages(context: MessageContext, i: number, peers: P
   if ((pairs.paired[i] === 1 && !isAnsweredByQueue(context, i)) || pairs.polled.has(i)) return;
   const isToolCall = span.attributes['gen_ai.operation.name'] === 'execute_tool';
   if (span.kind === 'server' || (span.kind === 'internal' && !isToolCall)) return;
-  const target = wrappers[i] === 1 ? -1 : peers.laneOf(i);
+  const target = wrappers[i] === 1 || isPoolWait(span) ? -1 : peers.laneOf(i);
   if (target < 0) {
     bars[i] = 1;
     return;
@@ -33,7 +34,7 @@ export function addUnpairedMessages(context: MessageContext, i: number, peers: P
     });
     return;
   }
-  const outcome = outcomeOf(span);
+  const outcome = context.outcomes.of[i];
   const request = {
     from: lane,
     to: target,
@@ -44,7 +45,7 @@ export function addUnpairedMessages(context: MessageContext, i: number, peers: P
     sentAt: span.start,
     attempt: attemptOf(i),
   } as const;
-  if (outcome === 'answered') {
+  if (outcome === OUTCOME.answered) {
     bars[i] = 0;
     messages.push({ ...request, ...(isToolCall ? { arrivedAt: span.start } : {}), fate: 'arrives' });
     if (span.kind === 'producer') return;
@@ -59,17 +60,17 @@ export function addUnpairedMessages(context: MessageContext, i: number, peers: P
       ...(isToolCall ? { sentAt: span.end } : {}),
       fate: 'arrives',
     });
-  } else if (outcome === 'never')
-    messages.push({ ...request, arrivedAt: span.end, fate: 'never', detail: errorOf(span) });
+  } else if (outcome === OUTCOME.notSent)
+    messages.push({ ...request, arrivedAt: span.end, fate: 'never', detail: errorText(span) });
   else {
     bars[i] = 1;
     messages.push({ ...request, fate: 'unrecorded' });
   }
 }
 
-function isAnsweredByQueue({ spans }: MessageContext, i: number): boolean {
+function isAnsweredByQueue({ spans, outcomes }: MessageContext, i: number): boolean {
   const span = spans[i]!;
-  return span.kind === 'client' && span.links.length === 0 && isEnqueue(span) && outcomeOf(span) === 'answered';
+  return span.kind === 'client' && span.links.length === 0 && isEnqueue(span) && outcomes.of[i] === OUTCOME.answered;
 }
 
 /**

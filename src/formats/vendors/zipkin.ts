@@ -66,7 +66,7 @@ function spansIn(values: readonly unknown[]): readonly JsonObject[] {
   return itemsUnder(values, ['spans']).filter(isJsonObject);
 }
 
-function spanOf(span: JsonObject, origin: Origin, processOf: (endpoint: JsonObject) => Process): Span {
+function spanOf(span: JsonObject, origin: Origin, processOf: ProcessOf): Span {
   const tags = asJsonObject(span['tags']);
   const start = origin.read(span['timestamp'], 'us');
   const duration = numberOf(span['duration']);
@@ -84,7 +84,7 @@ function spanOf(span: JsonObject, origin: Origin, processOf: (endpoint: JsonObje
     start,
     // Without a duration, the end time is unknown.
     end: start === undefined || duration === undefined || duration === 0 ? undefined : start + duration * 1000,
-    process: processOf(asJsonObject(firstOf(span, LOCAL))),
+    process: processOf(asJsonObject(firstOf(span, LOCAL)), tags),
     peer: stringOf(firstOf(remote, SERVICE)),
     attributes: attributesOf(tags, kind === 'client' ? remote : undefined),
     links: NO_LINKS,
@@ -111,15 +111,21 @@ function attributesOf(tags: JsonObject, remote: JsonObject | undefined): Attribu
 /** Span kinds in the order of their protobuf numbers, starting at 1. */
 const KINDS: readonly SpanKind[] = ['client', 'server', 'producer', 'consumer'];
 
-function createProcesses(): (endpoint: JsonObject) => Process {
+type ProcessOf = (endpoint: JsonObject, tags: JsonObject) => Process;
+
+/** OpenTelemetry's exporters write the host of a process as tags of each span. */
+function createProcesses(): ProcessOf {
   const cache = new Map<string, Process>();
-  return (endpoint) => {
+  return (endpoint, tags) => {
     const service = stringOf(firstOf(endpoint, SERVICE)) ?? '';
-    const machine = stringOf(firstOf(endpoint, IP));
-    const key = `${service} ${machine}`;
+    const [address, host] = [stringOf(firstOf(endpoint, IP)), stringOf(tags['host.name'])];
+    const machine = stringOf(tags['host.id']) ?? host ?? address;
+    const key = `${service} ${address} ${machine}`;
     let process = cache.get(key);
-    if (process === undefined)
-      cache.set(key, (process = { service, instance: machine, machine, attributes: plainOf(endpoint) as Attributes }));
+    if (process === undefined) {
+      const attributes = plainOf(host === undefined ? endpoint : { ...endpoint, 'host.name': host }) as Attributes;
+      cache.set(key, (process = { service, instance: address, machine, attributes }));
+    }
     return process;
   };
 }

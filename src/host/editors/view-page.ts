@@ -111,7 +111,8 @@ export function openView(
         await (location === undefined ? goToSource(view) : showSource(location, view));
       },
       compareWith: async () => void (await commands.executeCommand('faultline.compareWith', uri)),
-      copyExplanation: async () => void (await (await import('../recording/copy-explanation')).copyExplanation(view)),
+      copyExplanation: async ({ span }) =>
+        void (await (await import('../recording/copy-explanation')).copyExplanation(view, '', span)),
       seeds: async ({ wish: request }) => seeds?.handle(view, request),
       table: async ({ wish: request }) => tables?.handle(view, request),
       protocolAction: async ({ action }) => protocols?.handle(view, action),

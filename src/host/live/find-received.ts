@@ -1,4 +1,4 @@
-/** “Find Received Trace…”: searches all kept traces by service, name, status or ID. */
+/** “Find Received Trace…”: searches all kept traces by their spans, logs, status or ID. */
 import { ThemeIcon, window } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { countText, grouped } from '../../base/count';
@@ -31,7 +31,7 @@ export function findReceived(feed: LiveFeed, onError: (error: unknown) => void):
   }
   const refresh = (): void => void search().catch(onError);
 
-  pick.placeholder = 'Service, name, trace ID, or a status such as “failed” or “late”';
+  pick.placeholder = 'Service, name, error message, key=value, trace ID, or a status such as “failed”';
   // A quick pick sorts its matches by label. VS Code has this switch, although its types do not declare it yet.
   Object.assign(pick, { sortByLabel: false });
   pick.onDidChangeValue(refresh);

@@ -8,7 +8,7 @@ import { registerStubFileSystem } from '../no-files';
 import { openView } from '../editors/view-page';
 import { registerDebugTracing } from './debugging';
 import { TITLE, createLiveFeed } from './live-feed';
-import { DEFAULT_PORTS, addressOf, busyPortsWarning, portsText } from './ports';
+import { DEFAULT_PORTS, addressOf, busyPortsWarning, tlsWarning, portsText } from './ports';
 import type { Live } from './receiving';
 import { registerReceivedView } from './received-view';
 
@@ -25,6 +25,7 @@ export function registerLive(host: Host, context: ExtensionContext, load: () => 
   let starting: Promise<readonly number[]> | undefined;
   let pendingStart: { resolve(ports: readonly number[]): void; reject(error: Error): void } | undefined;
   /** The last defect. A trace that cannot be drawn fails again with every update, and is reported once. */
+  let hasWarnedOfTls = false;
   let lastDefect: string | undefined;
   let hasReceived = false;
   const feed = createLiveFeed((request) => thread?.send(request));
@@ -58,6 +59,10 @@ export function registerLive(host: Host, context: ExtensionContext, load: () => 
     else if (message.type === 'defect') {
       if (message.message !== lastDefect) host.onError(new Error(message.message));
       lastDefect = message.message;
+    } else if (message.type === 'tls') {
+      // An exporter retries every few seconds.
+      if (!hasWarnedOfTls) void window.showWarningMessage(tlsWarning(message.port));
+      hasWarnedOfTls = true;
     } else feed.handle(message);
     if (message.type === 'cleared') reopenDiagram().catch(host.onError);
     if (message.type === 'crashed') {
@@ -71,6 +76,7 @@ export function registerLive(host: Host, context: ExtensionContext, load: () => 
 
   async function startReceiver(): Promise<readonly number[]> {
     thread ??= load().openReceiver(onReceiverEvent);
+    hasWarnedOfTls = false;
     const wasStopped = ports.length === 0;
     ports = await new Promise<readonly number[]>((resolve, reject) => {
       pendingStart = { resolve, reject };

@@ -24,3 +24,10 @@ export function busyPortsWarning(ports: readonly number[]): string | undefined {
   const remedy = `Set OTEL_EXPORTER_OTLP_ENDPOINT=${addressOf(ports[0]!)}.`;
   return `${subject} with default settings do not reach Faultline. ${remedy}`;
 }
+
+export function tlsWarning(port: number): string {
+  return (
+    `A program tried to send traces to port ${port} with TLS, which Faultline does not support. ` +
+    `Use the address http://127.0.0.1:${port}, or set the exporter's option “insecure”.`
+  );
+}

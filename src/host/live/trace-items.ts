@@ -2,6 +2,7 @@
 import { countText } from '../../base/count';
 import type { ReceivedTrace } from '../../receiver/receiving';
 import type { TraceStatus } from '../../explain/result/explanation';
+import { TRACE_STATUSES } from '../../explain/result/finding-kinds';
 import { formatDuration } from '../../explain/result/duration';
 
 /** `failedSpans` is set if only the number of failed spans is known. `spans` is 0 if it is unknown. */
@@ -14,19 +15,11 @@ export interface TraceQuickPickItem {
   readonly detail: string;
 }
 
-const STATUS_TEXTS: Readonly<Record<TraceStatus, string>> = {
-  failed: 'failed',
-  late: 'late response',
-  lost: 'response lost',
-  retried: 'retried',
-  errors: 'failed spans',
-};
-
 /** Returns the duration and the problem: “547 ms · late response”. A narrow list must show these first. */
 export function outcomeOf(trace: ListedTrace): string {
   const { us, failedSpans = 0 } = trace;
   const status = statusOf(trace);
-  const problem = failedSpans > 0 ? countText(failedSpans, 'failed span') : status && STATUS_TEXTS[status];
+  const problem = failedSpans > 0 ? countText(failedSpans, 'failed span') : status && TRACE_STATUSES[status].text;
   return join(formatDuration(us), problem);
 }
 

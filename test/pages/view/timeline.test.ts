@@ -62,6 +62,17 @@ test('opens fitted with the first finding selected, and a click selects a span o
   expect(await view.page.locator('.tip').isHidden()).toBe(false);
   await click('12 × GetDriver');
   await expect.poll(() => shapes('.span-selected')).toBe(12);
+  // A focus narrows the lanes and the findings, the keys stay inside it, and the breadcrumb widens it again.
+  await click('FindNearest');
+  await view.page.getByRole('button', { name: 'Explain from This Span' }).click();
+  await expect.poll(heads).toEqual(['driver', 'redis']);
+  expect(await view.page.locator('.finding').count()).toBe(2);
+  expect(await view.axe()).toEqual([]);
+  await view.page.locator('.view').focus();
+  await press('End', 'Home');
+  expect(await heads()).toEqual(['driver', 'redis']);
+  await view.page.getByRole('button', { name: 'Whole trace: frontend GET /dispatch' }).click();
+  await expect.poll(heads).toHaveLength(6);
   for (const theme of ['dark', 'light'] as const) {
     await view.setTheme(theme);
     expect(await view.axe()).toEqual([]);

@@ -85,7 +85,7 @@ export function createTimelineHeads(
       strip.style.transform = `translateY(${-camera.across}px)`;
       if (keepsFocus) strip.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
       keepsFocus = false;
-      const hidden = nodes.length - lanes.boxes.length;
+      const { hidden } = lanes;
       chip.hidden = hidden === 0;
       chip.textContent = `+${hidden} hidden`;
     },

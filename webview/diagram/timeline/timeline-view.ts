@@ -102,6 +102,8 @@ export function createTimelineView({ store, find, laneActions, timeline: source 
     if (font === '') ruler.reset((font = `${FONT_PX}px ${getComputedStyle(picture).fontFamily}`));
     // Resizing the heads resizes the viewport, which renders again.
     if (timeline !== frame?.timeline || camera.widthPx !== frame.widthPx) measure(run);
+    // A new focus opens fitted, like a new run.
+    if (timeline.explanation !== frame?.timeline.explanation) followed = undefined;
     follow(viewport.update(timeline));
     const layout = viewport.update(timeline);
     const { along: left, across: top, widthPx, heightPx } = camera;

@@ -2,12 +2,13 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Explanation, TimeComparison } from '../../../src/explain/result/explanation';
+import { missingText } from '../../../src/explain/result/text';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { findingsSection } from './findings';
 import { createLimits } from './limits';
 import { createSpanSection } from './span-section';
-import { comparisonSection, timeSection } from './time-table';
+import { comparisonSection, timeSections } from './time-table';
 
 export interface ExplanationView {
   template(run: Run, explanation: Explanation): TemplateResult;
@@ -21,14 +22,17 @@ export function createExplanationView(store: Store, transport: Transport, onChan
   let chosen: { readonly run: number; readonly comparison: TimeComparison } | undefined;
   return {
     template(run, explanation) {
-      const comparison = chosen?.run === run.number ? chosen.comparison : explanation.comparison;
-      limits.resetFor(explanation.summary.trace);
+      const span = explanation.focus && explanation.root;
+      const comparison = chosen?.run === run.number && span === undefined ? chosen.comparison : explanation.comparison;
+      const missing = missingText(explanation);
+      limits.resetFor(`${explanation.summary.trace} ${span}`);
       return html`<div class="explanation-view">
-        ${findingsSection(explanation, store, transport, limits)} ${timeSection(explanation, store, limits)}
+        ${missing === undefined ? nothing : html`<p class="quiet missing">${missing}</p>`}
+        ${findingsSection(explanation, store, transport, limits)} ${timeSections(explanation, store, limits)}
         ${comparison === undefined ? nothing : comparisonSection(explanation, comparison, store)}
         <p class="actions">
-          <button class="link" @click=${() => transport.send({ type: 'compareWith' })}>Compare with…</button>
-          <button class="link" @click=${() => transport.send({ type: 'copyExplanation' })}>Copy as Markdown</button>
+          ${span === undefined ? html`<button class="link" @click=${() => transport.send({ type: 'compareWith' })}>Compare with…</button>` : nothing}
+          <button class="link" @click=${() => transport.send({ type: 'copyExplanation', ...(span === undefined ? {} : { span }) })}>Copy as Markdown</button>
         </p>
         ${spanSection(run, explanation)}
       </div>`;

@@ -18,10 +18,10 @@ export function findingsSection(
   transport: Transport,
   limits: Limits,
 ): TemplateResult {
-  const { findings, summary } = explanation;
+  const { findings } = explanation;
   const shown = limits.of('findings', INITIAL_FINDINGS);
   const item = (finding: Finding, index: number): TemplateResult => {
-    const { before, subject, after, warning } = findingPhrase(finding, summary.failed);
+    const { before, subject, after, warning } = findingPhrase(finding);
     const kind = FINDING_KINDS[finding.kind];
     const { title, page, anchor, scenario } = kind.lesson;
     const open = (href: string) => () => transport.send({ type: 'openLink', href, base: page });

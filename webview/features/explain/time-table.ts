@@ -7,51 +7,65 @@ import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../.
 import { rowSelection } from '../../../src/explain/result/selection';
 import {
   NO_DURATION,
+  afterHeading,
   comparedText,
   comparisonTitle,
   mainDifferences,
   mainRows,
-  qualifiedName,
   rowName,
   shareText,
-  shortName,
 } from '../../../src/explain/result/text';
 import type { Store } from '../../store/store';
 import type { Limits } from './limits';
 
-export function timeSection(explanation: Explanation, store: Store, limits: Limits): TemplateResult {
-  const { time, summary } = explanation;
-  const rows = time.slice(0, limits.of('time', mainRows(explanation).rows.length));
-  const othersUs = rows.reduce((rest, { us }) => rest - us, summary.us);
-  const amount = (us: number): TemplateResult =>
-    html`<span class="amount">${formatDuration(us)}</span> <span class="share">${shareText(us, summary.us)}</span>`;
-  const item = (row: TimeRow, index: number): TemplateResult => {
-    const isSelected = store.spanSelection?.row === index;
-    return html`<li class=${isSelected ? 'selected' : ''}>
-      <button class="select" aria-pressed=${String(isSelected)} title="${row.service} ${rowName(row)}" @click=${() => store.selectSpans(rowSelection(explanation, index))}>
-        <span class="name"><strong>${row.service}</strong> ${rowName(row)}</span> ${amount(row.us)}
-        <meter aria-hidden="true" max=${summary.us} value=${row.us}></meter>
+export function timeSections(explanation: Explanation, store: Store, limits: Limits): TemplateResult {
+  const { time, after, summary } = explanation;
+  return html`<section class="time" aria-labelledby="time-title">
+      <h2 id="time-title" title="The critical path, summed by service and name">Where the time went</h2>
+      ${time.length === 0 ? html`<p class="quiet">${NO_DURATION}</p>` : table('time', time, summary.us, 0)}
+    </section>
+    ${
+      after === undefined
+        ? nothing
+        : html`<section class="time after" aria-labelledby="after-title">
+          <h2 id="after-title">${afterHeading(explanation)}</h2>
+          ${table('after', after.time, after.us, time.length)}
+        </section>`
+    }`;
+
+  /** `firstIndex` is the index of the first row among the rows of both tables. */
+  function table(list: string, all: readonly TimeRow[], totalUs: number, firstIndex: number): TemplateResult {
+    const rows = all.slice(0, limits.of(list, mainRows(all, totalUs).rows.length));
+    const othersUs = rows.reduce((rest, { us }) => rest - us, totalUs);
+    const amount = (us: number): TemplateResult =>
+      html`<span class="amount">${formatDuration(us)}</span> <span class="share">${shareText(us, totalUs)}</span>`;
+    const item = (row: TimeRow, n: number): TemplateResult => {
+      const isSelected = store.spanSelection?.row === firstIndex + n;
+      return html`<li class=${isSelected ? 'selected' : ''}>
+        <button class="select" aria-pressed=${String(isSelected)} title="${row.service} ${rowName(row)}" @click=${() => store.selectSpans(rowSelection(explanation, firstIndex + n))}>
+          <span class="name"><strong>${row.service}</strong> ${rowName(row)}</span> ${amount(row.us)}
+          <meter aria-hidden="true" max=${totalUs} value=${row.us}></meter>
+        </button>
+      </li>`;
+    };
+    const others = html`<li class="others">
+      <button class="select" title="Show more rows" @click=${() => limits.raise(list, rows.length)}>
+        <span class="name">${countText(all.length - rows.length, 'other')}</span> ${amount(othersUs)}
       </button>
     </li>`;
-  };
-  const others = html`<li class="others">
-    <button class="select" title="Show more rows" @click=${() => limits.raise('time', rows.length)}>
-      <span class="name">${countText(time.length - rows.length, 'other')}</span> ${amount(othersUs)}
-    </button>
-  </li>`;
-  return html`<section class="time" aria-labelledby="time-title">
-    <h2 id="time-title" title="The critical path, summed by service and name">Where the time went</h2>
-    ${time.length === 0 ? html`<p class="quiet">${NO_DURATION}</p>` : html`<ul>${rows.map(item)}${rows.length < time.length ? others : nothing}</ul>`}
-  </section>`;
+    return html`<ul>${rows.map(item)}${rows.length < all.length ? others : nothing}</ul>`;
+  }
 }
 
 export function comparisonSection(explanation: Explanation, comparison: TimeComparison, store: Store): TemplateResult {
   const { time, summary } = explanation;
   const item = (row: ComparedTimeRow): TemplateResult => {
-    const index = time.findIndex(({ service, name }) => service === row.service && name === row.name);
+    const index = time.findIndex(
+      ({ service, name, wait }) => service === row.service && name === row.name && wait === row.wait,
+    );
     return html`<li>
-      <button class="select" title=${qualifiedName(row)} ?disabled=${index < 0} @click=${() => store.selectSpans(rowSelection(explanation, index))}>
-        <span class="name"><strong>${row.service}</strong> ${shortName(row.name)}</span>
+      <button class="select" title="${row.service} ${rowName(row)}" ?disabled=${index < 0} @click=${() => store.selectSpans(rowSelection(explanation, index))}>
+        <span class="name"><strong>${row.service}</strong> ${rowName(row)}</span>
         <span class="amount">${comparedText(row.us, row.otherUs, comparison)}</span>
       </button>
     </li>`;

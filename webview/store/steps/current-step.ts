@@ -3,6 +3,7 @@
  * the selected event while the run loads.
  */
 import { nearestVisible } from '../../../src/diagram/layout/rows';
+import { isEventInFocus } from '../../../src/explain/result/focus';
 import type { SpanSelection } from '../../../src/explain/result/selection';
 import type { VisibilityController } from '../visibility/hidden';
 import {
@@ -16,6 +17,7 @@ import {
   spanFaultTarget,
 } from './step';
 import type { StepSignature } from './step';
+import { moveInFocus, widenTo } from '../span-focus';
 import type { Run, Store } from '../store';
 import type { StoreState } from '../store-state';
 import type { SavedSelection } from '../view-state';
@@ -71,16 +73,17 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
       if (run === undefined) return;
       const { explanation } = run;
       if (explanation !== undefined && (to === 'nextFault' || to === 'previousFault')) {
-        const isSelected = (event: number): boolean => explanation.spanOfEvent[event] === state.spanSelection?.spans[0];
-        const fault = spanFaultTarget(run.columns, step, to === 'nextFault' ? 1 : -1, visible.rows, isSelected);
-        return fault === step ? undefined : goTo(fault);
+        const isSkipped = (event: number): boolean =>
+          explanation.spanOfEvent[event] === state.spanSelection?.spans[0] || !isEventInFocus(explanation, event);
+        const fault = spanFaultTarget(run.columns, step, to === 'nextFault' ? 1 : -1, visible.rows, isSkipped);
+        return fault === step || !isEventInFocus(explanation, fault) ? undefined : goTo(fault);
       }
       const { moments } = visible;
       const next =
         (moments && rowMoveTarget(run.columns, moments, step, to, notedEvents(run))) ??
         moveTarget(run.columns, step, to, visible.rows, run.ghost?.groups);
       // A move that stays at a hidden event must not reveal it.
-      if (next !== step || visible.hiddenBy(step) === undefined) goTo(next);
+      if (next !== step || visible.hiddenBy(step) === undefined) goTo(moveInFocus(explanation, step, next));
     },
     moveByEvent(direction) {
       const { run } = state;
@@ -88,7 +91,7 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
       let next = state.step + direction;
       while (next >= 0 && next < run.columns.length && (visible.hiddenBy(next) ?? 'story') !== 'story')
         next += direction;
-      if (next >= 0 && next < run.columns.length) goTo(next);
+      if (next >= 0 && next < run.columns.length) goTo(moveInFocus(run.explanation, state.step, next));
     },
     mark(event) {
       if (state.run === undefined || event < 0 || event >= state.run.columns.length) return;
@@ -150,6 +153,7 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
       return;
     }
     const next = Math.min(run.columns.length - 1, Math.max(0, Math.trunc(to)));
+    widenTo(state, next);
     seeking = reopened = false;
     hasMoved = true;
     // The events of a provisional run differ from those of the final one, so keep only the index.

@@ -1,0 +1,62 @@
+/** Narrows an explanation to the subtree of one span. */
+import { SPAN_FLAG, SPAN_ROLE } from './explanation';
+import type { Explanation, SpanTable } from './explanation';
+import { timingOf } from './timing';
+import { treeOf } from './tree';
+
+/** Returns the explanation of a span and its descendants. The root has the explanation of the whole trace. */
+export function* focusOn(explanation: Explanation, span: number): Generator<void, Explanation> {
+  const whole = explanation.focus?.whole ?? explanation;
+  if (span === whole.root) return whole;
+  const { spans, spanOfEvent, summary, findings } = whole;
+  const tree = treeOf(spans.parent);
+  const inside = new Uint8Array(spans.length);
+  const services = new Set<number>();
+  let count = 0;
+  for (const each of tree.order) {
+    if (each !== span && inside[spans.parent[each]!] !== 1) continue;
+    inside[each] = 1;
+    services.add(spans.service[each]!);
+    count++;
+  }
+  const { us, path, time, after } = yield* timingOf(spans, tree, span, false);
+  const failed = (spans.flags[span]! & SPAN_FLAG.failed) !== 0;
+  // A finding keeps all its spans, so that its sentence stays true.
+  const own = findings.filter((finding) => finding.spans.some((each) => inside[each] === 1));
+  const late = own.some(({ kind }) => kind === 'late');
+  return {
+    summary: { trace: summary.trace, ...namesOf(spans, span), us, spans: count, failed, late },
+    root: span,
+    status: undefined,
+    services: services.size,
+    missingSpans: 0,
+    spans,
+    spanOfEvent,
+    path,
+    time,
+    after,
+    findings: own,
+    focus: { whole, inside },
+  };
+}
+
+export function isInFocus({ focus }: Explanation, span: number): boolean {
+  return focus === undefined || focus.inside[span] === 1;
+}
+
+export function isEventInFocus(explanation: Explanation, event: number): boolean {
+  return isInFocus(explanation, explanation.spanOfEvent[event] ?? -1);
+}
+
+/** Returns the root and the server and consumer spans above the focused span, outermost first. */
+export function callersOf({ spans: { parent, role }, root, focus }: Explanation): number[] {
+  if (focus === undefined) return [];
+  const callers: number[] = [];
+  for (let at = parent[root]!; at >= 0; at = parent[at]!)
+    if (parent[at]! < 0 || role[at] === SPAN_ROLE.server || role[at] === SPAN_ROLE.consumer) callers.push(at);
+  return callers.reverse();
+}
+
+export function namesOf({ texts, service, name }: SpanTable, span: number): Record<'service' | 'name', string> {
+  return { service: texts[service[span]!]!, name: texts[name[span]!]! };
+}

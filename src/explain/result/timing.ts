@@ -1,0 +1,183 @@
+/** Explains the time of a span: the work that it waited for, and the work that continues after its end. */
+import { firstWhere } from '../../base/binary-search';
+import { criticalPathOf, pathFrom } from './critical-path';
+import type { PathInput } from './critical-path';
+import { SPAN_FLAG, SPAN_ROLE, WAITS } from './explanation';
+import type { CriticalPath, SpanTable, Timing } from './explanation';
+import { timeTableOf } from './time-table';
+import { treeOf } from './tree';
+import type { Tree } from './tree';
+
+/** A child outlasts its parent if it ends later by this time, and by this share of its own duration. */
+const MIN_OVERRUN_US = 5000;
+const MIN_OVERRUN_SHARE = 0.1;
+/** A busy server may end its spans this long after its response has arrived. */
+const MAX_TAIL_US = 100_000;
+/** Max number of children that are visited to place all spans whose parent is missing. */
+const MAX_PLACEMENT_STEPS = 1e6;
+
+export interface SpanTiming extends Timing {
+  /** The length of the path. */
+  readonly us: number;
+  /** True if `top` is one of several steps whose parent is missing. The path covers all of them. */
+  readonly isStep: boolean;
+}
+
+interface Times {
+  readonly start: Float64Array;
+  readonly end: Float64Array;
+}
+
+/** With `isRoot`, the spans without a parent count as descendants of `top`. */
+export function* timingOf(spans: SpanTable, recorded: Tree, top: number, isRoot: boolean): Generator<void, SpanTiming> {
+  const { role, flags } = spans;
+  const times = correctedTimes(spans);
+  const { start, end } = times;
+  const others = isRoot ? topsOf(recorded).filter((span) => span !== top) : [];
+  const tree = others.length === 0 ? recorded : treeOf(placeUnder(top, others, spans, recorded, times));
+  yield;
+  const { ownEnd, reach } = workEnds(spans, tree, times);
+  yield;
+  const isAwaited = awaitedSpans(spans, tree, times);
+  const waitFor = (span: number): number => {
+    const sender = recorded.parent[span]!;
+    const isSent = role[span] === SPAN_ROLE.consumer && sender >= 0 && spans.service[sender] !== spans.service[span];
+    return WAITS.indexOf(isSent || role[sender] === SPAN_ROLE.producer ? 'queue' : 'gap');
+  };
+  const awaited: PathInput = { tree, start, end, ownEnd: end, enters: isAwaited, waitFor };
+  const all: PathInput = {
+    tree,
+    start,
+    end: reach,
+    ownEnd,
+    enters: (span) => (flags[span]! & SPAN_FLAG.setup) === 0,
+    waitFor,
+  };
+
+  const continues = reach[top]! - end[top]! > MIN_OVERRUN_US;
+  const isOrphan = (span: number): boolean => (flags[span]! & SPAN_FLAG.orphan) !== 0;
+  const isStep = continues && isOrphan(top) && others.some((span) => isOrphan(span) && end[span]! > end[top]!);
+  // A click or a poll has no response. It only starts the work, so the path follows that work.
+  const hasResponse = role[top] === SPAN_ROLE.server || role[top] === SPAN_ROLE.client;
+  const coversAll = isStep || (continues && !hasResponse && reach[top]! - end[top]! > end[top]! - start[top]!);
+  const path = yield* criticalPathOf(coversAll ? all : awaited, top);
+  const time = yield* timeTableOf(spans, tree, path);
+  const timing = { us: (coversAll ? reach : end)[top]! - start[top]!, isStep, time, path: onAxis(path, spans) };
+  if (!continues || coversAll) return timing;
+  const later = pathAfter(yield* criticalPathOf(all, top), end[top]!);
+  const us = reach[top]! - later.start[0]!;
+  return { ...timing, after: { untilUs: reach[top]! - start[top]!, us, time: yield* timeTableOf(spans, tree, later) } };
+}
+
+function correctedTimes({ start, end, lane, skewUs }: SpanTable): Times {
+  if (skewUs.every((us) => us === 0)) return { start, end };
+  const corrected = (us: number, span: number): number => us - skewUs[lane[span]!]!;
+  return { start: start.map(corrected), end: end.map(corrected) };
+}
+
+/** Converts the corrected times of a path to those that the diagram shows. */
+function onAxis(path: CriticalPath, { lane, skewUs }: SpanTable): CriticalPath {
+  if (skewUs.every((us) => us === 0)) return path;
+  const shown = (us: number, n: number): number => us + skewUs[lane[path.span[n]!]!]!;
+  return { ...path, start: path.start.map(shown), end: path.end.map(shown) };
+}
+
+function topsOf({ order, parent }: Tree): number[] {
+  return Array.from(
+    order.subarray(
+      0,
+      firstWhere(0, order.length, (n) => parent[order[n]!]! >= 0),
+    ),
+  );
+}
+
+/** Returns the parents with each of `others` under the root. An orphan goes under the innermost span around its time. */
+function placeUnder(
+  root: number,
+  others: readonly number[],
+  { flags }: SpanTable,
+  { parent, firstChild, children }: Tree,
+  { start, end }: Times,
+): Int32Array {
+  const placed = parent.slice();
+  let steps = 0;
+  const innerSpan = (outer: number, orphan: number): number => {
+    let found = -1;
+    for (let at = firstChild[outer]!; at < firstChild[outer + 1]!; at++) {
+      const child = children[at]!;
+      if (++steps > MAX_PLACEMENT_STEPS) return -1;
+      if (start[child]! > start[orphan]! + 1000 || end[child]! < end[orphan]! - 1000) continue;
+      if ((flags[child]! & SPAN_FLAG.query) !== 0) continue;
+      if (found >= 0) return -1;
+      found = child;
+    }
+    return found;
+  };
+  for (const span of others) {
+    placed[span] = root;
+    if ((flags[span]! & SPAN_FLAG.orphan) === 0) continue;
+    for (let inner = innerSpan(root, span); inner >= 0; inner = innerSpan(inner, span)) placed[span] = inner;
+  }
+  return placed;
+}
+
+/**
+ * Returns the time at which the work of each span ends, without and with its descendants. The spans of a server that
+ * end shortly after its response do no further work.
+ */
+function workEnds(
+  { role, flags }: SpanTable,
+  { order, parent }: Tree,
+  { start, end }: Times,
+): Record<'ownEnd' | 'reach', Float64Array> {
+  const ownEnd = end.slice();
+  /** For a server span and its inner spans, the time at which the caller had the response. */
+  const respondedAt = new Float64Array(end.length).fill(NaN);
+  for (let n = 0; n < order.length; n++) {
+    const i = order[n]!;
+    const up = parent[i]!;
+    if (role[i] === SPAN_ROLE.server) {
+      const isAnswered = role[up] === SPAN_ROLE.client && (flags[up]! & SPAN_FLAG.abandoned) === 0;
+      respondedAt[i] = isAnswered ? Math.min(end[i]!, end[up]!) : end[i]!;
+    } else if (role[i] === SPAN_ROLE.internal && up >= 0) respondedAt[i] = respondedAt[up]!;
+    const tailUs = end[i]! - respondedAt[i]!;
+    if (tailUs > 0 && tailUs <= MAX_TAIL_US) ownEnd[i] = Math.max(start[i]!, respondedAt[i]!);
+    if (tailUs > 0 && start[i]! > respondedAt[i]! && role[i] === SPAN_ROLE.internal) ownEnd[i] = end[i]!;
+  }
+  const reach = ownEnd.slice();
+  for (let n = order.length - 1; n >= 0; n--) {
+    const i = order[n]!;
+    if ((flags[i]! & SPAN_FLAG.setup) !== 0) continue;
+    if (parent[i]! >= 0 && reach[i]! > reach[parent[i]!]!) reach[parent[i]!] = reach[i]!;
+  }
+  return { ownEnd, reach };
+}
+
+/** Returns a predicate for the spans that their parent waited for, until their end or its own. */
+function awaitedSpans(spans: SpanTable, { order, parent }: Tree, { start, end }: Times): (span: number) => boolean {
+  const { role, flags } = spans;
+  /** 1 for each span that failed or lost its caller, which may have interrupted its wait for a child. */
+  const isInterrupted = new Uint8Array(end.length);
+  for (let n = 0; n < order.length; n++) {
+    const i = order[n]!;
+    const inherits = role[i] !== SPAN_ROLE.client && role[i] !== SPAN_ROLE.consumer && isInterrupted[parent[i]!] === 1;
+    if (inherits || (flags[i]! & (SPAN_FLAG.failed | SPAN_FLAG.abandoned)) !== 0) isInterrupted[i] = 1;
+  }
+  return (span) => {
+    const up = parent[span]!;
+    if (role[span] === SPAN_ROLE.consumer || (flags[span]! & SPAN_FLAG.follows) !== 0) return false;
+    if (spans.parent[span]! < 0 && (flags[span]! & SPAN_FLAG.orphan) === 0) return false;
+    if (isInterrupted[up] === 1 || role[up] === SPAN_ROLE.client) return true;
+    return end[span]! - end[up]! <= Math.max(MIN_OVERRUN_US, (end[span]! - start[span]!) * MIN_OVERRUN_SHARE);
+  };
+}
+
+/** Returns the part of a path after a time. A wait that began earlier stays whole. */
+function pathAfter(path: CriticalPath, us: number): CriticalPath {
+  const later = pathFrom(
+    path,
+    firstWhere(0, path.length, (n) => path.end[n]! > us),
+  );
+  if (later.wait[0] === 0) later.start[0] = us;
+  return later;
+}

@@ -1,0 +1,33 @@
+/** A forest of spans in columns. */
+
+export interface Tree {
+  /** The parent of each span, or -1. The links have no cycles. */
+  readonly parent: Int32Array;
+  /** All spans, each after its parent. */
+  readonly order: Int32Array;
+  /** The children of span `i` are `children[firstChild[i]]` to `children[firstChild[i + 1] - 1]`. */
+  readonly firstChild: Int32Array;
+  readonly children: Int32Array;
+}
+
+export function treeOf(parent: Int32Array): Tree {
+  const { length } = parent;
+  const firstChild = new Int32Array(length + 1);
+  for (let i = 0; i < length; i++) if (parent[i]! >= 0) firstChild[parent[i]! + 1]!++;
+  for (let i = 0; i < length; i++) firstChild[i + 1]! += firstChild[i]!;
+  const next = firstChild.slice();
+  const children = new Int32Array(length);
+  const order = new Int32Array(length);
+  let count = 0;
+  for (let i = 0; i < length; i++) {
+    if (parent[i]! >= 0) children[next[parent[i]!]!++] = i;
+    else order[count++] = i;
+  }
+  for (let n = 0; n < count; n++)
+    for (let at = firstChild[order[n]!]!; at < firstChild[order[n]! + 1]!; at++) order[count++] = children[at]!;
+  return { parent, order, firstChild, children };
+}
+
+export function childrenOf({ firstChild, children }: Tree, span: number): Int32Array {
+  return children.subarray(firstChild[span], firstChild[span + 1]);
+}
