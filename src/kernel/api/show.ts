@@ -65,7 +65,11 @@ export interface Show {
  * Braces interpolate values: from the body for `sends`, from the decision for `decides` (`{value}` if it is not a
  * record), from the event's fields for `event`, and otherwise from the node's state. A path may use `.length`, and
  * `.last` for the last item of a list. `:time` formats microseconds: `{leases.last.untilUs:time}`.
- * `:count` adds thousands separators.
+ * `:count` adds thousands separators. `:delta` adds a sign, and has no value for a text that is not a signed integer.
+ * With `field`, `{added}` and `{removed}` list the items or keys that the event added to that field or removed from it.
+ *
+ * A phrase labels only a change. The initial state, including what the start handler sets, has the default label, and
+ * the reset at a restart has none.
  */
 export interface Phrase {
   /** This field of the state changed. */
