@@ -21,6 +21,7 @@ import type { Chapter, Page } from '../notes/chapters';
 import { GLOSSARY_PATH, uriOf } from './gallery';
 import type { Host } from './host';
 import { pathOf } from '../notes/paths';
+import type { Prediction } from '../notes/predictions/prediction';
 import type { Puzzle } from '../puzzles/catalogue';
 import { puzzleStateText } from './puzzles/puzzle-progress';
 import { scenarioIdOf } from './notes/follow-reading';
@@ -29,6 +30,8 @@ import { scenarioIdOf } from './notes/follow-reading';
 export interface ListedFile {
   readonly uri: Uri;
   readonly kind: 'scenario' | 'note' | 'trace';
+  /** Set for a row of a chapter's path, which opens with its prediction. */
+  readonly isOnPath?: true;
 }
 
 type Item =
@@ -56,7 +59,11 @@ export function registerGalleryView(host: Host): Disposable {
     onDidChangeTreeData: changed.event,
     getChildren: async (item) => [...(item ? childrenOf(item) : await loadRoots())],
     getParent: (item) => findItem(roots ?? [], (each) => childrenOf(each).includes(item)),
-    getTreeItem: (item) => treeItem(item, host.progress.now),
+    async getTreeItem(item) {
+      const { openPrediction } = await import('../notes/predictions/all');
+      const { now } = host.progress;
+      return treeItem(item, now, item.is === 'scenario' ? openPrediction(now, item.scenario.id) : undefined);
+    },
   };
   const tree = window.createTreeView('faultline.gallery', { treeDataProvider: provider, showCollapseAll: true });
   let selectedId: string | undefined;
@@ -98,13 +105,14 @@ function chapterItem(chapter: Chapter, path: readonly GalleryScenario[], puzzles
     kind: 'note',
   }));
   const more: Item = { is: 'more', chapter, children: [...pages, ...offPath(chapter.rest)] };
+  const steps = path.map((scenario): Item => ({ ...scenarioItem(scenario), isOnPath: true }));
   const exercises = puzzles
     .filter((puzzle) => puzzle.chapter === chapter.id)
     .map((puzzle): Item => ({ is: 'puzzle', puzzle, id: `${chapter.id}/puzzles/${puzzle.id}` }));
-  return { is: 'chapter', chapter, path: [...path.map(scenarioItem), ...exercises], more };
+  return { is: 'chapter', chapter, path: [...steps, ...exercises], more };
 }
 
-function scenarioItem(scenario: GalleryScenario): Item {
+function scenarioItem(scenario: GalleryScenario): Item & { readonly is: 'scenario' } {
   return { is: 'scenario', scenario, uri: uriOf(scenario), kind: 'scenario' };
 }
 
@@ -125,7 +133,8 @@ function scenariosIn(items: readonly Item[]): GalleryScenario[] {
   return items.flatMap((item) => (item.is === 'scenario' ? [item.scenario] : scenariosIn(childrenOf(item))));
 }
 
-function treeItem(item: Item, progress: Progress): TreeItem {
+/** An open `prediction` replaces the title and the topics of its scenario, because they can name the result. */
+function treeItem(item: Item, progress: Progress, prediction: Prediction | undefined): TreeItem {
   const { None, Collapsed } = TreeItemCollapsibleState;
   switch (item.is) {
     case 'chapter': {
@@ -184,7 +193,8 @@ function treeItem(item: Item, progress: Progress): TreeItem {
       return row;
     }
     case 'scenario': {
-      const { id, title, topics, model } = item.scenario;
+      const { id, model } = item.scenario;
+      const { title, topics } = prediction === undefined ? item.scenario : { title: prediction.title, topics: [] };
       const row = new TreeItem(title, None);
       row.id = id;
       const state = stateOf(progress, id);

@@ -100,7 +100,6 @@ export function hrefsOf(blocks: readonly Block[]): string[] {
         return hrefsOf(block.blocks);
       case 'question':
         return [
-          ...(block.predict ? [block.predict.href] : []),
           ...hrefsOf(block.ask),
           ...block.choices.flatMap(({ inline }) => hrefsIn(inline)),
           ...hrefsOf(block.answer),

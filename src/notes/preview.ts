@@ -98,7 +98,7 @@ function withOldAnchors(tokens: readonly Token[], moved: MovedAnchors, createTok
 
 function foldAnswers(tokens: Token[], html: (content: string) => Token): void {
   for (let at = 0; at < tokens.length; at++) {
-    if (tokens[at]!.type !== 'blockquote_open' || !/^\*\*(Question\.|Predict)\*\*/.test(tokens[at + 2]?.content ?? ''))
+    if (tokens[at]!.type !== 'blockquote_open' || tokens[at + 2]?.content.startsWith('**Question.**') !== true)
       continue;
     const close = tokens.findIndex(
       (token, k) => k > at && token.type === 'blockquote_close' && token.level === tokens[at]!.level,

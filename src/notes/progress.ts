@@ -11,15 +11,25 @@ export interface Progress {
   readonly opened: readonly string[];
   /** Ids of the scenarios that were stepped through to the end. */
   readonly stepped: readonly string[];
+  /** Ids of the scenarios that were opened from a path, which starts their prediction. */
+  readonly asked: readonly string[];
+  /** Results by the id of a question in the notes, or by `predictionKey`. */
   readonly answered: { readonly [question: string]: Answered };
 }
 
-export const NO_PROGRESS: Progress = { opened: [], stepped: [], answered: {} };
+export const NO_PROGRESS: Progress = { opened: [], stepped: [], asked: [], answered: {} };
+
+/** The ids under which stored progress has the predictions that were part of the notes, with their scenarios. */
+const MOVED_PREDICTIONS: ReadonlyMap<string, string> = new Map([
+  ['ch8/unreliable-networks#lost-reply:1', 'reply-lost'],
+  ['ch8/ordering-events#last-write-wins:2', 'last-write-loses'],
+  ['ch8/process-pauses#leases:1', 'lease-pause'],
+]);
 
 /** Validates stored progress and drops anything malformed. */
 export function readProgress(stored: unknown): Progress {
   if (stored === null || typeof stored !== 'object') return NO_PROGRESS;
-  const { opened, stepped, answered } = stored as { readonly [key: string]: unknown };
+  const { opened, stepped, asked, answered } = stored as { readonly [key: string]: unknown };
   const answers =
     answered !== null && typeof answered === 'object'
       ? Object.entries(answered).filter(([, outcome]) => isAnswer(outcome))
@@ -27,8 +37,28 @@ export function readProgress(stored: unknown): Progress {
   return {
     opened: uniqueStrings(opened),
     stepped: uniqueStrings(stepped),
-    answered: Object.fromEntries(answers) as Progress['answered'],
+    asked: uniqueStrings(asked),
+    answered: Object.fromEntries(answers.map(([id, outcome]) => [currentId(id), outcome])) as Progress['answered'],
   };
+}
+
+function currentId(question: string): string {
+  const scenario = MOVED_PREDICTIONS.get(question);
+  return scenario === undefined ? question : predictionKey(scenario);
+}
+
+export function predictionKey(scenario: string): string {
+  return `predict/${scenario}`;
+}
+
+/** Returns true if the user has neither stepped through a scenario, nor answered or skipped its prediction. */
+export function isUnspoiled({ stepped, answered }: Progress, scenario: string): boolean {
+  return !stepped.includes(scenario) && !Object.hasOwn(answered, predictionKey(scenario));
+}
+
+/** Returns true if a scenario's prediction was started and still waits for its answer. */
+export function isAsked(progress: Progress, scenario: string): boolean {
+  return progress.asked.includes(scenario) && isUnspoiled(progress, scenario);
 }
 
 /** Records an opened item. Like the other `with…` functions, it returns the same object if nothing changes. */
@@ -38,6 +68,10 @@ export function withOpened(progress: Progress, name: string): Progress {
 
 export function withStepped(progress: Progress, scenario: string): Progress {
   return progress.stepped.includes(scenario) ? progress : { ...progress, stepped: [...progress.stepped, scenario] };
+}
+
+export function withAsked(progress: Progress, scenario: string): Progress {
+  return progress.asked.includes(scenario) ? progress : { ...progress, asked: [...progress.asked, scenario] };
 }
 
 /** Records an answer. A right answer is never downgraded by a later attempt or by revealing the solution. */

@@ -66,6 +66,6 @@ export function sectionsAbout(
 }
 
 /** Returns the link from a chapter page to a bundled file: `../../scenarios/ch8/reply-lost.scenario.yaml`. */
-export function hrefTo(path: string): string {
+function hrefTo(path: string): string {
   return path.replace(/^media\//, '../../');
 }

@@ -37,6 +37,7 @@ import type { SettingResult, SettingsPage } from './settings';
 import type { OperationsPage, ConsistencyResult } from './operations';
 import type { Term } from '../trace/labels/terms';
 import type { EventDetail, PlainObject, TraceHeader } from '../trace/trace';
+import type { PosedPrediction } from './prediction';
 import type { StepPosition } from '../base/step-counter';
 
 /** A chunk of the columns: `count` events from index `from`, encoded by `packColumns`. */
@@ -247,10 +248,6 @@ export interface Question {
   readonly kind: 'question';
   /** Unique across all notes. Made of the page, the section and the question's number in it. */
   readonly id: string;
-  /**
-   * Set for a prediction on a scenario's diagram. Events from `event` (`timer:2`) on are hidden until it is answered.
-   */
-  readonly predict?: { readonly href: string; readonly event: string };
   readonly ask: readonly Block[];
   /** The answer options. Empty for an open question. */
   readonly choices: readonly { readonly inline: readonly Inline[]; readonly right: boolean }[];
@@ -376,6 +373,8 @@ export type HostMessage =
   | { readonly type: 'goTo'; readonly event: number }
   /** Show a page of the notes, after a link to it was followed. */
   | { readonly type: 'showPage'; readonly see: string }
+  /** Hide the run, and ask its prediction. */
+  | { readonly type: 'predict' }
   /** Open the note editor. */
   | { readonly type: 'writeNote'; readonly offer: NoteOffer }
   | { readonly type: 'settings'; readonly settings: ViewSettings }
@@ -557,11 +556,10 @@ export interface Requests {
   glossary: { readonly args: Record<string, never>; readonly result: readonly Term[] };
   /** The sections of the notes about this scenario or, if it is not bundled, about the rows that it covers. */
   sectionsAbout: { readonly args: { readonly run: number }; readonly result: readonly SectionAbout[] };
-  /** The scenario that follows a bundled one, if any. `href` is relative to a chapter page. */
-  nextScenario: {
-    readonly args: { readonly run: number };
-    readonly result: readonly { readonly href: string; readonly title: string }[];
-  };
+  /** The scenario that follows a bundled one, if any. */
+  nextScenario: { readonly args: { readonly run: number }; readonly result: readonly { readonly title: string }[] };
+  /** The open prediction of a finished run, if any. */
+  prediction: { readonly args: { readonly run: number }; readonly result: PosedPrediction | undefined };
   /** Compares a node's view of this run with its view of the `compare` scenarios, or with another node's view. */
   perspective: {
     readonly args: { readonly run: number; readonly node: string; readonly beside?: string };
@@ -603,6 +601,10 @@ export type ViewMessage =
   | { readonly type: 'copyExplanation'; readonly span?: number }
   /** A question of the notes was answered. */
   | { readonly type: 'answered'; readonly question: string; readonly how: Answered }
+  /** The scenario's prediction was answered, or skipped (`seen`). */
+  | { readonly type: 'predicted'; readonly how: Answered }
+  /** Open the scenario that follows this one. */
+  | { readonly type: 'openNext' }
   | { readonly type: 'copyToWorkspace' }
   | { readonly type: 'seeds'; readonly wish: SeedsRequest }
   | { readonly type: 'table'; readonly wish: TableRequest }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   NO_PROGRESS,
+  isAsked,
   isDone,
   readProgress,
   stateOf,
@@ -33,7 +34,16 @@ describe('reading progress', () => {
       expect(readProgress(stored)).toEqual(NO_PROGRESS);
     expect(
       readProgress({ opened: ['a', 3, 'a'], stepped: ['b'], answered: { q: 'right', r: 'maybe' }, more: 1 }),
-    ).toEqual({ opened: ['a'], stepped: ['b'], answered: { q: 'right' } });
+    ).toEqual({ opened: ['a'], stepped: ['b'], asked: [], answered: { q: 'right' } });
+  });
+
+  test('keeps the answer to a prediction that was stored under its place in the notes', () => {
+    const progress = readProgress({
+      asked: ['lease-pause', 'a'],
+      answered: { 'ch8/process-pauses#leases:1': 'wrong' },
+    });
+    expect(progress.answered).toEqual({ 'predict/lease-pause': 'wrong' });
+    expect(['lease-pause', 'a', 'b'].map((id) => isAsked(progress, id))).toEqual([false, true, false]);
   });
 
   test('summarizes progress, and is empty before there is any', () => {

@@ -17,14 +17,12 @@ describe('questions in notes', () => {
       'How many, of five? | Think of two.',
       'Two. | list',
     ]);
-    expect(question).not.toHaveProperty('predict');
   });
 
-  test('parses a prediction with its scenario and first hidden event', () => {
+  test('parses choices', () => {
     const [question] = questions(
-      '# A\n\n> **Predict** from `timer:2` in [Lost](../../scenarios/ch8/lost.scenario.yaml): what comes next?\n>\n> - [ ] *this*\n> - [x] that\n>\n> **Answer.** That.',
+      '# A\n\n> **Question.** What comes next?\n>\n> - [ ] *this*\n> - [x] that\n>\n> **Answer.** That.',
     );
-    expect(question!.predict).toEqual({ href: '../../scenarios/ch8/lost.scenario.yaml', event: 'timer:2' });
     expect(textOf(question!.ask)).toBe('What comes next?');
     expect(question!.choices.map(({ inline, right }) => [inlineText(inline), right])).toEqual([
       ['this', false],
@@ -40,13 +38,7 @@ describe('questions in notes', () => {
   });
 
   test('leaves a malformed question as a block quote', () => {
-    for (const text of [
-      '> **Question.** Without an answer?',
-      '> Question. A?\n>\n> **Answer.** B.',
-      '> **Predict** in [a](b.md): c?\n>\n> - [x] d\n>\n> **Answer.** e',
-      '> **Predict** from `timer:1` in [a](b.md): c?\n>\n> **Answer.** e',
-      '> **Predict** from `now` in [a](b.md): c?\n>\n> - [x] d\n>\n> **Answer.** e',
-    ]) {
+    for (const text of ['> **Question.** Without an answer?', '> Question. A?\n>\n> **Answer.** B.']) {
       expect(readPage('ch8/x', text).blocks.map(({ kind }) => kind)).toEqual(['quote']);
     }
   });

@@ -1,7 +1,6 @@
 /** Checks the structure of every chapter page: sections with scenarios, questions with answers, further reading. */
 import { describe, expect, test } from 'vitest';
 import { readGlossary } from '../../src/notes/glossary';
-import { resolveLink } from '../../src/notes/links';
 import { markTerms } from '../../src/notes/mark-terms';
 import { inlineText, readPage } from '../../src/notes/pages';
 import { NO_PROGRESS, tallyOf, progressTallyText, withAnswer, withOpened } from '../../src/notes/progress';
@@ -12,9 +11,7 @@ import { termFinder } from '../../src/trace/labels/terms';
 import type { Block, Question } from '../../src/rpc/messages';
 import { GLOSSARY, buildGallery } from '../../src/notes/gallery';
 import { chaptersOf } from '../../src/notes/chapters';
-import { EVENT_KINDS, KIND } from '../../src/kernel/event';
-import { bundledFiles, idOf } from '../bundled';
-import { bundledRun } from './runs';
+import { bundledFiles } from '../bundled';
 
 const scenarios = bundledFiles('.scenario.yaml');
 const notes = bundledFiles('.md').filter(({ path }) => /^media\/notes\/[^/]+\/[^/]+\.md$/.test(path));
@@ -56,29 +53,10 @@ describe.each(notes)('$path', ({ path, text }) => {
         (block) =>
           block.kind === 'quote' &&
           block.blocks[0]?.kind === 'paragraph' &&
-          /^(Question|Predict)\b/.test(inlineText(block.blocks[0].inline)),
+          /^Question\b/.test(inlineText(block.blocks[0].inline)),
       ),
     ).toEqual([]);
   });
-
-  test.each(questions.filter(({ predict }) => predict !== undefined))(
-    '$id refers to an event of its scenario and names the node of that event',
-    ({ predict, choices }) => {
-      const target = resolveLink(predict!.href, name);
-      const file = scenarios.find((each) => target?.kind === 'scenario' && each.path === target.path);
-      const { trace } = bundledRun(idOf(file!.path));
-      const [kind, count] = predict!.event.split(':') as [string, string];
-      expect(EVENT_KINDS).toContain(kind);
-      const found = Array.from({ length: trace.length }, (_, i) => i).filter(
-        (i) => trace.kind[i] === KIND[kind as keyof typeof KIND],
-      );
-      const event = found[Number(count) - 1]!;
-      expect(event).toBeGreaterThan(0);
-      expect(inlineText(choices.find(({ right }) => right)!.inline)).toContain(
-        trace.header.nodes[trace.node[event]!]!.id,
-      );
-    },
-  );
 });
 
 describe('new chapters', () => {

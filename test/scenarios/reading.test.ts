@@ -7,6 +7,8 @@ import { deepEqual } from '../../src/base/plain';
 import { groupMoments } from '../../src/diagram/layout/moments';
 import { MODELS } from '../../src/models/registry';
 import { pinNote } from '../../src/notes/own/pins';
+import { PREDICTIONS } from '../../src/notes/predictions/all';
+import { pose } from '../../src/notes/predictions/prediction';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import { createTraceBuilder } from '../../src/trace/builder';
@@ -138,22 +140,15 @@ test(
   },
 );
 
-test('the story before a Predict question does not depend on the hidden events', () => {
-  const questions = bundledFiles('.md').flatMap(({ text }) => [
-    ...text.matchAll(/^> \*\*Predict\*\* from `([a-z-]+):(\d+)` in \[[^\]]*\]\([^)]*\/([\w-]+)\.scenario\.yaml\)/gm),
-  ]);
-  expect(questions.length).toBeGreaterThanOrEqual(3);
-  for (const [, kind, count, id] of questions) {
-    const { trace, noted } = stories.get(id!)!;
-    const from = Array.from({ length: trace.length }, (_, event) => event).filter(
-      (event) => kindOf(trace, event) === kind,
-    )[Number(count) - 1]!;
+test('the story before a prediction does not depend on the hidden events', () => {
+  for (const [id, prediction] of PREDICTIONS) {
+    const { trace, noted } = stories.get(id)!;
+    const from = pose(prediction, trace)!.lastShown + 1;
     const builder = createTraceBuilder(trace.header);
     for (let i = 0; i < from; i++)
       builder.add(trace.t[i]!, trace.node[i]!, trace.kind[i]!, trace.cause[i]!, trace.detail(i));
-    // The question itself mentions the message that caused the event.
-    const cause = trace.cause[from]!;
-    const mentioned = cause >= 0 && kindOf(trace, cause) === 'deliver' ? [cause] : [];
+    // The question itself mentions the last event that it shows.
+    const mentioned = [from - 1];
     expect(
       [
         ...hiddenEvents(

@@ -287,6 +287,7 @@ export function createDrawnWindow({
 
   /** Returns the number of notes per event, cached until the notes change. */
   function noteCounts(run: Run): ReadonlyMap<number, number> {
+    if (run.seenBy?.reader === true) return new Map();
     if (run.notes === countedNotes) return cachedNoteCounts;
     countedNotes = run.notes;
     const counts = new Map<number, number>();

@@ -78,9 +78,12 @@ function reportSteps({ store, transport }: Services): void {
 function handleMessage(services: Services, components: Components, message: HostMessage): void {
   const { store, skew } = services;
   const { side, changeLine, runs, exporter } = components;
+  // A link to a hidden event asks for the answer.
+  if (message.type === 'goTo' && store.run?.seenBy?.knows(message.event) === false) side.predicting.skip();
   if (message.type === 'command') runCommand(services, components, message.command, message.node);
   else if (message.type === 'checkOperations') side.checkOperations(message.specification);
   else if (message.type === 'showPage') side.showPage(message.see);
+  else if (message.type === 'predict') side.predicting.start();
   else if (message.type === 'writeNote') side.writeNote(message.offer);
   else if (message.type === 'rasterise') exporter.handleRasterRequest(message.ask);
   else if (message.type === 'timeComparison') side.setTimeComparison(message.run, message.comparison);

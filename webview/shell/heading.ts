@@ -30,10 +30,13 @@ export function createHeading(store: Store): Heading {
     render() {
       const { run, view } = store;
       const first = Math.max(0, eventOfRow(store.visible.rows, 0));
-      element.classList.toggle('folded', view.tab === 'diagram' && view.top > first);
-      const { title, about } = run?.info ?? { title: 'Faultline' };
-      // Hide the title in a perspective or during a question, because it can reveal the outcome.
-      const hidden = run?.seenBy !== undefined;
+      element.classList.toggle('folded', view.tab === 'diagram' && view.top > first && run?.prediction === undefined);
+      const { prediction } = run ?? {};
+      const { title, about } = prediction
+        ? { title: prediction.title, about: prediction.setup }
+        : (run?.info ?? { title: 'Faultline' });
+      // Hide the title in a perspective and while a prediction loads, because it can reveal the outcome.
+      const hidden = run?.seenBy !== undefined && prediction === undefined;
       if (run?.explanation !== undefined && !hidden)
         return void render(explanationTitle(run.explanation, store), element);
       render(

@@ -27,6 +27,8 @@ import type { ExplanationView } from '../features/explain/explanation-view';
 import { createClusterView } from '../features/cluster/cluster-view';
 import { createFigures } from '../features/figures/figures';
 import { createNotes } from '../features/notes/notes';
+import { createPredicting } from '../features/notes/predicting';
+import type { Predicting } from '../features/notes/predicting';
 import { createPanes } from './panes';
 import type { Part } from '../ui/part';
 import { createClockReadings } from '../features/clocks/clock-readings';
@@ -63,6 +65,7 @@ export interface SideArea extends Part {
   writeNote(offer: NoteOffer): void;
   /** Shows `chapter/page#heading` in the notes pane. */
   showPage(see: string): void;
+  readonly predicting: Predicting;
   readonly setTimeComparison: ExplanationView['setComparison'];
 }
 
@@ -108,7 +111,6 @@ export function createSideArea({
   const notes = createNotes({
     store,
     transport,
-    causal,
     glossary,
     onChange: changeListener('notes'),
     open: () => reveal('notes'),
@@ -116,9 +118,10 @@ export function createSideArea({
   element.addEventListener('answer-question', (event) =>
     notes.answer((event as CustomEvent<PanelEvents['answer-question']>).detail),
   );
-  element.addEventListener('ask-question', (event) =>
-    notes.ask((event as CustomEvent<PanelEvents['ask-question']>).detail.question),
-  );
+  const predicting = createPredicting(store, transport, causal, () => {
+    panes.invalidate();
+    requestRender();
+  });
   const figures = createFigures(store, transport, requestRender);
   const readings = createClockReadings(store, clocks, skew);
   clocks.onChange(changeListener('details'));
@@ -153,6 +156,7 @@ export function createSideArea({
       panes.render();
     },
     showPage,
+    predicting,
     setTimeComparison: explanationView.setComparison,
     writeNote: notes.openEditor,
     toggleNotes() {
@@ -194,6 +198,8 @@ export function createSideArea({
   function template(): TemplateResult | typeof nothing {
     const { run } = store;
     if (run === undefined) return nothing;
+    // Figures, notes and panes can all give away the answer of a prediction.
+    if (run.seenBy?.reader === true) return html`${predicting.template()}${readingSection(run, false)}`;
     const { comparison } = run.info;
     const node = run.columns.length > 0 ? (run.columns.nodes[run.columns.node[store.step]!]?.id ?? '') : '';
     // Some panes need a global view of a single run, so they are hidden in a perspective and in a comparison.
@@ -211,7 +217,7 @@ export function createSideArea({
     const morePanes = (): TemplateResult => html`
       ${pane('state', 'State', '', () => stateTemplate(run, states, node, store.view.pins, invariants), hasNoStates(run))}
       ${pane('details', 'Event', '', () => eventPanel(run))}
-      ${run.verdicts.length === 0 || run.seenBy?.reader ? nothing : pane('verdicts', 'Expected', verdictsBadge(run), () => verdictsTemplate(run), true)}
+      ${run.verdicts.length === 0 ? nothing : pane('verdicts', 'Expected', verdictsBadge(run), () => verdictsTemplate(run), true)}
       ${isWholeRun ? pane('underWay', 'In flight', '', () => pending.template(), true) : nothing}
       ${invariants.length === 0 ? nothing : pane('invariants', 'Invariants', invariantsBadge(invariants), () => invariantsTemplate(invariants), true)}
       ${showQuorums ? pane('quorums', `Quorums${sideSuffix}`, '', () => quorums.template(), true) : nothing}
@@ -226,17 +232,21 @@ export function createSideArea({
       explanation === undefined || run.seenBy !== undefined
         ? nothing
         : contentOf('explanation', () => explanationView.template(run, explanation));
-    return html`${figures.element}${explained}${clusterView(run)}<section class="reading ${more && run.notes.length === 0 ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>
+    return html`${predicting.template()}${figures.element}${explained}${clusterView(run)}${readingSection(run, more && run.notes.length === 0)}
       ${hasCompareRuns ? perspectivePane() : nothing}
       ${notesSection(run, node)}
       <section class="more ${more ? 'open' : ''}">
         <h2>
           <button aria-expanded=${String(more)} aria-controls="more" @click=${() => store.setView({ more: !more })}>
-            ${icon(more ? 'chevron-down' : 'chevron-right')}<span>${explained === nothing ? 'More' : 'Clocks and causes'}</span>${run.verdicts.length === 0 || run.seenBy?.reader ? nothing : verdictsBadge(run, ' as expected')}
+            ${icon(more ? 'chevron-down' : 'chevron-right')}<span>${explained === nothing ? 'More' : 'Clocks and causes'}</span>${run.verdicts.length === 0 ? nothing : verdictsBadge(run, ' as expected')}
           </button>
         </h2>
         <div id="more" class="panes" ?hidden=${!more}>${more ? morePanes() : nothing}</div>
       </section>`;
+  }
+
+  function readingSection(run: Run, isSteady: boolean): TemplateResult {
+    return html`<section class="reading ${isSteady ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>`;
   }
 
   /** Renders the event's note, its chapter page and, unless figures replace it, the state table. */
@@ -276,14 +286,13 @@ export function createSideArea({
 /** Returns the reason why a pane is unavailable for this run, or undefined if it is available. */
 function unavailableReason(name: Pane, run: Run): string | undefined {
   const { columns, info, seenBy } = run;
+  if (seenBy?.reader === true) return 'This is hidden until you answer or skip the question';
   if (name === 'settings' || name === 'seeds')
     return info.kind === 'scenario' && info.comparison === undefined
       ? undefined
       : 'Only scenarios have parameters and seeds';
   if (seenBy !== undefined)
-    return seenBy.reader
-      ? 'This is hidden until you have answered'
-      : `${name === 'quorums' ? 'Votes' : 'Operations'} of all nodes are hidden while you see as ${seenBy.name}`;
+    return `${name === 'quorums' ? 'Votes' : 'Operations'} of all nodes are hidden while you see as ${seenBy.name}`;
   if (name === 'quorums' && !hasVotes(run)) return 'This run has no votes';
   return name === 'operations' && columns.countOf(KIND.invoke) === 0 ? 'This run has no client operations' : undefined;
 }

@@ -77,13 +77,15 @@ export function createStage({
       ${TABS.map((each) => html`<vscode-panel-tab id=${`tab-${each}`}>${TITLES[each]}</vscode-panel-tab>`)}
       <div slot="end" class="tools">${tab === 'diagram' ? html`${storySwitch(store)}${timelineTools(store, diagram.zoom)}` : nothing}</div>
       <vscode-panel-view id="view-diagram">${diagram.element}</vscode-panel-view>
-      <vscode-panel-view id="view-sequence">${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy.name)}</vscode-panel-view>
+      <vscode-panel-view id="view-sequence">${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy)}</vscode-panel-view>
       <vscode-panel-view id="view-events">${events()}</vscode-panel-view>
     </vscode-panels>`;
   }
 
   /** Replaces the sequence diagram in a node's perspective, because it always shows both ends of each message. */
-  function hiddenNotice(name: string): TemplateResult {
+  function hiddenNotice({ name, reader }: NonNullable<Run['seenBy']>): TemplateResult {
+    if (reader)
+      return html`<p class="unknown">${icon('eye')}<span>This picture is hidden until you answer or skip the question.</span></p>`;
     return html`<p class="unknown">${icon('eye')}<span>This picture shows the whole run, more than <bdi>${name}</bdi> can know, and is hidden while you see as it does.</span></p>`;
   }
 

@@ -34,7 +34,9 @@ export function createToolbar(
     const { run, step, view } = store;
     const count = run?.columns.length ?? 0;
     const { steps } = store.visible;
-    const last = Math.max(0, (steps?.all.length ?? count) - 1);
+    // The slider ends at an open question.
+    const end = run?.seenBy?.reader === true ? run.seenBy.event : undefined;
+    const last = Math.max(0, end === undefined ? (steps?.all.length ?? count) - 1 : (steps?.rowAt(end) ?? end));
     const value = steps === undefined ? step : Math.max(0, steps.rowAt(step));
     const sideLabel = view.sideOpen ? 'Hide the side area' : 'Show the side area';
     const atStart = isFirstStep(store);

@@ -132,7 +132,7 @@ export function createCausal(store: Store): Causal {
   function updateKnowledge(run: Run): void {
     const { nodes } = run.columns;
     if (hiddenFrom !== undefined) {
-      knowledge ??= knowledgeBefore(run, hiddenFrom);
+      knowledge ??= knowledgeBefore(hiddenFrom);
       run.seenBy = { ...perspectiveOf('You'), event: knowledge.event, reader: true };
       return;
     }
@@ -160,17 +160,9 @@ export function createCausal(store: Store): Causal {
     notifyListeners();
   }
 
-  function knowledgeBefore({ columns }: Run, from: number): Knowledge {
-    return {
-      node: -1,
-      event: from - 1,
-      knows: (event) => event < from,
-      last(node) {
-        const lane = columns.eventsOf(node);
-        const count = lane.before(from);
-        return count === 0 ? -1 : lane.at(count - 1);
-      },
-    };
+  /** The reader knows the whole past, so the fog starts at the same step on every lane. */
+  function knowledgeBefore(from: number): Knowledge {
+    return { node: -1, event: from - 1, knows: (event) => event < from, last: () => from - 1 };
   }
 
   /** Exposes the knowledge on the run, because label functions receive the run and not this store. */

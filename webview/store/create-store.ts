@@ -152,6 +152,7 @@ export function createStore(options: StoreOptions): Store {
       case 'command':
       case 'checkOperations':
       case 'showPage':
+      case 'predict':
       case 'writeNote':
       case 'rasterise':
       case 'timeComparison':

@@ -1,5 +1,5 @@
 /** The events that panels emit: DOM events with plain data that cross shadow roots. */
-import type { Answered, Question } from '../../src/rpc/messages';
+import type { Answered } from '../../src/rpc/messages';
 import type { NamedNote } from '../../src/rpc/named-note';
 import type { EditedNote } from '../store/note-draft';
 
@@ -14,8 +14,6 @@ export interface PanelEvents {
   'show-page': { readonly see: string };
   /** Record the answer to a quiz question. */
   'answer-question': { readonly question: string; readonly how: Answered };
-  /** Activate a quiz question on the diagram, which hides later events. Undefined dismisses it. */
-  'ask-question': { readonly question: Question | undefined };
   /** Mark or unmark an event for comparison. */
   'mark-event': { readonly index: number };
   /** Toggle the chain of causes of the current event. */

@@ -14,6 +14,7 @@ import { createPictureExport } from '../export/export-picture';
 import type { Feed, LiveRun } from '../view/feed';
 import type { Finder } from '../view/find';
 import type { Host } from '../host';
+import { recordPrediction, resumePrediction } from '../notes/predictions';
 import { openSource } from '../open';
 import { newNonce, pageHtml } from '../view/page';
 import { startPump } from '../view/pump';
@@ -85,6 +86,7 @@ export function openView(
     {
       ready() {
         view.send({ type: 'settings', settings: viewSettings() });
+        resumePrediction(host, view);
         pump.ready();
         changes?.sendLastChange(view);
         seeds?.sendState(view);
@@ -127,6 +129,8 @@ export function openView(
       swapSides: async () => swapSides?.(),
       change: async ({ run, what, event }) => changes?.run(what, view, { run, event }),
       answered: ({ question, how }) => host.progress.answered(question, how),
+      predicted: ({ how }) => recordPrediction(host, uri, how),
+      openNext: async () => (await import('../notes/note-queries')).openNextScenario(host, uri),
       drag: async ({ run, drag }) => changes?.drag(view, run, drag),
       dismissGhost: ({ run }) => dismissGhost?.(run),
       note: async ({ what, run, note, event }) =>
@@ -207,6 +211,7 @@ export function openView(
         glossary: async () => (await host.gallery()).glossary,
         sectionsAbout: async ({ run }) => (await import('../notes/note-queries')).sectionsOf(host, uri, shown(run)),
         nextScenario: async () => (await import('../notes/note-queries')).nextScenarioOf(host, uri),
+        prediction: async ({ run }) => (await import('../notes/note-queries')).predictionOf(host, uri, shown(run)),
         perspective: async ({ run, node, beside }) => {
           if (beside === undefined || shown(run).compared) return perspective(shown(run), node);
           return (await import('../compare/comparison')).compareNodePerspectives(shown(run).trace, node, beside);

@@ -2,10 +2,13 @@
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { GLOSSARY_PAGE } from '../../notes/anchors';
+import type { GalleryScenario } from '../../notes/gallery';
 import { markTerms } from '../../notes/mark-terms';
 import { readPage } from '../../notes/pages';
 import { nextScenario } from '../../notes/paths';
-import { hrefTo, sectionsAbout, pageWithProgress } from '../../notes/shown';
+import { openPrediction, titleOnPath } from '../../notes/predictions/all';
+import { pose } from '../../notes/predictions/prediction';
+import { sectionsAbout, pageWithProgress } from '../../notes/shown';
 import type { NotePage, Requests, SectionAbout } from '../../rpc/messages';
 import { termFinder } from '../../trace/labels/terms';
 import type { TermFinder } from '../../trace/labels/terms';
@@ -13,7 +16,10 @@ import { bundledUri, isBundled } from '../bundled-files';
 import { RequestError } from '../view/channel';
 import type { LiveRun } from '../view/feed';
 import type { Host } from '../host';
+import { uriOf } from '../gallery';
+import { openDiagram } from '../open';
 import { scenarioIdOf } from './follow-reading';
+import { askPrediction } from './predictions';
 import { movedAnchorsOf } from '../../notes/moved-anchors';
 
 let finder: TermFinder | undefined;
@@ -37,9 +43,29 @@ export async function sectionsOf(host: Host, uri: Uri, run: LiveRun): Promise<Se
 }
 
 export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['nextScenario']['result']> {
+  const next = await scenarioAfter(host, uri);
+  return next === undefined ? [] : [{ title: titleOnPath(host.progress.now, next) }];
+}
+
+export async function openNextScenario(host: Host, uri: Uri): Promise<void> {
+  const next = await scenarioAfter(host, uri);
+  if (next === undefined) return;
+  await askPrediction(host, uriOf(next));
+  await openDiagram(uriOf(next));
+}
+
+/** Returns the open prediction of a view. Its choices don't apply to a run with another seed or to a variant. */
+export async function predictionOf(host: Host, uri: Uri, run: LiveRun): Promise<Requests['prediction']['result']> {
   const id = scenarioIdOf(uri);
-  const next = id === undefined ? undefined : nextScenario(await host.gallery(), id);
-  return next === undefined ? [] : [{ href: hrefTo(next.path), title: next.title }];
+  const scenario = (await host.gallery()).scenarios.find((each) => each.id === id);
+  if (scenario?.title !== run.info.title || run.info.tried !== undefined || run.info.isFailingRun) return undefined;
+  const prediction = openPrediction(host.progress.now, scenario.id);
+  return prediction && pose(prediction, run.trace);
+}
+
+async function scenarioAfter(host: Host, uri: Uri): Promise<GalleryScenario | undefined> {
+  const id = scenarioIdOf(uri);
+  return id === undefined ? undefined : nextScenario(await host.gallery(), id);
 }
 
 async function textOf(page: string): Promise<string> {

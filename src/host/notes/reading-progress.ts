@@ -4,7 +4,7 @@
  */
 import { EventEmitter } from 'vscode';
 import type { Disposable, Event, Memento } from 'vscode';
-import { NO_PROGRESS, readProgress, withAnswer, withOpened, withStepped } from '../../notes/progress';
+import { NO_PROGRESS, readProgress, withAnswer, withAsked, withOpened, withStepped } from '../../notes/progress';
 import type { Progress } from '../../notes/progress';
 import type { Answered } from '../../rpc/messages';
 
@@ -16,6 +16,7 @@ export interface ReadingProgress extends Disposable {
   /** Marks a scenario (by id) or a page (by name) as opened. */
   opened(name: string): void;
   stepped(scenario: string): void;
+  asked(scenario: string): void;
   answered(question: string, how: Answered): void;
   reset(): void;
 }
@@ -36,6 +37,7 @@ export function createReadingProgress(memory: Memento): ReadingProgress {
     onDidChange: changed.event,
     opened: (name) => update(withOpened(now, name)),
     stepped: (scenario) => update(withStepped(now, scenario)),
+    asked: (scenario) => update(withAsked(now, scenario)),
     answered: (question, how) => update(withAnswer(now, question, how)),
     reset: () => update(NO_PROGRESS),
     dispose: () => changed.dispose(),

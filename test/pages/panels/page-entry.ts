@@ -32,7 +32,6 @@ const EVENT_NAMES = [
   'open-link',
   'show-page',
   'answer-question',
-  'ask-question',
   'show-note',
   'show-perspective',
   'sequence-drawn',

@@ -39,7 +39,7 @@ A lease, and again the lease.
 >
 > **Answer.** More than *half*.
 
-> **Predict** from \`timer:1\` in [The pause](${HREF}): what next?
+> **Question.** What next?
 >
 > - [x] it writes
 >
@@ -93,7 +93,7 @@ test('keeps the popup of a term within a narrow panel', async () => {
 
 test('marks a choice as right or wrong and shows the explanation', async () => {
   await panels.mount('fl-notes-panel', { page: PAGE, anchor: '', terms: TERMS });
-  const question = panels.page.getByRole('group', { name: 'Question' });
+  const question = panels.page.getByRole('group', { name: 'Question' }).first();
   expect(await question.innerText()).not.toContain('More than half.');
   await question.getByRole('button', { name: 'a clock' }).click();
   await expect.poll(() => question.innerText()).toContain('Your choice. This is wrong.');
@@ -105,7 +105,7 @@ test('marks a choice as right or wrong and shows the explanation', async () => {
   expect(await panels.dispatched()).toEqual(
     ['wrong', 'right'].map((how) => ({ name: 'answer-question', detail: { question: 'ch8/pauses#the-lease:1', how } })),
   );
-  expect(await panels.page.getByRole('group', { name: 'What comes next?' }).innerText()).toContain('answer seen');
+  expect(await panels.page.getByRole('group', { name: 'Question' }).last().innerText()).toContain('answer seen');
 });
 
 test('links a section to its scenarios and to events of the run', async () => {

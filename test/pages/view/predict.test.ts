@@ -11,45 +11,48 @@ beforeAll(async () => {
 afterEach(() => view?.close());
 afterAll(() => stage?.close());
 
-test('hides the next event until the user answers, then steps to it', async () => {
-  view = await stage.open({ scene: 'reply-lost', query: '&questions' });
-  await view.page.evaluate(() =>
-    window.fakeHost.send({ type: 'showPage', see: 'ch8/unreliable-networks#the-lost-reply' }),
-  );
-  await view.page.getByRole('button', { name: 'Ask Me on the Diagram' }).click();
-  await expect.poll(() => view.page.locator('#app.seen-as').count()).toBe(1);
+const predicted = (): Promise<unknown[]> =>
+  view.page.evaluate(() => window.fakeHost.received.filter(({ type }) => type === 'predicted'));
+const position = (): Promise<string> => view.page.locator('.where .index').innerText();
+const title = (): Promise<string> => view.page.locator('h1').innerText();
+
+test('stops at the question, hides the result, and leads to the deciding step', async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
+  const { page } = view;
+  const card = page.getByRole('group', { name: 'Prediction' });
+  await card.waitFor();
+  await expect.poll(title).toBe('Lost reply: alice retries a payment');
+  await expect.poll(position).toMatch(/^Step \d+$/);
+  const atQuestion = await position();
+  await page.locator('.view').press('Home');
+  await expect.poll(position).toBe('Step 1');
+  await page.locator('.view').press('End');
+  await expect.poll(position).toBe(atQuestion);
+  expect(await page.locator('#app').innerText()).not.toMatch(/twice|violat|as expected/i);
+  expect(await page.locator('fl-notes-panel, .figures').count()).toBe(0);
+  expect(await card.innerText()).not.toContain('doesn’t check the ledger');
   await view.screenshot('predict');
   expect(await view.axe()).toEqual([]);
-  const step = (): Promise<number> =>
-    view.page.evaluate(() =>
-      Number(
-        (
-          window.fakeHost.received.filter(({ type }) => type === 'stepped').at(-1) as
-            | { readonly step?: number }
-            | undefined
-        )?.step ?? -1,
-      ),
-    );
-  const before = await step();
-  await view.page.getByRole('button', { name: 'her timer fires' }).click();
-  await expect.poll(() => view.page.locator('#app.seen-as').count()).toBe(0);
-  await expect.poll(step).toBe(before + 1);
-  await expect.poll(() => view.page.getByText('Right, your choice.').count()).toBe(1);
-  expect(await view.page.evaluate(() => window.fakeHost.received.filter(({ type }) => type === 'answered'))).toEqual([
-    { type: 'answered', question: 'ch8/unreliable-networks#the-lost-reply:1', how: 'right' },
-  ]);
-  await view.page.getByRole('button', { name: 'Done' }).click();
-  await expect.poll(() => view.page.getByText('is being asked, above').count()).toBe(0);
+
+  await card.getByRole('button', { name: 'only repeats its reply' }).click();
+  await expect.poll(() => card.innerText()).toContain('Wrong, your choice. The shop doesn’t check the ledger.');
+  await expect.poll(() => page.locator('.reading .what').innerText()).toMatch(/charged 2 times|twice/);
+  await expect.poll(title).toBe('Lost reply: the retry charges twice');
+  expect(await predicted()).toEqual([{ type: 'predicted', how: 'wrong' }]);
+  expect(await view.axe()).toEqual([]);
+  await card.getByRole('button', { name: 'Close' }).click();
+  await card.waitFor({ state: 'detached' });
 });
 
-test('hides the later rows of a story and their number', async () => {
-  view = await stage.open({ scene: 'reply-lost', first: true, query: '&questions&story' });
+test('reveals the run after Skip, or after a link to a hidden event', async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
   const { page } = view;
-  await page.evaluate(() => window.fakeHost.send({ type: 'showPage', see: 'ch8/unreliable-networks#the-lost-reply' }));
-  await page.getByRole('button', { name: 'Ask Me on the Diagram' }).click();
-  await expect.poll(() => page.locator('.where .index').innerText()).toBe('Step 2');
-  await expect.poll(() => page.locator('.picture text:visible').allTextContents()).not.toContain('30 ms');
-  await view.screenshot('predict-story');
-  await page.getByRole('button', { name: 'her timer fires' }).click();
-  await expect.poll(() => page.locator('.where .index').innerText()).toBe('Step 3 of 9');
+  const skip = page.getByRole('button', { name: 'Skip' });
+  await skip.click();
+  await expect.poll(position).toMatch(/^Step \d+ of \d+$/);
+  await page.evaluate(() => window.fakeHost.send({ type: 'predict' }));
+  await skip.waitFor();
+  await page.evaluate(() => window.fakeHost.send({ type: 'goTo', event: window.fakeHost.lengthOf('reply-lost') - 1 }));
+  await expect.poll(position).toMatch(/^Step (\d+) of \1$/);
+  expect(await predicted()).toEqual(Array(2).fill({ type: 'predicted', how: 'seen' }));
 });

@@ -39,6 +39,7 @@ function sentenceAt(run: Run, step: number): string {
 }
 
 function noteBefore(store: Store, run: Run, timeLabelOf: (event: number) => string): TemplateResult | typeof nothing {
+  if (run.seenBy?.reader === true) return nothing;
   const { step } = store;
   const notes = run.notes.filter(({ event, text }) => event >= 0 && text !== undefined && text !== '');
   if (notes.length === 0 || notes.some((note) => noteAppliesTo(note, eventsOfStep(store)))) return nothing;

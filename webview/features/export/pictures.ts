@@ -39,6 +39,7 @@ export function createImageExporter(
 ): ImageExporter {
   return {
     exportView(use) {
+      if (store.run?.seenBy?.reader === true) return store.refuse('Answer or skip the question first');
       const scene = sceneOf(store, onScreen(), knows);
       if (scene === undefined) return;
       if (use === 'copy') void copy(scene);

@@ -6,9 +6,6 @@ import { isLastStep } from '../../store/steps/step-position';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 
-/** Any chapter page, because links to scenarios are relative to one. */
-const LINK_BASE = 'chapter/page';
-
 /** Returns the template function. `onChange` is called when the host has named the next scenario. */
 export function createNextScenario(
   store: Store,
@@ -31,7 +28,7 @@ export function createNextScenario(
     }
     const [scenario] = next;
     if (scenario === undefined) return nothing;
-    const open = (): void => transport.send({ type: 'openLink', href: scenario.href, base: LINK_BASE });
+    const open = (): void => transport.send({ type: 'openNext' });
     return html`<p class="next-scenario"><vscode-button @click=${open}>Next: ${scenario.title}</vscode-button></p>`;
   };
 }

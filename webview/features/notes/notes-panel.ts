@@ -9,14 +9,13 @@
  * - `loading`, `problem`: whether the page is loading, and why it failed to load ('' if it did not)
  * - `terms`: the glossary terms that get a tooltip
  * - `about`: the chapter sections that mention the open scenario
- * - `asking`, `base`: the quiz question that is active on the diagram, and its page
  * - `fixed`: whether the scenario's own notes are read-only
  * - `writing`: the note editor, shown at the top
  *
  * Slot `states`: content below the page, or above it in the single-column layout
  *
  * Events: `go` {index}, `open-link` {href, base} (except for links within the page), `show-page` {see},
- * `answer-question` {question, how}, `ask-question` {question}
+ * `answer-question` {question, how}
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
@@ -67,8 +66,6 @@ export class NotesPanel extends LitElement {
     problem: {},
     terms: { attribute: false },
     about: { attribute: false },
-    asking: { attribute: false },
-    base: {},
     writing: { attribute: false },
     fixed: { type: Boolean },
     listOpen: { state: true },
@@ -82,14 +79,11 @@ export class NotesPanel extends LitElement {
   declare problem: string;
   declare terms: readonly Term[];
   declare about: readonly SectionAbout[];
-  declare asking: Question | undefined;
-  declare base: string;
   declare writing: unknown;
   declare fixed: boolean;
   declare listOpen: boolean;
   /** Keys of the expanded scenario lists and answers. */
   readonly #expanded = new Set<string>();
-  #wasAwaitingAnswer = false;
   readonly #choices = new Map<string, number>();
   readonly #answers = new Map<string, Answered>();
   readonly #tip = createTermTip(
@@ -107,23 +101,17 @@ export class NotesPanel extends LitElement {
     this.problem = '';
     this.terms = [];
     this.about = [];
-    this.asking = undefined;
-    this.base = '';
     this.writing = nothing;
     this.fixed = false;
     this.listOpen = false;
   }
 
-  protected override willUpdate(changed: PropertyValues<this>): void {
+  protected override willUpdate(): void {
     this.#tip.setTerms(this.terms);
-    // Reset a question that is asked again.
-    if (changed.has('asking') && this.asking) this.#resetQuestion(this.asking.id);
   }
 
   protected override updated(changed: PropertyValues<this>): void {
-    const isPageRevealed = this.#wasAwaitingAnswer && !this.#isAwaitingAnswer();
-    this.#wasAwaitingAnswer = this.#isAwaitingAnswer();
-    if (isPageRevealed || changed.has('page') || changed.has('anchor')) this.#scrollTo(this.anchor);
+    if (changed.has('page') || changed.has('anchor')) this.#scrollTo(this.anchor);
     if (changed.has('notes') && !changed.has('current')) this.#revealAddedNote(changed.get('notes') ?? []);
     this.#tip.reposition(this.renderRoot, this);
   }
@@ -132,15 +120,10 @@ export class NotesPanel extends LitElement {
     const currentNotes = this.notes.filter((note) => noteAppliesTo(note, this.#events));
     return html`
       <div class="top">
-        ${this.writing}${this.asking ? this.#question(this.asking, this.base) : html`${currentNotes.map((note) => this.#pinned(note, currentNotes.length === 1))}${this.#list(currentNotes.length === 1 ? currentNotes[0] : undefined)}`}
+        ${this.writing}${currentNotes.map((note) => this.#pinned(note, currentNotes.length === 1))}${this.#list(currentNotes.length === 1 ? currentNotes[0] : undefined)}
       </div>
-      ${this.#isAwaitingAnswer() ? nothing : this.#page()}<slot name="states"></slot>${this.#tip.box()}
+      ${this.#page()}<slot name="states"></slot>${this.#tip.box()}
     `;
-  }
-
-  /** Returns true while a prediction is unanswered. The page is hidden meanwhile, because it contains the answer. */
-  #isAwaitingAnswer(): boolean {
-    return this.asking !== undefined && !this.#expanded.has(this.asking.id);
   }
 
   /** Scrolls to a newly added note, which comes after the event's other notes and may be out of view. */
@@ -244,10 +227,7 @@ export class NotesPanel extends LitElement {
     const options: BlockOptions = {
       ...this.#options(page.page),
       anchor: this.anchor,
-      question: (question) =>
-        question.id === this.asking?.id
-          ? html`<p class="quiet">${glyph('eye')} This question is being asked, above.</p>`
-          : this.#question(question, page.page),
+      question: (question) => this.#question(question, page.page),
     };
     const scenarios = linkedScenarios(page);
     return html`<div class="page" tabindex="0" role="region" aria-label=${`Chapter note: ${page.title}`} aria-busy=${String(this.loading)} @scroll=${() => this.#tip.close()}>
@@ -280,7 +260,7 @@ export class NotesPanel extends LitElement {
   #sectionFooter(anchor: string): TemplateResult | typeof nothing {
     const section = this.page?.sections?.find((each) => each.anchor === anchor);
     const see = `${this.page?.page}#${anchor}`;
-    const pinned = this.asking ? [] : this.notes.filter((note) => note.see === see && note.event >= 0);
+    const pinned = this.notes.filter((note) => note.see === see && note.event >= 0);
     if (section === undefined && pinned.length === 0) return nothing;
     const key = `section ${see}`;
     const open = this.#expanded.has(key);
@@ -324,20 +304,13 @@ export class NotesPanel extends LitElement {
   }
 
   #question(question: Question, base: string): TemplateResult {
-    const { id, predict } = question;
-    const asking = id === this.asking?.id;
+    const { id } = question;
     const state: QuestionCardState = {
       answered: this.#answers.get(id) ?? this.page?.answers?.[id],
       open: this.#expanded.has(id),
       chosen: this.#choices.get(id) ?? -1,
-      isForOpenScenario:
-        predict !== undefined &&
-        this.page?.sections?.some(({ scenarios }) =>
-          scenarios.some(({ href, here }) => here && href === predict.href),
-        ) === true,
-      asking,
     };
-    const card = questionCard(
+    return questionCard(
       question,
       state,
       {
@@ -349,14 +322,9 @@ export class NotesPanel extends LitElement {
           if (state.open) this.#resetQuestion(id);
           else this.#answer(id, 'seen');
         },
-        ask: () => emit(this, 'ask-question', { question }),
       },
       this.#options(base),
     );
-    if (!asking) return card;
-    return html`${card}<p class="acts">
-      <button class="action" @click=${() => emit(this, 'ask-question', { question: undefined })}>${glyph(state.open ? 'ok' : 'eye')}${state.open ? 'Done' : 'Show What Comes Without Answering'}</button>
-    </p>`;
   }
 
   #answer(question: string, how: Answered): void {

@@ -1,30 +1,23 @@
 /**
  * Controller of the notes pane. It shows the chapter page of the current event's note, and keeps that page open while
- * the user steps through events without one. It also manages the active quiz question: later events stay hidden until
- * the user answers or dismisses it.
+ * the user steps through events without one.
  */
 import { html } from 'lit';
 import type { TemplateResult, nothing } from 'lit';
-import { nearestVisible } from '../../../src/diagram/layout/rows';
-import type { NotePage, Question, SectionAbout } from '../../../src/rpc/messages';
+import type { NotePage, SectionAbout } from '../../../src/rpc/messages';
 import type { NoteOffer } from '../../../src/rpc/note-draft';
-import { parseDestination } from '../../../src/trace/find/go-to';
 import type { PanelEvents } from '../../ui/emit';
 import './notes-panel';
-import type { Causal } from '../../store/causal';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import type { Glossary } from '../../store/glossary';
 import { createNoteEditorController } from './note-writing';
 import { eventsOfStep } from '../../store/steps/step-position';
-import { isTimed } from '../../store/event-labels';
 
 export interface NotesController {
   /** Shows `chapter/page#heading`. */
   show(see: string): void;
   answer(answered: PanelEvents['answer-question']): void;
-  /** Activates a question on the diagram. Undefined dismisses it and reveals all events. */
-  ask(question: Question | undefined): void;
   /** Opens the note editor. */
   openEditor(offer: NoteOffer): void;
   /** True while the note editor is open. The pane then gets more space. */
@@ -36,7 +29,6 @@ export interface NotesController {
 interface NotesOptions {
   readonly store: Store;
   readonly transport: Transport;
-  readonly causal: Causal;
   readonly glossary: Glossary;
   /** Requests a render of the pane. */
   onChange(): void;
@@ -44,7 +36,7 @@ interface NotesOptions {
   open(): void;
 }
 
-export function createNotes({ store, transport, causal, glossary, onChange, open }: NotesOptions): NotesController {
+export function createNotes({ store, transport, glossary, onChange, open }: NotesOptions): NotesController {
   let page: NotePage | undefined;
   let anchor = '';
   let requestedPage = '';
@@ -54,7 +46,6 @@ export function createNotes({ store, transport, causal, glossary, onChange, open
   let title = '';
   let about: readonly SectionAbout[] = [];
   let aboutRun: number | undefined;
-  let activeQuestion: { readonly question: Question; readonly base: string; readonly event: number } | undefined;
   store.on('step', syncWithStep);
   store.on('run', syncWithStep);
   store.on('annotations', syncWithStep);
@@ -63,15 +54,7 @@ export function createNotes({ store, transport, causal, glossary, onChange, open
 
   return {
     show,
-    answer({ question, how }) {
-      transport.send({ type: 'answered', question, how });
-      if (activeQuestion?.question.id !== question || causal.hiddenFrom === undefined) return;
-      // The answer stays above the page until it is dismissed, and the diagram shows what happened.
-      causal.hideFrom(undefined);
-      store.goTo(activeQuestion.event);
-      onChange();
-    },
-    ask,
+    answer: ({ question, how }) => transport.send({ type: 'answered', question, how }),
     openEditor: editor.open,
     get isEditing() {
       return store.view.draft !== undefined;
@@ -89,8 +72,6 @@ export function createNotes({ store, transport, causal, glossary, onChange, open
         .terms=${glossary.terms}
         .about=${about}
         .writing=${editor.template()}
-        .asking=${activeQuestion?.question}
-        .base=${activeQuestion?.base ?? ''}
         .fixed=${store.run?.info.readOnly === true || store.run?.info.bundled === true}
       >${states}</fl-notes-panel>`;
     },
@@ -99,12 +80,6 @@ export function createNotes({ store, transport, causal, glossary, onChange, open
   function syncWithStep(): void {
     const { run, step } = store;
     if (run === undefined) return;
-    if (activeQuestion !== undefined) {
-      // Dismiss the question if the user has stepped past it or the run has changed.
-      if (causal.hiddenFrom === undefined ? step !== activeQuestion.event : step >= activeQuestion.event)
-        ask(undefined);
-      else return;
-    }
     const pageAt = (event: number): string | undefined =>
       run.notes.find((note) => note.event === event && note.see !== undefined)?.see;
     const currentRef = [step, ...eventsOfStep(store)].map(pageAt).find((see) => see !== undefined);
@@ -121,30 +96,6 @@ export function createNotes({ store, transport, causal, glossary, onChange, open
       pages.find((note) => note.event >= 0) ??
       pages[0];
     if (first?.see !== undefined) show(first.see);
-  }
-
-  function ask(question: Question | undefined): void {
-    const { run } = store;
-    activeQuestion = undefined;
-    if (question?.predict !== undefined && run !== undefined && page !== undefined) {
-      const destination = parseDestination(question.predict.event, run.columns, isTimed(run));
-      if (!destination.ok || destination.event < 1)
-        store.announce('The question doesn’t fit this run, because the run has changed');
-      else {
-        // Leave a node's perspective: it also hides events, and the two effects would be indistinguishable.
-        if (store.view.seeAs !== '') store.setView({ seeAs: '' });
-        activeQuestion = { question, base: page.page, event: destination.event };
-        // Hide the events before moving. Otherwise `syncWithStep` would see the move and dismiss the question.
-        causal.hideFrom(destination.event);
-        // Prefer the last visible event, so that the story does not expand the events that it omits.
-        const before = nearestVisible(store.visible.rows, destination.event - 1);
-        store.goTo(before >= 0 && before < destination.event ? before : destination.event - 1);
-        store.announce('Later events are hidden until you answer');
-        return onChange();
-      }
-    }
-    causal.hideFrom(undefined);
-    onChange();
   }
 
   function requestRelatedSections({ number }: Run): void {

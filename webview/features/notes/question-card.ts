@@ -6,7 +6,7 @@ import { css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Answered, Inline, Question } from '../../../src/rpc/messages';
 import { glyph } from '../../ui/glyphs';
-import { renderBlocks, renderInline, renderLink } from './note-blocks';
+import { renderBlocks, renderInline } from './note-blocks';
 import type { BlockOptions } from './note-blocks';
 
 export interface QuestionCardState {
@@ -16,47 +16,27 @@ export interface QuestionCardState {
   readonly open: boolean;
   /** Index of the selected choice, or -1. */
   readonly chosen: number;
-  /** For a prediction: whether it refers to the open scenario, and whether it is active on the diagram. */
-  readonly isForOpenScenario: boolean;
-  readonly asking: boolean;
 }
 
 export interface QuestionCardActions {
   choose(choice: number): void;
   /** Expands or collapses the answer. */
   toggle(): void;
-  /** Activates the question on the diagram, which hides the events to be predicted. */
-  ask(): void;
 }
 
 export function questionCard(
   question: Question,
-  { answered, open, chosen, isForOpenScenario, asking }: QuestionCardState,
+  { answered, open, chosen }: QuestionCardState,
   actions: QuestionCardActions,
   options: BlockOptions,
 ): TemplateResult {
-  const { predict, choices } = question;
-  const name = predict ? 'What comes next?' : 'Question';
+  const { choices } = question;
   // A card is a group rather than a landmark, because a page has several and landmarks need unique names.
-  const offerOnDiagram = predict !== undefined && !asking && !open;
-  // The open diagram shows the answer, so the question waits until the later events are hidden.
-  const isDeferred = offerOnDiagram && isForOpenScenario;
-  return html`<div role="group" class="question ${asking ? 'asking' : ''}" aria-label=${name} data-question=${question.id}>
-    <p class="of">${glyph(predict ? 'eye' : 'asked')}<strong>${name}</strong>${answered && !asking ? html`<span class="quiet done">${glyph('ok')}${ANSWERED_LABELS[answered]}</span>` : nothing}</p>
-    ${isDeferred ? html`<p>Predict the rest of this run while its later events are hidden.</p>` : renderBlocks(question.ask, options)}
+  return html`<div role="group" class="question" aria-label="Question" data-question=${question.id}>
+    <p class="of">${glyph('asked')}<strong>Question</strong>${answered ? html`<span class="quiet done">${glyph('ok')}${ANSWERED_LABELS[answered]}</span>` : nothing}</p>
+    ${renderBlocks(question.ask, options)}
     ${
-      offerOnDiagram
-        ? html`<p class="acts">
-          ${
-            isForOpenScenario
-              ? html`<button class="action" @click=${() => actions.ask()}>${glyph('eye')}Ask Me on the Diagram</button>`
-              : html`<span>On the diagram of ${renderLink(predict.href, 'its scenario', options)}, or here:</span>`
-          }
-        </p>`
-        : nothing
-    }
-    ${
-      choices.length === 0 || isDeferred
+      choices.length === 0
         ? nothing
         : html`<ol class="choices" role="list">
           ${choices.map(({ inline, right }, i) => {
@@ -96,9 +76,6 @@ export const questionStyles = css`
     border-inline-start: 3px solid var(--vscode-focusBorder);
     background: var(--vscode-textBlockQuote-background);
   }
-  .question.asking {
-    margin: 8px 8px 0;
-  }
   .question :is(p, ul, ol) {
     margin: 4px 0;
   }
@@ -118,8 +95,7 @@ export const questionStyles = css`
     list-style: none;
     padding: 0;
   }
-  .question .acts button,
-  .question .acts span {
+  .question .acts button {
     vertical-align: middle;
   }
   .question button.row[aria-disabled] {

@@ -140,6 +140,12 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
     if (!silent) state.notify('step');
   }
 
+  /** Replaces an event that a question hides with the last visible event before the question. */
+  function beforeQuestion({ seenBy }: Run, event: number): number {
+    if (seenBy?.reader !== true || event <= seenBy.event) return event;
+    return Math.min(seenBy.event, nearestVisible(visible.rows, seenBy.event));
+  }
+
   function clearSelection(): void {
     reopened = seeking = false;
     selected = undefined;
@@ -152,7 +158,7 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
       pendingIndex = to;
       return;
     }
-    const next = Math.min(run.columns.length - 1, Math.max(0, Math.trunc(to)));
+    const next = Math.max(0, Math.min(run.columns.length - 1, beforeQuestion(run, Math.trunc(to))));
     widenTo(state, next);
     seeking = reopened = false;
     hasMoved = true;

@@ -24,7 +24,9 @@ export function isFirstStep({ visible: { rows, moments }, step }: Store): boolea
   return (moments === undefined ? rowsBefore(rows, step) : moments.rowAt(step)) <= 0;
 }
 
-export function isLastStep({ run, visible: { rows, moments }, step }: Store): boolean {
+/** Under a question, the last step is the one before the hidden events. */
+export function isLastStep({ run, visible: { rows, moments }, step, endOf }: Store): boolean {
+  if (run?.seenBy?.reader === true && endOf(step) >= run.seenBy.event) return true;
   return moments === undefined
     ? rowsBefore(rows, step + 1) >= rowCount(rows, run?.columns.length ?? 0)
     : moments.rowAt(step) >= moments.all.length - 1;

@@ -15,6 +15,7 @@ export async function browseGallery(workbench: Workbench): Promise<void> {
   onTestFinished(() => COPIES.forEach((name) => rmSync(join(workbench.folder, name), { force: true })));
   await openGalleryWithKeyboard(workbench);
   await followLinkInChapterNote(workbench);
+  await predictFirst(workbench);
   await editBundledScenario(workbench);
   await trackReadingProgress(workbench);
   await searchNotes(workbench);
@@ -47,6 +48,16 @@ async function followLinkInChapterNote(workbench: Workbench): Promise<void> {
   const view = await workbench.webview(LOSS);
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
   await activeTab(workbench.page, 'request-lost.scenario.yaml').waitFor();
+}
+
+async function predictFirst(workbench: Workbench): Promise<void> {
+  await workbench.execute('workbench.action.closeAllEditors');
+  await (await galleryRow(workbench, 'Lost reply: alice retries a payment')).click();
+  const view = await workbench.webview('fl-prediction-card');
+  await activeTab(workbench.page, 'Predict first').waitFor();
+  await workbench.screenshot('predict');
+  await view.getByRole('button', { name: 'Skip' }).click();
+  await activeTab(workbench.page, 'reply-lost.scenario.yaml').waitFor();
 }
 
 async function openReplyLost(workbench: Workbench): Promise<Frame> {
@@ -94,6 +105,9 @@ async function trackReadingProgress(workbench: Workbench): Promise<void> {
   await next.waitFor();
   await workbench.screenshot('next-scenario');
   await next.click();
+  const remedy = await workbench.webview('fl-prediction-card');
+  await remedy.getByRole('button', { name: 'only repeats its reply' }).click();
+  await remedy.getByText('Right answer').waitFor();
   await activeTab(workbench.page, 'reply-lost-with-key.scenario.yaml').waitFor();
   await workbench.page.locator('.part.sidebar .monaco-list-row.selected', { hasText: 'Idempoten' }).waitFor();
   await workbench.command('Faultline: Reset Reading Progress');
@@ -111,7 +125,10 @@ async function searchNotes(workbench: Workbench): Promise<void> {
 }
 
 async function copyToWorkspace(workbench: Workbench): Promise<void> {
-  await openReplyLost(workbench);
+  await workbench.execute('workbench.action.closeAllEditors');
+  // The progress was reset, so the row would ask its prediction again.
+  await workbench.execute('faultline.openItem', 'reply-lost');
+  await workbench.webview(LOSS);
   await workbench.command('Faultline: Open a Copy in the Workspace');
   await activeTab(workbench.page, COPIES[1]).waitFor();
   expect(existsSync(join(workbench.folder, COPIES[1]))).toBe(true);

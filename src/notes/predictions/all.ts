@@ -1,0 +1,24 @@
+/** The predictions of all scenarios on the chapters' paths. */
+import type { GalleryScenario } from '../gallery';
+import { isUnspoiled } from '../progress';
+import type { Progress } from '../progress';
+import { FAULTS } from './faults';
+import { FOUNDATIONS } from './foundations';
+import { PARTITIONING } from './partitioning';
+import type { Prediction } from './prediction';
+import { REPLICATION } from './replication';
+import { TRANSACTIONS } from './transactions';
+
+export const PREDICTIONS: ReadonlyMap<string, Prediction> = new Map(
+  Object.entries({ ...FOUNDATIONS, ...REPLICATION, ...PARTITIONING, ...TRANSACTIONS, ...FAULTS }),
+);
+
+/** Returns the prediction of a scenario, unless the user already knows its answer. */
+export function openPrediction(progress: Progress, scenario: string): Prediction | undefined {
+  return isUnspoiled(progress, scenario) ? PREDICTIONS.get(scenario) : undefined;
+}
+
+/** Returns the title for the path, which omits the result while the scenario's prediction is open. */
+export function titleOnPath(progress: Progress, { id, title }: Pick<GalleryScenario, 'id' | 'title'>): string {
+  return openPrediction(progress, id)?.title ?? title;
+}

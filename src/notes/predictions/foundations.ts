@@ -1,0 +1,239 @@
+/** The predictions on the path of chapters 1 to 4, by scenario id. */
+import type { Predictions } from './prediction';
+
+export const FOUNDATIONS: Predictions = {
+  'snowflake-failover': {
+    title: 'Snowflake server: a manual change, then a failover',
+    setup:
+      'The upload limit is 10 MB. The operator raises it to 50 MB manually on the active server, blue, which later crashes.',
+    ask: 'alice’s second upload of 20 MB has reached the standby, green. What is the result?',
+    choices: [
+      {
+        text: 'green accepts it, as blue did.',
+        reason: 'Only blue got the manual change. A failover moves the traffic, not the settings.',
+      },
+      {
+        text: 'green rejects it as too large, because of its own limit.',
+        right: true,
+        reason: 'green still has the recorded limit of 10 MB. This difference is configuration drift.',
+      },
+      {
+        text: 'It times out, because green fails its health checks.',
+        reason: 'green works exactly as it was configured, so it passes its health checks.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Upload', node: 'green' },
+    deciding: { kind: 'return', node: 'alice', nth: 2 },
+    fact: 'too large',
+  },
+  'phoenix-failover': {
+    title: 'Phoenix server: a change in the recipe, then a failover',
+    setup:
+      'The operator raises the upload limit from 10 MB to 50 MB in the recipe, from which both servers are regularly rebuilt. Then blue crashes.',
+    ask: 'green was rebuilt again after the failover. What does it do with alice’s upload of 20 MB?',
+    choices: [
+      {
+        text: 'It accepts the upload, because the rebuild has applied the new limit.',
+        right: true,
+        reason: 'Every rebuild applies the recipe, and the recipe has the new limit.',
+      },
+      {
+        text: 'It rejects the upload, because a rebuild resets the limit.',
+        reason: 'A rebuild removes only manual changes. This change is in the recipe.',
+      },
+      {
+        text: 'It rejects the upload, because it can’t copy the limit from blue.',
+        reason: 'The servers don’t copy settings from each other. Both get them from the recipe.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Upload', node: 'green' },
+    deciding: { kind: 'send', type: 'Accepted', node: 'green' },
+    fact: 'accept',
+  },
+  'canary-too-small': {
+    title: 'Canary release: a decision after five requests',
+    setup:
+      'In the new version, 10% of the requests fail. The canary reports after five requests, and a single error causes a rollback.',
+    ask: 'The canary has received its fifth request. Which report is the most likely?',
+    choices: [
+      {
+        text: '0 of 5 failed, so all users get the new version.',
+        right: true,
+        reason: 'Five requests all succeed with a probability of 59%. The sample is too small for this bug.',
+      },
+      {
+        text: '1 of 5 failed, so the release is rolled back.',
+        reason: 'Exactly one error has a probability of only 33%.',
+      },
+      {
+        text: '2 of 5 failed, so the release is rolled back.',
+        reason: 'Exactly two errors have a probability of only 7%.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Visit', node: 'canary', nth: 5 },
+    deciding: { kind: 'deliver', type: 'Report' },
+    fact: '0 of 5',
+  },
+  'canary-rolled-back': {
+    title: 'Canary release: a decision after ten requests',
+    setup:
+      '20% of the users get a new version in which one third of the requests fail. The manager tolerates one error in ten requests to the canary.',
+    ask: 'The canary reports 4 errors in 10 requests. What does the manager do?',
+    choices: [
+      {
+        text: 'It continues, because most requests of all users succeed.',
+        reason: 'The manager evaluates the canary alone. The requests to the other server would hide its error rate.',
+      },
+      {
+        text: 'It waits for ten more requests to confirm the result.',
+        reason: 'The limit is already exceeded, and waiting would cause more errors.',
+      },
+      {
+        text: 'It installs the old version again, because the limit is exceeded.',
+        right: true,
+        reason: 'Four errors exceed the limit. 80% of the users never got the faulty version.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Report' },
+    deciding: { kind: 'send', type: 'Install', nth: 2 },
+    fact: 'old version',
+  },
+  'fan-out-tail': {
+    title: 'Tail latency: one page needs 100 backends',
+    setup:
+      'A page needs a response from each of 100 backends, and normally takes 50 ms. Each backend takes one second for 1% of its requests.',
+    ask: 'What is the most likely response time of the page?',
+    choices: [
+      {
+        text: '50 ms, because 99% of the responses are fast.',
+        reason: 'All 100 responses are fast for only 37% of the pages.',
+      },
+      {
+        text: '60 ms, because the mean rises by 10 ms.',
+        reason: 'The page waits for the slowest response, so the mean doesn’t matter.',
+      },
+      {
+        text: '1.04 s, because one response is slow.',
+        right: true,
+        reason: 'At least one of 100 responses is slow for 63% of the pages.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Request' },
+    deciding: { kind: 'return' },
+    fact: '1.04 s',
+  },
+  'fan-out-tail-hedged': {
+    title: 'Hedged requests: a second request after 40 ms',
+    setup:
+      'A page needs 100 backends, and one of them takes a second instead of 30 ms. After 40 ms, the frontend requests the missing part from a replica too.',
+    ask: 'The frontend sends the hedged request now. When does alice get the page?',
+    choices: [
+      {
+        text: 'At 60 ms, without the missing part.',
+        reason: 'A hedged request doesn’t drop a part. The page is complete.',
+      },
+      {
+        text: 'At 90 ms, with the part from the replica.',
+        right: true,
+        reason: 'The frontend uses the first response. A part is now slow only if both of its requests are slow.',
+      },
+      {
+        text: 'At 1.04 s, when both responses have arrived.',
+        reason: 'The frontend needs only one of the two responses, and ignores the other.',
+      },
+    ],
+    lastShown: { kind: 'timer', name: 'hedge' },
+    deciding: { kind: 'return' },
+    fact: '90 ms',
+  },
+  'rolling-upgrade-loses-field': {
+    title: 'Rolling upgrade: old code updates a new record',
+    setup:
+      'The new version saves a photo in a record. The old version, which decodes only the fields that it knows, then changes the name in that record.',
+    ask: 'The old version has read the record. What happens to the photo?',
+    choices: [
+      {
+        text: 'It stays, because the old version changes only the name.',
+        reason: 'The old version writes the whole record back, not only the changed field.',
+      },
+      {
+        text: 'It is lost, because the old version rewrites the whole record.',
+        right: true,
+        reason: 'The old version drops the unknown field when it decodes the record, and then overwrites the record.',
+      },
+      {
+        text: 'It stays, because the update fails on the unknown field.',
+        reason: 'The decoder ignores unknown fields, so the update succeeds.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Record', node: 'stable' },
+    deciding: { kind: 'violation', name: 'no-field-lost' },
+    fact: 'is lost',
+  },
+  'rolling-upgrade-keeps-field': {
+    title: 'Forward compatibility: old code updates a new record',
+    setup:
+      'The new version saves a photo in a record. The old version doesn’t know that field, but is forward compatible. It now changes the name.',
+    ask: 'The old version has read the record. What does it write back?',
+    choices: [
+      {
+        text: 'The new name and the photo “beach.jpg”.',
+        right: true,
+        reason: 'It keeps the fields that it doesn’t know, and writes them back unchanged.',
+      },
+      { text: 'Only the new name.', reason: 'The write replaces the whole record, so this would delete the photo.' },
+      {
+        text: 'Nothing: it forwards the request to the new version.',
+        reason: 'Forward compatibility means that old code itself can handle newer data.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Record', node: 'stable' },
+    deciding: { kind: 'send', type: 'Store', nth: 2 },
+    fact: 'beach.jpg',
+  },
+  'cap-answer': {
+    title: 'CAP, availability first: a read during a partition',
+    setup:
+      'The replicas choose availability. A network partition isolates the replica on the right, and alice writes “closed” on the left.',
+    ask: 'bob’s read has reached the isolated replica. What does it return?',
+    choices: [
+      {
+        text: '“closed”, because alice’s write was acknowledged.',
+        reason: 'The partition has stopped the message with that write.',
+      },
+      {
+        text: 'An error, because the replica may be stale.',
+        reason: 'An available system responds without an error, even if it is isolated.',
+      },
+      {
+        text: 'Nothing, because the replica has no value.',
+        right: true,
+        reason: 'The replica responds with its local state. The read succeeds, but it is stale.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Read' },
+    deciding: { kind: 'return', node: 'bob' },
+    fact: 'nothing',
+  },
+  'cap-refuse': {
+    title: 'CAP, consistency first: a read during a partition',
+    setup:
+      'The replicas choose consistency. A network partition isolates the replica on the right, and alice writes “closed” on the left.',
+    ask: 'bob’s read has reached the isolated replica. What happens?',
+    choices: [
+      { text: 'The replica returns “closed”.', reason: 'No message with that value can cross the partition.' },
+      {
+        text: 'The replica rejects the read after a timeout.',
+        right: true,
+        reason: 'It can’t reach a majority, so it can’t know whether its value is current.',
+      },
+      {
+        text: 'The replica returns its local state, which has no value.',
+        reason: 'That result would be stale, because alice’s write was already acknowledged.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Read' },
+    deciding: { kind: 'return', node: 'bob' },
+    fact: 'reject',
+  },
+};

@@ -1,0 +1,27 @@
+/**
+ * A prediction is a multiple-choice question about the decisive event of a scenario. It is asked while the rest of the
+ * run is hidden. Predictions are plain data without markup, so any player can show them.
+ */
+import type { PosedPrediction, PredictionText } from '../../rpc/prediction';
+import { find } from '../../trace/match';
+import type { EventRule } from '../../trace/match';
+import type { Trace } from '../../trace/trace';
+
+export interface Prediction extends PredictionText {
+  /** The last event that is shown with the question. */
+  readonly lastShown: EventRule;
+  /** The later event that decides the question. The answer leads to it. */
+  readonly deciding: EventRule;
+  /** Words that occur in the right choice, in no other, and in the deciding event's description or time. */
+  readonly fact: string;
+}
+
+export type Predictions = { readonly [scenario: string]: Prediction };
+
+/** Returns undefined if the run lacks the two events, or has them in the wrong order. */
+export function pose(prediction: Prediction, trace: Trace): PosedPrediction | undefined {
+  const { title, setup, ask, choices } = prediction;
+  const lastShown = find(trace, prediction.lastShown);
+  const deciding = find(trace, prediction.deciding);
+  return lastShown >= 0 && deciding > lastShown ? { title, setup, ask, choices, lastShown, deciding } : undefined;
+}

@@ -1,0 +1,282 @@
+/** The predictions on the path of chapter 7, by scenario id. */
+import type { Predictions } from './prediction';
+
+export const TRANSACTIONS: Predictions = {
+  'list-in-place': {
+    title: 'In-place update: a power failure before the sync',
+    setup:
+      'The laptop overwrites “pumpkin 200” with “courgette 150”, and then “sum 700” with “sum 650”. Only the first write reaches the disk before the power fails.',
+    ask: 'What does anna read after the restart?',
+    choices: [
+      {
+        text: 'The old list: … pumpkin 200, broccoli 400, sum 700.',
+        reason: 'An unsynced write can still reach the disk, and no copy of the old line exists.',
+      },
+      {
+        text: 'A mix: … courgette 150, broccoli 400, sum 700.',
+        right: true,
+        reason: 'Two writes are not atomic. The list has the new item and the old sum.',
+      },
+      {
+        text: 'The new list: … courgette 150, broccoli 400, sum 650.',
+        reason: 'The second write was only in memory, and no log exists to repeat it.',
+      },
+    ],
+    lastShown: { kind: 'crash' },
+    deciding: { kind: 'return', name: 'read' },
+    fact: 'courgette 150, broccoli 400, sum 700',
+  },
+  'list-journal': {
+    title: 'Rollback journal: a power failure before the sync',
+    setup:
+      'The laptop syncs a rollback journal, and then overwrites two lines of the list. Only the first write reaches the disk before the power fails.',
+    ask: 'What does anna read after the restart?',
+    choices: [
+      {
+        text: 'The old list: … pumpkin 200, broccoli 400, sum 700.',
+        right: true,
+        reason: 'The journal still exists, so recovery restores the old lines from it.',
+      },
+      {
+        text: 'A mix: … courgette 150, broccoli 400, sum 700.',
+        reason: 'The disk has this state after the crash, but recovery runs before any read.',
+      },
+      {
+        text: 'The new list: … courgette 150, broccoli 400, sum 650.',
+        reason: 'A rollback journal has only the old lines. Completing the update would need a write-ahead log.',
+      },
+    ],
+    lastShown: { kind: 'crash' },
+    deciding: { kind: 'return', name: 'read' },
+    fact: 'pumpkin 200, broccoli 400, sum 700',
+  },
+  'isolation-dirty-read': {
+    title: 'No isolation: a read during another transaction',
+    setup: 'The database has no isolation. alice changes a price from 10 to 101, and has not committed.',
+    ask: 'bob’s read has reached the database. What does it return?',
+    choices: [
+      {
+        text: '10, the committed price.',
+        reason: 'That needs read committed, which keeps the committed version of the row.',
+      },
+      {
+        text: '101, immediately.',
+        right: true,
+        reason: 'This is a dirty read. alice will abort, so this price is never valid.',
+      },
+      { text: 'It waits until alice’s transaction ends.', reason: 'Without isolation, a read takes no lock.' },
+    ],
+    lastShown: { kind: 'deliver', type: 'Read' },
+    deciding: { kind: 'send', type: 'Done', to: 'bob' },
+    fact: '101',
+  },
+  'isolation-dirty-read-prevented': {
+    title: 'Read committed: a read during another transaction',
+    setup:
+      'The database uses read committed, as in PostgreSQL. alice changes a price from 10 to 101, and has not committed.',
+    ask: 'bob’s read has reached the database. What does it return?',
+    choices: [
+      {
+        text: 'The old price: 10, immediately.',
+        right: true,
+        reason: 'The database keeps the committed version until alice commits, so the read doesn’t wait.',
+      },
+      { text: 'The new price, 101.', reason: 'That would be a dirty read, which read committed prevents.' },
+      {
+        text: 'It waits until alice releases her row lock.',
+        reason: 'Her lock blocks only other writers. Readers use the committed version.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Read' },
+    deciding: { kind: 'send', type: 'Done', to: 'bob' },
+    fact: 'price: 10',
+  },
+  'isolation-read-skew': {
+    title: 'Read skew: two reads at read committed',
+    setup:
+      'The accounts “checking” and “savings” contain 100 and 50. At read committed, alice reads “checking”. Then bob transfers 30 to “savings” and commits.',
+    ask: 'alice now reads “savings” in the same transaction. What does she get?',
+    choices: [
+      { text: '50, so her total is correct.', reason: 'That needs one snapshot for her whole transaction.' },
+      {
+        text: 'An abort, because “checking” has changed.',
+        reason: 'Read committed doesn’t track what a transaction has read.',
+      },
+      {
+        text: '80, because bob has committed his transfer.',
+        right: true,
+        reason:
+          'Each statement sees the latest committed data. Her total is 180, because her two values never existed at the same time.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Read', nth: 2 },
+    deciding: { kind: 'send', type: 'Done', to: 'alice', nth: 2 },
+    fact: '80',
+  },
+  'isolation-read-skew-prevented': {
+    title: 'Snapshot isolation: two reads and a transfer',
+    setup:
+      'The accounts “checking” and “savings” contain 100 and 50. With snapshot isolation, alice reads “checking”. Then bob transfers 30 to “savings” and commits.',
+    ask: 'alice now reads “savings” in the same transaction. What does she get?',
+    choices: [
+      {
+        text: '50, because her transaction started first.',
+        right: true,
+        reason: 'All her reads use the snapshot from her first statement, so her total is correct.',
+      },
+      {
+        text: '80, because bob has committed.',
+        reason: 'He committed after her snapshot was taken, so she doesn’t see his writes.',
+      },
+      {
+        text: 'An abort, because her snapshot is stale.',
+        reason: 'Snapshot isolation aborts a transaction only for a write conflict, and alice only reads.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Read', nth: 2 },
+    deciding: { kind: 'send', type: 'Done', to: 'alice', nth: 2 },
+    fact: '50',
+  },
+  'isolation-lost-update': {
+    title: 'Read committed: two concurrent increments',
+    setup:
+      'At read committed, alice and bob both read a counter of 42, and both write 43. bob’s write waits for alice’s row lock.',
+    ask: 'alice commits now. What happens to bob’s write?',
+    choices: [
+      {
+        text: 'It succeeds, and the counter becomes 44.',
+        reason: 'bob has already computed 43. Only an atomic increment would use the new value.',
+      },
+      {
+        text: 'It overwrites her write, because the lock is free again.',
+        right: true,
+        reason: 'The lock only delays his write. The counter stays 43, so one of the two increments is lost.',
+      },
+      {
+        text: 'It is aborted, because the row has changed.',
+        reason: 'Read committed doesn’t check whether a row has changed since it was read.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Commit' },
+    deciding: { kind: 'violation', name: 'no-lost-update' },
+    fact: 'overwrites',
+  },
+  'isolation-lost-update-prevented': {
+    title: 'Snapshot isolation: two concurrent increments',
+    setup:
+      'With snapshot isolation, alice and bob both read a counter of 42, and both write 43. bob’s write waits for alice’s row lock.',
+    ask: 'alice commits now. What happens to bob’s write?',
+    choices: [
+      {
+        text: 'It succeeds, and the counter stays 43.',
+        reason: 'That lost update occurs at read committed. Snapshot isolation detects it.',
+      },
+      {
+        text: 'The database repeats it, and the counter becomes 44.',
+        reason: 'The database doesn’t know how bob computed 43. His application must retry.',
+      },
+      {
+        text: 'It fails, and his transaction is aborted.',
+        right: true,
+        reason: 'The row has changed since his snapshot, so only the first of the two writers can commit.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Commit' },
+    deciding: { kind: 'deliver', type: 'Aborted' },
+    fact: 'aborted',
+  },
+  'isolation-write-skew': {
+    title: 'Write skew: two doctors and snapshot isolation',
+    setup:
+      'At least one doctor must stay on call. With snapshot isolation, anna and ben both see two doctors on call, and each updates their own row.',
+    ask: 'anna has committed. What happens to ben’s commit?',
+    choices: [
+      {
+        text: 'It succeeds because the rows differ, and neither anna nor ben is on call.',
+        right: true,
+        reason: 'They wrote different rows, so snapshot isolation detects no conflict.',
+      },
+      { text: 'It fails with a write conflict.', reason: 'A write conflict needs two writes to the same row.' },
+      {
+        text: 'It fails, because a row that he read has changed.',
+        reason: 'Snapshot isolation doesn’t track reads. A serializable level does.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Commit', nth: 2 },
+    deciding: { kind: 'violation', name: 'no-write-skew' },
+    fact: 'neither anna nor ben',
+  },
+  'isolation-write-skew-prevented': {
+    title: 'SSI: two doctors and serializable isolation',
+    setup:
+      'At least one doctor must stay on call. With serializable snapshot isolation (SSI), anna and ben both see two doctors on call, and each updates their own row.',
+    ask: 'anna has committed. What happens to ben’s commit?',
+    choices: [
+      {
+        text: 'It succeeds, because they wrote different rows.',
+        reason: 'SSI also tracks reads. Each transaction has changed a row that the other has read.',
+      },
+      {
+        text: 'His transaction is aborted, because a row that he read has changed.',
+        right: true,
+        reason: 'No serial order lets both doctors see the other on call. If ben retries, he sees anna’s change.',
+      },
+      {
+        text: 'It causes a deadlock on their read locks.',
+        reason: 'That happens with two-phase locking. In SSI, reads don’t block writes.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Commit', nth: 2 },
+    deciding: { kind: 'deliver', type: 'Aborted' },
+    fact: 'aborted',
+  },
+  'commit-all-yes': {
+    title: 'Two-phase commit: all participants vote Yes',
+    setup:
+      'The coordinator tm has asked three databases to prepare a transaction. Each has logged its vote and responded Yes.',
+    ask: 'When is the outcome of the transaction final?',
+    choices: [
+      {
+        text: 'Now, because tm has received all three votes.',
+        reason: 'The votes are only in the memory of tm. After a crash now, it would abort.',
+      },
+      {
+        text: 'When tm decides, by a write to its own disk.',
+        right: true,
+        reason: 'This write is the commit point. After it, tm sends Commit even if it has to restart first.',
+      },
+      {
+        text: 'When all three participants have committed.',
+        reason: 'After the decision, no participant may abort, however late it receives Commit.',
+      },
+    ],
+    lastShown: { kind: 'deliver', type: 'Yes', nth: 3 },
+    deciding: { kind: 'decide' },
+    fact: 'decides',
+  },
+  'commit-in-doubt': {
+    title: 'Two-phase commit: the coordinator crashes',
+    setup:
+      'All three participants vote Yes. The coordinator tm crashes before it logs a decision, and doesn’t restart.',
+    ask: 'What do the participants do?',
+    choices: [
+      {
+        text: 'They commit, because all votes were Yes.',
+        reason: 'A participant knows only its own vote. The coordinator could also have aborted after a timeout.',
+      },
+      {
+        text: 'They abort after a timeout.',
+        reason: 'They can’t know that tm has not decided to commit, so an abort could break atomicity.',
+      },
+      {
+        text: 'They stay in doubt, because they have no decision.',
+        right: true,
+        reason:
+          'After a Yes vote, only the coordinator’s decision can end the transaction. alice’s read is blocked too.',
+      },
+    ],
+    lastShown: { kind: 'crash' },
+    deciding: { kind: 'violation', name: 'no-lock-for-ever' },
+    fact: 'in doubt',
+  },
+};

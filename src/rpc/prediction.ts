@@ -1,0 +1,17 @@
+/** A prediction as a view receives it. `src/notes/predictions` has the predictions themselves. */
+
+export interface PredictionText {
+  /** Replaces the scenario's title until the question is answered. It must not contain the result. */
+  readonly title: string;
+  /** Replaces the scenario's `about` in the same way. */
+  readonly setup: string;
+  readonly ask: string;
+  /** Exactly one choice is right. The reasons are shown after the answer. */
+  readonly choices: readonly { readonly text: string; readonly right?: true; readonly reason: string }[];
+}
+
+/** A prediction whose rules are resolved to the events of a run. */
+export interface PosedPrediction extends PredictionText {
+  readonly lastShown: number;
+  readonly deciding: number;
+}

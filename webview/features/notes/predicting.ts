@@ -1,0 +1,126 @@
+/**
+ * Controller of a scenario's prediction. The later events stay hidden until the user answers or skips. An answer leads
+ * to the deciding event, and its explanation stays until it is closed.
+ */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { PosedPrediction } from '../../../src/rpc/prediction';
+import type { Answered } from '../../../src/rpc/messages';
+import type { Causal } from '../../store/causal';
+import type { Run, Store } from '../../store/store';
+import type { Transport } from '../../store/transport';
+import './prediction-card';
+
+export interface Predicting {
+  /** Asks the prediction of the current run, or else of the next one that arrives. */
+  start(): void;
+  /** Reveals the run without an answer. Does nothing if no question is open. */
+  skip(): void;
+  template(): TemplateResult | typeof nothing;
+}
+
+export function createPredicting(store: Store, transport: Transport, causal: Causal, onChange: () => void): Predicting {
+  let isWanted = false;
+  /** The run that is hidden or explained. */
+  let subject: Run | undefined;
+  let isRequested = false;
+  let prediction: PosedPrediction | undefined;
+  let chosen = -1;
+  for (const topic of ['run', 'progress'] as const) store.on(topic, update);
+
+  return {
+    start() {
+      isWanted = true;
+      update();
+    },
+    skip,
+    template: () =>
+      prediction === undefined
+        ? nothing
+        : html`<fl-prediction-card
+            .prediction=${prediction}
+            .chosen=${chosen}
+            .actions=${{ choose, skip, close, showDeciding }}
+          ></fl-prediction-card>`,
+  };
+
+  function update(): void {
+    const { run } = store;
+    if (subject !== undefined && run !== subject) {
+      // A question that is still loading applies to the new run. Otherwise the user has changed the run.
+      if (prediction === undefined) isWanted = true;
+      else if (chosen < 0) skip();
+      else close();
+    }
+    if (run === undefined) return;
+    if (isWanted) {
+      isWanted = isRequested = false;
+      subject = run;
+      prediction = undefined;
+      chosen = -1;
+      // The host can locate the question only in a finished run, so everything is hidden until then.
+      showUpTo(0);
+    }
+    if (subject === undefined || isRequested || !run.complete) return;
+    isRequested = true;
+    transport.request('prediction', { run: run.number }).then(
+      (response) => subject === run && ask(run, response),
+      () => {
+        // The run was replaced. The next one sends a new request.
+      },
+    );
+  }
+
+  function ask(run: Run, posed: PosedPrediction | undefined): void {
+    if (posed === undefined) return skip();
+    prediction = posed;
+    run.prediction = posed;
+    store.setView({ sideOpen: true, tab: 'diagram' });
+    showUpTo(posed.lastShown);
+    store.announce(`Predict: ${posed.ask}`);
+  }
+
+  function showUpTo(event: number): void {
+    // A node's perspective also hides events, and the two effects would be indistinguishable.
+    if (store.view.seeAs !== '') store.setView({ seeAs: '' });
+    causal.hideWhy();
+    causal.hideFrom(event + 1);
+    store.goNear(event);
+    onChange();
+  }
+
+  function choose(choice: number): void {
+    if (prediction === undefined) return;
+    chosen = choice;
+    record(prediction.choices[choice]?.right === true ? 'right' : 'wrong');
+    reveal();
+    showDeciding();
+  }
+
+  function showDeciding(): void {
+    if (prediction !== undefined) store.goTo(prediction.deciding);
+  }
+
+  function skip(): void {
+    if (subject === undefined || chosen >= 0) return;
+    record('seen');
+    close();
+  }
+
+  function close(): void {
+    reveal();
+    subject = prediction = undefined;
+  }
+
+  function reveal(): void {
+    if (subject !== undefined) subject.prediction = undefined;
+    causal.hideFrom(undefined);
+    // The story's length was hidden too, and a change of the view reports it to the host.
+    store.setView({});
+    onChange();
+  }
+
+  function record(how: Answered): void {
+    transport.send({ type: 'predicted', how });
+  }
+}
