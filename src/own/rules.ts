@@ -1,16 +1,16 @@
 /**
  * Adapts the user's rules to the kernel's invariants.
  *
- * The guest receives only the parts of the world that the rules have been seen to read. Most steps do not change these
+ * The guest receives only the parts of the world that a rule has been seen to read. Most steps do not change these
  * parts, and many runs reach the same values, so most checks are answered from a cache.
  */
-import type { PlainObject } from '../base/plain';
+import type { Plain, PlainObject } from '../base/plain';
 import type { Invariant, Monitor, NodeView, WorldView } from '../kernel/api/model';
 import { linesOf } from './effects';
 import { codeError, initialFields, nodeNamesOf, taggedAfterCrash } from './protocol';
 import type { NodeMemory, Protocol } from './protocol';
 import { isFailure } from './runner';
-import type { Failure, NodeSnapshot, RulePhase, RuleResults } from './wire';
+import type { Failure, NodeSnapshot, RulePhase, RuleResult } from './wire';
 
 interface OperationLog {
   /** Number of starts and ends so far. Rules see this order and no times, so runs that differ in timing look equal. */
@@ -49,56 +49,115 @@ function taggedFields(protocol: Protocol, view: WorldView, node: NodeView): Plai
   return memory === undefined ? initial : taggedAfterCrash(protocol, node.role, initial, memory);
 }
 
-function snapshotOf(protocol: Protocol, view: WorldView, node: NodeView): NodeSnapshot {
-  const files = protocol.diskRoles.length > 0 ? Object.entries(node.files.visible) : [];
-  return {
-    name: node.id,
-    up: node.up,
-    fields: { ...(node.state as PlainObject), ...taggedFields(protocol, view, node) },
-    files: Object.fromEntries(files.map(([file, sectors]) => [file, linesOf(sectors)])),
-  };
-}
+/** Every view of a node has these members, so they are never reported as omitted. */
+const VIEW_MEMBERS = ['name', 'up', 'files'];
 
-export function invariantsOf(protocol: Protocol, phase: RulePhase): Invariant[] {
-  const readRoles = new Set<string>();
-  let readsOperations = false;
-  /** The results of the last check. The kernel checks the invariants of a phase in order, so the first one sets it. */
-  let violations: readonly (string | null)[] = [];
-  /** What the last check saw, while the rules have read nothing but the operations. */
-  let checked: { readonly params: PlainObject; readonly operations: string } | undefined;
+/** One rule, with the parts of the world that it has read so far. */
+class Rule {
+  private readonly roles: string[] = [];
+  private readonly fields: string[] = [];
+  private readsOperations = false;
+  /** The values that the last check saw. They are immutable, so they are compared by identity. */
+  private inputs: unknown[] = [];
+  violation: string | null = null;
 
-  function check(view: WorldView): readonly (string | null)[] {
+  constructor(
+    private readonly protocol: Protocol,
+    private readonly phase: RulePhase,
+    private readonly id: string,
+  ) {}
+
+  update(view: WorldView): void {
+    if (!this.hasNewInputs(view)) return;
+    const { protocol, phase, id, inputs } = this;
+    // A check that fails leaves no result to reuse.
+    this.inputs = [];
     for (;;) {
-      const roles = [...readRoles].map((role) => [
-        role,
-        view.byRole(role).map((node) => snapshotOf(protocol, view, node)),
-      ]);
-      const operations = readsOperations ? `,"operations":${operationsJson(view)}` : '';
-      const world = `{"roles":${JSON.stringify(Object.fromEntries(roles))}${operations}}`;
-      const request = `["checkRules","${phase}",${JSON.stringify(view.params)},${world}]`;
-      const results = protocol.runner.requestJson(request) as RuleResults | Failure;
-      if (isFailure(results)) throw codeError(protocol, results);
-      if ('violations' in results) return results.violations;
-      for (const role of results.missingRoles) readRoles.add(role);
-      readsOperations ||= results.missesOperations;
+      const request = `["checkRule","${phase}",${JSON.stringify(id)},${JSON.stringify(view.params)},${this.worldJson(view)}]`;
+      const result = protocol.runner.requestJson(request) as RuleResult | Failure;
+      if (isFailure(result)) throw codeError(protocol, result);
+      if ('violation' in result) {
+        this.violation = result.violation;
+        this.inputs = inputs;
+        return;
+      }
+      const { roles, fields, operations } = result.missing;
+      this.roles.push(...new Set(roles));
+      this.fields.push(...new Set(fields));
+      this.readsOperations ||= operations;
+      inputs.length = 0;
     }
   }
 
-  function update(view: WorldView): void {
-    if (checked?.params === view.params && checked.operations === operationsJson(view)) return;
-    checked = undefined;
-    violations = check(view);
-    if (readRoles.size === 0) checked = { params: view.params, operations: operationsJson(view) };
+  /** Stores the current inputs, and returns whether they differ from those of the last check. */
+  private hasNewInputs(view: WorldView): boolean {
+    const { inputs, protocol } = this;
+    let count = 0;
+    let isNew = protocol.diskRoles.length > 0 && this.roles.length > 0;
+    const store = (input: unknown): void => {
+      isNew ||= count >= inputs.length || inputs[count] !== input;
+      inputs[count++] = input;
+    };
+    store(view.params);
+    store(this.readsOperations && operationsJson(view));
+    for (const role of this.roles)
+      for (const node of view.byRole(role)) {
+        const state = node.state as PlainObject;
+        const tagged = taggedFields(protocol, view, node);
+        store(node.id);
+        store(node.up);
+        store(fieldCount(state));
+        store(fieldCount(tagged));
+        for (const field of this.fields) store(tagged[field] ?? state[field]);
+      }
+    if (count === inputs.length) return isNew;
+    inputs.length = count;
+    return true;
   }
 
-  return protocol.description.rules[phase].map((id, index) => ({
+  private worldJson(view: WorldView): string {
+    const roles = this.roles.map((role) => [role, view.byRole(role).map((node) => this.snapshotOf(view, node))]);
+    const operations = this.readsOperations ? `,"operations":${operationsJson(view)}` : '';
+    return `{"roles":${JSON.stringify(Object.fromEntries(roles))}${operations}}`;
+  }
+
+  private snapshotOf(view: WorldView, node: NodeView): NodeSnapshot {
+    const files = this.protocol.diskRoles.length > 0 ? Object.entries(node.files.visible) : [];
+    const all = { ...(node.state as PlainObject), ...taggedFields(this.protocol, view, node) };
+    const fields: Record<string, Plain> = {};
+    const omitted: string[] = [];
+    for (const field in all)
+      if (this.fields.includes(field)) fields[field] = all[field]!;
+      else if (!VIEW_MEMBERS.includes(field)) omitted.push(field);
+    return {
+      name: node.id,
+      up: node.up,
+      fields,
+      omitted,
+      files: Object.fromEntries(files.map(([file, sectors]) => [file, linesOf(sectors)])),
+    };
+  }
+}
+
+/** A node can gain a field that a rule did not find before, so the number of fields is an input too. */
+function fieldCount(values: PlainObject): number {
+  let count = 0;
+  for (const _ in values) count++;
+  return count;
+}
+
+export function invariantsOf(protocol: Protocol, phase: RulePhase): Invariant[] {
+  const ids = protocol.description.rules[phase];
+  const rules = ids.map((id) => new Rule(protocol, phase, id));
+  return ids.map((id, index) => ({
     id,
     summary: id.replaceAll('-', ' '),
     when: phase === 'always' ? 'always' : 'end',
     check(view) {
-      if (index === 0) update(view);
-      const detail = violations[index];
-      return detail == null ? undefined : { detail, events: [] };
+      // The kernel checks the invariants in order. An error in any rule must precede the violations of this step.
+      if (index === 0) for (const rule of rules) rule.update(view);
+      const detail = rules[index]!.violation;
+      return detail === null ? undefined : { detail, events: [] };
     },
   }));
 }

@@ -105,19 +105,26 @@ export interface NodeSnapshot {
   readonly name: string;
   readonly up: boolean;
   readonly fields: PlainObject;
+  /** The names of the fields that the rule is not known to read. */
+  readonly omitted: readonly string[];
   readonly files: FileLines;
 }
 
-/** The parts of the world that the rules are known to read. */
+/** The parts of the world that a rule is known to read. */
 export interface WorldSnapshot {
   readonly roles: { readonly [role: string]: readonly NodeSnapshot[] };
   readonly operations?: readonly PlainObject[];
 }
 
-/** For each rule, null or the violation. If a rule read a part that the snapshot lacks, the names of these parts. */
-export type RuleResults =
-  | { readonly violations: readonly (string | null)[] }
-  | { readonly missingRoles: readonly string[]; readonly missesOperations: boolean };
+/** The parts of the world that a rule has read, although the snapshot lacks them. */
+export interface MissingParts {
+  readonly roles: string[];
+  readonly fields: string[];
+  operations: boolean;
+}
+
+/** The violation is null if the rule holds. */
+export type RuleResult = { readonly violation: string | null } | { readonly missing: MissingParts };
 
 /** The requests that have no effect on a node. */
 export interface Requests {
@@ -125,7 +132,7 @@ export interface Requests {
   describe(answer: number | null, firstAnswerFile: number): Description;
   initialFields(name: string, role: string, params: PlainObject, nodes: NodeNames): PlainObject;
   initialFiles(role: string, params: PlainObject): FileLines;
-  checkRules(phase: RulePhase, params: PlainObject, world: WorldSnapshot): RuleResults;
+  checkRule(phase: RulePhase, id: string, params: PlainObject, world: WorldSnapshot): RuleResult;
 }
 
 /** The functions that instrumented code calls, in the order of the parameters of a module's function. */
@@ -135,11 +142,13 @@ export const HOOKS = [
   '$$callback',
   '$$discard',
   '$$write',
+  '$$mutate',
   '$$exit',
   '$$length',
   '$$target',
   '$$index',
   '$$signatures',
+  '$$untracked',
 ] as const;
 
 /** A method's parameters as written. The compiler generates one for each method, and marks it with its index. */

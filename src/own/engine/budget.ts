@@ -3,7 +3,7 @@ import { ENDLESS, OUT_OF_MEMORY } from '../wire';
 import type { Failure, Position } from '../wire';
 
 /** QuickJS calls the interrupt handler once per 10,000 calls and jumps. This count does not depend on the machine. */
-const MAX_INTERRUPTS = 300;
+const MAX_INTERRUPTS = 400;
 /** The limit for a loop with slow iterations. */
 const MAX_MS = 2_000;
 /** Below the size of the instance's memory, so that the guest can still build a stack trace. */

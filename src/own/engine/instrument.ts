@@ -4,22 +4,29 @@
  * - `$$escape` and `$$callback` around async code, because QuickJS drops a rejection that no code awaits.
  * - `$$discard` around a call whose result is unused, to warn about a missing `await`.
  * - `$$write` around a change of a field, to find the line of a state event.
+ * - `$$mutate` around any other change of an object, so that unchanged fields need not be serialized.
  * - `$$exit` around the value of `return` and `throw`, to find the line of a response or a thrown string.
  * - `$$length` around the length of an array, because QuickJS cannot interrupt a built-in on a huge sparse array.
  * - `$$target` and `$$index` around the parts of `list[index] = value`, for the same reason.
  * - `$$signatures` at the end, with the parameters of each method.
+ * - `$$untracked` at the end, if the module can change an object in a way that `$$mutate` does not report.
  */
 import { parse } from 'acorn';
 import type { AnyNode, CallExpression, Function as FunctionNode, MemberExpression, Pattern } from 'acorn';
 import type { Import } from '../engine';
+import { childrenOf, mutationsIn, MUTATORS } from './mutations';
 
 const LOOPS = new Set(['WhileStatement', 'DoWhileStatement', 'ForStatement', 'ForInStatement', 'ForOfStatement']);
 const PROMISE_METHODS = new Set(['then', 'catch', 'finally']);
-const MUTATORS = new Set('add clear delete fill pop push reverse set shift sort splice unshift'.split(' '));
+const ES_MODULE_MARKER = /^Object\.defineProperty\(exports, "__esModule"/;
 const ESCAPE = 'catch($$error){throw $$escape($$error)}';
 
 /** Instruments a CommonJS module. `lines` are those of the source, which still has its TypeScript modifiers. */
 export function instrument(code: string, lines: readonly string[]): { code: string; imports: Import[] } {
+  const program = parse(code, { ecmaVersion: 'latest', locations: true, preserveParens: true });
+  // The compiler's marker of an ES module calls `defineProperty`, but changes no field.
+  const body = program.body.filter(({ start, end }) => !ES_MODULE_MARKER.test(code.slice(start, end)));
+  const mutations = mutationsIn({ ...program, body });
   const insertions: { readonly offset: number; readonly text: string }[] = [];
   const imports: Import[] = [];
   const signatures: string[] = [];
@@ -73,7 +80,9 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
       wrap(element.property, '$$index((', '))');
     }
     const field = changedField(node);
-    if (field !== undefined) wrap(node, ' $$write(', `,${JSON.stringify(field)},${lineOf(node)})`);
+    if (field !== undefined)
+      wrap(node, ' $$write(', `,${JSON.stringify(field)},${lineOf(node)}${assignsField(node) ? ',this' : ''})`);
+    else if (mutations.expressions.has(node)) wrap(node, ' $$mutate(', ')');
   }
 
   function visit(node: AnyNode): void {
@@ -84,19 +93,16 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
     for (const [, after] of [...around].reverse()) insertions.push({ offset: node.end, text: after });
   }
 
-  visit(parse(code, { ecmaVersion: 'latest', locations: true, preserveParens: true }));
+  visit(program);
   insertions.sort((a, b) => a.offset - b.offset);
   const pieces = insertions.map(({ offset, text }, i) => code.slice(insertions[i - 1]?.offset ?? 0, offset) + text);
   const rest = code.slice(insertions.at(-1)?.offset ?? 0);
-  return { code: `${pieces.join('')}${rest}\n;$$signatures(() => [${signatures.join()}]);`, imports };
+  const facts = `$$signatures(() => [${signatures.join()}]);${mutations.hasIndirect ? '$$untracked();' : ''}`;
+  return { code: `${pieces.join('')}${rest}\n;${facts}`, imports };
 }
 
 function lineOf(node: AnyNode): number {
   return node.loc!.start.line;
-}
-
-function childrenOf(node: AnyNode): AnyNode[] {
-  return (Object.values(node).flat() as AnyNode[]).filter((child) => typeof child?.type === 'string');
 }
 
 function returnValues(node: AnyNode): AnyNode[] {
@@ -129,8 +135,7 @@ function arrayLength(node: AnyNode): AnyNode | undefined {
 
 /** Returns `list[index]` in `list[index] = value` and in `list[index]++`. */
 function assignedElement(node: AnyNode): MemberExpression | undefined {
-  const target =
-    node.type === 'AssignmentExpression' ? node.left : node.type === 'UpdateExpression' ? node.argument : undefined;
+  const target = assignmentTarget(node);
   return target?.type === 'MemberExpression' && target.computed && target.object.type !== 'Super' ? target : undefined;
 }
 
@@ -143,6 +148,16 @@ function changedField(node: AnyNode): string | undefined {
   return MUTATORS.has(memberName(node.callee) ?? '') && !node.callee.optional
     ? rootField(node.callee.object)
     : undefined;
+}
+
+/** Whether an expression assigns a field of `this`, as opposed to a part of that field's value. */
+function assignsField(node: AnyNode): boolean {
+  const target = assignmentTarget(node);
+  return target?.type === 'MemberExpression' && target.object.type === 'ThisExpression';
+}
+
+function assignmentTarget(node: AnyNode): AnyNode | undefined {
+  return node.type === 'AssignmentExpression' ? node.left : node.type === 'UpdateExpression' ? node.argument : undefined;
 }
 
 function rootField(node: AnyNode): string | undefined {

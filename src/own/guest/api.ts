@@ -21,10 +21,13 @@ function startTimer(name: 'sleep' | 'timeout', ms: unknown): Promise<void> {
   return request((position, wait) => ['timer', position, wait, name, us]);
 }
 
-function remotesOf(type: unknown): Remote[] {
-  const { roles, nodes } = currentNode();
-  const remotes: Remote[] = [];
-  for (const role of rolesOf(roles, type)) for (const name of nodes[role]!) remotes.push(remoteOf(role, name));
+function remotesOf(type: unknown): readonly Remote[] {
+  const node = currentNode();
+  let remotes = node.remotes.get(type);
+  if (remotes === undefined) {
+    remotes = rolesOf(node.roles, type).flatMap((role) => node.nodes[role]!.map((name) => remoteOf(role, name)));
+    node.remotes.set(type, remotes);
+  }
   return remotes;
 }
 
@@ -51,7 +54,7 @@ export class Node {
   run(): void {}
 
   all(type: unknown): Remote[] {
-    return remotesOf(type);
+    return remotesOf(type).slice();
   }
 
   one(type: unknown, name?: unknown): Remote {

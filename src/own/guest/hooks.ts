@@ -99,9 +99,16 @@ export function onExit(method: string, position: Position): void {
   current.node?.exits.set(method, position);
 }
 
-/** Records the line that changes a field. */
-export function onWrite(field: string, position: Position): void {
+/** Records the line that changes a field. `owner` is set if the code assigns a field of that object. */
+export function onWrite(field: string, position: Position, owner: unknown): void {
   const { node } = current;
-  if (node === undefined || node.isReplaying) return;
-  node.writes.set(field, isInPuzzle(position) ? positionIn(new Error().stack) : position);
+  if (node === undefined) return;
+  if (node.isReplaying || owner !== node.instance) node.hasMutation = true;
+  if (!node.isReplaying) node.writes.set(field, isInPuzzle(position) ? positionIn(new Error().stack) : position);
+}
+
+/** Records a change of an object, which any field may refer to. */
+export function onMutate(result: unknown): unknown {
+  if (current.node !== undefined) current.node.hasMutation = true;
+  return result;
 }

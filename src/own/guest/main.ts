@@ -11,11 +11,11 @@ import { api, defineModule } from './modules';
 import type { Imports, ModuleFunction } from './modules';
 import { positionIn } from './position';
 import { describe, initialFields, initialFiles } from './protocol';
-import { checkRules, MapSnapshot, SetSnapshot } from './rules';
+import { checkRule, MapSnapshot, SetSnapshot } from './rules';
 import { current, emitChanges, fail, failureOf } from './runtime';
 import { Remote } from './values';
 
-const requests: Requests = { describe, initialFields, initialFiles, checkRules };
+const requests: Requests = { describe, initialFields, initialFiles, checkRule };
 
 function deliverJson(json: string, isReplaying: boolean): void {
   resetLoopCount();

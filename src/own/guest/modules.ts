@@ -12,11 +12,13 @@ import {
   onEscape,
   onExit,
   onLoop,
+  onMutate,
   onTarget,
   onWrite,
 } from './hooks';
 import { declarationOf, definitionOf, located, registerModule } from './position';
 import { inheritedRole } from './remotes';
+import { stopTracking } from './runtime';
 import type { NodeClass, Roles } from './runtime';
 
 type Exports = Record<string, unknown>;
@@ -84,12 +86,14 @@ export function loadProgram(params: PlainObject): Program {
       guardCallback,
       (result: unknown, line: number, isIntended: boolean) =>
         typeof result === 'object' ? onDiscard(result, `${file}:${line}`, isIntended) : undefined,
-      (result: unknown, field: string, line: number) => (onWrite(field, `${file}:${line}`), result),
+      (result: unknown, field: string, line: number, owner?: unknown) => (onWrite(field, `${file}:${line}`, owner), result),
+      onMutate,
       (result: unknown, method: string, line: number) => (onExit(method, `${file}:${line}`), result),
       checkLength,
       onTarget,
       checkIndex,
       (list: () => readonly Signature[]) => (signatures[file] = list),
+      stopTracking,
     );
     return loaded[file];
   };

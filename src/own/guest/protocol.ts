@@ -47,6 +47,8 @@ export function construct(name: string, startup: Startup, isReplaying: boolean):
     objects: new Map(),
     writes: new Map(),
     exits: new Map(),
+    remotes: new Map(),
+    hasMutation: true,
     roles: new Map(),
     instance: undefined,
     caller: undefined,

@@ -1,6 +1,7 @@
-/** Evaluates the rules of a protocol on a snapshot of the world. */
+/** Evaluates a rule of a protocol on a snapshot of the world. */
 import type { PlainObject } from '../../base/plain';
-import type { NodeSnapshot, RulePhase, RuleResults, WorldSnapshot } from '../wire';
+import { TAG } from '../wire';
+import type { MissingParts, NodeSnapshot, RulePhase, RuleResult, WorldSnapshot } from '../wire';
 import { classOf, loadProgram } from './modules';
 import type { Program } from './modules';
 import { definitionOf, located } from './position';
@@ -42,25 +43,48 @@ const REVIVERS: Revivers = {
 
 let loaded: { readonly params: string; readonly program: Program } | undefined;
 
-/** Returns a node as a rule sees it. It has the prototype of its class, so that getters work. */
-function nodeView(prototype: object, { name, up, fields, files }: NodeSnapshot): { readonly name: string } {
-  return Object.setPrototypeOf({ ...(revive(fields, REVIVERS) as object), name, up, files }, prototype);
+/** The parts that the running rule has read, although its snapshot lacks them. */
+let missing: MissingParts;
+const omittedProperties = new Map<string, PropertyDescriptorMap>();
+
+/** Returns getters that report a read of these fields. */
+function propertiesFor(omitted: readonly string[]): PropertyDescriptorMap {
+  const key = omitted.join();
+  let properties = omittedProperties.get(key);
+  if (properties === undefined) {
+    const entries = omitted.map((field) => {
+      const report = (): void => void missing.fields.push(field);
+      return [field, { get: report, set: report, enumerable: true, configurable: true }] as const;
+    });
+    omittedProperties.set(key, (properties = Object.fromEntries(entries)));
+  }
+  return properties;
 }
 
-export function checkRules(phase: RulePhase, params: PlainObject, snapshot: WorldSnapshot): RuleResults {
+/** Returns a node as a rule sees it. It has the prototype of its class, so that getters work. */
+function nodeView(prototype: object, { name, up, fields, omitted, files }: NodeSnapshot): { readonly name: string } {
+  // The native search for a tag is several times faster than `revive`.
+  const values = (JSON.stringify(fields).includes(TAG) ? revive(fields, REVIVERS) : fields) as object;
+  const view = Object.defineProperties({ ...values, name, up, files }, propertiesFor(omitted));
+  return Object.setPrototypeOf(view, prototype);
+}
+
+export function checkRule(phase: RulePhase, id: string, params: PlainObject, snapshot: WorldSnapshot): RuleResult {
   current.node = undefined;
   const paramsJson = JSON.stringify(params);
   if (loaded?.params !== paramsJson) loaded = { params: paramsJson, program: loadProgram(params) };
   const { program } = loaded;
-  const missing = { missingRoles: [] as string[], missesOperations: false };
+  missing = { roles: [], fields: [], operations: false };
   const views = new Map<string, readonly { readonly name: string }[]>();
   const viewsOf = (role: string): readonly { readonly name: string }[] => {
-    if (!Object.hasOwn(snapshot.roles, role)) missing.missingRoles.push(role);
-    else if (!views.has(role))
+    if (!Object.hasOwn(snapshot.roles, role)) missing.roles.push(role);
+    else if (!views.has(role)) {
+      const { prototype } = classOf(program, role);
       views.set(
         role,
-        snapshot.roles[role]!.map((node) => nodeView(classOf(program, role).prototype, node)),
+        snapshot.roles[role]!.map((node) => nodeView(prototype, node)),
       );
+    }
     return views.get(role) ?? [];
   };
   const all = (type: unknown): { readonly name: string }[] => rolesOf(program.roles, type).flatMap(viewsOf);
@@ -68,17 +92,18 @@ export function checkRules(phase: RulePhase, params: PlainObject, snapshot: Worl
     all,
     one: (type: unknown, name?: unknown) => findNode(all(type), type, name),
     get operations() {
-      missing.missesOperations ||= snapshot.operations === undefined;
+      missing.operations ||= snapshot.operations === undefined;
       return snapshot.operations?.slice() ?? [];
     },
   };
-  const isIncomplete = (): boolean => missing.missesOperations || missing.missingRoles.length > 0;
+  const isIncomplete = (): boolean => missing.operations || missing.roles.length + missing.fields.length > 0;
   try {
-    const rules = Object.entries(program.main[phase] as Record<string, (world: unknown) => unknown>);
-    const violations = rules.map(([id, rule]) => violationOf(id, rule, rule(world)));
-    return isIncomplete() ? missing : { violations };
+    const rule = (program.main[phase] as Record<string, ((world: unknown) => unknown) | undefined>)[id];
+    // Other parameters can export fewer rules.
+    const violation = rule === undefined ? null : violationOf(id, rule, rule(world));
+    return isIncomplete() ? { missing } : { violation };
   } catch (error) {
-    if (isIncomplete()) return missing;
+    if (isIncomplete()) return { missing };
     throw error;
   }
 }

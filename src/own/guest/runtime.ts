@@ -2,7 +2,8 @@
 import { ENDLESS } from '../wire';
 import type { Effect, Failure, NodeNames, Position, RoleDescription } from '../wire';
 import { calleeIn, innermostFrame, isInPuzzle, located, positionIn } from './position';
-import { formatValue, serializeField } from './values';
+import { CIRCULAR, formatValue, serializeField } from './values';
+import type { Remote } from './values';
 
 const MAX_EFFECTS = 10_000;
 const MAX_FIELD_CHARS = 100_000;
@@ -38,6 +39,10 @@ export interface NodeRuntime {
   readonly writes: Map<string, Position>;
   /** The line of each method's latest `return`, during the current input. */
   readonly exits: Map<string, Position>;
+  /** The handles of each class that `this.all` or `this.one` was called with. */
+  readonly remotes: Map<unknown, readonly Remote[]>;
+  /** Whether an object may have changed since the last report. If not, only the fields in `writes` can differ. */
+  hasMutation: boolean;
   roles: Roles;
   /** The user's object; undefined while its constructor runs. */
   instance: Record<string, unknown> | undefined;
@@ -58,6 +63,13 @@ export interface NodeRuntime {
 
 /** The node whose code is running, and its effects as JSON. */
 export const current: { node: NodeRuntime | undefined; effects: string[] } = { node: undefined, effects: [] };
+
+let isTracking = true;
+
+/** Makes every report compare all fields, because a field can change without a hook. */
+export function stopTracking(): void {
+  isTracking = false;
+}
 
 export function currentNode(): NodeRuntime {
   if (current.node === undefined) throw new TypeError('a rule can only read fields, files and operations');
@@ -102,17 +114,21 @@ export function request<T>(effectOf: (position: Position, wait: number) => Effec
 
 /** Records the fields that have changed since the last call. */
 export function emitChanges(node: NodeRuntime): void {
-  const { instance, primitives, objects } = node;
-  if (instance === undefined) return;
+  const { instance, primitives, objects, writes } = node;
+  const comparesAll = node.hasMutation || !isTracking;
+  if (instance === undefined || (!comparesAll && writes.size === 0)) return;
   let changes = '';
   let position: Position | undefined;
   for (const field of Object.keys(instance)) {
+    if (!comparesAll && !writes.has(field)) continue;
     const value = instance[field];
     let json: string | undefined;
     if (typeof value === 'function' || value instanceof Promise) continue;
     if (typeof value === 'object' && value !== null) {
       json = serializeField(value, 'fast');
       if (objects.get(field) === json) continue;
+      // A cycle may include the node itself, so an assignment to another field changes this field too.
+      if (json.includes(CIRCULAR)) stopTracking();
       objects.set(field, json);
       primitives.delete(field);
     } else {
@@ -121,11 +137,12 @@ export function emitChanges(node: NodeRuntime): void {
       objects.delete(field);
     }
     if (node.isReplaying) continue;
-    const written = node.writes.get(field);
+    const written = writes.get(field);
     position ??= written;
     changes += `,${JSON.stringify(field)}:${fieldJson(node, field, json, written)}`;
   }
-  node.writes.clear();
+  writes.clear();
+  node.hasMutation = false;
   if (changes !== '') current.effects.push(`["set","${position ?? node.entry.position}",{${changes.slice(1)}}]`);
 }
 
@@ -164,6 +181,8 @@ export function failureOf(error: unknown, fallback = current.node?.entry.positio
 /** Records an error, which ends the run. */
 export function fail(error: unknown, fallback?: Position): void {
   if (current.node !== undefined) {
+    // The error may have interrupted a change before its hook ran.
+    current.node.hasMutation = true;
     try {
       emitChanges(current.node);
     } catch {

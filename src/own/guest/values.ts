@@ -78,6 +78,8 @@ function tagDurable(key: string, value: unknown): unknown {
   return tagNumber(key, value);
 }
 
+export const CIRCULAR = '(circular)';
+
 /** Returns a replacer that cuts cycles, such as those of a doubly linked list. */
 function cycleCutter(): (this: unknown, key: string, value: unknown) => unknown {
   const path: { readonly original: unknown; readonly serialized: unknown }[] = [];
@@ -85,7 +87,7 @@ function cycleCutter(): (this: unknown, key: string, value: unknown) => unknown 
     if (typeof value !== 'object' || value === null) return tagNumber(key, value);
     const original = (this as Record<string, unknown>)[key];
     while (path.length > 0 && path.at(-1)!.serialized !== this) path.pop();
-    if (path.some((ancestor) => ancestor.original === original)) return '(circular)';
+    if (path.some((ancestor) => ancestor.original === original)) return CIRCULAR;
     path.push({ original, serialized: value });
     return value;
   };
