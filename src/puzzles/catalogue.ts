@@ -69,7 +69,7 @@ const DEFINITIONS: readonly Definition[] = [
     ],
     roles: ['teller'],
     permanentFaults: true,
-    variants: ['reader', 'disjoint'],
+    variants: ['reader', 'disjoint', 'restart'],
   },
   {
     id: 'photos',

@@ -62,6 +62,11 @@ export const transfer: Answers = {
       underOneKey('[from, to].sort().join()'),
       /omit an acknowledged/,
     ],
+    'uses the name of the teller as the transaction id': [edited('-${this.random(1e6)}', ''), /a refused transfer/],
+    'numbers its transactions with a counter that a crash resets': [
+      edited('${this.random(1e6)}', '${++this.count}', 'extends Teller {', 'extends Teller {\ncount = 0;'),
+      /a refused transfer/,
+    ],
     'reads each account once': [
       edited("if ((await this.store.get('checking')).version === checking.version) ", ''),
       /with a pause of \w+, .* no set of complete transfers/,
