@@ -10,7 +10,7 @@ export interface Io {
 }
 
 /** Exit statuses. Scripts depend on these values. */
-export const EXIT = { ok: 0, notHeld: 1, wrongInput: 2, defect: 70, cannotWrite: 74 } as const;
+export const EXIT = { ok: 0, notHeld: 1, wrongInput: 2, unfinished: 3, defect: 70, cannotWrite: 74 } as const;
 export type ExitStatus = (typeof EXIT)[keyof typeof EXIT];
 
 /**

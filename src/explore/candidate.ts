@@ -3,7 +3,7 @@ import type { ExploredFaultKind } from '../scenario/explore-options';
 import type { SearchFault } from './search-fault';
 
 export interface Bounds {
-  /** Maximum number of faults in a schedule. */
+  /** The exhaustive search tries the schedules with up to this many faults. */
   readonly faults: number;
   readonly only: readonly ExploredFaultKind[];
   /** The nodes that may be crashed, paused or partitioned. */
@@ -15,7 +15,11 @@ export interface Bounds {
   readonly clients: readonly string[];
   /** No fault starts at or after this time. */
   readonly untilUs: number;
-  /** Omits the random schedules, which only serve to find a failure with many faults early. */
+  /** The nodes that are not clients of the workload. A partition can separate them while the clients reach them all. */
+  readonly servers: readonly string[];
+  /** The deep search may exceed `faults`, and may vary the seed and the operation times. */
+  readonly isDeep?: true;
+  /** Omits the deep search, and tries the faults in the order of their times. */
   readonly isSystematic?: true;
   /** The only restart time after a power cut. By default, every distinct time is tried. */
   readonly restartAfterUs?: number;
@@ -31,6 +35,8 @@ export interface FaultCandidate {
   readonly lane: number;
   /** The run without an end is needed only to derive end times; it is not checked against the goals. */
   readonly endsOnly?: true;
+  /** For a fault with an end: the time until which its run equals the run without the end. */
+  readonly endUs?: number;
   /** For a power cut: the previous crash event of the node, or -1. */
   readonly previousCrash?: number;
 }

@@ -11,7 +11,7 @@ import { nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import type { Bounds, FaultCandidate } from './candidate';
 import { powerCutCandidates } from './power-cuts';
-import type { SearchFault } from './search-fault';
+import type { PartitionFault, SearchFault } from './search-fault';
 
 /** Event kinds at which a node takes a step, and so can observe a change in timing. */
 const STEP_KINDS: ReadonlySet<number> = new Set([KIND.deliver, KIND.timer, KIND.invoke]);
@@ -21,11 +21,15 @@ export function boundsOf(
   { faults, only }: { readonly faults?: number; readonly only?: readonly ExploredFaultKind[] } = {},
 ): Bounds {
   const { world, explore } = scenario;
+  const names = world.nodes.map(({ id }) => id);
+  const clients = new Set(world.workload.map(({ client }) => client));
   return {
+    ...((faults ?? explore?.faults) === undefined && { isDeep: true }),
     faults: faults ?? explore?.faults ?? 2,
     only: only ?? explore?.only ?? defaultKinds(scenario),
-    nodes: explore?.nodes ?? world.nodes.map(({ id }) => id),
-    clients: explore?.nodes === undefined ? [...new Set(world.workload.map(({ client }) => client))] : [],
+    nodes: explore?.nodes ?? names,
+    clients: explore?.nodes === undefined ? [...clients] : [],
+    servers: names.filter((id) => !clients.has(id)),
     untilUs: explore?.until ?? Infinity,
   };
 }
@@ -41,7 +45,7 @@ function defaultKinds({ world: { model }, explore, vary }: Scenario): readonly E
  * considered, so that no set of faults is tried in two orders.
  */
 export function faultCandidates(trace: Trace, from: number, untilUs: number, bounds: Bounds): FaultCandidate[] {
-  const { only, nodes, clients } = bounds;
+  const { only, nodes, clients, servers } = bounds;
   const candidates: FaultCandidate[] = [];
   const sendCounts = new Map<string, number>();
   const names = trace.header.nodes.map(({ id }) => id);
@@ -100,10 +104,24 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
       if (rest.length > 0 && (isolated.length === 1 || rest.length > 1))
         candidates.push({
           ...(other === node ? singleNode : common),
-          fault: { kind: 'partition', atUs, cut: { groups: [isolated, rest] } },
+          fault: partitionBetween(isolated, rest, names, atUs),
         });
     }
+    const otherServers = servers.filter((each) => each !== node);
+    if (servers.includes(node) && otherServers.length > 0 && servers.length < names.length)
+      candidates.push({ ...common, fault: partitionBetween([node], otherServers, names, atUs) });
   }
+}
+
+/** Returns a permanent partition between two groups. `names` lists all nodes. */
+export function partitionBetween(
+  group: readonly string[],
+  rest: readonly string[],
+  names: readonly string[],
+  atUs: number,
+): PartitionFault {
+  const isPartial = group.length + rest.length < names.length;
+  return { kind: 'partition', atUs, cut: { groups: [group, rest] }, ...(isPartial && { isPartial }) };
 }
 
 /** Returns the variants of a fault that have an end time. `trace` is the run in which the fault never ends. */
@@ -116,7 +134,7 @@ export function endedVariants(
   if (fromUs < 0 || (fault.kind === 'lose' && !bounds.only.includes('delay'))) return [];
   return candidateDurations(trace, fromUs, lane, untilUs, bounds).flatMap((end) => {
     const ended = withEnd(fault, end);
-    return ended === undefined ? [] : [{ fault: ended, after, fromUs: -1, lane }];
+    return ended === undefined ? [] : [{ fault: ended, after, fromUs: -1, lane, endUs: fromUs + end }];
   });
 }
 

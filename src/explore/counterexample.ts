@@ -7,11 +7,14 @@ import { parseScenario } from '../scenario/parse/parse';
 import { includedAt } from '../scenario/parse/locations';
 import type { Expectation, Scenario, Span } from '../scenario/scenario';
 import { standaloneText, withoutSections } from '../scenario/parse/standalone';
+import { entryAt, readYaml } from '../scenario/parse/yaml-tree';
+import { formatDuration } from '../scenario/schema/units';
 import { countText } from '../base/count';
-import { faultLines, faultSentence, quoteIfNeeded } from './describe-fault';
+import { faultLines, quoteIfNeeded } from './describe-fault';
 import { findViolation } from './goal';
 import type { Goal } from './goal';
 import type { ShrinkResult } from './shrink';
+import { faultSentences } from './summary';
 
 export interface SourceScenario {
   readonly text: string;
@@ -35,11 +38,12 @@ export function counterexampleText(
   goal: Goal,
   extend?: ExtendPaths,
 ): string | undefined {
-  let best = buildFile(source, shrunk, goal, {}, extend);
+  const { seed = source.scenario.world.seed } = shrunk.variation ?? {};
+  let simplifications: Simplifications = seed === source.scenario.world.seed ? {} : { seed: String(seed) };
+  let best = buildFile(source, shrunk, goal, simplifications, extend);
   // Without a node, user code can fail for another reason.
   if (best === undefined || source.keepsNodes === true || shrunk.error !== undefined) return best;
-  const { seed, nodes } = source.scenario.world;
-  let simplifications: Simplifications = {};
+  const { nodes } = source.scenario.world;
   const attempt = (extra: Simplifications): boolean => {
     const text = buildFile(source, shrunk, goal, { ...simplifications, ...extra }, extend);
     if (text !== undefined) [best, simplifications] = [text, { ...simplifications, ...extra }];
@@ -123,7 +127,7 @@ function changedLines(
   const { scenario, withoutFaults } = source;
   const added = faultLines(shrunk.faults).map((line) => `- ${line}`);
   const existing = withoutFaults ? [] : scenario.faultSpans.map((span) => `- ${itemSource(source, span)}`);
-  const description = shrunk.faults.map(faultSentence).join('; ');
+  const description = faultSentences(shrunk).join('; ');
   const cause = shrunk.faults.length === 0 ? '' : ` by ${countText(shrunk.faults.length, 'fault')}`;
   const title = `${scenario.title} · ${shrunk.error === undefined ? `${id} is broken${cause}` : 'the code fails'}`;
   return [
@@ -139,7 +143,9 @@ function changedLines(
         ? ['workload: []']
         : [
             'workload:',
-            ...shrunk.operations.map((index) => `  - ${itemSource(source, scenario.workloadSpans[index]!)}`),
+            ...shrunk.operations.map(
+              (index) => `  - ${operationSource(source, index, shrunk.variation?.timesUs?.[index])}`,
+            ),
           ]),
     ...(added.length + existing.length === 0
       ? ['faults: []']
@@ -150,8 +156,19 @@ function changedLines(
   ];
 }
 
-function keepsWholeWorkload({ scenario }: SourceScenario, { operations }: ShrinkResult): boolean {
-  return operations.length === scenario.world.workload.length;
+function keepsWholeWorkload({ scenario }: SourceScenario, { operations, moved = [] }: ShrinkResult): boolean {
+  return operations.length === scenario.world.workload.length && moved.length === 0;
+}
+
+/** Returns the source text of a workload item, with another time if `atUs` is set. */
+function operationSource(source: SourceScenario, index: number, atUs: number | undefined): string {
+  const text = itemSource(source, source.scenario.workloadSpans[index]!);
+  if (atUs === undefined) return text;
+  // A moved operation has a time after 0, so it has the key `at`. The indentation is that of its further lines.
+  const indented = `    ${text}`;
+  const span = entryAt(readYaml(indented, { error: () => {} }).root, 'at')?.value.span;
+  if (span === undefined) return text;
+  return `${indented.slice(0, span.start)}${formatDuration(atUs)}${indented.slice(span.end)}`.trimStart();
 }
 
 /** Returns the source text of a list item, re-indented for the generated file. */

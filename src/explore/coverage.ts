@@ -8,9 +8,15 @@ import { KIND } from '../kernel/event';
 import type { Plain } from '../base/plain';
 import type { EventDetails, Trace } from '../trace/trace';
 
+/** The first `events` events of a run equal those of all other runs with the same `source`. */
+export interface SharedEvents {
+  readonly source: object;
+  readonly events: number;
+}
+
 export interface Coverage {
-  /** Records a run. Returns whether its fingerprint is new, and its number of new features. */
-  add(trace: Trace): { readonly isNew: boolean; readonly newFeatures: number };
+  /** Records a run, and returns whether its fingerprint is new. A shared prefix is hashed only once. */
+  add(trace: Trace, shared?: SharedEvents): boolean;
   /** One row per distinct fingerprint and per distinct feature, in insertion order. */
   readonly fingerprints: RowSet;
   readonly features: RowSet;
@@ -24,32 +30,42 @@ export function createCoverage(): Coverage {
   const features = createRowSet(FEATURE_WORDS);
   const fingerprint = new Int32Array(FINGERPRINT_WORDS);
   const eventHash = new Int32Array(FEATURE_WORDS);
+  const prefixes = new WeakMap<object, { events: number; readonly fingerprint: Int32Array }>();
 
   return {
     fingerprints,
     features,
-    add(trace) {
-      let newFeatures = 0;
-      fingerprint.fill(0x5bd1e995);
-      for (let i = 0; i < trace.length; i++) {
-        const kind = trace.kind[i]!;
-        const payload = eventPayload(trace, i, kind);
-        if (payload === undefined) continue;
-        eventHash[0] = eventHash[1] = Math.imul(kind + 1, 0x9e3779b1) ^ trace.node[i]!;
-        mixText(eventHash, trace.labels[trace.label[i]!]!);
-        if (kind === KIND.deliver) mixNumber(eventHash, trace.partner[i]!);
-        else if (payload !== null) mixValue(eventHash, payload);
-        mixNumber(fingerprint, eventHash[0]!);
-        fingerprint[2] = Math.imul(fingerprint[2]! ^ eventHash[1]!, 0x85ebca6b) + i;
-        fingerprint[3] = Math.imul(fingerprint[3]! + eventHash[1]!, 0xc2b2ae35) ^ eventHash[0]!;
-        if (!FEATURE_KINDS.has(kind)) continue;
-        features.rows.set(eventHash, features.at);
-        if (features.add()) newFeatures++;
-      }
+    add(trace, { source, events } = { source: trace, events: 0 }) {
+      let prefix = prefixes.get(source);
+      if (prefix === undefined || prefix.events > events)
+        prefixes.set(source, (prefix = { events: 0, fingerprint: new Int32Array(FINGERPRINT_WORDS).fill(0x5bd1e995) }));
+      fingerprint.set(prefix.fingerprint);
+      addEvents(trace, prefix.events, events);
+      prefix.events = events;
+      prefix.fingerprint.set(fingerprint);
+      addEvents(trace, events, trace.length);
       fingerprints.rows.set(fingerprint, fingerprints.at);
-      return { isNew: fingerprints.add(), newFeatures };
+      return fingerprints.add();
     },
   };
+
+  function addEvents(trace: Trace, from: number, to: number): void {
+    for (let i = from; i < to; i++) {
+      const kind = trace.kind[i]!;
+      const payload = eventPayload(trace, i, kind);
+      if (payload === undefined) continue;
+      eventHash[0] = eventHash[1] = Math.imul(kind + 1, 0x9e3779b1) ^ trace.node[i]!;
+      mixText(eventHash, trace.labels[trace.label[i]!]!);
+      if (kind === KIND.deliver) mixNumber(eventHash, trace.partner[i]!);
+      else if (payload !== null) mixValue(eventHash, payload);
+      mixNumber(fingerprint, eventHash[0]!);
+      fingerprint[2] = Math.imul(fingerprint[2]! ^ eventHash[1]!, 0x85ebca6b) + i;
+      fingerprint[3] = Math.imul(fingerprint[3]! + eventHash[1]!, 0xc2b2ae35) ^ eventHash[0]!;
+      if (!FEATURE_KINDS.has(kind)) continue;
+      features.rows.set(eventHash, features.at);
+      features.add();
+    }
+  }
 }
 
 const FEATURE_KINDS: ReadonlySet<number> = new Set([KIND.state, KIND.return, KIND.decide, KIND.quorum]);

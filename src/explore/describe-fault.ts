@@ -94,8 +94,9 @@ export function faultSentence(fault: SearchFault): string {
     case 'pause':
       return `${span(fault.atUs, fault.atUs + fault.forUs)}: ${fault.node} is paused`;
     case 'partition': {
-      const [group = []] = 'groups' in fault.cut ? fault.cut.groups : [];
-      return `${span(fault.atUs, fault.untilUs)}: ${group.join(' and ')} ${group.length === 1 ? 'is' : 'are'} partitioned from the others`;
+      const [group = [], rest = []] = 'groups' in fault.cut ? fault.cut.groups : [];
+      const others = fault.isPartial ? rest.join(' and ') : 'the others';
+      return `${span(fault.atUs, fault.untilUs)}: ${group.join(' and ')} ${group.length === 1 ? 'is' : 'are'} partitioned from ${others}`;
     }
     default:
       return fault.kind;

@@ -35,7 +35,10 @@ export function startExploring(
       return plan.isDone;
     },
     get progress() {
-      return { ...plan.progress, schedules: plan.progress.schedules + (current?.work.schedules ?? 0) };
+      const { progress } = plan;
+      const running = current?.work.schedules ?? 0;
+      const randomSchedules = progress.randomSchedules + (current?.task.kind === 'deep' ? running : 0);
+      return { ...progress, schedules: progress.schedules + running, randomSchedules };
     },
     get found() {
       return plan.found;

@@ -1,22 +1,26 @@
 /**
- * Schedules the tasks of a search and merges their results. Results are merged in task order, not in completion order,
- * so any number of workers finds the same counterexample.
+ * Interleaves the tasks of the exhaustive search (levels.ts) and of the deep search (deep/), and merges their results.
  *
- * All schedules with one fault come first, then all with two, and so on. Within a level, schedules with more new
- * features are extended first. Shortly after level two starts, a few thousand random schedules are tried, which finds
- * failures that need several faults early.
+ * Results are merged in task order, and each merge creates the task that is a fixed distance ahead. So a task depends
+ * only on earlier results, and any number of workers finds the same counterexample.
  */
-import { createRowSet } from '../check/row-set';
-import type { RowSet } from '../check/row-set';
 import type { Bounds } from './candidate';
-import { FINGERPRINT_WORDS, FEATURE_WORDS } from './coverage';
+import { Corpus } from './deep/corpus';
+import { WALKS_PER_START } from './deep/deep-search';
+import type { DeepTask } from './deep/deep-search';
 import { NO_ERROR } from './goal';
 import type { Goal } from './goal';
-import type { TaskCoverage, Task, TaskResult } from './task';
+import { Levels, SCHEDULES_PER_TASK } from './levels';
+import { Random } from './random';
 import type { SearchFault } from './search-fault';
+import type { Survey, Task, TaskResult } from './task';
+import type { Variation } from './variation';
 
 export interface SearchFailure {
   readonly faults: readonly SearchFault[];
+  /** The seed and the operation times of the failing run, where they differ from the scenario's. */
+  readonly variation?: Variation;
+  readonly bounds: Bounds;
   /** The violated goal. Undefined if the model threw an exception. */
   readonly goal?: Goal;
   readonly defect?: string;
@@ -26,20 +30,19 @@ export interface SearchFailure {
 }
 
 export interface Progress {
-  /** Number of faults in the schedules that are being tried. */
+  /** Number of faults in the schedules that the exhaustive search is trying, and the share of them that it has tried. */
   readonly faults: number;
-  readonly groups: { readonly done: number; readonly of: number };
+  readonly share: number;
+  /** The number of all schedules, and of those that the deep search has drawn at random. */
   readonly schedules: number;
+  readonly randomSchedules: number;
   /** All schedules with up to this many faults have been tried. */
   readonly complete: number;
-  readonly atRandom: boolean;
   /** The memory limit was reached, so the rest of the search is random. */
   readonly isFull: boolean;
 }
 
 export interface NumberedTask {
-  /** Task numbers restart at 0 in each round. */
-  readonly round: number;
   readonly number: number;
   readonly task: Task;
 }
@@ -56,172 +59,144 @@ export interface Plan {
   readonly found: SearchFailure | undefined;
 }
 
-/** A schedule that the next level extends by one fault. */
-interface Schedule {
-  readonly parent?: Schedule;
-  readonly fault?: SearchFault;
-  readonly after: number;
-  readonly newFeatures: number;
-}
-
 /** Approximate memory per schedule: the object, its fault and the coverage data of its run. */
 const SCHEDULE_BYTES = 256;
 export const maxSchedulesFor = (megabytes = 256): number => (megabytes * 1_000_000) / SCHEDULE_BYTES;
-/** Number of tasks that the first level is split into, because it has only one group. */
-const FIRST_LEVEL_PARTS = 16;
-/** Approximate number of two-fault schedules to try before the random tasks. */
-const SCHEDULES_BEFORE_RANDOM = 3_000;
-const RANDOM_TASKS = 8;
-const SCHEDULES_PER_RANDOM_TASK = 1_000;
 
-export function createPlan(
-  goals: readonly Goal[],
-  { faults: maxFaults, isSystematic }: Bounds,
-  maxStoredSchedules: number,
-): Plan {
-  const fingerprints = createRowSet(FINGERPRINT_WORDS);
-  const features = createRowSet(FEATURE_WORDS);
-  const progress = { faults: 1, groups: { done: 0, of: 1 }, schedules: 0, complete: 0, atRandom: false, isFull: false };
-  const unmerged = new Map<number, TaskResult>();
-  const requeued: NumberedTask[] = [];
-  let groups: readonly Schedule[] = [{ after: 0, newFeatures: 0 }];
-  let nextGroups: Schedule[] = [];
-  /** Tasks of the current level: `parts` tasks per group, with the `random` tasks inserted after the first groups. */
-  let parts = FIRST_LEVEL_PARTS;
-  let random = { from: Infinity, count: 0 };
-  let round = 0;
-  let issued = 0;
+/** The number of tasks that can run concurrently. The deep search learns with this delay, so it starts lower. */
+const WINDOW = 16;
+
+export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSchedules: number): Plan {
+  const waiting: NumberedTask[] = [{ number: 0, task: { kind: 'survey' } }];
+  const unmerged = new Map<number, { readonly task: Task; readonly result: TaskResult }>();
+  let mix: TaskMix | undefined;
+  let created = 1;
   let merged = 0;
-  let tried = 0;
+  let schedules = 0;
+  let randomSchedules = 0;
   let found: SearchFailure | undefined;
-  let isDone = false;
+  const isDone = (): boolean => found !== undefined || merged === created;
 
   return {
-    next() {
-      const retry = requeued.pop();
-      if (retry !== undefined) return retry;
-      if (isDone || issued >= groups.length * parts + random.count) return undefined;
-      const number = issued++;
-      return { round, number, task: taskAt(number) };
-    },
-    complete(task, result) {
-      // Discard the results of tasks from an earlier round.
-      if (task.round !== round) return;
-      unmerged.set(task.number, result);
-      for (let ready = unmerged.get(merged); ready !== undefined && !isDone; ready = unmerged.get(merged)) {
-        unmerged.delete(merged);
-        merge(merged++, ready);
+    next: () => (found === undefined ? waiting.shift() : undefined),
+    complete({ number, task }, result) {
+      unmerged.set(number, { task, result });
+      for (let ready = unmerged.get(merged); ready !== undefined && !isDone(); ready = unmerged.get(merged)) {
+        unmerged.delete(merged++);
+        merge(ready.task, ready.result);
       }
     },
-    requeue: (task) => void requeued.push(task),
+    requeue: (task) => void waiting.unshift(task),
     get isDone() {
-      return isDone;
+      return isDone();
     },
-    progress,
+    get progress() {
+      const { faults = 1, share = 0, complete = 0, isFull = false } = mix?.levels ?? {};
+      return { faults, share, complete, isFull, schedules, randomSchedules };
+    },
     get found() {
       return found;
     },
   };
 
-  function isRandom(number: number): boolean {
-    return number >= random.from && number < random.from + random.count;
-  }
-
-  function taskAt(number: number): Task {
-    if (isRandom(number))
-      return {
-        kind: 'random',
-        number: number - random.from + (progress.isFull ? RANDOM_TASKS : 0),
-        schedules: SCHEDULES_PER_RANDOM_TASK,
-      };
-    const index = number < random.from ? number : number - random.count;
-    const group = groups[Math.floor(index / parts)]!;
-    return {
-      kind: 'group',
-      faults: faultsOf(group),
-      after: group.after,
-      part: index % parts,
-      parts,
-      isLast: progress.faults === maxFaults,
-    };
-  }
-
-  function merge(number: number, { schedules, broken, seen }: TaskResult): void {
-    progress.schedules += schedules;
-    if (broken !== undefined) {
-      const { faults, goal, defect } = broken;
+  function merge(task: Task, result: TaskResult): void {
+    schedules += result.schedules;
+    if (task.kind === 'deep') randomSchedules += result.schedules;
+    if (result.broken !== undefined) {
+      const { goal, ...failure } = result.broken;
       found = {
-        faults,
-        complete: progress.complete,
-        schedules: tried,
-        ...(goal === undefined ? { defect: defect! } : { goal: goals[goal] ?? NO_ERROR }),
+        ...failure,
+        bounds,
+        ...(goal !== undefined && { goal: goals[goal] ?? NO_ERROR }),
+        complete: mix?.levels.complete ?? 0,
+        schedules: mix?.levels.completeSchedules ?? 0,
       };
-      isDone = true;
       return;
     }
-    if (!isRandom(number)) {
-      const done = number < random.from ? number + 1 : number + 1 - random.count;
-      progress.groups = { done: Math.floor(done / parts), of: groups.length };
-      if (seen !== undefined) mergeCoverage(seen, groups[Math.floor((done - 1) / parts)]!);
+    if (mix === undefined) mix = new TaskMix(bounds, result.survey!, maxStoredSchedules);
+    else mix.merge(task, result);
+    while (created < merged + Math.min(WINDOW, 2 + merged / 8)) {
+      const next = mix.next();
+      if (next === undefined) return;
+      waiting.push({ number: created++, task: next });
     }
-    if (fingerprints.size > maxStoredSchedules && !progress.isFull) {
-      progress.isFull = true;
-      random = { from: 0, count: Infinity };
-      startRound();
-    } else if (merged === groups.length * parts + random.count) startNextLevel();
-    progress.atRandom = isRandom(merged);
-  }
-
-  function startNextLevel(): void {
-    progress.complete = progress.faults;
-    tried = progress.schedules;
-    isDone = progress.faults === maxFaults || nextGroups.length === 0;
-    if (isDone) {
-      progress.complete = maxFaults;
-      return;
-    }
-    groups = nextGroups.sort((a, b) => b.newFeatures - a.newFeatures);
-    nextGroups = [];
-    random =
-      progress.faults > 1 || isSystematic === true
-        ? { from: Infinity, count: 0 }
-        : { from: Math.min(groups.length, Math.ceil(SCHEDULES_BEFORE_RANDOM / tried)), count: RANDOM_TASKS };
-    parts = 1;
-    progress.faults++;
-    progress.groups = { done: 0, of: groups.length };
-    startRound();
-  }
-
-  function startRound(): void {
-    round++;
-    issued = merged = 0;
-    unmerged.clear();
-  }
-
-  /** Merges the coverage of one task, with the same result as if all tasks had run sequentially. */
-  function mergeCoverage(
-    { schedules, fingerprints: fingerprintRows, features: featureRows, featureEnds }: TaskCoverage,
-    parent: Schedule,
-  ): void {
-    let feature = 0;
-    schedules.forEach(({ fault, after }, i) => {
-      let newFeatures = 0;
-      for (; feature < featureEnds[i]!; feature++)
-        if (addRow(features, featureRows, feature, FEATURE_WORDS)) newFeatures++;
-      if (addRow(fingerprints, fingerprintRows, i, FINGERPRINT_WORDS) && fault !== undefined)
-        nextGroups.push({ parent, fault, after, newFeatures });
-    });
   }
 }
 
-function addRow(set: RowSet, rows: Int32Array, row: number, words: number): boolean {
-  set.rows.set(rows.subarray(row * words, (row + 1) * words), set.at);
-  return set.add();
-}
+/** The exhaustive search runs alone for about this many events, so that a small one finishes its first level. */
+const HEAD_START_EVENTS = 20_000;
+const EVENTS_PER_DEEP_TASK = 2_000;
+const MAX_STARTS_PER_TASK = 32;
+/** The schedules of the exhaustive search per walk: at first, at first if a level is too large to finish soon, and later. */
+const SCHEDULES_PER_WALK = { early: 0.5, earlyIfLarge: 0.15, late: 5 };
+const LARGE_LEVEL = 10_000;
+/** After this many walks, the exhaustive search has priority, and its end is the end of the search. */
+const MIN_WALKS = 5_000;
+/** The share of walks that start from the beginning. The others continue a witness. */
+const FRESH_SHARE = 0.4;
 
-function faultsOf(schedule: Schedule): SearchFault[] {
-  const faults: SearchFault[] = [];
-  for (let at: Schedule | undefined = schedule; at !== undefined; at = at.parent)
-    if (at.fault !== undefined) faults.push(at.fault);
-  return faults.reverse();
+/** Decides which search gets the next task. */
+class TaskMix {
+  readonly levels: Levels;
+  private readonly corpus: Corpus;
+  private readonly random: Random;
+  private deepTasks = 0;
+  private walks = 0;
+  private readonly groupTasks = { issued: 0, merged: 0, schedules: 0 };
+
+  constructor(
+    private readonly bounds: Bounds,
+    private readonly survey: Survey,
+    maxStoredSchedules: number,
+  ) {
+    this.levels = new Levels(bounds, survey, maxStoredSchedules);
+    this.corpus = new Corpus(survey.profile.spanUs);
+    this.random = new Random(survey.seed, -1);
+  }
+
+  next(): Task | undefined {
+    const { levels, groupTasks } = this;
+    const running = groupTasks.issued - groupTasks.merged;
+    const perTask = groupTasks.merged > 0 ? groupTasks.schedules / groupTasks.merged : SCHEDULES_PER_TASK;
+    const lead = groupTasks.schedules + running * perTask - this.exhaustiveQuota();
+    const wantsWalks = this.wantsWalks();
+    if (wantsWalks && (lead > 0 || levels.isDone || levels.isFull)) return this.deepTask();
+    const task = levels.next();
+    if (task !== undefined) groupTasks.issued++;
+    return task;
+  }
+
+  merge(task: Task, result: TaskResult): void {
+    if (task.kind === 'deep') return this.corpus.add(result.observations!);
+    this.levels.merge(result);
+    this.groupTasks.merged++;
+    this.groupTasks.schedules += result.schedules;
+  }
+
+  private exhaustiveQuota(): number {
+    const { walks, survey } = this;
+    const { early, earlyIfLarge, late } = SCHEDULES_PER_WALK;
+    const earlyWalks = Math.min(walks, MIN_WALKS);
+    const earlyQuota = earlyWalks * (survey.singleFaults > LARGE_LEVEL ? earlyIfLarge : early);
+    return HEAD_START_EVENTS / survey.profile.events + earlyQuota + (walks - earlyWalks) * late;
+  }
+
+  private wantsWalks(): boolean {
+    const { bounds, levels, walks } = this;
+    if (bounds.only.length === 0 || this.survey.candidates === 0) return false;
+    if (levels.isFull && !levels.isDone) return true;
+    if (bounds.isSystematic === true) return false;
+    if (bounds.isDeep === true) return !levels.isDone || walks < MIN_WALKS;
+    // Within a limit on faults, walks only serve to find a failure before the exhaustive search reaches it.
+    return levels.complete > 0 && !levels.isDone && walks < MIN_WALKS;
+  }
+
+  private deepTask(): DeepTask {
+    const { corpus, random } = this;
+    const { profile } = this.survey;
+    const length = Math.min(MAX_STARTS_PER_TASK, Math.ceil(EVENTS_PER_DEEP_TASK / WALKS_PER_START / profile.events));
+    const starts = Array.from({ length }, () => (random.chance(FRESH_SHARE) ? undefined : corpus.pick(random)));
+    this.walks += length * WALKS_PER_START;
+    return { kind: 'deep', number: ++this.deepTasks, profile, frequencies: corpus.frequencies, starts };
+  }
 }

@@ -3,7 +3,12 @@ import type { FaultSpec } from '../kernel/api/spec';
 import { KIND } from '../kernel/event';
 import type { EventDetails, Trace } from '../trace/trace';
 
-export type SearchFault = FaultSpec | PowerCutFault;
+export type SearchFault = Exclude<FaultSpec, { readonly kind: 'partition' }> | PartitionFault | PowerCutFault;
+
+export type PartitionFault = Extract<FaultSpec, { readonly kind: 'partition' }> & {
+  /** Some nodes are in neither group, and so reach both. */
+  readonly isPartial?: true;
+};
 
 /** A power cut is one fault of a schedule, and two of a scenario: a `disk` fault and a crash. */
 export interface PowerCutFault {
@@ -29,7 +34,8 @@ interface ObservedPowerCut {
   readonly lost: number;
 }
 
-export function toFaultSpecs(faults: readonly SearchFault[]): FaultSpec[] {
+export function toFaultSpecs(faults: readonly SearchFault[]): readonly FaultSpec[] {
+  if (faults.every((fault) => fault.kind !== 'power-cut')) return faults;
   return faults.flatMap((fault): FaultSpec[] => {
     if (fault.kind === 'power-cut') {
       const { node, after, sinceUs, keep, restartAfterUs } = fault;

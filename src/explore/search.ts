@@ -46,11 +46,11 @@ export async function search(
   const { startThreads } = driver;
   while (startThreads === undefined || driver.nowMs() - startMs < SINGLE_THREAD_MS) {
     const endMs = driver.nowMs() + SLICE_MS;
-    do if (job.advance(1)) return { ending: 'complete', found: job.found, progress: job.progress };
+    do if (job.advance(1)) return resultOf(job, bounds);
     while (driver.nowMs() < endMs);
     driver.onProgress(job.progress);
     await driver.sleep(0);
-    if (driver.isStopped()) return { ending: 'stopped', found: undefined, progress: job.progress };
+    if (driver.isStopped()) return resultOf(job, bounds);
   }
   const plan = job.releasePlan();
   const { done, stop } = searchInThreads(plan, startThreads(), scenario, goals, bounds);
@@ -59,18 +59,27 @@ export async function search(
     driver.onProgress(plan.progress);
   }
   stop();
-  return { ending: plan.isDone ? 'complete' : 'stopped', found: plan.found, progress: { ...plan.progress } };
+  return resultOf(plan, bounds);
+}
+
+/** A search is complete once its exhaustive part is. The random part has no end that would prove anything. */
+function resultOf({ found, progress }: Omit<SearchResult, 'ending'>, bounds: Bounds): SearchResult {
+  return {
+    ending: found !== undefined || progress.complete === bounds.faults ? 'complete' : 'stopped',
+    found,
+    progress,
+  };
 }
 
 /** Minimizes the faults and operations of a counterexample. If stopped, returns the smallest found so far. */
 export async function shrink(
   scenario: Scenario,
-  { faults, goal }: SearchFailure,
+  { faults, variation, goal, bounds, complete }: SearchFailure,
   driver: SearchDriver,
   isStopped = (): boolean => false,
 ): Promise<ShrinkResult> {
   if (goal === undefined) return { faults, operations: [], runs: 0 };
-  const job = startShrinking(scenario, faults, goal);
+  const job = startShrinking(scenario, faults, goal, { variation, bounds, minFaults: complete + 1 });
   while (!job.advance(1) && !isStopped()) await driver.sleep(0);
   return job.smallest;
 }

@@ -6,15 +6,24 @@
 import type { WorkloadItem } from '../kernel/api/spec';
 import type { CodeProblem } from '../kernel/api/user-code';
 import type { Scenario } from '../scenario/scenario';
+import type { Trace } from '../trace/trace';
+import type { Bounds } from './candidate';
 import type { Goal } from './goal';
+import { drawNeighbor } from './neighbors';
+import { Random } from './random';
 import { tryRun } from './try-run';
 import type { TrialResult } from './try-run';
 import type { SearchFault } from './search-fault';
+import { withVariation } from './variation';
+import type { Variation } from './variation';
 
 export interface ShrinkResult {
   readonly faults: readonly SearchFault[];
   /** Indices of the required workload operations, in file order. */
   readonly operations: readonly number[];
+  /** Set if the failure needs another seed or other operation times. `moved` lists these operations. */
+  readonly variation?: Variation;
+  readonly moved?: readonly WorkloadItem[];
   readonly runs: number;
   /** The error, if the failure is an error in user-written code. */
   readonly error?: CodeProblem;
@@ -26,15 +35,34 @@ export interface ShrinkJob {
   readonly smallest: ShrinkResult;
 }
 
-/** With `keepsDelays`, a delayed message is not simplified to a lost one. */
+export interface ShrinkOptions {
+  readonly variation?: Variation | undefined;
+  /** A delayed message is not simplified to a lost one. */
+  readonly keepsDelays?: boolean;
+  /** If set, other faults within these bounds may replace the given ones, until only `minFaults` are left. */
+  readonly bounds?: Bounds;
+  readonly minFaults?: number;
+}
+
+/** The parts of a counterexample that can be simplified. */
+interface Candidate {
+  readonly faults: readonly SearchFault[];
+  readonly operations: readonly number[];
+  readonly variation: Variation;
+}
+
+/** The limits of the search for a neighbor with fewer faults. They start again after each success. */
+const NEIGHBOR_EVENTS = 60_000;
+const MAX_NEIGHBORS = 400;
+
 export function startShrinking(
   scenario: Scenario,
   initialFaults: readonly SearchFault[],
   goal: Goal,
-  keepsDelays = false,
+  { variation = {}, keepsDelays = false, bounds, minFaults = 1 }: ShrinkOptions = {},
 ): ShrinkJob {
-  let faults = initialFaults;
-  let operations: readonly number[] = scenario.world.workload.map((_, i) => i);
+  let best: Candidate = { faults: initialFaults, operations: [...scenario.world.workload.keys()], variation };
+  let trace: Trace | undefined;
   let runs = 0;
   let error: CodeProblem | undefined;
   const work = shrink();
@@ -44,69 +72,116 @@ export function startShrinking(
       return false;
     },
     get smallest() {
-      return { faults, operations, runs, ...(error && { error }) };
+      const { faults, operations } = best;
+      const { workload } = withVariation(scenario, best.variation).world;
+      const moved = operations.flatMap((i) => (best.variation.timesUs?.[i] === undefined ? [] : [workload[i]!]));
+      const isNeeded = moved.length > 0 || best.variation.seed !== undefined;
+      return {
+        faults,
+        operations,
+        runs,
+        ...(isNeeded && { variation: best.variation, moved }),
+        ...(error && { error }),
+      };
     },
   };
 
   function* shrink(): Generator<void, void, void> {
-    if (goal.property.kind === 'error' || faults.some(({ kind }) => kind === 'power-cut')) yield* attempt(faults);
+    yield* attempt({});
     // Each run that exhausts a limit of the sandbox can take seconds.
     if (error?.exhausted) return;
-    for (let before: readonly unknown[] = []; before[0] !== faults || before[1] !== operations;) {
-      before = [faults, operations];
-      for (let i = faults.length - 1; i >= 0; i--) yield* attempt(faults.filter((_, k) => k !== i));
-      for (let i = operations.length - 1; i >= 0; i--)
-        yield* attempt(
-          faults,
-          operations.filter((_, k) => k !== i),
-        );
-      for (let i = 0; i < faults.length; i++)
-        if (!keepsDelays || faults[i]!.kind !== 'delay') yield* tryReplace(i, withoutEnd(faults[i]!));
-      for (let i = 0; i < faults.length; i++) for (const field of TIME_FIELDS) yield* tryRound(i, field);
+    do yield* untilUnchanged(removeFaults);
+    while (yield* findNeighbor());
+    yield* untilUnchanged(simplify);
+  }
+
+  function* untilUnchanged(pass: () => Generator<void, void, void>): Generator<void, void, void> {
+    for (let before: Candidate | undefined; before !== best;) {
+      before = best;
+      yield* pass();
     }
+  }
+
+  /** Removes large blocks first, because a random schedule has many faults without an effect on the failure. */
+  function* removeFaults(): Generator<void, void, void> {
+    for (let size = Math.max(1, best.faults.length >> 2); size > 0; size >>= 1)
+      for (let end = best.faults.length; end > 0; end -= size)
+        yield* attempt({ faults: best.faults.filter((_, i) => i >= end || i < end - size) });
+    for (const item of Object.keys(best.variation.timesUs ?? {})) {
+      const { [Number(item)]: _, ...timesUs } = best.variation.timesUs!;
+      yield* attempt({ variation: { ...best.variation, timesUs } });
+    }
+    if (best.variation.seed !== undefined) yield* attempt({ variation: { timesUs: best.variation.timesUs } });
+  }
+
+  function* findNeighbor(): Generator<void, boolean, void> {
+    if (bounds === undefined || trace === undefined || best.faults.length <= Math.max(1, minFaults)) return false;
+    const random = new Random(scenario.world.seed, runs);
+    const tried = new Set<string>();
+    for (let i = 0; i < MAX_NEIGHBORS && tried.size * trace.length < NEIGHBOR_EVENTS; i++) {
+      const faults = drawNeighbor(best.faults, trace, bounds, random);
+      const key = JSON.stringify(faults);
+      if (!tried.has(key) && (yield* attempt({ faults }))) return true;
+      tried.add(key);
+    }
+    return false;
+  }
+
+  function* simplify(): Generator<void, void, void> {
+    yield* removeFaults();
+    for (let i = best.operations.length - 1; i >= 0; i--)
+      yield* attempt({ operations: best.operations.filter((_, k) => k !== i) });
+    for (const [i, fault] of best.faults.entries())
+      if (!keepsDelays || fault.kind !== 'delay') yield* tryReplace(i, withoutEnd(fault));
+    for (let i = 0; i < best.faults.length; i++)
+      for (const field of TIME_FIELDS) {
+        const us = (best.faults[i] as { readonly [field: string]: unknown })[field];
+        if (typeof us === 'number') yield* round(us, (value) => tryReplace(i, { ...best.faults[i]!, [field]: value }));
+      }
+    for (const [item, us] of Object.entries(best.variation.timesUs ?? {}))
+      yield* round(us, (value) =>
+        attempt({ variation: { ...best.variation, timesUs: { ...best.variation.timesUs, [item]: value } } }),
+      );
   }
 
   function* tryReplace(i: number, simpler: SearchFault | undefined): Generator<void, boolean, void> {
-    return simpler === undefined ? false : yield* attempt(faults.map((fault, k) => (k === i ? simpler : fault)));
-  }
-
-  /** Rounds a time to the roundest nearby value. 20 ms never becomes 1 s, even if that would also fail. */
-  function* tryRound(i: number, field: (typeof TIME_FIELDS)[number]): Generator<void, void, void> {
-    const us = (faults[i] as { readonly [field: string]: unknown })[field];
-    if (typeof us !== 'number') return;
-    for (const unit of ROUNDING_UNITS_US) {
-      if (us % unit === 0) return;
-      const near = Math.round(us / unit) * unit;
-      for (const value of [near, near < us ? near + unit : near - unit]) {
-        if (
-          value <= 0 ||
-          Math.abs(value - us) > Math.max(us / 4, 10_000) ||
-          hasInvalidInterval({ ...faults[i]!, [field]: value })
-        )
-          continue;
-        if (yield* tryReplace(i, { ...faults[i]!, [field]: value })) return;
-      }
-    }
+    if (simpler === undefined || hasInvalidInterval(simpler)) return false;
+    return yield* attempt({ faults: best.faults.map((fault, k) => (k === i ? simpler : fault)) });
   }
 
   /** Keeps the change if the goal is still violated. */
-  function* attempt(otherFaults: readonly SearchFault[], otherOperations = operations): Generator<void, boolean, void> {
-    const { world } = scenario;
-    const workload: readonly WorkloadItem[] = otherOperations.map((at) => world.workload[at]!);
-    const run = (withFaults: readonly SearchFault[]): TrialResult => {
+  function* attempt(change: Partial<Candidate>): Generator<void, boolean, void> {
+    const candidate = { ...best, ...change };
+    const { world } = withVariation(scenario, candidate.variation);
+    const workload = candidate.operations.map((at) => world.workload[at]!);
+    const run = (faults: readonly SearchFault[]): TrialResult => {
       runs++;
-      return tryRun({ ...scenario, world: { ...world, workload } }, withFaults, [goal]);
+      return tryRun({ ...scenario, world: { ...world, workload } }, faults, [goal]);
     };
-    const trial = run(otherFaults);
+    const trial = run(candidate.faults);
     // If removing an operation (such as a repairing read) causes a violation even without faults, that is a different
     // failure.
     const stillFails =
       trial.broken?.goal.id === goal.id &&
       (error === undefined || trial.error?.location.line === error.location.line) &&
-      (otherOperations === operations || otherFaults.length === 0 || run([]).broken === undefined);
+      (change.operations === undefined || candidate.faults.length === 0 || run([]).broken === undefined);
     yield;
-    if (stillFails) [faults, operations, error] = [trial.faults, otherOperations, trial.error];
+    if (stillFails) [best, error, trace] = [{ ...candidate, faults: trial.faults }, trial.error, trial.trace];
     return stillFails;
+  }
+}
+
+/** Tries the roundest nearby values of a time first. 20 ms never becomes 1 s, even if that would also fail. */
+function* round(us: number, attempt: (us: number) => Generator<void, boolean, void>): Generator<void, void, void> {
+  const tried = new Set<number>();
+  for (const unit of ROUNDING_UNITS_US) {
+    if (us % unit === 0) return;
+    const near = Math.round(us / unit) * unit;
+    for (const value of [near, near < us ? near + unit : near - unit]) {
+      if (value <= 0 || tried.has(value) || Math.abs(value - us) > Math.max(us / 4, 10_000)) continue;
+      tried.add(value);
+      if (yield* attempt(value)) return;
+    }
   }
 }
 

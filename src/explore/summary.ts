@@ -1,5 +1,6 @@
 /** Progress and result messages of a search. They state exactly what was covered. */
 import { countText, grouped } from '../base/count';
+import { formatTime } from '../base/time';
 import { faultSentence } from './describe-fault';
 import { NO_ERROR } from './goal';
 import type { SearchFailure, Progress } from './plan';
@@ -8,50 +9,62 @@ import type { ShrinkResult } from './shrink';
 
 export type SearchEnding = 'complete' | 'stopped';
 
-export function searchProgressText({ faults, groups, schedules, complete, atRandom, isFull }: Progress): string {
-  const tried = `${grouped(schedules)} schedules tried`;
-  const checked =
-    complete < 1 ? '' : complete === 1 ? 'No single fault breaks it. ' : `No ${complete} faults together break it. `;
-  if (isFull) return `${checked}The schedule cache is full, so trying random schedules: ${tried}.`;
-  if (atRandom) return `${checked}Trying random schedules: ${tried}.`;
-  if (faults <= 1) return `Trying single faults: ${tried}.`;
-  const percent = Math.floor((100 * groups.done) / Math.max(1, groups.of));
-  return `${checked}Trying ${faults === 2 ? 'pairs' : `sets of ${faults}`}: ${percent} % done, ${tried}.`;
+export function searchProgressText(progress: Progress): string {
+  return `${coverageText(progress)}; ${countText(progress.schedules, 'schedule')} so far.`;
 }
 
-export function nothingFoundText(
-  goals: readonly string[],
-  { faults, groups, schedules, complete, atRandom, isFull }: Progress,
-  ending: SearchEnding,
-): string {
+export function nothingFoundText(goals: readonly string[], progress: Progress, ending: SearchEnding): string {
+  const { schedules, randomSchedules, complete, isFull } = progress;
+  if (ending === 'stopped') {
+    const memory = isFull ? ' The exhaustive search reached its memory limit.' : '';
+    return `Unfinished: stopped after ${countText(schedules, 'schedule')}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
+  }
   const goalNames = goals.length > 1 ? `any of ${goals.join(', ')}` : goals[0] === NO_ERROR.id ? 'the code' : goals[0]!;
-  if (ending === 'complete')
-    return `No schedule with up to ${countText(complete, 'fault')} breaks ${goalNames} (${grouped(schedules)} tried; moments between the same two steps count once).`;
-  const done =
-    complete < 1
-      ? 'not yet all with 1 fault'
-      : `all with ${countText(complete, 'fault')}${atRandom || faults <= complete ? '' : `, ${grouped(groups.done)} of ${countText(groups.of, 'group')} with ${faults}`}`;
-  return `Stopped after ${grouped(schedules)} schedules: ${done}.${isFull ? ' Then the memory for schedules was full, and the rest were drawn at random.' : ''} Nothing found.`;
+  const random = randomSchedules === 0 ? '' : ` Nor did ${countText(randomSchedules, 'random schedule')}.`;
+  return `No schedule with up to ${countText(complete, 'fault')} breaks ${goalNames} (${grouped(schedules - randomSchedules)} tried; moments between the same two steps count once).${random}`;
+}
+
+/** `Tried all single faults, about 2 % of the pairs and 500 random schedules`. */
+function coverageText({ faults, share, complete, randomSchedules }: Progress): string {
+  const percent = share < 0.01 ? 'less than 1 %' : `about ${Math.min(99, Math.round(100 * share))} %`;
+  const level = faults === 1 ? 'single faults' : faults === 2 ? 'pairs of faults' : `sets of ${faults} faults`;
+  const parts = [
+    ...(complete === 0 ? [] : [complete === 1 ? 'all single faults' : `all schedules with up to ${complete} faults`]),
+    ...(faults > complete ? [`${percent} of the ${level}`] : []),
+    ...(randomSchedules === 0 ? [] : [countText(randomSchedules, 'random schedule')]),
+  ];
+  return `Tried ${parts.join(', ').replace(/, (?!.*, )/, ' and ')}`;
 }
 
 export function searchFailureText({ goal, defect, complete, schedules }: SearchFailure, shrunk: ShrinkResult): string {
   if (defect !== undefined) return `This is a bug in the model, not in the protocol: ${defect}`;
   const count = shrunk.faults.length;
+  const timing = shrunk.variation === undefined ? '' : `${count === 0 ? ', by' : ' and'} ${variationText(shrunk)}`;
   if (shrunk.error !== undefined) {
     const { location, message } = shrunk.error;
     const faults = count === 0 ? 'without any further fault' : `with ${countText(count, 'fault')}`;
-    return `The code fails ${faults}, at ${location.file}:${location.line}: ${message}`;
+    return `The code fails ${faults}${timing}, at ${location.file}:${location.line}: ${message}`;
   }
-  if (count === 0) return `${goal!.id} is broken without any further fault.`;
+  if (count === 0) return `${goal!.id} is broken without any further fault${timing}.`;
   const fewer =
-    complete >= 1 && complete < count
+    complete >= 1 && complete < count && shrunk.variation === undefined
       ? ` No ${complete === 1 ? 'single fault breaks' : `${complete} faults break`} it (${grouped(schedules)} tried).`
       : '';
-  return `${goal!.id} is broken by ${countText(count, 'fault')}.${fewer}`;
+  return `${goal!.id} is broken by ${countText(count, 'fault')}${timing}.${fewer}`;
 }
 
-export function faultSentences({ faults }: ShrinkResult): string[] {
-  return faults.map(faultSentence);
+function variationText({ variation, moved = [] }: ShrinkResult): string {
+  if (moved.length === 0) return 'another seed';
+  return variation?.seed === undefined ? 'other operation times' : 'another seed with other operation times';
+}
+
+/** Describes each difference between the failing run and the scenario. Empty if the scenario's own run fails. */
+export function faultSentences({ faults, variation, moved = [] }: ShrinkResult): string[] {
+  return [
+    ...(variation?.seed === undefined ? [] : [`the seed is ${variation.seed}`]),
+    ...moved.map(({ atUs, client, op }) => `${formatTime(atUs)}: ${client} invokes ${op}`),
+    ...faults.map(faultSentence),
+  ];
 }
 
 /** Describes the result of an interleaving search. */
@@ -65,5 +78,5 @@ export function interleavingResultText({
     return `${found.description}. No fault is needed, only this order of ${countText(found.order.length, 'event')}:`;
   if (complete)
     return `Every order of events was tried: ${grouped(states)} states. It cannot happen as long as nothing is lost and no node crashes.`;
-  return `${grouped(states)} states, ${depth} steps deep, not all. Nothing found.`;
+  return `Unfinished: stopped after ${grouped(states)} states, ${depth} steps deep, so a failure is still possible.`;
 }

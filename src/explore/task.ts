@@ -1,53 +1,45 @@
 /** A unit of search work. Tasks are self-contained, so a result does not depend on when or where its task runs. */
 import type { Scenario } from '../scenario/scenario';
-import { randomSearch } from './random-search';
-import type { RandomTask } from './random-search';
+import type { Bounds } from './candidate';
 import { endedVariants, faultCandidates } from './choices';
-import type { Bounds, FaultCandidate } from './candidate';
-import { createCoverage } from './coverage';
-import type { Coverage } from './coverage';
+import type { Observations } from './deep/corpus';
+import { profileOf, searchDeeply } from './deep/deep-search';
+import type { DeepTask, RunProfile } from './deep/deep-search';
 import type { Goal } from './goal';
-import { createTrials, trialFailed } from './try-run';
-import type { Trials, TrialResult } from './try-run';
-import { diskVariants } from './power-cuts';
+import { createCoverageRecorder, searchGroup } from './group-search';
+import type { GroupTask, TaskCoverage } from './group-search';
 import type { SearchFault } from './search-fault';
+import { createTrials, trialFailed } from './try-run';
+import type { TrialResult } from './try-run';
+import type { Variation } from './variation';
 
-export type Task = GroupTask | RandomTask;
-
-/** Tries all schedules that extend `faults` by one fault after event `after` of their run. */
-interface GroupTask {
-  readonly kind: 'group';
-  readonly faults: readonly SearchFault[];
-  readonly after: number;
-  /** A large group is split into `parts` tasks; this is the index of one. */
-  readonly part: number;
-  readonly parts: number;
-  /** This is the last level, so its schedules are not extended. */
-  readonly isLast: boolean;
-}
+/** The survey is the first task. It runs the scenario without added faults. */
+export type Task = { readonly kind: 'survey' } | GroupTask | DeepTask;
 
 /** Plain data, because it may come from a worker thread. */
 export interface TaskResult {
   readonly schedules: number;
   readonly broken?: Counterexample;
+  readonly survey?: Survey;
   readonly seen?: TaskCoverage;
+  readonly observations?: Observations;
+}
+
+export interface Survey {
+  readonly seed: number;
+  readonly profile: RunProfile;
+  /** The number of faults that can be added, and an estimate that includes their different ends. */
+  readonly candidates: number;
+  readonly singleFaults: number;
+  readonly seen: TaskCoverage;
 }
 
 interface Counterexample {
   readonly faults: readonly SearchFault[];
+  readonly variation?: Variation;
   /** Index of the violated goal, or -1 for an error in user code. Undefined if the model threw an exception. */
   readonly goal?: number;
   readonly defect?: string;
-}
-
-/** The schedules of a task that can be extended, deduplicated by fingerprint. */
-export interface TaskCoverage {
-  readonly schedules: readonly { readonly fault?: SearchFault; readonly after: number }[];
-  /** The fingerprint of each schedule's run. */
-  readonly fingerprints: Int32Array;
-  /** The distinct features of all runs, and for each schedule the end of the features that it covered first. */
-  readonly features: Int32Array;
-  readonly featureEnds: readonly number[];
 }
 
 export interface TaskJob {
@@ -57,20 +49,19 @@ export interface TaskJob {
   readonly result: TaskResult;
 }
 
+/** The number of candidates from which the survey estimates the number of ends. */
+const SURVEY_SAMPLE = 50;
+
 export function startTask(scenario: Scenario, goals: readonly Goal[], bounds: Bounds, task: Task): TaskJob {
   const trials = createTrials(scenario, goals);
-  const recorder = task.kind === 'group' && !task.isLast ? createCoverageRecorder() : undefined;
-  const work =
-    task.kind === 'random'
-      ? randomSearch(scenario, trials, bounds, task)
-      : searchGroup(scenario, trials, bounds, task, recorder);
-  let broken: Counterexample | undefined;
+  const work = perform();
+  let outcome: Omit<TaskResult, 'schedules'> = {};
   return {
     advance(maxSchedules) {
       for (let i = 0; i < maxSchedules; i++) {
         const { done, value } = work.next();
         if (done !== true) continue;
-        broken = value === undefined ? undefined : toCounterexample(value, goals);
+        outcome = value;
         return true;
       }
       return false;
@@ -79,81 +70,40 @@ export function startTask(scenario: Scenario, goals: readonly Goal[], bounds: Bo
       return trials.count;
     },
     get result() {
-      return {
-        schedules: trials.count,
-        ...(broken === undefined ? {} : { broken }),
-        ...(recorder === undefined ? {} : { seen: recorder.seen }),
-      };
+      return { schedules: trials.count, ...outcome };
     },
   };
-}
 
-function toCounterexample({ faults, broken, defect }: TrialResult, goals: readonly Goal[]): Counterexample {
-  return { faults, ...(broken === undefined ? { defect: defect! } : { goal: goals.indexOf(broken.goal) }) };
-}
-
-function* searchGroup(
-  scenario: Scenario,
-  trials: Trials,
-  bounds: Bounds,
-  { faults, after, part, parts }: GroupTask,
-  recorder: CoverageRecorder | undefined,
-): Generator<void, TrialResult | undefined, void> {
-  const { untilUs } = scenario.world;
-  const isFirst = faults.length === 0 && part === 0;
-  const base = isFirst ? trials.run(faults) : trials.replay(faults);
-  if (isFirst && trialFailed(base)) return base;
-  if (isFirst) recorder?.add(base, { after: 0 });
-  const candidates = faultCandidates(base.trace, after, untilUs, bounds);
-  const ownCandidates = candidates.slice(
-    Math.floor((candidates.length * part) / parts),
-    Math.floor((candidates.length * (part + 1)) / parts),
-  );
-  for (const each of ownCandidates) {
-    for (const candidate of diskVariants(scenario, faults, each, bounds)) {
-      const failure = yield* tryCandidate(candidate);
-      if (failure !== undefined) return failure;
+  function* perform(): Generator<void, typeof outcome, void> {
+    if (task.kind === 'survey') {
+      const trial = trials.run([]);
+      return trialFailed(trial) ? failureOf(trial) : { survey: surveyOf(trial) };
     }
-  }
-  return undefined;
-
-  function* tryCandidate(candidate: FaultCandidate): Generator<void, TrialResult | undefined, void> {
-    const openEnded = trials.run([...faults, candidate.fault], candidate.endsOnly);
-    yield;
-    if (trialFailed(openEnded)) return openEnded;
-    if (candidate.endsOnly !== true) recorder?.add(openEnded, candidate);
-    for (const variant of endedVariants(openEnded.trace, candidate, untilUs, bounds)) {
-      const ended = trials.run([...faults, variant.fault]);
-      yield;
-      if (trialFailed(ended)) return ended;
-      recorder?.add(ended, variant);
+    if (task.kind === 'deep') {
+      const observations: Observations = { walks: 0, features: new Map(), shapes: [], witnesses: new Map() };
+      const trial = yield* searchDeeply(scenario, goals, bounds, task, trials, observations);
+      return trial === undefined ? { observations } : failureOf(trial);
     }
-    return undefined;
+    const recorder = task.isLast ? undefined : createCoverageRecorder();
+    const trial = yield* searchGroup(scenario, trials, bounds, task, recorder);
+    return trial === undefined ? { ...(recorder && { seen: recorder.seen }) } : failureOf(trial);
   }
-}
 
-interface CoverageRecorder {
-  add(trial: TrialResult, schedule: { readonly fault?: FaultCandidate['fault']; readonly after: number }): void;
-  readonly seen: TaskCoverage;
-}
+  function failureOf({ faults, variation, broken, defect }: TrialResult): typeof outcome {
+    const cause = broken === undefined ? { defect: defect! } : { goal: goals.indexOf(broken.goal) };
+    return { broken: { faults, ...(variation && { variation }), ...cause } };
+  }
 
-function createCoverageRecorder(): CoverageRecorder {
-  const coverage: Coverage = createCoverage();
-  const schedules: { readonly fault?: SearchFault; readonly after: number }[] = [];
-  const featureEnds: number[] = [];
-  return {
-    add({ trace }, { fault, after }) {
-      if (!coverage.add(trace).isNew) return;
-      schedules.push(fault === undefined ? { after } : { fault, after });
-      featureEnds.push(coverage.features.size);
-    },
-    get seen(): TaskCoverage {
-      return {
-        schedules,
-        featureEnds,
-        fingerprints: coverage.fingerprints.rows.slice(0, coverage.fingerprints.at),
-        features: coverage.features.rows.slice(0, coverage.features.at),
-      };
-    },
-  };
+  function surveyOf(trial: TrialResult): Survey {
+    const { seed, untilUs } = scenario.world;
+    const candidates = faultCandidates(trial.trace, 0, untilUs, bounds);
+    const stride = Math.ceil(candidates.length / SURVEY_SAMPLE);
+    let ends = 0;
+    for (let i = 0; i < candidates.length; i += stride)
+      ends += stride * endedVariants(trial.trace, candidates[i]!, untilUs, bounds).length;
+    const recorder = createCoverageRecorder();
+    recorder.add(trial, { after: 0 });
+    const { length } = candidates;
+    return { seed, profile: profileOf(scenario), candidates: length, singleFaults: length + ends, seen: recorder.seen };
+  }
 }

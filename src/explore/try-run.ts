@@ -1,18 +1,26 @@
 /** Runs a scenario with additional faults and checks the goals. */
 import type { CodeProblem } from '../kernel/api/user-code';
-import type { WorldOptions } from '../kernel/world';
-import { advance, startRun } from '../scenario/run/run';
+import type { WorldSpec } from '../kernel/api/spec';
+import { createWorld, forkWorld, runBefore, runToEnd } from '../kernel/world';
+import type { World, WorldOptions } from '../kernel/world';
+import { headerOf } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
-import type { Trace } from '../trace/trace';
+import { traceOf } from '../trace/trace';
+import type { Trace, TraceHeader } from '../trace/trace';
+import type { SharedEvents } from './coverage';
 import { findViolation, NO_ERROR } from './goal';
 import type { Goal } from './goal';
 import { faultEndsBy } from './fault-end';
 import { faultStartUs, toFaultSpecs, withObservations } from './search-fault';
 import type { SearchFault } from './search-fault';
+import { isVaried, withVariation } from './variation';
+import type { Variation } from './variation';
 
 export interface TrialResult {
   readonly faults: readonly SearchFault[];
+  readonly variation?: Variation;
   readonly trace: Trace;
+  readonly shared?: SharedEvents;
   /** The first violated goal, and the event that violates it. */
   readonly broken?: { readonly goal: Goal; readonly event: number };
   /** The error message, if the model threw an exception. */
@@ -23,32 +31,77 @@ export interface TrialResult {
 
 /** Runs trials of one scenario and counts them. */
 export interface Trials {
-  /** Runs a trial. With `skipGoals`, the goals are not checked. */
-  run(faults: readonly SearchFault[], skipGoals?: true): TrialResult;
+  run(faults: readonly SearchFault[], variation?: Variation): TrialResult;
   /** Repeats an earlier trial, without checking or counting it. */
   replay(faults: readonly SearchFault[]): TrialResult;
+  /** Returns a run of these faults that other trials can start from. */
+  prefix(faults: readonly SearchFault[]): Prefix;
+  /** Calls `finish`, which advances a run, and checks that run with its final schedule. It need not have ended. */
+  follow(finish: () => void, run: FollowedRun): TrialResult;
   readonly count: number;
 }
 
+export interface Prefix {
+  /**
+   * Runs a schedule that behaves like the prefix before `untilUs`. The common part is simulated only once if the calls
+   * have ascending times. With `skipGoals`, the goals are not checked.
+   */
+  run(faults: readonly SearchFault[], untilUs: number, skipGoals?: true): TrialResult;
+  /** Returns the prefix of a longer schedule. */
+  branch(faults: readonly SearchFault[]): Prefix;
+}
+
+interface FollowedRun {
+  readonly world: World;
+  readonly schedule: { readonly faults: readonly SearchFault[]; readonly variation: Variation };
+}
+
 /** Extra trace capacity for the next run. One more fault rarely adds more events than this. */
-const SPARE_EVENTS = 40;
+const SPARE_EVENTS = 100;
 /** Factor by which a run is extended to recheck an end-of-run invariant. */
 const EXTENSION_FACTOR = 4;
 
 export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials {
+  const header = headerOf(scenario);
   let options: WorldOptions = {};
   let count = 0;
-  const run = (faults: readonly SearchFault[], checkedGoals: readonly Goal[]): TrialResult => {
-    const trial = tryRun(scenario, faults, checkedGoals, options);
+  const run = (faults: readonly SearchFault[], checked: readonly Goal[], start?: World): TrialResult => {
+    const trial = finishRun(scenario, faults, checked, header, (spec) => start ?? createWorld(spec, options));
     options = { events: trial.trace.length + SPARE_EVENTS };
     return trial;
   };
-  return {
-    run(faults, skipGoals) {
+  const specOf = (faults: readonly SearchFault[]): WorldSpec => withFaults(scenario, faults).world;
+  const prefixAt = (world: World): Prefix => ({
+    run(faults, untilUs, skipGoals) {
       count++;
-      return run(faults, skipGoals === true ? [] : goals);
+      runBefore(world, untilUs);
+      const fork = forkWorld(world, specOf(faults), options);
+      const trial = run(faults, skipGoals === true ? [] : goals, fork);
+      return fork === undefined ? trial : { ...trial, shared: { source: world, events: world.log.length } };
+    },
+    branch: (faults) => prefixAt(forkWorld(world, specOf(faults), options) ?? createWorld(specOf(faults), options)),
+  });
+  return {
+    run(faults, variation) {
+      count++;
+      return isVaried(variation)
+        ? { ...tryRun(withVariation(scenario, variation), faults, goals), variation }
+        : run(faults, goals);
     },
     replay: (faults) => run(faults, []),
+    prefix: (faults) => prefixAt(createWorld(specOf(faults), options)),
+    follow(finish, followed) {
+      count++;
+      try {
+        finish();
+      } catch (error) {
+        return { faults: followed.schedule.faults, trace: EMPTY_TRACE, defect: messageOf(error) };
+      }
+      const { world, schedule } = followed;
+      const checked = world.over === undefined ? goals.filter(({ needsEnd }) => !needsEnd) : goals;
+      const varied = withVariation(scenario, schedule.variation);
+      return checkGoals(varied, schedule.faults, checked, world, traceOf(header, world.log));
+    },
     get count() {
       return count;
     },
@@ -61,24 +114,45 @@ export function tryRun(
   goals: readonly Goal[],
   options: WorldOptions = {},
 ): TrialResult {
-  const { world } = scenario;
-  const run = startRunSafely(withFaults(scenario, schedule), options);
-  if (typeof run === 'string') return { faults: schedule, trace: EMPTY_TRACE, defect: run };
-  const { trace } = run;
+  return finishRun(scenario, schedule, goals, headerOf(scenario), (spec) => createWorld(spec, options));
+}
+
+/** Runs the world that `start` returns to its end, and checks the goals. */
+function finishRun(
+  scenario: Scenario,
+  schedule: readonly SearchFault[],
+  goals: readonly Goal[],
+  header: TraceHeader,
+  start: (spec: WorldSpec) => World,
+): TrialResult {
+  let world: World;
+  let trace = EMPTY_TRACE;
   try {
-    while (!advance(run, 100_000));
+    world = start(withFaults(scenario, schedule).world);
+    trace = traceOf(header, world.log);
+    runToEnd(world);
   } catch (error) {
-    const defect = error instanceof Error ? error.message : String(error);
-    return { faults: withObservations(schedule, trace), trace, defect };
+    const faults = trace === EMPTY_TRACE ? schedule : withObservations(schedule, trace);
+    return { faults, trace, defect: messageOf(error) };
   }
+  return checkGoals(scenario, schedule, goals, world, trace);
+}
+
+function checkGoals(
+  scenario: Scenario,
+  schedule: readonly SearchFault[],
+  goals: readonly Goal[],
+  world: World,
+  trace: Trace,
+): TrialResult {
   const faults = withObservations(schedule, trace);
-  const error = run.world.over?.error;
+  const error = world.over?.error;
   if (error !== undefined)
     return goals.length === 0 || startsTooLate(scenario, faults, trace)
       ? { faults, trace }
       : { faults, trace, error, broken: { goal: NO_ERROR, event: trace.length - 1 } };
   for (const goal of goals) {
-    if (goal.needsEnd && !faults.every((fault) => faultEndsBy(fault, world.untilUs / 2))) continue;
+    if (goal.needsEnd && !faults.every((fault) => faultEndsBy(fault, world.spec.untilUs / 2))) continue;
     const event = findViolation(goal, trace);
     if (event < 0 || startsTooLate(scenario, faults, trace) || holdsInLongerRun(scenario, faults, goal)) continue;
     return { faults, trace, broken: { goal, event } };
@@ -86,7 +160,7 @@ export function tryRun(
   return { faults, trace };
 }
 
-function withFaults(scenario: Scenario, faults: readonly SearchFault[]): Scenario {
+export function withFaults(scenario: Scenario, faults: readonly SearchFault[]): Scenario {
   return { ...scenario, world: { ...scenario.world, faults: [...scenario.world.faults, ...toFaultSpecs(faults)] } };
 }
 
@@ -111,10 +185,6 @@ export function trialFailed({ broken, defect }: TrialResult): boolean {
 
 const EMPTY_TRACE = { length: 0 } as Trace;
 
-function startRunSafely(scenario: Scenario, options: WorldOptions): ReturnType<typeof startRun> | string {
-  try {
-    return startRun(scenario, options);
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
-  }
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

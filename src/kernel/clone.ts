@@ -12,10 +12,10 @@ import { clonePosixFiles } from './disk/posix-files';
 import type { NodeState, WorldState } from './state';
 import { cloneTriggers } from './triggers';
 
-export function cloneState(world: WorldState): WorldState {
+export function cloneState(world: WorldState, events?: number): WorldState {
   const copy: WorldState = {
     ...world,
-    log: world.log.clone(),
+    log: world.log.clone(events),
     nodes: [],
     streams: world.streams.slice(),
     network: cloneNetwork(world.network),

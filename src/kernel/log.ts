@@ -201,8 +201,8 @@ export class GrowingLog implements EventLog {
   }
 
   /** An independent copy; details are immutable once their step is over and are shared. */
-  clone(): GrowingLog {
-    const copy = new GrowingLog(this.length, this.#names);
+  clone(capacity = 0): GrowingLog {
+    const copy = new GrowingLog(Math.max(capacity, this.length), this.#names);
     copy.length = this.length;
     copy.t.set(this.t.subarray(0, this.length));
     copy.node.set(this.node.subarray(0, this.length));

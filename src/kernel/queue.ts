@@ -84,6 +84,19 @@ export function positionOf(queue: Queue, id: number): number {
   return -1;
 }
 
+/** Returns the heap position of an entry with this kind and reference, or -1. */
+export function positionOfEntry(queue: Queue, entry: number): number {
+  for (let at = 0; at < queue.size; at++) if (queue.entry[at] === entry) return at;
+  return -1;
+}
+
+/** Changes the time of an entry. It keeps its rank and id. */
+export function retime(queue: Queue, position: number, byUs: number): void {
+  const [due, order, entry] = [queue.due[position]!, queue.order[position]!, queue.entry[position]!];
+  removeAt(queue, position);
+  siftUp(queue, queue.size++, due + byUs, order, entry);
+}
+
 /** Removes the entries for which `keep` returns false. */
 export function filterQueue(queue: Queue, keep: (entry: number, id: number) => boolean): void {
   const { size, due, order, entry: what } = cloneQueue(queue);

@@ -157,7 +157,7 @@ function applyRules(world: WorldState, from: number, to: number, type: string): 
   return { lost, delayUs, copies };
 }
 
-function ruleMatches(rule: MessageRule, from: string, to: string, type: string): boolean {
+export function ruleMatches(rule: MessageRule, from: string, to: string, type: string): boolean {
   return (
     (rule.type === undefined || rule.type === type) &&
     (rule.from === undefined || rule.from === from) &&

@@ -7,6 +7,7 @@
  * An exception from these functions is a bug in the caller, or in the model that its message names. The world is
  * unusable afterwards.
  */
+import { arrivalUs, planAmendment } from './amend';
 import { cloneState } from './clone';
 import { createState } from './create';
 import type { WorldView } from './api/model';
@@ -72,6 +73,22 @@ export function runToEnd(world: World): void {
   while (step(world));
 }
 
+/** Runs the items that are due before a time, and calls `onStep` after each. It leaves the end of the run to `step`. */
+export function runBefore(world: World, us: number, onStep?: () => void): void {
+  const state = world as WorldState;
+  const { queue } = state;
+  const lastUs = Math.min(us - 1, state.spec.untilUs);
+  while (state.over === undefined && queue.size > 0 && queue.due[0]! <= lastUs) {
+    if (isLive(state, queue.entry[0]!)) {
+      runEntry(state, 0);
+      onStep?.();
+    } else {
+      removeAt(queue, 0);
+      state.staleTimers--;
+    }
+  }
+}
+
 /** Returns the items that could run next, in the order of `step`; empty if only the end is left. */
 export function pending(world: World): readonly Pending[] {
   return listPending(world as WorldState);
@@ -90,8 +107,32 @@ export function runPending(world: World, id: number): void {
 }
 
 /** An independent copy: the two worlds share nothing that either can change. */
-export function cloneWorld(world: World): World {
-  return cloneState(world as WorldState);
+export function cloneWorld(world: World, { events }: WorldOptions = {}): World {
+  return cloneState(world as WorldState, events);
+}
+
+/**
+ * Continues a world with further faults, other ends of faults or other operation times. Returns false, and changes
+ * nothing, if that could affect a step that has already run.
+ */
+export function amendWorld(world: World, spec: WorldSpec): boolean {
+  const amend = planAmendment(world as WorldState, spec);
+  amend?.(world as WorldState);
+  return amend !== undefined;
+}
+
+/** Like `amendWorld`, but changes and returns a copy. */
+export function forkWorld(world: World, spec: WorldSpec, { events }: WorldOptions = {}): World | undefined {
+  const amend = planAmendment(world as WorldState, spec);
+  if (amend === undefined) return undefined;
+  const copy = cloneState(world as WorldState, events);
+  amend(copy);
+  return copy;
+}
+
+/** Returns the time at which the message of a send event arrives, or undefined if it is not in flight. */
+export function arrivalOf(world: World, send: number): number | undefined {
+  return arrivalUs(world as WorldState, send);
 }
 
 /** Returns a platform-independent digest of everything that determines the world's future: 32 hex digits. */

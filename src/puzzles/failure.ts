@@ -22,7 +22,7 @@ export interface MinimalFailure {
 /** Yields after each run. */
 export function* minimize(stage: Stage, faults: readonly SearchFault[], goal: Goal): Generator<void, MinimalFailure> {
   const { files, scenario } = stage;
-  const job = startShrinking(scenario, faults, goal, !stage.bounds.only.includes('lose'));
+  const job = startShrinking(scenario, faults, goal, { keepsDelays: !stage.bounds.only.includes('lose') });
   // An expected number of events fails trivially once an operation is removed.
   if (!stage.faultFreeGoals.includes(goal)) while (!job.advance(1)) yield;
   const seeded = withKeys(withoutSections(stage.text, ['seed'])!, `seed: ${scenario.world.seed}\n`);

@@ -24,7 +24,8 @@ export async function exploredCase(
   if (found === undefined)
     return {
       text,
-      outcome: progress.complete > 0 ? 'passed' : 'skipped',
+      outcome: ending === 'complete' ? 'passed' : 'skipped',
+      ...(ending === 'stopped' && { isUnfinished: true }),
       message: nothingFoundText(
         goals.map(({ id }) => id),
         progress,

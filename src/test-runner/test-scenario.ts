@@ -24,6 +24,8 @@ export interface TestCase {
   /** The expectation in scenario syntax, or `RUNS_TO_ITS_END` if the scenario has none. */
   readonly text: string;
   readonly at?: Span;
+  /** The case is skipped because its search reached the time limit. */
+  readonly isUnfinished?: true;
   readonly outcome: 'passed' | 'failed' | 'skipped';
   /** The reason that the case failed or was skipped. */
   readonly message?: string;

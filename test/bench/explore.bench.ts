@@ -1,5 +1,5 @@
 /**
- * Benchmarks the failure search. Random schedules are compared with the same runs without a search. Interleavings are
+ * Benchmarks the failure search. Its schedules are compared with runs without a search. Interleavings are
  * compared with a naive search that uses plain objects and string keys.
  */
 import { boundsOf } from '../../src/explore/choices';
@@ -26,10 +26,12 @@ const NAIVE_PARTICIPANTS = 5;
 export function bench(): Promise<Figure[]> {
   const failover = scenarioOf('raft-failover');
   const searchTimes: number[] = [];
+  const exhaustiveTimes: number[] = [];
   const baselineTimes: number[] = [];
   const firstFailureTimes: number[] = [];
   for (let i = 0; i < RUNS; i++) {
     searchTimes.push(cpuSeconds(() => explore(failover, SCHEDULES)));
+    exhaustiveTimes.push(cpuSeconds(() => explore(failover, SCHEDULES, 2)));
     baselineTimes.push(
       cpuSeconds(() => {
         for (let run = 0; run < SCHEDULES; run++)
@@ -56,7 +58,13 @@ export function bench(): Promise<Figure[]> {
       name: 'beside the same runs without a search',
       value: round(median(baselineTimes) / median(searchTimes)),
       unit: 'ratio',
-      note: 'aim: 0.7',
+      note: 'aim: 1',
+    },
+    {
+      name: 'the same for the exhaustive search alone',
+      value: round(median(baselineTimes) / median(exhaustiveTimes)),
+      unit: 'ratio',
+      note: 'aim: 1',
     },
     {
       name: 'first find, reply-lost',
@@ -88,8 +96,8 @@ function scenarioOf(id: string): Scenario {
   return { ...scenario!, world: { ...scenario!.world, faults: [] } };
 }
 
-function explore(scenario: Scenario, schedules: number): void {
-  startExploring(scenario, goalsOf(scenario).goals, boundsOf(scenario)).advance(schedules);
+function explore(scenario: Scenario, schedules: number, faults?: number): void {
+  startExploring(scenario, goalsOf(scenario).goals, boundsOf(scenario, { faults })).advance(schedules);
 }
 
 /** Baseline: a naive breadth-first search. Returns the number of states. */

@@ -75,3 +75,10 @@ test.each([
     expect((await program.faultline('test', name)).out).toContain('1 met, 0 not met');
   },
 );
+
+test('an unfinished search says so, and fails only with --require-complete', { tags: 'slow' }, async () => {
+  const args = ['explore', 'raft-failover', '--seconds', '0.01', '--json'];
+  const [lenient, strict] = [await program.faultline(...args), await program.faultline(...args, '--require-complete')];
+  expect([lenient.status, strict.status]).toEqual([0, 3]);
+  expect(JSON.parse(lenient.out)).toMatchObject({ verdict: 'unfinished', complete: false, unfinished: { faults: 1 } });
+});

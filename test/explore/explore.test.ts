@@ -9,10 +9,9 @@ import type { ExploreJob } from '../../src/explore/explore';
 import { counterexampleText } from '../../src/explore/counterexample';
 import { goalsOf } from '../../src/explore/goal';
 import type { Goals } from '../../src/explore/goal';
-import { startShrinking } from '../../src/explore/shrink';
-import { createRandom } from '../../src/explore/random';
+import { Random } from '../../src/explore/random';
 import type { TaskResult } from '../../src/explore/task';
-import { search as searchToEnd } from '../../src/explore/search';
+import { search as searchToEnd, shrink } from '../../src/explore/search';
 import { serveSearch } from '../../src/explore/threads';
 import type { Thread } from '../../src/explore/threads';
 import { nothingFoundText, searchProgressText } from '../../src/explore/summary';
@@ -29,6 +28,8 @@ import { bundledFiles, idOf } from '../bundled';
 
 const bundled = new Map(bundledFiles('.scenario.yaml').map((file) => [idOf(file.path), file]));
 const texts = new Map([...bundled].map(([id, { text }]) => [id, text]));
+
+const DRIVER = { nowMs: () => 0, sleep: () => Promise.resolve(), isStopped: () => false, onProgress: () => {} };
 
 interface Search extends Goals {
   readonly text: string;
@@ -57,7 +58,7 @@ function explore(search: Search, maxSchedules: number): Search {
 
 /**
  * The bundled chapter 8 failures that faults cause, except clock and Byzantine faults, which the search does not
- * inject. Figure 8 of the Raft paper is out of reach: it needs five precisely timed faults.
+ * inject.
  */
 const FAILURES = [
   'adaptive-timeouts',
@@ -83,14 +84,12 @@ const FAILURES = [
 const NEED_TWO_FAULTS = ['paxos-forgetful', 'register-forgets'];
 
 describe('known failures with their faults removed', () => {
-  it.each(FAILURES)('finds %s and shrinks it to the minimum number of faults', { tags: 'slow' }, (id) => {
-    const { exploring, scenario, text, withoutFaults } = explore(searchOf(texts.get(id)!), 8_000);
+  it.each(FAILURES)('finds %s and shrinks it to the minimum number of faults', { tags: 'slow' }, async (id) => {
+    const { exploring, scenario, text, withoutFaults } = explore(searchOf(texts.get(id)!, 2), 8_000);
     const { found } = exploring;
     expect(found?.defect).toBeUndefined();
     const goal = found!.goal!;
-    const shrinking = startShrinking(scenario, found!.faults, goal);
-    while (!shrinking.advance(1_000));
-    const { smallest: small } = shrinking;
+    const small = await shrink(scenario, found!, DRIVER);
     expect(small.faults).toHaveLength(NEED_TWO_FAULTS.includes(id) ? 2 : 1);
     // The written scenario reproduces the failure.
     const { scenario: whole } = parseScenario(text, MODELS);
@@ -115,7 +114,7 @@ it.each([
   const { text, files } = bundled.get(id)!;
   const { exploring } = explore(searchOf(text, 1, files), 20_000);
   expect(exploring.found?.faults).toBeUndefined();
-  expect(exploring.progress).toMatchObject({ complete: 1, groups: { done: 1, of: 1 } });
+  expect(exploring.progress).toMatchObject({ complete: 1, share: 1 });
 });
 
 it.each<[string, string, readonly FaultSpec[]]>([
@@ -230,7 +229,7 @@ test.each([1, 2, 5])(
   async (count) => {
     const { scenario, goals } = searchOf(texts.get('paxos-one-forgets')!);
     const terminated = new Set<number>();
-    const random = createRandom(count);
+    const random = new Random(count);
     const threads = Array.from({ length: count }, (_, number): Thread => {
       let onMessage: (result: TaskResult) => void = () => {};
       const done: TaskResult[] = [];
@@ -240,7 +239,7 @@ test.each([1, 2, 5])(
       return {
         postMessage(message) {
           serve(structuredClone(message));
-          if (done.length > 0) respondAfter(random(20));
+          if (done.length > 0) respondAfter(random.below(20));
         },
         on: (event: string, listener: (value: never) => void) =>
           void (event === 'message' && (onMessage = listener as typeof onMessage)),
@@ -297,7 +296,7 @@ describe('search bounds and progress', () => {
     const stopped = searchOf(charge('holds: charged-at-most-once'));
     stopped.exploring.advance(5);
     expect(nothingFoundText(['charged-at-most-once'], stopped.exploring.progress, 'stopped')).toBe(
-      'Stopped after 5 schedules: not yet all with 1 fault. Nothing found.',
+      'Unfinished: stopped after 5 schedules, so a failure is still possible. Tried less than 1 % of the single faults.',
     );
   });
 
@@ -305,9 +304,9 @@ describe('search bounds and progress', () => {
     const { scenario, goals } = searchOf(charge('holds: charged-at-most-once'));
     const exploring = startExploring(scenario, goals, boundsOf(scenario), 10);
     expect(exploring.advance(2_000)).toBe(false);
-    expect(searchProgressText(exploring.progress)).toContain('is full, so trying random schedules');
+    expect(searchProgressText(exploring.progress)).toMatch(/ [\d,]+ random schedules/);
     expect(nothingFoundText(['charged-at-most-once'], exploring.progress, 'stopped')).toContain(
-      'the rest were drawn at random',
+      'reached its memory limit',
     );
   });
 
@@ -324,7 +323,14 @@ describe('search bounds and progress', () => {
     const text = `${charge('holds: charged-at-most-once')}explore: { faults: 1, only: [crash], nodes: [shop] }\n`;
     const { scenario } = parseScenario(text, MODELS);
     const bounds = boundsOf(scenario!);
-    expect(bounds).toEqual({ faults: 1, only: ['crash'], nodes: ['shop'], clients: [], untilUs: Infinity });
+    expect(bounds).toEqual({
+      faults: 1,
+      only: ['crash'],
+      nodes: ['shop'],
+      clients: [],
+      servers: ['shop'],
+      untilUs: Infinity,
+    });
     const possible = faultCandidates(tryRun(scenario!, [], []).trace, 0, 1_000_000, bounds);
     expect(new Set(possible.map(({ fault }) => `${fault.kind} ${'node' in fault ? fault.node : ''}`))).toEqual(
       new Set(['crash shop']),

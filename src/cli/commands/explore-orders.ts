@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario';
 import { plainText } from '../../trace/labels/text';
 import { statusAfterWrite } from './explore-output';
 import type { WriteResult } from './explore-output';
+import type { Args } from '../args';
 import { EXIT, formatLines, reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import type { NamedScenario } from '../read-scenarios';
@@ -19,10 +20,11 @@ export async function exploreOrders(
   { displayPath, scenario }: NamedScenario,
   invariantId: string | undefined,
   seconds: number,
-  json: boolean,
+  args: Args,
   io: Io,
   write: (invariant: string) => Promise<WriteResult>,
 ): Promise<ExitStatus> {
+  const json = args.has('json');
   const invariants = scenario.world.model.invariants.filter(
     ({ id, when }) => when === 'always' && (invariantId === undefined || id === invariantId),
   );
@@ -68,7 +70,8 @@ export async function exploreOrders(
       `${JSON.stringify({ file: displayPath, complete, states, depth, notChecked: unchecked, found: found === undefined ? null : { detail: found.description, order: steps, written: written ?? null } }, null, 1)}\n`,
     );
   else await io.out(formatLines([interleavingResultText(job), ...steps.map((step) => `  ${step}`), ...fileLines]));
-  return found === undefined ? EXIT.ok : statusAfterWrite(io, output, EXIT.notHeld);
+  if (found !== undefined) return statusAfterWrite(io, output, EXIT.notHeld);
+  return !complete && args.has('require-complete') ? EXIT.unfinished : EXIT.ok;
 }
 
 function describeInput({ world: { nodes, workload } }: Scenario, { node, what }: Input): string {

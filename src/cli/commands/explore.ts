@@ -27,22 +27,23 @@ const MAX_FAULTS = 5;
 
 export const explore: Command = {
   name: 'explore',
-  usage: `explore FILE [--faults N] [--seconds N] [--promise ID] [--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] [--out FILE] [--json]`,
+  usage: `explore FILE [--faults N] [--seconds N] [--promise ID] [--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] [--require-complete] [--out FILE] [--json]`,
   summary: 'Search for faults that violate an invariant or an expectation, and write them as a scenario.',
   details: [
     '`expect:` says what to look for. If the scenario already shows a failure, its own faults are ignored, and',
     'Faultline looks for the fewest faults that violate the same property. It tries all schedules with one fault, then',
-    'all with two. It injects no clock or Byzantine faults. Power cuts (`--only power-cut`) are the default for a',
+    'all with two. Unless the number of faults is set, it also tries random schedules with many faults, other seeds and',
+    'other operation times. It injects no clock or Byzantine faults. Power cuts (`--only power-cut`) are the default for a',
     'scenario with a table of power cuts, and one of the defaults for a protocol in a file that uses a disk.',
     '',
-    'Exit status: 0 nothing found, 1 a failure was found, 2 the input is wrong, 70 the model has a bug,',
-    '74 the failure can’t be written.',
+    'Exit status: 0 nothing found, 1 a failure was found, 2 the input is wrong, 3 the search is unfinished (only with',
+    '`--require-complete`), 70 the model has a bug, 74 the failure can’t be written.',
   ],
   options: [
     {
       name: 'faults',
       value: 'N',
-      summary: `Maximum number of faults at a time, up to ${MAX_FAULTS}. Default: as in the scenario, or 2.`,
+      summary: `Try only the schedules with up to N faults, and all of them. At most ${MAX_FAULTS}. Default: as in the scenario.`,
     },
     { name: 'seconds', value: 'N', summary: 'Stop after this many seconds. Default: 30.' },
     { name: 'promise', value: 'ID', summary: 'Try to violate this invariant of the protocol.' },
@@ -60,6 +61,7 @@ export const explore: Command = {
       value: 'N',
       summary: `Number of threads, up to ${MAX_THREADS}. Default: one less than the number of cores. The result is the same.`,
     },
+    { name: 'require-complete', summary: 'Exit with 3 if the search stops before it has tried all schedules.' },
     { name: 'out', value: 'FILE', summary: 'The file to write the failure to. Default: next to the scenario.' },
     JSON_OPTION,
   ],
@@ -73,7 +75,7 @@ export const explore: Command = {
       return EXIT.wrongInput;
     }
     if (args.has('orders'))
-      return exploreOrders(source, args.value('promise'), request.seconds, args.has('json'), io, (id) =>
+      return exploreOrders(source, args.value('promise'), request.seconds, args, io, (id) =>
         writeDelays(source, id, request, args, io),
       );
     return exploreFaults(source, request, args, io);
@@ -151,13 +153,16 @@ async function exploreFaults(
   const scenario = withoutFaults ? removeFaults(original) : original;
   const driver = searchDriver(io, seconds, workers);
   const { ending, found, progress } = await search(scenario, goals, boundsOf(scenario, limits), driver);
-  const { schedules, complete } = progress;
+  const { schedules, randomSchedules, complete } = progress;
   const json = args.has('json');
   const report = {
     file: source.displayPath,
+    verdict: found !== undefined ? 'failed' : ending === 'complete' ? 'passed' : 'unfinished',
     complete: ending === 'complete' && found === undefined,
     faults: complete,
     schedules,
+    randomSchedules,
+    ...(ending === 'stopped' && { unfinished: { faults: progress.faults, share: progress.share } }),
   };
   if (found === undefined) {
     const message = nothingFoundText(
@@ -166,7 +171,7 @@ async function exploreFaults(
       ending,
     );
     await io.out(json ? `${JSON.stringify({ ...report, found: null }, null, 1)}\n` : formatLines([message]));
-    return EXIT.ok;
+    return ending === 'stopped' && args.has('require-complete') ? EXIT.unfinished : EXIT.ok;
   }
   const shrunk = await shrink(scenario, found, driver);
   const error = shrunk.error && {
@@ -174,7 +179,7 @@ async function exploreFaults(
     location: { ...shrunk.error.location, file: pathFromWorkingDirectory(source, shrunk.error.location.file) },
   };
   const output =
-    found.goal === undefined || shrunk.faults.length === 0
+    found.goal === undefined || faultSentences(shrunk).length === 0
       ? {}
       : writeCounterexample(source, shrunk, found.goal, withoutFaults, args.value('out'));
   const { written } = output;
@@ -184,6 +189,8 @@ async function exploreFaults(
     ...(found.defect === undefined ? {} : { defect: found.defect }),
     ...(error && { error: { message: error.message, file: error.location.file, line: error.location.line } }),
     faults: faultLines(shrunk.faults),
+    ...(shrunk.variation?.seed !== undefined && { seed: shrunk.variation.seed }),
+    ...(shrunk.moved?.length && { moved: shrunk.moved.map(({ client, op, atUs }) => ({ client, op, atUs })) }),
     written: written ?? null,
   };
   if (json) await io.out(`${JSON.stringify({ ...report, found: failure }, null, 1)}\n`);

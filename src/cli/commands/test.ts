@@ -26,14 +26,15 @@ const SKIPPED_FOLDERS = new Set(['node_modules', '.git', 'dist']);
 
 export const test: Command = {
   name: 'test',
-  usage: `test [FILE|FOLDER…] [--format ${FORMATS.join('|')}] [--seeds N] [--explore]`,
+  usage: `test [FILE|FOLDER…] [--format ${FORMATS.join('|')}] [--seeds N] [--explore] [--require-complete]`,
   summary: 'Run scenarios as tests. Each expectation is a test case.',
   details: [
     'Without FILE or FOLDER, it runs all *.scenario.yaml in the current folder and below. A failure comes with the events',
     'that led to it, and the lines of the file that caused them. `tap` is version 14 of the Test Anything Protocol. `junit` is the XML format that servers',
     'for continuous integration understand.',
     '',
-    'Exit status: 0 all expectations are met, 1 some are not, 2 a file is wrong or there is none.',
+    'Exit status: 0 all expectations are met, 1 some are not, 2 a file is wrong or there is none,',
+    '3 a search is unfinished (only with `--require-complete`).',
   ],
   options: [
     { name: 'format', value: 'FORMAT', choices: FORMATS, summary: `${FORMATS.join(', ')}. Default: text.` },
@@ -46,6 +47,7 @@ export const test: Command = {
       name: 'explore',
       summary: `Also look for a failure in each scenario that has \`explore:\`, for up to ${EXPLORE_TIMEOUT_SECONDS} seconds.`,
     },
+    { name: 'require-complete', summary: 'Exit with 3 if a search stops before it has tried all schedules.' },
   ],
   files: { min: 0, max: 10_000, what: 'FILE' },
   async run(args, io) {
@@ -65,7 +67,9 @@ export const test: Command = {
     if (format !== 'text') await io.out(format === 'tap' ? tapOf(tested) : junitOf(tested));
     else await io.out(summary(tested));
     if (tested.some(({ errors }) => errors.length > 0)) return EXIT.wrongInput;
-    return tested.some(isFailed) ? EXIT.notHeld : EXIT.ok;
+    if (tested.some(isFailed)) return EXIT.notHeld;
+    const hasUnfinished = tested.some(({ cases }) => cases.some(({ isUnfinished }) => isUnfinished));
+    return hasUnfinished && args.has('require-complete') ? EXIT.unfinished : EXIT.ok;
   },
 };
 
@@ -140,7 +144,9 @@ function formatFileResult(tested: TestedFile): string {
     `      ${test.text} (${test.place})`,
     ...failureLines(test).map((line) => `        ${line}`),
   ]);
-  return formatLines([`${failed.length > 0 ? 'FAIL ' : 'ok   '} ${file}: ${title}`, ...lines]);
+  const unfinished = cases.flatMap(({ isUnfinished, message }) => (isUnfinished ? [`      ${message}`] : []));
+  const status = failed.length > 0 ? 'FAIL ' : unfinished.length > 0 ? 'SKIP ' : 'ok   ';
+  return formatLines([`${status} ${file}: ${title}`, ...lines, ...unfinished]);
 }
 
 function summary(tested: readonly TestedFile[]): string {

@@ -112,7 +112,7 @@ async function runSearch(
       return { ...result, small: await shrink(scenario, result.found, { ...driver, isStopped }, isStopped) };
     },
   );
-  if (outcome.found === undefined) return offerMore(host, input, outcome.progress, outcome.ending, bounds.faults);
+  if (outcome.found === undefined) return offerMore(host, input, outcome.progress, outcome.ending, faults);
   return openFound(host, input, outcome.found, outcome.small);
 }
 
@@ -121,7 +121,7 @@ async function offerMore(
   input: SearchInput,
   progress: Progress,
   ending: SearchEnding,
-  faults: number,
+  faults: number | undefined,
 ): Promise<Uri | undefined> {
   const more = 'Look Further';
   const message = nothingFoundText(
@@ -130,10 +130,12 @@ async function offerMore(
     ending,
   );
   const unlimited = 'Search Without a Time Limit';
-  const actions = ending === 'stopped' ? [unlimited] : faults < 5 ? [more] : [];
-  const answer = await window.showInformationMessage(message, ...actions);
+  const actions = ending === 'stopped' ? [unlimited] : progress.complete < 5 ? [more] : [];
+  const answer = await (ending === 'stopped'
+    ? window.showWarningMessage(message, ...actions)
+    : window.showInformationMessage(message, ...actions));
   if (answer === unlimited) return runSearch(host, input, faults, Infinity);
-  return answer === more ? runSearch(host, input, faults + 1) : undefined;
+  return answer === more ? runSearch(host, input, progress.complete + 1) : undefined;
 }
 
 async function openFound(
@@ -148,7 +150,7 @@ async function openFound(
     await window.showErrorMessage(message);
     return undefined;
   }
-  if (shrunk.faults.length === 0) {
+  if (faultSentences(shrunk).length === 0) {
     await window.showInformationMessage(message);
     return undefined;
   }

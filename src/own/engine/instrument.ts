@@ -157,7 +157,11 @@ function assignsField(node: AnyNode): boolean {
 }
 
 function assignmentTarget(node: AnyNode): AnyNode | undefined {
-  return node.type === 'AssignmentExpression' ? node.left : node.type === 'UpdateExpression' ? node.argument : undefined;
+  return node.type === 'AssignmentExpression'
+    ? node.left
+    : node.type === 'UpdateExpression'
+      ? node.argument
+      : undefined;
 }
 
 function rootField(node: AnyNode): string | undefined {

@@ -86,7 +86,10 @@ export function loadProgram(params: PlainObject): Program {
       guardCallback,
       (result: unknown, line: number, isIntended: boolean) =>
         typeof result === 'object' ? onDiscard(result, `${file}:${line}`, isIntended) : undefined,
-      (result: unknown, field: string, line: number, owner?: unknown) => (onWrite(field, `${file}:${line}`, owner), result),
+      (result: unknown, field: string, line: number, owner?: unknown) => (
+        onWrite(field, `${file}:${line}`, owner),
+        result
+      ),
       onMutate,
       (result: unknown, method: string, line: number) => (onExit(method, `${file}:${line}`), result),
       checkLength,

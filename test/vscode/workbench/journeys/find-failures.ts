@@ -40,12 +40,12 @@ async function cancelLongSearch(workbench: Workbench): Promise<void> {
   await startSearch(workbench, 'ch8/raft-failover', 'state-machine-safety');
   const notifications = workbench.page.locator('.notification-list-item');
   await notifications
-    .filter({ hasText: 'No single fault breaks it' })
+    .filter({ hasText: 'random schedules' })
     .getByRole('button', { name: 'Cancel' })
     .click({ timeout: 120_000 });
   await expect
     .poll(() => notifications.allTextContents())
-    .toContainEqual(expect.stringMatching(/Stopped after [\d,]+ schedules: all with 1 fault/));
+    .toContainEqual(expect.stringMatching(/Unfinished: stopped after [\d,]+ schedules, .* Tried .* single faults/));
 }
 
 /** A scenario is a test: it has a search profile, runs on save, and its failure message links to the diagram. */

@@ -1,0 +1,102 @@
+/** A task of the exhaustive search: it tries the schedules that extend one schedule by one fault. */
+import type { Scenario } from '../scenario/scenario';
+import type { Bounds, FaultCandidate } from './candidate';
+import { endedVariants, faultCandidates } from './choices';
+import { createCoverage } from './coverage';
+import { diskVariants } from './power-cuts';
+import type { SearchFault } from './search-fault';
+import { trialFailed } from './try-run';
+import type { Prefix, TrialResult, Trials } from './try-run';
+
+/** Tries the schedules that extend `faults` by one fault after event `after` of their run. */
+export interface GroupTask {
+  readonly kind: 'group';
+  readonly faults: readonly SearchFault[];
+  readonly after: number;
+  /** A large group is split into `parts` tasks; this is the index of one. */
+  readonly part: number;
+  readonly parts: number;
+  /** This is the last level, so its schedules are not extended. */
+  readonly isLast: boolean;
+}
+
+/** The schedules of a task that can be extended, deduplicated by fingerprint. */
+export interface TaskCoverage {
+  readonly schedules: readonly { readonly fault?: SearchFault; readonly after: number }[];
+  /** The fingerprint of each schedule's run. */
+  readonly fingerprints: Int32Array;
+  /** The distinct features of all runs, and for each schedule the end of the features that it covered first. */
+  readonly features: Int32Array;
+  readonly featureEnds: readonly number[];
+}
+
+/** Yields after each schedule. */
+export function* searchGroup(
+  scenario: Scenario,
+  trials: Trials,
+  bounds: Bounds,
+  { faults, after, part, parts }: GroupTask,
+  recorder: CoverageRecorder | undefined,
+): Generator<void, TrialResult | undefined, void> {
+  const { untilUs } = scenario.world;
+  const { trace } = trials.replay(faults);
+  const base = trials.prefix(faults);
+  const candidates = faultCandidates(trace, after, untilUs, bounds);
+  const ownCandidates = candidates.slice(
+    Math.floor((candidates.length * part) / parts),
+    Math.floor((candidates.length * (part + 1)) / parts),
+  );
+  for (const each of ownCandidates) {
+    for (const candidate of diskVariants(scenario, faults, each, bounds)) {
+      const failure = yield* tryCandidate(candidate);
+      if (failure !== undefined) return failure;
+    }
+  }
+  return undefined;
+
+  function* tryCandidate(candidate: FaultCandidate): Generator<void, TrialResult | undefined, void> {
+    const { fault } = candidate;
+    const startUs = fault.kind === 'power-cut' ? 0 : trace.t[candidate.after]!;
+    const openEnded = base.run([...faults, fault], startUs, candidate.endsOnly);
+    yield;
+    if (trialFailed(openEnded)) return openEnded;
+    if (candidate.endsOnly !== true) recorder?.add(openEnded, candidate);
+    // The variants of a loss are delays, so they share the run in which the message stays in flight.
+    const open: SearchFault = fault.kind === 'lose' ? { ...fault, kind: 'delay', byUs: untilUs + 1 } : fault;
+    let prefix: Prefix | undefined;
+    for (const variant of endedVariants(openEnded.trace, candidate, untilUs, bounds)) {
+      prefix ??= base.branch([...faults, open]);
+      const ended = prefix.run([...faults, variant.fault], variant.endUs!);
+      yield;
+      if (trialFailed(ended)) return ended;
+      recorder?.add(ended, variant);
+    }
+    return undefined;
+  }
+}
+
+interface CoverageRecorder {
+  add(trial: TrialResult, schedule: TaskCoverage['schedules'][number]): void;
+  readonly seen: TaskCoverage;
+}
+
+export function createCoverageRecorder(): CoverageRecorder {
+  const coverage = createCoverage();
+  const schedules: TaskCoverage['schedules'][number][] = [];
+  const featureEnds: number[] = [];
+  return {
+    add({ trace, shared }, { fault, after }) {
+      if (!coverage.add(trace, shared)) return;
+      schedules.push(fault === undefined ? { after } : { fault, after });
+      featureEnds.push(coverage.features.size);
+    },
+    get seen(): TaskCoverage {
+      return {
+        schedules,
+        featureEnds,
+        fingerprints: coverage.fingerprints.rows.slice(0, coverage.fingerprints.at),
+        features: coverage.features.rows.slice(0, coverage.features.at),
+      };
+    },
+  };
+}
