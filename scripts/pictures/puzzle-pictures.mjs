@@ -45,6 +45,7 @@ async function capture(path, theme) {
     await page.locator('.part.sidebar .monaco-list-row', { hasText: 'Atomic update of a file' }).click();
     const view = await frameWith(page, '.banner.verdict.failed');
     await page.locator('.activitybar .action-label[aria-label^="Faultline"]').click();
+    await view.getByRole('button', { name: 'More controls' }).click();
     await view.getByRole('button', { name: 'Hide the side area' }).click();
     await page.keyboard.press('F1');
     await page.locator('.quick-input-widget:visible input[type="text"]').fill('>Clear All Notifications');

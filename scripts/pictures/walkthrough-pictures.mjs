@@ -53,18 +53,25 @@ async function captureAll(theme, colorTheme) {
       say(`${step}-${theme}.png`);
     };
 
+    const choose = async (name) => {
+      await view.getByRole('button', { name: 'More controls' }).click();
+      await view.getByRole('button', { name }).click();
+    };
+
     // The heading spans the full width, so hide the side area to make the diagram match.
-    await view.getByRole('button', { name: 'Hide the side area' }).click();
+    await choose('Hide the side area');
     await capture('open', '.heading', '.diagram');
-    await view.getByRole('button', { name: 'Show the side area' }).click();
-    await view.getByRole('button', { name: 'More controls' }).click();
-    await view.getByRole('button', { name: 'Next fault' }).click();
+    await choose('Show the side area');
+    await choose('Next fault');
     await capture('step', '.diagram');
     await capture('read', '.side');
+    await choose('Next violation');
+    await view.getByRole('button', { name: /^Try/ }).waitFor();
+    await capture('why', '.side');
     // Drop the first message, which affects the rest of the run.
     for (const key of ['Home', 'ArrowRight', 'l']) await page.keyboard.press(key);
     await view.getByLabel('Last change').getByRole('button', { name: 'Undo' }).waitFor();
-    await capture('change', '.diagram');
+    await capture('change', '.banner.change', '.split');
     await page.keyboard.press('F1');
     await page.keyboard.type('Faultline: Open Log');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Open Log…' }).first().click();

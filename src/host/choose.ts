@@ -11,32 +11,79 @@ import { NOTE_COMMANDS } from './notes/note-names';
 import { SCENARIO_EDITOR } from './open';
 import type { View } from './view/views';
 
-const EXPECTATIONS = ['expectThis', 'expectState', 'expectAtEnd'] as const;
-const PANES = ['toggleNotes', 'toggleOperations', 'toggleQuorums'] as const;
-const SCENARIO_PANES = ['toggleSettings', 'toggleSeeds'] as const;
+const EXPECTATIONS = ['expectThis', 'expectState', 'expectAtEnd'];
+const PANES = ['toggleNotes', 'toggleOperations', 'toggleQuorums'];
+const SCENARIO_PANES = ['toggleSettings', 'toggleSeeds'];
+const SEARCHES = ['findFailure', 'findSeed', 'manySeeds', 'checkScenario'];
+const MOVES = ['first', 'last', 'play', 'nextFault', 'previousFault', 'nextViolation', 'goToCause', 'goToEffect'];
+const DIFFERENCES = ['nextDifference', 'previousDifference'];
+const VIEW_OPTIONS = [
+  'showDiagram',
+  'showSequence',
+  'showEvents',
+  'toggleSpacing',
+  'toggleTimeDirection',
+  'nextClocks',
+  'compareClocks',
+  'toggleCones',
+  'seeAsNode',
+  'markEvent',
+  'toggleFilter',
+  'foldRepeated',
+  'showAllLanes',
+  'toggleMinimap',
+];
+
+/** Descriptions in the quick pick, for commands whose titles are alike. */
+const DETAILS: Readonly<Record<string, string>> = {
+  findFailure: 'Injects faults until an invariant is violated',
+  findSeed: 'Tries other seeds until a run fails',
+  manySeeds: 'Counts how often each invariant holds',
+};
+
+type Group = (view: View, changes: Changes) => readonly string[] | Promise<readonly string[]>;
 
 /** Maps each group command to the commands that it offers in a view. */
-export const COMMAND_GROUPS: Readonly<Record<string, (view: View, changes: Changes) => Promise<readonly string[]>>> = {
-  changeEvent: applicableChanges,
-  notes: async () => NOTE_COMMANDS,
-  expect: async () => EXPECTATIONS,
-  togglePane: async ({ viewType }) => (viewType === SCENARIO_EDITOR ? [...PANES, ...SCENARIO_PANES] : PANES),
+export const COMMAND_GROUPS: Readonly<Record<string, Group>> = {
+  changeEvent: async (view, changes) => [...(await applicableChanges(view, changes)), 'dragPartition'],
+  notes: () => NOTE_COMMANDS,
+  expect: () => EXPECTATIONS,
+  togglePane: panesOf,
+  searchFailures: (view) => [...SEARCHES, ...(isScenario(view) ? ['anotherSeed'] : [])],
+  navigate: (view) => [...MOVES, ...(isScenario(view) || view.feed.run?.compared ? DIFFERENCES : [])],
+  viewOptions: (view) => [...VIEW_OPTIONS, ...panesOf(view), ...(isScenario(view) ? ['toggleGhost'] : [])],
+  share(view) {
+    const isFile = /^faultline\.(scenario|trace|recording)$/.test(view.viewType);
+    // The Markdown of a scenario has a block that only Faultline renders.
+    const text = isFile ? ['copyLink', ...(isScenario(view) ? [] : ['copyMarkdown']), 'exportNotes'] : [];
+    return ['exportPicture', 'copyPicture', 'copyMermaid', ...text];
+  },
 };
 
 export async function pickGroupCommand(host: Host, changes: Changes, group: string): Promise<void> {
   const view = host.views.active();
-  if (view === undefined) return;
   const titles = titlesByCommand();
-  const names = await COMMAND_GROUPS[group]!(view, changes);
+  // A search also starts from the source of a scenario.
+  const names = view ? await COMMAND_GROUPS[group]!(view, changes) : group === 'searchFailures' ? SEARCHES : [];
+  if (names.length === 0) return;
   const items = names.map((name): QuickPickItem & { readonly command: string } => ({
     label: titles.get(`faultline.${name}`) ?? name,
+    ...(Object.hasOwn(DETAILS, name) && { description: DETAILS[name]! }),
     command: `faultline.${name}`,
   }));
   const chosen = await window.showQuickPick(items, {
     title: titles.get(`faultline.${group}`)?.replace(/…$/, ''),
-    placeHolder: 'Select an action for the current event',
+    placeHolder: 'Select an action',
   });
   if (chosen !== undefined) await commands.executeCommand(chosen.command);
+}
+
+function isScenario({ viewType }: View): boolean {
+  return viewType === SCENARIO_EDITOR;
+}
+
+function panesOf(view: View): readonly string[] {
+  return isScenario(view) ? [...PANES, ...SCENARIO_PANES] : PANES;
 }
 
 /** Returns the change commands that apply to the current event. */

@@ -38,6 +38,8 @@ import type { OperationsPage, ConsistencyResult } from './operations';
 import type { Term } from '../trace/labels/terms';
 import type { EventDetail, PlainObject, TraceHeader } from '../trace/trace';
 import type { PosedPrediction } from './prediction';
+import type { HostCommand } from './host-commands';
+import type { Experiment, Remedies, WhyAnswer, WhyOverview, WhyRequest } from './why';
 import type { StepPosition } from '../base/step-counter';
 
 /** A chunk of the columns: `count` events from index `from`, encoded by `packColumns`. */
@@ -118,6 +120,8 @@ export interface DocumentInfo {
   readonly covers: readonly string[];
   /** For a scenario: the nodes that invoke operations. */
   readonly clients?: readonly string[];
+  /** Set if the scenario has no `workload`. */
+  readonly hasNoWorkload?: true;
   readonly readOnly: boolean;
   /** A bundled scenario can be copied into the workspace. */
   readonly bundled: boolean;
@@ -366,8 +370,8 @@ export type HostMessage =
   /** The text has errors, so the last valid run stays visible. Empty `problems` means that it is valid again. */
   | { readonly type: 'problems'; readonly problems: readonly { readonly line: number; readonly message: string }[] }
   | { readonly type: 'progress'; readonly text: string; readonly fraction: number }
-  /** `node` is set if the command was invoked on a lane. */
-  | { readonly type: 'command'; readonly command: StepCommand; readonly node?: string }
+  /** `node` is set if the command was invoked on a lane, and `event` if it was invoked on an event. */
+  | { readonly type: 'command'; readonly command: StepCommand; readonly node?: string; readonly event?: number }
   /** Check the clients’ operations against this specification. */
   | { readonly type: 'checkOperations'; readonly specification: string }
   | { readonly type: 'goTo'; readonly event: number }
@@ -402,6 +406,8 @@ export interface ChangeMade {
   readonly words: string;
   /** The 1-based line that was written or removed. Absent if the edit was rejected. */
   readonly line?: number;
+  /** Set if the edit is in no document, so that only *Keep* saves it. */
+  readonly inMemory?: true;
 }
 
 export interface ViewSettings {
@@ -444,6 +450,10 @@ export interface Requests {
     readonly args: { readonly run: number; readonly event: number };
     readonly result: LogPosition | undefined;
   };
+  why: { readonly args: WhyRequest & { readonly run: number }; readonly result: WhyAnswer };
+  /** The parameter changes that prevent a violation. Slower than `why`. */
+  remedies: { readonly args: { readonly run: number; readonly event: number }; readonly result: Remedies };
+  whyOverview: { readonly args: { readonly run: number }; readonly result: WhyOverview };
   /** The recorded data of a span of the explanation. */
   span: { readonly args: { readonly run: number; readonly span: number }; readonly result: SpanDetail };
   stateAt: { readonly args: { readonly run: number; readonly step: number }; readonly result: readonly NodeState[] };
@@ -644,6 +654,10 @@ export type ViewMessage =
     }
   /** Act on the last edit: show its line, undo it, compare with the previous run, or save it as a new file. */
   | { readonly type: 'lastChange'; readonly what: 'show' | 'undo' | 'compare' | 'keep' | 'dismiss' }
+  /** Apply an experiment of *Why* as a what-if. */
+  | { readonly type: 'experiment'; readonly run: number; readonly experiment: Experiment }
+  /** Run a command of the host, from a menu or a banner of the view. */
+  | { readonly type: 'hostCommand'; readonly command: HostCommand }
   /** A drag gesture on the diagram of a scenario has ended. */
   | { readonly type: 'drag'; readonly run: number; readonly drag: Drag }
   /** The user dismissed the differences from the previous run. */

@@ -69,6 +69,20 @@ export interface Chain {
   readonly paths: readonly WhyChain[];
 }
 
+export interface WhyRequest {
+  readonly event: number;
+  /** In a node's perspective: omits the faults and missed messages, which the node cannot know. */
+  readonly onlyKnown: boolean;
+}
+
+/** What is known about a run without a violation event. */
+export interface WhyOverview {
+  /** The event at which the history violates a consistency property that the scenario names. */
+  readonly violation?: number;
+  /** The changes that would cause a violation. */
+  readonly safeguards: readonly ParameterChange[];
+}
+
 export interface WhyAnswer extends Chain {
   /** The event being explained. */
   readonly event: number;

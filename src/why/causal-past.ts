@@ -33,14 +33,17 @@ const MAX_DISTANCE = 20_000;
 const MAX_WRITES = 4;
 const WRITE_DISTANCE = 4;
 
-/** With `followsState`, the earlier writes of the fields that a target's handler changes are included. */
-export function causalPast(trace: Trace, targets: readonly number[], followsState: boolean): CausalPast {
+/**
+ * `depth` selects the recorded `causes` only, also missed messages and `faults`, or also the earlier writes of the
+ * `state` that a target's handler changes.
+ */
+export function causalPast(trace: Trace, targets: readonly number[], depth: 'causes' | 'faults' | 'state'): CausalPast {
   // Most imported traces record no causes within a node, so those are guessed.
   const guess = trace.header.model === undefined && !recordsLocalCauses(trace);
   const events = new Map<number, PastEvent>();
   const missed = new Map<number, readonly Missed[]>();
   const queue = targets.map((event) => ({ event, distance: 0 }));
-  if (followsState) queue.push(...targets.flatMap((target) => earlierWrites(trace, target)));
+  if (depth === 'state') queue.push(...targets.flatMap((target) => earlierWrites(trace, target)));
   let timers = 0;
   for (const start of queue) {
     const { steps } = whyChain(trace, start.event, { guess, maxSteps: MAX_LINKS });
@@ -50,7 +53,7 @@ export function causalPast(trace: Trace, targets: readonly number[], followsStat
       const known = events.get(event);
       if (known !== undefined && known.distance <= distance) break;
       events.set(event, { before: steps[k - 1]?.event ?? -1, link, distance });
-      if (known !== undefined) continue;
+      if (known !== undefined || depth === 'causes') continue;
       const messages = trace.kind[event] === KIND.timer && timers++ < MAX_TIMERS ? missedBy(trace, event) : [];
       if (messages.length > 0) missed.set(event, messages);
       for (const other of [...messages.map((each) => each.event), ...faultsBehind(trace, event, messages)])

@@ -21,7 +21,9 @@ export interface ChainOptions {
   /** Whether an event is part of the story. */
   isShown(event: number): boolean;
   /** The needed causes, which get a sentence if they have an event. */
-  readonly causes?: readonly Cause[];
+  readonly causes: readonly Cause[];
+  /** Omits what the node of the event cannot know. */
+  readonly onlyKnown: boolean;
 }
 
 const MAX_SENTENCES = 7;
@@ -43,11 +45,15 @@ interface Candidate extends WhySentence {
   readonly last: number;
 }
 
-export function chainOf(trace: Trace, event: number, { isShown, causes = [] }: ChainOptions): Chain {
+export function chainOf(trace: Trace, event: number, { isShown, causes, onlyKnown }: ChainOptions): Chain {
   const source = captionSourceOf(trace);
   const isViolation = trace.kind[event] === KIND.violation;
   const evidence = isViolation ? evidenceOf(trace, event) : [];
-  const past = causalPast(trace, isViolation ? evidence : [event], isViolation);
+  const past = causalPast(
+    trace,
+    isViolation ? evidence : [event],
+    onlyKnown ? 'causes' : isViolation ? 'state' : 'faults',
+  );
   const proven = causes
     .filter((cause) => cause.event >= 0 && cause.event < event)
     .slice(0, MAX_SENTENCES - RESERVED_SENTENCES)

@@ -18,9 +18,9 @@ const EVENTS_PER_RUN = 100;
 /** The min length of a search, unless it is exhaustive. */
 const MIN_SCHEDULES = 20;
 
-const NONE: Remedies = { checked: [], lucky: [], remarks: [] };
+export const NO_REMEDIES: Remedies = { checked: [], lucky: [], remarks: [] };
 const NOT_SEARCHED: Remedies = {
-  ...NONE,
+  ...NO_REMEDIES,
   remarks: ['The search for remedies was skipped, because this run is too long to repeat.'],
 };
 
@@ -33,9 +33,9 @@ export function* findRemedies(lab: Lab, violation: Violation, searchEvents = SEA
   const { scenario } = lab;
   const { world } = scenario;
   const { goal } = violation;
-  if (isPuzzle(lab) || goal === undefined) return NONE;
+  if (isPuzzle(lab) || goal === undefined) return NO_REMEDIES;
   const candidates = remedyCandidates(world, violation.checker === undefined ? violation.id : undefined);
-  if (candidates.length === 0) return NONE;
+  if (candidates.length === 0) return NO_REMEDIES;
   if (!lab.affords(candidates.length + MIN_SCHEDULES)) return NOT_SEARCHED;
 
   const avoiding: (readonly [Setting, Trial])[] = [];

@@ -23,7 +23,7 @@ export interface Steps {
 }
 
 /** A story with this many events has its repeated exchanges folded. */
-export const MIN_AUTO_FOLD_STORY_EVENTS = 500;
+const MIN_AUTO_FOLD_STORY_EVENTS = 500;
 
 /** `noted` lists the events with a pinned note, which the story always includes. */
 export function stepsOf(trace: Trace, noted: readonly number[] = []): Steps {

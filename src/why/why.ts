@@ -8,9 +8,10 @@ export function answerWhy(
   event: number,
   isShown: (event: number) => boolean,
   causes?: Causes,
+  onlyKnown = false,
 ): WhyAnswer {
   const needed = causes?.needed ?? [];
-  const chain = chainOf(trace, event, { isShown, causes: needed });
+  const chain = chainOf(trace, event, { isShown, causes: needed, onlyKnown });
   return {
     ...chain,
     event,

@@ -9,6 +9,8 @@ import { reportOf, whyLines } from '../../src/why/report';
 import { stepsOf } from '../../src/why/steps';
 import { answerWhy } from '../../src/why/why';
 import { bundledFiles, idOf } from '../bundled';
+import { traceOfSteps } from '../trace/traces';
+import type { Step } from '../trace/traces';
 import { IMPORTS, scenarioOf } from '../own/protocols';
 
 function bundled(id: string): Scenario {
@@ -46,6 +48,23 @@ describe('the chain', () => {
     const { sentences } = answerWhy(trace, steps.eventOf(step), steps.isShown);
     expect(sentences.at(-1)!.text).toContain(`It waited 100 ms, but ${reason}`);
     if (fault.startsWith('crash')) expect(sentences.map(({ text }) => text)).toContain('shop crashes');
+  });
+
+  it('guesses a cause only in a recording without explicit causes', () => {
+    const steps: Step[] = [
+      { t: 0, node: 'a', kind: 'send', msg: 1, to: 'b', type: 'M', body: {} },
+      { t: 1, node: 'b', kind: 'deliver', cause: 0, msg: 1, from: 'a', type: 'M' },
+      { t: 2, node: 'b', kind: 'crash' },
+    ];
+    const whyCrashed = (events: Step[]) =>
+      answerWhy(traceOfSteps(events), 2, () => true).sentences.map(({ text, isGuess }) => [text, isGuess]);
+    expect(whyCrashed(steps)).toEqual([
+      ['a sends M to b', undefined],
+      ['b crashes', true],
+    ]);
+    expect(whyCrashed([...steps, { t: 3, node: 'b', kind: 'note', text: 'down', cause: 2 }])).toEqual([
+      ['b crashes', undefined],
+    ]);
   });
 
   it('blames no message for a service time', () => {

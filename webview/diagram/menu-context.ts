@@ -34,7 +34,7 @@ export function gestureEventAt(store: Store, event: number): number {
 }
 
 /** Returns the context for an event. The menu omits the `unavailable` commands, which the host would reject. */
-export function momentContext(run: Run, { event, node }: MenuTarget, unavailable: readonly string[] = []): string {
+export function momentContext(run: Run, { event, node }: MenuTarget, unavailable?: readonly string[]): string {
   const kind = run.columns.kind[event]!;
   return JSON.stringify({
     webviewSection: 'moment',
@@ -43,11 +43,13 @@ export function momentContext(run: Run, { event, node }: MenuTarget, unavailable
     node,
     atUs: run.columns.t[event],
     faultlineMessage: MESSAGE_KINDS.has(kind),
-    faultlineFault: FAULT_KINDS.has(kind),
+    // Most messages have no fault, so until the host has answered, only a lost one offers to remove it.
+    faultlineFault:
+      FAULT_KINDS.has(kind) && (unavailable !== undefined || (kind !== KIND.send && kind !== KIND.deliver)),
     faultlineOperation: OPERATION_KINDS.has(kind),
     ...(run.info.hasCode && { faultlineCode: true }),
     faultlineClient: isClient(run, node),
-    ...Object.fromEntries(unavailable.map((command) => [`faultlineNo_${command}`, true])),
+    ...Object.fromEntries((unavailable ?? []).map((command) => [`faultlineNo_${command}`, true])),
     preventDefaultContextMenuItems: true,
   });
 }

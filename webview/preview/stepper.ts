@@ -96,7 +96,7 @@ export function attachStepper(
       const target = link.replace('{}', String(row[0]));
       openLink.setAttribute('href', target);
       openLink.setAttribute('data-href', target);
-      openLink.textContent = `Open at #${row[0]}`;
+      openLink.textContent = 'Open at this step';
     }
   }
 

@@ -6,14 +6,11 @@ import { html, render } from 'lit';
 import type { Run, Store } from '../store/store';
 import { CLOCK_DESCRIPTIONS } from '../features/clocks/clock-choice';
 import { foldLabel } from '../../src/diagram/labels/fold-labels';
-import { eventSentence } from '../../src/diagram/labels/event-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
-import { eventRef, stepSentence } from '../store/event-labels';
-import { eventsOfStep } from '../store/steps/step-position';
+import { stepSentence } from '../store/steps/step-caption';
+import { stepLabel } from '../ui/step-label';
 
 const DEBOUNCE_MS = 120;
-/** Maximum number of further events of a row that are announced. */
-const MAX_OTHERS = 8;
 
 export function createAnnouncer(store: Store): { readonly element: HTMLElement } {
   const element = document.createElement('div');
@@ -34,7 +31,11 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
   let prefix = '';
   store.on('view', () => {
     if (store.marked !== marked && store.run !== undefined)
-      announce(store.marked < 0 ? 'No event is marked' : `Event ${store.marked} is marked to compare others with it`);
+      announce(
+        store.marked < 0
+          ? 'No event is marked'
+          : `The event in ${stepLabel(store.marked)} is marked to compare others with it`,
+      );
     else if (store.view.clocks !== clocks) announce(`Clock readings: ${CLOCK_DESCRIPTIONS[store.view.clocks]}`);
     ({ clocks } = store.view);
     ({ marked } = store);
@@ -63,10 +64,7 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
     if (run === undefined || run.columns.length === 0) return;
     const fold = store.visible.foldOf(step);
     const folded = fold === undefined ? '' : `. Folded, ${foldLabel(run, fold)}`;
-    render(
-      html`${prefix}${stepSentence(run, step)}${folded}${othersInRow(store, run)}${currentSpan(store, run)}`,
-      element,
-    );
+    render(html`${prefix}${stepSentence(store, run)}${folded}${currentSpan(store, run)}`, element);
     prefix = '';
   }
 }
@@ -77,15 +75,4 @@ function currentSpan({ spanSelection, step }: Store, { explanation, seenBy }: Ru
   if (explanation === undefined || seenBy !== undefined || spans[0]! < 0) return '';
   const subject = spans.length === 1 ? 'Span' : `First of ${spans.length} selected spans`;
   return `. ${subject}: ${describeSpan(explanation, spans[0]!)}`;
-}
-
-/** Describes the other events of the current row, because a key press goes past them. */
-function othersInRow(store: Store, run: Run): string {
-  const others = eventsOfStep(store).filter((event) => event !== store.step && run.seenBy?.knows(event) !== false);
-  if (others.length === 0) return '';
-  const sentences = others
-    .slice(0, MAX_OTHERS)
-    .map((event) => eventSentence(eventRef(run, event), run.details.get(event)));
-  const more = others.length > MAX_OTHERS ? `; and ${others.length - MAX_OTHERS} more` : '';
-  return `. In the same step: ${sentences.join('; ')}${more}`;
 }

@@ -80,7 +80,7 @@ function handleMessage(services: Services, components: Components, message: Host
   const { side, changeLine, runs, exporter } = components;
   // A link to a hidden event asks for the answer.
   if (message.type === 'goTo' && store.run?.seenBy?.knows(message.event) === false) side.predicting.skip();
-  if (message.type === 'command') runCommand(services, components, message.command, message.node);
+  if (message.type === 'command') runCommand(services, components, message);
   else if (message.type === 'checkOperations') side.checkOperations(message.specification);
   else if (message.type === 'showPage') side.showPage(message.see);
   else if (message.type === 'predict') side.predicting.start();

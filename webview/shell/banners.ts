@@ -8,6 +8,7 @@ import type { Part } from '../ui/part';
 import { isLastStep } from '../store/steps/step-position';
 import { shortString } from '../../src/diagram/labels/plain-text';
 import { grouped } from '../../src/base/count';
+import { KIND } from '../../src/trace/trace';
 import type { Causal } from '../store/causal';
 import type { Run, Store } from '../store/store';
 import type { Transport } from '../store/transport';
@@ -32,6 +33,7 @@ export function createBanners(
       const hasModeBanner =
         run?.info.comparison !== undefined ||
         run?.info.tried !== undefined ||
+        isIdle(run) ||
         run?.seenBy !== undefined ||
         (view.cones && view.tab !== 'sequence');
       setHidden(
@@ -49,13 +51,18 @@ export function createBanners(
   };
 
   function template(): TemplateResult {
-    return html`${staleBanner()}${trialSeedBanner()}${comparisonBanner(store, transport)}${executionsBanner()}${clocksBanner()}${lanesBanner()}${warningsBanner()}${progressBanner()}${perspectiveBanner(store, causal)}${conesBanner(store, causal)}`;
+    return html`${staleBanner()}${idleBanner()}${trialSeedBanner()}${comparisonBanner(store, transport)}${executionsBanner()}${clocksBanner()}${lanesBanner()}${warningsBanner()}${progressBanner()}${perspectiveBanner(store, causal)}${conesBanner(store, causal)}`;
   }
 
   function staleBanner(): TemplateResult | typeof nothing {
     const { problems, run } = store;
     const [first] = problems;
     if (first === undefined) return nothing;
+    if (first.message.startsWith('the file is empty'))
+      return html`<div class="banner empty">
+        ${icon('info')}<span class="text"><strong>This scenario is empty.</strong> Start with the template of a protocol.</span>
+        <vscode-button @click=${() => transport.send({ type: 'hostCommand', command: 'insertTemplate' })}>Choose a Protocol…</vscode-button>${sourceButton()}
+      </div>`;
     const more = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
     return html`<div class="banner stale" role="alert">
       ${icon('warning')}
@@ -65,6 +72,25 @@ export function createBanners(
       >
       <vscode-button appearance="secondary" aria-label="Show Problems" title="Show Problems" @click=${() => transport.send({ type: 'showProblems' })}>${icon('list-selection')}<span class="words">Show Problems</span></vscode-button>
     </div>`;
+  }
+
+  function idleBanner(): TemplateResult | typeof nothing {
+    if (!isIdle(store.run)) return nothing;
+    return html`<div class="banner empty">
+      ${icon('info')}<span class="text"><strong>No client does anything,</strong> because this scenario has no workload.</span>
+      ${store.run?.info.clients?.length ? html`<vscode-button @click=${addOperation}>Add an Operation…</vscode-button>` : nothing}${sourceButton()}
+    </div>`;
+  }
+
+  /** The command applies to the node of the current event, so go to the initial state of a client first. */
+  function addOperation(): void {
+    const { columns, info } = store.run!;
+    store.goTo(columns.eventsOf(columns.nodeIndex(info.clients![0]!)).at(0));
+    transport.send({ type: 'hostCommand', command: 'addOperation' });
+  }
+
+  function sourceButton(): TemplateResult {
+    return html`<vscode-button appearance="secondary" @click=${() => transport.send({ type: 'openSource' })}>Open Source</vscode-button>`;
   }
 
   /** Shown when the run uses a different seed than the scenario text. */
@@ -153,6 +179,16 @@ export function createBanners(
       ${currentProgress.fraction === 0 ? nothing : html`<progress max="1" .value=${currentProgress.fraction} aria-label=${currentProgress.text}></progress>`}<span class="text">${currentProgress.text}</span>
     </div>`;
   }
+}
+
+/** A protocol that acts by itself, such as an election, needs no workload. */
+function isIdle(run: Run | undefined): boolean {
+  return (
+    run?.complete === true &&
+    run.info.hasNoWorkload === true &&
+    run.omitted === undefined &&
+    run.columns.countOf(KIND.send) === 0
+  );
 }
 
 function radio(name: string, value: string, selected: string, label: string, onChange: () => void): TemplateResult {

@@ -1,13 +1,12 @@
 /**
- * The banner that reports the last edit of the scenario, with Undo and the first difference in the run, or the reason
- * why an edit was rejected. It also appears after a manual edit of the text that changes the run.
+ * The what-if bar: what was changed, the new outcome, *Undo* and *Keep*. It also appears after a manual edit of the text
+ * that changes the run. A what-if that is only in memory cannot be dismissed, because nothing else marks its run as changed.
  */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { ChangeMade } from '../../src/rpc/messages';
 import type { Ghost } from '../../src/trace/compare/ghost';
 import { shortString } from '../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../src/base/count';
 import { messageAt } from '../store/steps/step-position';
 import type { Store } from '../store/store';
 import type { Transport } from '../store/transport';
@@ -40,9 +39,12 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
   let lingerTimer: ReturnType<typeof setTimeout> | undefined;
   let announcedGhost: Ghost | undefined;
   store.on('annotations', announceGhost);
+  addEventListener('keydown', undoByKey);
   return {
     element,
     show(change) {
+      if (change !== undefined && change.line === undefined && !change.inMemory)
+        return store.refuse(`Not changed: ${shortString(change.words, 300)}`);
       lastEdit = change;
       if (change !== undefined) store.announce(describeEdit(change));
       onChange();
@@ -64,6 +66,7 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
       store.announce(store.view.ghost ? 'Changes of the last edit are shown' : 'Changes of the last edit are hidden');
     },
     dismiss() {
+      if (lastEdit?.inMemory) return false;
       const wasOpen = lastEdit !== undefined || store.run?.previous !== undefined;
       close();
       return wasOpen;
@@ -99,53 +102,45 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
     const latest = store.run?.previous?.ghost;
     if (latest === announcedGhost) return;
     announcedGhost = latest;
-    if (latest === undefined || lastEdit?.line === undefined) return;
-    store.announce(
-      `${describeEdit(lastEdit)}. ${latest.first < 0 ? 'The run is the same as before' : `Changes start at event ${latest.first}: ${shortString(latest.words, 200)}. ${shortString(latest.outcome, 300)}`}`,
-    );
+    if (latest !== undefined && lastEdit !== undefined)
+      store.announce(`${describeEdit(lastEdit)}. ${outcomeOf(latest)}`);
+  }
+
+  /** VS Code's own Undo knows only the edits of documents. */
+  function undoByKey(event: KeyboardEvent): void {
+    const isTyping = event
+      .composedPath()
+      .some((each) => each instanceof HTMLElement && each.matches('input:not([type=range]), textarea'));
+    if (lastEdit?.inMemory && event.code === 'KeyZ' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !isTyping)
+      transport.send({ type: 'lastChange', what: 'undo' });
   }
 
   function template(): TemplateResult {
-    const wasApplied = lastEdit?.line !== undefined;
+    const line = lastEdit?.line;
+    const edit = lastEdit === undefined ? 'The text was edited' : describeEdit(lastEdit);
+    const outcome = ghost === undefined ? '' : outcomeOf(ghost);
     return html`<div class="banner change">
-      ${icon(wasApplied || lastEdit === undefined ? 'edit' : 'info')}<span class="text" title=${lastEdit !== undefined && !wasApplied ? nothing : tooltip()}>${lastEdit === undefined ? 'The text was edited' : describeEdit(lastEdit)}${lastEdit !== undefined && !wasApplied ? nothing : difference()}</span>
+      ${icon('edit')}<span class="text"
+        ><span class="edit" title=${edit}><bdi>${edit}</bdi>${line === undefined ? '.' : html` (<button title="Show the line" @click=${() => send('show')}>line ${line}</button>).`}</span>
+        <strong class="outcome" title=${outcome}><bdi>${outcome}</bdi></strong></span
+      >
       <span class="buttons">
-        ${ghost === undefined || ghost.first < 0 ? nothing : html`<vscode-button class="more" appearance="secondary" aria-label="Go There" title=${`Go to event ${ghost.first}, the first difference (press D for the next)`} @click=${() => store.goTo(ghost!.first)}>${icon('arrow-right')}<span class="words">Go There</span></vscode-button>`}
-        ${wasApplied ? html`${button('Show Line', 'show', 'go-to-file')}${button('Undo', 'undo', 'discard')}` : nothing}
-        ${wasApplied || (lastEdit === undefined && ghost !== undefined) ? button('Compare with Before', 'compare', 'diff') : nothing}
-        ${wasApplied ? button('Keep as a Variant…', 'keep', 'save-as') : nothing}
-        ${ghost === undefined || ghost.first < 0 ? nothing : ghostToggle()}
-        <vscode-button appearance="icon" aria-label="Close this line" title="Close this line and stop showing the changes (Escape)" @click=${close}>${icon('close')}</vscode-button>
+        ${lastEdit === undefined ? nothing : html`${button('Undo', 'undo', 'Undo this change (Ctrl+Z)')}${button('Keep', 'keep', 'Save this run as a new scenario')}`}
+        ${lastEdit?.inMemory ? nothing : html`<vscode-button appearance="icon" aria-label="Close this line" title="Close this line and stop showing the changes (Escape)" @click=${close}>${icon('close')}</vscode-button>`}
       </span>
-    </div>${(wasApplied || lastEdit === undefined) && ghost !== undefined && ghost.first >= 0 ? outcome(ghost) : nothing}`;
+    </div>`;
   }
 
-  /** Returns the full text, because a narrow banner truncates it. */
-  function tooltip(): string {
-    const summary = lastEdit === undefined ? 'The text was edited' : describeEdit(lastEdit);
-    if (ghost === undefined) return summary;
-    return `${summary}. ${ghost.first < 0 ? 'The run is the same as before.' : `Changes start at event ${eventNumber(ghost.first)}: ${shortString(ghost.words, 200)}. ${describeCounts(ghost)}`}`;
+  function button(label: string, what: 'undo' | 'keep', title: string): TemplateResult {
+    return html`<vscode-button appearance="secondary" title=${title} @click=${() => send(what)}>${label}</vscode-button>`;
   }
 
-  function difference(): TemplateResult | typeof nothing {
-    if (ghost === undefined) return nothing;
-    if (ghost.first < 0) return html`<span class="difference">. The run is the same as before.</span>`;
-    return html`<span class="difference">. Changes start at event ${eventNumber(ghost.first)}: <bdi>${shortString(ghost.words, 200)}</bdi>. ${describeCounts(ghost)}</span>`;
-  }
-
-  function ghostToggle(): TemplateResult {
-    const on = store.view.ghost;
-    const label = on ? 'Hide what changed' : 'Show what changed';
-    return html`<vscode-button appearance="icon" aria-label=${label} title=${`${label} in the picture (B)`} @click=${() => store.setView({ ghost: !on })}>${icon(on ? 'eye' : 'eye-closed')}</vscode-button>`;
-  }
-
-  /** A narrow window shows only the icon, to leave space for the diagram. */
-  function button(label: string, what: 'show' | 'undo' | 'compare' | 'keep', iconName: string): TemplateResult {
-    return html`<vscode-button class=${what === 'undo' ? 'main' : what === 'show' ? '' : 'more'} appearance="secondary" aria-label=${label} title=${label} @click=${() => transport.send({ type: 'lastChange', what })}>${icon(iconName)}<span class="words">${label}</span></vscode-button>`;
+  function send(what: 'show' | 'undo' | 'keep'): void {
+    transport.send({ type: 'lastChange', what });
   }
 
   function close(): void {
-    if (lastEdit?.line !== undefined) transport.send({ type: 'lastChange', what: 'dismiss' });
+    if (lastEdit !== undefined) transport.send({ type: 'lastChange', what: 'dismiss' });
     lastEdit = undefined;
     ghost = undefined;
     const { run } = store;
@@ -157,28 +152,11 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
   }
 }
 
-function outcome(ghost: Ghost): TemplateResult {
-  const text = `${shortString(ghost.outcome, 300)}.`;
-  return html`<div class="banner outcome">${icon('arrow-right')}<strong class="text" title=${text}><bdi>${text}</bdi></strong></div>`;
+function outcomeOf({ first, outcome }: Ghost): string {
+  return first < 0 ? 'The run is the same as before.' : `${shortString(outcome, 300)}.`;
 }
 
-/** Example: `12 added, 3 removed, 1 changed.` */
-function describeCounts({ counts: { added, gone, changed, moved } }: Ghost): string {
-  const parts = (
-    [
-      [added, 'added'],
-      [gone, 'removed'],
-      [changed, 'changed'],
-      [moved, 'moved'],
-    ] as const
-  ).flatMap(([count, what]) => (count === 0 ? [] : [`${grouped(count)} ${what}`]));
-  return parts.length === 0 ? '' : `${parts.join(', ')}.`;
-}
-
-/** Examples: `Lose: the first Reply from shop to alice · line 14`, `Not changed: this event is not a message`. */
-function describeEdit({ words, line }: ChangeMade): string {
-  const short = shortString(words, 300);
-  return line === undefined
-    ? `Not changed: ${short}`
-    : `${short.slice(0, 1).toUpperCase()}${short.slice(1)} · line ${line}`;
+/** Example: `What-if: lose: the first Reply from shop to alice`. */
+function describeEdit({ words }: ChangeMade): string {
+  return `What-if: ${shortString(words, 300).replace(/(^|; )(lose|crash|pause|duplicate): /g, '$1$2 ')}`;
 }

@@ -1,5 +1,5 @@
 /** Runs the VS Code commands that the host forwards to the webview. */
-import type { StepCommand } from '../../src/rpc/messages';
+import type { HostMessage } from '../../src/rpc/messages';
 import { nextClocks } from '../features/clocks/clock-choice';
 import type { Components } from './components';
 import { toggleFolds } from './folds';
@@ -8,11 +8,13 @@ import { nextSpacing } from './spacing-choice';
 import { toggleTimeDirection } from './time-direction';
 
 export function runCommand(
-  { store, player, causalActions, laneActions, find, skew }: Services,
+  { store, player, why, causalActions, laneActions, find, skew }: Services,
   { diagram, side, findBar, changeLine, legend, exporter }: Components,
-  name: StepCommand,
-  node?: string,
+  { command: name, node, event }: Extract<HostMessage, { readonly type: 'command' }>,
 ): void {
+  // In the context menu of an event, these apply to that event.
+  const isAtEvent = event !== undefined && ['toggleWhy', 'markEvent', 'goToCause', 'goToEffect'].includes(name);
+  if (isAtEvent) store.goTo(event);
   switch (name) {
     case 'play':
       return player.toggle();
@@ -75,7 +77,7 @@ export function runCommand(
     case 'toggleCones':
       return causalActions.toggleCones();
     case 'toggleWhy':
-      return causalActions.toggleWhy();
+      return isAtEvent ? why.open() : why.toggle();
     case 'seeAsNode':
       return causalActions.toggleSeeAs(node);
     case 'hideLane':

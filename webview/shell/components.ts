@@ -51,7 +51,7 @@ export function createComponents(
   services: Services,
   { requestRender, requestSideRender }: RenderRequests,
 ): Components {
-  const { transport, store, frames, player, states, clocks, causal, causalActions, laneActions, find, skew, glossary } =
+  const { transport, store, frames, states, clocks, causal, why, causalActions, laneActions, find, skew, glossary } =
     services;
   const heading = createHeading(store);
   store.on('memory', () => heading.render());
@@ -77,7 +77,7 @@ export function createComponents(
     requestRender,
   );
   const announcer = createAnnouncer(store);
-  const toolbar = createToolbar(store, player, diagram.zoom);
+  const toolbar = createToolbar(services, diagram.zoom);
   const banners = createBanners(store, transport, causal);
   const side = createSideArea({
     store,
@@ -85,6 +85,7 @@ export function createComponents(
     clocks,
     skew,
     causal,
+    why,
     actions: causalActions,
     glossary,
     transport,

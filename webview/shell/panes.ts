@@ -19,7 +19,7 @@ type Section = Pane | 'reading' | 'explanation';
 
 export interface Panes extends Part {
   /** Marks one pane, or all of them, as changed. They update after the next `render`. */
-  invalidate(pane?: Pane): void;
+  invalidate(pane?: Section): void;
   /**
    * Renders a pane with its header and badge. A pane that is `collapsedByDefault` stays closed until the user opens it.
    */

@@ -2,6 +2,8 @@
 import { fetchExplanation } from '../../src/rpc/packed-explanation';
 import { createCausalActions } from '../features/causality/causal-actions';
 import type { CausalActions } from '../features/causality/causal-actions';
+import { createWhy } from '../features/causality/why';
+import type { Why } from '../features/causality/why';
 import { createCausal } from '../store/causal';
 import type { Causal } from '../store/causal';
 import { createClocks } from '../store/clocks';
@@ -19,9 +21,11 @@ import { createStates } from '../store/states';
 import type { States } from '../store/states';
 import type { Store } from '../store/store';
 import type { Transport } from '../store/transport';
-import { isInheritedForEdit, readInheritedView, readViewState } from '../store/view-state';
+import { readInheritedView, readViewState } from '../store/view-state';
 import { createFrameQueue } from '../ui/frame-queue';
 import type { FrameQueue } from '../ui/frame-queue';
+import { stepPosition } from '../store/steps/step-position';
+import { setStepCounter } from '../ui/step-label';
 import { createPlayer } from './player';
 import type { Player } from './player';
 
@@ -33,6 +37,7 @@ export interface Services {
   readonly states: States;
   readonly clocks: ClockStore;
   readonly causal: Causal;
+  readonly why: Why;
   readonly causalActions: CausalActions;
   readonly laneActions: LaneActions;
   readonly find: Find;
@@ -46,19 +51,21 @@ export function createServices(transport: Transport, previousView: string | unde
   const inherited = stored === undefined ? previousView : undefined;
   const store = createStore({
     view: inherited === undefined ? readViewState(stored) : readInheritedView(inherited),
-    reopened: inherited !== undefined && !isInheritedForEdit(inherited),
+    reopened: inherited !== undefined,
     fetchDetails: (run, from, to) => transport.request('details', { run, from, to }),
     fetchStory: (run) => transport.request('story', { run }),
     fetchExplanation: (run) => fetchExplanation((from) => transport.request('explanation', { run, from })),
     fetchField: (run, { node, path }, from, to) => transport.request('fieldChanges', { run, node, path, from, to }),
     fetchTracks: (run, from, to) => transport.request('tracks', { run, from, to }),
   });
+  setStepCounter((event) => stepPosition(store, event).row);
   const frames = createFrameQueue();
   const player = createPlayer(store);
   const states = createStates(store, (run, step) => transport.request('stateAt', { run, step }));
   const clocks = createClocks(store, (run) => transport.request('clockChanges', { run }));
   const causal = createCausal(store);
-  const causalActions = createCausalActions(store, causal);
+  const why = createWhy(store, causal, transport);
+  const causalActions = createCausalActions(store, why);
   const laneActions = createLaneActions(store);
   const find = createFind(
     store,
@@ -67,5 +74,19 @@ export function createServices(transport: Transport, previousView: string | unde
   );
   const skew = createSkew(store, clocks);
   const glossary = createGlossary(transport);
-  return { transport, store, frames, player, states, clocks, causal, causalActions, laneActions, find, skew, glossary };
+  return {
+    transport,
+    store,
+    frames,
+    player,
+    states,
+    clocks,
+    causal,
+    why,
+    causalActions,
+    laneActions,
+    find,
+    skew,
+    glossary,
+  };
 }

@@ -19,6 +19,8 @@ import type { Transport } from '../store/transport';
 import { shortString } from '../../src/diagram/labels/plain-text';
 import { icon } from '../ui/icon';
 import type { CausalActions } from '../features/causality/causal-actions';
+import type { Why } from '../features/causality/why';
+import { whyButton, whySection } from '../features/causality/why-section';
 import type { FrameQueue } from '../ui/frame-queue';
 import type { Glossary } from '../store/glossary';
 import { createEventPane } from '../features/events/event-pane';
@@ -75,6 +77,7 @@ export interface SideAreaOptions {
   readonly clocks: ClockStore;
   readonly skew: Skew;
   readonly causal: Causal;
+  readonly why: Why;
   readonly actions: CausalActions;
   readonly glossary: Glossary;
   readonly transport: Transport;
@@ -89,6 +92,7 @@ export function createSideArea({
   clocks,
   skew,
   causal,
+  why,
   actions,
   glossary,
   transport,
@@ -118,6 +122,10 @@ export function createSideArea({
   element.addEventListener('answer-question', (event) =>
     notes.answer((event as CustomEvent<PanelEvents['answer-question']>).detail),
   );
+  why.onChange(() => {
+    panes.invalidate('reading');
+    changeListener('notes')();
+  });
   const predicting = createPredicting(store, transport, causal, () => {
     panes.invalidate();
     requestRender();
@@ -214,17 +222,19 @@ export function createSideArea({
     const hasCompareRuns = run.info.compare !== undefined;
     const perspectivePane = (): TemplateResult =>
       pane('perspective', 'What a node can see', '', () => perspective.template(), !hasCompareRuns);
+    // These panes appear once they are used: by a search of seeds, or from the lane of a node.
+    const isOpened = (name: Pane): boolean => !isCollapsed(name, true);
     const morePanes = (): TemplateResult => html`
       ${pane('state', 'State', '', () => stateTemplate(run, states, node, store.view.pins, invariants), hasNoStates(run))}
       ${pane('details', 'Event', '', () => eventPanel(run))}
-      ${run.verdicts.length === 0 ? nothing : pane('verdicts', 'Expected', verdictsBadge(run), () => verdictsTemplate(run), true)}
+      ${!showsVerdicts(run) ? nothing : pane('verdicts', 'Expected', verdictsBadge(run), () => verdictsTemplate(run), true)}
       ${isWholeRun ? pane('underWay', 'In flight', '', () => pending.template(), true) : nothing}
       ${invariants.length === 0 ? nothing : pane('invariants', 'Invariants', invariantsBadge(invariants), () => invariantsTemplate(invariants), true)}
       ${showQuorums ? pane('quorums', `Quorums${sideSuffix}`, '', () => quorums.template(), true) : nothing}
       ${showOperations ? pane('operations', `Operations${sideSuffix}`, operations.badge(), () => operations.template(), true) : nothing}
       ${run.info.kind === 'scenario' && comparison === undefined ? pane('settings', 'Parameters and network', '', () => settings.template(), true) : nothing}
-      ${run.info.kind === 'scenario' && comparison === undefined ? pane('seeds', 'Many seeds', isCollapsed('seeds', true) ? seeds.badge() : '', () => seeds.template(), true) : nothing}
-      ${hasCompareRuns ? nothing : perspectivePane()}
+      ${run.info.kind === 'scenario' && comparison === undefined && (isOpened('seeds') || seeds.badge() !== '') ? pane('seeds', 'Many seeds', isCollapsed('seeds', true) ? seeds.badge() : '', () => seeds.template(), true) : nothing}
+      ${!hasCompareRuns && (isOpened('perspective') || run.seenBy !== undefined) ? perspectivePane() : nothing}
     `;
     const more = showsMore(run);
     const { explanation } = run;
@@ -238,7 +248,7 @@ export function createSideArea({
       <section class="more ${more ? 'open' : ''}">
         <h2>
           <button aria-expanded=${String(more)} aria-controls="more" @click=${() => store.setView({ more: !more })}>
-            ${icon(more ? 'chevron-down' : 'chevron-right')}<span>${explained === nothing ? 'More' : 'Clocks and causes'}</span>${run.verdicts.length === 0 ? nothing : verdictsBadge(run, ' as expected')}
+            ${icon(more ? 'chevron-down' : 'chevron-right')}<span>${explained === nothing ? 'More' : 'Clocks and causes'}</span>${showsVerdicts(run) ? verdictsBadge(run, ' as expected') : nothing}
           </button>
         </h2>
         <div id="more" class="panes" ?hidden=${!more}>${more ? morePanes() : nothing}</div>
@@ -246,7 +256,7 @@ export function createSideArea({
   }
 
   function readingSection(run: Run, isSteady: boolean): TemplateResult {
-    return html`<section class="reading ${isSteady ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>`;
+    return html`<section class="reading ${isSteady ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${run.seenBy?.reader || run.columns.length === 0 ? nothing : whyButton(why)}${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>`;
   }
 
   /** Renders the event's note, its chapter page and, unless figures replace it, the state table. */
@@ -259,7 +269,7 @@ export function createSideArea({
     // Omit the state table if the full state pane is open directly below it.
     const isRedundant = showsMore(run) && !isCollapsed('state', hasNoStates(run));
     return html`<section class="notes ${collapsed ? 'shut' : ''} ${notes.isEditing ? 'writing' : ''}" data-pane="notes" aria-label="Notes">
-      <div id="pane-notes" class="body">${contentOf('notes', () => (collapsed ? html`<p class="show-notes"><button @click=${() => reveal('notes')}>${icon('note')} Show notes</button></p>${isRedundant ? nothing : table()}` : notes.template(table())))}</div>
+      <div id="pane-notes" class="body">${contentOf('notes', () => (collapsed ? html`${whySection(store, why)}<p class="show-notes"><button @click=${() => reveal('notes')}>${icon('note')} Show notes</button></p>${isRedundant ? nothing : table()}` : notes.template(html`${whySection(store, why)}${table()}`)))}</div>
     </section>`;
   }
 
@@ -295,6 +305,11 @@ function unavailableReason(name: Pane, run: Run): string | undefined {
     return `${name === 'quorums' ? 'Votes' : 'Operations'} of all nodes are hidden while you see as ${seenBy.name}`;
   if (name === 'quorums' && !hasVotes(run)) return 'This run has no votes';
   return name === 'operations' && columns.countOf(KIND.invoke) === 0 ? 'This run has no client operations' : undefined;
+}
+
+/** The expectations of a bundled scenario are tests of Faultline, and would be green beside a violation. */
+function showsVerdicts({ verdicts, info }: Run): boolean {
+  return verdicts.length > 0 && !info.bundled;
 }
 
 function hasVotes({ columns }: Run): boolean {

@@ -1,7 +1,6 @@
 /** The stepping toolbar: buttons, the slider with its fault markers, the step counter and the menu. */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
-import { eventNumber, grouped } from '../../src/base/count';
 import { formatTime } from '../../src/base/time';
 import { stepCounter } from '../../src/base/step-counter';
 import { isFirstStep, isLastStep, stepPosition } from '../store/steps/step-position';
@@ -10,15 +9,16 @@ import type { Store } from '../store/store';
 import { icon } from '../ui/icon';
 import { createOverview } from './overview';
 import type { Part } from '../ui/part';
-import type { Player } from './player';
+import type { Services } from './services';
 import { viewMenu } from './view-menu';
-import { isTimed, stepSentence } from '../store/event-labels';
+import { isTimed } from '../store/event-labels';
+import { stepSentence } from '../store/steps/step-caption';
 
 export function createToolbar(
-  store: Store,
-  player: Player,
+  services: Services,
   zoom: (direction: number) => void,
 ): Part & { readonly element: HTMLElement } {
+  const { store, player } = services;
   const element = document.createElement('header');
   element.className = 'toolbar';
   const overview = createOverview(store);
@@ -31,19 +31,17 @@ export function createToolbar(
   };
 
   function template(): TemplateResult {
-    const { run, step, view } = store;
+    const { run, step } = store;
     const count = run?.columns.length ?? 0;
     const { steps } = store.visible;
     // The slider ends at an open question.
     const end = run?.seenBy?.reader === true ? run.seenBy.event : undefined;
     const last = Math.max(0, end === undefined ? (steps?.all.length ?? count) - 1 : (steps?.rowAt(end) ?? end));
     const value = steps === undefined ? step : Math.max(0, steps.rowAt(step));
-    const sideLabel = view.sideOpen ? 'Hide the side area' : 'Show the side area';
     const atStart = isFirstStep(store);
     const atEnd = isLastStep(store);
     return html`
       <div class="steps" role="group" aria-label="Stepping">
-        ${button('first', 'First step (Home)', 'debug-reverse-continue', atStart)}
         ${button('back', 'Step back (←)', 'chevron-left', atStart)}
         <vscode-button
           appearance="icon"
@@ -55,7 +53,6 @@ export function createToolbar(
           >${icon(player.playing ? 'debug-pause' : 'play')}</vscode-button
         >
         ${button('forward', 'Step forward (→)', 'chevron-right', atEnd)}
-        ${button('last', 'Last step (End)', 'debug-continue', atEnd)}
       </div>
       <div class="position">
         <div class="track">
@@ -66,7 +63,7 @@ export function createToolbar(
             .value=${String(value)}
             ?disabled=${count < 2}
             aria-label="Current step"
-            aria-valuetext=${run === undefined || count === 0 ? 'nothing' : `${steps === undefined ? '' : `${stepCounter(stepPosition(store), run.complete).join('')}. `}${stepSentence(run, step)}`}
+            aria-valuetext=${run === undefined || count === 0 ? 'nothing' : stepSentence(store, run)}
             @input=${(event: Event) => slideTo(Number((event.target as HTMLInputElement).value))}
           />
           ${overview.element}
@@ -74,9 +71,7 @@ export function createToolbar(
         <output class="where" aria-hidden="true">${positionLabel(store, count)}</output>
       </div>
       <div class="toolbar-end">
-        ${viewMenu(store, zoom)}
-        <button class="tool" aria-label=${sideLabel} title=${sideLabel} @click=${() => store.setView({ sideOpen: !view.sideOpen })}
-          >${icon(view.sideOpen ? 'layout-sidebar-right' : 'layout-sidebar-right-off')}</button>
+        ${viewMenu(services, zoom)}
       </div>
     `;
   }
@@ -100,12 +95,11 @@ export function createToolbar(
   }
 }
 
-/** Renders the step counter and the time. The tooltip has the event number, which notes and links use. */
+/** Renders the step counter and the time. */
 function positionLabel(store: Store, count: number): TemplateResult | typeof nothing {
   const { run, step } = store;
   if (run === undefined || count === 0) return nothing;
   const [current, total] = stepCounter(stepPosition(store), run.complete);
-  const inAll = run.seenBy === undefined ? ` (${grouped(count)}${run.complete ? '' : '+'} in all)` : '';
-  return html`<span class="index" title=${`Event ${eventNumber(step)}${inAll}`}><b>${current}</b>${total}</span
+  return html`<span class="index" data-event=${step} data-events=${count}><b>${current}</b>${total}</span
     >${isTimed(run) ? html`<span class="time">${formatTime(run.columns.t[step]!)}</span>` : nothing}`;
 }

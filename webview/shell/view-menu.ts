@@ -1,6 +1,9 @@
-/** The toolbar's menu of rarely used controls. Each of them also has a key or a command. */
+/** The one menu of a diagram, with all that the toolbar leaves out. Each of them also has a key or a command. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import type { HostCommand } from '../../src/rpc/host-commands';
+import { isFirstStep, isLastStep } from '../store/steps/step-position';
+import type { Services } from './services';
 import { clockDropdown } from '../features/clocks/clock-choice';
 import { isTimed } from '../store/event-labels';
 import type { Move } from '../store/steps/step';
@@ -15,14 +18,49 @@ import { directionItem } from './time-direction';
 const MENU_ID = 'view-menu';
 
 /** `zoom` zooms in (1), out (-1) or to a readable scale (0). */
-export function viewMenu(store: Store, zoom: (direction: number) => void): TemplateResult {
+export function viewMenu(services: Services, zoom: (direction: number) => void): TemplateResult {
+  const { store } = services;
   return html`<button class="tool" popovertarget=${MENU_ID} aria-label="More controls" title="More controls">${icon('ellipsis')}</button>
     <div id=${MENU_ID} class="view-menu" popover role="group" aria-label="More controls" @beforetoggle=${position} @keydown=${onKey}>
+      <section @click=${close}>${actions(services)}</section>
       <section @click=${close}>${moves(store)}</section>
       <section>${store.view.tab === 'diagram' ? diagramItems(store, zoom) : nothing}${store.view.tab === 'sequence' ? nothing : conesItem(store)}</section>
       <section>${speedRow(store)}${store.view.tab === 'diagram' && store.run?.info.comparison === undefined ? html`<div class="row">${icon('watch')}<span class="name">Clocks</span>${clockDropdown(store)}${keyHint('K')}</div>` : nothing}</section>
-      <section>${menuItem({ icon: 'question', name: 'What the signs mean', key: '?', run: showLegend })}</section>
+      <section>${sideItem(store)}<div @click=${close}>${hostItem(services, 'viewOptions', 'More view options…', 'eye')}</div>${menuItem({ icon: 'question', name: 'What the signs mean', key: '?', run: showLegend })}</section>
     </div>`;
+}
+
+function actions(services: Services): (TemplateResult | typeof nothing)[] {
+  const { store, why } = services;
+  const { run } = store;
+  const isSingleRun = run !== undefined && run.info.comparison === undefined;
+  const isScenario = isSingleRun && run.info.kind === 'scenario';
+  const hasGhost = run?.previous !== undefined;
+  return [
+    menuItem({ icon: 'lightbulb', name: 'Why did this happen?', key: 'W', run: () => why.open() }),
+    isScenario ? hostItem(services, 'searchFailures', 'Search for failures…', 'bug') : nothing,
+    hasGhost ? hostItem(services, 'compareBefore', 'Compare with before', 'diff') : nothing,
+    isSingleRun ? hostItem(services, 'compareWith', 'Compare with…', 'diff') : nothing,
+    isScenario && !run.info.readOnly ? hostItem(services, 'keepVariant', 'Keep as a variant…', 'save-as') : nothing,
+    hostItem(services, 'share', 'Share…', 'export'),
+  ];
+}
+
+function hostItem({ transport }: Services, command: HostCommand, name: string, iconName: string): TemplateResult {
+  return menuItem({ icon: iconName, name, key: '', run: () => transport.send({ type: 'hostCommand', command }) });
+}
+
+function sideItem(store: Store): TemplateResult {
+  const { sideOpen } = store.view;
+  return menuItem({
+    icon: sideOpen ? 'layout-sidebar-right' : 'layout-sidebar-right-off',
+    name: sideOpen ? 'Hide the side area' : 'Show the side area',
+    key: '',
+    run(event) {
+      close(event);
+      store.setView({ sideOpen: !sideOpen });
+    },
+  });
 }
 
 function moves(store: Store): TemplateResult[] {
@@ -33,6 +71,8 @@ function moves(store: Store): TemplateResult[] {
   const item = (move: Move, name: string, iconName: string, key: string, disabled: boolean): TemplateResult =>
     menuItem({ icon: iconName, name, key, disabled, run: () => store.move(move) });
   return [
+    item('first', 'First step', 'debug-reverse-continue', 'Home', isFirstStep(store)),
+    item('last', 'Last step', 'debug-continue', 'End', isLastStep(store)),
     item('nextFault', 'Next fault', 'arrow-down', 'N', !wraps && faults?.before(step + 1) === faults?.length),
     item('previousFault', 'Previous fault', 'arrow-up', 'Shift+N', !wraps && (faults?.before(step) ?? 0) === 0),
     item('nextViolation', 'Next violation', 'error', 'V', (run?.columns.violations.length ?? 0) === 0),

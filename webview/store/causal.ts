@@ -6,13 +6,12 @@ import { startCones } from '../../src/trace/causality/cones';
 import type { Cones, ScanJob } from '../../src/trace/causality/cones';
 import { emptyKnowledge, ownEventAt, startKnowledge } from '../../src/trace/causality/knowledge';
 import type { Knowledge } from '../../src/trace/causality/knowledge';
-import { recordsLocalCauses, whyChains } from '../../src/trace/causality/why';
 import type { WhyChain } from '../../src/trace/causality/why';
 import { afterFrame } from './after-frame';
 import { columnsOfOneRun, comparisonSideOf } from './one-run';
 import type { Run, Viewpoint, Store } from './store';
 
-export interface CausalExplanation {
+interface CausalExplanation {
   /** The event being explained. */
   readonly event: number;
   readonly chains: readonly WhyChain[];
@@ -31,9 +30,8 @@ export interface Causal {
   /** The active chain of causes. */
   readonly why: CausalExplanation | undefined;
   emphasis(event: number): Emphasis;
-  /** Shows the chain of causes of an event. For a violation, `evidence` lists the events that prove it. */
-  showWhy(event: number, evidence: readonly number[]): void;
-  hideWhy(): void;
+  /** Sets the chain of causes that the diagram highlights. */
+  setWhy(why: CausalExplanation | undefined): void;
   /** Hides the events from `from` on, for a quiz question. Undefined reveals them. */
   hideFrom(from: number | undefined): void;
   /** The first event hidden by `hideFrom`. */
@@ -82,18 +80,10 @@ export function createCausal(store: Store): Causal {
       if (!store.view.cones || cones === undefined) return '';
       return cones.past.has(event) || cones.future.has(event) ? '' : 'dim';
     },
-    showWhy(event, evidence) {
-      const { run } = store;
-      if (run === undefined || event >= run.columns.length) return;
-      const columns = columnsOfOneRun(run, event);
-      // Most imported traces record no causes within a node, so those are guessed.
-      why = {
-        event,
-        chains: whyChains(columns, event, evidence, {
-          guess: run.info.header.model === undefined && !recordsLocalCauses(columns),
-        }),
-      };
-      run.showsCauses = true;
+    setWhy(next) {
+      if (next === why) return;
+      why = next;
+      if (store.run !== undefined) store.run.showsCauses = next !== undefined;
       notifyListeners();
     },
     get hiddenFrom() {
@@ -105,12 +95,6 @@ export function createCausal(store: Store): Causal {
       knowledge = knowledgeWalk = undefined;
       knowledgeKey = '';
       update();
-      notifyListeners();
-    },
-    hideWhy() {
-      if (why === undefined) return;
-      why = undefined;
-      if (store.run !== undefined) store.run.showsCauses = false;
       notifyListeners();
     },
     onChange: (listener) => void listeners.push(listener),

@@ -1,11 +1,9 @@
-/** Builds the `EventRef` that the label functions take, and the sentence that announces a step. */
+/** Builds the `EventRef` that the label functions take, and the captions of events. */
 import { ORIGINS } from '../../src/trace/compare/merged';
 import type { Origin } from '../../src/trace/compare/merged';
 import { EVENT_KINDS, KIND } from '../../src/trace/trace';
-import { eventSentence } from '../../src/diagram/labels/event-labels';
+import { stepCaption } from '../../src/trace/labels/caption';
 import type { EventRef } from '../../src/diagram/labels/event-labels';
-import { eventNumber, grouped } from '../../src/base/count';
-import { formatEventTime } from '../../src/base/time';
 import type { Run } from './store';
 import { queuedBehind, fateOf } from '../../src/diagram/fate';
 
@@ -23,6 +21,7 @@ export function eventRef(run: Run, i: number): EventRef {
   const other = isMessage && partner >= 0 ? columns.nodes[columns.node[partner]!]?.id : undefined;
   return {
     index: i,
+    caption: () => captionOf(run, [i]),
     t: columns.t[i]!,
     node: columns.nodes[columns.node[i]!]?.id ?? '',
     kind: EVENT_KINDS[kind]!,
@@ -40,14 +39,12 @@ export function eventRef(run: Run, i: number): EventRef {
 function placingOf({ columns, placings }: Run, i: number): { readonly placing?: string } {
   if (placings === undefined || columns.kind[i] !== KIND.invoke) return {};
   if (placings.missed === i) return { placing: 'a later read misses it' };
-  if (placings.unplaced === i && placings.missed !== undefined)
-    return { placing: `misses the write of event #${placings.missed}` };
+  if (placings.unplaced === i && placings.missed !== undefined) return { placing: 'misses an earlier write' };
   if (placings.unplaced === i) return { placing: 'has no place in any order that explains the results' };
   const inCycle = placings.cycle?.get(i);
-  if (inCycle !== undefined)
-    return { placing: `comes before the transaction of event #${inCycle.next}: ${inCycle.why}` };
+  if (inCycle !== undefined) return { placing: `comes before the next transaction of the cycle: ${inCycle.why}` };
   const point = placings.placeOf(i);
-  return point === undefined ? {} : { placing: `took effect as number ${point.number}, after event #${point.after}` };
+  return point === undefined ? {} : { placing: `took effect as number ${point.number}` };
 }
 
 /** Describes how an event differs between the runs of a comparison, or since the last edit. */
@@ -86,9 +83,16 @@ export function isTimed(run: Run): boolean {
   return run.info.header.timed !== false;
 }
 
-/** Example: `Event #12 of 40 events, 30 ms: shop receives Charge from alice`. */
-export function stepSentence(run: Run, step: number): string {
-  const { columns } = run;
-  const moment = isTimed(run) ? `, ${formatEventTime(columns.t[step]!, true)}` : '';
-  return `Event ${eventNumber(step)} of ${grouped(columns.length)} events${moment}: ${eventSentence(eventRef(run, step), run.details.get(step))}`;
+/** Returns the caption of the events of a step. Call only for events that the active perspective knows. */
+export function captionOf({ columns, details, info }: Run, events: readonly number[]): string {
+  return stepCaption(
+    {
+      columns,
+      header: info.header,
+      nodeName: (event) => columns.nodes[columns.node[event]!]?.id ?? '',
+      detail: (event) => details.get(event),
+      phrase: (event) => details.description(event),
+    },
+    events,
+  );
 }

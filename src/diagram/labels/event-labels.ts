@@ -9,6 +9,8 @@ import { oneLine } from '../../trace/labels/text';
 /** The data that the view has about an event without loading its details. */
 export interface EventRef extends EventSummary {
   readonly index: number;
+  /** Returns the event in the words of the diagram. Absent for an event of another run. */
+  readonly caption?: () => string;
   /** The protocol's description of the event. */
   readonly description?: string;
   /** For a dequeued message: the number of others still in flight on the link, or queued with it at the paused node. */
@@ -27,6 +29,7 @@ const VALUE_CHARS = 60;
 /** `alice sends Charge to shop`, `alice: timer timeout fires` */
 export function eventSentence(event: EventRef, detail?: EventDetail): string {
   if (event.unknownTo !== undefined) return isolateRtl(`${oneLine(event.unknownTo)} cannot know of this event`);
+  if (event.caption !== undefined) return withContext(event, detail, `${event.caption()}${fateText(event.fate)}`);
   const phrase = eventPhrase(event, detail);
   if (isNetwork(event.kind)) return phrase;
   const colon = usesDescription(event) || !hasVerb(event.kind, detail);
@@ -51,15 +54,25 @@ export function isNetwork(kind: EventKind): boolean {
 /** Returns a one-line phrase such as `sends Charge to shop`. With details, it includes amounts, reasons and results. */
 export function eventPhrase(event: EventRef, detail?: EventDetail): string {
   if (event.unknownTo !== undefined) return isolateRtl(`${oneLine(event.unknownTo)} cannot know`);
+  const base = usesDescription(event) ? event.description! : sentenceOf(event, detail, VALUE_CHARS);
+  const phrase = `${base}${event.description && !usesDescription(event) ? `: ${event.description}` : ''}`;
+  return withContext(event, detail, isolateRtl(oneLine(phrase)));
+}
+
+function fateText(fate: EventRef['fate']): string {
+  return `${fate?.overtakenBy === undefined ? '' : ', overtaken by a later one'}${fate?.lateAfter === undefined ? '' : ', after the timeout'}`;
+}
+
+/** Appends what the view knows beyond the event itself: its queue, its linearization and its origin. */
+function withContext(event: EventRef, detail: EventDetail | undefined, text: string): string {
   const behind =
     event.behind === undefined
       ? ''
       : detail !== undefined && 'arrived' in detail
         ? `; ${event.behind} waited there when it came`
         : `; ${event.behind} more in flight on this link`;
-  const base = usesDescription(event) ? event.description! : sentenceOf(event, detail, VALUE_CHARS);
-  const phrase = `${base}${event.description && !usesDescription(event) ? `: ${event.description}` : ''}${behind}${event.placing === undefined ? '' : `; ${event.placing}`}`;
-  return isolateRtl(oneLine(event.origin === undefined ? phrase : `${phrase} (${event.origin})`));
+  const context = `${behind}${event.placing === undefined ? '' : `; ${event.placing}`}`;
+  return text + isolateRtl(oneLine(event.origin === undefined ? context : `${context} (${event.origin})`));
 }
 
 /**

@@ -11,7 +11,7 @@ import { describeTracksAt } from '../../diagram/tracks/labels';
 import { foldLabel } from '../../diagram/labels/fold-labels';
 import { splitJsonPointer } from '../../trace/state/field-changes';
 import { ORIGINS } from '../../trace/compare/merged';
-import { describeWithNode } from '../../trace/labels/describe';
+import { eventCaption } from '../../trace/labels/caption';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
@@ -40,9 +40,7 @@ export function tooltipsOf(
   const timed = trace.header.timed !== false;
   const cache: string[] = [];
   const eventText = (event: number): string =>
-    (cache[event] ??= xmlText(
-      `${timed ? `${formatTime(trace.t[event]!)} ` : ''}${describeWithNode(trace, event, 300)}`,
-    ));
+    (cache[event] ??= xmlText(`${timed ? `${formatTime(trace.t[event]!)} ` : ''}${eventCaption(trace, event)}`));
   /** Describes an event together with its partner, in order. */
   const pairText = (from: number, to: number): string =>
     from < 0 || from >= to ? eventText(to) : to < 0 ? eventText(from) : `${eventText(from)} — ${eventText(to)}`;

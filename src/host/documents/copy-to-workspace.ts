@@ -1,12 +1,11 @@
 /** Copies a bundled scenario into the workspace, where it can be edited. */
-import { Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
+import { Uri, window, workspace } from 'vscode';
 import { writeVerified } from '../write-file';
 import { exists, readText } from '../files';
 import { currentText, loadExtendedFiles, mayExtend, workspaceFolderOf } from './extended-files';
 import { targetColumn } from '../active-file';
 import { openDiagram } from '../open';
 import { freeName } from '../free-name';
-import type { FileViews } from '../view/file-views';
 import { isWritable } from '../writable';
 
 /** Copies the file, the files it extends and the user's notes, and opens the copy. Prompts for the folder if there are several. */
@@ -20,29 +19,6 @@ export async function copyToWorkspace(source: Uri): Promise<Uri | undefined> {
   if (!target) return undefined;
   await writeVerified(target, folder ? text : await withBase(source, text, Uri.joinPath(target, '..')));
   await (await import('./copy-side-notes')).copySideNotes(source, target);
-  await openDiagram(target, column);
-  return target;
-}
-
-/**
- * Opens `text` as an untitled copy of a read-only scenario or of a failing run, for a change that the user has
- * just requested. No file is written until the user saves or keeps it. Its diagram inherits the original's view state.
- */
-export async function copyForChange(source: Uri, text: string, views: FileViews): Promise<Uri> {
-  const column = targetColumn();
-  const folder = folderInWorkspace(source) ?? workspace.workspaceFolders?.find(({ uri }) => isWritable(uri))?.uri;
-  // An untitled document with a path is saved to that path without a prompt.
-  const untitledUri = (name: string): Uri =>
-    Uri.from({ scheme: 'untitled', path: folder ? Uri.joinPath(folder, name).path : name });
-  const isTaken = async (name: string): Promise<boolean> =>
-    workspace.textDocuments.some(({ uri }) => uri.toString() === untitledUri(name).toString()) ||
-    (folder !== undefined && (await exists(Uri.joinPath(folder, name))));
-  const target = untitledUri(await freeName(nameOf(source), isTaken));
-  const document = await workspace.openTextDocument(target);
-  const edit = new WorkspaceEdit();
-  edit.replace(target, new Range(0, 0, document.lineCount, 0), text);
-  await workspace.applyEdit(edit);
-  views.inherit(source, target);
   await openDiagram(target, column);
   return target;
 }

@@ -5,6 +5,7 @@
 import { Range, Uri, commands, env, window } from 'vscode';
 import type { WebviewPanel } from 'vscode';
 import { clusterLogsOf } from '../../trace/cluster/report';
+import { HOST_COMMANDS } from '../../rpc/host-commands';
 import type { PerspectiveTable } from '../../rpc/messages';
 import type { ProtocolAction } from '../../rpc/protocol-status';
 import { RequestError, openChannel } from '../view/channel';
@@ -139,6 +140,12 @@ export function openView(
           ...(note === undefined ? {} : { note }),
           ...(event === undefined ? {} : { event }),
         })),
+      experiment: async ({ run, experiment }) => changes?.experiment(view, run, experiment),
+      async hostCommand({ command }) {
+        if (!HOST_COMMANDS.includes(command)) return;
+        panel.reveal();
+        await commands.executeCommand(`faultline.${command}`);
+      },
       lastChange: async ({ what }) => changes?.onLastChange(view, what),
       picture: ({ use, scene }) => pictures.start(shown(scene.run), use, scene),
       raster: ({ answer }) => pictures.answer(answer),
@@ -158,6 +165,10 @@ export function openView(
         clusterReport: ({ run }) => clusterLogsOf(shown(run).trace)?.report,
         logLine: ({ run, event }) => clusterLogsOf(shown(run).trace)?.lineOf(event),
         span: async ({ run, span }) => (await import('../view/explain-queries')).spanDetailOf(shown(run), span),
+        why: async (args) => (await import('../scenario/why-queries')).whyOf(shown(args.run), feed, args),
+        remedies: async ({ run, event }) =>
+          (await import('../scenario/why-queries')).remediesOf(shown(run), feed, event),
+        whyOverview: async ({ run }) => (await import('../scenario/why-queries')).whyOverviewOf(shown(run), feed),
         clockChanges: async (args) => (await import('../view/queries')).clockChangesOf(shown(args.run)),
         stateAt: async (args) => (await import('../view/queries')).statesAt(shown(args.run), args),
         figures: async (args) => (await import('../view/figure-queries')).figuresAt(shown(args.run), args),

@@ -118,7 +118,7 @@ export function startSession(
     const { run, pinned } = feed;
     const { verdict, failing } = liveVerdict;
     const error = currentError();
-    const event = run?.code?.error ? run.trace.length - 1 : pinned && failing?.event;
+    const event = run?.code?.error ? run.trace.length - 1 : pinned === failing?.run ? failing?.event : undefined;
     return {
       error: error && {
         file: error.file.split('/').at(-1)!,

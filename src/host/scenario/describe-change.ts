@@ -16,12 +16,12 @@ import type { ChangeMade } from '../../rpc/messages';
  * Returns a description such as `lose: the first Reply from shop to alice`, and its line: in the new text, or in the
  * old text for a removed fault.
  */
-export function changeMade(before: Draft, after: Draft, edit: TextEdit): Required<ChangeMade> {
+export function changeMade(before: Draft, after: Draft, edit: TextEdit): ChangeMade & { readonly line: number } {
   const fault = difference(before.scenario.world.faults, after.scenario.world.faults);
   if (fault !== undefined) {
     const { at, removed, added } = fault;
     const description =
-      added === undefined ? `no longer: ${describeFaultSpec(removed!)}` : added.map(describeFaultSpec).join('; ');
+      added === undefined ? describeRemovedFaults(before, after, removed!) : added.map(describeFaultSpec).join('; ');
     const [draft, span] =
       added === undefined ? [before, before.scenario.faultSpans[at]!] : [after, after.scenario.faultSpans[at]!];
     // A fault from an extended file has no line in this text, so use the line of the edit.
@@ -39,18 +39,35 @@ export function changeMade(before: Draft, after: Draft, edit: TextEdit): Require
     return {
       words:
         operation.added === undefined
-          ? `no longer: ${describeOperation(operation.removed!)}`
+          ? `remove “${describeOperation(operation.removed!)}”`
           : describeOperation(operation.added[0]!),
       line,
     };
   return {
     words:
+      describeRemovedCondition(before, after) ??
       describeSetting(before, after) ??
       describeExpectation(before, after) ??
       describeNote(before, after) ??
       'a change of the text',
     line,
   };
+}
+
+function describeRemovedFaults(before: Draft, after: Draft, first: FaultSpec): string {
+  const others = before.scenario.world.faults.length - after.scenario.world.faults.length - 1;
+  return `remove “${describeFaultSpec(first)}”${others === 0 ? '' : ` and ${others} more`}`;
+}
+
+function describeRemovedCondition(
+  { scenario: { world: old } }: Draft,
+  { scenario: { world } }: Draft,
+): string | undefined {
+  if (Object.keys(old.clocks).length > 0 && Object.keys(world.clocks).length === 0) return 'exact clocks';
+  const link = difference(old.network.links, world.network.links)?.removed;
+  return (
+    link && `the default link ${link.both ? 'between' : 'from'} ${link.from} ${link.both ? 'and' : 'to'} ${link.to}`
+  );
 }
 
 /** Describes a changed setting: `timeout 100ms`, or `timeout 50ms, the default` if it was removed from the text. */
@@ -84,7 +101,7 @@ function describeNote(before: Draft, after: Draft): string | undefined {
   return note === undefined
     ? undefined
     : note.added === undefined
-      ? `no longer: a note on ${describeLocation(note.removed!)}`
+      ? `remove a note on ${describeLocation(note.removed!)}`
       : `a note on ${describeLocation(note.added[0]!)}`;
 }
 

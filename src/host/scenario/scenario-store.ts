@@ -3,7 +3,7 @@
  * problems appear in the Problems panel even without a diagram.
  */
 import { Disposable, languages, workspace } from 'vscode';
-import type { TextDocument, Uri } from 'vscode';
+import type { Memento, TextDocument, Uri } from 'vscode';
 import { isBundled } from '../bundled-files';
 import { DIAGNOSTIC_SOURCE, QUICK_FIX_KINDS, diagnosticOf, quickFixes } from '../documents/diagnostics';
 import { createCodeDiagnostics } from '../code/code-diagnostics';
@@ -14,7 +14,7 @@ import { onDidChangeTrust } from '../code/trust';
 import { addressOf, watchScenarios } from '../documents/extended-files';
 import type { ExtendedFiles } from '../documents/extended-files';
 import { openScenario } from './open-scenario';
-import type { OpenScenario } from './open-scenario';
+import type { OpenScenario, ScenarioSource, WhatIfStep } from './open-scenario';
 import { SCENARIO_FILES } from '../documents/scenario-files';
 import { isWritable } from '../writable';
 
@@ -25,7 +25,7 @@ export interface ScenarioStore extends Disposable {
   readonly codeDiagnostics: CodeDiagnostics;
 }
 
-export function openScenarioStore(onError: (error: unknown) => void): ScenarioStore {
+export function openScenarioStore(memory: Memento, onError: (error: unknown) => void): ScenarioStore {
   const diagnostics = languages.createDiagnosticCollection(DIAGNOSTIC_SOURCE);
   const entries = new Map<string, OpenScenario>();
   const codeDiagnostics = createCodeDiagnostics();
@@ -43,6 +43,7 @@ export function openScenarioStore(onError: (error: unknown) => void): ScenarioSt
     let loads = 0;
     const entry: OpenScenario = openScenario({
       text: () => document.getText(),
+      whatIf: whatIfMemory(memory, document),
       async files(text) {
         const load = ++loads;
         const loaded = await loadScenarioFiles(document.uri, text);
@@ -114,5 +115,17 @@ export function openScenarioStore(onError: (error: unknown) => void): ScenarioSt
       for (const entry of entries.values()) entry.dispose();
       entries.clear();
     },
+  };
+}
+
+/** A stored what-if applies only to the text that it was made for, which an update of the extension may replace. */
+function whatIfMemory(memory: Memento, document: TextDocument): NonNullable<ScenarioSource['whatIf']> {
+  const key = `faultline.whatIf ${document.uri.toString()}`;
+  return {
+    load() {
+      const stored = memory.get<{ readonly base: string; readonly steps: readonly WhatIfStep[] }>(key);
+      return stored?.base === document.getText() ? stored.steps : [];
+    },
+    save: (steps) => void memory.update(key, steps.length === 0 ? undefined : { base: document.getText(), steps }),
   };
 }

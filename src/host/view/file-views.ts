@@ -10,8 +10,6 @@ export interface FileViews extends Disposable {
   /** Returns a file's view state as JSON, or undefined if it has none. */
   of(uri: Uri): string | undefined;
   set(uri: Uri, view: object): void;
-  /** Gives an edited copy the view state of its original. */
-  inherit(original: Uri, copy: Uri): void;
   /** Persists the stored states. This is a separate step, because a view changes many times per second. */
   flush(): void;
 }
@@ -46,11 +44,6 @@ export function openFileViews(memory: Memento): FileViews {
       const text = JSON.stringify(view);
       // Skip untitled documents, whose URIs are reused for other files.
       if (uri.scheme !== 'untitled' && text.length <= MAX_CHARS) put(uri.toString(), text);
-    },
-    inherit(original, copy) {
-      const view = states.get(original.toString());
-      if (view !== undefined)
-        put(copy.toString(), JSON.stringify({ ...(JSON.parse(view) as object), forChange: true }));
     },
     flush: () => void memory.update(KEY, Object.fromEntries(states)),
     dispose: () => renaming.dispose(),

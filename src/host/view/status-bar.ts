@@ -1,6 +1,5 @@
 /** Shows the active diagram's current step and time in the status bar, like the line and column of a text editor. */
 import { Disposable, StatusBarAlignment, window } from 'vscode';
-import { eventNumber } from '../../base/count';
 import { formatTime } from '../../base/time';
 import { stepCounter } from '../../base/step-counter';
 import type { Views } from './views';
@@ -12,7 +11,7 @@ const PRIORITY = 100;
 
 export function registerStepStatusItem(views: Views): Disposable {
   const item = window.createStatusBarItem('faultline.step', StatusBarAlignment.Right, PRIORITY);
-  item.name = 'Faultline: Event and Time';
+  item.name = 'Faultline: Step and Time';
   item.command = 'faultline.goToEvent';
   let timer: ReturnType<typeof setTimeout> | undefined;
   let feedSubscription: { dispose(): void } | undefined;
@@ -30,7 +29,7 @@ export function registerStepStatusItem(views: Views): Disposable {
     const { header, length, t } = run.trace;
     const moment = header.timed === false ? '' : ` · ${formatTime(t[event]!)}`;
     item.text = `${stepCounter(story ?? { row: event + 1, rows: length }, run.over).join('')}${moment}`;
-    item.tooltip = `Event ${eventNumber(event)}. Go to Event or Time…`;
+    item.tooltip = 'Go to Step or Time…';
     item.show();
   };
   const scheduleUpdate = (): void => {

@@ -17,7 +17,8 @@ const NEVER = { isCancellationRequested: false };
 export async function storyOf(run: LiveRun): Promise<Requests['story']['result']> {
   const noted = run.notes.map(({ event }) => event);
   const hidden = run.compared === undefined ? await readStory(run.trace, noted) : await readBoth(run.compared);
-  return hidden.includes(1) ? hidden : undefined;
+  // An empty story would leave nothing to step through.
+  return hidden.includes(1) && hidden.includes(0) ? hidden : undefined;
 }
 
 /** Returns one byte per event, 1 if the story omits it. `noted` events are always included. */

@@ -3,7 +3,7 @@
  * story, a captioned link, and the event's notes as quotes.
  */
 import { explainedOf } from '../../explain/result/explained';
-import { describeWithNode } from '../../trace/labels/describe';
+import { eventCaption } from '../../trace/labels/caption';
 import { formatTime } from '../../base/time';
 import type { Trace } from '../../trace/trace';
 import { ruleFor } from './event-rule';
@@ -33,10 +33,10 @@ export function linkTo(path: string, trace: Trace, event: number, execution?: nu
   return `${encodePath(path)}#${fragment}${execution === undefined ? '' : `&execution=${execution}`}`;
 }
 
-/** Returns an event's caption: `#14, 30.000 ms: alice never gets Reply from shop`. */
+/** Returns an event's caption with its time: `30 ms: Reply from shop to alice is lost`. */
 export function captionOf(trace: Trace, event: number): string {
-  const time = trace.header.timed === false ? '' : `, ${formatTime(trace.t[event]!)}`;
-  return `#${event}${time}: ${describeWithNode(trace, event, 60)}`;
+  const time = trace.header.timed === false ? '' : `${formatTime(trace.t[event]!)}: `;
+  return `${time}${eventCaption(trace, event)}`;
 }
 
 /** Returns the Markdown for an event. `includeBlock` is for scenarios, the only runs that a block can show. */

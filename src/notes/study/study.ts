@@ -164,5 +164,5 @@ function locationLabel(trace: Trace, { event, until, lane, was }: PinnedNote): s
   if (was !== undefined) return `${was.charAt(0).toUpperCase()}${was.slice(1)}, which does not happen in this run`;
   if (lane !== undefined) return `Lane ${lane}`;
   if (event < 0) return 'Whole run';
-  return `${captionOf(trace, event)}${until === undefined ? '' : ` (up to #${until})`}`;
+  return `${captionOf(trace, event)}${until === undefined ? '' : ` (up to ${captionOf(trace, until)})`}`;
 }

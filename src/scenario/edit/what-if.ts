@@ -3,7 +3,7 @@ import { standaloneText, standaloneVerdict, withoutSections } from '../parse/sta
 import type { Draft } from './draft';
 import type { Gesture } from './gesture';
 
-const ABOUT_THE_ORIGINAL = ['faultline', 'title', 'about', 'expect', 'notes', 'compare', 'verdict'];
+const ABOUT_THE_ORIGINAL = ['faultline', 'title', 'about', 'notes', 'compare', 'verdict'];
 
 /** Whether a gesture changes the run, as opposed to its notes or expectations. */
 export function changesRun(gesture: Gesture): boolean {
@@ -16,9 +16,9 @@ export function selfContainedText({ text, files, scenario }: Draft): string {
 }
 
 /** Returns a text with the same run as the draft. `name` identifies the original in the title. */
-export function whatIfText(draft: Draft, name: string): string {
+export function whatIfText(draft: Draft, name: string, keepsExpectations = false): string {
   const text = selfContainedText(draft);
-  const rest = withoutSections(text, ABOUT_THE_ORIGINAL);
+  const rest = withoutSections(text, [...ABOUT_THE_ORIGINAL, ...(keepsExpectations ? [] : ['expect'])]);
   if (rest === undefined) return text;
   return `faultline: 1\ntitle: ${JSON.stringify(`What-if copy of ${name}`)}\n${rest}${standaloneVerdict(text)}`;
 }

@@ -58,8 +58,10 @@ function messageClause(source: CaptionSource, events: readonly number[]): Clause
   const peers = listText([...new Set(events.flatMap((each) => peerOf(source, each) ?? []))]);
   if (source.columns.kind[event] === KIND.send)
     return { event, text: `sends ${name}${peers && ` to ${peers}`}`, form: 'verb', rank: 2 };
-  const { ignored, duplicate } = (source.detail(event) ?? {}) as Partial<EventDetails['deliver']>;
-  const message = `${name}${peers && ` from ${peers}`}${duplicate ? ' again' : ''}`;
+  const { ignored, duplicate, log } = (source.detail(event) ?? {}) as Partial<EventDetails['deliver']>;
+  const logged = typeof log?.['event'] === 'string' && log['event'] !== '' ? log['event'] : undefined;
+  const suffix = `${duplicate ? ' again' : ''}${logged === undefined ? '' : ` – ${truncateText(logged, MAX_TEXT_CHARS)}`}`;
+  const message = `${name}${peers && ` from ${peers}`}${suffix}`;
   return ignored === undefined
     ? { event, text: `receives ${message}`, form: 'verb', rank: 1 }
     : { event, text: `ignores ${message} (${ignored})`, form: 'verb', rank: 3 };

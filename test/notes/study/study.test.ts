@@ -54,9 +54,9 @@ test('exports a short run as one diagram, with notes in event order and chapter 
   expect(run!.pictures).toMatchObject([{ from: 0, to: 30, step: -1, note: -1 }]);
   expect(run!.notes.map(({ where }) => where)).toEqual([
     'Whole run',
-    '#14, 35 ms: alice never gets Reply from shop: dropped on the way',
-    expect.stringMatching(/^#15, 100 ms: /),
-    expect.stringMatching(/^#26, 130 ms: /),
+    '35 ms: “Reply charged” from shop to alice is lost',
+    expect.stringMatching(/^100 ms: /),
+    expect.stringMatching(/^130 ms: /),
   ]);
   const text = studyMarkdown(document);
   expect(text).toContain('The shop has charged alice, but its reply is lost.');

@@ -63,7 +63,7 @@ test('lists met and unmet expectations with links to their events', async () => 
     'ledger-non-negative holds: met',
     'exactly 1 Reply is lost (found 2): not met',
   ]);
-  await panels.page.getByRole('button', { name: /event #9,/ }).click();
+  await panels.page.getByRole('button', { name: /step 10,/ }).click();
   expect(await panels.dispatched()).toEqual([{ name: 'go', detail: { index: 9 } }]);
   await panels.mount('fl-verdict-list', { verdicts: [] });
   expect((await text()).trim()).toBe('');

@@ -121,7 +121,7 @@ test('links a section to its scenarios and to events of the run', async () => {
     .getByRole('button', { name: /^Scenarios for this section \(1 of 1 stepped through\)/ })
     .press('Enter');
   await panels.page.locator('.after').getByRole('link', { name: 'The pause' }).click();
-  await panels.page.getByRole('button', { name: 'event #4' }).click();
+  await panels.page.getByRole('button', { name: 'step 5' }).click();
   await panels.page.getByRole('button', { name: /^All notes here/ }).click();
   await panels.page.getByRole('button', { name: 'The lease Pauses' }).click();
   expect(await panels.dispatched()).toEqual([

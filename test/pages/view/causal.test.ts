@@ -27,7 +27,7 @@ test('marks and describes the past and future of an event, also after a reload',
   await expect.poll(async () => (await shapesOf(view.page, '.cone.past')).length).toBe(2);
   expect((await shapesOf(view.page, '.dim')).length).toBeGreaterThan(3);
   expect(await view.page.locator('.banner.cones').innerText()).toMatch(
-    /Event #8\s+before: 6\s+after: 18\s+neither, dimmed: 6/,
+    /At step 9\s+before: 6\s+after: 18\s+neither, dimmed: 6/,
   );
   await expect
     .poll(() => shadow(view, 'fl-cone-facts'))
@@ -55,23 +55,16 @@ test('navigates to causes and effects, and lists and draws the causal chain', as
   const view = await stage.open({ scene: 'reply-lost' });
   await goTo(view, 12);
   await view.page.keyboard.press('w');
+  const why = view.page.locator('.why-answer');
   await expect
-    .poll(() => shadow(view, 'fl-why-panel'))
-    .toMatch(
-      /Why event #12 happened 1\. *alice invokes charge.* 2\. *alice sends Charge to shop.* 6\. *shop sends Reply to alice/,
-    );
-  await expect.poll(async () => (await shapesOf(view.page, '.why.step')).length).toBe(6);
+    .poll(() => why.innerText())
+    .toMatch(/^Why it happened[^]*alice calls charge[^]*sends “Reply.*” to alice/);
+  await expect.poll(async () => (await shapesOf(view.page, '.why.step')).length).toBe(2);
   const before = await view.step();
   await view.page.keyboard.press('Control+ArrowUp');
   await expect.poll(() => view.step()).toBeLessThan(before);
-  // The chain stays while stepping along it, and marks the current event.
-  await expect
-    .poll(() =>
-      view.page.evaluate(
-        () => document.querySelector('fl-why-panel')!.shadowRoot!.querySelector('[aria-current]')?.textContent,
-      ),
-    )
-    .toContain('timer work fires');
+  // The answer stays while stepping.
+  await expect.poll(() => why.innerText()).toMatch(/^Why step 13 happened/);
   await view.page.keyboard.press('Control+ArrowDown');
   await expect.poll(() => liveText(view)).toContain('Effect 1 of');
   const first = await view.step();
@@ -79,10 +72,9 @@ test('navigates to causes and effects, and lists and draws the causal chain', as
   await expect.poll(() => view.step()).toBeGreaterThan(first);
   await view.page.keyboard.press('Escape');
   await expect.poll(() => view.page.locator('.picture .why:visible').count()).toBe(0);
-  // A violation is explained by its witness events.
+  // A violation is explained without a key press, and the lost reply is part of its chain.
   await view.page.keyboard.press('v');
-  await view.page.keyboard.press('w');
-  await expect.poll(() => shadow(view, 'fl-why-panel')).toMatch(/1\. *alice invokes charge/);
+  await expect.poll(() => why.innerText()).toMatch(/from shop to alice is lost[^]*the response was lost/);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
   await view.close();
@@ -92,24 +84,12 @@ test('reaches the causal chain of a violation with the keyboard', async () => {
   const view = await stage.open({ scene: 'reply-lost' });
   const { page } = view;
   await page.keyboard.press('v');
-  await expect.poll(() => liveText(view)).toContain('violates charged-at-most-once');
-  await page.keyboard.press('w');
-  await expect.poll(() => liveText(view)).toMatch(/^Why event #\d+ happened: \d+ steps/);
-  // Tab to the chain in the side area.
-  const inChain = () => page.evaluate(() => document.activeElement?.localName === 'fl-why-panel');
+  await page.locator('.why-answer').waitFor();
+  const inChain = () => page.evaluate(() => document.activeElement?.matches('.why-answer .step'));
   for (let tabs = 0; tabs < 80 && !(await inChain()); tabs++) await page.keyboard.press('Tab');
-  expect(await inChain()).toBe(true);
   await page.keyboard.press('Enter');
-  await expect.poll(() => liveText(view)).toContain('alice invokes charge');
-  // The second step of the first chain is the send.
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await expect.poll(() => liveText(view)).toContain('alice sends Charge to shop');
-  expect(
-    await page.evaluate(() =>
-      document.querySelector('fl-why-panel')!.shadowRoot!.activeElement?.getAttribute('aria-current'),
-    ),
-  ).toBe('step');
+  await expect.poll(() => liveText(view)).toContain('alice calls charge');
+  await expect.poll(() => page.evaluate(() => document.activeElement?.getAttribute('aria-current'))).toBe('step');
   expect(await view.errors()).toEqual([]);
   await view.close();
 });
@@ -118,25 +98,25 @@ test('announces each cause on the way from a violation to its root', async () =>
   const view = await stage.open({ scene: 'reply-lost' });
   const { keyboard } = view.page;
   await keyboard.press('v');
-  await expect.poll(() => view.announced()).toContain('violates charged-at-most-once');
+  await expect.poll(() => view.announced()).toContain('is charged 2 times');
   await keyboard.press('w');
-  await expect.poll(() => liveText(view)).toMatch(/^Why event #\d+ happened: \d+ steps/);
+  await expect.poll(() => liveText(view)).toMatch(/^Why: /);
   const causes: string[] = [];
   for (let event = await view.step(); causes.length < 30;) {
     await keyboard.press('Control+ArrowUp');
     // The root announces that it has no cause.
-    await expect.poll(() => liveText(view)).toMatch(new RegExp(`say what caused|\\bEvent #(?!${event}\\b)`));
+    await expect.poll(() => liveText(view)).toMatch(new RegExp(`say what caused|^Step (?!${event + 1}\\b)`));
     const text = await liveText(view);
     if (text.includes('say what caused')) break;
-    const cause = Number(/\bEvent #(\d+)/.exec(text)![1]);
+    const cause = Number(/^Step (\d+)/.exec(text)![1]) - 1;
     expect(cause).toBeLessThan(event);
     causes.push(text);
     event = cause;
   }
   expect(causes.length).toBeGreaterThan(2);
-  expect(causes).toContainEqual(expect.stringContaining('shop receives Charge from alice'));
-  expect(causes).toContainEqual(expect.stringContaining('alice sends Charge to shop'));
-  expect(causes.at(-1)).toContain('alice invokes charge');
+  expect(causes).toContainEqual(expect.stringMatching(/shop receives “Charge.*” from alice/));
+  expect(causes).toContainEqual(expect.stringMatching(/alice sends “Charge.*” to shop/));
+  expect(causes.at(-1)).toContain('alice calls charge');
   await view.close();
 });
 
@@ -206,14 +186,14 @@ test('reveals nothing that the node cannot know in the single-node view', async 
 
 test('compares the perspectives of two nodes, and links each row to its event', async () => {
   const view = await stage.open({ scene: 'reply-lost' });
-  await view.page.getByRole('button', { name: 'What a node can see' }).click();
+  await view.page.locator('fl-state-panel button.see').first().click();
   const panel = view.page.locator('fl-perspective-panel');
   await panel.locator('#beside').selectOption('shop');
   await expect
     .poll(() => panel.locator('.verdict').innerText())
     .toContain('alice and shop saw different things from row 1 on');
   await panel.locator('td .go', { hasText: 'sends Charge' }).first().click();
-  await expect.poll(() => shadow(view, 'fl-event-panel')).toContain('alice sends Charge to shop');
+  await expect.poll(() => shadow(view, 'fl-event-panel')).toMatch(/alice sends “Charge.*” to shop/);
   expect(await view.errors()).toEqual([]);
   await view.close();
 });

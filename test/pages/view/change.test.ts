@@ -51,13 +51,12 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await page.evaluate(() =>
     window.fakeHost.send({ type: 'changed', change: { words: 'lose: the first Charge from alice to shop', line: 18 } }),
   );
-  await expect.poll(() => banner.innerText()).toMatch(/^Lose: the first Charge from alice to shop · line 18\s/);
-  await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain('line 18');
+  await expect.poll(() => banner.innerText()).toMatch(/^What-if: lose the first Charge from alice to shop \(line 18\)/);
+  await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain('What-if: lose');
   for (const [name, what] of [
-    ['Show Line', 'show'],
+    ['line 18', 'show'],
     ['Undo', 'undo'],
-    ['Compare with Before', 'compare'],
-    ['Keep as a Variant…', 'keep'],
+    ['Keep', 'keep'],
   ] as const) {
     await banner.getByRole('button', { name, exact: true }).click();
     await expect.poll(async () => (await sent('lastChange')).at(-1)).toEqual({ type: 'lastChange', what });
@@ -75,7 +74,8 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await page.evaluate(() =>
     window.fakeHost.send({ type: 'changed', change: { words: 'this event is not a message' } }),
   );
-  await expect.poll(() => banner.innerText()).toBe('Not changed: this event is not a message');
+  // A rejected edit leaves the bar of the last change in place.
+  await expect.poll(() => page.locator('.toast').innerText()).toContain('Not changed: this event is not a message');
   await banner.getByTitle('Close this line').click();
   await expect.poll(() => banner.count()).toBe(0);
   // A later edit of the text clears the banner.
@@ -92,13 +92,11 @@ test('shows the previous run as a ghost, goes to the first difference, and sends
   const sent = (type: string): Promise<unknown[]> =>
     page.evaluate((wanted) => window.fakeHost.received.filter((message) => message.type === wanted), type);
   await page.evaluate(() => window.fakeHost.ghost('reply-lost'));
-  await expect.poll(() => banner.innerText()).toContain('Changes start at event #14');
+  await expect.poll(() => banner.innerText()).toContain('No violation now');
   expect(await shapesOf(page, '.ghost-bar.of-right')).toHaveLength(1);
   expect(await shapesOf(page, '.ghost-bar.of-moved')).toHaveLength(3);
   expect(await page.locator('.ghost-line').count()).toBeGreaterThan(0);
   expect(await page.locator('.origin-sign.gone').allTextContents()).toContain('−1');
-  await banner.getByRole('button', { name: 'Go There' }).click();
-  await expect.poll(() => page.locator('.position').innerText()).toContain('15 of');
   await page.locator('.diagram .view').focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('d');

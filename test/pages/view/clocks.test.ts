@@ -74,13 +74,15 @@ test('lists all clocks of the current event, and compares it with a marked event
   await view.announced();
   await view.page.keyboard.press('m');
   await view.page.locator('.picture .marked').waitFor();
-  expect(await view.page.locator('[aria-live]').innerText()).toBe('Event 9 is marked to compare others with it');
+  expect(await view.page.locator('[aria-live]').innerText()).toBe(
+    'The event in step 10 is marked to compare others with it',
+  );
   for (let n = 0; n < 16; n++) await view.page.keyboard.press('ArrowRight');
   await view.page.waitForFunction(() =>
     document.querySelector('fl-clock-facts')?.shadowRoot?.textContent?.includes('13 of node-2'),
   );
   const facts = await panel(view);
-  expect(facts).toContain('→ Event #9 happened before this one');
+  expect(facts).toContain('→ The event in step 10 happened before this one');
   expect(facts).toMatch(/Wall 22 ms \(20 ms ahead\) > 12 ms says the opposite/);
   expect(facts).toMatch(/Lamport 6 of node-1 < 13 of node-2/);
   expect(await view.axe()).toEqual([]);
@@ -98,7 +100,7 @@ test('toggles the marked event with Shift+click without changing the current eve
   await view.page.locator('.picture .marked').waitFor();
   expect(await view.step()).toBe(0);
   await view.page.waitForFunction(() =>
-    /Compared with event #5/.test(document.querySelector('fl-clock-facts')?.shadowRoot?.textContent ?? ''),
+    /Compared with step 6/.test(document.querySelector('fl-clock-facts')?.shadowRoot?.textContent ?? ''),
   );
   await clickShape(view.page, '.mark.invoke', { modifiers: ['Shift'] });
   await view.page.waitForFunction(() => document.querySelector('.picture .marked') === null);

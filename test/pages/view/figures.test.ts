@@ -64,12 +64,12 @@ test('runs the seeds of a spread, and opens a run from a column', async () => {
 
 test('runs no seeds until the side area is visible', async () => {
   view = await stage.open({ scene: 'reply-lost' });
-  await view.page.getByRole('button', { name: 'Hide the side area' }).click();
+  await view.chooseInMenu('[aria-label="Hide the side area"]');
   await view.page.evaluate(() => window.fakeHost.show('spread'));
   await view.page.locator('.head', { hasText: 'photos' }).waitFor();
   await view.nextFrames();
   const requested = (): Promise<boolean> => view.page.evaluate(() => window.fakeHost.requested.has('spread'));
   expect(await requested()).toBe(false);
-  await view.page.getByRole('button', { name: 'Show the side area' }).click();
+  await view.chooseInMenu('[aria-label="Show the side area"]');
   await expect.poll(requested).toBe(true);
 });

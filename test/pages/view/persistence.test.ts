@@ -1,5 +1,6 @@
 /** View state that survives a reload, an edit of the source and a change of spacing. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parseScenario } from '../../../src/scenario/parse/parse';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 import { shapesOf } from '../../shapes';
@@ -135,6 +136,13 @@ test('keeps the last good run and shows a banner when the source has errors', as
   expect(await view.page.evaluate(() => window.fakeHost.received.some(({ type }) => type === 'showProblems'))).toBe(
     true,
   );
+  const problems = parseScenario('', []).problems.map(({ line, message }) => ({ line, message }));
+  await view.page.evaluate((empty) => window.fakeHost.send({ type: 'problems', problems: empty }), problems);
+  await view.page.getByRole('button', { name: 'Choose a Protocol…' }).click();
+  expect(await view.page.evaluate(() => window.fakeHost.received.at(-1))).toEqual({
+    type: 'hostCommand',
+    command: 'insertTemplate',
+  });
   await view.page.evaluate(() => window.fakeHost.send({ type: 'problems', problems: [] }));
   await view.page.locator('.banner.stale').waitFor({ state: 'detached' });
   await view.close();
@@ -196,10 +204,10 @@ describe('the side area', () => {
     const stageBox = (await view.page.locator('.stage').boundingBox())!;
     const sideBox = (await view.page.locator('.side').boundingBox())!;
     expect(sideBox.y).toBeGreaterThanOrEqual(stageBox.y + stageBox.height);
-    await view.page.getByRole('button', { name: 'Hide the side area' }).click();
+    await view.chooseInMenu('[aria-label="Hide the side area"]');
     await view.nextFrames();
     expect(await view.page.locator('.side').isVisible()).toBe(false);
-    await view.page.getByRole('button', { name: 'Show the side area' }).click();
+    await view.chooseInMenu('[aria-label="Show the side area"]');
     await view.nextFrames();
     expect(await view.page.locator('.side').isVisible()).toBe(true);
     await view.close();

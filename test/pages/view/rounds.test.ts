@@ -48,7 +48,7 @@ test('lists voting rounds up to the current step, and marks nodes in two quorums
     await page.evaluate(() =>
       document.querySelector('fl-ledger-panel')!.shadowRoot!.activeElement!.getAttribute('aria-label'),
     ),
-  ).toMatch(/^a2: granted at .*, event #74; counted at .*, event #83; in the quorum before too$/);
+  ).toMatch(/^a2: granted at .*, step 75; counted at .*, step 84; in the quorum before too$/);
   expect(await view.step()).toBe(86);
   await page.keyboard.press('Enter');
   await expect.poll(() => view.step()).toBe(74);

@@ -66,7 +66,7 @@ test('changes, validates and resets settings, and runs many seeds', async () => 
   expect(await view.errors()).toEqual([]);
 
   // Many seeds: the statistics have text alternatives, and each seed can be opened.
-  await page.locator('.pane.seeds h2 button').click();
+  await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'toggleSeeds' }));
   const seeds = page.locator('fl-seeds-panel');
   await seeds.getByLabel('Seeds').fill('none');
   await seeds.getByRole('button', { name: 'Run', exact: true }).click();

@@ -15,7 +15,9 @@ test('initially shows event, note, page and states, with the other panes and the
   view = await stage.open({ scene: 'reply-lost', first: true });
   const { page } = view;
   await page.keyboard.press('n');
-  await expect.poll(() => page.locator('.reading .what').innerText()).toMatch(/35 ms\s+shop’s Reply to alice is lost/);
+  await expect
+    .poll(() => page.locator('.reading .what').innerText())
+    .toMatch(/35 ms\s+“Reply charged” from shop to alice is lost/);
   await expect.poll(() => page.locator('.states').innerText()).toMatch(/ledger 1 entry/);
   expect(await page.locator('fl-notes-panel').getByText('Only its answer died').isVisible()).toBe(true);
   const more = page.locator('.more > h2 button');
@@ -68,7 +70,8 @@ test('expands the perspective pane only if the scenario names other runs', async
   await expect.poll(() => panel.isVisible()).toBe(false);
   await view.close();
   view = await stage.open({ scene: 'reply-lost' });
-  expect(await view.page.getAttribute(button, 'aria-expanded')).toBe('false');
+  await view.page.locator('.pane.state').waitFor();
+  expect(await view.page.locator(button).count()).toBe(0);
 });
 
 test('hides the notes panel of a run without notes until it is requested', async () => {
@@ -89,8 +92,13 @@ test('renders off-screen panes lazily, and keeps their size, scroll position and
   const scrollTo = (top: number): Promise<void> =>
     page.locator('#more').evaluate((side, to) => side.scrollTo(0, to), top);
   const childCount = (pane: string): Promise<number> => page.locator(`#pane-${pane} > *`).count();
-  for (const pane of ['underWay', 'quorums', 'operations', 'settings', 'seeds', 'perspective'])
+  for (const pane of ['underWay', 'quorums', 'operations', 'settings'])
     await page.locator(`.pane.${pane} h2 button`).click();
+  await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'toggleSeeds' }));
+  await page
+    .locator('.side')
+    .evaluate((side) => side.dispatchEvent(new CustomEvent('show-perspective', { detail: { node: '' } })));
+  await page.locator('.pane.perspective').waitFor();
   await expect.poll(() => page.locator('.pane.shut').count()).toBe(0);
   await scrollTo(0);
   await expect.poll(() => childCount('perspective')).toBe(0);

@@ -140,7 +140,7 @@ describe('keys', () => {
     expect(await press('v')).toBe(VIOLATION);
     expect(await press('Shift+N')).toBe(LOST);
     await press('v', 'w');
-    await expect.poll(announcement).toMatch(/^Why event #26 happened: \d+ steps/);
+    await expect.poll(announcement).toMatch(/^Why: alice calls charge/);
     const steps = [VIOLATION];
     for (let to = await press('Control+ArrowUp'); to !== steps.at(-1); to = await press('Control+ArrowUp'))
       steps.push(to);
@@ -157,7 +157,7 @@ describe('keys', () => {
     const rows = (): Promise<string | null> => list.getAttribute('aria-rowcount');
     await list.focus();
     await press('m', 'ArrowDown');
-    await page.getByText('Compared with event #0').waitFor();
+    await page.getByText('Compared with step 1').waitFor();
     for (const [key, pane] of [
       ['o', 'fl-operations-panel'],
       ['p', 'fl-settings-panel'],
@@ -182,7 +182,7 @@ describe('keys', () => {
 
 test('steps with the toolbar buttons', async () => {
   const click = async (name: string): Promise<number> => {
-    if (/fault|violation/.test(name)) await view.page.getByRole('button', { name: 'More controls' }).click();
+    if (/fault|violation|st step/.test(name)) await view.page.getByRole('button', { name: 'More controls' }).click();
     await view.page.getByRole('button', { name, exact: true }).click();
     await view.nextFrames();
     return view.step();
@@ -259,7 +259,7 @@ describe('the mouse', () => {
     await press('n');
     const ring = (await view.page.locator('.ring').boundingBox())!;
     await view.page.mouse.move(ring.x + ring.width / 2, ring.y + ring.height / 2);
-    expect(await view.page.locator('.tip').innerText()).toMatch(/alice never \w+ Reply from shop/);
+    expect(await view.page.locator('.tip').innerText()).toMatch(/Reply.* from shop to alice is lost/);
   });
 
   test('explains a glossary term in the hover', async () => {
@@ -272,13 +272,13 @@ describe('the mouse', () => {
         await view.page.mouse.move(ring.x + ring.width / 2, ring.y + ring.height / 2);
         return view.page.locator('.tip').innerText();
       })
-      .toMatch(/timeout fires\nTimeout: How long somebody waits\. It proves nothing\.$/);
+      .toMatch(/alice times out\nTimeout: How long somebody waits\. It proves nothing\.$/);
   });
 });
 
 test('announces each step to screen readers', async () => {
   await press('n');
-  await expect.poll(() => view.announced()).toMatch(/Event #14 of 31 events, 35 ms: alice never \w+ Reply from shop/);
+  await expect.poll(() => view.announced()).toMatch(/Step 15 of 31, 35 ms: .*Reply.* from shop to alice is lost/);
 });
 
 test('updates the panels on each step', async () => {

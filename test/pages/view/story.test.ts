@@ -33,7 +33,7 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await press('End');
   await expect.poll(view.step).toBe(30);
   await expect.poll(currentRow).toBe('Step 9 of 9');
-  await expect.poll(() => view.announced()).toContain('In the same step: alice');
+  await expect.poll(() => view.announced()).toMatch(/: alice receives .* and gets /);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
 });

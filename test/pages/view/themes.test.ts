@@ -62,7 +62,7 @@ describe.each(THEME_NAMES)('%s', (theme) => {
       await view.page.click('#tab-events');
       await view.page.locator('fl-events-list [role=row]').nth(3).waitFor();
       expect(await view.axe()).toEqual([]);
-      await view.page.getByRole('button', { name: 'What a node can see' }).click();
+      await view.page.locator('fl-state-panel button.see').first().click();
       await view.page.waitForFunction(() =>
         document.querySelector('fl-perspective-panel')?.shadowRoot?.textContent?.includes('cannot tell'),
       );
@@ -94,8 +94,8 @@ test('keeps all controls visible and room for the diagram at 200 % zoom', async 
       scrolls: [document.documentElement.scrollWidth > innerWidth, document.documentElement.scrollHeight > innerHeight],
     };
   });
-  // Five step buttons, the slider, the menu, the side area's button and three tabs.
-  expect(layout.some).toBeGreaterThanOrEqual(11);
+  // Three step buttons, the slider, the menu and three tabs.
+  expect(layout.some).toBeGreaterThanOrEqual(8);
   expect(layout.cut).toEqual([]);
   expect(layout.scrolls).toEqual([false, false]);
   expect((await view.page.locator('.diagram .view').boundingBox())!.height).toBeGreaterThan(120);

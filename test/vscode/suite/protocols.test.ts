@@ -170,11 +170,9 @@ test('applies a what-if to the scenario, or to a copy of the failing run, and fi
   await commands.executeCommand('faultline.first');
   await stepOf(scenario, (step) => step !== focus?.event);
   await commands.executeCommand('faultline.loseMessage');
-  const copy = workspace.textDocuments.find(({ uri }) => uri.path.endsWith('/changed/changed-2.scenario.yaml'));
-  assert(
-    copy?.isUntitled && copy.getText().includes('- lose: { type: write') && !document.getText().includes('- lose'),
-    'no edited copy',
-  );
+  await statusWhen(scenario, (status) => status.failingRun === 'shown' && status.focus === undefined);
+  const copy = await workspace.openTextDocument(await commands.executeCommand<vscode.Uri>('faultline.keepVariant'));
+  assert(copy.getText().includes('- lose: { type: write') && !document.getText().includes('- lose'), 'no edited copy');
   assert(await api.runOf(copy.uri), 'the copy does not run');
 
   const found = await commands.executeCommand<vscode.Uri>('faultline.findFailure', scenario);

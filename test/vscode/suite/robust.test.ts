@@ -36,19 +36,16 @@ test('edits and saves a scenario on a virtual file system, and follows external 
   }
 });
 
-test('leaves a read-only scenario unchanged, and edits an unsaved copy', async () => {
+test('leaves a read-only scenario unchanged, and shows its what-if in the same view', async () => {
   const files = memoryFiles('faultline-readonly', true);
   const text = await scenarioText();
   files.write('/kept-as-is.scenario.yaml', text);
   const uri = vscode.Uri.parse('faultline-readonly:/kept-as-is.scenario.yaml');
   const api = await extensionApi();
   await openView(uri);
-  await api.runOf(uri);
+  const before = await api.runOf(uri);
   await vscode.commands.executeCommand('faultline.loseMessage', { event: REQUEST });
-  const copy = vscode.workspace.textDocuments.find(
-    (each) => each.isUntitled && each.uri.path.endsWith('/kept-as-is.scenario.yaml'),
-  );
-  assert(copy?.getText().includes(RULE) === true, 'no untitled copy has the change');
+  assert((await api.runOf(uri))?.hash !== before?.hash, 'the run has not changed');
   const original = vscode.workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
   assertEqual([original?.getText(), original?.isDirty, files.read('/kept-as-is.scenario.yaml')], [text, false, text]);
   await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');

@@ -8,11 +8,10 @@ export const LOSS = '.diagram path.mark.lose';
 /** Event numbers and counts of the bundled scenario `reply-lost`. */
 export const REPLY_LOST = { invoke: 2, delivery: 7, charge: 11, loss: 14, events: 31, withKey: 25, withoutLoss: 18 };
 
-/** The current event and the number of events, such as `#14 of 31`. Empty while there is no current event. */
+/** The current event and the number of events, such as `#14 of 31`. */
 export async function currentEvent(view: Frame): Promise<string> {
-  const tip = await view.locator('.where .index').getAttribute('title');
-  const [, event = '', all = ''] = /^Event (#[\d,]+) \(([\d,]+)/.exec(tip ?? '') ?? [];
-  return event === '' ? '' : `${event} of ${all}`;
+  const { event, events } = await view.locator('.where .index').evaluate(({ dataset }) => ({ ...dataset }));
+  return `#${Number(event).toLocaleString('en')} of ${Number(events).toLocaleString('en')}`;
 }
 
 /** Waits until the diagram is at an event, and has the given number of events if that is specified. */

@@ -9,7 +9,7 @@ import { annotateStudyNotes } from './journeys/study-notes';
 
 const journey = journeysInWindow({ height: 1000, settings: { 'faultline.live.debug': true } });
 
-journey('opens notes and scenarios from the gallery, and edits a copy', browseGallery);
+journey('opens notes and scenarios from the gallery, and keeps a what-if', browseGallery);
 journey('follows every button of the walkthrough', followWalkthrough);
 journey('shows diagrams in the Markdown preview', previewMarkdown);
 journey('goes from a bullet in study notes to an annotated diagram in them', annotateStudyNotes);

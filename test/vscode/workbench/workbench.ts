@@ -63,7 +63,7 @@ export interface Workbench {
   /** Executes a command by id and waits for it to finish. A command that prompts finishes after the answer. */
   execute(id: string, ...args: unknown[]): Promise<void>;
   /** Picks a command in the Command Palette by its title. Slower than `execute`, and does not wait for the command. */
-  command(title: string): Promise<void>;
+  command(title: string, item?: string): Promise<void>;
   /** Changes a user setting; without a value, removes it. */
   configure(key: string, value?: unknown): Promise<void>;
   setTheme(theme: Theme): Promise<void>;
@@ -135,9 +135,10 @@ async function openWindow(
     },
     openFile: (path, viewType) => driver('open', path, viewType),
     execute: (id, ...args) => driver('execute', id, ...args),
-    async command(title) {
+    async command(title, item) {
       await workbench.execute('workbench.action.quickOpen', `>${title}`);
       await quickPickItem(page, title).click();
+      if (item !== undefined) await quickPickItem(page, item).click();
     },
     configure: (key, ...value) => driver('configure', key, ...value),
     setTheme: (theme) => workbench.configure('workbench.colorTheme', THEMES[theme].name),

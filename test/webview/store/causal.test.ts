@@ -8,7 +8,6 @@ import { createStore } from '../../../webview/store/create-store';
 import type { Store } from '../../../webview/store/store';
 import { DEFAULT_VIEW } from '../../../webview/store/view-state';
 import { LOST_REPLY, traceOfSteps } from '../../trace/traces';
-import type { Step } from '../../trace/traces';
 import { chunksOf } from '../chunks';
 
 function setUp(
@@ -80,15 +79,10 @@ describe('causal view', () => {
   it('keeps the causal chain while stepping and clears it for a new run', () => {
     const trace = traceOfSteps(LOST_REPLY);
     const { store, causal, changeCount } = setUp(trace);
-    causal.showWhy(16, []);
-    expect(causal.why?.chains[0]!.steps[0]!.event).toBe(2);
-    store.goTo(4);
-    expect(causal.why?.event).toBe(16);
     const before = changeCount();
-    causal.hideWhy();
-    causal.hideWhy();
-    expect(changeCount()).toBe(before + 1);
-    causal.showWhy(16, []);
+    causal.setWhy({ event: 16, chains: [] });
+    store.goTo(4);
+    expect([causal.why?.event, changeCount() > before]).toEqual([16, true]);
     show(store, 2, trace);
     expect(causal.why).toBeUndefined();
   });
@@ -184,8 +178,6 @@ describe('comparison', () => {
     // Events in both runs use the left run.
     store.goTo(7);
     expect([6, 8, 9, 10].map((event) => causal.emphasis(event))).toEqual(['', '', 'dim', 'dim']);
-    causal.showWhy(10, []);
-    expect(causal.why?.chains[0]?.steps.map(({ event }) => event)).toEqual([2, 3, 5, 7, 9, 10]);
   });
 
   it('computes the knowledge of a node within the run of the current event', () => {
@@ -196,19 +188,4 @@ describe('comparison', () => {
     store.goTo(10);
     expect([6, 9, 11].map((event) => causal.emphasis(event))).toEqual(['', '', 'fog']);
   });
-});
-
-it('does not infer a cause for a crash if the recording has explicit causes', () => {
-  const steps: Step[] = [
-    { t: 0, node: 'a', kind: 'send', msg: 1, to: 'b', type: 'M', body: {} },
-    { t: 1, node: 'b', kind: 'deliver', cause: 0, msg: 1, from: 'a', type: 'M' },
-    { t: 2, node: 'b', kind: 'crash' },
-  ];
-  const whyCrashed = (trace: Trace): number[] | undefined => {
-    const { causal } = setUp(trace, 'recorded');
-    causal.showWhy(2, []);
-    return causal.why?.chains[0]!.steps.map(({ event }) => event);
-  };
-  expect(whyCrashed(traceOfSteps(steps))).toEqual([0, 1, 2]);
-  expect(whyCrashed(traceOfSteps([...steps, { t: 3, node: 'b', kind: 'note', text: 'down', cause: 2 }]))).toEqual([2]);
 });

@@ -2,11 +2,10 @@
  * Causality actions for keys and commands: navigate along causes, toggle the cones, show the chain of causes, and
  * switch to a node's perspective. Each action announces its result for screen readers.
  */
-import { KIND } from '../../../src/trace/trace';
-import { eventNumber, grouped } from '../../../src/base/count';
-import type { Causal } from '../../store/causal';
+import { grouped } from '../../../src/base/count';
 import { isInSameRun } from '../../store/steps/step';
 import type { Store } from '../../store/store';
+import type { Why } from './why';
 
 export interface CausalActions {
   /** Goes to the cause of the current event, to its first effect, or to the next effect of the same cause. */
@@ -22,8 +21,8 @@ export interface CausalActions {
 /** Maximum number of effects counted. Larger counts are announced as "more than". */
 const MAX_COUNTED = 1_000;
 
-export function createCausalActions(store: Store, causal: Causal): CausalActions {
-  return { goTo, toggleCones, toggleWhy, toggleSeeAs, dismiss };
+export function createCausalActions(store: Store, why: Why): CausalActions {
+  return { goTo, toggleCones, toggleWhy: why.toggle, toggleSeeAs, dismiss };
 
   function goTo(where: 'cause' | 'effect' | 'sibling'): void {
     const { run, step } = store;
@@ -84,36 +83,6 @@ export function createCausalActions(store: Store, causal: Causal): CausalActions
     );
   }
 
-  function toggleWhy(): void {
-    const { run, step } = store;
-    if (run === undefined || step >= run.columns.length) return;
-    if (causal.why !== undefined) {
-      causal.hideWhy();
-      return store.announce('The chain of causes is no longer shown');
-    }
-    if (run.columns.kind[step] !== KIND.violation) return showWhy(step, []);
-    // The evidence for a violation is in its details.
-    void run.details.load(step, step + 1).then(() => {
-      if (store.run !== run) return;
-      const { events } = (run.details.get(step) ?? {}) as { readonly events?: unknown };
-      showWhy(
-        step,
-        Array.isArray(events) ? events.filter((event): event is number => Number.isSafeInteger(event)) : [],
-      );
-    });
-  }
-
-  function showWhy(event: number, evidence: readonly number[]): void {
-    causal.showWhy(event, evidence);
-    const chains = causal.why?.chains ?? [];
-    const steps = chains.reduce((sum, chain) => sum + chain.steps.length, 0);
-    if (steps <= 1) store.announce(`The trace doesn’t say what caused event ${eventNumber(event)}`);
-    else
-      store.announce(
-        `Why event ${eventNumber(event)} happened: ${grouped(steps)} steps${chains.length > 1 ? ` in ${chains.length} chains` : ''}, listed with the event`,
-      );
-  }
-
   function toggleSeeAs(node?: string): void {
     const { run, step } = store;
     if (run === undefined) return;
@@ -126,9 +95,9 @@ export function createCausalActions(store: Store, causal: Causal): CausalActions
   }
 
   function dismiss(): boolean {
-    if (causal.why !== undefined) causal.hideWhy();
-    else if (store.view.seeAs !== '') toggleSeeAs();
-    else return false;
+    if (why.dismiss()) return true;
+    if (store.view.seeAs === '') return false;
+    toggleSeeAs();
     return true;
   }
 }

@@ -2,7 +2,8 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 import type { Causal } from '../../store/causal';
 import type { Store } from '../../store/store';
 import { comparisonSideOf } from '../../store/one-run';
@@ -22,7 +23,7 @@ export function perspectiveBanner(store: Store, causal: Causal): TemplateResult 
       ><strong>Seen as <bdi>${name}</bdi>.</strong> ${
         knowledge.event < 0
           ? 'Nothing has happened to it yet.'
-          : html`Showing only what it could know after event ${eventNumber(knowledge.event)}. A question mark means that it can’t know whether the message arrived.`
+          : html`Showing only what it could know at ${stepLabel(knowledge.event)}. A question mark means that it can’t know whether the message arrived.`
       } ${comparedRunLabel(run, store.step)}</span
     >
     <vscode-button appearance="secondary" title="See the whole run again (S or Escape)" @click=${() => store.setView({ seeAs: '' })}>Show the Whole Run</vscode-button>
@@ -37,7 +38,7 @@ export function conesBanner(store: Store, causal: Causal): TemplateResult | type
   const { past, future } = cones;
   return html`<div class="banner cones">
     <span class="text">
-      <span class="which">Event ${eventNumber(cones.event)}</span>
+      <span class="which">At ${stepLabel(cones.event)}</span>
       <span class="key"><span class="swatch before" aria-hidden="true"></span>before: ${grouped(past.events)}</span>
       <span class="key"><span class="swatch after" aria-hidden="true"></span>after: ${grouped(future.events)}</span>
       <span class="key"><span class="swatch neither" aria-hidden="true"></span>neither, dimmed: ${grouped(cones.concurrent)}</span>

@@ -1,11 +1,11 @@
 /**
- * <fl-cone-facts>: the sizes of an event's past and future cones, with buttons for the chain of causes and the cones.
+ * <fl-cone-facts>: the sizes of an event's past and future cones, with a button that draws them.
  *
  * Properties:
  * - `sizes`: undefined while they are being computed
- * - `cones`, `why`: whether the cones or the chain of causes are shown
+ * - `cones`: whether the cones are shown
  *
- * Events: `toggle-cones`, `toggle-why`
+ * Events: `toggle-cones`
  */
 import { LitElement, css, html } from 'lit';
 import type { TemplateResult } from 'lit';
@@ -21,16 +21,14 @@ export interface ConeSizes {
 }
 
 export class ConeFacts extends LitElement {
-  static override properties = { sizes: { attribute: false }, cones: { type: Boolean }, why: { type: Boolean } };
+  static override properties = { sizes: { attribute: false }, cones: { type: Boolean } };
   declare sizes: ConeSizes | undefined;
   declare cones: boolean;
-  declare why: boolean;
 
   constructor() {
     super();
     this.sizes = undefined;
     this.cones = false;
-    this.why = false;
   }
 
   protected override render(): TemplateResult {
@@ -38,7 +36,6 @@ export class ConeFacts extends LitElement {
       <h3 id="title">Before and after</h3>
       <p>${this.sizes === undefined ? html`<span class="quiet">Computing its causal past and future…</span>` : describeCones(this.sizes)}</p>
       <p class="actions">
-        <button class="action" aria-pressed=${String(this.why)} title="W" @click=${() => emit(this, 'toggle-why', {})}>${glyph('cause')}Why did this happen?</button>
         <button class="action" aria-pressed=${String(this.cones)} title="X" @click=${() => emit(this, 'toggle-cones', {})}>${glyph('eye')}Show before and after</button>
       </p>
     </section>`;

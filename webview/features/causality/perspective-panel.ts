@@ -18,7 +18,8 @@ import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { selectStyles } from '../../ui/select-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 /** Number of rows per page, and of context rows before a first difference that is beyond the first page. */
 const PAGE_ROWS = 200;
@@ -172,7 +173,7 @@ export class PerspectivePanel extends LitElement {
   }
 
   #link(text: string, event: number): TemplateResult {
-    return html`<button class="go" title=${`Go to event ${eventNumber(event)}`} @click=${() => emit(this, 'go', { index: event })}><bdi>${shortString(text, 300)}</bdi></button>`;
+    return html`<button class="go" title=${`Go to ${stepLabel(event)}`} @click=${() => emit(this, 'go', { index: event })}><bdi>${shortString(text, 300)}</bdi></button>`;
   }
 
   #moreButton(text: string, onClick: () => void): TemplateResult {

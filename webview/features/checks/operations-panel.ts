@@ -27,7 +27,8 @@ import { panelStyles } from '../../ui/panel-styles';
 import { selectStyles } from '../../ui/select-styles';
 import { missedLabel } from '../../../src/diagram/draw/operations';
 import { shortString, shortText } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 const STATUS_LABELS = { ok: 'ok', fail: 'failed', unknown: 'outcome unknown', open: 'not returned' } as const;
 /** Label of the option that disables the check. */
@@ -107,14 +108,14 @@ export class OperationsPanel extends LitElement {
       return html`<div class="verdict">${glyph('ok')}<div><p><strong>Kept:</strong> every user got what ${found.title} promises.</p></div></div>`;
     if (found.verdict === 'broken') {
       const link = (event: number, text: string) =>
-        html`<button class="inline" title=${`Go to event ${eventNumber(event)}`} @click=${() => this.#go(event)}><bdi>${shortString(text, 160)}</bdi></button>`;
+        html`<button class="inline" title=${`Go to ${stepLabel(event)}`} @click=${() => this.#go(event)}><bdi>${shortString(text, 160)}</bdi></button>`;
       return html`<div class="verdict">${glyph('lost')}<div><p><strong>Broken:</strong> ${link(found.read, found.operation)} misses ${link(found.missed, found.missedOperation)}.</p></div></div>`;
     }
     if (found.verdict === 'cycle') {
       const { anomaly, steps, title } = found;
       return html`<div class="verdict">${glyph('lost')}<div>
         <p><strong>Broken:</strong> ${anomaly}, which ${title} does not allow.${steps.length > 1 ? ' Each of these would have to come before the next, and the last before the first:' : ''}</p>
-        <ol>${steps.map(({ invoke, words, why }) => html`<li><button class="inline" title=${`Go to event ${eventNumber(invoke)}`} @click=${() => this.#go(invoke)}><bdi>${shortString(words, 160)}</bdi></button>${why === '' ? nothing : html` <span class="quiet"><bdi>${shortString(why, 160)}</bdi></span>`}</li>`)}</ol>
+        <ol>${steps.map(({ invoke, words, why }) => html`<li><button class="inline" title=${`Go to ${stepLabel(invoke)}`} @click=${() => this.#go(invoke)}><bdi>${shortString(words, 160)}</bdi></button>${why === '' ? nothing : html` <span class="quiet"><bdi>${shortString(why, 160)}</bdi></span>`}</li>`)}</ol>
       </div></div>`;
     }
     if (found.verdict === 'undecided' && found.reason !== undefined)
@@ -134,7 +135,7 @@ export class OperationsPanel extends LitElement {
     const { operation, last, object, state, could } = found;
     return html`<div class="verdict">${glyph('lost')}<div>
       <p><strong>Not linearizable:</strong>
-        <button class="inline" title=${`Go to event ${eventNumber(found.unplaced)}`} @click=${() => this.#go(found.unplaced)}><bdi>${shortString(operation, 160)}</bdi></button>
+        <button class="inline" title=${`Go to ${stepLabel(found.unplaced)}`} @click=${() => this.#go(found.unplaced)}><bdi>${shortString(operation, 160)}</bdi></button>
         has no place in any order.</p>
       <p>${last === undefined ? `At the start ${object} ${state}.` : html`What came before it can be explained. After <bdi>${shortString(last, 120)}</bdi>, ${shortString(object, 60)} ${shortString(state, 120)}.`}
         ${could === undefined ? nothing : could.length === 0 ? 'Nothing it could have returned would fit: it should not have succeeded.' : `It could have returned ${joinWithOr(could.map((value) => shortText(value, 40)))}.`}</p>
@@ -193,7 +194,7 @@ export class OperationsPanel extends LitElement {
       ${hasOrder ? html`<td class="no">${point === undefined ? html`<span class="quiet" title="It may never have taken effect">–</span>` : point.number}</td>` : nothing}
       <th scope="row"><bdi>${shortString(client, 24)}</bdi></th>
       <td>
-        <button tabindex="-1" title=${`Go to event ${eventNumber(invoke)}, where it begins`} @click=${() => this.#go(invoke)}>
+        <button tabindex="-1" title=${`Go to ${stepLabel(invoke)}, where it begins`} @click=${() => this.#go(invoke)}>
           ${isViolation ? glyph('lost') : nothing}<bdi>${shortString(f, 24)}${args === '' ? '' : `(${shortString(args, 60)})`}</bdi>${isViolation ? html`<span class="says">${inCycle !== undefined ? `in the circle, ${inCycle.number}` : this.placings?.missed === undefined ? 'has no place' : missedLabel(this.placings.missed === invoke)}</span>` : nothing}
         </button>
       </td>
@@ -201,12 +202,12 @@ export class OperationsPanel extends LitElement {
         ${
           returned < 0
             ? html`<span class="quiet">? ${STATUS_LABELS[status]}</span>`
-            : html`<button tabindex="-1" class=${status} title=${`Go to event ${eventNumber(returned)}, where it returns`} @click=${() => this.#go(returned)}>
+            : html`<button tabindex="-1" class=${status} title=${`Go to ${stepLabel(returned)}, where it returns`} @click=${() => this.#go(returned)}>
               ${status === 'ok' ? nothing : html`<span class="status">${status === 'unknown' ? '? ' : glyph('lost')}${STATUS_LABELS[status]}</span> `}<bdi>${result === '' ? (status === 'ok' ? 'ok' : '') : shortString(result, 60)}</bdi>
             </button>`
         }
       </td>
-      <td class="time">${start === '' ? eventNumber(invoke) : start} –<wbr> ${returned < 0 ? '?' : end === '' ? eventNumber(returned) : end}${ahead ? html`<span class="unseen">, lies ahead</span>` : nothing}</td>
+      <td class="time">${start === '' ? stepLabel(invoke) : start} –<wbr> ${returned < 0 ? '?' : end === '' ? stepLabel(returned) : end}${ahead ? html`<span class="unseen">, lies ahead</span>` : nothing}</td>
     </tr>`;
   }
 

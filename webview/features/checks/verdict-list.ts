@@ -9,7 +9,7 @@ import type { Verdict } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { eventNumber } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 type Status = 'met' | 'unmet' | 'undecided';
 const GLYPHS = { met: 'ok', unmet: 'lost', undecided: 'none' } as const;
@@ -55,8 +55,8 @@ export class VerdictList extends LitElement {
             <span class="words">${verdict.text}<span class="unseen">: ${LABELS[statusOf(verdict)]}</span></span>
             ${
               verdict.event >= 0
-                ? html`<button class="at" aria-label=${`Go to event ${eventNumber(verdict.event)}, which shows it`} @click=${() => emit(this, 'go', { index: verdict.event })}>
-                  event ${eventNumber(verdict.event)}
+                ? html`<button class="at" aria-label=${`Go to ${stepLabel(verdict.event)}, which shows it`} @click=${() => emit(this, 'go', { index: verdict.event })}>
+                  ${stepLabel(verdict.event)}
                 </button>`
                 : nothing
             }

@@ -18,7 +18,7 @@ import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 /** Formatted readings. A reading is absent if no process observes the event, or if it is not computed yet. */
 export interface ClockReadings {
@@ -95,14 +95,14 @@ export class ClockFacts extends LitElement {
   }
 
   #comparison({ event, readings, relation, signs }: MarkedEventComparison): TemplateResult {
-    const number = eventNumber(event.index);
+    const number = stepLabel(event.index);
     const rows = CLOCKS.flatMap(([key, name]) =>
       signs[key] === undefined
         ? []
         : [{ name, theirs: readings[key] ?? '', sign: signs[key], own: this.readings?.[key] ?? '' }],
     );
-    return html`<h3 id="title">Compared with event ${number}</h3>
-      <button class="row" title=${`Go to event ${number}`} @click=${() => emit(this, 'go', { index: event.index })}>
+    return html`<h3 id="title">Compared with ${number}</h3>
+      <button class="row" title=${`Go to ${number}`} @click=${() => emit(this, 'go', { index: event.index })}>
         ${glyph('same')}<span class="words"><bdi>${shortString(eventSentence(event), 160)}</bdi></span>
       </button>
       <p class="relation"><b>${RELATION_SYMBOLS[relation]}</b> ${describeRelation(relation, number)}</p>
@@ -207,11 +207,11 @@ const RELATION_SYMBOLS: { readonly [R in Relation]: string } = { before: '→', 
 function describeRelation(relation: Relation, number: string): string {
   switch (relation) {
     case 'before':
-      return `Event ${number} happened before this one: it could have influenced it.`;
+      return `The event in ${number} happened before this one: it could have influenced it.`;
     case 'after':
-      return `Event ${number} happened after this one: this one could have influenced it.`;
+      return `The event in ${number} happened after this one: this one could have influenced it.`;
     case 'concurrent':
-      return `Concurrent: neither event ${number} nor this one could have influenced the other.`;
+      return `Concurrent: neither the event in ${number} nor this one could have influenced the other.`;
     case 'same':
       return 'This is the event itself.';
   }

@@ -6,7 +6,8 @@ import './compared-event';
 import './compared-states';
 import { ORIGIN_GLYPHS } from '../../../src/diagram/draw/origins';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { icon } from '../../ui/icon';
@@ -46,7 +47,7 @@ export function comparisonBanner(store: Store, transport: Transport): TemplateRe
               aria-expanded=${String(expanded)}
               @click=${() => store.setView({ explained: !expanded })}
               >${icon(expanded ? 'chevron-up' : 'chevron-down')}</vscode-button
-            ><vscode-button appearance="icon" aria-label="First difference" title=${`First difference, at event ${eventNumber(first)}`} @click=${() => store.goTo(first)}>${icon('repo-forked')}</vscode-button
+            ><vscode-button appearance="icon" aria-label="First difference" title=${`First difference, at ${stepLabel(first)}`} @click=${() => store.goTo(first)}>${icon('repo-forked')}</vscode-button
             ><vscode-button appearance="icon" aria-label="Previous difference" title="Previous difference (Shift+D)" @click=${() => store.move('previousDifference')}>${icon('arrow-up')}</vscode-button
             ><vscode-button appearance="icon" aria-label="Next difference" title="Next difference (D)" @click=${() => store.move('nextDifference')}>${icon('arrow-down')}</vscode-button>`
       }<vscode-button

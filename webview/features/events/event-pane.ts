@@ -10,7 +10,7 @@ import type { Causal } from '../../store/causal';
 import { isInSameRun } from '../../store/steps/step';
 import type { Run, Store } from '../../store/store';
 import type { CausalActions } from '../causality/causal-actions';
-import { createCausalFacts } from '../causality/causal-facts';
+import '../causality/cone-facts';
 import type { createClockReadings } from '../clocks/clock-readings';
 import type { createComparedEvent } from '../compare/comparison';
 import { eventRef, isTimed } from '../../store/event-labels';
@@ -25,7 +25,6 @@ export function createEventPane(
   readings: ReturnType<typeof createClockReadings>,
   compared: ReturnType<typeof createComparedEvent>,
 ): (run: Run) => TemplateResult {
-  const facts = createCausalFacts(store, causal, actions);
   return function eventPanel(run: Run): TemplateResult {
     const { columns } = run;
     const { step } = store;
@@ -36,9 +35,8 @@ export function createEventPane(
     const endsMessage = kind === KIND.deliver || kind === KIND.lose;
     const { effects, effectCount } = effectsOf(run, step);
     // If the perspective's node cannot know the event, show only that fact.
-    if (run.seenBy?.knows(step) === false)
-      return html`${facts.why()}<fl-event-panel .event=${eventRef(run, step)}></fl-event-panel>`;
-    return html`${run.info.comparison === undefined ? nothing : compared.template(run.info.comparison, run)}${facts.why()}<fl-event-panel
+    if (run.seenBy?.knows(step) === false) return html`<fl-event-panel .event=${eventRef(run, step)}></fl-event-panel>`;
+    return html`${run.info.comparison === undefined ? nothing : compared.template(run.info.comparison, run)}<fl-event-panel
       .event=${eventRef(run, step)}
       .detail=${fetchDetail(run, step)}
       .send=${endsMessage && partner >= 0 ? fetchDetail(run, partner) : undefined}
@@ -51,7 +49,7 @@ export function createEventPane(
       .partner=${partner >= 0 && partner !== cause && columns.cause[partner] !== step ? eventRef(run, partner) : undefined}
       .evidence=${evidence(run, step)}
       .noted=${run.notes.some(({ event }) => event === step)}
-    ></fl-event-panel>${facts.cones()}${run.info.comparison === undefined ? readings.template() : nothing}`;
+    ></fl-event-panel>${coneFacts(run)}${run.info.comparison === undefined ? readings.template() : nothing}`;
   };
 
   /**
@@ -73,6 +71,17 @@ export function createEventPane(
       if (group.effectCount++ < MAX_EFFECTS) group.effects.push(eventRef(run, effect));
     }
     return followed.effectCount > 0 ? followed : others;
+  }
+
+  function coneFacts(run: Run): TemplateResult | typeof nothing {
+    // A node cannot know the future cone of an event.
+    if (run.seenBy !== undefined) return nothing;
+    const { sizes } = causal;
+    return html`<fl-cone-facts
+      .sizes=${sizes === undefined ? undefined : { before: sizes.past, after: sizes.future, concurrent: sizes.concurrent }}
+      .cones=${store.view.cones}
+      @toggle-cones=${() => actions.toggleCones()}
+    ></fl-cone-facts>`;
   }
 
   function fetchDetail(run: Run, event: number): EventDetail | undefined {

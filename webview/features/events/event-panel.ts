@@ -27,6 +27,7 @@ import type { Glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { eventNumber, grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 import { formatEventTime } from '../../../src/base/time';
 import '../../ui/value-tree';
 
@@ -83,7 +84,7 @@ export class EventPanel extends LitElement {
     const { event, detail } = this;
     if (event === undefined)
       return html`<p class="empty">No event is selected. Step forward, or click one in the diagram.</p>`;
-    if (event.unknownTo !== undefined) return this.#unknown(event, event.unknownTo);
+    if (event.unknownTo !== undefined) return this.#unknown(event.unknownTo);
     const { facts, records } = eventFacts(event, detail, this.send);
     const { body, log } = (detail ?? {}) as { readonly body?: PlainObject; readonly log?: PlainObject };
     const source = sourceOf(log) ?? sourceOf(body);
@@ -128,11 +129,11 @@ export class EventPanel extends LitElement {
     `;
   }
 
-  #unknown(event: EventRef, node: string): TemplateResult {
+  #unknown(node: string): TemplateResult {
     return html`<div class="panel">
       <h2>${glyph('eye')}<span>Not known to <bdi>${shortString(node, 60)}</bdi></span></h2>
       <p class="sentence">
-        Nothing of event ${eventNumber(event.index)} can have reached <bdi>${shortString(node, 60)}</bdi> by now: no message that it has received tells of it, not even by way of others.
+        Nothing of this event can have reached <bdi>${shortString(node, 60)}</bdi> by now: no message that it has received tells of it, not even by way of others.
       </p>
     </div>`;
   }
@@ -152,9 +153,9 @@ export class EventPanel extends LitElement {
           : html`<ul>
             ${events.map(
               (event) => html`<li>
-                <button class="row" title=${`Go to event ${eventNumber(event.index)}`} @click=${() => emit(this, 'go', { index: event.index })}>
+                <button class="row" title=${`Go to ${stepLabel(event.index)}`} @click=${() => emit(this, 'go', { index: event.index })}>
                   ${glyph(glyphName)}<span class="words"><bdi>${shortString(eventSentence(event), 160)}</bdi></span
-                  ><span class="quiet at">${this.timed ? formatEventTime(event.t, true) : eventNumber(event.index)}</span>
+                  ><span class="quiet at">${this.timed ? formatEventTime(event.t, true) : stepLabel(event.index)}</span>
                 </button>
               </li>`,
             )}

@@ -1,6 +1,6 @@
 /** Explains to a beginner why a message was lost, late or ignored, or why a node crashed or restarted. */
 import type { EventDetail, EventDetails } from '../../../src/trace/trace';
-import { eventNumber } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 import { formatTime } from '../../../src/base/time';
 import { oneLine } from '../../../src/trace/labels/text';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
@@ -30,14 +30,14 @@ export function reasonSentence(event: EventRef, detail: EventDetail | undefined)
     sentences.push(`It reached ${event.node} at ${formatTime(arrived)} and waited there until the pause was over.`);
   const { overtakenBy, lateAfter } = event.fate ?? {};
   if (overtakenBy !== undefined) {
-    const where = overtakenBy < 0 ? '' : ` (event ${eventNumber(overtakenBy)})`;
+    const where = overtakenBy < 0 ? '' : ` (${stepLabel(overtakenBy)})`;
     sentences.push(
       `It was overtaken: ${event.other ?? 'its sender'} sent another message to ${event.node} after it, and that one came first${where}.`,
     );
   }
   if (lateAfter !== undefined) {
     sentences.push(
-      `It is late: when ${event.node} sent the request, it set the timer ${lateAfter.timer}, and that had fired (event ${eventNumber(lateAfter.event)}).`,
+      `It is late: when ${event.node} sent the request, it set the timer ${lateAfter.timer}, and that had fired (${stepLabel(lateAfter.event)}).`,
     );
   }
   if (ignored) sentences.push(`${event.node} discarded it. The reason it gave: ${ignored}.`);

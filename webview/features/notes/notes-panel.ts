@@ -50,7 +50,8 @@ import {
   pinnedNoteStyles,
 } from './pinned-notes';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 /** Maximum number of events linked below a section. The list of all notes has the rest. */
 const MAX_EVENTS = 8;
@@ -285,7 +286,7 @@ export class NotesPanel extends LitElement {
               .slice(0, MAX_EVENTS)
               .map(
                 ({ event }) =>
-                  html`<button class="see" aria-current=${this.#events.includes(event) ? 'true' : nothing} @click=${() => emit(this, 'go', { index: event })}>event ${eventNumber(event)}</button>`,
+                  html`<button class="see" aria-current=${this.#events.includes(event) ? 'true' : nothing} @click=${() => emit(this, 'go', { index: event })}>${stepLabel(event)}</button>`,
               )}${pinned.length > MAX_EVENTS ? html`<span class="quiet">and ${pinned.length - MAX_EVENTS} more</span>` : nothing}
           </p>`
       }

@@ -7,7 +7,7 @@ import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { renderBlocks } from './note-blocks';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 /** Returns true if a note is pinned to one of the events, or to a range that contains one. */
 export function noteAppliesTo({ event, until }: PinnedNote, events: readonly number[]): boolean {
@@ -19,7 +19,7 @@ export function describeNoteTarget({ event, until, lane, was }: PinnedNote): str
   if (was !== undefined) return `was ${shortString(was, 80)}`;
   if (lane !== undefined) return `lane ${shortString(lane, 40)}`;
   if (event < 0) return 'on the whole';
-  return until === undefined ? `event ${eventNumber(event)}` : `events ${eventNumber(event)} to ${eventNumber(until)}`;
+  return until === undefined ? `${stepLabel(event)}` : `${stepLabel(event)} to ${stepLabel(until)}`;
 }
 
 /**

@@ -83,7 +83,6 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
   function showUpTo(event: number): void {
     // A node's perspective also hides events, and the two effects would be indistinguishable.
     if (store.view.seeAs !== '') store.setView({ seeAs: '' });
-    causal.hideWhy();
     causal.hideFrom(event + 1);
     store.goNear(event);
     onChange();

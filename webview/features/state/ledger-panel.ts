@@ -24,7 +24,8 @@ import type { Glyph } from '../../ui/glyphs';
 import { ledgerStyles } from './ledger-styles';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 
 /** With more members than this, all votes of a round share one cell. */
 const MAX_COLUMNS = 9;
@@ -125,7 +126,7 @@ export class LedgerPanel extends LitElement {
     return html`<tbody class=${current ? 'current' : ''}>
       <tr aria-current=${current ? 'step' : nothing}>
         <th scope="row" class="round">
-          <button tabindex="-1" title=${`Go to event ${eventNumber(last)}`} @click=${() => this.#go(last)}>
+          <button tabindex="-1" title=${`Go to ${stepLabel(last)}`} @click=${() => this.#go(last)}>
             <b><bdi>${shortString(round.round, 40)}</bdi></b>${describeParticipants(round) === '' ? nothing : html` <span class="quiet"><bdi>${shortString(describeParticipants(round), 60)}</bdi></span>`}
           </button>
         </th>
@@ -137,7 +138,7 @@ export class LedgerPanel extends LitElement {
           ? nothing
           : html`<tr class="overlap">
             <td colspan=${(columns?.length ?? 1) + 2}>
-              <button tabindex="-1" title=${`Go to event ${eventNumber(round.before!.event)}, the quorum before`} @click=${() => this.#go(round.before!.event)}>
+              <button tabindex="-1" title=${`Go to ${stepLabel(round.before!.event)}, the quorum before`} @click=${() => this.#go(round.before!.event)}>
                 ${round.before!.shared.length === 0 ? glyph('warning') : html`<span class="ring shared">${glyph('counted')}</span>`}<span>${note}</span>
               </button>
             </td>
@@ -161,7 +162,7 @@ export class LedgerPanel extends LitElement {
     return cell ? html`<td class="vote">${button}</td>` : button;
   }
 
-  /** Example: `s3: granted at 201 ms, event #28; counted at 206.8 ms, event #49; in the quorum before too`. */
+  /** Example: `s3: granted at 201 ms, step 3; counted at 206.8 ms, step 5; in the quorum before too`. */
   #describeVote({ name, votes, counted }: LedgerMember, mark: VoteMark, shared: readonly string[]): string {
     const { step } = this;
     const parts = votes.flatMap(({ event, granted }) =>
@@ -176,7 +177,7 @@ export class LedgerPanel extends LitElement {
 
   #describeEvent(event: number): string {
     const when = this.whenOf(event);
-    return `${when === '' ? 'in' : `at ${when},`} event ${eventNumber(event)}`;
+    return `${when === '' ? 'in' : `at ${when},`} ${stepLabel(event)}`;
   }
 
   #tally(round: LedgerRound, have: number, reached: boolean): TemplateResult {
@@ -189,7 +190,7 @@ export class LedgerPanel extends LitElement {
       ${unnamed}
       ${
         decided >= 0 && decided <= this.step
-          ? html`<button tabindex="-1" class="link" title=${`Go to event ${eventNumber(decided)}`} @click=${() => this.#go(decided)}>decided</button>`
+          ? html`<button tabindex="-1" class="link" title=${`Go to ${stepLabel(decided)}`} @click=${() => this.#go(decided)}>decided</button>`
           : nothing
       }`;
   }

@@ -17,7 +17,8 @@ import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/count';
+import { stepLabel } from '../../ui/step-label';
 import { formatTime } from '../../../src/base/time';
 
 export class PendingPanel extends LitElement {
@@ -103,7 +104,7 @@ export class PendingPanel extends LitElement {
   }
 
   #endLink(event: number, label: string): TemplateResult {
-    return html`<button class="link more" title=${`Go to event ${eventNumber(event)}, where it ends`} @click=${() => this.#go(event)}>${label}</button>`;
+    return html`<button class="link more" title=${`Go to ${stepLabel(event)}, where it ends`} @click=${() => this.#go(event)}>${label}</button>`;
   }
 
   #timer({ set, node, name, dueUs }: TimerPending): TemplateResult {
@@ -155,13 +156,13 @@ export class PendingPanel extends LitElement {
 
   #row(glyphName: Glyph, event: number, content: TemplateResult, since: string, trailing: unknown): TemplateResult {
     return html`<li>
-      <button class="row" title=${`Go to event ${eventNumber(event)}`} @click=${() => this.#go(event)}>${glyph(glyphName)}<span class="words">${content} <span class="quiet">${since}</span></span></button>
+      <button class="row" title=${`Go to ${stepLabel(event)}`} @click=${() => this.#go(event)}>${glyph(glyphName)}<span class="words">${content} <span class="quiet">${since}</span></span></button>
       ${trailing}
     </li>`;
   }
 
   #since(verb: string, event: number): string {
-    if (!this.timed) return `${verb} in event ${eventNumber(event)}`;
+    if (!this.timed) return `${verb} in ${stepLabel(event)}`;
     const us = this.stepUs - this.tOf(event);
     return us > 0 ? `${verb} ${formatTime(us)} ago` : `${verb} just now`;
   }

@@ -35,7 +35,7 @@ const undo = (view: Frame): Promise<void> => view.locator('.banner.change').getB
 async function loseMessageAndUndo(workbench: Workbench, view: Frame): Promise<void> {
   await clickShape(view, '.mark.deliver', { button: 'right' });
   await chooseMenuItem(workbench.page, 'Lose This Message');
-  await expect.poll(() => changeBanner(view)).toMatch(/^Lose: the first Charge from alice to shop · line \d+/);
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: lose the first Charge from alice to shop \(line \d+/);
   await expect.poll(() => eventCount(view)).not.toBe(REPLY_LOST.events);
   await workbench.screenshot('change-made');
   await undo(view);
@@ -47,10 +47,10 @@ async function removeFaultWithKeys({ page }: Workbench, view: Frame): Promise<vo
   await page.keyboard.press('F8');
   await expectEvent(view, REPLY_LOST.loss);
   await page.keyboard.press('u');
-  await expect.poll(() => changeBanner(view)).toMatch(/^No longer: lose: the first Reply from shop to alice/);
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: remove “lose: the first Reply from shop to alice/);
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.withoutLoss);
   // This text arrives last, and can change the height of the banner.
-  await expect.poll(() => changeBanner(view)).toContain('Changes start at event');
+  await expect.poll(() => changeBanner(view)).toContain('violation');
 }
 
 async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
@@ -67,20 +67,20 @@ async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
   await view.locator('.drag-sheet text', { hasText: /later$/ }).waitFor();
   await workbench.screenshot('change-drag');
   await mouse.up();
-  await expect.poll(() => changeBanner(view)).toMatch(/^Delay by \d+ms: the first Charge from alice to shop/);
-  await expect.poll(() => changeBanner(view)).toContain('Changes start at event');
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: delay by \d+ms: the first Charge from alice to shop/);
+  await expect.poll(() => changeBanner(view)).toContain('violation');
 }
 
 async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void> {
   await view.locator('.side').getByRole('button', { name: /^More/ }).click();
   await view.locator('fl-state-panel .item[data-path]').first().click({ button: 'right' });
   await chooseMenuItem(workbench.page, 'Expect This Value at the End');
-  await expect.poll(() => changeBanner(view)).toMatch(/^Expect atEnd: /);
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: expect atEnd: /);
   await workbench.screenshot('expect-at-end');
 }
 
 async function stopManySeeds(workbench: Workbench, view: Frame): Promise<void> {
-  await workbench.command('Faultline: Run Many Seeds…');
+  await workbench.command('Faultline: Search for Failures…', 'Run Many Seeds…');
   await answerPrompt(workbench.page, 'Number of runs', '100000');
   const seeds = view.locator('fl-seeds-panel');
   await seeds.getByText(/^[1-9][\d,]* runs?, seeds/).waitFor();
@@ -92,7 +92,7 @@ async function stopManySeeds(workbench: Workbench, view: Frame): Promise<void> {
 /** Accepts the proposed file name, which must be `name`, and returns the text of the new file. */
 async function keepAsVariant(workbench: Workbench, view: Frame, name: string): Promise<string> {
   const { page } = workbench;
-  await view.locator('.banner.change').getByRole('button', { name: 'Keep as a Variant…' }).click();
+  await view.locator('.banner.change').getByRole('button', { name: 'Keep' }).click();
   await expect.poll(() => quickInput(page).inputValue()).toBe(name);
   await quickInput(page).press('Enter');
   await toast(page, `The changes are in ${name}`).waitFor();
@@ -109,7 +109,9 @@ async function openRunFromTable(workbench: Workbench): Promise<void> {
   const cell = view.getByRole('button', { name: /^new: laptop crashes after step 3/ });
   await cell.click();
   await expect.poll(currentCell).toBe('new');
-  await expect.poll(() => changeBanner(view)).toMatch(/^Disk: laptop keeps no unsynced write; crash: laptop after /);
+  await expect
+    .poll(() => changeBanner(view))
+    .toMatch(/^What-if: disk: laptop keeps no unsynced write; crash laptop after /);
   await workbench.screenshot('table-run');
   await undo(view);
   await expect.poll(currentCell).toContain('mixed');

@@ -29,7 +29,7 @@ async function copyAsPng(workbench: Workbench): Promise<void> {
   const { page } = workbench;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.evaluate(() => navigator.clipboard.writeText('nothing yet'));
-  await workbench.command('Faultline: Copy Picture');
+  await workbench.command('Faultline: Share…', 'Copy Picture');
   await expect
     .poll(() => page.evaluate(async () => (await navigator.clipboard.read()).flatMap(({ types }) => types)))
     .toEqual(['image/png']);
@@ -43,7 +43,7 @@ async function copyAsPng(workbench: Workbench): Promise<void> {
 
 async function exportSvg(workbench: Workbench): Promise<void> {
   const { page } = workbench;
-  await workbench.command('Faultline: Export Picture…');
+  await workbench.command('Faultline: Share…', 'Export Picture…');
   // This item switches the colours and keeps the quick pick open.
   await quickPickItem(page, 'Colors: Match').click();
   await quickPickItem(page, 'Colors: Light').waitFor();

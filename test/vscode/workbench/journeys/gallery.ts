@@ -9,7 +9,7 @@ import { LOSS, changeBanner, currentRow } from '../diagram';
 import { scrollToRow } from '../rows';
 import type { Workbench } from '../workbench';
 
-const COPIES = ['reply-lost.scenario.yaml', 'reply-lost-2.scenario.yaml'] as const;
+const COPIES = ['reply-lost-what-if.scenario.yaml', 'reply-lost.scenario.yaml'] as const;
 
 export async function browseGallery(workbench: Workbench): Promise<void> {
   onTestFinished(() => COPIES.forEach((name) => rmSync(join(workbench.folder, name), { force: true })));
@@ -67,7 +67,7 @@ async function openReplyLost(workbench: Workbench): Promise<Frame> {
   return workbench.webview(LOSS);
 }
 
-/** A bundled scenario is read-only, so the edit goes into an unsaved copy. Only keeping it writes a file. */
+/** A bundled scenario is read-only, so the edit stays in memory, also across a reload. Only keeping it writes a file. */
 async function editBundledScenario(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
   await expect.poll(() => view.locator('fl-notes-panel .page').innerText()).toContain('Lost reply');
@@ -77,17 +77,29 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   await expect.poll(() => currentRow(view)).toMatch(/^Step 2 of /);
   await clickShape(view, '.mark.deliver', { button: 'right' });
   await chooseMenuItem(workbench.page, 'Lose This Message');
-  const copy = await workbench.webview('.banner.change');
-  await activeTab(workbench.page, COPIES[0]).waitFor();
-  await expect.poll(() => changeBanner(copy)).toMatch(/^Lose: the first Charge from alice to shop, in an unsaved copy/);
-  await expect.poll(() => changeBanner(copy)).toContain('Changes start at event');
-  expect(await copy.locator('.banner.outcome').innerText()).toContain('No violation now');
-  // The copy stays at the first delivery of a Charge, which is now the retry.
-  await expect.poll(() => currentRow(copy)).toMatch(/^Step 4 of /);
-  await workbench.screenshot('lost-in-a-copy');
+  await expect
+    .poll(() => changeBanner(view))
+    .toMatch(/^What-if: lose the first Charge from alice to shop.\sNo violation now/);
+  // The view stays at the first delivery of a Charge, which is now the retry.
+  await expect.poll(() => currentRow(view)).toMatch(/^Step 4 of /);
+  expect(await workbench.page.locator('.tabs-container .tab').count()).toBe(1);
+  await workbench.screenshot('what-if');
+  await view.getByRole('button', { name: 'Undo' }).click();
+  await view.locator('.banner.change').waitFor({ state: 'detached' });
+
+  await view.locator('.view').press('v');
+  await view.locator('.why-answer').getByText('Without this fault: no violation').waitFor();
+  await view.getByRole('button', { name: 'Try idempotencyKey: true' }).waitFor();
+  await workbench.screenshot('why');
+  await view.getByRole('button', { name: 'Try idempotencyKey: true' }).click();
+  await expect.poll(() => changeBanner(view)).toContain('No violation now');
+  await workbench.reload();
+  const reloaded = await workbench.webview('.banner.change');
+  await expect.poll(() => changeBanner(reloaded)).toMatch(/idempotencyKey true.\sNo violation now/);
   expect(existsSync(join(workbench.folder, COPIES[0]))).toBe(false);
-  await workbench.execute('faultline.keepVariant');
-  expect(workbench.readFile(COPIES[0])).toMatch(/^title: "What-if copy of reply-lost"$/m);
+  await reloaded.getByRole('button', { name: 'Keep' }).click();
+  await activeTab(workbench.page, COPIES[0]).waitFor();
+  expect(workbench.readFile(COPIES[0])).toMatch(/^title: "What-if copy of reply-lost"$[^]*idempotencyKey: true/m);
   await expect.poll(() => workbench.page.locator('.tab.dirty').count()).toBe(0);
 }
 

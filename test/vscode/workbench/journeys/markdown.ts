@@ -51,14 +51,14 @@ const preview = (workbench: Workbench): Promise<Frame> => workbench.webview('.fa
 async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void> {
   const description = (): Promise<string> => view.locator('.faultline-words').first().innerText();
   const forward = view.locator('.faultline-steps button[aria-label="Step forward"]').first();
-  expect(await description()).toContain('#14, 35 ms: alice never gets Reply');
+  expect(await description()).toContain('35 ms: “Reply charged” from shop to alice is lost');
   await forward.press('Home');
   expect(await description()).toMatch(/^#11\b/);
   await forward.click();
   expect(await description()).toMatch(/^#14\b/);
   await forward.press('End');
   expect(await description()).toMatch(/^#19\b/);
-  expect(await view.locator('a', { hasText: 'Open at #19' }).first().getAttribute('data-href')).toBe(
+  expect(await view.locator('a', { hasText: 'Open at this step' }).first().getAttribute('data-href')).toBe(
     'ch8/reply-lost.scenario.yaml%23step%3D19.faultline-place',
   );
   await view

@@ -51,7 +51,7 @@ async function stepWithKeys(workbench: Workbench, view: Frame): Promise<void> {
 }
 
 async function showSequenceDiagram(workbench: Workbench, view: Frame): Promise<void> {
-  await workbench.command('Faultline: Show Sequence Diagram');
+  await workbench.command('Faultline: View Options…', 'Show Sequence Diagram');
   await view.locator('fl-sequence-view svg .messageText', { hasText: 'Reply' }).first().waitFor();
   expect(await view.locator('fl-sequence-view svg [marker-end*="crosshead"]').count()).toBe(1);
   await workbench.screenshot('sequence');

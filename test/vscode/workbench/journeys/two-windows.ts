@@ -28,10 +28,10 @@ export async function twoWindows(first: Workbench): Promise<void> {
 
   // The second window edits without saving; then the first one saves another edit.
   await second.execute('faultline.anotherSeed');
-  await expect.poll(() => changeBanner(secondView)).toMatch(/^Seed 2/);
+  await expect.poll(() => changeBanner(secondView)).toMatch(/^What-if: seed 2/);
   await clickShape(firstView, '.mark.deliver');
   await first.page.keyboard.press('l');
-  await expect.poll(() => changeBanner(firstView)).toMatch(/^Lose: /);
+  await expect.poll(() => changeBanner(firstView)).toMatch(/^What-if: lose /);
   await first.execute(SAVE);
   const saved = first.readFile(path);
   expect(saved).toContain('- lose: {');
@@ -39,5 +39,5 @@ export async function twoWindows(first: Workbench): Promise<void> {
   await toast(second.page, /Failed to save/).waitFor();
   await second.screenshot('two-windows');
   expect(first.readFile(path)).toBe(saved);
-  expect(await changeBanner(secondView)).toMatch(/^Seed 2/);
+  expect(await changeBanner(secondView)).toMatch(/^What-if: seed 2/);
 }

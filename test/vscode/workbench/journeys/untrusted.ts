@@ -43,12 +43,12 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
   await page.keyboard.press('Control+1');
   await page.keyboard.press('Alt+F8');
-  await expect.poll(announced).toContain('violates charged-at-most-once');
+  await expect.poll(announced).toContain('is charged 2 times');
   await page.keyboard.press('w');
-  await expect.poll(announced).toMatch(/^Why event #\d+ happened: \d+ steps/);
+  await expect.poll(announced).toMatch(/^Why: alice calls/);
   // VS Code binds this key too, but the diagram must get it.
   await page.keyboard.press('Control+ArrowUp');
-  await expect.poll(announced).toMatch(/Event #\d+(?!.*violates)/);
+  await expect.poll(announced).toMatch(/^Step 7 of/);
   await page.keyboard.press('Escape');
 
   await addNote(view, 'Written where nothing is trusted.');
@@ -81,9 +81,9 @@ async function previewDiagram(workbench: Workbench): Promise<void> {
   await workbench.command('Markdown: Open Preview');
   const preview = await workbench.webview('.faultline-steps');
   const description = (): Promise<string> => preview.locator('.faultline-words').first().innerText();
-  await expect.poll(description).toContain('#14, 35 ms: alice never gets Reply');
+  await expect.poll(description).toContain('35 ms: “Reply charged” from shop to alice is lost');
   await preview.locator('.faultline-steps button[aria-label="Step forward"]').first().click();
-  await expect.poll(description).toContain('#15, 100 ms');
+  await expect.poll(description).toContain('100 ms: alice times out');
   await preview
     .locator('.faultline-picture')
     .first()

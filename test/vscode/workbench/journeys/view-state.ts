@@ -111,6 +111,6 @@ async function renameScenario(workbench: Workbench): Promise<void> {
   await activeTab(page, 'renamed.scenario.yaml').waitFor();
   await expectRestored(workbench);
   // Commands must find the view although VS Code may not report it as active after a rename.
-  await workbench.command('Faultline: Change Time Spacing');
+  await workbench.command('Faultline: View Options…', 'Change Time Spacing');
   await expect.poll(async () => isToScale(await workbench.webview(LOSS))).toBe(false);
 }

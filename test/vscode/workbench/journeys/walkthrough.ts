@@ -1,17 +1,12 @@
 /** Each button of the walkthrough does what its label says, and the walkthrough stays visible. */
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { expect, onTestFinished } from 'vitest';
+import { expect } from 'vitest';
 import { activeTab, quickPickItem } from '../controls';
-import { LOSS, REPLY_LOST, currentEvent, currentRow, expectEvent } from '../diagram';
+import { LOSS, REPLY_LOST, changeBanner, currentEvent, currentRow, expectEvent } from '../diagram';
 import type { Workbench } from '../workbench';
-
-const COPY = 'reply-lost.scenario.yaml';
 
 export async function followWalkthrough(workbench: Workbench): Promise<void> {
   const { page } = workbench;
-  onTestFinished(() => rmSync(join(workbench.folder, COPY), { force: true }));
   await workbench.command('Welcome: Open Walkthrough...');
   await quickPickItem(page, 'Get Started with Faultline').click();
 
@@ -26,20 +21,16 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
   await pressButton(page, 'Step through it', 'Go to Next Fault');
   await expectEvent(view, REPLY_LOST.loss);
 
-  await focusDiagram(page, view);
-  await workbench.command('Faultline: Show or Hide a Pane…');
-  await quickPickItem(page, 'Toggle Notes').click();
-  const showNotes = view.getByRole('button', { name: 'Show notes' });
-  await showNotes.waitFor();
-  await pressButton(page, 'Read the notes', 'Show Notes');
-  await showNotes.waitFor({ state: 'detached' });
-  await view.locator('fl-notes-panel').getByText('but its reply is lost').first().waitFor();
+  await pressButton(page, 'Ask why', 'Go to the Violation');
+  await view.locator('.why-answer').getByText('idempotencyKey: true').waitFor();
   await workbench.screenshot('walkthrough');
 
-  await pressButton(page, 'Change the run', 'Open a Copy in the Workspace');
-  await page.locator(`.tab.active [aria-label*="workspace/${COPY}"]`).waitFor();
-  await expect.poll(() => view.isDetached()).toBe(true);
-  await workbench.webview(LOSS);
+  await pressButton(page, 'Change the run', 'Lose the First Request');
+  await expect.poll(() => changeBanner(view)).toContain('No violation now');
+  await view.getByRole('button', { name: 'Undo' }).click();
+
+  await pressButton(page, 'Write your own notes', 'Add a Note');
+  await view.getByRole('textbox', { name: 'Text of the note, in Markdown' }).press('Escape');
 
   await pressButton(page, 'Open your own logs', 'Open Log…');
   await quickPickItem(page, 'shiviz/facebook.log').click();
@@ -54,7 +45,7 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
 async function pressButton(page: Page, title: string, label: string): Promise<void> {
   const step = page.locator('.getting-started-step', { hasText: title });
   await step.getByText(title).first().click();
-  await step.and(page.locator('.expanded')).getByText(label).click();
+  await step.and(page.locator('.expanded')).getByText(label, { exact: true }).click();
 }
 
 /** Diagram commands need the diagram's editor group to be active, and a button press activates the walkthrough's. */

@@ -1,0 +1,95 @@
+/** Renders *Why* in the side area: the chain with its needed faults, and what prevents the violation. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { ref } from 'lit/directives/ref.js';
+import { grouped } from '../../../src/base/count';
+import type { Cause, ParameterChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
+import { eventsOfStep, stepPosition } from '../../store/steps/step-position';
+import type { Store } from '../../store/store';
+import { icon } from '../../ui/icon';
+import { NO_CAUSE } from './why';
+import type { Why } from './why';
+
+type Template = TemplateResult | typeof nothing;
+
+export function whyButton(why: Why): TemplateResult {
+  return html`<button class="ask-why" aria-expanded=${String(why.isOpen)} title="Why did this happen? (W)" @click=${() => (why.isOpen ? why.dismiss() : why.open())}>Why?</button>`;
+}
+
+export function whySection(store: Store, why: Why): Template {
+  const { answer, safeguards } = why;
+  if (answer === undefined && safeguards.length === 0) return nothing;
+  return html`<section class="why-answer" slot="states" aria-label="Why" ${answer === undefined ? nothing : ref(keepInView)}>
+    ${answer === undefined ? nothing : chainTemplate(store, why, answer)}${remediesTemplate(why)}
+    ${
+      safeguards.length === 0
+        ? nothing
+        : html`<h3>What prevents a violation</h3>
+          <ul class="remedies">${safeguards.map((each) => html`<li>With <code>${each.setting}</code>, <bdi>${each.result}</bdi> ${tryButton(why, each)}</li>`)}</ul>`
+    }
+  </section>`;
+}
+
+let resizes: ResizeObserver | undefined;
+let scrolled: Element | null = null;
+
+/** Scrolls the answer into view when it opens or grows, and scrolls back when it closes. */
+function keepInView(section: Element | undefined): void {
+  resizes?.disconnect();
+  scrolled?.scrollTo(0, 0);
+  scrolled = null;
+  if (section === undefined) return;
+  resizes = new ResizeObserver(() => {
+    scrolled = section.closest('.side');
+    // The explanation of a prediction, at the top, must stay in view.
+    if (scrolled === null || scrolled.querySelector('fl-prediction-card') !== null) return;
+    const [area, answer] = [scrolled.getBoundingClientRect(), section.getBoundingClientRect()];
+    scrolled.scrollBy(0, Math.min(answer.top - area.top, Math.max(0, answer.bottom - area.bottom)));
+  });
+  resizes.observe(section);
+}
+
+function chainTemplate(store: Store, why: Why, { event, sentences, otherCauses, remarks }: WhyAnswer): TemplateResult {
+  const current = eventsOfStep(store);
+  const item = ({ event: at, text, cause, isGuess }: WhySentence): TemplateResult => {
+    const step = grouped(stepPosition(store, at).row);
+    return html`<li class=${cause === undefined ? '' : 'needed'}>
+      <button class="step" aria-current=${current.includes(at) ? 'step' : nothing} aria-label=${`Go to step ${step}`} title=${`Go to step ${step}`} @click=${() => why.goTo(at)}>${step}</button>
+      <p><bdi class="text">${text}.</bdi>${isGuess ? html` <span class="quiet">The log records no cause, so this is a guess from the last message received.</span>` : nothing}${proofTemplate(why, cause)}</p>
+    </li>`;
+  };
+  const hasEarlierStep = otherCauses.length > 0 || sentences.some((each) => each.event !== event);
+  return html`<h3>
+      ${current.includes(event) ? 'Why it happened' : `Why step ${grouped(stepPosition(store, event).row)} happened`}
+      <button class="close" aria-label="Close Why" title="Close (Escape)" @click=${() => why.dismiss()}>${icon('close')}</button>
+    </h3>
+    <ol class="chain">
+      ${otherCauses.map((cause) => html`<li class="needed"><span class="step" aria-hidden="true">•</span><p><bdi class="text">${cause.text}.</bdi>${proofTemplate(why, cause)}</p></li>`)}
+      ${sentences.map(item)}
+    </ol>
+    ${hasEarlierStep ? nothing : html`<p class="quiet">${NO_CAUSE}.</p>`}${remarksTemplate(remarks)}`;
+}
+
+function proofTemplate(why: Why, cause: Cause | undefined): Template {
+  return cause === undefined
+    ? nothing
+    : html` <em>${cause.proof}.</em> <button class="link" aria-label=${`Show the run without this: ${cause.text}`} @click=${() => why.apply({ remove: cause.remove })}>Show</button>`;
+}
+
+function remediesTemplate(why: Why): Template {
+  const { remedies } = why;
+  if (remedies === undefined) return nothing;
+  if (remedies === 'pending') return html`<p class="quiet" aria-busy="true">Looking for what prevents it…</p>`;
+  const changes = [...remedies.checked, ...remedies.lucky];
+  const item = (each: ParameterChange): TemplateResult =>
+    html`<li class=${remedies.checked.includes(each) ? '' : 'quiet'}><code>${each.setting}</code> ${each.result} ${tryButton(why, each)}</li>`;
+  return html`${changes.length === 0 ? nothing : html`<h3>What prevents it</h3><ul class="remedies">${changes.map(item)}</ul>`}${remarksTemplate(remedies.remarks)}`;
+}
+
+function tryButton(why: Why, { param, value, setting }: ParameterChange): TemplateResult {
+  return html`<button class="link" aria-label=${`Try ${setting}`} @click=${() => why.apply({ param, value })}>Try</button>`;
+}
+
+function remarksTemplate(remarks: readonly string[]): TemplateResult[] {
+  return remarks.map((remark) => html`<p class="quiet"><bdi>${remark}</bdi></p>`);
+}

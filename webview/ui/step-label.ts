@@ -1,0 +1,13 @@
+/** Names the step of an event, for panels that have no access to the store. A page has one run at a time. */
+import { grouped } from '../../src/base/count';
+
+let stepOf = (event: number): number => event + 1;
+
+export function setStepCounter(counter: (event: number) => number): void {
+  stepOf = counter;
+}
+
+/** Example: `step 4`. */
+export function stepLabel(event: number): string {
+  return `step ${grouped(stepOf(event))}`;
+}
