@@ -118,8 +118,19 @@ test('scrolls to and focuses a link target on the page, and sends other links to
   expect(new URL(panels.page.url()).pathname).toBe('/');
 });
 
+test('marks and counts the notes of the reader, but does not count related sections', async () => {
+  const notes = [...NOTES, { event: 9, text: 'Mine.', side: true as const }];
+  const about = [{ see: 'ch8/pauses#the-lease', title: 'The lease', of: 'Pauses' }];
+  await panels.mount('fl-notes-panel', { notes, about, current: 9, fixed: true });
+  expect((await panels.page.getByRole('note').allInnerTexts()).map((text) => text.includes('Your note'))).toEqual([
+    false,
+    true,
+  ]);
+  expect(await panels.page.getByRole('button', { name: 'All notes here (5, 1 added)' }).count()).toBe(1);
+});
+
 test('links from the list of all notes to their events and pages', async () => {
-  await panels.mount('fl-notes-panel', { notes: NOTES, current: 9 });
+  await panels.mount('fl-notes-panel', { notes: NOTES, current: 9, fixed: true });
   const toggle = panels.page.getByRole('button', { name: 'All notes here (4)' });
   expect(await toggle.getAttribute('aria-expanded')).toBe('false');
   await toggle.press('Enter');

@@ -3,7 +3,7 @@
  *
  * Properties:
  * - `draft`: the note being edited
- * - `lanes`, `last`, `current`: the lane names, the index of the last event, and the current step
+ * - `lanes`, `current`: the lane names, and the event of the current step
  * - `words`: descriptions of the draft's first and last event
  * - `blocks`: the parsed text, in response to `preview-note`
  * - `saving`, `problem`: whether a save is in progress, and why the last one failed
@@ -21,11 +21,10 @@ import { noteStyles } from './note-styles';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { fieldStyles } from '../../ui/form-styles';
-import { eventNumber } from '../../../src/base/count';
 
 const TARGET_OPTIONS: readonly (readonly [NoteDraft['on'], string])[] = [
-  ['event', 'An event'],
-  ['stretch', 'Several events'],
+  ['event', 'A step'],
+  ['stretch', 'Several steps'],
   ['lane', 'A lane'],
   ['whole', 'The whole run'],
 ];
@@ -34,7 +33,6 @@ export class NoteEditor extends LitElement {
   static override properties = {
     draft: { attribute: false },
     lanes: { attribute: false },
-    last: { type: Number },
     words: { attribute: false },
     blocks: { attribute: false },
     problem: {},
@@ -44,7 +42,6 @@ export class NoteEditor extends LitElement {
   };
   declare draft: EditedNote;
   declare lanes: readonly string[];
-  declare last: number;
   declare words: readonly [string, string];
   declare blocks: readonly Block[] | undefined;
   declare problem: string;
@@ -56,7 +53,6 @@ export class NoteEditor extends LitElement {
     super();
     this.draft = { on: 'whole', event: 0, until: 0, lane: '', text: '', author: '', date: '' };
     this.lanes = [];
-    this.last = 0;
     this.words = ['', ''];
     this.blocks = undefined;
     this.problem = '';
@@ -102,7 +98,6 @@ export class NoteEditor extends LitElement {
       <div id="preview" role="tabpanel" aria-labelledby="tab-preview" tabindex="0" ?hidden=${!this.previewing}>${this.previewing ? this.#preview() : nothing}</div>
       <div class="signed">
         <label>Author <input type="text" maxlength="60" autocomplete="off" placeholder="nobody" .value=${draft.author} @change=${(event: Event) => this.#change({ author: (event.target as HTMLInputElement).value })} /></label>
-        <label>Date <input type="date" .value=${draft.date} @change=${(event: Event) => this.#change({ date: (event.target as HTMLInputElement).value })} /></label>
       </div>
       <p class="problem" role="alert">${this.problem ? html`${glyph('warning')}<span>Not saved: ${this.problem}.</span>` : nothing}</p>
       <div class="buttons">
@@ -129,25 +124,16 @@ export class NoteEditor extends LitElement {
           ? html`<label>Lane <select @change=${(event: Event) => this.#change({ lane: (event.target as HTMLSelectElement).value })}>${this.lanes.map((name) => html`<option value=${name} ?selected=${name === lane}>${shortString(name, 60)}</option>`)}</select></label>`
           : nothing
       }
-      ${on === 'event' ? this.#eventField('Event', 'event', this.words[0]) : nothing}
-      ${on === 'stretch' ? html`${this.#eventField('From', 'event', this.words[0])}${this.#eventField('Up to', 'until', this.words[1])}` : nothing}
+      ${on === 'event' ? this.#eventField('', 'event', this.words[0]) : nothing}
+      ${on === 'stretch' ? html`${this.#eventField('From ', 'event', this.words[0])}${this.#eventField('Up to ', 'until', this.words[1])}` : nothing}
     </div>`;
   }
 
   #eventField(label: string, which: 'event' | 'until', description: string): TemplateResult {
-    const value = this.draft[which];
     return html`<div class="event">
-      <label>${label} # <input type="number" min="0" max=${this.last} .value=${String(value)} @change=${(event: Event) => this.#onEventNumberChange(event, which)} /></label>
-      ${value === this.current ? nothing : html`<button class="see" type="button" @click=${() => this.#change({ [which]: this.current })}>Take ${eventNumber(this.current)}, the current one</button>`}
-      <span class="quiet words">${description}</span>
+      <span class="quiet words">${label}${description}</span>
+      ${this.draft[which] === this.current ? nothing : html`<button class="see" type="button" @click=${() => this.#change({ [which]: this.current })}>Use the Current Step</button>`}
     </div>`;
-  }
-
-  #onEventNumberChange(event: Event, which: 'event' | 'until'): void {
-    const field = event.target as HTMLInputElement;
-    const value = Math.min(this.last, Math.max(0, Math.trunc(Number(field.value) || 0)));
-    field.value = String(value);
-    this.#change({ [which]: value });
   }
 
   #tab(label: string, previewing: boolean): TemplateResult {
@@ -243,8 +229,6 @@ export class NoteEditor extends LitElement {
     .event .words {
       flex: 1 1 12ch;
     }
-    input[type='number'],
-    input[type='date'],
     textarea {
       min-width: 0;
       min-height: 26px;
@@ -254,9 +238,6 @@ export class NoteEditor extends LitElement {
       background: var(--vscode-input-background, transparent);
       border: 1px solid var(--vscode-contrastBorder, var(--vscode-input-border, var(--vscode-dropdown-border, var(--vscode-checkbox-border, var(--line)))));
       border-radius: 2px;
-    }
-    input[type='number'] {
-      width: 8ch;
     }
     .signed input[type='text'] {
       width: 14ch;

@@ -69,7 +69,6 @@ export function createNoteEditorController(
       return html`<fl-note-editor
         .draft=${edited}
         .lanes=${run.columns.nodes.map(({ id }) => id)}
-        .last=${Math.max(0, run.columns.length - 1)}
         .words=${[describeEvent(edited.event), describeEvent(edited.until)]}
         .current=${store.step}
         .blocks=${preview?.text === draft.text ? preview.blocks : undefined}

@@ -39,7 +39,7 @@ import type { QuestionCardState } from './question-card';
 import { createTermTip, termStyles } from './term-tip';
 import { noteStyles } from './note-styles';
 import { panelStyles } from '../../ui/panel-styles';
-import { nameNote } from '../../../src/rpc/named-note';
+import { isOwnNote, nameNote } from '../../../src/rpc/named-note';
 import type { NamedNote } from '../../../src/rpc/named-note';
 import {
   describeNoteTarget,
@@ -148,8 +148,10 @@ export class NotesPanel extends LitElement {
 
   /** The actions of a sole note are in the row below it instead. */
   #pinned(note: PinnedNote, isOnly: boolean): TemplateResult {
-    return html`<div class="pinned" role="note">
+    const isOwn = isOwnNote(note, this.fixed);
+    return html`<div class=${isOwn ? 'pinned own' : 'pinned'} role="note">
       <div>
+        ${isOwn ? html`<span class="own-label">${glyph('pencil')}${note.author === undefined ? 'Your note' : 'A reader’s note'}</span>` : nothing}
         ${noteTemplate(note, isOnly ? undefined : this.#editRefOf(note), this, this.#sectionLink(note.see))}
       </div>
     </div>`;
@@ -165,21 +167,22 @@ export class NotesPanel extends LitElement {
    * Renders the row with the Add button and the collapsible list of all notes. One row leaves more space for the page.
    */
   #list(onlyNote: PinnedNote | undefined): TemplateResult {
-    const count = this.notes.length + this.about.length;
+    const own = this.notes.filter((note) => isOwnNote(note, this.fixed)).length;
+    const count = `(${grouped(this.notes.length)}${own > 0 && own < this.notes.length ? `, ${grouped(own)} added` : ''})`;
     const named = onlyNote && this.#editRefOf(onlyNote);
     return html`<div class="all">
       <div class="ways">
         ${this.current >= 0 ? addNoteButton(this) : nothing}
         ${
-          count === 0
+          this.notes.length + this.about.length === 0
             ? nothing
             : html`<button class="row" aria-expanded=${String(this.listOpen)} @click=${() => (this.listOpen = !this.listOpen)}>
-              ${glyph(this.listOpen ? 'down' : 'right')}<span>All notes here <span class="quiet">(${grouped(count)})</span></span>
+              ${glyph(this.listOpen ? 'down' : 'right')}<span>${this.notes.length === 0 ? 'Related sections' : html`All notes here <span class="quiet">${count}</span>`}</span>
             </button>`
         }
         ${named === undefined ? nothing : html`<span class="acts">${noteActionButtons(onlyNote!, named, this)}</span>`}
       </div>
-      ${this.listOpen ? html`${this.notes.length > 0 ? this.#ownNotes() : nothing}${this.#relatedSections()}` : nothing}
+      ${this.listOpen ? html`${this.notes.length > 0 ? this.#allNotes() : nothing}${this.#relatedSections()}` : nothing}
     </div>`;
   }
 
@@ -197,13 +200,13 @@ export class NotesPanel extends LitElement {
       </ul>`;
   }
 
-  #ownNotes(): TemplateResult {
+  #allNotes(): TemplateResult {
     return html`<ul tabindex="-1">
             ${this.notes.map((note) => {
               const current = note.event >= 0 && this.#events.includes(note.event);
               return html`<li>
                 <button class="row" aria-current=${current ? 'true' : nothing} @click=${() => this.#choose(note)}>
-                  ${glyph(current ? 'changed' : note.text ? 'note' : 'page')}
+                  ${glyph(current ? 'changed' : isOwnNote(note, this.fixed) ? 'pencil' : note.text ? 'note' : 'page')}
                   <span class="words">${shortString(note.text ?? formatPageRef(note.see ?? ''), 140)}</span>
                   <span class="quiet at">${describeNoteTarget(note)}</span>
                 </button>

@@ -18,8 +18,8 @@ export function noteAppliesTo({ event, until }: PinnedNote, events: readonly num
 export function describeNoteTarget({ event, until, lane, was }: PinnedNote): string {
   if (was !== undefined) return `was ${shortString(was, 80)}`;
   if (lane !== undefined) return `lane ${shortString(lane, 40)}`;
-  if (event < 0) return 'on the whole';
-  return until === undefined ? `${stepLabel(event)}` : `${stepLabel(event)} to ${stepLabel(until)}`;
+  if (event < 0) return 'on the whole run';
+  return until === undefined ? stepLabel(event) : `${stepLabel(event)} to ${stepLabel(until)}`;
 }
 
 /**
@@ -64,6 +64,17 @@ export const pinnedNoteStyles = css`
   .pinned > div {
     min-width: 0;
     flex: 1;
+  }
+  .pinned.own > div {
+    padding: 4px 8px;
+    border-inline-start: 3px solid var(--vscode-charts-purple, var(--vscode-focusBorder));
+    background: var(--vscode-textBlockQuote-background);
+  }
+  .own-label {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    font-size: 0.9em;
   }
   .written > :first-child {
     margin-top: 0;
