@@ -78,7 +78,7 @@ rules:
   - match: 'Requested offset for second ID was (?<own>\d+), but I can reply up to (?<common>\d+)'
     diverged:
       node: $replica
-      text: diverged from the new master after replication offset $common. A full resync replaces its data, so any write that it accepted after that offset is lost.
+      text: diverged from the new master after replication offset $common. A full resync replaces its data, so any write after that offset is lost.
     examples: ['* Partial resynchronization not accepted: Requested offset for second ID was 29047, but I can reply up to 851']
   - match: 'Flushing old data'
     note: replaces its data

@@ -3,7 +3,7 @@ import { grouped } from '../../base/count';
 import { MAX_TRACE_NODES } from '../../trace/builder';
 import { truncateText } from '../../trace/labels/text';
 import { KIND } from '../../trace/trace';
-import type { EventDetail, Show } from '../../trace/trace';
+import type { BandShow, EventDetail, Show } from '../../trace/trace';
 import { causalOrder } from '../events/causal-order';
 import { UNKNOWN_NODE } from '../events/raw-event';
 import type { ReadContext } from '../io/reader';
@@ -101,10 +101,10 @@ function detailOf(event: LogEvent): EventDetail {
 
 /** Returns the display hints: the story has the events of the rules, and omits the other lines. */
 export function showOf({ lanes }: Run, { termName, leaderRole, routine }: System): Show {
-  const band = {
-    round: { field: 'term', word: termName },
-    looks: { [leaderRole]: 'leads', [UNKNOWN_ROLE]: 'rests' },
-  } as const;
+  const roles = new Set([...lanes.values()].flatMap(({ changes }) => changes.flatMap(({ detail }) => detail['role'] ?? [])));
+  const followers = [...roles, UNKNOWN_ROLE].map(String).filter((role) => !/leader|candidate/.test(role));
+  const looks = Object.fromEntries([...followers.map((role) => [role, 'rests']), [leaderRole, 'leads']]) as BandShow['looks'] & object;
+  const band = { round: { field: 'term', word: termName }, looks };
   return {
     bands: Object.fromEntries([...lanes.values()].map(({ kind }) => [kind, band])),
     tags: { term: termName },

@@ -47,7 +47,7 @@ export function joinNames(logs: readonly NodeLog[], { rules }: System): Resolve 
         const [alias, of] = [filled(hit.rule.alias?.name), filled(hit.rule.alias?.of)];
         claim(filled(hit.rule.self), line.t);
         if (alias !== undefined && of !== undefined) addTo(claims, keyOf(alias), { t: line.t, of });
-        for (const template of addressTemplates(hit)) {
+        for (const template of usesIds ? addressTemplates(hit) : []) {
           const [, host, port] = ADDRESS.exec(keyOf(filled(template) ?? '')) ?? [];
           if (host) hostsByPort.set(port!, (hostsByPort.get(port!) ?? new Set()).add(host));
         }
@@ -77,7 +77,7 @@ export function joinNames(logs: readonly NodeLog[], { rules }: System): Resolve 
   for (const name of logged) spellings.addressOf(name);
 
   function resolve(name: string, t: number, depth: number): string | undefined {
-    const list = claims.get(keyOf(name));
+    const list = claims.size === 0 ? undefined : claims.get(keyOf(name));
     if (list !== undefined && depth < MAX_ALIAS_DEPTH) {
       const { node, of } = list[Math.max(0, firstWhere(0, list.length, (i) => list[i]!.t > t) - 1)]!;
       const target = node ?? resolve(of!, t, depth + 1);

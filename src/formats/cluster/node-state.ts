@@ -31,9 +31,12 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
   /** The time of the last start, until the process takes a role. */
   let startedAt: number | undefined;
   let hasStarted = false;
+  let mayShowTerm = false;
 
   const end = (kind: NonNullable<Leadership['end']>['kind'], event: LogEvent): void => {
-    if (leadership !== undefined) leadership.end = { kind, event };
+    if (leadership === undefined) return;
+    leadership.end = { kind, event };
+    mayShowTerm = true;
     leadership = undefined;
   };
   const begin = (start: LogEvent, origin: Leadership['origin']): void =>
@@ -50,6 +53,7 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
       if (!isNewTerm && (newRole ?? role) === role) return;
       const isFirstTerm = term === undefined;
       term = newTerm ?? term;
+      mayShowTerm ||= term !== undefined || isLeader;
       if (leadership !== undefined && isFirstTerm && (newRole ?? role) === role) {
         leadership.term = term;
         leadership.start.detail = roleDetail(role!, term);
@@ -58,7 +62,9 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
         if (!isLeader) add('state', { set: { term } }, cause ?? changes.at(-1));
       } else {
         const origin = role !== undefined || term !== undefined || !hasStarted ? 'promoted' : 'started';
-        const event = add('state', roleDetail(newRole, term), cause ?? changes.at(-1));
+        // An earlier term would otherwise stay in the state. Other nodes can supply the term of a leader.
+        const hasLostTerm = term === undefined && mayShowTerm;
+        const event = add('state', roleDetail(newRole, hasLostTerm ? null : term), cause ?? changes.at(-1));
         // The end of a term is unknown if the next line about the role is another election.
         if (isLeader && newRole === role) end('crashed', leadership!.start);
         else end('stepped-down', event);

@@ -22,7 +22,7 @@ export function prepareReport(facts: Facts): (origin: number) => ClusterReport {
   for (const finding of findings) addViolation(finding, facts);
   const logsEnd = Math.max(...[...run.lanes.values()].map(({ signs }) => signs.at(-1)?.t || 0));
   const periods = clusters.flatMap((list) =>
-    list.map((leadership, n) => periodOf(leadership, list.slice(n + 1), logsEnd, facts)),
+    list.map((leadership, n) => periodOf(leadership, successorIn(list, n), logsEnd, facts)),
   );
   periods.sort((a, b) => (isTimed ? a.leadership.start.t - b.leadership.start.t : 0));
 
@@ -34,7 +34,7 @@ export function prepareReport(facts: Facts): (origin: number) => ClusterReport {
       leaders: periods.map((period): Leader => {
         const { leadership, to, end } = period;
         const { lane, term, start } = leadership;
-        const text = periodText(period, whenOf(start.t), facts);
+        const text = periodText(period, whenOf, facts);
         return { node: lane.name, term, fromUs: usOf(start.t), toUs: usOf(to), end, text, event: start.row };
       }),
       findings: findings.map(({ at, violation: _, ...finding }) => ({
@@ -60,12 +60,16 @@ interface Period {
   readonly end: Leader['end'];
 }
 
+function successorIn(list: readonly Leadership[], index: number): Leadership | undefined {
+  for (let n = index + 1; n < list.length; n++) if (list[n]!.origin === 'promoted') return list[n];
+  return undefined;
+}
+
 /** Determines the end of a leadership. If the node was replaced and its log ends, its role ends there too. */
-function periodOf(leadership: Leadership, later: readonly Leadership[], logsEnd: number, { run }: Facts): Period {
+function periodOf(leadership: Leadership, successor: Leadership | undefined, logsEnd: number, { run }: Facts): Period {
   const { lane, end, start } = leadership;
   const to = provenEnd(leadership);
   if (end !== undefined) return { leadership, to, end: end.kind === 'crashed' ? 'last-line' : end.kind };
-  const successor = later.find(({ origin }) => origin === 'promoted');
   const endRole = (at: Pick<LogEvent, 't' | 'rank' | 'line'>): void =>
     void infer(lane, at, 'state', { ...roleDetail(UNKNOWN_ROLE, undefined), untimed: true }, start);
   const last = lane.signs.at(-1);
@@ -85,31 +89,22 @@ function periodOf(leadership: Leadership, later: readonly Leadership[], logsEnd:
 }
 
 const END_TEXT: { readonly [K in Leader['end']]: string } = {
-  'stepped-down': 'until it stepped down',
-  'shut-down': 'until it shut down',
-  'last-line': 'until its last line',
-  replaced: 'until it was replaced',
-  open: 'until the logs end',
+  'stepped-down': 'stepped down',
+  'shut-down': 'shut down',
+  'last-line': 'its last line',
+  replaced: 'replaced',
+  open: 'end of the logs',
 };
 
-function periodText({ leadership, to, end }: Period, when: string, { system, isTimed }: Facts): string {
+function periodText({ leadership, to, end }: Period, whenOf: (t: number) => string, { system, isTimed }: Facts): string {
   const { term, start, lane, origin } = leadership;
   const stalls = lane.stalls.filter(({ from }) => from.t >= start.t && from.t <= to);
   const longest = formatDuration(stalls.reduce((max, stall) => Math.max(max, stall.to.t - stall.from.t), 0));
-  return [
-    term === undefined ? [] : `${system.termName} ${term}`,
-    isTimed
-      ? [
-          `${origin === 'before' ? 'already at' : 'from'} ${when}`,
-          `${END_TEXT[end]} ${formatDuration(to - start.t)} later`,
-        ]
-      : [],
-    stalls.length === 0
-      ? []
-      : stalls.length === 1
-        ? `stalled for ${longest}`
-        : `${countText(stalls.length, 'stall')} of up to ${longest}`,
-  ]
-    .flat()
+  const [first, last] = [whenOf(start.t), whenOf(to)];
+  const date = /^\d+-\d+-\d+ /.exec(first)?.[0] ?? '';
+  const period = `${origin === 'before' ? 'before ' : ''}${first} to ${last.replace(date, '')} (${END_TEXT[end]})`;
+  const stalled = stalls.length === 1 ? `stalled for ${longest}` : `${countText(stalls.length, 'stall')} of up to ${longest}`;
+  return [term === undefined ? '' : `${system.termName} ${term}`, isTimed ? period : '', stalls.length === 0 ? '' : stalled]
+    .filter((part) => part !== '')
     .join(', ');
 }

@@ -104,6 +104,6 @@ export function beside({ t, rank, line }: LogEvent, side: -1 | 1): Pick<LogEvent
   return { t, rank: rank + side / 4, line };
 }
 
-export function roleDetail(role: string, term: number | undefined): LogEvent['detail'] {
+export function roleDetail(role: string, term: number | null | undefined): LogEvent['detail'] {
   return { set: term === undefined ? { role } : { role, term }, role };
 }

@@ -3,6 +3,7 @@
 export type Values = (name: string) => string | undefined;
 
 const VARIABLE = /([$@])([A-Za-z_]\w*)/g;
+const SIMPLE = /^(?:\$[A-Za-z_]\w*|[^$@]*)$/;
 
 /** Returns the names after `$`. An `@` before any other word is ordinary text. */
 export function variablesIn(template: string): string[] {
@@ -16,6 +17,8 @@ export function fill(
   nodeName: (name: string) => string = (name) => name,
 ): string | undefined {
   if (template === undefined) return undefined;
+  // Most templates are one word or one variable.
+  if (SIMPLE.test(template)) return (template[0] === '$' ? values(template.slice(1)) : template) || undefined;
   let isComplete = true;
   const text = template.replace(VARIABLE, (whole, sign: string, name: string) => {
     const value = values(name);

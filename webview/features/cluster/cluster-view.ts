@@ -115,7 +115,7 @@ export function createClusterView(
     const isExpanded = !isLong || finding === selected;
     return html`<li class="finding ${kind} ${isSelected ? 'selected' : ''}">
       <button class="select" aria-pressed=${String(isSelected)} @click=${() => select(finding)}>
-        ${icon(ICONS[kind])}<span><strong>${headline}</strong> ${isExpanded ? detail : nothing}</span>
+        ${icon(ICONS[kind])}<span><strong>${unbroken(headline)}</strong> ${isExpanded ? unbroken(detail) : nothing}</span>
       </button>
       <p class="lesson">
         <span class="amount">${isLong ? when : when.replace(/^\d+-\d+-\d+ /, '')}</span>
@@ -130,7 +130,7 @@ export function createClusterView(
   }
 
   function leaderItem({ node, text, event }: Leader): TemplateResult {
-    return html`<li><button class="select" @click=${() => store.goTo(event)}><strong><bdi>${node}</bdi></strong> ${text}</button></li>`;
+    return html`<li><button class="select" @click=${() => store.goTo(event)}><strong><bdi>${node}</bdi></strong> ${unbroken(text)}</button></li>`;
   }
 
   function ruleItem({ file, line, match, lines }: RuleMatches): TemplateResult {
@@ -149,4 +149,9 @@ export function createClusterView(
       <p><code>${shortString(text, MAX_LINE_CHARS)}</code></p>
     </section>`;
   }
+}
+
+/** Prevents a line break between a number and its unit. */
+function unbroken(text: string): string {
+  return text.replace(/(\d) (?=(?:[mµ]?s|min|h|d)\b)/g, '$1\u00a0');
 }
