@@ -2,7 +2,7 @@
 //   node scripts/pictures/screenshots.mjs [folder [name…]]
 // The default folder is media/screenshots. Review each image before committing. The images ship, so they are
 // compressed.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { chromium } from 'playwright-core';
@@ -27,6 +27,13 @@ const SHOTS = [
     size: { width: 1280, height: 800 },
     recording: 'checkout-timeout.otlp.jsonl',
   },
+  // The split brain in the bundled logs of a cluster.
+  {
+    name: 'failover-light',
+    theme: 'Default Light Modern',
+    size: { width: 1440, height: 900 },
+    log: 'redis-split-brain.log',
+  },
 ];
 
 const target = resolve(process.argv[2] ?? join(root, 'media', 'screenshots'));
@@ -38,7 +45,7 @@ try {
   await browser.close();
 }
 
-async function capture({ name, theme, size, press, recording }) {
+async function capture({ name, theme, size, press, recording, log }) {
   const home = join(cacheDir, 'runs', `screenshots-${process.pid}-${name}`);
   const folder = join(home, 'workspace');
   prepareWorkspace(root, folder);
@@ -47,8 +54,9 @@ async function capture({ name, theme, size, press, recording }) {
       join(folder, recording),
       gunzipSync(readFileSync(join(root, 'test/fixtures/recorded', `${recording}.gz`))),
     );
+  if (log !== undefined) copyFileSync(join(root, 'media/traces/clusters', log), join(folder, log));
   const settings = {
-    'workbench.editorAssociations': { '*.otlp.jsonl': 'faultline.recording' },
+    'workbench.editorAssociations': { '*.otlp.jsonl': 'faultline.recording', '*.log': 'faultline.recording' },
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
@@ -58,12 +66,13 @@ async function capture({ name, theme, size, press, recording }) {
   try {
     const page = await (await browser.newContext({ viewport: size, reducedMotion: 'reduce' })).newPage();
     await page.goto(server.url);
-    const view = await openFile(page, recording ?? `ch8/${SCENARIO}`);
+    const view = await openFile(page, recording ?? log ?? `ch8/${SCENARIO}`);
     // Use the mouse, so that no element shows a keyboard focus ring.
     await view.locator('.where').click();
     if (press !== undefined)
       for (const name of ['More controls', press]) await view.getByRole('button', { name }).click();
-    await view.locator(recording === undefined ? 'fl-notes-panel .page' : '.timeline-footer .omitted').waitFor();
+    if (log !== undefined) await view.locator('.finding.two-leaders .select').click();
+    else await view.locator(recording === undefined ? 'fl-notes-panel .page' : '.timeline-footer .omitted').waitFor();
     await page.mouse.move(size.width / 2, 3);
     await waitForStableDom(view);
     await page.screenshot({ path: join(target, `${name}.png`), animations: 'disabled', caret: 'hide' });

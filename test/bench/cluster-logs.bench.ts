@@ -47,7 +47,12 @@ export function bench(): Promise<Figure[]> {
   const withPattern = measure({ patterns: [parsePatterns('', PATTERNS).patterns!] });
   return Promise.resolve([
     { name: 'read 1 M log lines without a pattern', value: without.seconds, unit: 's' },
-    { name: 'read 1 M log lines with a pattern', value: withPattern.seconds, unit: 's', note: `${withPattern.findings} failovers` },
+    {
+      name: 'read 1 M log lines with a pattern',
+      value: withPattern.seconds,
+      unit: 's',
+      note: `${withPattern.findings} failovers`,
+    },
     { name: 'ratio of the two', value: withPattern.seconds / without.seconds, unit: '×', note: 'target: at most 2' },
   ]);
 }

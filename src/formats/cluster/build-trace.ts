@@ -101,9 +101,14 @@ function detailOf(event: LogEvent): EventDetail {
 
 /** Returns the display hints: the story has the events of the rules, and omits the other lines. */
 export function showOf({ lanes }: Run, { termName, leaderRole, routine }: System): Show {
-  const roles = new Set([...lanes.values()].flatMap(({ changes }) => changes.flatMap(({ detail }) => detail['role'] ?? [])));
+  const roles = new Set(
+    [...lanes.values()].flatMap(({ changes }) => changes.flatMap(({ detail }) => detail['role'] ?? [])),
+  );
   const followers = [...roles, UNKNOWN_ROLE].map(String).filter((role) => !/leader|candidate/.test(role));
-  const looks = Object.fromEntries([...followers.map((role) => [role, 'rests']), [leaderRole, 'leads']]) as BandShow['looks'] & object;
+  const looks = Object.fromEntries([
+    ...followers.map((role) => [role, 'rests']),
+    [leaderRole, 'leads'],
+  ]) as BandShow['looks'] & object;
   const band = { round: { field: 'term', word: termName }, looks };
   return {
     bands: Object.fromEntries([...lanes.values()].map(({ kind }) => [kind, band])),

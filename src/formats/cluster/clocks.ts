@@ -26,8 +26,12 @@ const MAX_ZONE_US = 26 * 3_600_000_000;
 const MAX_UNCERTAIN_SKEW_US = 60_000_000;
 /** A node can log a send just after the arrival. Larger tolerances apply if clocks drift, so that no shift fits. */
 const TOLERANCES_US = [5000, 100_000, 1_000_000, 10_000_000];
+const COARSE_US = 1_000_000;
+/** Max number of consecutive messages along which a time is refined. */
+const MAX_CHAIN = 6;
 
-export function* alignClocks(run: Run, context: ReadContext): Generator<void, void> {
+/** Shifts the events of the lanes. Returns false if there is no evidence to compare the clocks. */
+export function* alignClocks(run: Run, context: ReadContext): Generator<void, boolean> {
   const lanes = [...run.lanes.values()].filter(({ signs }) => signs.length > 0);
   const nameOf = (lane: number): string => lanes[lane]!.name;
   let edges = yield* edgesOf(run);
@@ -44,8 +48,25 @@ export function* alignClocks(run: Run, context: ReadContext): Generator<void, vo
   if (zones.size > 0) edges = yield* edgesOf(run);
   const shifts = skewShifts(lanes, edges);
   for (const [lane, us] of shifts) shift(lanes[lane]!, us);
+  refineCoarseTimes(lanes, edges);
   for (const text of shiftNotes(shifts, nameOf)) context.note(text);
   if (shifts.size > 0) context.builder.describe({ clocks: shiftClocks(shifts, nameOf) });
+  return edges.length > 0;
+}
+
+/** Moves each line with a time in whole seconds to the earliest moment in that second that causality allows. */
+function refineCoarseTimes(lanes: readonly Lane[], edges: readonly Edge[]): void {
+  for (let round = 0; round < MAX_CHAIN; round++) {
+    const early = edges.filter(
+      ({ from, to }) => to.line.resolution >= COARSE_US && from.t > to.t && from.t - to.t < to.line.resolution,
+    );
+    if (early.length === 0) return;
+    for (const { from, to } of early) to.t = Math.max(to.t, from.t);
+    for (const { events } of lanes) {
+      let latest = -Infinity;
+      for (const event of events.sort((a, b) => a.rank - b.rank)) event.t = latest = Math.max(latest, event.t);
+    }
+  }
 }
 
 function shift({ events }: Lane, us: number): void {

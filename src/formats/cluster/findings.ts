@@ -4,7 +4,7 @@
  *    after the new one took over, and before it steps down or restarts.
  * 2. A failure lies between the old leader's last line and the first suspicion of another node. So the time without a
  *    leader is a range, unless the old leader logs its end or its stall.
- * 3. Nodes that all start as leaders may be unrelated. Only a promotion shows that they replicate the same data.
+ * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
 import { firstWhere } from '../../base/binary-search';
 import { formatDuration } from '../../explain/result/duration';
@@ -25,6 +25,8 @@ export interface Facts {
   readonly run: Run;
   readonly system: System;
   readonly isTimed: boolean;
+  /** False if no message connects the logs, so that their clocks cannot be compared. */
+  readonly areClocksLinked: boolean;
 }
 
 /** A shorter overlap is within the error of the clocks. */
@@ -40,12 +42,20 @@ export function leaderFindings(list: readonly Leadership[], facts: Facts): Findi
   const findings: Finding[] = [];
   /** The leader that the cluster follows. A node that restarts with its old role does not replace it. */
   let current: Leadership | undefined;
+  const stale = new Set<Leadership>();
   list.forEach((next, n) => {
     const isSameTerm = next.term !== undefined && next.term === current?.term;
-    if (next.origin === 'promoted' && current?.lane !== next.lane && !isSameTerm)
-      findings.push(...failover(current, next, facts));
-    for (const old of list.slice(Math.max(0, n - MAX_COMPARED), n)) findings.push(...overlap(old, next, facts));
     const isVacant = current === undefined || (current.end?.event.t ?? Infinity) < next.start.t;
+    // An operator can also promote a follower by restarting it with another configuration.
+    const takesOver = next.origin === 'promoted' || (next.hasFollowed === true && isVacant && current !== undefined);
+    if (takesOver && current?.lane !== next.lane && !isSameTerm) findings.push(...failover(current, next, facts));
+    for (const old of list.slice(Math.max(0, n - MAX_COMPARED), n)) {
+      const [finding] = overlap(old, next, facts);
+      // A leader is stale from its first successor on, however many follow.
+      if (finding === undefined || (finding.kind === 'stale-leader' && stale.has(old))) continue;
+      if (finding.kind === 'stale-leader') stale.add(old);
+      findings.push(finding);
+    }
     if (next.origin === 'promoted' || isVacant || outlasts(next, current!)) current = next;
   });
   return findings;
@@ -129,8 +139,9 @@ function gapBefore(old: Leadership | undefined, next: Leadership, { run, system 
   }
   if (end !== undefined && end.kind !== 'crashed' && end.event.t <= at + uncertainty(end.event, next.start)) {
     const us = Math.max(0, at - end.event.t);
+    const duration = about !== '' && us < 1e6 ? 'about 1 s or less' : about + formatDuration(us);
     const verb = end.kind === 'shut-down' ? 'shut down' : 'stepped down';
-    return exactly(us, `${lane.name} ${verb}. The cluster had no ${leaderRole} for ${about}${formatDuration(us)}.`);
+    return exactly(us, `${lane.name} ${verb}. The cluster had no ${leaderRole} for ${duration}.`);
   }
   const index = lastSignBefore(lane, at);
   const last = Math.max(old.start.t, Math.min(provenEnd(old), lane.signs[index]?.t ?? -Infinity));
@@ -157,12 +168,14 @@ function uncertainty(a: LogEvent, b: LogEvent): number {
   return Math.max(MIN_OVERLAP_US, a.line.resolution, b.line.resolution);
 }
 
-function overlap(old: Leadership, next: Leadership, { system, isTimed }: Facts): Finding[] {
+function overlap(old: Leadership, next: Leadership, { system, isTimed, areClocksLinked }: Facts): Finding[] {
   const { leaderRole, termName } = system;
-  if (old.lane === next.lane || (old.origin !== 'promoted' && next.origin !== 'promoted')) return [];
+  if (old.lane === next.lane || ![old, next].some(({ origin, hasFollowed }) => origin === 'promoted' || hasFollowed))
+    return [];
   const nodes = [old.lane.name, next.lane.name] as const;
   const isOneTerm = !system.splitBrain && old.term !== undefined && old.term === next.term;
-  const until = Math.min(provenEnd(old), next.end?.event.t ?? Infinity);
+  const staysStale = !system.splitBrain && !isOneTerm && !(old.term! > next.term!);
+  const until = Math.min(provenEnd(old), staysStale ? Infinity : (next.end?.event.t ?? Infinity));
   const us = isTimed ? Math.max(0, until - next.start.t) : 0;
   const both = `${nodes[0]} and ${nodes[1]} were both ${leaderRole}`;
   const violation = { text: `${nodes[0]} and ${nodes[1]} are both ${leaderRole}`, events: [old.start, next.start] };
@@ -184,10 +197,11 @@ function overlap(old: Leadership, next: Leadership, { system, isTimed }: Facts):
   if (system.splitBrain) {
     const isOpen = next.end === undefined && provenEnd(next) < until && next.lane.hasLog;
     const detail =
-      (next.origin === 'promoted' ? '' : `${nodes[1]} started as ${leaderRole} after the failover to ${nodes[0]}. `) +
+      (next.origin === 'promoted' ? '' : `${nodes[1]} started as ${leaderRole} while ${nodes[0]} had that role. `) +
       'Both could accept writes, and only the writes of one can be kept.' +
       silenceText(old, next) +
-      (isOpen ? ` The log of ${nodes[1]} ends earlier, without a shutdown.` : '');
+      (isOpen ? ` The log of ${nodes[1]} ends earlier, without a shutdown.` : '') +
+      (areClocksLinked ? '' : ' This assumes that their clocks agree.');
     return [
       {
         ...common,

@@ -31,6 +31,7 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
   /** The time of the last start, until the process takes a role. */
   let startedAt: number | undefined;
   let hasStarted = false;
+  let hasFollowed = false;
   let mayShowTerm = false;
 
   const end = (kind: NonNullable<Leadership['end']>['kind'], event: LogEvent): void => {
@@ -40,7 +41,7 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
     leadership = undefined;
   };
   const begin = (start: LogEvent, origin: Leadership['origin']): void =>
-    void run.leaderships.push((leadership = { lane, term, start, origin, end: undefined }));
+    void run.leaderships.push((leadership = { lane, term, start, origin, hasFollowed, end: undefined }));
 
   return {
     get term() {
@@ -59,16 +60,17 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
         leadership.start.detail = roleDetail(role!, term);
       } else if (newRole === undefined) {
         // A leader learns of a new term just before it steps down. That event shows the term.
-        if (!isLeader) add('state', { set: { term } }, cause ?? changes.at(-1));
+        if (!isLeader) add('state', { set: { term } }, cause ?? predecessor());
       } else {
         const origin = role !== undefined || term !== undefined || !hasStarted ? 'promoted' : 'started';
         // An earlier term would otherwise stay in the state. Other nodes can supply the term of a leader.
         const hasLostTerm = term === undefined && mayShowTerm;
-        const event = add('state', roleDetail(newRole, hasLostTerm ? null : term), cause ?? changes.at(-1));
+        const event = add('state', roleDetail(newRole, hasLostTerm ? null : term), cause ?? predecessor());
         // The end of a term is unknown if the next line about the role is another election.
         if (isLeader && newRole === role) end('crashed', leadership!.start);
         else end('stepped-down', event);
         if (newRole === system.leaderRole) begin(event, origin);
+        else hasFollowed = true;
         changes.push(event);
         [role, startedAt] = [newRole, undefined];
       }
@@ -103,6 +105,17 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
       stalls.push({ from: pause, to: resume });
     },
   };
+
+  /**
+   * Returns the event that a change of the state follows. The view takes a state without a cause, and the states that
+   * it causes, for the initial state, which only the first role after a start is.
+   */
+  function predecessor(): LogEvent | undefined {
+    const previous = changes.at(-1);
+    if (previous === undefined ? hasStarted : previous.kind !== 'state' || previous.cause !== undefined)
+      return previous;
+    return lane.events.findLast(({ kind }) => kind !== 'state') ?? previous;
+  }
 
   function restart(): void {
     if (startedAt !== undefined && now() - startedAt < START_UP_US) return;

@@ -69,9 +69,9 @@ function* addClusterLogs(
   const run = yield* interpretLogs(logs, system);
   const untimed = logs.filter(({ lines }) => Number.isNaN(lines[0]?.t)).map(({ name }) => name);
   const isTimed = logs.some(({ lines }) => lines.length > 0 && !Number.isNaN(lines[0]!.t));
-  if (isTimed) yield* alignClocks(run, context);
+  const areClocksLinked = isTimed && (yield* alignClocks(run, context));
   const areLeadersTimed = isTimed && run.leaderships.every(({ start }) => !Number.isNaN(start.t));
-  const reportOf = prepareReport({ run, system, isTimed: areLeadersTimed });
+  const reportOf = prepareReport({ run, system, isTimed: areLeadersTimed, areClocksLinked });
   const sendOf = yield* connectMessages(run, context);
   builder.describe({ timed: isTimed, ...(patterns.length === 0 ? { source: 'log' } : { show: showOf(run, system) }) });
   const rows = yield* buildTrace(run, sendOf, isTimed, context);

@@ -19,7 +19,7 @@ export function prepareReport(facts: Facts): (origin: number) => ClusterReport {
   const clusters = leadershipsByCluster(run, system, isTimed);
   const findings = [...clusters.flatMap((list) => leaderFindings(list, facts)), ...divergenceFindings(run, system)];
   findings.sort((a, b) => (isTimed ? a.at.t - b.at.t : 0));
-  for (const finding of findings) addViolation(finding, facts);
+  const shownAt = findings.map((finding) => addViolation(finding, facts) ?? finding.at);
   const logsEnd = Math.max(...[...run.lanes.values()].map(({ signs }) => signs.at(-1)?.t || 0));
   const periods = clusters.flatMap((list) =>
     list.map((leadership, n) => periodOf(leadership, successorIn(list, n), logsEnd, facts)),
@@ -37,21 +37,21 @@ export function prepareReport(facts: Facts): (origin: number) => ClusterReport {
         const text = periodText(period, whenOf, facts);
         return { node: lane.name, term, fromUs: usOf(start.t), toUs: usOf(to), end, text, event: start.row };
       }),
-      findings: findings.map(({ at, violation: _, ...finding }) => ({
+      findings: findings.map(({ at, violation: _, ...finding }, n) => ({
         ...finding,
         atUs: usOf(at.t),
         when: whenOf(at.t),
-        event: at.row,
+        event: shownAt[n]!.row,
       })),
       rules: system.rules.map(({ file, line, match, isBundled, lines }) => ({ file, line, match, isBundled, lines })),
     };
   };
 }
 
-function addViolation({ kind, at, violation }: Finding, { run }: Facts): void {
-  if (violation === undefined) return;
+function addViolation({ kind, at, violation }: Finding, { run }: Facts): LogEvent | undefined {
+  if (violation === undefined) return undefined;
   const detail = { invariant: kind, detail: violation.text, events: violation.events };
-  infer(run.lanes.get(at.node)!, { ...at, rank: at.rank + 0.1 }, 'violation', detail, at);
+  return infer(run.lanes.get(at.node)!, { ...at, rank: at.rank + 0.1 }, 'violation', detail);
 }
 
 interface Period {
@@ -96,15 +96,24 @@ const END_TEXT: { readonly [K in Leader['end']]: string } = {
   open: 'end of the logs',
 };
 
-function periodText({ leadership, to, end }: Period, whenOf: (t: number) => string, { system, isTimed }: Facts): string {
+function periodText(
+  { leadership, to, end }: Period,
+  whenOf: (t: number) => string,
+  { system, isTimed }: Facts,
+): string {
   const { term, start, lane, origin } = leadership;
   const stalls = lane.stalls.filter(({ from }) => from.t >= start.t && from.t <= to);
   const longest = formatDuration(stalls.reduce((max, stall) => Math.max(max, stall.to.t - stall.from.t), 0));
   const [first, last] = [whenOf(start.t), whenOf(to)];
   const date = /^\d+-\d+-\d+ /.exec(first)?.[0] ?? '';
   const period = `${origin === 'before' ? 'before ' : ''}${first} to ${last.replace(date, '')} (${END_TEXT[end]})`;
-  const stalled = stalls.length === 1 ? `stalled for ${longest}` : `${countText(stalls.length, 'stall')} of up to ${longest}`;
-  return [term === undefined ? '' : `${system.termName} ${term}`, isTimed ? period : '', stalls.length === 0 ? '' : stalled]
+  const stalled =
+    stalls.length === 1 ? `stalled for ${longest}` : `${countText(stalls.length, 'stall')} of up to ${longest}`;
+  return [
+    term === undefined ? '' : `${system.termName} ${term}`,
+    isTimed ? period : '',
+    stalls.length === 0 ? '' : stalled,
+  ]
     .filter((part) => part !== '')
     .join(', ');
 }

@@ -14,13 +14,13 @@ export interface JoinedFile {
   readonly text: string;
 }
 
-const HEADER = /^==> (.+) <==$/gm;
+const HEADER = /^==> (.+) <== *$/gm;
 export const MAX_JOINED_MB = 256;
 /** Replaces the content of a file that is not text. */
 export const NOT_TEXT = '(This file is not text.)';
 
 export function isJoined(text: string): boolean {
-  return /^\ufeff?==> .+ <==\n/.test(text);
+  return /^\ufeff?==> .+ <== *\n/.test(text);
 }
 
 export function headerOf(path: string): string {

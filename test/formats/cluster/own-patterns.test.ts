@@ -47,6 +47,19 @@ it('reports two leaders in one term, even without times', () => {
   expect(openLogs(logs, RAFT).findings).toEqual(['two-leaders a1 b2 0.0']);
 });
 
+it('reports a stale leader once, however many leaders follow', () => {
+  const logs = {
+    ...LOGS,
+    'node2.log': `${LOGS['node2.log']}\n10:00:03.000 became follower in term 3`,
+    'node3.log': '10:00:03.010 became leader in term 3',
+  };
+  expect(openLogs(logs, RAFT).findings).toEqual([
+    'failover node1 node2 2.0',
+    'failover node2 node3 0.0',
+    'stale-leader node1 node2 3.0',
+  ]);
+});
+
 it('claims no stale leader if no rule shows a leader stepping down', () => {
   const pattern = String.raw`rules: [{ match: 'became leader in term (?<t>\d+)', role: leader, term: $t }]`;
   expect(openLogs(LOGS, pattern).findings).toEqual(['failover node1 node2 2.0']);

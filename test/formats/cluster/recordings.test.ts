@@ -209,6 +209,16 @@ describe('incomplete logs', () => {
     expect([kinds(findings), lanes.length]).toEqual([kinds(TRUTH[name]!.findings), starts.length]);
   });
 
+  it('reports a standby that is restarted as a primary', () => {
+    const logs = recording('postgresql-crash');
+    const restart = '2026-12-26 23:22:18.680 MSK [1] LOG:  starting PostgreSQL 18.6';
+    const pg2 = logs['pg2.log']!.replace(/.*received promote request/, restart).replace(
+      /.*selected new timeline.*/,
+      '',
+    );
+    expect(kinds(openLogs({ ...logs, 'pg2.log': pg2 }).findings)).toEqual(['failover pg1 pg2']);
+  });
+
   it('does not count a leader whose log ends as a second leader', () => {
     const logs = recording('sentinel');
     const log = logs['redis1.log']!;

@@ -1,7 +1,7 @@
 /** Recorded traces in Faultline's format and in other formats. */
 import * as vscode from 'vscode';
 import { assert, assertEqual, smokeTest, test } from './harness';
-import { closeAll, extensionApi, inWorkspace, openView, problemsOf, until } from './support';
+import { closeAll, extensionApi, inWorkspace, openView, poll, problemsOf, until } from './support';
 
 test('opens a trace file and reports its invalid line', async () => {
   const api = await extensionApi();
@@ -54,6 +54,31 @@ test('opens a folder and a selection of logs as one run', async () => {
   };
   assertEqual([await eventsOf(inWorkspace('node logs')), await eventsOf(files[0]!, files[1]!)], [5, 4]);
   await vscode.workspace.fs.delete(inWorkspace('node logs'), { recursive: true });
+});
+
+test('follows the unsaved edits of a pattern file, and opens the logs without an invalid one', async () => {
+  const api = await extensionApi();
+  const folder = inWorkspace('raft logs');
+  const pattern = inWorkspace('raft logs/raft.log-patterns.yaml');
+  const write = (uri: vscode.Uri, text: string) => vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
+  await write(inWorkspace('raft logs/n1.log'), '10:00:00 won\n');
+  await write(inWorkspace('raft logs/n2.log'), '10:00:01 idle\n');
+  await write(pattern, 'rules:\n  - { match: won, rol: leader, vote: {} }\n');
+  await openView(folder, 'faultline.recording');
+  const run = await api.runOf(folder);
+  assertEqual(
+    [run?.events, run?.missing[0]?.slice(0, 58)],
+    [2, 'The logs are read without raft.log-patterns.yaml. Line 2: '],
+  );
+  const [problem] = await problemsOf(pattern, (problems) => problems.length > 0);
+  const edit = new vscode.WorkspaceEdit();
+  edit.replace(pattern, problem!.range, 'role');
+  await vscode.workspace.applyEdit(edit);
+  // The line “won” now has two events: the role and the vote.
+  await poll(async () => (await api.runOf(folder))?.events === 3);
+  await vscode.workspace.saveAll();
+  await closeAll();
+  await vscode.workspace.fs.delete(folder, { recursive: true });
 });
 
 test('reads a trace again when its file changes', async () => {

@@ -3,6 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countText } from '../../../src/base/count';
 import { shortString } from '../../../src/diagram/labels/plain-text';
+import { formatDuration } from '../../../src/explain/result/duration';
 import { CLUSTER_LESSONS, isClusterLog, noFindingsText } from '../../../src/trace/cluster/report';
 import type {
   ClusterFinding,
@@ -54,6 +55,7 @@ export function createClusterView(
         ${findings.length === 0 ? html`<p>${noFindingsText(report)}</p>` : html`<ul>${findings.slice(0, shownFindings).map((finding) => findingItem(finding, isLong))}</ul>`}
         ${limits.moreButton('findings', shownFindings, findings.length)}
       </section>
+      ${rules.length === 0 ? nothing : html`<details class="findings rules" open><summary>Rules</summary><ul>${rules.map(ruleItem)}</ul></details>`}
       ${
         leaders.length === 0
           ? nothing
@@ -63,7 +65,6 @@ export function createClusterView(
             ${limits.moreButton('leaders', shownLeaders, leaders.length)}
           </section>`
       }
-      ${rules.length === 0 ? nothing : html`<details class="findings rules" open><summary>Rules</summary><ul>${rules.map(ruleItem)}</ul></details>`}
       ${lineSection(lineOf(run))}
     </div>`;
   };
@@ -123,7 +124,7 @@ export function createClusterView(
           isExpanded
             ? html`${when === '' ? '' : '· '}<button class="link" title="Read the chapter note" @click=${open(`#${anchor}`)}>${title}</button> ·
               <button class="link" title="Open a simulation of this case" aria-label="Scenario: ${title}" @click=${open(scenario)}>Scenario</button>`
-            : nothing
+            : gapText(finding)
         }
       </p>
     </li>`;
@@ -154,4 +155,9 @@ export function createClusterView(
 /** Prevents a line break between a number and its unit. */
 function unbroken(text: string): string {
   return text.replace(/(\d) (?=(?:[mµ]?s|min|h|d)\b)/g, '$1\u00a0');
+}
+
+/** Summarizes the time without a leader for a collapsed failover. */
+function gapText({ kind, us, minUs = 0 }: ClusterFinding): string {
+  return kind !== 'failover' || us === 0 ? '' : `· ${minUs < us ? '≤ ' : ''}${formatDuration(us)} without a leader`;
 }
