@@ -1,7 +1,12 @@
 /** Tests the problems and the completion of pattern files. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { completePatterns } from '../../src/log-patterns/complete';
 import { parsePatterns } from '../../src/log-patterns/parse';
+import { patternFile } from '../../src/log-patterns/shape';
+import { schemaOf } from '../../src/scenario/schema/json-schema';
+import { root } from '../bundled';
 
 it.each([
   ["rules:\n  - match: 'a(b'", '2:14 this ( is not closed'],
@@ -44,3 +49,11 @@ it.each([
 ])('completes %j', (text, first) =>
   expect(completePatterns(text.replace('|', ''), text.indexOf('|'))[0]?.label).toBe(first),
 );
+
+it('documents every key of the schema', () => {
+  type Schema = { properties: { [key: string]: { items: Schema } } };
+  const { properties } = schemaOf(patternFile, []) as Schema;
+  const keys = [...Object.keys(properties), ...Object.keys(properties['rules']!.items.properties)];
+  const docs = readFileSync(join(root, 'docs', 'log-patterns.md'), 'utf8');
+  expect(keys.filter((key) => key !== 'rules' && !docs.includes(`\`${key}`))).toEqual([]);
+});

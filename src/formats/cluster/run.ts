@@ -29,7 +29,7 @@ export interface Lane {
   readonly stalls: Stall[];
 }
 
-export interface Stall {
+interface Stall {
   readonly from: LogEvent;
   readonly to: LogEvent;
 }
@@ -48,7 +48,7 @@ export interface Leadership {
 }
 
 /** A statement of one node about another. `node` is undefined if the line names none. */
-export interface Remark {
+interface Remark {
   readonly at: LogEvent;
   readonly node: string | undefined;
 }
@@ -75,7 +75,7 @@ export interface Run {
   readonly clusters: Map<string, string>;
 }
 
-export const DEFAULT_KIND = 'server';
+const DEFAULT_KIND = 'server';
 /** The role of a node after its last line, if another node has taken over. */
 export const UNKNOWN_ROLE = 'unknown';
 

@@ -23,7 +23,7 @@ const LOG_NAME = new RegExp(
   String.raw`\.(?:log${ROTATION}|txt|out|err|stdout|stderr|shiviz|jsonl|ndjson|json|csv|tsv)(?:\.(?:gz|zst))?$|^[^.]+$`,
   'i',
 );
-export const PATTERN_FILE = /(?:^|[./\\])log-patterns\.ya?ml$/;
+const PATTERN_FILE = /(?:^|[./\\])log-patterns\.ya?ml$/;
 const NOT_A_LOG = /^(?:\.|readme|licen[cs]e|makefile|dockerfile|requirements|package(?:-lock)?\.json|node_modules$)/i;
 /** The folder in which Maelstrom stores the logs of the nodes, beside the results of the test. */
 const NODE_LOGS = 'node-logs';

@@ -56,7 +56,7 @@ export function createTimeReader(): (line: string) => LineTime | undefined {
     const [whole, , fraction = '', zone] = match;
     return {
       us: us - offsetOf(zone),
-      resolution: 10 ** Math.max(0, 6 - fraction.length),
+      resolution: powerOfTen(Math.max(0, 6 - fraction.length)),
       zone,
       end: match.index + whole.length,
     };
@@ -67,9 +67,13 @@ export function createTimeReader(): (line: string) => LineTime | undefined {
 export function numericTime(text: string, end = 0): LineTime {
   const [whole = '', fraction] = text.split('.');
   const isUnix = whole.length >= 10;
-  const unit = isUnix ? 10 ** (16 - whole.length) : fraction === undefined ? 1000 : 1e6;
-  const resolution = Math.max(1, unit / 10 ** (fraction?.length ?? 0));
+  const unit = isUnix ? powerOfTen(16 - whole.length) : fraction === undefined ? 1000 : 1e6;
+  const resolution = Math.max(1, unit / powerOfTen(fraction?.length ?? 0));
   return { us: Math.round(Number(text) * unit), resolution, zone: isUnix ? 'UTC' : undefined, end };
+}
+
+function powerOfTen(exponent: number): number {
+  return Number(`1e${exponent}`);
 }
 
 function offsetOf(zone: string | undefined): number {

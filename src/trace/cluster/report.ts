@@ -84,7 +84,7 @@ export const CLUSTER_LESSONS = {
   'stale-leader': lesson('Stale leader', 'ch8/majority', 'stale-leader', 'ch8/declared-dead'),
   divergence: lesson('Log divergence', 'ch5/failover', 'log-divergence-and-rewind', 'ch5/leader-fails'),
 };
-export type ClusterLesson = keyof typeof CLUSTER_LESSONS;
+type ClusterLesson = keyof typeof CLUSTER_LESSONS;
 
 /** `scenario` of the result is a link relative to the page. */
 function lesson(
