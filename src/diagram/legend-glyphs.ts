@@ -9,6 +9,7 @@ import type { GlyphName } from '../trace/labels/used-glyphs';
 import type { EventKind } from '../trace/trace';
 import { hatching } from './draw/lanes';
 import { FAILED, GLYPHS, NOT_REACHED, REFUSED, WRITES_LOST } from './glyphs';
+import { CHECK, TICK_SHAPES } from './quorums/ticks';
 
 export interface LegendShape {
   readonly className: string;
@@ -160,11 +161,20 @@ export const LEGEND_ENTRIES: readonly LegendEntry[] = [
   kind('state'),
   kind('vote'),
   { glyph: 'refused', description: 'A refused vote.', shapes: mark('vote', '', REFUSED) },
-  kind('quorum'),
+  {
+    glyph: 'quorum',
+    description: 'Votes that a node has counted, on the voters’ lanes: granted, refused and missing.',
+    shapes: [
+      { className: 'tick granted', d: TICK_SHAPES.granted, x: -20, y: 0 },
+      { className: 'tick-check', d: CHECK, x: -20, y: 0 },
+      { className: 'tick refused', d: TICK_SHAPES.refused, x: 0, y: 0 },
+      { className: 'tick missing', d: TICK_SHAPES.missing, x: 20, y: 0 },
+    ],
+  },
   {
     glyph: 'no-quorum',
     description: 'Votes are counted. There is no quorum yet.',
-    shapes: mark('quorum', '', NOT_REACHED),
+    shapes: [{ className: 'quorum-line open', d: 'M-26 0H6', x: 0, y: 0 }, ...mark('quorum', '', NOT_REACHED)],
   },
   kind('invoke'),
   kind('return', mark('return', ' ok')),

@@ -7,7 +7,8 @@
  * 1. An effect is shown with the message that caused it. The chain ends at a routine message, or at its
  *    cause, so that a routine response does not appear without its request.
  * 2. A request is shown with its response, unless the response is routine.
- * 3. A vote count is shown with every response that it counts. So is the response that completes a quorum.
+ * 3. A vote count is shown with every response that it counts. The response that completes a quorum is shown with its
+ *    count, and a round that fails with its last count and its refusals.
  * 4. A partition is shown with the first message that it stops.
  * 5. A message is shown with both its ends, and a broadcast to all its receivers, because a single arrow would suggest
  *    that only one node got it.
@@ -27,6 +28,7 @@ import { explainedOf } from '../explain/result/explained';
 import { isFigureChange } from './figures/figure-index';
 import { roleBefore, matchPhrase } from './labels/phrases';
 import { decisiveOf } from './lesson';
+import { createRoundOutcomes } from './quorums/round-outcomes';
 import { omittedBySpanStory } from './span-story';
 import { createRepeats } from './story-repeats';
 import { createCountedVotes } from './story-tallies';
@@ -111,8 +113,7 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
   const votes = createCountedVotes(trace);
   /** The excluded responses to each request, by its delivery. */
   const responses = new Map<number, number[]>();
-  /** The counts that reached a quorum, by the delivery that caused them. */
-  const quorums = new Map<number, number[]>();
+  const outcomes = createRoundOutcomes(trace);
   /** Shown events to which the rules have not been applied yet. */
   const pending: number[] = [];
   let awaitsStoppedMessage = false;
@@ -155,8 +156,8 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
     if (kind === KIND.send) {
       flags[i] = (isRoutine(i) ? ROUTINE : 0) | (story === false ? EXCLUDED : 0);
       if (flags[i] === EXCLUDED) addTo(responses, requestOf(i), i);
-    } else if (kind === KIND.quorum && (trace.detail(i) as EventDetails['quorum']).reached)
-      addTo(quorums, deliveryOf(trace, i), i);
+    }
+    outcomes.add(i);
     if (isFirstStopped(i)) show(i);
     if (kind === KIND.state && repeats?.isRepeatedFlag(i) === true) return;
     if ((story ?? isShownByDefault(i)) && !isInitialState(i)) showWithRequest(i);
@@ -265,10 +266,12 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
 
   function applyRules(i: number): void {
     const kind = trace.kind[i]!;
+    for (const event of outcomes.shownWith(i))
+      if (outcomes.isRepeated(event)) showVotes(event);
+      else showWithRequest(event);
     if (kind === KIND.deliver || kind === KIND.lose) {
       show(trace.partner[i]!);
       for (const response of responses.get(i) ?? []) show(response);
-      for (const count of quorums.get(i) ?? []) showVotes(count);
       return;
     }
     if (kind === KIND.quorum) showVotes(i);

@@ -112,7 +112,7 @@ describe('story', () => {
     expect(story(votes, ROUTINE)).toEqual([]);
     expect(story(votes, ROUTINE, [5])).toEqual([0, 1, 2, 4, 5]);
     expect(story([...votes, { t: 4, node: 'a', kind: 'decide', value: 1, cause: 4 }], ROUTINE)).toEqual([
-      0, 1, 2, 4, 6,
+      0, 1, 2, 4, 5, 6,
     ]);
   });
 

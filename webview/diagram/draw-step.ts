@@ -4,6 +4,7 @@ import { futureFrom, nowLineGaps } from '../../src/diagram/draw/now-line';
 import { drawMarked } from '../../src/diagram/draw/marked';
 import { drawCurrentOrigin } from '../../src/diagram/draw/origins';
 import { drawSkew } from '../../src/diagram/draw/skew';
+import { bandEndAt } from '../../src/diagram/draw/verdicts';
 import { drawWhy } from '../../src/diagram/draw/why';
 import { PARTS, STRIP_PART, TYPE_PART } from '../../src/diagram/frame';
 import type { OverlayFrame } from '../../src/diagram/frame';
@@ -53,7 +54,7 @@ export function createStepDrawing({
     // Nothing is dimmed at the first step, so that the whole run is readable before the user starts stepping.
     const atFirst = isFirstStep(store);
     const end = store.endOf(step);
-    const futureY = futureFrom(axis, lanes, step);
+    const futureY = (drawn && bandEndAt(drawn, yOf(axis, step))) ?? futureFrom(axis, lanes, step);
     surface.patches.begin();
     surface.focus.begin();
     surface.nowTime.begin();

@@ -274,6 +274,7 @@ export function createDrawnWindow({
       scene: run,
       lanes,
       contentWidthPx: Math.max(camera.acrossPx, lanes.widthPx + laneSizer.trailPx()),
+      viewPx: camera.acrossPx,
       rightward: camera.rightward,
       ruler,
       noted: noteCounts(run),

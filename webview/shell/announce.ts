@@ -7,6 +7,7 @@ import type { Run, Store } from '../store/store';
 import { CLOCK_DESCRIPTIONS } from '../features/clocks/clock-choice';
 import { foldLabel } from '../../src/diagram/labels/fold-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
+import { votesAndVerdict } from '../features/checks/spoken-verdict';
 import { stepSentence } from '../store/steps/step-caption';
 import { stepLabel } from '../ui/step-label';
 
@@ -64,7 +65,10 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
     if (run === undefined || run.columns.length === 0) return;
     const fold = store.visible.foldOf(step);
     const folded = fold === undefined ? '' : `. Folded, ${foldLabel(run, fold)}`;
-    render(html`${prefix}${stepSentence(store, run)}${folded}${currentSpan(store, run)}`, element);
+    render(
+      html`${prefix}${stepSentence(store, run)}${folded}${votesAndVerdict(store, run)}${currentSpan(store, run)}`,
+      element,
+    );
     prefix = '';
   }
 }

@@ -17,6 +17,6 @@ notes:
     text: The acknowledgement takes 37 ms longer than with asynchronous replication. The write is now on two disks.
   - at: { kind: return, name: promote }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication
-    text: standby-1 confirmed the write, so it is safe to promote. standby-2 does not have the write.
+    text: standby-1 confirmed the write, so it is safe to promote. standby-2 never confirmed it.
   - at: { kind: return, name: read }
     text: The new primary returns the write. No acknowledged data is lost.

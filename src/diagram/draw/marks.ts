@@ -20,7 +20,7 @@ import { durationText } from '../duration';
 import { isTimed } from '../scene';
 import { timerStartOf } from '../strips/timers';
 import { markText } from '../labels/mark-text';
-import { tallyOf, tallyPx, tallyLabel } from '../tally';
+import { TICK_PX, hasTick, isSuperseded } from '../quorums/ticks';
 import { tracksOffsetPx } from '../tracks/draw';
 import { roleClassAt, roundWord } from '../tracks/role';
 import { drawBadge, drawLostBadge } from './badges';
@@ -31,7 +31,7 @@ const MIN_SPACE_PX = 110;
 /** Margin between a label and the window edge. */
 const EDGE_PX = 6;
 /** Event kinds whose labels the style sheet makes bold. */
-const BOLD: ReadonlySet<EventKind> = new Set(['violation', 'decide', 'crash']);
+const BOLD: ReadonlySet<EventKind> = new Set(['violation', 'decide', 'crash', 'quorum']);
 /** Event kinds that a story draws as a plain dot, because their arrows or labels say what they are. */
 const DOTS: ReadonlySet<EventKind> = new Set(['send', 'deliver', 'state', 'invoke', 'note', 'vote', 'quorum', 'clock']);
 /** Event kinds that affect all nodes. They get longer labels in the rightward layout. */
@@ -57,8 +57,10 @@ function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<numb
   if (x < frame.left - 20 || x > frame.right + 20)
     return kind === 'violation' ? requestStripeLabel(frame, i, y) : undefined;
   const detail = detailIn(frame, i);
-  if (momentsOf(frame.axis) === undefined) drawFanned(frame, i, kind, x, y);
-  else drawShared(frame, i, x, y);
+  if (!hasTick(frame, x, y) || kind === 'crash') {
+    if (momentsOf(frame.axis) === undefined) drawFanned(frame, i, kind, x, y);
+    else drawShared(frame, i, x, y);
+  }
   frame.spots.push({ event: i, x, y });
   // The labels of a partition are drawn with its wall or bracket.
   const isOfPartition =
@@ -107,6 +109,7 @@ function isDot(frame: Frame, i: number): boolean {
 
 /** Returns the radius of the mark that an event shares in a story. */
 export function markRadiusPx(frame: Frame, i: number): number {
+  if (hasTick(frame, markX(frame, i), yOf(frame.axis, i))) return TICK_PX;
   return isDot(frame, shownEventAt(frame, i)) ? 4 : 7;
 }
 
@@ -147,9 +150,9 @@ function requestMarkLabel(
   noted: ReadonlyMap<number, number>,
 ): void {
   const { lanes, scene } = frame;
+  if (kind === 'quorum' && (isSuperseded(frame, i) || isToldByTicks(frame, i, y))) return;
   // Every node has an initial role; only label role changes.
   const shownDetail = kind === 'state' && scene.columns.cause[i]! < 0 ? { ...detail, role: '' } : detail;
-  const tally = kind === 'quorum' ? tallyOf(detail) : undefined;
   const late = isLate(frame, i);
   // A message's custom label is drawn on its line instead.
   const customLabel = isMessage(KIND[kind]) || kind === 'lose' ? undefined : scene.details.description(i);
@@ -159,21 +162,17 @@ function requestMarkLabel(
   if (frame.whole && (kind === 'state' || kind === 'disk') && customLabel === undefined && hasSmallFigure(scene, i))
     return;
   const base =
-    customLabel !== undefined
-      ? customLabel
-      : tally === undefined
-        ? markText(
-            kind,
-            labelAt(frame, i),
-            detail === undefined ? undefined : shownDetail,
-            roundWord(scene, scene.columns.node[i]!),
-          )
-        : tallyLabel(tally);
+    customLabel ??
+    markText(
+      kind,
+      labelAt(frame, i),
+      detail === undefined ? undefined : shownDetail,
+      roundWord(scene, scene.columns.node[i]!),
+    );
   const fates = kind === 'deliver' ? fateNames(scene, i) : '';
   const label = [fates, base].filter((part) => part !== '').join(', ') + (base === '' ? '' : waitText(frame, i));
   if (label === '') return;
-  const fullText = late && tally === undefined ? `${label}, late` : label;
-  const dots = tally === undefined ? 0 : tallyPx(tally);
+  const fullText = late ? `${label}, late` : label;
   const lane = laneX(lanes, scene.columns.node[i]!);
   const crowd = kind === 'heal' ? x : lane + fanWidthPx(frame, i) + tracksOffsetPx(scene, scene.columns.node[i]!);
   const bold = BOLD.has(kind) ? BOLD_WIDTH_FACTOR : 1;
@@ -184,15 +183,13 @@ function requestMarkLabel(
     crowd + 16,
     lane - (noted.has(i) ? 34 : 24),
   );
-  const fullPx = frame.ruler.widthPx(fullText) * bold + dots;
+  const fullPx = frame.ruler.widthPx(fullText) * bold;
   // Use the left side only if the right side is too narrow.
   const onRight =
     fullPx <= space.right || space.right >= space.left || (kind !== 'violation' && space.right >= MIN_SPACE_PX);
-  const maxPx = ((onRight ? space.right : space.left) - dots) / bold;
-  // If the text does not fit, the count suffices: the dots show the rest.
-  const brief = tally !== undefined && frame.ruler.widthPx(fullText) > maxPx ? String(tally.have) : fullText;
-  const text = frame.ruler.fit(brief, maxPx);
-  const widthPx = frame.ruler.widthPx(text) * bold + dots;
+  const maxPx = (onRight ? space.right : space.left) / bold;
+  const text = frame.ruler.fit(fullText, maxPx);
+  const widthPx = frame.ruler.widthPx(text) * bold;
   const right = laneLabelBox(crowd + 6, y - frame.base, widthPx, true);
   const left = laneLabelBox(lane - (noted.has(i) ? 24 : 14), y - frame.base, widthPx, false);
   const fitsLeft = widthPx <= space.left;
@@ -203,7 +200,7 @@ function requestMarkLabel(
   const className = `label ${kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
   const node = kind === 'heal' ? {} : { node: scene.columns.node[i]! };
   frame.labelRequests.push({
-    label: { key: keyOf(i, TEXT_PART), className, text, event: i, ...(tally && { tally }) },
+    label: { key: keyOf(i, TEXT_PART), className, text, event: i },
     priority: customLabel === undefined ? IMPORTANCE[kind] : Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]),
     candidates,
     subject: {
@@ -214,6 +211,15 @@ function requestMarkLabel(
       ...(ACROSS_LANES.has(kind) && { wide: true }),
     },
   });
+}
+
+/** Whether a count needs no label, because its ticks show it and its mark has the label of the resulting decision. */
+function isToldByTicks(frame: Frame, count: number, y: number): boolean {
+  const { kind, node } = frame.scene.columns;
+  return (
+    hasTick(frame, laneX(frame.lanes, node[count]!), y) &&
+    markAt(frame, count).some((other) => kind[other] === KIND.decide)
+  );
 }
 
 /** Labels the stripe of a violation whose lane is outside the window. */

@@ -29,7 +29,7 @@ import { drawPins } from './pins';
 import { drawRegions } from './regions';
 import { drawSameIdLinks } from './same';
 import { drawInstants, drawSpans } from './spans';
-import { drawStripes } from './stripes';
+import { crossedSentences, drawBands, drawVerdicts } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
 import { drawVectorClocks } from '../figures/small';
 import { onScreen, rightwardBounds } from '../frame';
@@ -43,6 +43,7 @@ import { placeStoryLabels } from '../placement/place';
 import type { Misfit } from '../placement/place';
 import { isShortStory } from '../placement/short-story';
 import { drawStrips } from '../strips/draw';
+import { drawQuorums } from '../quorums/ticks';
 import { drawTracks } from '../tracks/draw';
 
 /** Half the size of the area around a mark that labels must not cover. */
@@ -66,6 +67,8 @@ export interface DrawWindowOptions {
   readonly widthPx: number;
   /** Width of the whole diagram across the lanes. */
   readonly contentWidthPx: number;
+  /** Width of the viewport across the lanes, if it may be narrower than the diagram. */
+  readonly viewPx?: number;
   readonly base: number;
   readonly rightward: boolean;
   readonly ruler: Ruler;
@@ -147,6 +150,8 @@ export function* drawInSlices(
     rowSpaces: [],
     arrowInsets: new Map(),
     spots: [],
+    ticks: new Set(),
+    bands: [],
     strokes: [],
     texts: new Map(),
     labelBounds: [],
@@ -161,7 +166,7 @@ export function* drawInSlices(
   drawFog(frame);
   drawBreaks(frame);
   if (crowded) drawDensity(frame);
-  const misfits = crowded ? [] : yield* drawEvents(frame, options.noted, folds);
+  const misfits = crowded ? [] : yield* drawEvents(frame, options, folds);
   if (crowded && options.printed !== undefined) drawFarBadges(frame, options.noted);
   drawGutter(knownRows(surfaces.times, axis.spacing === 'even' ? options.causal.emphasis : () => ''), surfaces.grid, {
     axis,
@@ -197,13 +202,14 @@ export function redrawCones(
   regions.begin();
   drawCones(frame);
   drawFog(frame);
+  drawBands(frame);
   regions.end();
   surfaces.dim((event) => emphasis(event) === 'dim', crowded);
 }
 
 function* drawEvents(
   frame: Frame,
-  noted: ReadonlyMap<number, number>,
+  { noted, left, viewPx = Infinity }: DrawWindowOptions,
   folds: readonly ShownFold[],
 ): Generator<undefined, readonly Misfit[]> {
   drawPins(frame);
@@ -212,6 +218,7 @@ function* drawEvents(
   if (frame.axis.spacing === 'even' && frame.axis.moments === undefined) drawInstants(frame);
   yield;
   drawVectorClocks(frame);
+  drawQuorums(frame);
   drawMessages(frame);
   drawSameIdLinks(frame);
   yield;
@@ -219,12 +226,15 @@ function* drawEvents(
   yield;
   drawClocks(frame, noted);
   drawUnknownFates(frame);
+  const verdicts = drawVerdicts(frame, {
+    left: left + frame.lanes.gutterPx,
+    right: Math.min(frame.right, left + viewPx),
+  });
   drawStrips(frame);
   removeUnknown(frame);
   const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
   yield;
-  drawStripes(frame, placed);
-  drawLabels(frame, placed);
+  drawLabels(frame, [...placed, ...verdicts]);
   const { details } = frame.scene;
   requestDetails(frame);
   let requested = 0;
@@ -232,7 +242,7 @@ function* drawEvents(
     if (requested++ >= MAX_WANTED) break;
     details.want(event, event + 1);
   }
-  return misfits;
+  return [...misfits, ...crossedSentences(frame, verdicts)];
 }
 
 function placeWindowLabels(frame: Frame): PlacedLabels {

@@ -1,11 +1,10 @@
-/** Draws labels at the positions that placement chose, with their vote counts, insets and plates. */
+/** Draws labels at the positions that placement chose, with their insets and plates. */
 import { drawChips } from '../draw/clocks';
 import { TEXT_PART, keyOf } from '../frame';
 import type { Frame, Label } from '../frame';
 import { LABEL_PX, extentOf } from '../layout/labels';
 import type { LabelBox } from '../layout/labels';
 import { round } from '../round';
-import { drawTally } from '../tally';
 
 /** Distance from the middle of a line of text to its baseline. */
 const BASELINE_PX = 4;
@@ -24,7 +23,7 @@ export function drawLabels(frame: Frame, placed: PlacedLabels): void {
     if (frame.printed === undefined) frame.labelBounds.push({ ...extentOf(box, LABEL_PX), box });
     if (label.chipPx !== undefined) continue;
     if (box.plate === true) {
-      const className = label.className.includes('violation') ? 'plate violation' : 'plate';
+      const className = `plate${/ (?:violation|remedy)\b/.exec(label.className)?.[0] ?? ''}`;
       frame.layers.chips.glyph(-++plates, className, platePath(box), 0, 0);
     }
     drawLine(frame, label, box);
@@ -34,12 +33,10 @@ export function drawLabels(frame: Frame, placed: PlacedLabels): void {
 
 function drawLine(frame: Frame, label: Label, box: LabelBox): void {
   const { labels } = frame.layers;
-  const { className, inset, tally } = label;
+  const { className, inset } = label;
   const { line = 0, text = label.text } = box;
   const key = label.key + line * LINE_KEY;
-  if (line === 0 && tally !== undefined)
-    labels.text(key, className, text, drawTally(frame, label, tally, box), box.y, 'start');
-  else if (line === 0 && inset !== undefined) {
+  if (line === 0 && inset !== undefined) {
     if (text !== '') labels.text(key, className, text, ...pointIn(box, 0, 0), 'start', box.along);
     inset.draw(...pointIn(box, box.widthPx - inset.widthPx, -BASELINE_PX), box.along);
   } else labels.text(key, className, text, box.x, box.y, box.anchor, box.along);

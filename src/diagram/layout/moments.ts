@@ -50,6 +50,7 @@ interface Mark {
   handler: number;
   /** True if the node has done more than receive messages. */
   hasActed: boolean;
+  hasCounted: boolean;
   labelled: number;
   /** The origins of the messages that end here, each as the sender's row and lane. */
   readonly origins: Set<string>;
@@ -132,6 +133,8 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
   const handlers = events.map((event) => handlerOf(columns, event));
   /** The handlers that have a visible effect besides their delivery. */
   const active = new Set(handlers.filter((_, k) => kind[events[k]!] !== KIND.deliver));
+  /** The handlers that count votes. Their ticks lie on other lanes, so no other node shares their row. */
+  const counting = new Set(handlers.filter((_, k) => kind[events[k]!] === KIND.quorum));
   let isClosed = true;
   for (const [k, event] of events.entries()) {
     const needsRow = ACROSS_LANES.has(kind[event]!) || isAlone(event);
@@ -151,7 +154,9 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
     const isDelivery = kind[event] === KIND.deliver;
     if (isDelivery && rowOfSend.get(partner[event]!) === groups.length - 1) return true;
     const mark = marks.get(node[event]!);
+    for (const other of marks.values()) if (other !== mark && (counting.has(handler) || other.hasCounted)) return true;
     if (mark === undefined) return false;
+    if (mark.hasCounted && kind[event] === KIND.quorum) return true;
     if (STATUS.has(kind[event]!) || (isDelivery && mark.origins.has(originOf(event)))) return true;
     if (handler !== mark.handler && mark.hasActed && active.has(handler)) return true;
     return isLabelled(event) && mark.labelled >= MAX_LABELLED;
@@ -159,13 +164,20 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
 
   function add(event: number, handler: number): void {
     if (kind[event] === KIND.lose) return;
-    const mark = marks.get(node[event]!) ?? { handler, hasActed: false, labelled: 0, origins: new Set() };
+    const mark = marks.get(node[event]!) ?? {
+      handler,
+      hasActed: false,
+      hasCounted: false,
+      labelled: 0,
+      origins: new Set(),
+    };
     marks.set(node[event]!, mark);
     mark.handler = handler;
     if (kind[event] === KIND.deliver) mark.origins.add(originOf(event));
     else mark.hasActed = true;
     if (kind[event] === KIND.send) rowOfSend.set(event, groups.length - 1);
-    if (isLabelled(event)) mark.labelled++;
+    if (kind[event] === KIND.quorum) mark.hasCounted = true;
+    else if (isLabelled(event)) mark.labelled++;
   }
 
   function originOf(delivery: number): string {

@@ -4,7 +4,6 @@ import { INSET_GAP_PX } from '../labels/insets';
 import { LABEL_PX } from '../layout/labels';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import type { Ruler } from '../ruler';
-import { tallyPx } from '../tally';
 
 interface BlockLine {
   readonly label: Label;
@@ -31,7 +30,7 @@ const CHIP_PX = 17;
 /** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. */
 const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
 /** The classes that the style sheet makes bold. */
-const BOLD = /\b(?:violation|decide|crash|leads|result)\b/;
+const BOLD = /\b(?:violation|remedy|quorum|overlap|disjoint|decide|crash|leads|result)\b/;
 
 export function unwrapped(labels: readonly Label[], ruler: Ruler): Block {
   return wrapped(labels, ruler, Infinity);
@@ -65,13 +64,12 @@ function wrapped(labels: readonly Label[], ruler: Ruler, maxPx: number): Block {
 }
 
 function linesOf(label: Label, ruler: Ruler, maxPx: number): BlockLine[] {
-  const { className, inset, tally } = label;
+  const { className, inset } = label;
   if (label.chipPx !== undefined)
     return [{ label, line: 0, text: label.text, widthPx: label.chipPx, heightPx: CHIP_PX }];
   const factor = BOLD.test(className) ? BOLD_WIDTH_FACTOR : 1;
   const lines: BlockLine[] = [];
-  const widthOf = (text: string): number =>
-    ruler.widthPx(text) * factor + (tally !== undefined && lines.length === 0 ? tallyPx(tally) : 0);
+  const widthOf = (text: string): number => ruler.widthPx(text) * factor;
   const push = (text: string): void =>
     void lines.push({ label, line: lines.length, text, widthPx: widthOf(text), heightPx: LABEL_PX });
   let current = '';

@@ -17,7 +17,7 @@ import type { Block } from './blocks';
 import { COST, obstaclesOf } from './obstacles';
 import { BREAK_COST, aboveOrBelow, around, besideLane, nextToArrow } from './positions';
 import type { Alignment, Anchor, PositionSink } from './positions';
-import { isWithin, shapeOfExtent } from './shapes';
+import { isWithin } from './shapes';
 import type { Shape } from './shapes';
 
 /** A label that found no clear position. */
@@ -57,9 +57,6 @@ const AMBIGUITY_COST = 12;
 /** How far a node's label may move away from its lane, which lets it follow an inset. */
 const SLIDE_PX = 98;
 const MAX_STRIPE_LINES = 4;
-/** Min distance from a stripe to the adjacent rows. */
-const STRIPE_GAP_PX = 12;
-const STRIPE_COST = 100;
 /** Distance from the middle of a line to the y of its box. */
 const BASELINE_PX = 4;
 const CHIP_BASELINE_PX = 6.5;
@@ -118,19 +115,8 @@ export function placeStoryLabels(frame: Frame): Placement {
     const { block, shape, covered, isDistant } = position;
     all.add(padded(shape, PAD_X_PX, PAD_Y_PX), COST.label);
     placed.push(...boxesOf(position));
-    const isCramped = 'wide' in subject && !frame.rightward && !reserveStripe(subject.y, shape);
-    if (covered > 0 || isCramped || isDistant)
+    if (covered > 0 || isDistant)
       misfits.push({ key: block.lines[0]!.label.key, subject, isMinor: covered < COST.arrow && !isDistant });
-  }
-
-  /** Keeps other labels off the stripe around a violation's label. Returns false if it reaches an adjacent row. */
-  function reserveStripe(y: number, label: Shape): boolean {
-    const halfPx = Math.abs(label.y - y) + label.halfHeight + 2;
-    all.add(shapeOfExtent({ ...bounds, top: y - halfPx, bottom: y + halfPx }), STRIPE_COST);
-    return frame.spots.every((spot) => {
-      const distancePx = Math.abs(spot.y - frame.base - y);
-      return spot.note === true || distancePx < 1 || distancePx >= halfPx + STRIPE_GAP_PX;
-    });
   }
 
   function placeAtCandidate(request: LabelRequest<Label>): void {

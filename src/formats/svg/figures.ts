@@ -39,7 +39,7 @@ export function* layOutFigures(
   const [index, states] = [figuresOf(trace), statesOf(trace)];
   while (!(states.length > step || states.update(EVENTS_PER_SLICE)) || !index.update(step + 1, EVENTS_PER_SLICE))
     yield '';
-  const figures = index.at(step, viewer).flatMap((data, k) => {
+  const figures = index.shownAt(step, viewer).flatMap((data, k) => {
     const shown = data ?? spreads?.get(k);
     return shown === undefined || isEmptyQueue(figuresIn(trace.header)[k]!, shown) ? [] : [shown];
   });

@@ -17,5 +17,5 @@ export async function figuresAt(
     () => (states.length > step || states.update(EVENTS_PER_SLICE)) && figures.update(step + 1, EVENTS_PER_SLICE),
     { isCancellationRequested: false },
   );
-  return figures.at(step, viewer).map((data) => data ?? null);
+  return figures.shownAt(step, viewer).map((data) => data ?? null);
 }

@@ -25,6 +25,8 @@ export interface Show {
   readonly figures?: readonly Figure[];
   /** Settings for each track and role. Only the track interprets them; unknown tracks are passed through. */
   readonly tracks?: { readonly [track: string]: { readonly [role: string]: Plain } };
+  /** Quorums that the protocol does not report with `ctx.quorum`. */
+  readonly quorums?: readonly QuorumShow[];
   /** Labels for events, in the protocol's terms. The first matching phrase applies. */
   readonly says?: readonly Phrase[];
   /**
@@ -118,6 +120,23 @@ export interface Routine {
   readonly repeats?: true;
   /** Only if the receiver ignores it for this reason: `{ type: 'RequestVoteReply', ignored: 'election is over' }`. */
   readonly ignored?: string;
+}
+
+/** A row of votes at a decision, read from the state of the deciding node. */
+export interface QuorumShow {
+  /** The role of the deciding node, and that of the voters. */
+  readonly role: string;
+  readonly voters: string;
+  /** The decided value, or true for any. */
+  readonly decides: string | true;
+  /** The field that lists the voters that agree. */
+  readonly granted: string;
+  /** A message type. If such a message causes the decision, its sender has refused. */
+  readonly refusal?: string;
+  /** Whether the decision means that the votes sufficed. */
+  readonly reached: boolean;
+  /** The label, which may use `{have}` and `{of}`. */
+  readonly say: string;
 }
 
 export type TagShow = string | { readonly word: string; readonly unit: 'us' };

@@ -74,7 +74,7 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
         at: { ...verdict.at } as EventRule,
         text: oneLine(verdict.text),
         params: { ...verdict.params },
-        expect: verdict.expect === undefined ? expect : expectationsOf(verdict.expect, valueAt(root, 'verdict')!),
+        expect: [...expect, ...expectationsOf(verdict.expect ?? [], valueAt(root, 'verdict')!)],
       },
     }),
     ...(value.sessions === undefined ? {} : { sessions: value.sessions }),

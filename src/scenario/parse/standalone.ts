@@ -2,7 +2,7 @@
 import { mergeLayers } from './extend';
 import type { Files } from './extend';
 import { SILENT } from './report';
-import { entryAt, readYaml, valueAt } from './yaml-tree';
+import { readYaml, valueAt } from './yaml-tree';
 import type { Tree } from './yaml-tree';
 
 /** Writes one line per top-level key or list item, without comments. Returns undefined if a file cannot be read. */
@@ -37,9 +37,14 @@ export function standaloneVerdict(text: string): string {
   const merged = root && mergeLayers(root, undefined, SILENT).root;
   const verdict = valueAt(merged, 'verdict');
   if (verdict?.kind !== 'map') return '';
-  const inherited = entryAt(verdict, 'expect') === undefined ? entryAt(merged, 'expect') : undefined;
-  const entries = inherited === undefined ? verdict.entries : [...verdict.entries, inherited];
-  return `verdict:\n${entries.map(({ key, value }) => `  ${quoted(key)}: ${flowText(value)}\n`).join('')}`;
+  const conditions = [merged, verdict].flatMap((parent) => {
+    const list = valueAt(parent, 'expect');
+    return list?.kind === 'list' ? list.items.map((item) => `    - ${flowText(item)}`) : [];
+  });
+  const lines = verdict.entries.flatMap(({ key, value }) =>
+    key === 'expect' ? [] : `  ${quoted(key)}: ${flowText(value)}`,
+  );
+  return ['verdict:', ...lines, ...(conditions.length === 0 ? [] : ['  expect:', ...conditions]), ''].join('\n');
 }
 
 function flowText(tree: Tree): string {

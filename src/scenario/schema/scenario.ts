@@ -258,7 +258,7 @@ const verdict = record('"verdict"', {
   params: optional(params, 'The parameter values that the sentence assumes. With other values, it is not shown.'),
   expect: optional(
     expectations,
-    'What the run must show for the sentence to be true. Default: "expect" of the scenario.',
+    'What the run must show for the sentence to be true, besides "expect" of the scenario.',
   ),
 });
 

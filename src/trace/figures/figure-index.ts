@@ -22,12 +22,16 @@ export interface FigureIndex {
   changesAt(event: number): readonly FigureChange[];
   /** Returns the large forms after an event, by figure: undefined for a `spread` and for a figure without content. */
   at(step: number, viewer?: Viewer): readonly (FigureData | undefined)[];
+  /** Like `at`, but also undefined for a figure that is empty throughout the trace. */
+  shownAt(step: number, viewer?: Viewer): readonly (FigureData | undefined)[];
 }
 
 interface FigureChange extends LaneChange {
   readonly figure: number;
 }
 
+/** In a longer trace, an empty figure is shown, because a step must not wait for all later events. */
+const MAX_SCANNED_EVENTS = 5_000;
 const NONE: readonly FigureChange[] = [];
 // Safe to cache, because events are immutable. An entry is collected with its trace.
 const indexes = new WeakMap<Trace, FigureIndex>();
@@ -50,8 +54,11 @@ export function isFigureChange(trace: Trace, event: number): boolean {
 
 function createFigureIndex(trace: Trace): FigureIndex {
   const changes: FigureChange[] = [];
+  /** The figures that have had a box. */
+  const used = new Set<number>();
   const readers = figuresIn(trace.header).map((figure, index) =>
     readerOf(trace, figure, ({ event, part, key, boxes, isNew, place }) => {
+      if (boxes.some(({ look }) => look !== 'plain')) used.add(index);
       if (figure.is === 'spread' || figure.lane === false) return;
       changes.push({ event, part, key, boxes, place, figure: index, isNew: isNew && figure.story !== false });
     }),
@@ -75,11 +82,23 @@ function createFigureIndex(trace: Trace): FigureIndex {
       while (start > 0 && changes[start - 1]!.event === event) start--;
       return start === end ? NONE : changes.slice(start, end);
     },
-    at(step, viewer = { isObserver: true }) {
-      update(step + 1);
-      return readers.map((reader) => reader?.at(step, viewer));
-    },
+    at,
+    shownAt: (step, viewer) =>
+      at(step, viewer).map((data, figure) =>
+        data !== undefined && isEmpty(data) && staysEmpty(figure) ? undefined : data,
+      ),
   };
+
+  function at(step: number, viewer: Viewer = { isObserver: true }): readonly (FigureData | undefined)[] {
+    update(step + 1);
+    return readers.map((reader) => reader?.at(step, viewer));
+  }
+
+  function staysEmpty(figure: number): boolean {
+    if (used.has(figure) || trace.length > MAX_SCANNED_EVENTS) return false;
+    update(trace.length);
+    return !used.has(figure) && isEmpty(readers[figure]!.at(trace.length - 1, { isObserver: true }));
+  }
 
   function update(to: number, maxEvents = Infinity): boolean {
     const target = Math.min(to, trace.length);
@@ -87,6 +106,11 @@ function createFigureIndex(trace: Trace): FigureIndex {
       for (const reader of readersByKind[trace.kind[length]!]!) reader.read(length);
     return length >= target;
   }
+}
+
+function isEmpty(data: FigureData | undefined): boolean {
+  if (data?.is === 'boxes') return data.rows.every(({ length }) => length === 0);
+  return data?.is === 'cells' ? data.columns.every(({ cells }) => cells.flat().length === 0) : data === undefined;
 }
 
 function readerOf(trace: Trace, figure: Figure, emit: Emit): FigureReader | undefined {

@@ -118,6 +118,11 @@ export function roleBefore(trace: Trace, i: number): string {
   return statesUpTo(trace, i).roleAt(trace.node[i]!, i - 1);
 }
 
+/** Returns a field of the state of event `i`'s node, after that event. */
+export function stateValueAt(trace: Trace, i: number, path: string): Plain | undefined {
+  return valueAtPath(path, (name) => statesUpTo(trace, i).valueAt(trace.node[i]!, name, i));
+}
+
 function statesUpTo(trace: Trace, i: number): ReturnType<typeof statesOf> {
   const states = statesOf(trace);
   if (states.length <= i) states.update(i + 1 - states.length);

@@ -10,6 +10,7 @@ import type { Plain } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
 import type { LedgerRound } from './ledger-round';
 import { createNodeRoles } from './node-roles';
+import type { NodeRoles } from './node-roles';
 import { MAX_MEMBER_VOTES, MAX_ROUND_MEMBERS, toLedgerRound } from './tally';
 import type { Tally } from './tally';
 import { createLegacyVoteCounter } from '../legacy-facts';
@@ -53,17 +54,10 @@ interface Round {
 
 export function createLedger(trace: Trace): Ledger {
   const tallies: Tally[] = [];
-  const open = new Map<string, Round>();
-  const recentQuorums: Tally[] = [];
-  /**
-   * Each node's last count and the cause of that count. A decision may also follow a count that cannot reach a quorum.
-   */
-  const lastCount = new Map<number, { readonly tally: Tally; readonly cause: number }>();
   let length = 0;
   let full = false;
   const roles = createNodeRoles(trace);
-  const { roleOf } = roles;
-  const legacy = createLegacyVoteCounter(trace, roles);
+  const reader = createTallyReader(trace, roles);
 
   return {
     get length() {
@@ -72,10 +66,10 @@ export function createLedger(trace: Trace): Ledger {
     update(maxEvents = Infinity) {
       const stop = Math.min(trace.length, length + maxEvents);
       for (; length < stop; length++) {
-        const kind = trace.kind[length];
-        if (kind === KIND.vote) onVote(length);
-        else if (kind === KIND.quorum) onCount(length);
-        else if (kind === KIND.decide) onDecision(length);
+        const tally = reader.read(length);
+        if (tally?.firstEvent !== length) continue;
+        if (tallies.length < MAX_ROUNDS) tallies.push(tally);
+        else full = true;
       }
       return length === trace.length;
     },
@@ -87,8 +81,33 @@ export function createLedger(trace: Trace): Ledger {
       return { rounds, begun, total: tallies.length, next: tallies[begun]?.firstEvent ?? -1, full };
     },
   };
+}
 
-  function onVote(i: number): void {
+export interface TallyReader {
+  /** Call for the events in order. Returns the tally that a vote or a count belongs to. */
+  read(event: number): Tally | undefined;
+}
+
+export function createTallyReader(trace: Trace, roles: NodeRoles): TallyReader {
+  const open = new Map<string, Round>();
+  const recentQuorums: Tally[] = [];
+  /**
+   * Each node's last count and the cause of that count. A decision may also follow a count that cannot reach a quorum.
+   */
+  const lastCount = new Map<number, { readonly tally: Tally; readonly cause: number }>();
+  let started = 0;
+  const { roleOf } = roles;
+  const legacy = createLegacyVoteCounter(trace, roles);
+
+  return {
+    read(i) {
+      const kind = trace.kind[i];
+      if (kind === KIND.decide) onDecision(i);
+      return kind === KIND.vote ? onVote(i) : kind === KIND.quorum ? onCount(i) : undefined;
+    },
+  };
+
+  function onVote(i: number): Tally {
     const { round, for: candidate, voter, granted } = trace.detail(i) as EventDetails['vote'];
     const key = plainText(round, 200);
     const openRound = roundOf(key);
@@ -101,9 +120,10 @@ export function createLedger(trace: Trace): Ledger {
     if (tally === undefined) tally = startTally(openRound, i, key, round, candidate, '', ballot);
     else if (tally.candidate === '') [tally.candidate, tally.ballot] = [candidate, ballot];
     if (ballot.votes.length < MAX_ROUND_MEMBERS * MAX_MEMBER_VOTES) ballot.votes.push({ event: i, voter, granted });
+    return tally;
   }
 
-  function onCount(i: number): void {
+  function onCount(i: number): Tally {
     const { round, have, need, of, reached, facts } = trace.detail(i) as EventDetails['quorum'];
     const recorded = trace.header.facts === true ? facts : undefined;
     const key = plainText(round, 200);
@@ -117,13 +137,14 @@ export function createLedger(trace: Trace): Ledger {
     if (recorded === undefined) legacy.count([...openRound.ballots.values()], tally, i, had, have);
     else for (const name of recorded.votes) if (!tally.counted.has(name)) tally.counted.set(name, i);
     lastCount.set(trace.node[i]!, { tally, cause: trace.cause[i]! });
-    if (!reached || tally.crossed >= 0) return;
+    if (!reached || tally.crossed >= 0) return tally;
     tally.crossed = i;
     tally.previous = recentQuorums.findLast(
       (other) => other.role === tally.role && (other.key !== key || areRivals(other, tally)),
     );
     recentQuorums.push(tally);
     if (recentQuorums.length > MAX_RECENT_QUORUMS) recentQuorums.shift();
+    return tally;
   }
 
   function onDecision(i: number): void {
@@ -198,7 +219,7 @@ export function createLedger(trace: Trace): Ledger {
     ballot: Ballot,
   ): Tally {
     const tally: Tally = {
-      index: tallies.length,
+      index: started++,
       firstEvent: i,
       key,
       round,
@@ -215,8 +236,6 @@ export function createLedger(trace: Trace): Ledger {
       previous: undefined,
     };
     openRound.tallies.push(tally);
-    if (tallies.length < MAX_ROUNDS) tallies.push(tally);
-    else full = true;
     return tally;
   }
 

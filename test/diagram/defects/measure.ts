@@ -73,13 +73,16 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
   const walls = shapes.filter((shape) => is(shape, 'wall'));
   const strips = shapes.filter((shape) => is(shape, 'strip', 'strip-block') && !is(shape, 'hatch'));
   const cards = shapes.filter((shape) => shape.layer === 'lines' && is(shape, 'chip', 'strip-card'));
-  const onLanes = words.filter((text) => lanes.some((lane) => hits(text, lane)));
-  const onStrips = words.filter((text) => strips.some((strip) => hits(text, strip) || covers(strip, text)));
+  // The band of a verdict is opaque, and lies above the lanes.
+  const bands = shapes.filter((shape) => is(shape, 'verdict-band'));
+  const outsideBands = words.filter((text) => !bands.some((band) => covers(band, text)));
+  const onLanes = outsideBands.filter((text) => lanes.some((lane) => hits(text, lane)));
+  const onStrips = outsideBands.filter((text) => strips.some((strip) => hits(text, strip) || covers(strip, text)));
   const captions = texts.filter(
     (text) =>
       is(text, 'strip-text') || (strips.length > 0 && is(text, 'figure-text') && trace.kind[text.event] !== KIND.send),
   );
-  const signs = shapes.filter((shape) => shape.layer === 'marks' && !is(shape, 'tally'));
+  const signs = shapes.filter((shape) => shape.layer === 'marks');
   const opaque = [...plates, ...shapes.filter((shape) => is(shape, 'figure-box'))];
   const sendOf = ({ event }: DrawnShape): number => (trace.kind[event] === KIND.send ? event : trace.partner[event]!);
   const labelOf = ({ event }: DrawnShape): string =>

@@ -6,7 +6,6 @@ import { drawMarks } from '../../../src/diagram/draw/marks';
 import { drawMessages } from '../../../src/diagram/draw/messages';
 import { drawTracks } from '../../../src/diagram/tracks/draw';
 import { describeTracksAt } from '../../../src/diagram/tracks/labels';
-import { drawTally, tallyOf, tallyPx, tallyLabel } from '../../../src/diagram/tally';
 import { traceOfSteps } from '../../trace/traces';
 import type { Step } from '../../trace/traces';
 import { record } from '../../webview/diagram/recording';
@@ -86,40 +85,7 @@ describe('bands', () => {
   });
 });
 
-describe('vote tally', () => {
-  test('is drawn as a row of dots with a line at the quorum', () => {
-    const { frame, find } = record(traceWith(ELECTION));
-    const tally = tallyOf({ have: 2, need: 3, of: 5, reached: false })!;
-    const textX = drawTally(frame, { key: 1, className: '', text: '', event: 4 }, tally, {
-      x: 100,
-      y: 50,
-      anchor: 'start',
-      widthPx: 90,
-    });
-    const dots = (className: string): number => find('tally', className)[0]!.content.split('M').length - 1;
-    expect([dots('votes'), dots('open'), dots('line')]).toEqual([2, 3, 1]);
-    expect(textX).toBe(100 + tallyPx(tally));
-    expect(tallyLabel(tally)).toBe('2 of 3');
-  });
-
-  test('labels the vote that reaches the quorum and later votes', () => {
-    expect(tallyLabel(tallyOf({ have: 3, need: 3, of: 5, reached: true })!)).toBe('3, quorum');
-    expect(tallyLabel(tallyOf({ have: 4, need: 3, of: 5, reached: true })!)).toBe('4, late');
-  });
-
-  test('is undefined if the counts cannot be drawn as dots', () => {
-    for (const count of [
-      undefined,
-      {},
-      { have: 1, need: 2, of: 40, reached: false },
-      { have: 1, need: 3, of: 2, reached: false },
-      { have: -1, need: 1, of: 1 },
-      { have: 'x', need: 1, of: 2 },
-    ]) {
-      expect(tallyOf(count)).toBeUndefined();
-    }
-  });
-
+describe('votes', () => {
   test('marks and labels a late vote', () => {
     const vote = (t: number, voter: string): Step => ({
       t,
@@ -144,7 +110,7 @@ describe('vote tally', () => {
     expect(frame.labelRequests.map(({ label: of }) => of.text)).toEqual([
       'a → a · term 2',
       'b → a · term 2',
-      '2, quorum',
+      '2 of 3, quorum',
       'c → a · term 2, late',
     ]);
   });

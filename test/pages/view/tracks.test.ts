@@ -39,8 +39,8 @@ test('shows the roles, terms and vote count of an election', async () => {
   expect(await roles()).toContain('leader · term 2');
   expect(await page.locator('.picture .band.leads').count()).toBe(1);
   expect(await page.locator('.picture .band.leads.term-1').count()).toBe(1);
-  // The tally shows a quorum of three out of four.
-  expect(await page.locator('.picture .tally.votes.reached').count()).toBeGreaterThan(0);
+  // The ticks show a quorum of three out of four.
+  expect(await page.locator('.picture .tick.granted.reached').count()).toBeGreaterThan(0);
   await view.screenshot('election-high-contrast-light-1600');
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);

@@ -155,6 +155,16 @@ export const model: Model = {
         lane: false,
       },
     ],
+    quorums: [
+      {
+        role: 'broker',
+        voters: 'broker',
+        decides: true,
+        granted: 'isr',
+        reached: true,
+        say: 'stored by the ISR: {have} of {of}',
+      },
+    ],
     says: [
       { event: 'invoke', where: { f: 'enqueue' }, say: 'produces “{value}”' },
       { event: 'invoke', where: { f: 'dequeue' }, say: 'polls' },

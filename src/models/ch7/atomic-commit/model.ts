@@ -188,7 +188,19 @@ export const model: Model = {
         words: { safe: 'synced', pending: 'not synced' },
       },
     ],
+    quorums: [
+      {
+        role: 'coordinator',
+        voters: 'participant',
+        decides: 'aborted',
+        granted: 'yes',
+        refusal: 'No',
+        reached: false,
+        say: '{have} of {of} voted yes',
+      },
+    ],
     says: [
+      { event: 'quorum', say: '{have} of {of} voted yes' },
       { field: 'state', where: { state: 'prepared' }, say: 'in doubt', story: true },
       { field: 'state', where: { state: 'committed' }, say: 'commits', story: true },
       { field: 'state', where: { state: 'aborted' }, say: 'aborts', story: true },

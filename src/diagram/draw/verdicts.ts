@@ -1,0 +1,171 @@
+/**
+ * Verdicts across the whole diagram: red for a violation, and green for the decisive event of a remedy.
+ *
+ * In a short story that runs downward, the sentence has a band of its own below its row. Otherwise a stripe lies behind
+ * the row, and the sentence is an ordinary label.
+ */
+import { KIND } from '../../trace/trace';
+import { TEXT_PART, keyOf } from '../frame';
+import type { Band, Frame, Label } from '../frame';
+import type { PlacedLabels } from '../labels/draw-labels';
+import { yOf, yOfRow } from '../layout/axis';
+import { IMPORTANCE } from '../layout/importance';
+import { LABEL_PX } from '../layout/labels';
+import type { LabelBox } from '../layout/labels';
+import { pointOf } from '../mark-positions';
+import type { Misfit } from '../placement/place';
+import { layOutSentence } from '../placement/sentence';
+import { round } from '../round';
+import { BOLD_WIDTH_FACTOR } from '../ruler';
+
+const STRIPE_PX = 24;
+const STRIPE_PART = 6;
+const VERDICT_PART = 5;
+const RING_PX = 12;
+const RING = `M${-RING_PX} 0a${RING_PX} ${RING_PX} 0 1 0 ${2 * RING_PX} 0a${RING_PX} ${RING_PX} 0 1 0 ${-2 * RING_PX} 0z`;
+/** Distance from a row to the top of its band. A violation's mark lies on that edge, whereas other rows have labels. */
+const OFFSET_PX = { violation: 0, remedy: 26 };
+/** Space above and below the text of a band. */
+const PADDING_PX = { violation: 11, remedy: 8 };
+/** Min distance from a band to the next row, and from a violation to the previous row. */
+const CLEARANCE_PX = 24;
+/** The green band waits this many rows for the end of the story, or else for a gap that no message crosses. */
+const MAX_LATER_ROWS = 6;
+const MAX_RIGHTWARD_PX = 380;
+
+/** The visible part of the lanes, in frame coordinates. */
+interface View {
+  readonly left: number;
+  readonly right: number;
+}
+
+/** Call after all labels are requested. Returns the labels of the bands, which need no further placement. */
+export function drawVerdicts(frame: Frame, view: View): PlacedLabels {
+  const hasBands = frame.whole && !frame.rightward;
+  const placed: (readonly [Label, LabelBox])[] = [];
+  for (const event of frame.events) {
+    if (frame.scene.columns.kind[event] !== KIND.violation || frame.emphasis(event) === 'fog') continue;
+    const key = keyOf(event, TEXT_PART);
+    const at = hasBands ? frame.labelRequests.findIndex(({ label }) => label.key === key) : -1;
+    const request = at < 0 ? undefined : frame.labelRequests.splice(at, 1)[0]!;
+    if (request === undefined) drawStripe(frame, event, 'violation');
+    else
+      placed.push(
+        ...addBand(frame, view, 'violation', { ...request.label, text: request.subject?.text ?? request.label.text }),
+      );
+  }
+  const { decisive, seenBy } = frame.scene;
+  if (decisive !== undefined && seenBy === undefined && frame.events.includes(decisive.event)) {
+    drawRing(frame, decisive.event);
+    const event = hasBands ? eventAboveBand(frame, decisive.event) : decisive.event;
+    const label = { key: keyOf(event, VERDICT_PART), className: 'label remedy', text: `✓ ${decisive.verdict}`, event };
+    if (hasBands) placed.push(...addBand(frame, view, 'remedy', label));
+    else requestStripe(frame, label);
+  }
+  drawBands(frame);
+  return placed;
+}
+
+/** Reports the sentences that a message crosses. Taller rows make the message steeper, which leaves more space. */
+export function crossedSentences({ axis, base }: Frame, placed: PlacedLabels): Misfit[] {
+  return placed
+    .filter(([, { plate, line }]) => plate === true && line === 0)
+    .map(([{ key, text, event }, { x }]) => ({
+      key,
+      subject: { text, x, y: yOf(axis, event) - base },
+      isMinor: false,
+    }));
+}
+
+/** Draws the bands above the lanes and below the messages. */
+export function drawBands({ bands, base, layers, lanes, right }: Frame): void {
+  for (const { event, look, top, bottom } of bands) {
+    const d = `M0 0H${round(Math.max(right, lanes.widthPx) - lanes.gutterPx)}V${round(bottom - top)}H0z`;
+    layers.regions.path(
+      -keyOf(event + 1, STRIPE_PART) - (look === 'remedy' ? 0.5 : 0),
+      `verdict-band ${look}`,
+      d,
+      lanes.gutterPx,
+      top - base,
+    );
+  }
+}
+
+/** Returns the y at which the row at `y` ends, if it has a band. */
+export function bandEndAt({ axis, bands }: Pick<Frame, 'axis' | 'bands'>, y: number): number | undefined {
+  return bands.findLast(({ event }) => yOf(axis, event) === y)?.bottom;
+}
+
+function addBand(frame: Frame, view: View, look: Band['look'], label: Label): PlacedLabels {
+  const { event } = label;
+  const y = yOf(frame.axis, event);
+  const top = bandEndAt(frame, y) ?? y + OFFSET_PX[look];
+  const { lines, x, isCrossed } = layOutSentence(frame, label.text, { ...view, top: top + PADDING_PX[look] });
+  const bottom = top + lines.length * LABEL_PX + 2 * PADDING_PX[look];
+  frame.bands.push({ event, look, top, bottom });
+  frame.rowSpaces.push({ event, abovePx: look === 'violation' ? CLEARANCE_PX : 0, belowPx: bottom - y + CLEARANCE_PX });
+  frame.obstacles.push({
+    left: frame.left,
+    right: frame.right,
+    top: top - frame.base,
+    bottom: bottom - frame.base,
+    hasText: true,
+  });
+  return lines.map((text, line) => [
+    label,
+    {
+      x,
+      y: top - frame.base + PADDING_PX[look] + (line + 0.5) * LABEL_PX + 4,
+      anchor: 'middle',
+      widthPx: frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR,
+      text,
+      line,
+      ...(isCrossed && { plate: true }),
+    },
+  ]);
+}
+
+/** Returns an event of the row above the green band. */
+function eventAboveBand({ axis, strokes }: Frame, decisive: number): number {
+  const moments = axis.moments!;
+  const first = moments.rowAt(decisive);
+  const last = moments.all.length - 1;
+  if (last - first <= MAX_LATER_ROWS) return moments.all[last]!.events[0]!;
+  for (let row = first; row <= first + MAX_LATER_ROWS; row++) {
+    const y = yOfRow(axis, row) + 1;
+    if (strokes.every(({ y1, y2 }) => y1 > y || y2 < y)) return moments.all[row]!.events[0]!;
+  }
+  return decisive;
+}
+
+function drawRing(frame: Frame, event: number): void {
+  const { x, y } = pointOf(frame, event);
+  const top = y - frame.base;
+  frame.layers.lines.glyph(keyOf(event, VERDICT_PART) + 0.5, 'decisive', RING, x, top);
+  frame.obstacles.push({ left: x - RING_PX, right: x + RING_PX, top: top - RING_PX, bottom: top + RING_PX });
+}
+
+function drawStripe(frame: Frame, event: number, look: Band['look']): void {
+  const { axis, base, left, right } = frame;
+  const half = Math.min(STRIPE_PX, axis.spacing === 'even' ? axis.rowPx - 2 : STRIPE_PX) / 2;
+  const d = `M0 ${-half}H${round(right - left)}V${half}H0z`;
+  frame.layers.bands.path(keyOf(event, STRIPE_PART), `${look}-stripe`, d, left, yOf(axis, event) - base);
+}
+
+/** Draws the stripe of a remedy, and requests its sentence on the wider side of the event. */
+function requestStripe(frame: Frame, label: Label): void {
+  const { event } = label;
+  drawStripe(frame, event, 'remedy');
+  const { x, y } = pointOf(frame, event);
+  const isRight = frame.right - x >= x - frame.left;
+  const maxPx = frame.rightward ? MAX_RIGHTWARD_PX : (isRight ? frame.right - x : x - frame.left) - 3 * RING_PX;
+  const text = frame.ruler.fit(label.text, maxPx / BOLD_WIDTH_FACTOR);
+  const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
+  const anchor = isRight ? 'start' : 'end';
+  frame.labelRequests.push({
+    label: { ...label, text },
+    priority: IMPORTANCE.violation,
+    candidates: [{ x: x + (isRight ? 2 : -2) * RING_PX, y: y - frame.base + 4, anchor, widthPx }],
+    subject: { text: label.text, x, y: y - frame.base, node: frame.scene.columns.node[event]!, wide: true },
+  });
+}

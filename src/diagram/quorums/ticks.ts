@@ -1,0 +1,170 @@
+/** Draws a quorum as a row of ticks on the voters' lanes, on a line from the node that counts them. */
+import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
+import type { QuorumRow } from '../../trace/quorums/quorum-rows';
+import { KIND } from '../../trace/trace';
+import { operationClass } from '../colours';
+import { isLaneIn, keyOf } from '../frame';
+import type { Frame } from '../frame';
+import { momentsOf, yOf } from '../layout/axis';
+import { IMPORTANCE } from '../layout/importance';
+import { laneLabelBox } from '../layout/labels';
+import { laneIndexOf, laneX } from '../layout/lanes';
+import { isHidden } from '../layout/rows';
+import { round } from '../round';
+import { BOLD_WIDTH_FACTOR } from '../ruler';
+
+export const TICK_PX = 8;
+const DISC = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0z';
+export const CHECK = 'M-4 0.3L-1.2 3.2L4.2 -3';
+/** A cross in a circle is the sign of a crash. */
+const SQUARE = 'M-7 -7h14v14h-14z';
+const CROSS = 'M-3.3 -3.3L3.3 3.3M-3.3 3.3L3.3 -3.3';
+export const TICK_SHAPES = {
+  granted: DISC,
+  refused: SQUARE + CROSS,
+  missing: 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0 -14 0z',
+} as const;
+/** Key part of all shapes and labels of a row. Fractions distinguish them. */
+const PART = 4;
+const LANE_KEY = 1e-6;
+/** Half the width of the outline around a node that is in two quorums. */
+const OUTLINE_PX = 13;
+/** Two quorums share one outline if they are at most this far apart. */
+const MAX_JOINED_PX = 330;
+/** Min distance from a row of ticks to the adjacent rows. */
+const CLEARANCE_PX = 34;
+/** Ticks need rows of at least this height. */
+const MIN_ROW_PX = 16;
+/** Max number of later rows of a lane that are searched for one of the same round. */
+const MAX_LOOKAHEAD = 16;
+
+/** Call before messages and marks are drawn: an arrow ends at the rim of a tick, and a tick replaces a dot. */
+export function drawQuorums(frame: Frame): void {
+  const { axis, scene } = frame;
+  if (axis.spacing === 'even' && axis.rowPx < MIN_ROW_PX) return;
+  const rows = new Map<number, { readonly event: number; readonly row: QuorumRow }>();
+  for (const event of frame.events) {
+    const row = quorumRowAt(scene.tracks.of(quorumChanges.id, scene.columns.node[event]!), event);
+    if (row === undefined || !isShown(frame, event, row)) continue;
+    // Two rows at one position would mix their votes, so a quorum has priority, and then the later row.
+    const slot = Math.floor(yOf(axis, event) / MIN_ROW_PX);
+    if (row.state === 'reached' || rows.get(slot)?.row.state !== 'reached') rows.set(slot, { event, row });
+  }
+  let lastY = -Infinity;
+  for (const { event, row } of rows.values()) {
+    if (Math.abs(yOf(axis, event) - lastY) < MIN_ROW_PX) continue;
+    lastY = yOf(axis, event);
+    drawRow(frame, event, row);
+  }
+}
+
+/** Whether a tick was drawn at a point. */
+export function hasTick({ ticks }: Pick<Frame, 'ticks'>, x: number, y: number): boolean {
+  return ticks.size > 0 && ticks.has(`${x} ${y}`);
+}
+
+function isShown(frame: Frame, event: number, row: QuorumRow): boolean {
+  if (frame.emphasis(event) === 'fog' || (row.isObserved === true && isViewOfNode(frame))) return false;
+  if (row.state !== 'open') return true;
+  return frame.axis.spacing === 'even' && !isSuperseded(frame, event);
+}
+
+/** Whether a later row shows the same round. A story shows a round once, in its last state. */
+export function isSuperseded(frame: Frame, event: number): boolean {
+  const { axis, scene } = frame;
+  const changes = scene.tracks.of(quorumChanges.id, scene.columns.node[event]!);
+  const row = momentsOf(axis) === undefined ? undefined : quorumRowAt(changes, event);
+  if (row?.state !== 'open') return false;
+  const first = changes.at(event) + 1;
+  for (let k = first; k < Math.min(changes.length, first + MAX_LOOKAHEAD); k++) {
+    const later = changes.event(k);
+    if (isHidden(axis.rows, later) || frame.emphasis(later) === 'fog') continue;
+    if (quorumRowAt(changes, later)!.round === row.round) return true;
+  }
+  return false;
+}
+
+function isViewOfNode({ scene: { seenBy } }: Frame): boolean {
+  return seenBy !== undefined && seenBy.reader !== true;
+}
+
+function drawRow(frame: Frame, event: number, row: QuorumRow): void {
+  const { layers, lanes, scene } = frame;
+  const y = yOf(frame.axis, event);
+  const top = y - frame.base;
+  const look = `${row.state} ${/^client-\d/.exec(operationClass(scene, event))?.[0] ?? ''}`.trim();
+  const xs = [laneX(lanes, scene.columns.node[event]!)];
+  for (const vote of ['granted', 'refused', 'missing'] as const)
+    for (const node of nodesOf(frame, row[vote])) {
+      const x = laneX(lanes, node);
+      if (vote !== 'missing') xs.push(x);
+      if (!isLaneIn(frame, node)) continue;
+      const key = keyOf(event, PART) + (node + 1) * LANE_KEY;
+      layers.marks.glyph(key, `tick ${vote} ${look}`, TICK_SHAPES[vote], x, top);
+      if (vote === 'granted') layers.chips.glyph(key, 'tick-check', CHECK, x, top);
+      frame.ticks.add(`${x} ${y}`);
+      frame.spots.push({ event, x, y, halfPx: TICK_PX + 1 });
+      frame.obstacles.push({ left: x - TICK_PX, right: x + TICK_PX, top: top - TICK_PX, bottom: top + TICK_PX });
+    }
+  const [left, right] = [Math.min(...xs), Math.max(...xs)];
+  if (right > left) {
+    layers.lines.path(keyOf(event, PART) + 0.5, `quorum-line ${look}`, `M0 0H${round(right - left)}`, left, top);
+    frame.obstacles.push({ left, right, top: top - 1, bottom: top + 1, coverable: true });
+    frame.rowSpaces.push({ event, abovePx: CLEARANCE_PX, belowPx: CLEARANCE_PX });
+  }
+  if (row.text !== '') requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
+  if (row.state === 'reached') drawOverlap(frame, event, row, top);
+}
+
+/** Outlines the nodes that are also in the previous quorum. No single node knows them. */
+function drawOverlap(frame: Frame, event: number, { overlap }: QuorumRow, bottom: number): void {
+  const { axis, scene } = frame;
+  if (overlap === undefined || isViewOfNode(frame) || scene.info.comparison !== undefined) return;
+  if (isHidden(axis.rows, overlap.event)) return;
+  const { node, nodes } = scene.columns;
+  const other = nodes[node[overlap.event]!]!.id;
+  if (overlap.shared.length === 0)
+    return requestLabel(frame, event, 0.2, 'disjoint', `no overlap with ${other}’s quorum`, node[event]!, bottom);
+  const shared = nodesOf(frame, overlap.shared).filter((each) => isLaneIn(frame, each));
+  const earlier = yOf(axis, overlap.event) - frame.base;
+  const isJoined = frame.whole && bottom - earlier <= MAX_JOINED_PX;
+  const top = isJoined ? earlier : bottom;
+  const r = OUTLINE_PX;
+  const d = `M${-r} 0a${r} ${r} 0 0 1 ${2 * r} 0v${round(bottom - top)}a${r} ${r} 0 0 1 ${-2 * r} 0z`;
+  for (const each of shared) {
+    const x = laneX(frame.lanes, each);
+    frame.layers.lines.path(keyOf(event, PART) + 0.6 + each * LANE_KEY, 'quorum-overlap', d, x, top);
+    frame.obstacles.push({ left: x - r, right: x + r, top: bottom - r, bottom: bottom + r });
+    if (isJoined) frame.obstacles.push({ left: x - r, right: x + r, top: top - r, bottom, coverable: true });
+  }
+  const text = isJoined ? 'in both quorums' : `also in ${other}’s quorum`;
+  if (shared.length > 0 && frame.whole)
+    requestLabel(frame, event, 0.2, 'overlap', text, shared[0]!, isJoined ? (top + bottom) / 2 : bottom - r);
+}
+
+/** Returns the nodes with these names whose lanes the user has not hidden. */
+function nodesOf({ lanes, scene }: Frame, names: readonly string[]): number[] {
+  return names
+    .map((name) => scene.columns.nodeIndex(name))
+    .filter((node) => node >= 0 && laneIndexOf(lanes, node) >= 0);
+}
+
+function requestLabel(
+  frame: Frame,
+  event: number,
+  part: number,
+  look: string,
+  text: string,
+  node: number,
+  y: number,
+): void {
+  const x = laneX(frame.lanes, node);
+  const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
+  const below = y + (frame.scene.columns.kind[event] === KIND.quorum ? 0 : TICK_PX + 4);
+  frame.labelRequests.push({
+    label: { key: keyOf(event, PART) + part, className: `label ${look}`, text, event },
+    priority: IMPORTANCE.quorum,
+    candidates: [laneLabelBox(x + TICK_PX, below, widthPx, true), laneLabelBox(x - TICK_PX, below, widthPx, false)],
+    subject: { text, x, y, node },
+  });
+}

@@ -1,0 +1,17 @@
+/** The ticks and the verdict of the current step as text, for screen readers. */
+import { describeQuorumRow, quorumChanges, quorumRowAt } from '../../../src/trace/quorums/quorum-changes';
+import { eventsOfStep } from '../../store/steps/step-position';
+import type { Run, Store } from '../../store/store';
+
+/** Returns sentences to append to the announcement of a step, each after a full stop. */
+export function votesAndVerdict(store: Store, { columns, decisive, seenBy, tracks }: Run): string {
+  const events = eventsOfStep(store).filter((event) => seenBy?.knows(event) !== false);
+  const sentences = events.flatMap((event) => {
+    const row = quorumRowAt(tracks.of(quorumChanges.id, columns.node[event]!), event);
+    if (row === undefined || (seenBy !== undefined && row.isObserved === true)) return [];
+    return describeQuorumRow(seenBy === undefined ? row : { ...row, overlap: undefined }) || [];
+  });
+  if (decisive !== undefined && seenBy === undefined && events.includes(decisive.event))
+    sentences.push(`Verdict: ${decisive.verdict}`);
+  return sentences.map((sentence) => `. ${sentence}`).join('');
+}
