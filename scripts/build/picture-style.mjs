@@ -5,7 +5,18 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail, root, say } from '../shell.mjs';
 
-const SHEETS = ['diagram', 'clocks', 'tracks', 'figures', 'strips', 'verdicts', 'compare', 'rightward', 'timeline'];
+const SHEETS = [
+  'diagram',
+  'clocks',
+  'tracks',
+  'figures',
+  'strips',
+  'verdicts',
+  'panels',
+  'compare',
+  'rightward',
+  'timeline',
+];
 const THEMES = {
   light: {
     paper: '#ffffff',

@@ -17,6 +17,7 @@ import type { Vocabulary } from '../trace/find/vocabulary';
 import type { GlyphName } from '../trace/labels/used-glyphs';
 import type { FieldChanges } from '../trace/state/field-changes';
 import type { Decisive } from '../trace/lesson';
+import type { PanelsData } from '../trace/panels';
 import type { LedgerPage } from '../trace/quorums/ledger';
 import type { FigureData, SpreadData } from '../trace/figures/data';
 import type { Viewer } from '../trace/figures/reader';
@@ -357,6 +358,7 @@ export type HostMessage =
       readonly restored?: readonly RestoredInvariant[];
       readonly unchecked?: readonly UncheckedInvariant[];
       readonly decisive?: Decisive;
+      readonly panels?: PanelsData;
     }
   /** Notes and verdicts for a run whose trace was streamed. */
   | {

@@ -7,7 +7,7 @@ import type { Guarantee, Sessions } from '../check/sessions';
 import type { SpecificationId } from '../check/specification';
 import type { Plain, PlainObject } from '../base/plain';
 import type { EventKind } from '../kernel/event';
-import type { WorldSpec } from '../kernel/api/spec';
+import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
 import type { Exploration } from './explore-options';
 import type { Quantiles } from './run/quantiles';
 import type { EventRule } from '../trace/match';
@@ -123,6 +123,29 @@ export interface ScenarioVerdict {
   readonly expect: readonly Expectation[];
 }
 
+/** The main picture of a lesson that is not one space-time diagram. */
+export type PanelsSpec =
+  | { readonly is: 'frames'; readonly frames: readonly FrameSpec[] }
+  | ({ readonly is: 'runs' } & RunsSpec)
+  | ({ readonly is: 'chart' } & ChartSpec);
+
+export interface FrameSpec {
+  readonly at: EventRule;
+  readonly text?: string | undefined;
+}
+export interface RunsSpec {
+  readonly node: string;
+  readonly title: string;
+  readonly others: readonly { readonly title: string; readonly faults: readonly FaultSpec[] }[];
+}
+export interface ChartSpec {
+  readonly node: string;
+  /** Each line has either a state field or a parameter. */
+  readonly lines: readonly { readonly label: string; readonly field?: string; readonly param?: string }[];
+  readonly max?: number | undefined;
+  readonly marks: readonly { readonly label: string; readonly at: EventRule }[];
+}
+
 export interface Scenario {
   readonly title: string;
   /** A short description for a first-time viewer of the diagram. */
@@ -141,6 +164,7 @@ export interface Scenario {
   readonly sessions?: Sessions;
   readonly notes: readonly ScenarioNote[];
   readonly verdict?: ScenarioVerdict;
+  readonly panels?: PanelsSpec;
   /** The faults that *Find a Failure* may use. */
   readonly explore?: Exploration;
   /** The axes along which the scenario is varied to produce a table of runs. */

@@ -1,4 +1,5 @@
 /** What a scenario concludes from its run. It is attached to the trace, and is no part of the trace hash. */
+import type { PanelsData } from './panels';
 import type { Trace } from './trace';
 
 /** The event at which a remedy takes effect, and the sentence that says so. */
@@ -9,6 +10,7 @@ export interface Decisive {
 
 export interface Lesson {
   decisive(): Decisive | undefined;
+  panels(): PanelsData | undefined;
 }
 
 const lessons = new WeakMap<Trace, Lesson>();
@@ -20,4 +22,9 @@ export function attachLesson(trace: Trace, lesson: Lesson): void {
 /** Returns undefined unless the trace is a finished run that supports the verdict of its scenario. */
 export function decisiveOf(trace: Trace): Decisive | undefined {
   return lessons.get(trace)?.decisive();
+}
+
+/** Returns undefined unless the trace is a finished run of a scenario with panels. */
+export function panelsOf(trace: Trace): PanelsData | undefined {
+  return lessons.get(trace)?.panels();
 }

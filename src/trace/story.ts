@@ -27,7 +27,7 @@ import { deepEqual } from '../base/plain';
 import { explainedOf } from '../explain/result/explained';
 import { isFigureChange } from './figures/figure-index';
 import { roleBefore, matchPhrase } from './labels/phrases';
-import { decisiveOf } from './lesson';
+import { decisiveOf, panelsOf } from './lesson';
 import { createRoundOutcomes } from './quorums/round-outcomes';
 import { omittedBySpanStory } from './span-story';
 import { createRepeats } from './story-repeats';
@@ -119,7 +119,10 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
   let awaitsStoppedMessage = false;
   let lastViolation = { invariant: '', events: '' };
   let next = 0;
-  for (const event of [...noted, decisiveOf(trace)?.event ?? -1])
+  const panels = panelsOf(trace);
+  const framed =
+    panels?.is === 'frames' ? panels.frames.map(({ event }) => event).filter((event) => !isInitialState(event)) : [];
+  for (const event of [...noted, ...framed, decisiveOf(trace)?.event ?? -1])
     if (event >= 0 && event < length) showWithRequest(event);
 
   return {

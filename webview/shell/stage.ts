@@ -13,6 +13,7 @@ import type { Tab } from '../store/view-state';
 import type { Transport } from '../store/transport';
 import { icon } from '../ui/icon';
 import type { Part } from '../ui/part';
+import { createPanels } from '../features/panels/panels';
 import { createSequence } from '../features/sequence/sequence';
 import { foldLabel } from '../../src/diagram/labels/fold-labels';
 import { rowAnnotation, activePartitionsAt, endsToFetch } from '../features/events/row-details';
@@ -45,6 +46,7 @@ export function createStage({
   element.setAttribute('aria-label', 'Trace');
 
   const sequence = createSequence(store, transport, requestRender);
+  const panels = createPanels(store, element, requestRender);
   let source: EventsSource | undefined;
   let sourceRun: Run | undefined;
   let revision = 0;
@@ -75,8 +77,8 @@ export function createStage({
       @change=${(event: CustomEvent<Element | undefined>) => onTabChange(event)}
     >
       ${TABS.map((each) => html`<vscode-panel-tab id=${`tab-${each}`}>${TITLES[each]}</vscode-panel-tab>`)}
-      <div slot="end" class="tools">${tab === 'diagram' ? html`${storySwitch(store)}${timelineTools(store, diagram.zoom)}` : nothing}</div>
-      <vscode-panel-view id="view-diagram">${diagram.element}</vscode-panel-view>
+      <div slot="end" class="tools">${tab === 'diagram' ? html`${panels.toggle()}${storySwitch(store)}${timelineTools(store, diagram.zoom)}` : nothing}</div>
+      <vscode-panel-view id="view-diagram">${panels.template()}${diagram.element}</vscode-panel-view>
       <vscode-panel-view id="view-sequence">${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy)}</vscode-panel-view>
       <vscode-panel-view id="view-events">${events()}</vscode-panel-view>
     </vscode-panels>`;

@@ -53,6 +53,7 @@ export function createRunReceiver(
         target.restored = message.restored && eventsByInvariant(message.restored);
         target.unchecked = message.unchecked;
         target.decisive = message.decisive;
+        target.panels = message.panels;
         state.progress = undefined;
         if (target !== incoming) return onComplete();
         if (!isHeldBack(target)) {

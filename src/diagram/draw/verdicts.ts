@@ -21,14 +21,17 @@ import { BOLD_WIDTH_FACTOR } from '../ruler';
 const STRIPE_PX = 24;
 const STRIPE_PART = 6;
 const VERDICT_PART = 5;
+/** The keys of the bands count down from here, clear of those of the cones and the fog. */
+const FIRST_BAND_KEY = -3_000_000;
 const RING_PX = 12;
 const RING = `M${-RING_PX} 0a${RING_PX} ${RING_PX} 0 1 0 ${2 * RING_PX} 0a${RING_PX} ${RING_PX} 0 1 0 ${-2 * RING_PX} 0z`;
-/** Distance from a row to the top of its band. A violation's mark lies on that edge, whereas other rows have labels. */
-const OFFSET_PX = { violation: 0, remedy: 26 };
+/** Min distance from a row to a green band, and from a caption to it. A violation's mark lies on the edge of its band. */
+const LABELS_PX = 26;
+const CAPTION_GAP_PX = 8;
 /** Space above and below the text of a band. */
 const PADDING_PX = { violation: 11, remedy: 8 };
 /** Min distance from a band to the next row, and from a violation to the previous row. */
-const CLEARANCE_PX = 24;
+const CLEARANCE_PX = 32;
 /** The green band waits this many rows for the end of the story, or else for a gap that no message crosses. */
 const MAX_LATER_ROWS = 6;
 const MAX_RIGHTWARD_PX = 380;
@@ -39,14 +42,13 @@ interface View {
   readonly right: number;
 }
 
-/** Call after all labels are requested. Returns the labels of the bands, which need no further placement. */
-export function drawVerdicts(frame: Frame, view: View): PlacedLabels {
-  const hasBands = frame.whole && !frame.rightward;
+/** Call after the marks and before the strips, whose captions avoid the bands. Returns the labels of the bands, which need no further placement. */
+export function drawViolations(frame: Frame, view: View): PlacedLabels {
   const placed: (readonly [Label, LabelBox])[] = [];
   for (const event of frame.events) {
     if (frame.scene.columns.kind[event] !== KIND.violation || frame.emphasis(event) === 'fog') continue;
     const key = keyOf(event, TEXT_PART);
-    const at = hasBands ? frame.labelRequests.findIndex(({ label }) => label.key === key) : -1;
+    const at = hasBands(frame) ? frame.labelRequests.findIndex(({ label }) => label.key === key) : -1;
     const request = at < 0 ? undefined : frame.labelRequests.splice(at, 1)[0]!;
     if (request === undefined) drawStripe(frame, event, 'violation');
     else
@@ -54,16 +56,23 @@ export function drawVerdicts(frame: Frame, view: View): PlacedLabels {
         ...addBand(frame, view, 'violation', { ...request.label, text: request.subject?.text ?? request.label.text }),
       );
   }
-  const { decisive, seenBy } = frame.scene;
-  if (decisive !== undefined && seenBy === undefined && frame.events.includes(decisive.event)) {
-    drawRing(frame, decisive.event);
-    const event = hasBands ? eventAboveBand(frame, decisive.event) : decisive.event;
-    const label = { key: keyOf(event, VERDICT_PART), className: 'label remedy', text: `✓ ${decisive.verdict}`, event };
-    if (hasBands) placed.push(...addBand(frame, view, 'remedy', label));
-    else requestStripe(frame, label);
-  }
-  drawBands(frame);
   return placed;
+}
+
+/** Call after the strips are drawn: the band starts below the captions of its row. Returns its labels. */
+export function drawRemedy(frame: Frame, view: View): PlacedLabels {
+  const { decisive, seenBy } = frame.scene;
+  if (decisive === undefined || seenBy !== undefined || !frame.events.includes(decisive.event)) return [];
+  drawRing(frame, decisive.event);
+  const event = hasBands(frame) ? eventAboveBand(frame, decisive.event) : decisive.event;
+  const label = { key: keyOf(event, VERDICT_PART), className: 'label remedy', text: `✓ ${decisive.verdict}`, event };
+  if (hasBands(frame)) return addBand(frame, view, 'remedy', label);
+  requestStripe(frame, label);
+  return [];
+}
+
+function hasBands({ whole, rightward }: Frame): boolean {
+  return whole && !rightward;
 }
 
 /** Reports the sentences that a message crosses. Taller rows make the message steeper, which leaves more space. */
@@ -78,17 +87,16 @@ export function crossedSentences({ axis, base }: Frame, placed: PlacedLabels): M
 }
 
 /** Draws the bands above the lanes and below the messages. */
-export function drawBands({ bands, base, layers, lanes, right }: Frame): void {
-  for (const { event, look, top, bottom } of bands) {
-    const d = `M0 0H${round(Math.max(right, lanes.widthPx) - lanes.gutterPx)}V${round(bottom - top)}H0z`;
-    layers.regions.path(
-      -keyOf(event + 1, STRIPE_PART) - (look === 'remedy' ? 0.5 : 0),
-      `verdict-band ${look}`,
-      d,
-      lanes.gutterPx,
-      top - base,
-    );
-  }
+export function drawBands({ axis, bands, base, layers, lanes, right, bottom: end }: Frame): void {
+  const widthPx = round(Math.max(right, lanes.widthPx) - lanes.gutterPx);
+  const draw = (key: number, className: string, top: number, bottom: number): void =>
+    layers.regions.path(key, className, `M0 0H${widthPx}V${round(bottom - top)}H0z`, lanes.gutterPx, top - base);
+  bands.forEach(({ event, look, top, bottom }, k) => {
+    draw(FIRST_BAND_KEY - k, `verdict-band ${look}`, top, bottom);
+    // The lanes end at a verdict that concludes the story.
+    if (look === 'remedy' && axis.moments!.rowAt(event) === axis.moments!.all.length - 1)
+      draw(FIRST_BAND_KEY + 1, 'verdict-end', bottom, end);
+  });
 }
 
 /** Returns the y at which the row at `y` ends, if it has a band. */
@@ -99,7 +107,7 @@ export function bandEndAt({ axis, bands }: Pick<Frame, 'axis' | 'bands'>, y: num
 function addBand(frame: Frame, view: View, look: Band['look'], label: Label): PlacedLabels {
   const { event } = label;
   const y = yOf(frame.axis, event);
-  const top = bandEndAt(frame, y) ?? y + OFFSET_PX[look];
+  const top = bandEndAt(frame, y) ?? (look === 'violation' ? y : belowCaptions(frame, event));
   const { lines, x, isCrossed } = layOutSentence(frame, label.text, { ...view, top: top + PADDING_PX[look] });
   const bottom = top + lines.length * LABEL_PX + 2 * PADDING_PX[look];
   frame.bands.push({ event, look, top, bottom });
@@ -123,6 +131,14 @@ function addBand(frame: Frame, view: View, look: Band['look'], label: Label): Pl
       ...(isCrossed && { plate: true }),
     },
   ]);
+}
+
+/** Returns the y below the labels of a row and the captions in its strips. */
+function belowCaptions({ axis, base, obstacles }: Frame, event: number): number {
+  const row = axis.moments!.rowAt(event);
+  const nextY = row + 1 < axis.moments!.all.length ? yOfRow(axis, row + 1) : Infinity;
+  const captions = obstacles.filter(({ isOfStrip, top }) => isOfStrip === true && top + base < nextY - CLEARANCE_PX);
+  return Math.max(yOfRow(axis, row) + LABELS_PX, ...captions.map(({ bottom }) => bottom + base + CAPTION_GAP_PX));
 }
 
 /** Returns an event of the row above the green band. */

@@ -29,7 +29,7 @@ import { drawPins } from './pins';
 import { drawRegions } from './regions';
 import { drawSameIdLinks } from './same';
 import { drawInstants, drawSpans } from './spans';
-import { crossedSentences, drawBands, drawVerdicts } from './verdicts';
+import { crossedSentences, drawBands, drawRemedy, drawViolations } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
 import { drawVectorClocks } from '../figures/small';
 import { onScreen, rightwardBounds } from '../frame';
@@ -226,11 +226,11 @@ function* drawEvents(
   yield;
   drawClocks(frame, noted);
   drawUnknownFates(frame);
-  const verdicts = drawVerdicts(frame, {
-    left: left + frame.lanes.gutterPx,
-    right: Math.min(frame.right, left + viewPx),
-  });
+  const view = { left: left + frame.lanes.gutterPx, right: Math.min(frame.right, left + viewPx) };
+  const violations = drawViolations(frame, view);
   drawStrips(frame);
+  const verdicts = [...violations, ...drawRemedy(frame, view)];
+  drawBands(frame);
   removeUnknown(frame);
   const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
   yield;

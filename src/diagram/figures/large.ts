@@ -39,13 +39,20 @@ export function drawFigure(
   };
   const targets: SpreadTarget[] = [];
   layer.begin();
-  const bottom = drawContent(pen, data, drawTitle(pen, data, widthPx) + 6, widthPx, targets);
+  const bottom = drawFigureContent(pen, data, drawTitle(pen, data, widthPx) + 6, widthPx, targets);
   const heightPx = Math.ceil(drawLegend(pen, data, bottom, widthPx)) + 4;
   layer.end();
   return { heightPx, targets };
 }
 
-function drawContent(pen: Pen, data: FigureData, top: number, widthPx: number, targets: SpreadTarget[]): number {
+/** Draws a figure without its title and legend, from `top` on. Returns its bottom. */
+export function drawFigureContent(
+  pen: Pen,
+  data: FigureData,
+  top: number,
+  widthPx: number,
+  targets: SpreadTarget[],
+): number {
   switch (data.is) {
     case 'boxes':
       return drawBoxes(pen, data, top, widthPx);

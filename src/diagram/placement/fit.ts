@@ -85,10 +85,15 @@ function growRows(options: FitOptions): Axis {
   const { drawn, growths } = growUntilFit(start, draw);
   const unsolved = new Set(drawn.misfits.map(({ key }) => key));
   const useful = growths.filter(({ keys }) => keys.some((key) => !unsolved.has(key)));
-  if (useful.length === growths.length) return drawn.frame.axis;
+  if (useful.length === growths.length) return withRowSpaces(drawn);
   // Undo the growth that did not help any label, unless other labels have come to depend on it.
   const lean = useful.length === 0 ? start : draw(spaceRows(withGrowths(cleared, useful), start.frame));
-  return (majorCount(lean) <= majorCount(drawn) ? lean : drawn).frame.axis;
+  return withRowSpaces(majorCount(lean) <= majorCount(drawn) ? lean : drawn);
+}
+
+/** A band may need more space once the other rows have grown. */
+function withRowSpaces({ frame }: DrawnWindow): Axis {
+  return reserveRowSpaces(frame.axis, frame);
 }
 
 /** Moves the rows apart for the marks and the strips, which needs no label placement. */

@@ -32,7 +32,7 @@ const OUTLINE_PX = 13;
 /** Two quorums share one outline if they are at most this far apart. */
 const MAX_JOINED_PX = 330;
 /** Min distance from a row of ticks to the adjacent rows. */
-const CLEARANCE_PX = 34;
+const CLEARANCE_PX = 38;
 /** Ticks need rows of at least this height. */
 const MIN_ROW_PX = 16;
 /** Max number of later rows of a lane that are searched for one of the same round. */

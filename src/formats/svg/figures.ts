@@ -17,7 +17,7 @@ import { px, xmlText } from './xml';
 const FIGURE_PX = 420;
 const GAP_PX = 28;
 const EVENTS_PER_SLICE = 2_000;
-const RULER: Ruler = {
+export const FIGURE_RULER: Ruler = {
   widthPx: (text) => textWidthPx(text, FIGURE_FONT_PX),
   fit: (text, maxPx) => fitText(text, maxPx, FIGURE_FONT_PX),
 };
@@ -52,7 +52,7 @@ export function* layOutFigures(
   figures.forEach((data, k) => {
     if (k % columns === 0) top = bottom + GAP_PX / 2;
     const layer = createStringLayer(false);
-    bottom = Math.max(bottom, top + drawFigure(layer, { scene, ruler: RULER }, data, widthPx).heightPx);
+    bottom = Math.max(bottom, top + drawFigure(layer, { scene, ruler: FIGURE_RULER }, data, widthPx).heightPx);
     const x = LEFT_PX + (k % columns) * (widthPx + GAP_PX);
     const text = xmlText([data.title, ...describeFigure(data)].join('. '));
     svg += `<g class="page-figure" transform="translate(${px(x)} ${px(top)})"><title>${text}</title>\n${[...layer.svg()].join('')}</g>\n`;

@@ -71,6 +71,8 @@ export interface SvgFigures {
 export interface SvgOptions extends PartOfTrace {
   /** Draws the large figures below the diagram, at the end of the row of `step` or else of the last row. */
   readonly figures?: SvgFigures | undefined;
+  /** Draws the panels of the run's scenario above the diagram. */
+  readonly panels?: boolean;
   /** True if `events` is the story of the run, which has a row per moment. */
   readonly story?: boolean;
   /** The step to highlight. A long trace is centred on it. */

@@ -5,5 +5,5 @@ import type { SvgOptions } from './options';
 
 /** `noted` lists the events with a pinned note, which the story always includes. */
 export function storyOptions(trace: Trace, noted: readonly number[]): SvgOptions {
-  return { story: true, events: storyEvents(trace, noted) };
+  return { story: true, panels: true, events: storyEvents(trace, noted) };
 }

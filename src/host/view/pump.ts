@@ -5,7 +5,7 @@
  * hidden page may never be acknowledged, so each `ready` starts with fresh state and abandons pending messages.
  */
 import type { HostMessage } from '../../rpc/messages';
-import { decisiveOf } from '../../trace/lesson';
+import { decisiveOf, panelsOf } from '../../trace/lesson';
 import type { Ghost } from '../../trace/compare/ghost';
 import type { Channel } from './channel';
 import { MAX_CHUNK_EVENTS, NOTHING_SENT, nextChunk } from './chunks';
@@ -166,7 +166,7 @@ function nextMessage(page: Page, run: LiveRun, nowMs: number): HostMessage | und
     return { type: 'annotations', run: run.number, notes: run.notes, verdicts: run.verdicts };
   }
   page.completeSent = true;
-  const decisive = decisiveOf(run.trace);
+  const [decisive, panels] = [decisiveOf(run.trace), panelsOf(run.trace)];
   return {
     type: 'complete',
     run: run.number,
@@ -175,6 +175,7 @@ function nextMessage(page: Page, run: LiveRun, nowMs: number): HostMessage | und
     ...(run.restored === undefined ? {} : { restored: run.restored }),
     ...(run.unchecked?.length ? { unchecked: run.unchecked } : {}),
     ...(decisive && { decisive }),
+    ...(panels && { panels }),
   };
 }
 

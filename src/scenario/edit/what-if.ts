@@ -3,7 +3,7 @@ import { standaloneText, standaloneVerdict, withoutSections } from '../parse/sta
 import type { Draft } from './draft';
 import type { Gesture } from './gesture';
 
-const ABOUT_THE_ORIGINAL = ['faultline', 'title', 'about', 'notes', 'compare', 'verdict'];
+const ABOUT_THE_ORIGINAL = ['faultline', 'title', 'about', 'notes', 'compare', 'verdict', 'panels'];
 
 /** Whether a gesture changes the run, as opposed to its notes or expectations. */
 export function changesRun(gesture: Gesture): boolean {

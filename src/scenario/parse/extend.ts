@@ -48,6 +48,7 @@ export const MERGED_SECTIONS: ReadonlySet<string> = new Set(['params', 'network'
 const INVALIDATED_BY: ReadonlyMap<string, readonly string[]> = new Map([
   ['about', ['title']],
   ['verdict', ['title', 'expect', 'model']],
+  ['panels', ['title', 'expect', 'model']],
 ]);
 
 /** Lists that `also` can append to. */

@@ -22,10 +22,11 @@ import type { FaultValue } from '../schema/faults';
 import type { DistributionValue, LatencyValue, LinkValue, MixturePart, NetworkValue } from '../schema/network';
 import { boundOf } from '../schema/scenario';
 import type { ScenarioValue } from '../schema/scenario';
+import type { PanelsValue } from '../schema/panels';
 import type { VaryValue } from '../schema/vary';
 import { drawOf } from '../schema/draws';
 import { DEFAULT_TABLE_RUNS, DEFAULT_UNTIL_US } from '../schema/limits';
-import type { Axis, Expectation, Scenario, ScenarioNote, Span, Vary } from '../scenario';
+import type { Axis, Expectation, PanelsSpec, Scenario, ScenarioNote, Span, Vary } from '../scenario';
 import { nodesAt } from '../schema/scope';
 import type { Scope } from '../schema/scope';
 import { paramValue, valuesOf } from '../vary/choice';
@@ -77,6 +78,7 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
         expect: [...expect, ...expectationsOf(verdict.expect ?? [], valueAt(root, 'verdict')!)],
       },
     }),
+    ...(value.panels && { panels: panelsOf(value.panels, { nodes, regions: value.regions ?? {} }) }),
     ...(value.sessions === undefined ? {} : { sessions: value.sessions }),
     ...(value.vary === undefined
       ? {}
@@ -366,6 +368,29 @@ function varyOf({ rows, columns }: VaryValue, world: WorldSpec, maxRuns: number,
     };
   };
   return { rows: axisOf(rows), ...(columns === undefined ? {} : { columns: axisOf(columns) }), maxRuns, span };
+}
+
+function panelsOf({ frames, runs, chart }: PanelsValue, scope: Pick<Scope, 'nodes' | 'regions'>): PanelsSpec {
+  if (frames !== undefined)
+    return {
+      is: 'frames',
+      frames: frames.map(({ at, text }) => ({ at: { ...at } as EventRule, text: text && oneLine(text) })),
+    };
+  if (runs !== undefined) {
+    const others = runs.others.map(({ title, faults }) => ({
+      title,
+      faults: faults.map((each) => faultOf(each, scope)),
+    }));
+    return { is: 'runs', node: runs.node, title: runs.title, others };
+  }
+  const { node, lines, max, maxTime, marks = [] } = chart!;
+  return {
+    is: 'chart',
+    node,
+    lines,
+    max: maxTime ?? max,
+    marks: marks.map(({ label, at }) => ({ label, at: { ...at } as EventRule })),
+  };
 }
 
 function noteOf(

@@ -1,12 +1,28 @@
 /** Derives the lesson of a scenario from its run, on first use after the run has finished. */
 import type { World } from '../../kernel/world';
 import type { Lesson } from '../../trace/lesson';
+import type { PanelsData } from '../../trace/panels';
 import type { Trace } from '../../trace/trace';
+import { readChart } from '../panels/chart';
+import { readFrames } from '../panels/frames';
+import { readRuns } from '../panels/runs';
 import type { Scenario } from '../scenario';
-import { findDecisive } from './verdict';
+import { findDecisive, meetsAll } from './verdict';
 
-export function createLesson({ verdict }: Scenario, world: World, trace: Trace): Lesson {
-  return { decisive: onceOver(() => verdict && findDecisive(verdict, world, trace)) };
+/** Panels index the whole run in one piece, so a longer run has none. */
+const MAX_PANEL_EVENTS = 50_000;
+
+export function createLesson({ verdict, panels, expect }: Scenario, world: World, trace: Trace): Lesson {
+  return {
+    decisive: onceOver(() => verdict && findDecisive(verdict, world, trace)),
+    panels: onceOver(readPanels),
+  };
+
+  function readPanels(): PanelsData | undefined {
+    if (panels === undefined || trace.length > MAX_PANEL_EVENTS) return undefined;
+    if (panels.is === 'frames') return readFrames(panels.frames, trace, meetsAll(expect, world, trace));
+    return panels.is === 'runs' ? readRuns(panels, world.spec, trace) : readChart(panels, world.spec, trace);
+  }
 
   function onceOver<T>(derive: () => T | undefined): () => T | undefined {
     let cached: { readonly value: T | undefined } | undefined;

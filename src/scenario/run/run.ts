@@ -57,7 +57,7 @@ interface RunStats {
 export function startRun(scenario: Scenario, options?: WorldOptions): ScenarioRun {
   const world = createWorld(scenario.world, options);
   const trace = traceOf(headerOf(scenario), world.log);
-  if (scenario.verdict !== undefined) attachLesson(trace, createLesson(scenario, world, trace));
+  if ((scenario.verdict ?? scenario.panels) !== undefined) attachLesson(trace, createLesson(scenario, world, trace));
   return { scenario, world, trace };
 }
 

@@ -11,8 +11,9 @@ import { startJudging } from './expect';
 import { uncheckedInvariants } from './unchecked';
 import type { Unchecked } from './unchecked';
 
-/** Max steps for one expectation, about 0.2 s. An expectation that needs more does not support a verdict. */
-const MAX_STEPS = 200_000;
+/** The budget of one expectation, about 0.2 s. An expectation that needs more does not support a verdict. */
+const MAX_SLICES = 100;
+const STEPS_PER_SLICE = 2_000;
 
 export function findDecisive(
   { at, text, params, expect }: ScenarioVerdict,
@@ -23,8 +24,12 @@ export function findDecisive(
   if (Object.entries(params).some(([name, value]) => !deepEqual(world.spec.params[name]!, value))) return undefined;
   const event = find(trace, at);
   if (event < 0 || hasUnexpectedViolation(trace, expect)) return undefined;
+  return meetsAll(expect, world, trace) ? { event, verdict: text } : undefined;
+}
+
+export function meetsAll(expect: readonly Expectation[], world: World, trace: Trace): boolean {
   const unchecked = uncheckedInvariants(world);
-  return expect.every((expectation) => isMet(expectation, trace, unchecked)) ? { event, verdict: text } : undefined;
+  return expect.every((expectation) => isMet(expectation, trace, unchecked));
 }
 
 function hasUnexpectedViolation(trace: Trace, expect: readonly Expectation[]): boolean {
@@ -36,5 +41,6 @@ function hasUnexpectedViolation(trace: Trace, expect: readonly Expectation[]): b
 
 function isMet(expectation: Expectation, trace: Trace, unchecked: Unchecked): boolean {
   const job = startJudging(expectation, trace, unchecked);
-  return job.advance(MAX_STEPS) && job.verdict!.ok;
+  for (let slice = 0; slice < MAX_SLICES; slice++) if (job.advance(STEPS_PER_SLICE)) return job.verdict!.ok;
+  return false;
 }

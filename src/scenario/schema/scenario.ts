@@ -28,6 +28,7 @@ import {
   MAX_TITLE_CHARS,
   MAX_WORKLOAD,
 } from './limits';
+import { panels } from './panels';
 import { checkEventRule, eventFields, eventRule } from './rules';
 import {
   args,
@@ -326,6 +327,7 @@ export const scenario = record(
       verdict,
       'A green sentence at the decisive event. It is shown only if the run meets the expectations.',
     ),
+    panels: display(panels, 'A picture above the diagram: key frames of a figure, runs side by side, or a chart.'),
     story: optional(
       record('"story"', {
         without: required(

@@ -1,0 +1,38 @@
+/** A panel: one part of the main picture of a lesson, which the view and the exports position and draw. */
+import type { Pen, Rect } from '../figures/pen';
+
+export interface Panel extends Rect {
+  /** The text equivalent. */
+  readonly description: string;
+  /** The events that the panel shows, in order, each with its position along `along`. None for a conclusion. */
+  readonly stops: readonly { readonly event: number; readonly px: number }[];
+  /** The direction of time. A key frame shows one instant, and has none. */
+  readonly along?: 'x' | 'y';
+  /** Draws the panel with its top left corner at the origin. */
+  draw(pen: Pen): void;
+}
+
+export type PanelContext = Pick<Pen, 'scene' | 'ruler'>;
+
+export const GAP_PX = 8;
+export const PADDING_PX = 8;
+export const LINE_PX = 15;
+
+/** `(a)`, `(b)`, … */
+export function letterOf(index: number): string {
+  return `(${String.fromCharCode(97 + index)})`;
+}
+
+/** Returns a pen that draws at an offset. */
+export function movedPen(pen: Pen, dx: number, dy: number): Pen {
+  return {
+    ...pen,
+    shape: (className, d, x, y) => pen.shape(className, d, x + dx, y + dy),
+    text: (className, content, x, y, anchor) => pen.text(className, content, x + dx, y + dy, anchor),
+  };
+}
+
+/** Returns the width of each of `count` panels in a row. The row is wider than `widthPx` if they need it. */
+export function panelWidthPx(widthPx: number, count: number, minPx: number, maxPx: number): number {
+  return Math.floor(Math.max(minPx, Math.min(maxPx, (widthPx + GAP_PX) / count - GAP_PX)));
+}

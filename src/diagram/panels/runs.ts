@@ -1,0 +1,142 @@
+/** Runs side by side: small space-time diagrams on shared rows, with the observer's lane tinted. */
+import type { RunsData, SmallArrow, SmallMark, SmallRun } from '../../trace/panels';
+import { roundedRect, wrapped } from '../figures/pen';
+import type { Pen } from '../figures/pen';
+import { round } from '../round';
+import { BOLD_WIDTH_FACTOR } from '../ruler';
+import { GAP_PX, LINE_PX, PADDING_PX, letterOf, panelWidthPx } from './panel';
+import type { Panel, PanelContext } from './panel';
+
+const LANE_PX = { min: 110, max: 200 };
+/** Space for the labels left of the first lane and right of the last. */
+const SIDE_PX = { left: 66, right: 104 };
+const HEAD_PX = 54;
+const ROW_PX = 21;
+const CONCLUSION_PX = 26;
+const TINT_PX = 20;
+const HEAD_LENGTH_PX = 8;
+const CROSS = 'M-4 -4L4 4M-4 4L4 -4';
+const DOT = 'M-2.5 0a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0 -5 0z';
+/** How far a message gets, as a fraction of its way. */
+const REACH = { delivered: 1, dropped: 0.62, refused: 0.93 } as const;
+
+/** The x of each lane and the y of each row. */
+interface Grid {
+  x(node: number): number;
+  y(row: number): number;
+}
+
+export function layOutRuns(context: PanelContext, data: RunsData, availablePx: number): Panel[] {
+  const { nodes, rows, runs, conclusion } = data;
+  const gaps = Math.max(1, nodes.length - 1);
+  const sidesPx = SIDE_PX.left + SIDE_PX.right;
+  const width = panelWidthPx(availablePx, runs.length, sidesPx + gaps * LANE_PX.min, sidesPx + gaps * LANE_PX.max);
+  const grid: Grid = {
+    x: (node) => round(SIDE_PX.left + (node * (width - sidesPx)) / gaps),
+    y: (row) => HEAD_PX + row * ROW_PX,
+  };
+  const measuring: Pen = { ...context, shape() {}, text() {} };
+  const height = Math.max(grid.y(rows.length) - 2, ...runs.map(({ marks }) => drawMarks(measuring, marks, grid)));
+  const totalPx = runs.length * (width + GAP_PX) - GAP_PX;
+  return [
+    ...runs.map((run, k): Panel => ({
+      x: k * (width + GAP_PX),
+      y: 0,
+      width,
+      height,
+      description: [`${letterOf(k)} ${run.title}`, ...describeRun(run, nodes)].join('. '),
+      stops: rows.map(({ event }, row) => ({ event, px: grid.y(row) })),
+      along: 'y',
+      draw(pen) {
+        pen.shape('panel-card plain', roundedRect(width - 1, height - 1, 4), 0.5, 0.5);
+        const title = context.ruler.fit(`${letterOf(k)} ${run.title}`, (width - 2 * PADDING_PX) / BOLD_WIDTH_FACTOR);
+        pen.text('figure-name', title, PADDING_PX, 18);
+        drawLanes(pen, data, run, grid, height - 5);
+        for (const arrow of run.arrows) drawArrow(pen, arrow, grid);
+        drawMarks(pen, run.marks, grid);
+      },
+    })),
+    {
+      x: 0,
+      y: height + GAP_PX,
+      width: totalPx,
+      height: CONCLUSION_PX,
+      description: conclusion,
+      stops: [],
+      draw(pen) {
+        pen.shape('panel-tint', roundedRect(totalPx, CONCLUSION_PX), 0, 0);
+        pen.text('panel-text conclusion', conclusion, Math.min(totalPx, availablePx) / 2, 17, 'middle');
+      },
+    },
+  ];
+}
+
+function drawLanes(pen: Pen, { nodes, observer }: RunsData, { outages }: SmallRun, grid: Grid, bottom: number): void {
+  const top = HEAD_PX - 10;
+  pen.shape('panel-tint', roundedRect(2 * TINT_PX, bottom - 25), grid.x(observer) - TINT_PX, 25);
+  nodes.forEach((name, node) => {
+    pen.text('figure-name', pen.ruler.fit(name, LANE_PX.min - GAP_PX), grid.x(node), 38, 'middle');
+    let from = top;
+    for (const outage of outages.filter((each) => each.node === node)) {
+      const [down, up] = [grid.y(outage.from), Math.min(bottom, grid.y(outage.to))];
+      pen.shape('panel-lane', `M0 ${from}V${down}`, grid.x(node), 0);
+      pen.shape('panel-lane down', `M0 ${down}V${up}`, grid.x(node), 0);
+      from = up;
+    }
+    pen.shape('panel-lane', `M0 ${from}V${bottom}`, grid.x(node), 0);
+  });
+}
+
+function drawArrow(pen: Pen, { from, to, text, fate }: SmallArrow, grid: Grid): void {
+  const [x, y] = [grid.x(from.node), grid.y(from.row)];
+  const [fullX, fullY] = [grid.x(to.node) - x, grid.y(to.row) - y];
+  const [dx, dy] = [round(fullX * REACH[fate]), round(fullY * REACH[fate])];
+  const look = fate === 'delivered' ? 'delivered' : 'lost';
+  pen.shape('panel-dot', DOT, x, y);
+  pen.shape(`panel-arrow ${look}`, `M0 0l${dx} ${dy}`, x, y);
+  const length = Math.hypot(dx, dy) || 1;
+  const [backX, backY] = [(-dx / length) * HEAD_LENGTH_PX, (-dy / length) * HEAD_LENGTH_PX];
+  const wing = (side: number): string => `${round(backX + side * backY)} ${round(backY - side * backX)}`;
+  if (fate === 'delivered') pen.shape('panel-head', `M0 0L${wing(0.4)}L${wing(-0.4)}z`, x + dx, y + dy);
+  else pen.shape('panel-cross', CROSS, x + dx, y + dy);
+  // The label lies above the far half of the arrow, where the line has already fallen below it.
+  const maxPx = Math.abs(fullX) - 2 * GAP_PX;
+  const fitted = pen.ruler.fit(pen.ruler.widthPx(text) > maxPx ? text.split(', ')[0]! : text, maxPx);
+  const nearPx = Math.abs(fullX) - GAP_PX - pen.ruler.widthPx(fitted) * 0.92;
+  const labelY = y + (fullY * nearPx) / (Math.abs(fullX) || 1) - 5;
+  pen.text(`panel-label ${look}`, fitted, x + fullX - Math.sign(fullX) * GAP_PX, labelY, fullX > 0 ? 'end' : 'start');
+}
+
+/** Draws the labels on the outer side of their lanes, and moves one down if the previous one needs its place. Returns their bottom. */
+function drawMarks(pen: Pen, marks: readonly SmallMark[], grid: Grid): number {
+  const bottoms = new Map<number, number>();
+  for (const { node, row, text, look } of marks) {
+    const isLeft = node === 0;
+    const lines = wrapped(pen.ruler, text, (isLeft ? SIDE_PX.left : SIDE_PX.right) - 12, 3);
+    const top = Math.max(grid.y(row) + 4, bottoms.get(node) ?? 0);
+    pen.shape('panel-dot', DOT, grid.x(node), grid.y(row));
+    lines.forEach((line, k) =>
+      pen.text(
+        `panel-label ${look}`,
+        line,
+        grid.x(node) + (isLeft ? -7 : 7),
+        top + k * (LINE_PX - 3),
+        isLeft ? 'end' : 'start',
+      ),
+    );
+    bottoms.set(node, top + lines.length * (LINE_PX - 3));
+  }
+  return Math.max(0, ...bottoms.values());
+}
+
+function describeRun({ arrows, marks }: SmallRun, nodes: readonly string[]): string[] {
+  return [
+    ...marks.map(({ node, row, text }) => ({ row, text: `${nodes[node]}: ${text}` })),
+    ...arrows.map(({ from, to, text, fate }) => ({
+      row: from.row,
+      text: `${nodes[from.node]} sends ${text} to ${nodes[to.node]}${fate === 'delivered' ? '' : ', which is lost'}`,
+    })),
+  ]
+    .sort((a, b) => a.row - b.row)
+    .map(({ text }) => text);
+}

@@ -1,0 +1,65 @@
+/** Reads the lines and marks of a chart from a finished run. */
+import type { WorldSpec } from '../../kernel/api/spec';
+import { find, matches } from '../../trace/match';
+import type { ChartData, ChartPoint } from '../../trace/panels';
+import { statesOf } from '../../trace/state/state-index';
+import type { Trace } from '../../trace/trace';
+import type { ChartSpec } from '../scenario';
+
+/** Max number of points of a line and of marks in a row: about one per pixel. */
+const MAX_POINTS = 800;
+
+export function readChart(spec: ChartSpec, { model, params }: WorldSpec, trace: Trace): ChartData | undefined {
+  const node = trace.header.nodes.findIndex(({ id }) => id === spec.node);
+  const lines = spec.lines
+    .map(({ label, field, param = '' }) => {
+      const value = params[param];
+      const constant = typeof value === 'number' ? [{ event: 0, us: 0, value }] : [];
+      return { label, points: field === undefined ? constant : withPeaks(pointsOf(trace, node, field)) };
+    })
+    .filter(({ points }) => points.length > 0);
+  const endUs = trace.t[trace.length - 1] ?? 0;
+  if (lines.length === 0 || endUs === 0) return undefined;
+  const marks = spec.marks.map(({ label, at }) => {
+    const events = at.nth === undefined ? matches(trace, at) : [find(trace, at)].filter((event) => event >= 0);
+    const stride = Math.ceil(events.length / MAX_POINTS);
+    return {
+      label,
+      isViolation: at.kind === 'violation',
+      count: events.length,
+      events: events.filter((_, k) => k % stride === 0).map((event) => ({ event, us: trace.t[event]! })),
+    };
+  });
+  return {
+    is: 'chart',
+    endUs,
+    max: (spec.max ?? Math.max(0, ...lines.flatMap(({ points }) => points.map(({ value }) => value)))) || 1,
+    isTime: spec.lines.some(
+      ({ field, param = '' }) => field?.endsWith('Us') ?? model.params[param]?.type === 'duration',
+    ),
+    lines,
+    marks,
+  };
+}
+
+/** Returns the changes of a field. Its initial value is left out if it is 0, which usually means "not measured yet". */
+function pointsOf(trace: Trace, node: number, field: string): ChartPoint[] {
+  const states = statesOf(trace);
+  states.update();
+  const writes = states.writesOf(node, field);
+  return Array.from({ length: writes?.length ?? 0 }, (_, k) => writes!.at(k)).flatMap((event) => {
+    const value = states.valueAt(node, field, event);
+    const isUnset = value === 0 && trace.cause[event]! < 0;
+    return typeof value !== 'number' || isUnset ? [] : [{ event, us: trace.t[event]!, value }];
+  });
+}
+
+/** Reduces a long line to the min and the max of each group of points, so that no peak is lost. */
+function withPeaks(points: readonly ChartPoint[]): readonly ChartPoint[] {
+  if (points.length <= MAX_POINTS) return points;
+  const size = Math.ceil((2 * points.length) / MAX_POINTS);
+  return Array.from({ length: Math.ceil(points.length / size) }, (_, k) => {
+    const group = points.slice(k * size, (k + 1) * size).sort((a, b) => a.value - b.value);
+    return [group[0]!, group.at(-1)!].sort((a, b) => a.event - b.event);
+  }).flat();
+}

@@ -1,0 +1,61 @@
+/** The schema of `panels`, the main picture of a lesson that is not one space-time diagram. */
+import { faults } from './faults';
+import { eventRule } from './rules';
+import { duration, list, name, number, optional, record, required, text } from './shape';
+import type { ValueOf } from './shape';
+import { MAX_UNTIL_US } from '../../kernel/api/spec';
+
+const label = text(60);
+
+const frame = record('a frame', {
+  at: required(eventRule, 'The event after which the figure is drawn.'),
+  text: optional(text(200), 'The caption. Default: the description of the event.'),
+});
+
+const otherRun = record('a run', {
+  title: required(label, 'What happens in this run.'),
+  faults: required(faults, 'The faults of this run. They replace those of the scenario.'),
+});
+const runs = record('"runs"', {
+  node: required(name('node'), 'The node whose observations are compared.'),
+  title: required(label, 'What happens in the run of this scenario.'),
+  others: required(list(otherRun, 'a run', 1, 3), 'The runs beside it.'),
+});
+
+const line = record(
+  'a line',
+  {
+    label: required(label, 'The name of the line.'),
+    field: optional(text(100), 'A number in the state of the node. Names that end in "Us" are times.'),
+    param: optional(text(100), 'A parameter of the model, drawn as a constant.'),
+  },
+  {
+    exactlyOne: ['field', 'param'],
+    check({ param }, { scope, error }) {
+      if (param !== undefined && scope.model !== undefined && !Object.hasOwn(scope.model.params, param))
+        error('param', 'unknown-key', `${scope.model.id} has no parameter "${param}"`);
+    },
+  },
+);
+const marks = record('a row of marks', {
+  label: required(label, 'The name of the row.'),
+  at: required(eventRule, 'The events to mark.'),
+});
+const chart = record('"chart"', {
+  node: required(name('node'), 'The node whose state is drawn.'),
+  lines: required(list(line, 'a line', 1, 4), 'The numbers to draw. They share one scale.'),
+  max: optional(number(0, Number.MAX_SAFE_INTEGER), 'The top of the scale. Default: the greatest value.'),
+  maxTime: optional(duration(1, MAX_UNTIL_US), 'The top of the scale, if the numbers are times.'),
+  marks: optional(list(marks, 'a row of marks', 0, 6), 'Rows of events below the lines.'),
+});
+
+export const panels = record(
+  '"panels"',
+  {
+    frames: optional(list(frame, 'a frame', 1, 8), 'The first figure of the model, at each of these events.'),
+    runs: optional(runs, 'This run beside runs with other faults.'),
+    chart: optional(chart, 'Numbers in the state of a node, over time.'),
+  },
+  { exactlyOne: ['frames', 'runs', 'chart'] },
+);
+export type PanelsValue = ValueOf<typeof panels>;

@@ -1,0 +1,75 @@
+/** The main picture of a lesson that is not one space-time diagram, as plain data of bounded size. */
+import type { FigureData } from './figures/data';
+
+export type PanelsData = FramesData | RunsData | ChartData;
+
+/** A figure at several steps. */
+export interface FramesData {
+  readonly is: 'frames';
+  readonly frames: readonly KeyFrame[];
+}
+export interface KeyFrame {
+  readonly event: number;
+  readonly us: number;
+  readonly caption: string;
+  /** `violation` if an invariant is violated by this event or its handler. */
+  readonly look: 'plain' | 'violation';
+  readonly figure: FigureData;
+}
+
+/** Runs of one scenario under different faults, on shared rows. */
+export interface RunsData {
+  readonly is: 'runs';
+  readonly nodes: readonly string[];
+  /** The node whose observations are compared, and the result as a sentence. */
+  readonly observer: number;
+  readonly conclusion: string;
+  /** The time of each row, and the last event of the scenario's own run up to that time. */
+  readonly rows: readonly { readonly us: number; readonly event: number }[];
+  readonly runs: readonly SmallRun[];
+}
+export interface SmallRun {
+  readonly title: string;
+  readonly arrows: readonly SmallArrow[];
+  readonly marks: readonly SmallMark[];
+  /** The ranges of rows in which a node is down. `to` may be the number of rows. */
+  readonly outages: readonly { readonly node: number; readonly from: number; readonly to: number }[];
+}
+export interface RowPoint {
+  readonly node: number;
+  readonly row: number;
+}
+export interface SmallArrow {
+  readonly from: RowPoint;
+  readonly to: RowPoint;
+  readonly text: string;
+  /** `dropped`: lost in the network. `refused`: it reached a node that is down. */
+  readonly fate: 'delivered' | 'dropped' | 'refused';
+}
+export interface SmallMark extends RowPoint {
+  readonly text: string;
+  readonly look: 'plain' | 'fault' | 'violation';
+}
+
+/** Numbers of one node over time, with rows of marked events below them. */
+export interface ChartData {
+  readonly is: 'chart';
+  readonly endUs: number;
+  /** The top of the scale. Greater values are clipped. */
+  readonly max: number;
+  readonly isTime: boolean;
+  /** Each value lasts until the next point. */
+  readonly lines: readonly { readonly label: string; readonly points: readonly ChartPoint[] }[];
+  /** `count` includes the events that are not listed. */
+  readonly marks: readonly {
+    readonly label: string;
+    readonly isViolation: boolean;
+    readonly count: number;
+    readonly events: readonly Omit<ChartPoint, 'value'>[];
+  }[];
+}
+export interface ChartPoint {
+  readonly event: number;
+  readonly us: number;
+  readonly value: number;
+}

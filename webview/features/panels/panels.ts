@@ -1,0 +1,113 @@
+/** The panels of a lesson, above the diagram. They follow the current step, and a click goes to a step. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { FIGURE_FONT_PX } from '../../../src/diagram/figures/large';
+import type { Panel } from '../../../src/diagram/panels/panel';
+import { layOutPanels } from '../../../src/diagram/panels/panels';
+import type { PanelsLayout } from '../../../src/diagram/panels/panels';
+import { isFirstStep } from '../../store/steps/step-position';
+import type { Run, Store } from '../../store/store';
+import { icon } from '../../ui/icon';
+import { createRuler } from '../../ui/measure';
+import { createSvgCanvas } from '../figures/svg-canvas';
+
+export interface Panels {
+  /** The button that shows or hides the panels. */
+  toggle(): TemplateResult | typeof nothing;
+  template(): TemplateResult | typeof nothing;
+}
+
+/** The padding of the element on both sides, as in panels.css. */
+const PADDING_PX = 24;
+/** The dimmed future starts this far after the current stop, so that its marks and labels stay clear. */
+const VEIL_PX = { x: 4, y: 8 };
+
+/** `stage` is the element whose width the panels take. */
+export function createPanels(store: Store, stage: HTMLElement, requestRender: () => void): Panels {
+  const ruler = createRuler();
+  let isOpen = true;
+  let widthPx = 0;
+  let laidOut: { readonly run: Run; readonly widthPx: number; readonly layout: PanelsLayout } | undefined;
+  new ResizeObserver(([entry]) => {
+    widthPx = Math.floor(entry!.contentRect.width) - PADDING_PX;
+    if (shownRun() !== undefined) requestRender();
+  }).observe(stage);
+
+  return {
+    toggle: () =>
+      shownRun() === undefined
+        ? nothing
+        : html`<button class="panels-toggle" aria-expanded=${isOpen} aria-controls="panels" title=${isOpen ? 'Hide the panels' : 'Show the panels'} aria-label="Panels" @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}<span>Panels</span></button>`,
+    template() {
+      const run = shownRun();
+      if (run === undefined || widthPx <= 0) return nothing;
+      const layout = layoutOf(run);
+      const end = store.endOf(store.step);
+      const current = layout.panels.findLast(({ stops, along }) => along === undefined && isReached(stops[0], end));
+      return html`<section id="panels" class="panels" aria-label="Panels" ?hidden=${!isOpen}>
+        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
+      </section>`;
+    },
+  };
+
+  /** Panels show the whole run, which neither a node nor a reader under a question may know. */
+  function shownRun(): Run | undefined {
+    const { run } = store;
+    return run?.panels !== undefined && run.seenBy === undefined ? run : undefined;
+  }
+
+  function toggle(): void {
+    isOpen = !isOpen;
+    requestRender();
+  }
+
+  function layoutOf(run: Run): PanelsLayout {
+    if (laidOut?.run !== run || laidOut.widthPx !== widthPx) {
+      ruler.reset(`${FIGURE_FONT_PX}px ${getComputedStyle(stage).fontFamily}`);
+      laidOut = { run, widthPx, layout: layOutPanels({ scene: run, ruler }, run.panels!, widthPx) };
+    }
+    return laidOut.layout;
+  }
+
+  function panelTemplate(run: Run, panel: Panel, end: number, isCurrent: boolean): TemplateResult {
+    const { x, y, width, height, description, stops } = panel;
+    const style = `left:${x}px;top:${y}px;width:${width}px;height:${height}px`;
+    const picture = guard([panel], () => {
+      const { layer, template } = createSvgCanvas();
+      panel.draw({
+        scene: run,
+        ruler,
+        shape: (className, d, left, top) => layer.glyph(0, className, d, left, top),
+        text: (className, content, left, top, anchor) => layer.text(0, className, content, left, top, anchor),
+      });
+      return template(width, height);
+    });
+    if (stops.length === 0)
+      return html`<div class="panel" role="img" aria-label=${description} .style=${style}>${picture}</div>`;
+    return html`<button class="panel" aria-label=${description} aria-current=${isCurrent ? 'step' : nothing} .style=${style} @click=${(event: MouseEvent) => store.goTo(stopAt(panel, event))}>${picture}${veil(panel, end)}</button>`;
+  }
+
+  /** Dims the part of a panel that lies after the current step. Nothing is dimmed at the first step. */
+  function veil({ stops, along }: Panel, end: number): TemplateResult | typeof nothing {
+    if (isFirstStep(store) || isReached(stops.at(-1), end)) return nothing;
+    const stop = stops.findLast((each) => isReached(each, end));
+    const inset =
+      stop === undefined || along === undefined
+        ? ''
+        : `${along === 'x' ? 'left' : 'top'}:${stop.px + VEIL_PX[along]}px`;
+    return html`<span class="future" .style=${inset}></span>`;
+  }
+}
+
+function isReached(stop: Panel['stops'][number] | undefined, end: number): boolean {
+  return stop !== undefined && stop.event <= end;
+}
+
+/** Returns the event nearest to a click, or the first one for the keyboard. */
+function stopAt({ stops, along }: Panel, { clientX, clientY, currentTarget, detail }: MouseEvent): number {
+  if (along === undefined || detail === 0) return stops[0]!.event;
+  const { left, top } = (currentTarget as HTMLElement).getBoundingClientRect();
+  const px = along === 'x' ? clientX - left : clientY - top;
+  return stops.reduce((best, stop) => (Math.abs(stop.px - px) <= Math.abs(best.px - px) ? stop : best)).event;
+}
