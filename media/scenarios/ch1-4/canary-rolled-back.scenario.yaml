@@ -14,6 +14,9 @@ until: 6s
 expect:
   - atEnd: { node: canary, state: { version: old } }
   - holds: few-see-errors
+verdict:
+  at: { kind: deliver, type: Report }
+  text: The canary reports too many errors, so the release is rolled back before it reaches the other users.
 notes:
   - at: { kind: deliver, type: Report }
     see: ch1-4/old-and-new-code#canary-releases

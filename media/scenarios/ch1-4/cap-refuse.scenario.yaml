@@ -10,6 +10,11 @@ expect:
   - holds: no-stale-read
   - event: { kind: return, node: bob, status: fail, count: 1 }
   - event: { kind: return, node: alice, status: ok, count: 1 }
+verdict:
+  at: { kind: return, node: bob, status: fail }
+  text: The isolated replica can’t reach a majority, so it rejects bob’s read instead of returning a stale value.
+  params: { mode: refuse }
+  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: return, node: alice }
     see: ch1-4/consistent-or-available#choosing-consistency

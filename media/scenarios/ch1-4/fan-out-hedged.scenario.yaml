@@ -9,6 +9,9 @@ expect:
   - event: { kind: send, type: Part, count: 5 }
   - event: { kind: deliver, type: PartDone, ignored: has that part already, count: 1 }
   - holds: every-part-once
+verdict:
+  at: { kind: return }
+  text: The hedged request gets a response first, so the page doesn’t wait for the slow backend.
 notes:
   - at: { kind: timer, name: hedge }
     see: ch1-4/response-time#hedged-requests

@@ -9,6 +9,9 @@ expect:
   - event: { kind: send, type: Accept, count: 2 }
   - holds: applied-in-order
   - linearizable: kv
+verdict:
+  at: { kind: decide, node: paris }
+  text: The write with the skewed timestamp needs a second round trip, but all replicas agree on the order.
 notes:
   - at: { kind: send, type: Accept }
     see: ch5/accord#the-slow-path

@@ -5,6 +5,11 @@ about: The electorate of Accord contains only berlin and paris. The commit takes
 topics: [electorate, Accord, fast quorum]
 covers: [R17]
 params: { electorate: 2 }
+verdict:
+  at: { kind: decide }
+  text: Only the nearby replicas vote on the fast path, so the commit doesn’t wait for sydney.
+  params: { electorate: 2 }
+  expect: [{ event: { kind: send, type: Accept, count: 0 } }]
 notes:
   - at: { kind: decide }
     see: ch5/accord#the-fast-quorum-and-the-electorate

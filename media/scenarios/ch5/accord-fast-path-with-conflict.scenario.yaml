@@ -11,6 +11,9 @@ expect:
   - event: { kind: send, type: Accept, count: 0 }
   - holds: applied-in-order
   - linearizable: kv
+verdict:
+  at: { kind: decide, node: paris }
+  text: Every replica receives the writes in timestamp order, so both commit in one round trip.
 notes:
   - at: { kind: decide, node: paris }
     see: ch5/accord#the-fast-path

@@ -14,6 +14,9 @@ expect:
   - event: { kind: send, type: Accept, count: 0 }
   - atEnd: { node: rome, state: { values: { seat 12: ann } } }
   - linearizable: kv
+verdict:
+  at: { kind: decide }
+  text: A fast quorum accepts the proposed timestamp, so the write commits in one round trip, without a leader.
 notes:
   - at: { kind: send, type: PreAccept }
     see: ch5/accord#the-fast-path

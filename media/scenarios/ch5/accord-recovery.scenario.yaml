@@ -9,6 +9,10 @@ expect:
   - event: { kind: return, node: paris, status: ok, count: 1 }
   - holds: applied-in-order
   - atEnd: { node: rome, state: { applied: [berlin 1, paris 2] } }
+verdict:
+  at: { kind: return, node: paris, status: ok }
+  text: paris recovers the write of the crashed coordinator, so its own write can execute.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: Recover }
     see: ch5/accord#recovery-after-a-coordinator-crash

@@ -16,6 +16,10 @@ until: 400ms
 expect:
   - event: { kind: send, type: Accept }
   - event: { kind: return, status: ok, count: 1 }
+verdict:
+  at: { kind: decide }
+  text: The fast quorum is unavailable after the crash, but a majority commits the write on the slow path.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: Accept }
     see: ch5/accord#the-fast-quorum-and-the-electorate

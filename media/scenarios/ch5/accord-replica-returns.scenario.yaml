@@ -9,6 +9,10 @@ faults:
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - atEnd: { node: rome, state: { values: { seat 12: ann } } }
+verdict:
+  at: { kind: deliver, type: Fetched }
+  text: rome fetches the transaction that it missed while it was down, so it has the same data again.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: deliver, type: Fetched }
     see: ch5/accord#recovery-after-a-coordinator-crash

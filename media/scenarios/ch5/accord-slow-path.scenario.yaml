@@ -11,6 +11,9 @@ expect:
   - event: { kind: send, type: Accept, count: 2 }
   - holds: applied-in-order
   - linearizable: kv
+verdict:
+  at: { kind: decide, node: berlin }
+  text: A second round trip commits a later timestamp, so all replicas order the conflicting writes in the same way.
 notes:
   - at: { kind: deliver, type: PreAccept, node: paris }
     see: ch5/accord#the-slow-path

@@ -9,6 +9,11 @@ params: { topology: all-to-all }
 explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - holds: leaders-converge
+verdict:
+  at: { kind: deliver, type: Update, to: west }
+  text: The write goes directly to the west, so the crash of the south doesn’t block replication.
+  params: { topology: all-to-all }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: deliver, type: Update, to: west }
     see: ch5/several-leaders#replication-topologies

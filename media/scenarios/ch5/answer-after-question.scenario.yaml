@@ -11,6 +11,10 @@ expect:
   - holds: cause-before-effect
   - session: writes-follow-reads
   - holds: leaders-converge
+verdict:
+  at: { kind: deliver, type: Update, from: east, to: west }
+  text: The west applies the answer only after its question, so no reader sees them in the wrong order.
+  params: { causal: true }
 notes:
   - at: { kind: deliver, type: Update, from: south, to: west }
     see: ch5/several-leaders#consistent-prefix-reads

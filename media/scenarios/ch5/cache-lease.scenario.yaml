@@ -7,6 +7,10 @@ covers: [R15]
 params: { lease: true }
 expect:
   - holds: cache-catches-up
+verdict:
+  at: { kind: deliver, type: Fill }
+  text: The invalidation has revoked the lease, so the cache rejects the stale fill.
+  params: { lease: true }
 notes:
   - at: { kind: deliver, type: Delete, node: cache-west }
     see: ch5/caches-in-two-regions#leases

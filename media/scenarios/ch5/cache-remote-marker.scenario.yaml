@@ -10,6 +10,10 @@ explore: { faults: 1, only: [lose, delay, duplicate, pause, partition] }
 expect:
   - holds: reads-own-write
   - holds: cache-catches-up
+verdict:
+  at: { kind: send, type: Select }
+  text: The marker sends the read to the leader, so the author sees the new value.
+  params: { marker: true }
 notes:
   - at: { kind: send, type: Mark }
     see: ch5/caches-in-two-regions#remote-markers

@@ -9,6 +9,11 @@ expect:
   - linearizable: register
   - holds: acknowledged-survives
   - event: { kind: return, name: write, status: ok, count: 2 }
+verdict:
+  at: { kind: return, name: write, status: ok }
+  text: The head has kept the unacknowledged update, so it resends the update after the middle server crashes.
+  params: { resend: true }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: NewPredecessor }
     see: ch5/chain-replication#failover-in-a-chain

@@ -15,6 +15,10 @@ expect:
   - linearizable: register
   - holds: acknowledged-survives
   - event: { kind: return, name: read, result: tea }
+verdict:
+  at: { kind: return, name: read, result: tea }
+  text: Every server of the chain stores each acknowledged write, so the write survives two crashes.
+  expect: [{ event: { kind: crash, count: 2 } }]
 notes:
   - at: { kind: state, node: middle, role: alone }
     see: ch5/chain-replication#failover-in-a-chain

@@ -10,6 +10,10 @@ expect:
   - linearizable: register
   - holds: acknowledged-survives
   - event: { kind: return, node: bob, result: tea, count: 1 }
+verdict:
+  at: { kind: return, node: bob, result: tea }
+  text: The predecessor has every write of the crashed tail, so it becomes the tail without data loss.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: BecomeTail }
     see: ch5/chain-replication#failover-in-a-chain

@@ -14,6 +14,9 @@ until: 300ms
 expect:
   - linearizable: register
   - holds: history-is-prefix
+verdict:
+  at: { kind: return, name: read, status: ok }
+  text: The tail acknowledges a write only after all servers have it, so a read at the tail sees every acknowledged write.
 notes:
   - at: { kind: return, name: write }
     see: ch5/chain-replication#head-and-tail

@@ -8,6 +8,10 @@ params: { commit: remote_apply }
 expect:
   - holds: visible-after-ok
   - holds: acknowledged-survives
+verdict:
+  at: { kind: return, name: read, status: ok }
+  text: The standby applied the write before the acknowledgement, so alice’s read on the standby sees it.
+  params: { commit: remote_apply }
 notes:
   - at: { kind: return, name: read }
     see: ch5/leaders-and-followers#commit-durability

@@ -10,6 +10,10 @@ explore: { only: [duplicate, crash, pause, partition] }
 expect:
   - event: { kind: return, node: bob, result: sushi, count: 1 }
   - holds: replicas-converge
+verdict:
+  at: { kind: send, type: Repair }
+  text: Read repair copies the partial write to the other replicas, so later reads return the same value.
+  params: { repair: true }
 notes:
   - at: { kind: send, type: Repair }
     see: ch5/quorums#partial-writes

@@ -11,6 +11,11 @@ until: 20s
 expect:
   - event: { kind: return, node: alice, status: ok, count: 1 }
   - holds: one-leader
+verdict:
+  at: { kind: return, node: alice, status: ok }
+  text: The monitor promotes a follower after the crash, so alice’s write succeeds without an operator.
+  params: { recovery: automatic }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, node: alice }
     see: ch5/failover#automatic-and-manual-failover

@@ -10,6 +10,9 @@ until: 11s
 expect:
   - holds: one-leader
   - event: { kind: send, type: Promote, count: 0 }
+verdict:
+  at: { kind: lose, type: SwitchOff }
+  text: The monitor can’t confirm the fencing, so it promotes no second leader.
 notes:
   - at: { kind: lose, type: SwitchOff }
     see: ch5/failover#split-brain

@@ -9,6 +9,11 @@ expect:
   - event: { kind: send, type: Wal, from: primary, count: 3 }
   - atEnd: { node: standby, state: { flushed: 2, applied: 2 } }
   - holds: standby-is-prefix
+verdict:
+  at: { kind: deliver, type: Wal, nth: 2 }
+  text: The restarted standby reports its log position, so the primary sends only the missing entry.
+  params: { keep: 1000 }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch5/leaders-and-followers#follower-failure-and-catch-up-recovery

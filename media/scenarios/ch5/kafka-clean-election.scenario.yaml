@@ -9,6 +9,10 @@ expect:
   - event: { kind: return, status: ok, count: 1 }
   - holds: acknowledged-survives
   - atEnd: { node: controller, state: { leader: '' } }
+verdict:
+  at: { kind: state, node: controller, set: { leader: '' }, nth: 2 }
+  text: The controller elects no out-of-sync replica. The partition is unavailable, but no committed record is lost.
+  params: { unclean: false }
 notes:
   - at: { kind: return }
     see: ch5/kafka#unclean-leader-election

@@ -10,6 +10,10 @@ expect:
   - holds: committed-survives
   - holds: acknowledged-survives
   - atEnd: { node: broker-2, state: { role: leader } }
+verdict:
+  at: { kind: return, status: ok, nth: 2 }
+  text: A majority of the controllers survives the crash, so the leader is replaced and writes continue.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return }
     see: ch5/kafka#the-controller-quorum-kraft

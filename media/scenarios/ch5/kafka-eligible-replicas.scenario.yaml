@@ -9,6 +9,10 @@ expect:
   - event: { kind: return, status: ok, count: 1 }
   - holds: committed-survives
   - holds: acknowledged-survives
+verdict:
+  at: { kind: state, role: leader, nth: 2 }
+  text: The controller elects an eligible replica, which has every committed record, so the record survives.
+  params: { eligible: true }
 notes:
   - at: { kind: restart }
     see: ch5/kafka#the-last-replica-standing

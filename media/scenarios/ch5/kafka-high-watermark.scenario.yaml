@@ -20,6 +20,10 @@ expect:
   - event: { kind: return, node: kitchen, result: tea, count: 1 }
   - holds: consumer-sees-committed
   - holds: committed-survives
+verdict:
+  at: { kind: return, node: kitchen, result: tea }
+  text: The consumer reads only up to the high watermark, so it gets the record only after the commit.
+  params: { acks: all }
 notes:
   - at: { kind: return, node: kitchen, nth: 1 }
     see: ch5/kafka#acks-and-the-high-watermark

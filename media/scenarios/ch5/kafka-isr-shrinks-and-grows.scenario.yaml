@@ -16,6 +16,10 @@ expect:
   - event: { kind: deliver, type: AlterPartition, count: 2 }
   - event: { kind: return, status: ok, count: 1 }
   - holds: committed-survives
+verdict:
+  at: { kind: decide }
+  text: The lagging follower is removed from the ISR, so the write commits without it.
+  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: deliver, type: Produce }
     see: ch5/kafka#in-sync-replicas

@@ -8,6 +8,10 @@ expect:
   - event: { kind: return, status: ok, count: 0 }
   - event: { kind: send, type: NotEnoughReplicas }
   - holds: acknowledged-survives
+verdict:
+  at: { kind: send, type: NotEnoughReplicas }
+  text: The ISR is too small, so the leader rejects the write instead of acknowledging a single copy.
+  params: { minInsync: 2 }
 notes:
   - at: { kind: send, type: NotEnoughReplicas }
     see: ch5/kafka#unclean-leader-election

@@ -8,6 +8,11 @@ params: { truncateBy: epoch }
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - holds: acknowledged-survives
+verdict:
+  at: { kind: send, type: OffsetForLeaderEpoch }
+  text: The restarted follower truncates nothing until the leader has responded, so it keeps the committed record.
+  params: { truncateBy: epoch }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: OffsetForLeaderEpoch }
     see: ch5/kafka#log-truncation-and-leader-epochs

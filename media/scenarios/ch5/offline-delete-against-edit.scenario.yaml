@@ -14,6 +14,9 @@ faults:
 expect:
   - holds: no-edit-lost
   - holds: devices-agree
+verdict:
+  at: { kind: return, node: laptop, nth: 3 }
+  text: The edit is concurrent with the deletion, so the server restores the note and the edit is not lost.
 notes:
   - at: { kind: return, node: laptop, nth: 3 }
     see: ch5/offline-clients#deletions-and-tombstones

@@ -15,6 +15,9 @@ expect:
   - holds: devices-agree
   - event: { kind: state, node: server, set: { conflicts: ['trip: plan'] } }
   - atEnd: { node: server, state: { conflicts: [] } }
+verdict:
+  at: { kind: state, node: server, set: { conflicts: ['trip: plan'] } }
+  text: Both edits change the same field, so the server keeps both versions until the user resolves the conflict.
 notes:
   - at: { kind: state, node: server, set: { conflicts: ['trip: plan'] } }
     see: ch5/offline-clients#conflict-detection-and-three-way-merge

@@ -9,6 +9,10 @@ expect:
   - holds: no-edit-lost
   - holds: devices-agree
   - atEnd: { node: server, state: { conflicts: [] } }
+verdict:
+  at: { kind: return, node: phone, nth: 2 }
+  text: The server compares each edit with its base version, so it applies both edits without a conflict.
+  params: { merge: three-way }
 notes:
   - at: { kind: return, node: phone, nth: 2 }
     see: ch5/offline-clients#conflict-detection-and-three-way-merge

@@ -10,6 +10,10 @@ explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - session: read-your-writes
   - holds: replicas-converge
+verdict:
+  at: { kind: return, name: get, status: ok }
+  text: The follower responds only after it has reached the log position of the write, so alice sees her post.
+  params: { readFrom: position }
 notes:
   - at: { kind: send, type: Read }
     see: ch5/replication-lag#reading-your-own-writes

@@ -4,6 +4,9 @@ title: "Read repair: a read updates a stale replica"
 about: replica-3 was down and missed alice’s write. bob’s client detects the stale response during a read, and sends the newest value to replica-3.
 topics: [read repair, leaderless replication]
 covers: [R14]
+verdict:
+  at: { kind: deliver, type: Repair, node: replica-3 }
+  text: The read detects the stale response of replica-3, so the client sends the newest value to that replica.
 also:
   workload:
     - { at: 1s, client: bob, op: get, args: { key: dinner } }

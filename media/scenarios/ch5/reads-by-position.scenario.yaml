@@ -7,6 +7,10 @@ covers: [R9]
 params: { readFrom: position }
 expect:
   - session: monotonic-reads
+verdict:
+  at: { kind: return, node: bob, status: ok, nth: 2 }
+  text: A follower responds only after it has reached the position that bob has seen, so his reads never go back in time.
+  params: { readFrom: position }
 notes:
   - at: { kind: return, node: bob, nth: 2 }
     see: ch5/replication-lag#monotonic-reads

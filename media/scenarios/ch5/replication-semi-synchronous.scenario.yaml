@@ -11,6 +11,11 @@ expect:
   - event: { kind: return, name: write, status: ok, count: 1 }
   - holds: acknowledged-survives
   - event: { kind: return, name: read, result: 2 cups of tea, count: 1 }
+verdict:
+  at: { kind: return, name: read }
+  text: The promoted standby had confirmed the write, so the write survives the crash of the primary.
+  params: { waitFor: 1 }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

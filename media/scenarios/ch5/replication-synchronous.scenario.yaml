@@ -9,6 +9,11 @@ expect:
   - event: { kind: return, name: write, status: ok, count: 1 }
   - holds: acknowledged-survives
   - event: { kind: return, name: read, result: 2 cups of tea, count: 1 }
+verdict:
+  at: { kind: return, name: read }
+  text: Both standbys stored the write before the acknowledgement, so it survives the crash of the primary.
+  params: { waitFor: 2 }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

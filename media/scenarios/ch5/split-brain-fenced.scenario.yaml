@@ -11,6 +11,10 @@ expect:
   - holds: one-leader
   - holds: acknowledged-survives
   - event: { kind: return, node: bob, status: ok, count: 1 }
+verdict:
+  at: { kind: deliver, type: IsOff }
+  text: The old leader is powered off before db-2 is promoted, so there are never two leaders.
+  params: { fence: true }
 notes:
   - at: { kind: deliver, type: SwitchOff }
     see: ch5/failover#split-brain

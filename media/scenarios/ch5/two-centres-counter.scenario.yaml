@@ -11,6 +11,10 @@ expect:
   - holds: every-write-counts
   - holds: leaders-converge
   - event: { kind: return, name: get, result: 2, count: 1 }
+verdict:
+  at: { kind: return, name: get, result: 2 }
+  text: Each leader increments only its own entry, so both concurrent increments count.
+  params: { merge: counter }
 notes:
   - at: { kind: return, name: get }
     see: ch5/several-leaders#crdts

@@ -11,6 +11,10 @@ expect:
   - holds: every-write-counts
   - holds: leaders-converge
   - event: { kind: return, name: get, result: [milk, eggs], count: 1 }
+verdict:
+  at: { kind: return, name: get, result: [milk, eggs] }
+  text: The two additions commute, so the merged cart has both items.
+  params: { merge: set }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/several-leaders#crdts

@@ -11,6 +11,10 @@ expect:
   - holds: every-write-counts
   - holds: leaders-converge
   - event: { kind: return, name: get, result: [[milk], [eggs]], count: 1 }
+verdict:
+  at: { kind: return, name: get, result: [[milk], [eggs]] }
+  text: The version vectors show that the writes are concurrent, so both carts are kept and no write is lost.
+  params: { merge: siblings }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/several-leaders#write-conflicts

@@ -8,6 +8,11 @@ params: { architecture: shared-disk }
 nodes: { client: [web, app], machine: [machine-1, machine-2], disk: [disk] }
 expect:
   - holds: every-request-answered
+verdict:
+  at: { kind: return, status: ok, nth: 2 }
+  text: machine-2 reads the same disk, so the data stays available after the crash.
+  params: { architecture: shared-disk }
+  expect: [{ event: { kind: timer, name: timeout } }, { event: { kind: crash } }]
 notes:
   - at: { kind: timer, name: timeout }
     see: ch6/machines#single-points-of-failure

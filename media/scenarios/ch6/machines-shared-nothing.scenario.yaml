@@ -11,6 +11,10 @@ explore: { only: [delay, pause] }
 expect:
   - holds: nobody-waits
   - holds: every-request-answered
+verdict:
+  at: { kind: return, status: ok, nth: 2 }
+  text: Each machine has its own disk, so reads on different machines don’t wait for each other.
+  params: { architecture: shared-nothing }
 notes:
   - at: { kind: send, type: Get }
     see: ch6/machines#bottlenecks-and-throughput

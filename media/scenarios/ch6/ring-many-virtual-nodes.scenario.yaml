@@ -7,6 +7,10 @@ covers: [P4]
 params: { virtualNodes: 100 }
 expect:
   - holds: even-load
+verdict:
+  at: { kind: deliver, type: Keys, nth: 3 }
+  text: Each node owns many short segments, so the new node takes keys from every old node and the load stays even.
+  params: { virtualNodes: 100 }
 notes:
   - at: { kind: deliver, type: Keys, nth: 3 }
     see: ch6/rebalancing#consistent-hashing

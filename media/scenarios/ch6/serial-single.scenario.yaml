@@ -13,6 +13,9 @@ explore: { only: [delay, pause] }
 expect:
   - holds: never-idle
   - holds: no-half-transfer
+verdict:
+  at: { kind: return, status: ok, nth: 3 }
+  text: Each partition runs one transaction at a time, so the deposits are serializable without locks.
 notes:
   - at: { kind: deliver, type: Run }
     see: ch6/serial-partitions#single-partition-transactions

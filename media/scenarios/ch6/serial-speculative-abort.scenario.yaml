@@ -12,6 +12,9 @@ explore: { only: [delay, pause] }
 expect:
   - holds: no-half-transfer
   - event: { kind: return, status: fail, count: 1 }
+verdict:
+  at: { kind: deliver, type: Abort, node: partition-1 }
+  text: The transfer aborts, so the partition rolls back the speculative deposit and runs it again.
 notes:
   - at: { kind: deliver, type: Abort }
     see: ch6/serial-partitions#speculation

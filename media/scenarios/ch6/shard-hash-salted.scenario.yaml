@@ -7,6 +7,10 @@ covers: [P3]
 params: { salt: 4 }
 expect:
   - holds: no-hot-shard
+verdict:
+  at: { kind: deliver, type: Put, nth: 4 }
+  text: The salt turns the hot key into four keys, so its writes are spread over the shards.
+  params: { salt: 4 }
 notes:
   - at: { kind: deliver, type: Put, nth: 4 }
     see: ch6/sharding#hot-keys-and-salting

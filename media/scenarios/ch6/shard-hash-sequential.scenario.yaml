@@ -9,6 +9,10 @@ expect:
   - holds: no-hot-shard
   - atEnd: { node: shard-2, state: { served: 1 } }
   - atEnd: { node: shard-3, state: { served: 1 } }
+verdict:
+  at: { kind: deliver, type: Put, nth: 4 }
+  text: The hash spreads consecutive keys over the shards, so no shard is a hot spot.
+  params: { by: hash }
 notes:
   - at: { kind: deliver, type: Put, nth: 4 }
     see: ch6/sharding#hot-spots

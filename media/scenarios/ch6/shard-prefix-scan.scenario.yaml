@@ -8,6 +8,10 @@ params: { by: prefix }
 expect:
   - event: { kind: send, type: Scan, count: 1 }
   - holds: scan-complete
+verdict:
+  at: { kind: send, type: Scan }
+  text: Only the sensor name is hashed, so the scan of one sensor queries only one shard.
+  params: { by: prefix }
 notes:
   - at: { kind: send, type: Scan }
     see: ch6/sharding#range-scans

@@ -8,6 +8,10 @@ params: { by: range }
 expect:
   - event: { kind: send, type: Scan, count: 1 }
   - holds: scan-complete
+verdict:
+  at: { kind: send, type: Scan }
+  text: Adjacent keys are in the same range, so the scan queries only one shard.
+  params: { by: range }
 notes:
   - at: { kind: send, type: Scan }
     see: ch6/sharding#range-scans

@@ -12,6 +12,9 @@ expect:
   - holds: no-lock-for-ever
   - event: { kind: return, name: transact, result: committed, count: 1 }
   - event: { kind: disk, name: sync log, count: 7 }
+verdict:
+  at: { kind: decide }
+  text: Every participant has voted yes, so the coordinator logs the decision and the transaction commits.
 notes:
   - at: { kind: send, type: 'Yes' }
     see: ch7/atomic-commit#prepare-and-commit

@@ -7,6 +7,10 @@ covers: [T7]
 params: { level: read-committed }
 expect:
   - holds: no-dirty-read
+verdict:
+  at: { kind: return, node: bob }
+  text: bob reads only committed values, so he never sees the price that alice rolls back.
+  params: { level: read-committed }
 notes:
   - at: { kind: return, node: bob }
     see: ch7/isolation#dirty-reads

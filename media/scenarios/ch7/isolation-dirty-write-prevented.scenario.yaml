@@ -8,6 +8,10 @@ params: { level: read-committed }
 expect:
   - holds: no-dirty-write
   - event: { kind: send, type: Wait, to: bob }
+verdict:
+  at: { kind: deliver, type: Wait }
+  text: bob waits for alice’s row lock, so he can’t overwrite her uncommitted write.
+  params: { level: read-committed }
 notes:
   - at: { kind: deliver, type: Wait }
     see: ch7/isolation#dirty-writes

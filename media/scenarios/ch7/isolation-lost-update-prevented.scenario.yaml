@@ -8,6 +8,10 @@ params: { level: snapshot }
 expect:
   - holds: no-lost-update
   - event: { kind: send, type: Aborted, to: bob }
+verdict:
+  at: { kind: send, type: Aborted, to: bob }
+  text: The row has changed since bob’s snapshot, so the database aborts his transaction and no update is lost.
+  params: { level: snapshot }
 notes:
   - at: { kind: deliver, type: Aborted }
     see: ch7/isolation#lost-updates

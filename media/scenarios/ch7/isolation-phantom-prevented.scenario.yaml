@@ -7,6 +7,10 @@ covers: [T7]
 params: { level: snapshot }
 expect:
   - holds: no-phantom
+verdict:
+  at: { kind: return, node: alice, nth: 2 }
+  text: Both searches read the same snapshot, so alice doesn’t see the row that bob inserts between them.
+  params: { level: snapshot }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch7/isolation#phantoms

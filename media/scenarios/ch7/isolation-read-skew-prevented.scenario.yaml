@@ -7,6 +7,10 @@ covers: [T7]
 params: { level: snapshot }
 expect:
   - holds: no-read-skew
+verdict:
+  at: { kind: return, node: alice, nth: 2 }
+  text: alice reads both accounts from the same snapshot, so her total is correct.
+  params: { level: snapshot }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch7/isolation#read-skew

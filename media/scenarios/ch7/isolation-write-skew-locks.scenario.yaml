@@ -9,6 +9,10 @@ expect:
   - holds: no-write-skew
   - holds: serializable
   - event: { kind: send, type: Wait, to: anna }
+verdict:
+  at: { kind: send, type: Aborted }
+  text: The shared locks make the updates deadlock, so the database aborts one and a doctor stays on call.
+  params: { level: 2pl }
 notes:
   - at: { kind: deliver, type: Wait }
     see: ch7/isolation#serializability

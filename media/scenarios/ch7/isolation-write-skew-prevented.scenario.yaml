@@ -9,6 +9,10 @@ expect:
   - holds: no-write-skew
   - holds: serializable
   - event: { kind: send, type: Aborted, to: ben }
+verdict:
+  at: { kind: send, type: Aborted, to: ben }
+  text: Each doctor has changed a row that the other has read, so the database aborts ben and he stays on call.
+  params: { level: ssi }
 notes:
   - at: { kind: deliver, type: Aborted }
     see: ch7/isolation#serializability

@@ -8,6 +8,11 @@ expect:
   - event: { kind: return, name: read, result: 'apples 100, pumpkin 200, broccoli 400, sum 700', count: 1 }
   - everywhere: list-is-whole
   - everywhere: saved-stays-saved
+verdict:
+  at: { kind: return, name: read }
+  text: The journal has the old lines, so recovery rolls back the partial update and the list is consistent.
+  params: { method: journal }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync journal }
     see: ch7/files-and-crashes#rollback-journal

@@ -8,6 +8,11 @@ expect:
   - event: { kind: return, name: read, result: 'apples 100, courgette 150, broccoli 400, sum 650', count: 1 }
   - everywhere: list-is-whole
   - everywhere: saved-stays-saved
+verdict:
+  at: { kind: return, name: read }
+  text: The log has the new lines, so recovery completes the update and the list is consistent.
+  params: { method: log }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync log }
     see: ch7/files-and-crashes#write-ahead-log

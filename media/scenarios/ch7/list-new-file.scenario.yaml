@@ -11,6 +11,11 @@ expect:
   - event: { kind: return, name: read, result: 'apples 100, courgette 150, broccoli 400, sum 650', count: 1 }
   - everywhere: list-is-whole
   - everywhere: saved-stays-saved
+verdict:
+  at: { kind: return, name: read }
+  text: The new file is synced before the atomic rename, so the complete new list survives the power failure.
+  params: { method: new-file }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: rename list.new }
     see: ch7/files-and-crashes#atomic-rename

@@ -8,6 +8,9 @@ params: { giveUp: 200ms }
 expect:
   - event: { kind: return, status: fail, count: 2 }
   - atEnd: { node: rome, state: { balance: 100, done: [] } }
+verdict:
+  at: { kind: send, type: TooLate }
+  text: The sequencer rejects the late transactions before any shard runs them, so a retry is safe.
 notes:
   - at: { kind: send, type: TooLate }
     see: ch7/distributed-sql#the-sequencer

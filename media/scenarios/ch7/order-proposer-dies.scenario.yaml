@@ -12,6 +12,10 @@ expect:
   - holds: sum-is-right
   - holds: no-deadlock
   - atEnd: { node: oslo, state: { done: [1, 2] } }
+verdict:
+  at: { kind: state, node: oslo, set: { done: [1, 2] } }
+  text: The shards have the planned transaction, so they execute it although its client has crashed.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: crash }
     see: ch7/distributed-sql#deterministic-transactions

@@ -8,6 +8,9 @@ nodes: { session: [alice, bob], database: [db], warehouse: [copy] }
 expect:
   - holds: no-read-skew
   - event: { kind: return, node: alice, result: 400 }
+verdict:
+  at: { kind: return, node: alice, result: 400 }
+  text: The report reads a consistent copy, so its sum is correct and it blocks no writer.
 notes:
   - at: { kind: return, node: alice }
     see: ch7/isolation#long-running-reads

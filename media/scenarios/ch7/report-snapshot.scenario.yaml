@@ -8,6 +8,10 @@ params: { level: snapshot }
 expect:
   - holds: no-read-skew
   - event: { kind: return, node: alice, result: 400 }
+verdict:
+  at: { kind: return, node: alice, result: 400 }
+  text: The report reads a snapshot, so its sum is correct and it blocks no writer.
+  params: { level: snapshot }
 notes:
   - at: { kind: return, node: alice }
     see: ch7/isolation#long-running-reads

@@ -8,6 +8,10 @@ params: { free: 'flight=9, hotel=9, card=0' }
 expect:
   - holds: all-or-compensated
   - event: { kind: return, node: alice, status: fail }
+verdict:
+  at: { kind: return, node: alice, status: fail }
+  text: The payment is refused, so the coordinator compensates the bookings in reverse order.
+  expect: [{ event: { kind: deliver, type: Refused } }]
 notes:
   - at: { kind: deliver, type: Refused }
     see: ch7/sagas#compensating-transactions

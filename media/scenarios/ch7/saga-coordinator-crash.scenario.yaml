@@ -10,6 +10,10 @@ expect:
   - holds: all-or-compensated
   - holds: booked-once
   - event: { kind: return, node: alice, status: ok }
+verdict:
+  at: { kind: return, node: alice, status: ok }
+  text: The restarted coordinator resumes from its log, so the saga completes.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch7/sagas#saga-log-and-recovery

@@ -7,6 +7,10 @@ covers: [T5]
 params: { idempotent: true }
 expect:
   - holds: all-or-compensated
+verdict:
+  at: { kind: deliver, type: Do, to: hotel }
+  text: The hotel has stored the compensation, so it refuses the late request and no booking remains.
+  params: { idempotent: true }
 notes:
   - at: { kind: deliver, type: Compensate, to: hotel }
     see: ch7/sagas#delayed-requests

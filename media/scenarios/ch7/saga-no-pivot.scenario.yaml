@@ -8,6 +8,10 @@ params: { pivot: tickets }
 expect:
   - holds: all-or-compensated
   - event: { kind: return, node: alice, status: fail }
+verdict:
+  at: { kind: return, node: alice, status: fail }
+  text: The saga has not passed its pivot, so the coordinator compensates the completed steps.
+  params: { pivot: tickets }
 notes:
   - at: { kind: deliver, type: Compensate, to: card }
     see: ch7/sagas#pivot-transaction

@@ -13,6 +13,10 @@ expect:
   - holds: all-or-compensated
   - event: { kind: return, node: alice, status: ok }
   - event: { kind: send, type: Compensate, count: 0 }
+verdict:
+  at: { kind: return, node: alice, status: ok }
+  text: The saga has passed its pivot, so the coordinator retries the last step until it succeeds.
+  params: { pivot: card, retries: 1 }
 notes:
   - at: { kind: deliver, type: Done, from: card }
     see: ch7/sagas#pivot-transaction

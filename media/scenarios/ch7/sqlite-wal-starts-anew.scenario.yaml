@@ -14,6 +14,9 @@ expect:
   - holds: reader-sees-one-state
   - holds: committed-survives
   - atEnd: { node: db, state: { log: 1, copied: 0 } }
+verdict:
+  at: { kind: state, node: db, set: { copied: 2 } }
+  text: No reader needs the old pages, so the checkpoint copies the whole log and SQLite reuses it.
 notes:
   - at: { kind: state, node: db, set: { copied: 2 } }
     see: ch7/files-and-crashes#wal-checkpoints

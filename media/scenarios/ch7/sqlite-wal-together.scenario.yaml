@@ -9,6 +9,10 @@ expect:
   - event: { kind: state, node: db, set: { lock: pending }, count: 0 }
   - event: { kind: return, node: bob, result: coffee, count: 1 }
   - event: { kind: return, node: carol, result: tea, count: 1 }
+verdict:
+  at: { kind: return, node: anna }
+  text: anna appends to the log while bob reads his snapshot, so neither blocks the other.
+  params: { journal: wal }
 notes:
   - at: { kind: return, node: anna }
     see: ch7/files-and-crashes#sqlite-journal-modes

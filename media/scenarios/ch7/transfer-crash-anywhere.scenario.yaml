@@ -16,6 +16,10 @@ expect:
   - everywhere: sum-is-constant
   - everywhere: transfer-all-or-nothing
   - everywhere: no-intent-left
+verdict:
+  at: { kind: return, node: bob, status: ok }
+  text: A single write is the commit point, so bob sees the whole transfer or none of it.
+  params: { read: twice }
 notes:
   - at: { kind: state, node: store, name: records, nth: 2 }
     see: ch7/transfer#intent-resolution

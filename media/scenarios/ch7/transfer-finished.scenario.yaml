@@ -6,6 +6,10 @@ topics: [intent resolution, write intent, commit point]
 covers: [T2]
 faults:
   - crash: { node: alice, after: { kind: send, node: alice, type: CompareAndSet, nth: 3 } }
+verdict:
+  at: { kind: return, node: bob, status: ok }
+  text: alice crashed after the commit point, so bob completes her transfer and his total is correct.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: crash }
     see: ch7/transfer#intent-resolution

@@ -11,6 +11,10 @@ expect:
   - holds: sum-is-constant
   - holds: transfer-all-or-nothing
   - holds: no-intent-left
+verdict:
+  at: { kind: return, node: bob, status: ok }
+  text: bob repeats his reads until no version changes, so his total is correct.
+  params: { read: twice }
 notes:
   - at: { kind: return, node: bob }
     see: ch7/transfer#consistent-reads

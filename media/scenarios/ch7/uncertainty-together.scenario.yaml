@@ -11,6 +11,9 @@ expect:
   - holds: no-stale-read
   - holds: one-moment
   - event: { kind: return, name: read, status: ok, count: 1 }
+verdict:
+  at: { kind: return, name: read, status: ok }
+  text: Both keys commit at one timestamp, so bob’s read sees both writes or neither.
 notes:
   - at: { kind: send, type: Finish }
     see: ch7/distributed-sql#write-intents

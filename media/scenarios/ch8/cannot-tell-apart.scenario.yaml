@@ -21,6 +21,13 @@ expect:
   - event: { kind: lose, type: Charge, count: 1 }
   - event: { kind: return, status: ok, count: 1 }
   - holds: charged-at-most-once
+panels:
+  runs:
+    node: alice
+    title: The request is lost
+    others:
+      - { title: The shop is down, faults: [{ crash: { node: shop, at: 5ms, restart: 80ms } }] }
+      - { title: The reply is lost, faults: [{ lose: { type: Reply, nth: 1 } }] }
 notes:
   - see: ch8/unreliable-networks#indistinguishable-failures
   - at: { kind: timer, name: timeout }

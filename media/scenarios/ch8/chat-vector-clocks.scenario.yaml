@@ -21,6 +21,10 @@ until: 100ms
 expect:
   - holds: cause-first
   - holds: order-means-cause
+verdict:
+  at: { kind: state, node: bob, nth: 5 }
+  text: Neither vector includes the other, so the two posts are recognized as concurrent.
+  params: { clock: vector }
 notes:
   - at: { kind: send, node: bob, nth: 1 }
     see: ch8/logical-clocks#vector-clocks

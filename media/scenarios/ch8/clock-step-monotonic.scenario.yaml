@@ -23,6 +23,11 @@ expect:
   - holds: elapsed-not-negative
   - holds: elapsed-accurate
   - event: { kind: clock, name: monotonic, count: 6 }
+verdict:
+  at: { kind: return, nth: 2 }
+  text: The monotonic clock doesn’t jump with the time-of-day clock, so the measured duration is correct.
+  params: { clock: monotonic }
+  expect: [{ event: { kind: clock-set } }]
 notes:
   - at: { kind: clock, nth: 1 }
     see: ch8/clocks#measuring-elapsed-time

@@ -21,6 +21,10 @@ until: 50ms
 expect:
   - holds: external-consistency
   - event: { kind: return, status: ok, count: 3 }
+verdict:
+  at: { kind: return, node: bob, status: ok }
+  text: Each shard waits out its clock uncertainty, so a write that starts after an acknowledgement gets a later timestamp.
+  params: { commitWait: true }
 notes:
   - at: { kind: timer-set, node: berlin, name: commit wait, nth: 1 }
     see: ch8/clock-intervals#commit-wait

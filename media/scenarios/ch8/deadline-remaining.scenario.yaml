@@ -21,6 +21,10 @@ expect:
   - holds: refused-only-if-expired
   - holds: no-expired-work
   - event: { kind: return, status: ok, count: 3 }
+verdict:
+  at: { kind: return, node: alice, status: ok, nth: 2 }
+  text: The request carries a duration, so the shop never compares readings of two different clocks.
+  params: { deadline: remaining }
 notes:
   - at: { kind: deliver, node: shop, nth: 1 }
     see: ch8/clocks#deadline-propagation

@@ -21,6 +21,19 @@ until: 30s
 expect:
   - event: { kind: crash, count: 1 }
   - holds: measured-truly
+panels:
+  chart:
+    node: monitor
+    maxTime: 1.5s
+    lines:
+      - { label: round-trip time, field: rttUs }
+      - { label: TCP’s timer, field: rtoUs }
+      - { label: fixed timeout, param: fixed }
+    marks:
+      - { label: "False suspicions: fixed", at: { kind: violation, name: fixed-accurate } }
+      - { label: "False suspicions: TCP", at: { kind: violation, name: tcp-accurate } }
+      - { label: "False suspicions: φ", at: { kind: violation, name: phi-accurate } }
+      - { label: The server crashes, at: { kind: crash } }
 notes:
   - at: { kind: deliver, type: Pong, nth: 7 }
     see: ch8/timeouts#adaptive-timeouts

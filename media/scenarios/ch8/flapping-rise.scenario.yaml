@@ -25,6 +25,10 @@ expect:
   - event: { kind: lose, type: Get, reason: receiver-down, count: 1 }
   - event: { kind: return, status: ok, count: 4 }
   - holds: dead-leaves-rotation
+verdict:
+  at: { kind: return, status: ok, nth: 4 }
+  text: web-1 must pass several checks in a row to return, so only its first crash loses a request.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: lose, type: Get }
     see: ch8/timeouts#flapping

@@ -17,6 +17,10 @@ expect:
   - holds: ic2
   - event: { kind: decide, value: attack, count: 3 }
   - event: { kind: send, type: Relay, count: 6 }
+verdict:
+  at: { kind: quorum, node: lieutenant-1 }
+  text: Two of the three values are correct, so the loyal lieutenants outvote the traitor and obey the general.
+  params: { algorithm: oral, order: attack }
 notes:
   - at: { kind: vote, node: lieutenant-1 }
     see: ch8/byzantine-faults#the-oral-messages-algorithm

@@ -19,6 +19,10 @@ expect:
   - holds: ic1
   - holds: ic2
   - event: { kind: decide, count: 5 }
+verdict:
+  at: { kind: decide, nth: 5 }
+  text: More than two thirds of the generals are loyal, so the loyal lieutenants reach the same decision.
+  params: { algorithm: oral, order: attack, combine: true }
 notes:
   - at: { kind: timer, node: lieutenant-1, nth: 1 }
     see: ch8/byzantine-faults#message-complexity

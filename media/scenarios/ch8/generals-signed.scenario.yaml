@@ -16,6 +16,10 @@ expect:
   - holds: ic1
   - holds: ic2
   - event: { kind: decide, value: retreat, count: 2 }
+verdict:
+  at: { kind: decide, value: retreat, nth: 2 }
+  text: The signatures prove that the general sent conflicting orders, so both lieutenants choose the same default.
+  params: { algorithm: signed, order: attack }
 notes:
   - at: { kind: send, node: lieutenant-1, type: Signed }
     see: ch8/byzantine-faults#signatures

@@ -26,6 +26,10 @@ expect:
   - holds: healthy-stays
   - event: { kind: lose, type: Get, reason: receiver-down, count: 2 }
   - event: { kind: return, status: ok, count: 4 }
+verdict:
+  at: { kind: state, name: "rotation, streak, round, unanswered" }
+  text: The health checks fail, so the load balancer stops sending requests to the crashed server.
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: lose, type: Get, nth: 1 }
     see: ch8/timeouts#health-checks

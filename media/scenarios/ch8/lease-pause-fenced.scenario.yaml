@@ -10,6 +10,10 @@ expect:
   - holds: no-old-writer
   - event: { kind: deliver, node: storage, ignored: fenced, count: 1 }
   - event: { kind: return, node: node-1, status: fail, count: 1 }
+verdict:
+  at: { kind: deliver, node: storage, ignored: fenced }
+  text: The storage has seen a higher token, so it rejects the write of the former leader.
+  params: { fencing: true }
 notes:
   - at: { kind: deliver, node: node-2, type: Granted }
     see: ch8/process-pauses#fencing-tokens

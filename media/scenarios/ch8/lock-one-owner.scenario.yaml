@@ -23,6 +23,10 @@ expect:
   - linearizable: lock
   - event: { kind: return, name: acquire, status: ok, count: 1 }
   - event: { kind: return, name: acquire, status: fail, count: 1 }
+verdict:
+  at: { kind: return, name: acquire, status: fail }
+  text: Any two majorities share a node, so only one client gets the lock.
+  params: { decide: quorum }
 notes:
   - at: { kind: send, node: node-1, type: Prepare }
     see: ch8/majority#compare-and-set-through-a-quorum

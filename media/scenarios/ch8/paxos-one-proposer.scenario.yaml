@@ -25,6 +25,9 @@ expect:
   - event: { kind: return, node: p2, status: ok }
   - holds: agreement
   - holds: validity
+verdict:
+  at: { kind: send, node: p2, type: Accept }
+  text: A promise reports the accepted value “red”, so p2 must propose “red” and the chosen value never changes.
 notes:
   - at: { kind: quorum, node: p1, nth: 2 }
     see: ch8/consensus#paxos-in-two-phases

@@ -21,6 +21,11 @@ expect:
   - holds: agreement
   - event: { kind: decide, value: red }
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  at: { kind: send, node: p2, type: Accept }
+  text: The restarted acceptor reads “red” from its disk, so p2 must propose “red” too.
+  params: { storage: synced }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart, node: a1 }
     see: ch8/consensus#stable-storage

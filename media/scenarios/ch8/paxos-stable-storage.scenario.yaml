@@ -25,6 +25,11 @@ expect:
   - event: { kind: return, node: p2, status: ok }
   - holds: agreement
   - holds: validity
+verdict:
+  at: { kind: send, node: p2, type: Accept }
+  text: The restarted acceptor reads “red” from its disk, so p2 must propose “red” too.
+  params: { storage: synced }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, node: a2, nth: 2 }
     see: ch8/consensus#stable-storage

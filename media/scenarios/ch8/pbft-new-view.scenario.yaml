@@ -22,6 +22,10 @@ expect:
   - holds: one-order
   - event: { kind: return, status: ok, count: 2 }
   - event: { kind: state, role: primary, node: replica-1, count: 1 }
+verdict:
+  at: { kind: return, node: bob, status: ok }
+  text: The new view keeps the prepared request at its sequence number, so the correct replicas execute the same order.
+  params: { f: 1 }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#byzantine-quorums

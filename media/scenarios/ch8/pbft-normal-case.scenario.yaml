@@ -19,6 +19,11 @@ expect:
   - holds: one-order
   - event: { kind: decide, count: 3 }
   - event: { kind: return, status: ok, count: 1 }
+verdict:
+  at: { kind: return, status: ok }
+  text: Three of four replicas form a quorum, so the request commits without the crashed replica.
+  params: { f: 1 }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: PrePrepare }
     see: ch8/byzantine-faults#pbft

@@ -20,6 +20,10 @@ expect:
   - holds: one-order
   - event: { kind: state, role: primary, node: replica-1, count: 1 }
   - event: { kind: return, status: ok, count: 1 }
+verdict:
+  at: { kind: return, status: ok }
+  text: The backups replace the silent primary, so the request commits in the next view.
+  params: { f: 1 }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#view-changes

@@ -21,6 +21,10 @@ expect:
   - holds: one-order
   - event: { kind: return, status: ok, count: 1 }
   - event: { kind: decide, count: 2 }
+verdict:
+  at: { kind: decide }
+  text: Two quorums share a correct replica, so only one of the two requests commits at this sequence number.
+  params: { f: 1 }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#byzantine-quorums

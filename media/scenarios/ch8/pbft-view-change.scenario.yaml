@@ -18,6 +18,10 @@ until: 200ms
 expect:
   - event: { kind: state, role: primary, node: replica-1, count: 1 }
   - holds: agreement
+verdict:
+  at: { kind: state, role: primary, node: replica-1 }
+  text: A quorum of replicas votes for the next view, so replica-1 replaces the silent primary.
+  params: { f: 1 }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#view-changes

@@ -14,6 +14,9 @@ expect:
   - event: { kind: state, role: leader, count: 1 }
   - event: { kind: vote, count: 5 }
   - holds: election-safety
+verdict:
+  at: { kind: quorum, reached: true }
+  text: Each server votes at most once per term, so the candidate with a majority is the only leader of its term.
 notes:
   - at: { kind: timer, name: election }
     see: ch8/consensus#leader-election

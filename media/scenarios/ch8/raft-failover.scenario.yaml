@@ -20,6 +20,11 @@ expect:
   - event: { kind: state, role: leader, count: 2 }
   - holds: leader-completeness
   - holds: state-machine-safety
+verdict:
+  at: { kind: return, status: ok, nth: 2 }
+  text: Only a server with every committed entry can win an election, so the write survives the crash of the leader.
+  params: { start: leader }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, nth: 1 }
     see: ch8/consensus#log-replication-and-failover

@@ -35,6 +35,13 @@ expect:
   - violated: state-machine-safety
   - holds: election-safety
   - holds: log-matching
+panels:
+  frames:
+    - { at: { kind: crash, node: s1, nth: 1 }, text: "s1 leads term 1. Its entry reaches only s2, and s1 crashes." }
+    - { at: { kind: crash, node: s5 }, text: "s5 leads term 2, stores its own entry, and crashes." }
+    - { at: { kind: return, node: alice }, text: s1 leads term 3 and commits the entry of term 1. }
+    - { at: { kind: violation, name: leader-completeness }, text: "s5 wins term 4, because its last entry has a later term." }
+    - { at: { kind: violation, name: state-machine-safety }, text: s5 overwrites the committed entry. }
 notes:
   - at: { kind: deliver, node: s2, type: AppendEntries, nth: 1 }
     see: ch8/consensus#the-commit-rule-figure-8

@@ -14,6 +14,9 @@ expect:
   - event: { kind: timer, name: election, count: 3 }
   - event: { kind: state, role: leader, count: 1 }
   - holds: election-safety
+verdict:
+  at: { kind: state, role: leader }
+  text: The election timeouts are random, so one candidate starts the next term first and wins it.
 notes:
   - at: { kind: state, role: candidate, nth: 2 }
     see: ch8/consensus#split-vote

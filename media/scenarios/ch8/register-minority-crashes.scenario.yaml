@@ -21,6 +21,11 @@ expect:
   - holds: atomic
   - holds: operations-finish
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  at: { kind: return, node: bob, status: ok }
+  text: The read quorum and the write quorum overlap, so bob reads alice’s write although a replica has crashed.
+  params: { rule: majority, storage: synced }
+  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: quorum, node: alice, nth: 2 }
     see: ch8/system-models#node-failure-models

@@ -20,6 +20,9 @@ expect:
   - event: { kind: return, status: ok, count: 1 }
   - holds: charged-at-most-once
   - holds: ledger-non-negative
+verdict:
+  at: { kind: return, status: ok }
+  text: The first request never arrived, so the retry charges alice exactly once.
 notes:
   - at: { kind: lose, type: Charge, nth: 1 }
     see: ch8/unreliable-networks#lost-request

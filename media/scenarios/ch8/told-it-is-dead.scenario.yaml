@@ -17,6 +17,10 @@ expect:
   - holds: no-answer-after-death
   - linearizable: register
   - event: { kind: state, node: node-1, role: stepped down, count: 1 }
+verdict:
+  at: { kind: state, node: node-1, role: stepped down }
+  text: node-1 accepts the decision of the majority and steps down, although it is still running.
+  params: { trust: itself }
 notes:
   - at: { kind: lose, type: Heartbeat, nth: 1 }
     see: ch8/majority#stale-leader

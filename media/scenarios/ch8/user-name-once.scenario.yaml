@@ -25,6 +25,10 @@ expect:
   - linearizable: kv
   - event: { kind: return, node: mia, name: create, status: ok, count: 1 }
   - event: { kind: return, node: leo, name: create, status: fail, count: 1 }
+verdict:
+  at: { kind: return, node: leo, name: create, status: fail }
+  text: A registration needs a majority, so the username is given to only one client.
+  params: { decide: quorum }
 notes:
   - at: { kind: quorum, node: dublin, nth: 2 }
     see: ch8/majority#compare-and-set-through-a-quorum

@@ -114,7 +114,7 @@ describe('consistent hashing', () => {
 test.each([
   ['rebalance-mod', 75],
   ['rebalance-partitions', 25],
-  ['rebalance-ring', 28.8],
+  ['ring-many-virtual-nodes', 28.8],
 ])('%s moves %f %% of the keys and loses none', (id, percent) => {
   const { view } = runToEnd(bundledWorld(id, model));
   expect(Math.abs((view.byRole('planner')[0]!.state as PlannerState).movedPercent - percent)).toBeLessThan(1.6);

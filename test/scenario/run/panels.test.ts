@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest';
+import { storyOptions } from '../../../src/formats/svg/story';
+import { writeSvg } from '../../../src/formats/svg/write';
+import { MODELS } from '../../../src/models/registry';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
+import { figuresOf } from '../../../src/trace/figures/figure-index';
+import { decisiveOf, panelsOf } from '../../../src/trace/lesson';
+import type { ChartData, FramesData, RunsData } from '../../../src/trace/panels';
+import { statesOf } from '../../../src/trace/state/state-index';
+import { bundledFiles, idOf } from '../../bundled';
+
+function traceOf(id: string, edit = (text: string) => text) {
+  const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
+  return runScenario(parseScenario(edit(text), MODELS, files).scenario!).trace;
+}
+
+describe('key frames', () => {
+  test('show the logs of figure 8 at five steps', () => {
+    const { frames } = panelsOf(traceOf('raft-figure-8')) as FramesData;
+    const logs = frames.map(({ figure }) =>
+      figure.is === 'boxes' ? figure.rows.map(({ boxes }) => boxes[0]?.text.at(-1) ?? '-').join('') : '',
+    );
+    expect(logs).toEqual(['11---', '11--2', '11112', '11112', '12222']);
+    expect(frames.map(({ look }) => look)).toEqual(['plain', 'plain', 'plain', 'violation', 'violation']);
+  });
+
+  test('lose their captions if the run is not as expected', () => {
+    const trace = traceOf('raft-figure-8', (text) => text.replace('onlyCurrentTerm: false', 'onlyCurrentTerm: true'));
+    const { frames } = panelsOf(trace) as FramesData;
+    expect(frames.map(({ caption }) => caption)).toEqual(['s1 crashes', 's5 crashes']);
+  });
+});
+
+describe('runs side by side', () => {
+  test('share their rows, and say that the client observes the same', () => {
+    const { runs, conclusion } = panelsOf(traceOf('cannot-tell-apart')) as RunsData;
+    expect(runs.map(({ arrows }) => arrows.map(({ fate }) => fate).join())).toEqual([
+      'dropped,delivered,delivered',
+      'refused,delivered,delivered',
+      'delivered,dropped,delivered,delivered',
+    ]);
+    expect(new Set(runs.map(({ arrows }) => arrows.at(-1)!.to.row)).size).toBe(1);
+    expect(conclusion).toBe('alice observes the same events in all 3 runs');
+  });
+
+  test('name a run that the client can tell apart', () => {
+    const trace = traceOf('cannot-tell-apart', (text) => text.replace('restart: 80ms', 'restart: 8ms'));
+    expect((panelsOf(trace) as RunsData).conclusion).toBe('alice can tell run (a) from run (b)');
+  });
+
+  test('are part of an export', () => {
+    const trace = traceOf('cannot-tell-apart');
+    expect([...writeSvg(trace, storyOptions(trace, []))].join('')).toContain('>(b) The shop is down</text>');
+  });
+});
+
+test('a chart counts the false suspicions of each detector', () => {
+  const { lines, marks } = panelsOf(traceOf('detectors-compared')) as ChartData;
+  expect(marks.map(({ count }) => count)).toEqual([20, 3, 2, 1]);
+  expect(lines[2]!.points).toMatchObject([{ us: 0, value: 200_000 }]);
+});
+
+test('a figure is hidden only if it stays empty', () => {
+  const firstFigure = (id: string) => {
+    const trace = traceOf(id);
+    statesOf(trace).update();
+    return figuresOf(trace).shownAt(10)[0];
+  };
+  expect(firstFigure('raft-election')).toBeUndefined();
+  expect(firstFigure('raft-two-of-five')).toBeDefined();
+});
+
+test('every bundled run supports its verdict and has its panels', { tags: 'slow' }, () => {
+  const lessons = bundledFiles('.scenario.yaml').filter(({ text }) => /^(?:verdict|panels):/m.test(text));
+  expect(lessons.length).toBeGreaterThan(150);
+  for (const { path, text, files } of lessons) {
+    const scenario = parseScenario(text, MODELS, files).scenario!;
+    const { trace } = runScenario({ ...scenario, expect: [] });
+    expect(decisiveOf(trace) !== undefined, path).toBe(/^verdict:/m.test(text));
+    expect(panelsOf(trace) !== undefined, path).toBe(/^panels:/m.test(text));
+  }
+});
