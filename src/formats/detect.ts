@@ -15,9 +15,11 @@ export function detectAmong(formats: readonly Format[], head: FileHead): Format 
   // The start has only a preamble: metrics before the spans, or a program's start-up before its first message.
   const long = head.extend();
   const { bytes, text } = head;
+  // The strings of one indented JSON document are no log lines.
+  const hasNoLines = bytes.includes(0) || (/^\s*\{\s*\n\s*"/.test(text) && long.values.length === 1);
   return (
     (head.values.length > 0 ? bestMatch(readable, { bytes, text, values: long.values }) : undefined) ??
-    (bytes.includes(0) ? undefined : readable.find((each) => isDetectedAtMarker(each, long.text)))
+    (hasNoLines ? undefined : readable.find((each) => isDetectedAtMarker(each, long.text)))
   );
 }
 

@@ -313,3 +313,12 @@ it('opens spans without timestamps', () => {
   );
   expect([trace.length, trace.detail(0), problems]).toMatchObject([1, { name: 'pay', untimed: true }, []]);
 });
+
+it('does not take the strings of a large JSON document for log lines', () => {
+  const settings = {
+    padding: 'x'.repeat(70_000),
+    first: 'web sent Ping to shop',
+    second: 'shop received Ping from web',
+  };
+  expect(detectFormat(new TextEncoder().encode(JSON.stringify(settings, null, 2)))).toBeUndefined();
+});
