@@ -46,11 +46,11 @@ function bannedPhrasesIn(text: string): string[] {
   return [...(prose.match(BANNED) ?? []), ...(prose.match(WHO_AS_SUBJECT) ?? [])];
 }
 
-type Vocabulary = { [term: string]: { aliases?: string[] } | null };
+type Vocabulary = { [term: string]: { aliases?: string[]; related?: string[] } | null };
 const aliases = new Map<string, string[]>();
 for (const { text } of bundledFiles('.yaml').filter((file) => file.path.startsWith('media/topics/')))
   for (const [term, entry] of Object.entries(parse(text) as Vocabulary))
-    aliases.set(term, [...(aliases.get(term) ?? []), ...(entry?.aliases ?? [])]);
+    aliases.set(term, [...(aliases.get(term) ?? []), ...(entry?.aliases ?? []), ...(entry?.related ?? [])]);
 
 const normalize = (text: string): string => text.toLowerCase().replace(/[-_‑]/g, ' ');
 const scenarios = bundledFiles('.scenario.yaml').map(
@@ -74,6 +74,8 @@ test.each(scenarios)(
       `"${title}" names none of its topics`,
     ).toBe(true);
     expect(about).not.toBe('');
+    // In a copy of the scenario, a note without `see` would count as the reader's own.
+    expect(notes.filter((note) => !('see' in note))).toEqual([]);
     expect(bannedPhrasesIn([title, about, ...notes.map(({ text }) => text ?? '')].join('\n'))).toEqual([]);
   },
 );

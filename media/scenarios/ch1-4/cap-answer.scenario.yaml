@@ -19,6 +19,7 @@ expect:
   - holds: replicas-agree-at-end
 notes:
   - at: { kind: lose, type: Gossip }
+    see: ch1-4/consistent-or-available#choosing-availability
     text: alice’s write is acknowledged, but the network partition prevents it from reaching the replica on the right.
   - at: { kind: violation }
     see: ch1-4/consistent-or-available#choosing-availability

@@ -16,6 +16,7 @@ expect:
   - holds: as-slow-as-the-slowest
 notes:
   - at: { kind: deliver, type: PartDone, nth: 3 }
+    see: ch1-4/response-time#fan-out
     text: Three of four parts have arrived after 30 ms. The frontend must still wait for the fourth.
   - at: { kind: timer, name: slow part }
     see: ch1-4/response-time#fan-out

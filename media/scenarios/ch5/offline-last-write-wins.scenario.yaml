@@ -22,6 +22,7 @@ expect:
   - holds: devices-agree
 notes:
   - at: { kind: partition }
+    see: ch5/offline-clients#last-write-wins
     text: Both devices go offline. Each device continues to accept edits on its local copy.
   - at: { kind: return, node: phone }
     see: ch5/offline-clients#last-write-wins

@@ -21,6 +21,7 @@ expect:
   - holds: replicas-converge
 notes:
   - at: { kind: return, name: put }
+    see: ch5/replication-lag#reading-your-own-writes
     text: The leader has stored the post and acknowledges it. Replication to the followers takes 150 ms.
   - at: { kind: send, type: Value }
     see: ch5/replication-lag#reading-your-own-writes

@@ -21,6 +21,7 @@ expect:
   - notSession: monotonic-reads
 notes:
   - at: { kind: return, node: bob, nth: 1 }
+    see: ch5/replication-lag#monotonic-reads
     text: bob reads the comment from follower-2, which is up to date.
   - at: { kind: violation }
     see: ch5/replication-lag#monotonic-reads

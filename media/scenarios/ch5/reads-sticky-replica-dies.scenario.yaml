@@ -12,6 +12,7 @@ expect:
   - notSession: monotonic-reads
 notes:
   - at: { kind: crash }
+    see: ch5/replication-lag#monotonic-reads
     text: follower-2 crashes. It was the only follower that had the comment.
   - at: { kind: violation }
     see: ch5/replication-lag#monotonic-reads

@@ -24,4 +24,5 @@ notes:
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication
     text: standby-1 confirmed the write, so it is safe to promote. standby-2 never confirmed it.
   - at: { kind: return, name: read }
+    see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication
     text: The new primary returns the write. No acknowledged data is lost.

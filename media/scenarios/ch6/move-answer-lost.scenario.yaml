@@ -16,6 +16,7 @@ expect:
   - violated: served-once
 notes:
   - at: { kind: lose }
+    see: ch6/request-routing#deduplication-during-a-migration
     text: node-1 has applied the write, but the response is lost. alice can’t know whether the write succeeded.
   - at: { kind: return, name: add }
     see: ch6/request-routing#deduplication-during-a-migration

@@ -15,6 +15,7 @@ expect:
   - violated: nothing-lost
 notes:
   - at: { kind: deliver, type: Add }
+    see: ch6/request-routing#slot-migration
     text: node-1 applies the write, but the copy that it sent to node-2 has the old value, 10.
   - at: { kind: return, name: get }
     see: ch6/request-routing#slot-migration

@@ -16,6 +16,7 @@ expect:
   - violated: no-hot-shard
 notes:
   - at: { kind: deliver, type: Put, nth: 2 }
+    see: ch6/sharding#hot-keys-and-salting
     text: The second write has the same key, so it goes to the same shard and waits.
   - at: { kind: violation }
     see: ch6/sharding#hot-keys-and-salting

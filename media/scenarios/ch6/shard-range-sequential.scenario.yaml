@@ -18,6 +18,7 @@ expect:
   - atEnd: { node: shard-3, state: { served: 0 } }
 notes:
   - at: { kind: deliver, type: Put, nth: 2 }
+    see: ch6/sharding#hot-spots
     text: This write must wait, because shard-2 serves one request at a time.
   - at: { kind: violation }
     see: ch6/sharding#hot-spots

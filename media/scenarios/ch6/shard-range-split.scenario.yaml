@@ -14,4 +14,5 @@ notes:
     see: ch6/sharding#hot-spots
     text: shard-3 takes the keys from “08:10” onwards, and the queued write of “08:11”.
   - at: { kind: deliver, type: Result, from: shard-3 }
+    see: ch6/sharding#hot-spots
     text: shard-3 has served the newest write and will receive all later ones. It is the new hot spot.

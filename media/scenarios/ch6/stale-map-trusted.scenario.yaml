@@ -15,6 +15,7 @@ expect:
   - violated: key-has-one-home
 notes:
   - at: { kind: send, type: Add }
+    see: ch6/request-routing#stale-partition-maps
     text: alice’s partition map is stale, so she sends the write to node-1.
   - at: { kind: return, name: add }
     see: ch6/request-routing#stale-partition-maps

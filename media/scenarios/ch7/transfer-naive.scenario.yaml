@@ -19,6 +19,7 @@ expect:
   - holds: transfer-all-or-nothing
 notes:
   - at: { kind: deliver, type: Put }
+    see: ch7/transfer#writes-without-isolation
     text: The store has debited “checking”, but “savings” is not credited yet.
   - at: { kind: violation }
     see: ch7/transfer#writes-without-isolation
