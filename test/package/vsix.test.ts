@@ -26,6 +26,7 @@ const required = [
   'dist/preview.js',
   'dist/gallery.json',
   'dist/third-party-notices.txt',
+  'media/schema/log-patterns.schema.json',
   'media/schema/scenario.schema.json',
 ];
 
