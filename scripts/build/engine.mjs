@@ -1,11 +1,14 @@
 // Builds the engine for user-written protocols: engine.js has the compiler, the sandbox and the guest, and engine.wasm
-// is QuickJS. Both extension hosts, the command line and the search workers read these two files on first use.
-import { copyFile } from 'node:fs/promises';
+// is QuickJS with a meter. Both extension hosts, the command line and the search workers read them on first use.
+import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import * as esbuild from 'esbuild';
 import { root } from '../shell.mjs';
+import { meterWasm } from './meter-wasm.mjs';
 
 const WASM = join(root, 'node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm');
+/** The minified name of the import behind `shouldInterrupt`, in the pinned version of QuickJS. */
+const INTERRUPT_IMPORT = 'i';
 
 /** Returns the guest as a script that defines `exported`. Class names are kept, because error messages show them. */
 function guestSource() {
@@ -25,7 +28,8 @@ function guestSource() {
 
 /** Returns the esbuild options for the engine. The browser build of QuickJS runs anywhere and has no file access. */
 export function engineBundle(common) {
-  const copyWasm = (build) => build.onEnd(() => copyFile(WASM, resolve(root, common.outdir, 'engine.wasm')));
+  const writeWasm = async () =>
+    writeFile(resolve(root, common.outdir, 'engine.wasm'), meterWasm(await readFile(WASM), INTERRUPT_IMPORT));
   return {
     ...common,
     entryPoints: { engine: 'src/own/engine/main.ts' },
@@ -34,7 +38,7 @@ export function engineBundle(common) {
     mainFields: ['module', 'main'],
     sourcemap: false,
     define: { ...common.define, GUEST_SOURCE: JSON.stringify(guestSource()), 'import.meta.url': '""' },
-    plugins: [{ name: 'copy-wasm', setup: copyWasm }],
+    plugins: [{ name: 'write-wasm', setup: (build) => build.onEnd(writeWasm) }],
   };
 }
 

@@ -4,6 +4,7 @@ import type { PlainObject } from '../base/plain';
 import type { EventDetails } from './event';
 import type { EventLog } from './log';
 import type { FilesView, Monitor, NodeView, OperationView, WorldView } from './api/model';
+import type { UserCodeView } from './api/user-code';
 import { readPosix } from './disk/posix-files';
 import type { Tree } from './disk/posix-files';
 import { MonitorRunner } from './monitors';
@@ -16,7 +17,7 @@ export function viewOf(world: WorldState): WorldView {
   return world.view;
 }
 
-class LiveView implements WorldView {
+class LiveView implements UserCodeView {
   readonly params: PlainObject;
   readonly nodes: readonly NodeView[];
   readonly log: EventLog;
@@ -41,6 +42,14 @@ class LiveView implements WorldView {
 
   get operations(): readonly OperationView[] {
     return this.world.operations;
+  }
+
+  get ruleMemory(): PlainObject | undefined {
+    return this.world.ruleMemory;
+  }
+
+  set ruleMemory(memory: PlainObject | undefined) {
+    this.world.ruleMemory = memory;
   }
 
   byRole(role: string): readonly NodeView[] {

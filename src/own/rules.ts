@@ -6,6 +6,7 @@
  */
 import type { Plain, PlainObject } from '../base/plain';
 import type { Invariant, Monitor, NodeView, WorldView } from '../kernel/api/model';
+import type { UserCodeView } from '../kernel/api/user-code';
 import { linesOf } from './effects';
 import { codeError, initialFields, nodeNamesOf, taggedAfterCrash } from './protocol';
 import type { NodeMemory, Protocol } from './protocol';
@@ -57,27 +58,40 @@ class Rule {
   private readonly roles: string[] = [];
   private readonly fields: string[] = [];
   private readsOperations = false;
+  /** The key of the rule's memory in a world. That memory is stored as JSON. */
+  private readonly key: string;
   /** The values that the last check saw. They are immutable, so they are compared by identity. */
   private inputs: unknown[] = [];
+  /** The results of the last check. */
+  private memory: string | undefined;
   violation: string | null = null;
 
   constructor(
     private readonly protocol: Protocol,
     private readonly phase: RulePhase,
     private readonly id: string,
-  ) {}
+  ) {
+    this.key = `${phase} ${id}`;
+  }
 
-  update(view: WorldView): void {
-    if (!this.hasNewInputs(view)) return;
+  update(view: UserCodeView): void {
+    const memory = view.ruleMemory?.[this.key] as string | undefined;
+    if (this.hasNewInputs(view, memory)) this.check(view, memory);
+    if (this.memory !== undefined && this.memory !== memory)
+      view.ruleMemory = { ...view.ruleMemory, [this.key]: this.memory };
+  }
+
+  private check(view: WorldView, memory: string | undefined): void {
     const { protocol, phase, id, inputs } = this;
     // A check that fails leaves no result to reuse.
     this.inputs = [];
     for (;;) {
-      const request = `["checkRule","${phase}",${JSON.stringify(id)},${JSON.stringify(view.params)},${this.worldJson(view)}]`;
+      const request = `["checkRule","${phase}",${JSON.stringify(id)},${JSON.stringify(view.params)},${this.worldJson(view, memory)}]`;
       const result = protocol.runner.requestJson(request) as RuleResult | Failure;
       if (isFailure(result)) throw codeError(protocol, result);
       if ('violation' in result) {
         this.violation = result.violation;
+        this.memory = result.memory;
         this.inputs = inputs;
         return;
       }
@@ -90,7 +104,7 @@ class Rule {
   }
 
   /** Stores the current inputs, and returns whether they differ from those of the last check. */
-  private hasNewInputs(view: WorldView): boolean {
+  private hasNewInputs(view: WorldView, memory: string | undefined): boolean {
     const { inputs, protocol } = this;
     let count = 0;
     let isNew = protocol.diskRoles.length > 0 && this.roles.length > 0;
@@ -99,6 +113,7 @@ class Rule {
       inputs[count++] = input;
     };
     store(view.params);
+    store(memory);
     store(this.readsOperations && operationsJson(view));
     for (const role of this.roles)
       for (const node of view.byRole(role)) {
@@ -115,10 +130,11 @@ class Rule {
     return true;
   }
 
-  private worldJson(view: WorldView): string {
+  private worldJson(view: WorldView, memory: string | undefined): string {
     const roles = this.roles.map((role) => [role, view.byRole(role).map((node) => this.snapshotOf(view, node))]);
     const operations = this.readsOperations ? `,"operations":${operationsJson(view)}` : '';
-    return `{"roles":${JSON.stringify(Object.fromEntries(roles))}${operations}}`;
+    const stored = memory === undefined ? '' : `,"memory":${memory}`;
+    return `{"roles":${JSON.stringify(Object.fromEntries(roles))}${operations}${stored}}`;
   }
 
   private snapshotOf(view: WorldView, node: NodeView): NodeSnapshot {
@@ -155,7 +171,7 @@ export function invariantsOf(protocol: Protocol, phase: RulePhase): Invariant[] 
     when: phase === 'always' ? 'always' : 'end',
     check(view) {
       // The kernel checks the invariants in order. An error in any rule must precede the violations of this step.
-      if (index === 0) for (const rule of rules) rule.update(view);
+      if (index === 0) for (const rule of rules) rule.update(view as UserCodeView);
       const detail = rules[index]!.violation;
       return detail === null ? undefined : { detail, events: [] };
     },

@@ -85,9 +85,12 @@ export interface RoleDescription {
   readonly position: Position;
   readonly names: readonly string[];
   readonly durable: readonly string[];
+  /** The fields that the diagram omits. */
+  readonly hidden: readonly string[];
   readonly files?: FileLines;
   /** Whether the class or its answer mentions `disk`. */
   readonly mentionsDisk: boolean;
+  readonly isClient: boolean;
   readonly methods: { readonly [name: string]: MethodDescription };
 }
 
@@ -114,6 +117,8 @@ export interface NodeSnapshot {
 export interface WorldSnapshot {
   readonly roles: { readonly [role: string]: readonly NodeSnapshot[] };
   readonly operations?: readonly PlainObject[];
+  /** The tagged value of the rule's memory, once the rule has used it in this run. */
+  readonly memory?: PlainObject;
 }
 
 /** The parts of the world that a rule has read, although the snapshot lacks them. */
@@ -123,8 +128,10 @@ export interface MissingParts {
   operations: boolean;
 }
 
-/** The violation is null if the rule holds. */
-export type RuleResult = { readonly violation: string | null } | { readonly missing: MissingParts };
+/** The violation is null if the rule holds. `memory` is tagged JSON, and is set if the rule has used its memory. */
+export type RuleResult =
+  | { readonly violation: string | null; readonly memory?: string }
+  | { readonly missing: MissingParts };
 
 /** The requests that have no effect on a node. */
 export interface Requests {
@@ -140,6 +147,8 @@ export const HOOKS = [
   '$$loop',
   '$$escape',
   '$$callback',
+  '$$context',
+  '$$resume',
   '$$discard',
   '$$write',
   '$$mutate',

@@ -45,6 +45,8 @@ const STEPS_PER_SLICE = 100;
 export function createLab(scenario: Scenario, trace: Trace): Lab {
   const cost = scenario.world.model.sources === undefined ? 1 : USER_CODE_COST;
   const maxLength = trace.length * MAX_GROWTH + SPARE_EVENTS;
+  /** Code that has exceeded a limit is likely to block the thread again in each further variant. */
+  let isExhausted = false;
   return {
     scenario,
     trace,
@@ -52,6 +54,7 @@ export function createLab(scenario: Scenario, trace: Trace): Lab {
     violated: new Set(violationEvents(trace).map((event) => labelOf(trace, event))),
     affords: (runs) => runs * trace.length * cost <= MAX_EVENTS,
     *run(world) {
+      if (isExhausted) return undefined;
       let run: ScenarioRun;
       // A model throws if it does not support a combination of parameters.
       try {
@@ -64,7 +67,8 @@ export function createLab(scenario: Scenario, trace: Trace): Lab {
         return undefined;
       }
       yield;
-      const { reason } = run.world.over!;
+      const { reason, error } = run.world.over!;
+      isExhausted ||= error?.exhausted === true;
       if (reason === 'error' || reason === 'limit') return undefined;
       const violated = new Map(violationEvents(run.trace).map((event) => [labelOf(run.trace, event), event]));
       return { trace: run.trace, violated, unchecked: uncheckedInvariants(run.world) };

@@ -426,3 +426,45 @@ describe('an answer', () => {
     expect(errorOf(withAnswer(answer), keys)).toMatch(/^a.ts:4: /);
   });
 });
+
+describe('the memory of a rule', () => {
+  const code = `${IMPORTS}
+    export class Counter extends Node {
+      value = 0;
+      async run() { for (const value of [1, 2, 1]) { await this.sleep(10); this.value = value; } }
+    }
+    export const always: Rules = {
+      'never-repeats': ({ memory, one }) => {
+        const { value } = one(Counter);
+        const seen: Set<number> = (memory.seen ??= new Set());
+        if (value !== memory.last && seen.has(value)) return \`\${value} after \${[...seen]}\`;
+        seen.add((memory.last = value));
+        return true;
+      },
+      'has-its-own': (world) => world.memory.seen === undefined,
+    };`;
+
+  test('lasts for one run', () => {
+    expect([violationsOf(code), violationsOf(code)]).toEqual(Array(2).fill(['never-repeats: 1 after 0,1,2']));
+  });
+
+  test('is copied with the world', () => {
+    const world = createWorld(scenarioOf(code).world);
+    while (world.nowUs < 20_000) step(world);
+    const copy = cloneWorld(world);
+    runToEnd(world);
+    runToEnd(copy);
+    expect(copy.log.detail(copy.log.length - 1)).toMatchObject({ detail: '1 after 0,1,2' });
+    expect(copy.log.length).toBe(world.log.length);
+  });
+});
+
+test.each([
+  ['put', 'it must take one object pattern with defaults, such as put({ key = 0, value = 0 })'],
+  ['get', 'the class of server does not extend Client'],
+])('says why the method %s is not an operation', (op, reason) => {
+  const code = `${IMPORTS}
+    export class Server extends Node { get() {} put(key: string) {} }
+    export class User extends Client { put(key: string, value: number) {} }`;
+  expect(errorOf(code, workload(op))).toContain(`the method "${op}" is not an operation: ${reason}`);
+});

@@ -1,9 +1,11 @@
 /** What the diagram shows of a user's protocol without any declaration. */
 import { expect, test } from 'vitest';
+import { hashOf } from '../../src/scenario/run/run';
+import { describe as describeEvent } from '../../src/trace/labels/describe';
 import { storyEvents } from '../../src/trace/story';
 import { KIND, labelOf } from '../../src/trace/trace';
 import { drawStory } from '../diagram/defects/drawing';
-import { IMPORTS, runProtocol } from './protocols';
+import { eventsOf, IMPORTS, runProtocol } from './protocols';
 
 const PROTOCOL = `${IMPORTS}
 export class Leader extends Node {
@@ -29,7 +31,9 @@ export class User extends Client {
   static names = ['alice'];
   async add() { await this.one(Leader).add('tea'); }
 }`;
-const { trace } = runProtocol(PROTOCOL, 'workload: [{ at: 1050ms, client: alice, op: add }]\nuntil: 2s');
+const KEYS = 'workload: [{ at: 1050ms, client: alice, op: add }]\nuntil: 2s';
+const outcome = runProtocol(PROTOCOL, KEYS);
+const { trace } = outcome;
 
 test('the story omits periodic messages that repeat and change nothing but a flag', () => {
   const syncs = storyEvents(trace).filter((i) => trace.kind[i] === KIND.send && labelOf(trace, i) === 'sync');
@@ -42,4 +46,17 @@ test('the lanes name each field, and a role has its term', () => {
   expect(inLanes.map(({ text }) => text)).toEqual(
     expect.arrayContaining(['active', 'term 1', 'log', 'tea', 'next', 'f: 1', 'length']),
   );
+});
+
+test('a hidden field is not drawn, and does not change the hash', () => {
+  const hidden = runProtocol(PROTOCOL.replace('term = 1;', "static hidden = ['next']; term = 1;"), KEYS);
+  const { texts } = drawStory(hidden.trace, [], { timeDirection: 'down', size: { acrossPx: 950, alongPx: 660 } });
+  expect(texts.map(({ text }) => text).filter((text) => /next|f: 1|^tea$/.test(text))).toEqual(['tea']);
+  expect(hashOf(hidden)).toBe(hashOf(outcome));
+});
+
+test('a destructured parameter is shown by the names of its members', () => {
+  const run = runProtocol(`${IMPORTS}
+    export class A extends Node { put({ key }: any) {} run() { this.one(A).tell.put({ key: 'x' }); } }`);
+  expect(describeEvent(run.trace, eventsOf(run, 'send')[0]!.event)).toContain('sends put to a {key: x}');
 });

@@ -23,11 +23,14 @@ ${body}
 
 const ENDLESS = 'does not come to an end';
 
-/** Returns the error of an operation, under a clock that advances by `tickMs` at each reading. */
-function errorWithClock(body: string, tickMs: number): string {
+/** Returns a loader whose clock advances by `tickMs` at each reading. */
+function loaderWithClock(tickMs: number) {
   let nowMs = 0;
-  const loader = createProtocolLoader(() => createTestEngine(() => (nowMs += tickMs)));
-  const { error } = runScenario(scenarioOf(operation(body), WORKLOAD, loader)).end;
+  return createProtocolLoader(() => createTestEngine(() => (nowMs += tickMs)));
+}
+
+function errorWithClock(body: string, tickMs: number): string {
+  const { error } = runScenario(scenarioOf(operation(body), WORKLOAD, loaderWithClock(tickMs))).end;
   return `${error?.location.line}: ${error?.message}`;
 }
 
@@ -52,6 +55,32 @@ test.each([
   ['a loop of resolved promises', 'let n = 0;\nwhile (true) await n;', 8],
 ])('stops %s by the clock', (_, body, line) => {
   expect(errorWithClock(body, 100)).toMatch(new RegExp(`^${line}: .*${ENDLESS}`));
+});
+
+const SCAN = 'Array.prototype.includes.call({ length: 2 ** 50 }, 1);';
+
+test.for([
+  ['includes', `try { ${SCAN} } catch {} finally { return 1; }`],
+  ['indexOf', "'a'.repeat(4e5).indexOf('a'.repeat(2e5) + 'b');"],
+])('stops a loop inside the built-in %s', { tags: 'slow' }, ([name, call]) => {
+  expect(errorWithClock(`let n = 0;\n${call}`, 0)).toBe(
+    `8: this code ${ENDLESS}: the built-in function ${name}() runs for too long`,
+  );
+});
+
+test.for([
+  ['while loading', `\n${SCAN}\nexport class A extends Node {}`],
+  ['in a rule', `export class A extends Node {}\nexport const atEnd = { a() { return ${SCAN} } };`],
+])('stops a loop inside a built-in %s', { tags: 'slow' }, ([, code]) => {
+  const { scenario, problems } = parseProtocol(`${IMPORTS}\n${code}`, '', loaderWithClock(0));
+  const error = scenario && runScenario(scenario).end.error;
+  expect(error?.location.line ?? problems[0]?.inFile?.line).toBe(3);
+  expect(error?.message ?? problems[0]?.message).toContain('includes() runs for too long');
+});
+
+test('counts the time of a step across its queries', () => {
+  const body = 'for (let n = 0; n < 900; n++) {\nawait this.clock();\nfor (let i = 0; i < 99; i++);\n}';
+  expect(errorWithClock(body, 10)).toContain(ENDLESS);
 });
 
 test.each([

@@ -9,6 +9,7 @@ import {
   rightwardLine,
   rightwardMessageCandidates,
 } from '../layout/rightward';
+import { displayedBody } from '../../trace/labels/displayed-body';
 import { KIND } from '../../trace/trace';
 import type { Plain } from '../../trace/trace';
 import { shortString, shortText } from './plain-text';
@@ -243,7 +244,7 @@ function requestRightwardLabel(frame: Frame, line: MessageLine, shown: Segment, 
  */
 function withBody(frame: Frame, send: number, name: string, maxPx: number): string | undefined {
   if (frame.printed === undefined || frame.axis.moments !== undefined || send < 0) return undefined;
-  const body = shortText((detailIn(frame, send)?.['body'] ?? {}) as Plain, 80);
+  const body = shortText(displayedBody(detailIn(frame, send)?.['body'] as Plain) ?? {}, 80);
   if (body === '{}') return undefined;
   const fullText = `${name} ${body}`.trim();
   if (!body.endsWith('…') && frame.ruler.widthPx(fullText) <= maxPx) return fullText;

@@ -231,6 +231,8 @@ export interface Model {
   };
   /** The roles of a user-written protocol that the scenario's `answer` replaces. */
   readonly answeredRoles?: readonly string[];
+  /** The methods of a user-written protocol that a workload cannot invoke, each with the reason. */
+  readonly nonOperations?: { readonly [method: string]: string };
   /** The differences from the real system, one sentence each. */
   readonly simplifications?: readonly string[];
   readonly params: ParamSpecs;

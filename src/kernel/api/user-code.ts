@@ -1,5 +1,6 @@
 /** The kernel's support for protocols that users write (src/own). Bundled models use none of it. */
-import type { Model } from './model';
+import type { PlainObject } from '../../base/plain';
+import type { Model, WorldView } from './model';
 import type { Context } from './process';
 
 /** A range in one line of user code. `file` is relative to the readable root; lines and columns start at 1. */
@@ -26,6 +27,11 @@ export type ProtocolLoader = (
   entries: readonly string[],
   read: (path: string) => string | undefined,
 ) => Model | CodeProblem;
+
+export interface UserCodeView extends WorldView {
+  /** An immutable value for the invariants, which is cloned with the world. It is not in the trace. */
+  ruleMemory: PlainObject | undefined;
+}
 
 export interface UserCodeContext<M = unknown> extends Context {
   /** An immutable value that is cloned with the world and survives a crash. It is not in the trace. */

@@ -6,6 +6,8 @@ import type { Failure, Position } from '../wire';
 const MAX_INTERRUPTS = 400;
 /** The limit for a loop with slow iterations. */
 const MAX_MS = 2_000;
+/** The limit for one call of a built-in. The meter ticks once per 200,000 iterations, on any machine. */
+const MAX_TICKS = 250;
 /** Below the size of the instance's memory, so that the guest can still build a stack trace. */
 const MAX_BYTES = 120 * 1024 * 1024;
 const MAX_ITERATIONS_PER_CHECK = 64;
@@ -13,6 +15,10 @@ const MAX_ITERATIONS_PER_CHECK = 64;
 const SAMPLING = { interrupts: 3, samples: 2_000, ms: 100 };
 
 const ENDLESS_LOOP = `${ENDLESS}; a loop that waits for something needs await this.sleep(ms)`;
+
+function slowBuiltIn(name: string): string {
+  return `${ENDLESS}: the built-in function ${name}() runs for too long`;
+}
 
 /** Thrown from a callback of the engine. It unwinds the WebAssembly stack, so user code cannot catch it. */
 export class Abort extends Error {
@@ -27,6 +33,8 @@ export class Abort extends Error {
 export interface StackSample {
   readonly depth: number;
   readonly position: Position;
+  /** The name of the built-in function that is running, or ''. */
+  readonly builtIn: string;
 }
 
 export interface Probes {
@@ -38,6 +46,8 @@ export interface Probes {
 export class Budget {
   private readonly probes: Probes;
   private interrupts = 0;
+  /** The ticks of the meter since the last check from interpreted code. */
+  private ticks = 0;
   private startMs = 0;
   private iterationsPerCheck = 1;
   private lastCheckMs = 0;
@@ -49,11 +59,25 @@ export class Budget {
     this.probes = probes;
   }
 
-  reset(): void {
-    this.interrupts = 0;
+  /** Begins a call. `spentMs` is the time that earlier calls have used in the same step of the simulation. */
+  reset(spentMs: number): void {
+    this.interrupts = this.ticks = 0;
     this.iterationsPerCheck = 4;
-    this.startMs = this.lastCheckMs = this.probes.nowMs();
+    this.lastCheckMs = this.probes.nowMs();
+    this.startMs = this.lastCheckMs - spentMs;
     this.sampling = this.outermostLoop = undefined;
+  }
+
+  get spentMs(): number {
+    return this.probes.nowMs() - this.startMs;
+  }
+
+  /** Handles a tick of the meter (scripts/build/meter-wasm.mjs), which is the only check inside a built-in. */
+  onTick(): void {
+    if (++this.ticks < MAX_TICKS) return;
+    if (this.isProbing) throw new Abort('', ENDLESS_LOOP);
+    const { position, builtIn } = this.sampleInterruptedStack();
+    throw new Abort(position, builtIn === '' ? ENDLESS_LOOP : slowBuiltIn(builtIn));
   }
 
   onInterrupt(): void {
@@ -79,6 +103,7 @@ export class Budget {
 
   private check(nowMs: number): void {
     const { interrupts, sampling } = this;
+    this.ticks = 0;
     if (this.probes.memoryBytes() > MAX_BYTES) throw new Abort(this.sampleStack().position, OUT_OF_MEMORY);
     if (sampling === undefined) {
       if (interrupts > MAX_INTERRUPTS || nowMs - this.startMs > MAX_MS)
@@ -93,9 +118,19 @@ export class Budget {
 
   private sampleStack(): StackSample {
     this.isProbing = true;
+    this.ticks = 0;
     const sample = this.probes.sampleStack();
     this.isProbing = false;
     return sample;
+  }
+
+  /** A tick can interrupt the engine's allocator, in which case a call into the engine may trap or loop. */
+  private sampleInterruptedStack(): StackSample {
+    try {
+      return this.sampleStack();
+    } catch {
+      return { depth: 0, position: '', builtIn: '' };
+    }
   }
 }
 

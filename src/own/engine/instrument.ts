@@ -1,12 +1,13 @@
 /**
  * Inserts calls of the guest's hooks into JavaScript code, without moving any line:
- * - `$$loop` in each loop, because QuickJS checks for an interrupt only every 10,000 iterations, however slow they are.
+ * - `$$loop` in each loop, to find the line of a loop that does not end.
  * - `$$escape` and `$$callback` around async code, because QuickJS drops a rejection that no code awaits.
+ * - `$$context` and `$$resume` in async code, so that `this.caller` keeps its value after an `await`.
  * - `$$discard` around a call whose result is unused, to warn about a missing `await`.
  * - `$$write` around a change of a field, to find the line of a state event.
  * - `$$mutate` around any other change of an object, so that unchanged fields need not be serialized.
  * - `$$exit` around the value of `return` and `throw`, to find the line of a response or a thrown string.
- * - `$$length` around the length of an array, because QuickJS cannot interrupt a built-in on a huge sparse array.
+ * - `$$length` around the length of an array, to report a huge sparse array where it is created.
  * - `$$target` and `$$index` around the parts of `list[index] = value`, for the same reason.
  * - `$$signatures` at the end, with the parameters of each method.
  * - `$$untracked` at the end, if the module can change an object in a way that `$$mutate` does not report.
@@ -19,6 +20,8 @@ import { childrenOf, mutationsIn, MUTATORS } from './mutations';
 const LOOPS = new Set(['WhileStatement', 'DoWhileStatement', 'ForStatement', 'ForInStatement', 'ForOfStatement']);
 const PROMISE_METHODS = new Set(['then', 'catch', 'finally']);
 const ES_MODULE_MARKER = /^Object\.defineProperty\(exports, "__esModule"/;
+const SAVE_CALLER = 'const $$caller=$$context();';
+const RESTORE_CALLER = '$$resume(0,$$caller);';
 const ESCAPE = 'catch($$error){throw $$escape($$error)}';
 
 /** Instruments a CommonJS module. `lines` are those of the source, which still has its TypeScript modifiers. */
@@ -46,6 +49,21 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
     wrap(value, ' $$exit((', `),${JSON.stringify(method)},${lineOf(value)})`);
   }
 
+  /** Restores the caller wherever an async function continues: after a result, and after a rejection. */
+  function wrapContinuations(node: AnyNode, statement = node): void {
+    if (isFunction(node)) return;
+    if (node.type === 'AwaitExpression') wrap(node, ' $$resume(', ',$$caller)');
+    else if (node.type === 'TryStatement') {
+      for (const block of [node.handler?.body, node.finalizer]) if (block) wrap(block, `{${RESTORE_CALLER}`, '}');
+    } else if (node.type === 'ForOfStatement' && node.await) {
+      // A label must stay directly before its loop.
+      wrap(statement, '{', `;${RESTORE_CALLER}}`);
+      wrap(node.body, `{${RESTORE_CALLER}`, '}');
+    }
+    for (const child of childrenOf(node))
+      wrapContinuations(child, node.type === 'LabeledStatement' ? statement : child);
+  }
+
   function inspectCall(node: CallExpression): void {
     const [first] = node.arguments;
     if (node.callee.type === 'Identifier' && node.callee.name === 'require' && first?.type === 'Literal')
@@ -69,8 +87,9 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
       for (const value of returnValues(node.value.body)) wrapExit(value, identifierOf(node.key));
       signatures.push(signatureOf(node.value, isHidden.test(lines[lineOf(node.key) - 1] ?? ''), code));
     } else if (isFunction(node) && node.async) {
-      if (node.body.type === 'BlockStatement') wrap(node.body, '{try', `${ESCAPE}}`);
-      else wrap(node.body, '{try{return(', `)}${ESCAPE}}`);
+      if (node.body.type === 'BlockStatement') wrap(node.body, `{${SAVE_CALLER}try`, `${ESCAPE}}`);
+      else wrap(node.body, `{${SAVE_CALLER}try{return(`, `)}${ESCAPE}}`);
+      wrapContinuations(node.body);
     }
     const length = arrayLength(node);
     if (length !== undefined) wrap(length, ' $$length(', ')');

@@ -19,6 +19,9 @@ const RECYCLE_BYTES = 64 * 1024 * 1024;
 /** Promise jobs are expensive but rarely reach QuickJS's own interrupt, so this many count as one. */
 const JOBS_PER_INTERRUPT = 200;
 
+/** The meter calls the interrupt handler with this value in place of the address of a runtime. */
+const METER = 0;
+
 type GuestFunction = keyof typeof guest;
 
 /** Returns a function that creates sandboxes. */
@@ -40,6 +43,8 @@ function createSandbox(
   loadGuest: (context: QuickJSContext, instance: Instance) => void,
 ): Sandbox {
   const { quickJs, module, memory } = instance;
+  const { callbacks } = module;
+  module.callbacks = { ...callbacks, shouldInterrupt: () => 0 };
   const runtime = quickJs.newRuntime();
   runtime.setMaxStackSize(STACK_BYTES);
   const context = runtime.newContext();
@@ -50,13 +55,27 @@ function createSandbox(
   loadGuest(context, instance);
   const exported = context.getProp(checkLimits, 'guest');
   // The library catches exceptions in its own callbacks, so the budget is checked outside them.
-  const { callbacks } = module;
+  let isInCallback = false;
   runtime.setInterruptHandler(() => false);
   module.callbacks = {
     ...callbacks,
-    shouldInterrupt: () => (budget.onInterrupt(), 0),
-    callFunction: (...args) => ((iterations = budget.onLoop()), callbacks.callFunction(...args)),
+    shouldInterrupt(_, source) {
+      if (source !== METER) budget.onInterrupt();
+      else if (!isInCallback) budget.onTick();
+      return 0;
+    },
+    callFunction(...args) {
+      iterations = budget.onLoop();
+      isInCallback = true;
+      const result = callbacks.callFunction(...args);
+      isInCallback = false;
+      return result;
+    },
   };
+  /** The time that the last input has used, if it ended with a query. The result arrives in the same step. */
+  let stepMs = 0;
+  /** Whether the code can call `this.until`. If not, each input needs one call into the guest less. */
+  let hasConditions = false;
   const functions = new Map<GuestFunction, QuickJSHandle>();
 
   function call(name: GuestFunction, json?: string, extra?: QuickJSHandle): string {
@@ -72,8 +91,8 @@ function createSandbox(
   }
 
   function sampleStack(): StackSample {
-    const [depth, position = ''] = call('sampleStack').split(' ');
-    return { depth: Number(depth), position };
+    const [depth, position = '', builtIn = ''] = call('sampleStack').split(' ');
+    return { depth: Number(depth), position, builtIn };
   }
 
   function runJobs(): void {
@@ -84,7 +103,22 @@ function createSandbox(
     }
   }
 
+  /** Runs the code that an input has made runnable, including the code that waits in `this.until`. */
+  function settle(): undefined {
+    do runJobs();
+    while (hasConditions && call('resume') !== '');
+  }
+
+  function deliver(input: string): string {
+    call('deliver', input);
+    settle();
+    const effects = call('takeEffects');
+    if (effects.includes('["query"')) stepMs = budget.spentMs;
+    return effects;
+  }
+
   function define({ code, imports }: CompiledModule, index: number): Failure | undefined {
+    hasConditions ||= /\buntil\b/.test(code);
     const wrapped = `(function (exports, require, ${HOOKS.join()}) {${code}\n})`;
     const result = context.evalCode(wrapped, `@${index}`, { type: 'global', strict: true });
     if (result.error) {
@@ -97,7 +131,8 @@ function createSandbox(
 
   /** Runs an action within the limits. After a failure, the instance is in an undefined state. */
   function guarded<T>(action: () => T): T | Failure {
-    budget.reset();
+    budget.reset(stepMs);
+    stepMs = 0;
     try {
       return action();
     } catch (error) {
@@ -111,8 +146,8 @@ function createSandbox(
 
   return {
     define: (compiledModule, index) => guarded(() => define(compiledModule, index)),
-    replay: (input) => guarded(() => (call('replay', input), runJobs(), undefined)),
-    deliver: (input) => guarded(() => (call('deliver', input), runJobs(), call('takeEffects'))),
+    replay: (input) => guarded(() => (call('replay', input), settle())),
+    deliver: (input) => guarded(() => deliver(input)),
     request: (json) =>
       guarded(() => {
         const response = call('request', json);

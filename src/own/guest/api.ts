@@ -1,25 +1,12 @@
 /** The implementation of `Node`, `Client` and `first`. media/api/faultline.d.ts documents them. */
-import { ENDLESS } from '../wire';
 import { disk } from './disk';
-import { isOutcome, Timeout } from './errors';
+import { isOutcome } from './errors';
 import { markRequest } from './hooks';
-import { located } from './position';
 import { findNode, remoteOf, rolesOf } from './remotes';
-import { callSite, currentNode, emit, request } from './runtime';
+import { callSite, current, currentNode, emit, request } from './runtime';
 import { formatValue } from './values';
 import type { Remote } from './values';
-
-const MAX_ZERO_DELAYS = 1_000;
-
-function startTimer(name: 'sleep' | 'timeout', ms: unknown): Promise<void> {
-  if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity))
-    throw new RangeError(`a duration must be 0 or more milliseconds, not ${formatValue(ms)}`);
-  const us = Math.round(ms * 1000);
-  const node = currentNode();
-  node.zeroDelays = us === 0 ? node.zeroDelays + 1 : 0;
-  if (node.zeroDelays > MAX_ZERO_DELAYS) throw new RangeError(`${ENDLESS}: no time passes in a wait of 0 ms`);
-  return request((position, wait) => ['timer', position, wait, name, us]);
-}
+import { startTimer, Timer, until, within } from './waiting';
 
 function remotesOf(type: unknown): readonly Remote[] {
   const node = currentNode();
@@ -30,6 +17,30 @@ function remotesOf(type: unknown): readonly Remote[] {
   }
   return remotes;
 }
+
+/** Lets a protocol use the name of a member of `Node` for a field of its own. */
+function defineField(instance: object, name: string, value: unknown): void {
+  Object.defineProperty(instance, name, { value, writable: true, enumerable: true, configurable: true });
+}
+
+/** Whether the class of a role assigns a name, by role and name. The key is the role's description. */
+const assignedNames = new Map<object, Record<string, boolean>>();
+
+function assigns(type: unknown, name: string): boolean {
+  const assignment = new RegExp(`\\bthis\\.${name}\\s*(?:[-+|&?]*=(?!=)|\\+\\+|--)`);
+  return type !== Node && (assignment.test(String(type)) || assigns(Object.getPrototypeOf(type), name));
+}
+
+/** A field without a declaration must read as undefined until its first assignment, and so it must in a rule. */
+function isFieldName(instance: object, name: string): boolean {
+  const role = current.node?.role;
+  if (role === undefined) return true;
+  if (!assignedNames.has(role)) assignedNames.set(role, {});
+  return (assignedNames.get(role)![name] ??= assigns(instance.constructor, name));
+}
+
+const createTimer = Object.freeze((name: unknown, onTimeout: unknown): Timer => new Timer(name, onTimeout));
+const waitUntil = Object.freeze((holds: unknown): Promise<void> => markRequest(until(holds), 'this.until'));
 
 export class Node {
   get name(): string {
@@ -44,9 +55,24 @@ export class Node {
     return currentNode().caller;
   }
 
-  /** Lets a protocol use this name for a field of its own. */
   set caller(value: unknown) {
-    Object.defineProperty(this, 'caller', { value, writable: true, enumerable: true, configurable: true });
+    defineField(this, 'caller', value);
+  }
+
+  get timer(): unknown {
+    return isFieldName(this, 'timer') ? undefined : createTimer;
+  }
+
+  set timer(value: unknown) {
+    defineField(this, 'timer', value);
+  }
+
+  get until(): unknown {
+    return isFieldName(this, 'until') ? undefined : waitUntil;
+  }
+
+  set until(value: unknown) {
+    defineField(this, 'until', value);
   }
 
   recover(): void {}
@@ -66,15 +92,7 @@ export class Node {
   }
 
   within<T>(ms: number, result: Promise<T>): Promise<T> {
-    const node = currentNode();
-    const timer = startTimer('timeout', ms);
-    const id = node.lastWait;
-    const { position } = node.waits.get(id)!;
-    const cancel = (): void => void (node.waits.delete(id) && emit(node, () => ['cancel', position, id]));
-    const timeout = (): never => {
-      throw located(new Timeout(`no result within ${ms} ms`), position);
-    };
-    return Promise.race([Promise.resolve(result).finally(cancel), timer.then(timeout)]);
+    return within(ms, result);
   }
 
   clock(which: unknown = 'wall'): Promise<number> {

@@ -96,13 +96,17 @@ function mentionsDisk(type: unknown): boolean {
 
 function describeRole(program: Program, type: NodeClass, role: string, answer: NodeClass | undefined): RoleDescription {
   const { durable = [] } = type;
+  const { hidden } = answer ?? type;
   if (!isStrings(durable)) reject('static durable must be an array of field names', type);
   return {
     position: declarationOf(type),
     names: namesOf(program, type, role),
     durable,
+    // Any other value is a static member with the protocol's own meaning.
+    hidden: isStrings(hidden) ? hidden : [],
     files: filesOf(type),
     mentionsDisk: mentionsDisk(answer ?? type),
+    isClient: type.prototype instanceof Client,
     methods: methodsOf(program, type),
   };
 }

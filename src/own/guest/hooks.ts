@@ -53,12 +53,24 @@ export function onEscape(error: unknown): unknown {
   return error;
 }
 
+export function currentCaller(): string | undefined {
+  return current.node?.caller;
+}
+
+/** Handles the continuation of async code. `caller` is the value of `this.caller` when that code began. */
+export function onResume(result: unknown, caller: string | undefined): unknown {
+  if (current.node !== undefined) current.node.caller = caller;
+  return result;
+}
+
 /** Wraps a callback of `then`, `catch` or `finally` like the body of an async function. */
 export function guardCallback(callback: unknown): unknown {
   // A chain of promises can be a loop too.
   onLoop();
   if (typeof callback !== 'function') return callback;
+  const caller = currentCaller();
   return (...args: unknown[]): unknown => {
+    onResume(undefined, caller);
     try {
       return callback(...args);
     } catch (error) {

@@ -6,17 +6,14 @@ import type { Input, Position, Startup } from '../wire';
 import { isOutcome, Refused } from './errors';
 import { definitionOf, located, positionIn } from './position';
 import { construct } from './protocol';
-import { remoteOf } from './remotes';
+import { FIELD_REVIVERS } from './remotes';
 import { current, emit, emitChanges, fail } from './runtime';
 import type { NodeRuntime, Wait } from './runtime';
 import { checkSendable, revive } from './values';
-import type { Revivers } from './values';
 
 const MAX_OWN_MESSAGES = 2_000;
 
 const nodes = new Map<string, NodeRuntime>();
-
-const FIELD_REVIVERS: Revivers = { map: (entries) => new Map(entries), set: (items) => new Set(items), node: remoteOf };
 
 export function deliver(name: string, input: Input, isReplaying: boolean): void {
   if (input[0] === 'start') return start(name, input[1], isReplaying);
@@ -24,6 +21,7 @@ export function deliver(name: string, input: Input, isReplaying: boolean): void 
   // A replay does not track the fields, so the first live input needs a baseline.
   if (node.isReplaying && !isReplaying) emitChanges(node);
   node.isReplaying = isReplaying;
+  node.caller = undefined;
   node.exits.clear();
   node.ownMessages = input[0] === 'message' && input[1] === name ? node.ownMessages + 1 : 0;
   if (node.ownMessages > MAX_OWN_MESSAGES)
@@ -40,7 +38,7 @@ function start(name: string, startup: Startup, isReplaying: boolean): void {
   if (!isReplaying) emitChanges(node);
   runLifecycle(node, 'recover', () => {
     const backlog = node.backlog!;
-    node.backlog = undefined;
+    node.backlog = node.caller = undefined;
     runLifecycle(node, 'run', () => {});
     for (const handle of backlog) handle();
   });

@@ -9,11 +9,12 @@ import { deliver } from './inputs';
 import { lockDown } from './lockdown';
 import { api, defineModule } from './modules';
 import type { Imports, ModuleFunction } from './modules';
-import { positionIn } from './position';
+import { builtInOf, positionIn } from './position';
 import { describe, initialFields, initialFiles } from './protocol';
 import { checkRule, MapSnapshot, SetSnapshot } from './rules';
 import { current, emitChanges, fail, failureOf } from './runtime';
 import { Remote } from './values';
+import { resumeCondition, Timer } from './waiting';
 
 const requests: Requests = { describe, initialFields, initialFiles, checkRule };
 
@@ -33,6 +34,8 @@ export const guest = {
   defineModule: (json: string, evaluate: ModuleFunction): void => defineModule(evaluate, JSON.parse(json) as Imports),
   deliver: (json: string): void => deliverJson(json, false),
   replay: (json: string): void => deliverJson(json, true),
+  /** Returns a non-empty text if code has become runnable, so that the host must run the promise jobs again. */
+  resume: (): string => (current.node !== undefined && resumeCondition(current.node) ? 'resumed' : ''),
   takeEffects(): string {
     try {
       emitChanges(current.node!);
@@ -51,11 +54,12 @@ export const guest = {
       return JSON.stringify(failureOf(error));
     }
   },
-  /** Returns the depth of the stack and the position of the running code, separated by a space. */
+  /** Returns the depth of the stack, the position of the running code and its built-in, separated by spaces. */
   sampleStack(): string {
     const stack = new Error().stack!;
-    return `${stack.split('@').length} ${positionIn(stack) || (current.node?.entry.position ?? '')}`;
+    const position = positionIn(stack) || (current.node?.entry.position ?? '');
+    return `${stack.split('@').length} ${position} ${builtInOf(stack)}`;
   },
 };
 
-lockDown([api, disk, Remote, MapSnapshot, SetSnapshot]);
+lockDown([api, disk, Remote, Timer, MapSnapshot, SetSnapshot]);

@@ -7,12 +7,14 @@ import { Refused, Timeout } from './errors';
 import {
   checkIndex,
   checkLength,
+  currentCaller,
   guardCallback,
   onDiscard,
   onEscape,
   onExit,
   onLoop,
   onMutate,
+  onResume,
   onTarget,
   onWrite,
 } from './hooks';
@@ -84,6 +86,8 @@ export function loadProgram(params: PlainObject): Program {
       onLoop,
       onEscape,
       guardCallback,
+      currentCaller,
+      onResume,
       (result: unknown, line: number, isIntended: boolean) =>
         typeof result === 'object' ? onDiscard(result, `${file}:${line}`, isIntended) : undefined,
       (result: unknown, field: string, line: number, owner?: unknown) => (

@@ -28,6 +28,11 @@ export function positionIn(stack: unknown): Position {
   return innermost;
 }
 
+/** Returns the name of the built-in function that was running when the host sampled this stack, or ''. */
+export function builtInOf(stack: string): string {
+  return /at (\w+) \(native\)/.exec(stack.split('\n')[1] ?? '')?.[1] ?? '';
+}
+
 export function isInPuzzle(position: Position): boolean {
   return firstAnswerFile !== Infinity && !isInAnswer(position);
 }

@@ -43,6 +43,7 @@ export function construct(name: string, startup: Startup, isReplaying: boolean):
     nodes: startup.nodes,
     incarnation: startup.incarnation,
     waits: new Map(),
+    conditions: new Set(),
     primitives: new Map(),
     objects: new Map(),
     writes: new Map(),

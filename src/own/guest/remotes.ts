@@ -7,6 +7,7 @@ import { harden } from './lockdown';
 import { callSite, currentNode, emit, request } from './runtime';
 import type { NodeClass, Roles } from './runtime';
 import { checkSendable, formatValue, Remote } from './values';
+import type { Revivers } from './values';
 
 let roleDescriptions: Description['roles'] = {};
 /** Handles are frozen and have no state, so all nodes share them. */
@@ -50,6 +51,12 @@ export function remoteOf(role: string, name: string): Remote {
   handles.set(key, harden(handle));
   return handle;
 }
+
+export const FIELD_REVIVERS: Revivers = {
+  map: (entries) => new Map(entries),
+  set: (items) => new Set(items),
+  node: remoteOf,
+};
 
 /** Returns the role of the nearest exported class that a class extends. */
 export function inheritedRole(roles: Roles, type: unknown): string | undefined {

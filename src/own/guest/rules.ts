@@ -5,12 +5,13 @@ import type { MissingParts, NodeSnapshot, RulePhase, RuleResult, WorldSnapshot }
 import { classOf, loadProgram } from './modules';
 import type { Program } from './modules';
 import { definitionOf, located } from './position';
-import { findNode, remoteOf, rolesOf } from './remotes';
+import { FIELD_REVIVERS, findNode, remoteOf, rolesOf } from './remotes';
 import { current } from './runtime';
-import { revive } from './values';
+import { revive, serializeField } from './values';
 import type { Revivers } from './values';
 
 const MAX_DETAIL_CHARS = 1_000;
+const MAX_MEMORY_CHARS = 100_000;
 
 /** A `Map` that a rule can also read as the diagram shows it: as an object. */
 export class MapSnapshot extends Map<unknown, unknown> {
@@ -88,9 +89,13 @@ export function checkRule(phase: RulePhase, id: string, params: PlainObject, sna
     return views.get(role) ?? [];
   };
   const all = (type: unknown): { readonly name: string }[] => rolesOf(program.roles, type).flatMap(viewsOf);
+  let memory: unknown;
   const world = {
     all,
     one: (type: unknown, name?: unknown) => findNode(all(type), type, name),
+    get memory() {
+      return (memory ??= revive(snapshot.memory ?? {}, FIELD_REVIVERS));
+    },
     get operations() {
       missing.operations ||= snapshot.operations === undefined;
       return snapshot.operations?.slice() ?? [];
@@ -101,10 +106,21 @@ export function checkRule(phase: RulePhase, id: string, params: PlainObject, sna
     const rule = (program.main[phase] as Record<string, ((world: unknown) => unknown) | undefined>)[id];
     // Other parameters can export fewer rules.
     const violation = rule === undefined ? null : violationOf(id, rule, rule(world));
-    return isIncomplete() ? { missing } : { violation };
+    if (isIncomplete()) return { missing };
+    return memory === undefined ? { violation } : { violation, memory: memoryJson(id, rule, memory) };
   } catch (error) {
     if (isIncomplete()) return { missing };
     throw error;
+  }
+}
+
+function memoryJson(id: string, rule: unknown, memory: unknown): string {
+  try {
+    const json = serializeField(memory, 'durable');
+    if (json.length > MAX_MEMORY_CHARS) throw new RangeError('it has grown to more than 100,000 characters');
+    return json;
+  } catch (error) {
+    throw located(new Error(`the memory of the rule ${id}: ${(error as Error).message}`), definitionOf(rule));
   }
 }
 

@@ -2,7 +2,7 @@
 import { ENDLESS } from '../wire';
 import type { Effect, Failure, NodeNames, Position, RoleDescription } from '../wire';
 import { calleeIn, innermostFrame, isInPuzzle, located, positionIn } from './position';
-import { CIRCULAR, formatValue, serializeField } from './values';
+import { CIRCULAR, formatValue, Handle, serializeField } from './values';
 import type { Remote } from './values';
 
 const MAX_EFFECTS = 10_000;
@@ -11,6 +11,7 @@ const MAX_FIELD_CHARS = 100_000;
 export type NodeClass = (new () => object) & {
   readonly names?: unknown;
   readonly durable?: unknown;
+  readonly hidden?: unknown;
   readonly files?: unknown;
 };
 /** The role of each exported class. Every node loads the modules anew, so it has its own classes. */
@@ -26,12 +27,20 @@ export interface Wait {
   readonly responseType?: string;
 }
 
+/** A pending call of `this.until`. */
+export interface Condition extends Omit<Wait, 'responseType'> {
+  readonly holds: () => unknown;
+  readonly caller: string | undefined;
+}
+
 export interface NodeRuntime {
   readonly name: string;
   readonly role: RoleDescription;
   readonly nodes: NodeNames;
   readonly incarnation: number;
   readonly waits: Map<number, Wait>;
+  /** In the order of the calls. */
+  readonly conditions: Set<Condition>;
   /** The last reported value of each field: primitives as they are, objects as JSON. */
   readonly primitives: Map<string, unknown>;
   readonly objects: Map<string, string>;
@@ -46,7 +55,7 @@ export interface NodeRuntime {
   roles: Roles;
   /** The user's object; undefined while its constructor runs. */
   instance: Record<string, unknown> | undefined;
-  /** The sender of the message whose method is running, until its first `await`. */
+  /** The sender of the message on whose behalf the running code was started. */
   caller: string | undefined;
   randomState: number;
   lastWait: number;
@@ -123,7 +132,7 @@ export function emitChanges(node: NodeRuntime): void {
     if (!comparesAll && !writes.has(field)) continue;
     const value = instance[field];
     let json: string | undefined;
-    if (typeof value === 'function' || value instanceof Promise) continue;
+    if (typeof value === 'function' || value instanceof Promise || value instanceof Handle) continue;
     if (typeof value === 'object' && value !== null) {
       json = serializeField(value, 'fast');
       if (objects.get(field) === json) continue;

@@ -18,6 +18,9 @@ export class Remote {
   }
 }
 
+/** The base class of the API's objects that a field can hold, but that are not part of the node's state. */
+export abstract class Handle {}
+
 const { stringify, parse } = JSON;
 
 let isTagging = false;

@@ -175,7 +175,10 @@ export function unknownName(
   const model = context.scope.model?.id;
   const owner = kind === 'model' || kind === 'node' ? '' : ` of the model ${model}`;
   const suggestion = nearest(name, names);
-  const message = `unknown ${word} "${abbreviate(name)}"${owner}${validNamesSuffix(names, suggestion)}`;
+  const reasons = (kind === 'operation' && context.scope.model?.nonOperations) || {};
+  const message = Object.hasOwn(reasons, name)
+    ? `the method "${abbreviate(name)}" is not an operation: ${reasons[name]}`
+    : `unknown ${word} "${abbreviate(name)}"${owner}${validNamesSuffix(names, suggestion)}`;
   context.report.error(`unknown-${kind}`, span, message, suggestion);
 }
 

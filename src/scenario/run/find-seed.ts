@@ -2,6 +2,7 @@
  * Searches for the first seed that violates an invariant or fails an expectation. It runs in slices, so that the caller
  * can report progress and cancel.
  */
+import type { CodeProblem } from '../../kernel/api/user-code';
 import { KIND } from '../../kernel/event';
 import { labelOf } from '../../trace/trace';
 import { startJudging } from './expect';
@@ -23,6 +24,8 @@ export interface SeedSearch {
   readonly tried: number;
   readonly limit: number;
   readonly found: number | undefined;
+  /** Set if user code has exceeded a limit with the next seed. That ends the search, because each such run is slow. */
+  readonly error: CodeProblem | undefined;
   /** Runs up to `maxSteps` steps. Returns true once a seed is found or all seeds have been tried. */
   advance(maxSteps: number): boolean;
 }
@@ -35,6 +38,7 @@ export function startSeedSearch(scenario: Scenario, target: SeedTarget, from: nu
   let scanned = 0;
   let judgeJob: JudgeJob | undefined;
   let found: number | undefined;
+  let error: CodeProblem | undefined;
 
   return {
     get tried() {
@@ -44,10 +48,17 @@ export function startSeedSearch(scenario: Scenario, target: SeedTarget, from: nu
     get found() {
       return found;
     },
+    get error() {
+      return error;
+    },
     advance(maxSteps) {
-      if (found !== undefined || seed > last) return true;
+      if (found !== undefined || error !== undefined || seed > last) return true;
       run ??= startRun(withSeed(scenario, seed));
       const isFinished = judgeJob !== undefined || advance(run, maxSteps);
+      if (run.world.over?.error?.exhausted === true) {
+        error = run.world.over.error;
+        return true;
+      }
       const isMatch =
         'violated' in target
           ? isViolated(run, target.violated)

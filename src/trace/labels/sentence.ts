@@ -6,6 +6,7 @@
 import type { Plain, PlainObject } from '../../base/plain';
 import type { Cut, EventDetail, EventDetails, EventKind, LoseReason } from '../../kernel/event';
 import { formatTime } from '../../base/time';
+import { displayedBody } from './displayed-body';
 import { plainText } from './text';
 
 /** The data of an event that the columns provide. */
@@ -218,7 +219,7 @@ export function settingText(set: PlainObject, maxChars = 120): string {
 /** Formats a body with a leading space, or returns '' if it is empty. */
 export function bodyText(body: PlainObject | undefined, maxChars: number): string {
   if (body === undefined) return '';
-  const text = plainText(body, maxChars);
+  const text = plainText(displayedBody(body), maxChars);
   return text === '{}' ? '' : ` ${text}`;
 }
 

@@ -2,6 +2,7 @@
  * Extracts the name-value pairs that the event panel shows: scalars as text, and objects as records for a tree. `KINDS`
  * defines the fields of each event kind and their headings.
  */
+import { displayedBody } from '../../../src/trace/labels/displayed-body';
 import { KINDS } from '../../../src/trace/kinds';
 import type { FieldType, KindEntry } from '../../../src/trace/kinds';
 import type { EventDetail, Plain, PlainObject } from '../../../src/trace/trace';
@@ -54,7 +55,7 @@ function messageFacts(
     ...fact('To', 'string', to),
     ...fact('Type', 'string', label),
     ...fact('Message', 'string', typeof fields['msg'] === 'number' ? `no. ${fields['msg']}` : undefined),
-    ...fact('Body', 'object', (kind === 'send' ? fields : send)?.['body']),
+    ...fact('Body', 'object', displayedBody((kind === 'send' ? fields : send)?.['body'])),
   ];
 }
 
