@@ -20,6 +20,8 @@ const required = [
   'dist/engine.js',
   'dist/engine.wasm',
   'media/api/faultline.d.ts',
+  'samples/own/raft.ts',
+  'samples/own/raft.scenario.yaml',
   'dist/webview.js',
   'dist/webview.css',
   'dist/mermaid.js',

@@ -8,22 +8,26 @@ import type { Host } from '../host';
 import { openBesideDiagram } from '../code/go-to-code';
 import { chooseRoot, createProject, readBundledText } from '../code/project-files';
 import { SOLUTION_SCHEME } from '../code/project-names';
+import { copySample, SAMPLES } from '../code/samples';
+import type { Sample } from '../code/samples';
 import type { View } from '../view/views';
 import { progressKey, puzzleStateText } from './puzzle-progress';
 
 /** Opens the user's copy of a puzzle, and creates it if necessary. Resolves to its scenario, unless cancelled. */
 export async function solvePuzzle(host: Host, argument: unknown): Promise<Uri | undefined> {
-  const puzzle = await pickPuzzle(host, argument, 'Solve a Puzzle');
+  const puzzle = await pick<never>(host, argument, 'Solve a Puzzle', []);
   if (puzzle === undefined) return undefined;
   const scenario = await copyPuzzle(host, puzzle, `puzzles/${puzzle.id}`, puzzle.starter);
   if (scenario !== undefined) host.progress.opened(progressKey(puzzle));
   return scenario;
 }
 
-/** Like `solvePuzzle`, but starts from the solution, in a separate folder. */
+/** Copies a sample protocol, or a puzzle with its solution, into a separate folder. */
 export async function copySolution(host: Host, argument: unknown): Promise<Uri | undefined> {
-  const puzzle = await pickPuzzle(host, argument, 'Copy and Change a Solution');
-  return puzzle && copyPuzzle(host, puzzle, `puzzles/${puzzle.id}-solution`, puzzle.solution);
+  const picked = await pick(host, argument, 'Copy and Change', SAMPLES);
+  if (picked === undefined) return undefined;
+  if (!('solution' in picked)) return copySample(host, picked);
+  return copyPuzzle(host, picked, `puzzles/${picked.id}-solution`, picked.solution);
 }
 
 export function showSolution(view: View, { id, solution }: Puzzle): Promise<void> {
@@ -61,20 +65,30 @@ function idOf(argument: unknown): string | undefined {
   return (argument as { readonly puzzle?: Puzzle } | undefined)?.puzzle?.id;
 }
 
-/** Returns the puzzle that `argument` names, or else prompts for one. */
-async function pickPuzzle(host: Host, argument: unknown, title: string): Promise<Puzzle | undefined> {
-  const named = PUZZLES.find(({ id }) => id === idOf(argument));
+/** Returns the puzzle or the sample that `argument` names, or else prompts for one. */
+async function pick<S extends Sample>(
+  host: Host,
+  argument: unknown,
+  title: string,
+  samples: readonly S[],
+): Promise<Puzzle | S | undefined> {
+  type Item = QuickPickItem & { readonly choice?: Puzzle | S };
+  const named = [...PUZZLES, ...samples].find(({ id }) => id === idOf(argument));
   if (named !== undefined) return named;
   const chapters = [...new Set(PUZZLES.map(({ chapter }) => chapter))];
-  const items = chapters.flatMap((chapter): (QuickPickItem & { readonly puzzle?: Puzzle })[] => [
+  const items = chapters.flatMap((chapter): Item[] => [
     { label: CHAPTERS.get(chapter)?.join(' · ') ?? chapter, kind: QuickPickItemKind.Separator },
     ...PUZZLES.filter((puzzle) => puzzle.chapter === chapter).map((puzzle) => ({
       label: puzzle.title,
       description: puzzleStateText(host.progress.now, puzzle),
       detail: puzzle.summary,
-      puzzle,
+      choice: puzzle,
     })),
   ]);
-  const placeHolder = 'Select a puzzle. Its files are copied to the folder “puzzles”';
-  return (await window.showQuickPick(items, { title, placeHolder, matchOnDetail: true }))?.puzzle;
+  items.unshift(...samples.map((choice) => ({ label: choice.title, detail: choice.summary, choice })));
+  const placeHolder =
+    samples.length === 0
+      ? 'Select a puzzle. Its files are copied to the folder “puzzles”'
+      : 'Select a sample or the solution of a puzzle. Its files are copied to the workspace';
+  return (await window.showQuickPick(items, { title, placeHolder, matchOnDetail: true }))?.choice;
 }

@@ -38,6 +38,13 @@ test('never overwrites an answer, restores a missing file, and copies the soluti
   await discardAll();
 });
 
+test('copies the Raft sample into its own folder', async () => {
+  const copy = await commands.executeCommand<vscode.Uri>('faultline.copySolution', 'raft');
+  assertEqual(copy.path, inWorkspace('raft/raft.scenario.yaml').path);
+  assert((await textOf(inWorkspace('raft/raft.ts'))).includes('appendEntries'), 'the code is missing');
+  await discardAll();
+});
+
 test('links a puzzle from its topic in the user’s notes', async () => {
   const { uri } = await fileWith('tasks.md', '# DDIA club\n\n### Task A (Atomic operation)\n');
   const lenses = await commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', uri, 10);
