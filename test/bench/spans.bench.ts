@@ -2,6 +2,11 @@
  * Measures opening a trace of spans, until the first rows and until all rows, against `JSON.parse` of the same text.
  * Reads like the extension host. Uses CPU time, to exclude other load on the machine.
  */
+import { runToEnd } from '../../src/base/job';
+import { explainSpans } from '../../src/explain/analysis/analyze';
+import { linkSpans } from '../../src/formats/spans/link-spans';
+import type { Span } from '../../src/formats/spans/span';
+import { spanWith } from '../../src/formats/vendors/spans';
 import { formatById } from '../../src/formats/formats';
 import { detectReader } from '../../src/host/recording/trace-run';
 import { median } from './figure';
@@ -70,12 +75,74 @@ export async function bench(): Promise<Figure[]> {
       unit: 'times the file',
       note: 'the most in use at once; aim: 4',
     },
+    ...shapes(roundedMedian(parse)),
     ...largeFile(),
   ];
 }
 
+/** Measures the analysis of deep, wide and failing traces, and its growth from a quarter of the spans. */
+function shapes(parseMs: number): Figure[] {
+  const analysisMs = (spans: readonly Span[]): number => {
+    const linked = runToEnd(linkSpans(spans, {}));
+    return median(
+      Array.from({ length: RUNS }, () => {
+        const start = process.cpuUsage();
+        runToEnd(explainSpans(linked));
+        return cpuMsSince(start);
+      }),
+    );
+  };
+  return Object.entries(SHAPES).flatMap(([shape, spanAt]) => {
+    const [small, large] = [SPANS / 4, SPANS].map((count) =>
+      analysisMs([span('r', 0, 10 * count), ...Array.from({ length: count }, (_, n) => spanAt(n, count))]),
+    ) as [number, number];
+    const name = `analysis of 100 k spans, ${shape}`;
+    return [
+      { name, value: Math.round((100 * large) / parseMs) / 100, unit: 'times JSON.parse', note: 'aim: under 1' },
+      { name: `${name}: growth`, value: Math.round((10 * large) / small) / 10, unit: 'times 25 k', note: 'aim: 4' },
+    ];
+  });
+}
+
+const [WEB, API] = [
+  { service: 'web', attributes: {} },
+  { service: 'api', attributes: {} },
+];
+
+/** `path` is `id` or `parent/id`. Times are in milliseconds. */
+function span(path: string, start: number, end: number, fields: Partial<Span> = {}): Span {
+  const [id = '', parent] = path.split('/').reverse();
+  const times = { start: start * 1e6, end: end * 1e6 };
+  return spanWith({ trace: 't', id, parent, kind: 'internal', name: 'work', process: WEB, ...times, ...fields });
+}
+
+const post = (path: string) => ({ 'http.request.method': 'POST', 'url.full': `http://api/${path}` });
+const SHAPES: { readonly [shape: string]: (n: number, count: number) => Span } = {
+  'deep and failing': (n, count) =>
+    span(`${n === 0 ? 'r' : n - 1}/${n}`, n, 2 * count - n, { name: 'nested', failed: true, message: 'no' }),
+  'wide, with keys': (n) =>
+    span(`r/${n}`, 2 * n, 2 * n + 2, {
+      kind: 'client',
+      attributes: { 'db.system': 'redis', 'db.statement': `get post:k${n.toString(36)}` },
+    }),
+  // Each request times out, finishes late, and is retried.
+  'retried and late': (n) => {
+    const [at, isRetry] = [5 * n - 5 * (n % 2), n % 4 >= 2];
+    if (n % 2 === 1) return span(`${n - 1}/${n}`, at + 1, at + (isRetry ? 4 : 9), { kind: 'server', process: API });
+    const attributes = { ...post(`pay?n=${n >> 2}`), ...(isRetry && { 'http.response.status_code': 200 }) };
+    return span(`r/${n}`, at, at + 5, {
+      kind: 'client',
+      attributes,
+      failed: !isRetry,
+      message: isRetry ? undefined : 'timeout',
+    });
+  },
+};
+
 function largeFile(): Figure[] {
   const bytes = traceOf(MANY_SPANS);
+  // The generator leaves 2 GB of garbage, whose collection would block one step for 0.5 s.
+  globalThis.gc?.();
   const { allMs, longestMs } = openTrace(bytes);
   const name = `one JSON value of ${(bytes.length / 1e6).toFixed(0)} MB`;
   return [

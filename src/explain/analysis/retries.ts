@@ -95,16 +95,19 @@ function chainsAmong(graph: SpanGraph, calls: readonly number[]): (readonly numb
   if (urlOf(attributes) === undefined || queryOf(attributes) !== undefined)
     return calls.every((call, n) => n === 0 || isRetryOf(graph, call, calls[n - 1]!)) ? [calls].filter(isProven) : [];
   // A request goes to another host only if it says that it is resent, or if a proxy sends it.
-  const changesHost = calls.some((call) => resendCount(spans[call]!) > 0 || graph.outcomes.isForwarded(call));
+  const hosts = calls.map((call) => hostOf(urlOf(spans[call]!.attributes) ?? ''));
+  const isOneTarget =
+    hosts.every((host) => host === hosts[0]) ||
+    calls.some((call) => resendCount(spans[call]!) > 0 || graph.outcomes.isForwarded(call));
   const byHost = new Map<string | undefined, number[]>();
-  for (const call of calls) addTo(byHost, changesHost ? '' : hostOf(urlOf(spans[call]!.attributes) ?? ''), call);
+  for (const [n, call] of calls.entries()) addTo(byHost, isOneTarget ? '' : hosts[n], call);
   const hasBody = HAS_BODY.test(textOf(attributes, 'http.request.method') ?? '');
   return [...byHost.values()].flatMap((same) => {
     const all = linkAttempts(graph, same);
     const chains = all.filter((chain) => chain.length > 1 && isProven(chain));
     // If one of the calls stands alone, the caller sends different bodies to this URL.
     const isLoop = hasBody && all.some((chain) => chain.length === 1);
-    return chains.filter((chain) => resendCount(spans[chain[1]!]!) > 0 || (!isLoop && hasOneBodySize(chain)));
+    return chains.filter((chain) => (!isLoop && hasOneBodySize(chain)) || resendCount(spans[chain[1]!]!) > 0);
   });
 
   /** Calls without a status are cancelled only if the instrumentation records statuses at all. */
@@ -121,8 +124,7 @@ function isRetryOf(graph: SpanGraph, call: number, previous: number): boolean {
   const { spans, server, name } = graph;
   const [a, b] = [spans[previous]!, spans[call]!];
   return (
-    canBeRetried(graph, previous) &&
-    startsAfter(graph, call, previous) &&
+    follows(graph, call, previous) &&
     pathOf(a.attributes) === pathOf(b.attributes) &&
     (addressOf(a) === addressOf(b) || resendCount(b) > 0) &&
     (server[call]! < 0 || server[previous]! < 0 || name[call] === name[previous])
@@ -131,6 +133,8 @@ function isRetryOf(graph: SpanGraph, call: number, previous: number): boolean {
 
 /** Links each call to the failed call that ended first and has no successor yet. */
 function linkAttempts(graph: SpanGraph, calls: readonly number[]): number[][] {
+  // Most requests have one chain, which needs no heap.
+  if (calls.every((call, n) => n === 0 || follows(graph, call, calls[n - 1]!))) return [[...calls]];
   const chains: number[][] = [];
   const open = createHeap();
   for (const call of calls) {
@@ -144,6 +148,10 @@ function linkAttempts(graph: SpanGraph, calls: readonly number[]): number[][] {
     if (canBeRetried(graph, call)) open.push(graph.end[call]!, 0, chain);
   }
   return chains;
+}
+
+function follows(graph: SpanGraph, call: number, previous: number): boolean {
+  return canBeRetried(graph, previous) && startsAfter(graph, call, previous);
 }
 
 function startsAfter({ start, end }: SpanGraph, call: number, previous: number): boolean {

@@ -6,7 +6,7 @@ import type { Plain, PlainObject } from '../../trace/trace';
 import type { JsonReviver } from '../io/json-stream';
 import { isJsonObject, listOf, asJsonObject, plainOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import { idOf } from '../spans/ids';
+import { idOf, traceIdOf } from '../spans/ids';
 import { NO_LINKS, NO_NOTES, isConvertedSpan } from '../spans/span';
 import type { Attributes, Log, Origin, Process, Span, SpanKind } from '../spans/span';
 import { logOf } from './log';
@@ -124,7 +124,7 @@ function spanOf(span: JsonObject, process: Process, origin: Origin): Span {
   const links = span['links'];
   const events = span['events'];
   return {
-    trace: idOf(span['traceId'] ?? span['trace_id'], 16) ?? '',
+    trace: traceIdOf(span['traceId'] ?? span['trace_id']),
     id: idOf(span['spanId'] ?? span['span_id'], 8) ?? '',
     parent,
     kind: kindOf(span['kind']),

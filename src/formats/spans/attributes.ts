@@ -5,30 +5,31 @@
 import type { Plain } from '../../trace/trace';
 import type { Attributes, Span } from './span';
 
-const LEGACY_NAMES: { readonly [name: string]: readonly string[] } = {
-  'service.peer.name': ['peer.service'],
-  'db.system.name': ['db.system', 'db.type'],
-  'db.namespace': ['db.name', 'db.instance'],
-  'db.operation.name': ['db.operation'],
-  'messaging.destination.name': ['messaging.destination', 'message_bus.destination'],
-  'messaging.operation.type': ['messaging.operation'],
-  'server.address': ['net.peer.name', 'peer.hostname', 'out.host'],
-  'network.peer.address': ['net.sock.peer.addr', 'net.peer.ip'],
-  'network.peer.port': ['net.sock.peer.port'],
-  'server.port': ['net.peer.port', 'peer.port'],
-  'error.message': ['error.msg'],
-  'url.full': ['http.url'],
-  'http.request.method': ['http.method'],
-  'http.response.status_code': ['http.status_code'],
-  'rpc.status_code': ['rpc.response.status_code', 'rpc.grpc.status_code'],
-  'messaging.message.id': ['messaging.message_id'],
-  'messaging.destination.partition.id': ['messaging.kafka.destination.partition', 'messaging.kafka.partition'],
-  'messaging.kafka.offset': ['messaging.kafka.message.offset'],
-  'messaging.consumer.group.name': ['messaging.kafka.consumer.group', 'messaging.kafka.consumer_group'],
-  'http.request.resend_count': ['http.resend_count', 'http.retry_count'],
-  'http.request.body.size': ['http.request_content_length'],
-  'gen_ai.provider.name': ['gen_ai.system'],
-};
+const LEGACY_NAMES: ReadonlyMap<string, readonly string[]> = new Map(
+  Object.entries({
+    'service.peer.name': ['peer.service'],
+    'db.system.name': ['db.system', 'db.type'],
+    'db.namespace': ['db.name', 'db.instance'],
+    'db.operation.name': ['db.operation'],
+    'messaging.destination.name': ['messaging.destination', 'message_bus.destination'],
+    'messaging.operation.type': ['messaging.operation'],
+    'server.address': ['net.peer.name', 'peer.hostname', 'out.host'],
+    'network.peer.address': ['net.sock.peer.addr', 'net.peer.ip'],
+    'network.peer.port': ['net.sock.peer.port'],
+    'server.port': ['net.peer.port', 'peer.port'],
+    'error.message': ['error.msg'],
+    'url.full': ['http.url'],
+    'http.request.method': ['http.method'],
+    'http.response.status_code': ['http.status_code'],
+    'messaging.message.id': ['messaging.message_id'],
+    'messaging.destination.partition.id': ['messaging.kafka.destination.partition', 'messaging.kafka.partition'],
+    'messaging.kafka.offset': ['messaging.kafka.message.offset'],
+    'messaging.consumer.group.name': ['messaging.kafka.consumer.group', 'messaging.kafka.consumer_group'],
+    'http.request.resend_count': ['http.resend_count', 'http.retry_count'],
+    'http.request.body.size': ['http.request_content_length'],
+    'gen_ai.provider.name': ['gen_ai.system'],
+  }),
+);
 
 /** The values of `rpc.grpc.status_code`, by number. */
 const GRPC_STATUS_NAMES = [
@@ -54,7 +55,7 @@ const GRPC_STATUS_NAMES = [
 export function attribute(attributes: Attributes, name: string): Plain | undefined {
   const value = attributes[name];
   if (value !== undefined && value !== null && value !== '') return value;
-  const legacyNames = LEGACY_NAMES[name];
+  const legacyNames = LEGACY_NAMES.get(name);
   if (legacyNames === undefined) return undefined;
   for (const legacyName of legacyNames) {
     const legacyValue = attributes[legacyName];

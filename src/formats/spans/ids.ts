@@ -1,10 +1,12 @@
 /** Normalizes trace and span ids, which files encode as hex, as base64 (protobuf's JSON mapping) or as integers. */
 
+const NONZERO_HEX = /^0*[1-9a-f][\da-f]*$/;
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** Returns an id of `bytes` bytes in hex, or undefined if it is missing or all zeros. */
 export function idOf(value: unknown, bytes: number): string | undefined {
   if (typeof value !== 'string') return undefined;
+  if (value.length === bytes * 2 && NONZERO_HEX.test(value)) return value;
   const text = value.trim();
   if (text === '') return undefined;
   const id =
@@ -12,6 +14,14 @@ export function idOf(value: unknown, bytes: number): string | undefined {
       ? text.toLowerCase()
       : hexOfBase64(text);
   return /^0+$/.test(id) ? undefined : id;
+}
+
+let lastTrace: { readonly value: unknown; readonly id: string } = { value: undefined, id: '' };
+
+/** Returns a trace id, or ''. Consecutive spans of a trace share one string, which saves memory and hashing. */
+export function traceIdOf(value: unknown): string {
+  if (value !== lastTrace.value) lastTrace = { value, id: idOf(value, 16) ?? '' };
+  return lastTrace.id;
 }
 
 /** Converts a signed or unsigned 64-bit integer id to hex. Returns undefined for 0. */

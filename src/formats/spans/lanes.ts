@@ -1,4 +1,5 @@
 /** Assigns lanes: one per service or instance, and one per called peer that recorded no spans. */
+import { SLICE } from '../../base/job';
 import { nodeName } from '../../trace/names';
 import { addressOf, textOf } from './attributes';
 import { laneNamesOf } from './lane-names';
@@ -59,20 +60,20 @@ export function* lanesOf(
   const agents = agentsOf(spans, parentOf);
   yield;
   const nameOf = (i: number): string => (byService ? undefined : agents?.[i]) ?? processName(spans[i]!.process);
-  for (const i of firstSpansOfLanes(spans, nameOf)) laneNamed(nameOf(i), false);
+  for (const i of yield* firstSpansOfLanes(spans, nameOf)) laneNamed(nameOf(i), false);
   yield;
   const of = new Int32Array(spans.length);
-  const placed: { readonly lane: number; readonly process: Process }[] = [];
+  const processesOfLane = lanes.map(() => new Set<Process>());
   for (let i = 0; i < spans.length; i++) {
+    if (i % SLICE === SLICE - 1) yield;
     const { process } = spans[i]!;
     if (agents === undefined && process === spans[i - 1]?.process) of[i] = of[i - 1]!;
-    else placed.push({ lane: (of[i] = byName.get(nameOf(i))!), process });
+    else processesOfLane[(of[i] = byName.get(nameOf(i))!)]!.add(process);
   }
-  const machineOf = machineResolver(new Set(placed.map(({ process }) => process)));
-  for (const { lane, process } of placed) {
-    const machine = machineOf(process);
-    if (machine !== undefined) lanes[lane]!.machines.add(machine);
-  }
+  const machineOf = machineResolver(processesOfLane.flatMap((processes) => [...processes]));
+  for (const [lane, processes] of processesOfLane.entries())
+    for (const machine of Array.from(processes, machineOf))
+      if (machine !== undefined) lanes[lane]!.machines.add(machine);
   const ofProcess = (process: Process): number => laneNamed(processName(process), false);
   for (const { process } of logs) ofProcess(process);
   return {
@@ -104,11 +105,12 @@ function machineResolver(processes: Iterable<Process>): (process: Process) => st
 }
 
 /** Returns the first span of each lane, in lane order: the earliest root first, then by start time. */
-function firstSpansOfLanes(spans: readonly Span[], nameOf: (i: number) => string): number[] {
+function* firstSpansOfLanes(spans: readonly Span[], nameOf: (i: number) => string): Generator<void, number[]> {
   const first = new Map<string, number>();
   let root = -1;
   const start = (i: number): number => spans[i]!.start ?? Infinity;
   for (let i = 0; i < spans.length; i++) {
+    if (i % SLICE === SLICE - 1) yield;
     const name = nameOf(i);
     const earliest = first.get(name);
     if (earliest === undefined || start(i) < start(earliest)) first.set(name, i);

@@ -2,6 +2,7 @@
 import type { TraceBuilder } from '../../trace/builder';
 import type { TraceClock } from '../../trace/trace';
 import { countText } from '../../base/count';
+import { inRanges } from '../../base/job';
 import { formatTime } from '../../base/time';
 import { attachExplained } from '../../explain/result/explained';
 import { analyzeSpans, explainSpans } from '../../explain/analysis/analyze';
@@ -119,7 +120,11 @@ function* earliestSpans(spans: readonly Span[]): Generator<void, readonly Span[]
     if (i % SLICE === 0) yield;
   }
   const order = yield* radixSortRows({ length, t, rank: new Uint32Array(length) });
-  return Array.from(order.subarray(0, MAX_SPANS), (i) => spans[i]!);
+  const earliest: Span[] = [];
+  yield* inRanges(MAX_SPANS, (from, to) => {
+    for (let n = from; n < to; n++) earliest.push(spans[order[n]!]!);
+  });
+  return earliest;
 }
 
 /** Places each log record on the lane of its span, or else of its process. */

@@ -2,6 +2,7 @@
  * Reader for span formats. It converts the file to spans, maps one group of traces, and lists the others as executions.
  */
 import { countText, grouped } from '../../base/count';
+import { inRanges } from '../../base/job';
 import type { Problem } from '../../base/problem';
 import { traceLabel } from '../../explain/result/text';
 import { listTraces } from '../../explain/analysis/trace-list';
@@ -11,7 +12,7 @@ import type { JsonStream } from '../io/json-stream';
 import { createReader } from '../io/reader';
 import type { Input, ReadContext } from '../io/reader';
 import { mapSpans } from './map';
-import { traceGroupName, groupTraces } from './trace-groups';
+import { traceGroupName, groupTraces, rootOf } from './trace-groups';
 import type { Log, Span } from './span';
 
 const SLICE = 2000;
@@ -59,14 +60,23 @@ export function createSpansReader<T = JsonStream>(
     const ordered = listed?.map((trace) => trace.spans) ?? groups;
     const labels =
       listed?.slice(0, MAX_GROUPS).map(({ summary }) => traceLabel(summary)) ??
-      groups.slice(0, MAX_GROUPS).map(traceGroupName);
+      (groups.length > 1 ? groups : []).slice(0, MAX_GROUPS).map((group) => traceGroupName(group));
     const chosen = ordered[groups.length > 1 ? context.selectExecution(labels) : 0];
     if (chosen === undefined) return;
+    const traces = new Set<string>();
+    const tops: Span[] = [];
+    yield* inRanges(chosen.length, (from, to) => {
+      for (const span of chosen.slice(from, to)) {
+        traces.add(span.trace);
+        if (span.parent === undefined) tops.push(span);
+      }
+    });
     const title = options.fileName ?? '';
     if (title === '' || groups.length > 1)
-      context.builder.describe({ title: [title, traceGroupName(chosen)].filter((part) => part !== '').join(': ') });
+      context.builder.describe({
+        title: [title, traceGroupName(chosen, rootOf(tops))].filter((part) => part !== '').join(': '),
+      });
     yield;
-    const traces = new Set(chosen.map(({ trace }) => trace));
     // A log record without a trace id is ambiguous if there are several groups.
     const logs = logsOf(value).filter(({ trace }) => (trace === undefined ? groups.length === 1 : traces.has(trace)));
     yield;

@@ -84,6 +84,17 @@ export interface Origin {
 /** For each unit: the number of fractional digits of a second, and the units per second. */
 const PER_SECOND = { ns: [9, 1e9], us: [6, 1e6], ms: [3, 1e3] } as const;
 
+/** Returns the number that a range of a text spells, or NaN if it has another character than a digit. */
+function digitsAt(text: string, from: number, to: number): number {
+  let number = 0;
+  for (let at = from; at < to; at++) {
+    const digit = text.charCodeAt(at) - 48;
+    if (digit < 0 || digit > 9) return NaN;
+    number = number * 10 + digit;
+  }
+  return number;
+}
+
 export function createOrigin(): Origin {
   let first: { readonly seconds: number; readonly ns: number } | undefined;
   const at = (seconds: number, ns: number): number => {
@@ -101,6 +112,11 @@ export function createOrigin(): Origin {
         const scale = PER_SECOND[unit][1];
         const seconds = Math.floor(value / scale);
         return at(seconds, Math.round((value - seconds * scale) * (1e9 / scale)));
+      }
+      if (typeof value === 'string' && unit === 'ns' && value.length === 19) {
+        // OTLP has two such times in each span, so they are read without temporary strings.
+        const [seconds, ns] = [digitsAt(value, 0, 10), digitsAt(value, 10, 19)];
+        if (seconds + ns > 0) return at(seconds, ns);
       }
       if (typeof value !== 'string' || !/^\d{1,25}(?:\.\d+)?$/.test(value)) return undefined;
       const [integer = '', fraction = ''] = value.split('.');

@@ -1,5 +1,6 @@
 /** Groups spans by trace, merges traces that link to each other, and names the groups. */
 import { countText } from '../../base/count';
+import { SLICE, inRanges } from '../../base/job';
 import type { Span } from './span';
 
 /** Index of spans by trace id and span id. The client and server span of a call may share an id. */
@@ -20,54 +21,67 @@ export interface TraceGroups {
 const MAX_TRACES_PER_GROUP = 100;
 /** Bounds the search for a parent if a faulty tracer gives one id to many spans. */
 const MAX_WITH_SAME_ID = 32;
-const SLICE = 10_000;
 
 export function* groupTraces(spans: readonly Span[]): Generator<void, TraceGroups> {
-  const traces = new Map<string, { readonly spans: Span[]; readonly seen: Map<string, Span | Set<string>> }>();
+  const ids = yield* indexSpanIds(spans);
+  const traces = new Map<string, { readonly spans: Span[]; start: number }>();
+  /** The identities of the spans that share their ids, by the index of the first one. */
+  const identities = new Map<number, Set<string>>();
   const linked: Span[] = [];
   let repeated = 0;
-  for (const [n, span] of spans.entries()) {
-    if (n % SLICE === SLICE - 1) yield;
-    let trace = traces.get(span.trace);
-    if (trace === undefined) traces.set(span.trace, (trace = { spans: [], seen: new Map() }));
-    const existing = trace.seen.get(span.id);
-    if (existing === undefined) trace.seen.set(span.id, span);
-    else {
-      const keys = existing instanceof Set ? existing : new Set([identityOf(existing)]);
-      trace.seen.set(span.id, keys);
-      if (keys.size === keys.add(identityOf(span)).size) {
+  const isRepeated = (span: Span, n: number): boolean => {
+    const first = ids.first(span.trace, span.id);
+    if (first === n) return false;
+    let keys = identities.get(first);
+    if (keys === undefined) identities.set(first, (keys = new Set([identityOf(spans[first]!)])));
+    return keys.size === keys.add(identityOf(span)).size;
+  };
+  yield* inRanges(spans.length, (from, to) => {
+    for (let n = from; n < to; n++) {
+      const span = spans[n]!;
+      if (isRepeated(span, n)) {
         repeated++;
         continue;
       }
+      let trace = traces.get(span.trace);
+      if (trace === undefined) traces.set(span.trace, (trace = { spans: [], start: Infinity }));
+      trace.spans.push(span);
+      trace.start = Math.min(trace.start, span.start ?? Infinity);
+      if (span.links.length > 0) linked.push(span);
     }
-    trace.spans.push(span);
-    if (span.links.length > 0) linked.push(span);
-  }
+  });
   const groupOf = unionLinkedTraces(linked, traces);
-  const groups = new Map<string, Span[]>();
-  for (const [id, { spans: traceSpans }] of traces) {
-    const groupId = groupOf(id);
-    const group = groups.get(groupId);
-    if (group === undefined) groups.set(groupId, traceSpans);
-    else for (const span of traceSpans) group.push(span);
+  const groups = new Map<string, { readonly spans: Span[]; start: number }>();
+  for (const [id, trace] of traces) {
+    const group = groups.get(groupOf(id));
+    if (group === undefined) groups.set(groupOf(id), trace);
+    else {
+      for (const span of trace.spans) group.spans.push(span);
+      group.start = Math.min(group.start, trace.start);
+    }
   }
-  const sorted = [...groups.values()];
-  const startOf = new Map(
-    sorted.map((group) => [group, group.reduce((first, { start }) => Math.min(first, start ?? Infinity), Infinity)]),
-  );
-  sorted.sort((a, b) => b.length - a.length || startOf.get(a)! - startOf.get(b)! || 0);
-  return { groups: sorted, repeated };
+  const sorted = [...groups.values()].sort((a, b) => b.spans.length - a.spans.length || a.start - b.start || 0);
+  return { groups: sorted.map((group) => group.spans), repeated };
 }
 
+/** Builds a hash table with linear probing. A `Map` of this size would block for 100 ms whenever it grows. */
 export function* indexSpanIds(spans: readonly Span[]): Generator<void, SpanIds> {
-  const byTrace = new Map<string, Map<string, number>>();
-  const next = new Int32Array(spans.length).fill(-1);
+  const mask = 2 ** Math.ceil(Math.log2(2 * spans.length + 2)) - 1;
+  const slots = new Int32Array(mask + 1).fill(-1);
+  const next = new Int32Array(spans.length);
+  let [lastTrace, traceHash] = ['', 0];
+  const slotOf = (trace: string, id: string): number => {
+    if (trace !== lastTrace) [lastTrace, traceHash] = [trace, hashOf(trace, 0)];
+    for (let slot = hashOf(id, traceHash) & mask; ; slot = (slot + 1) & mask) {
+      if (slots[slot]! < 0) return slot;
+      const span = spans[slots[slot]!]!;
+      if (span.id === id && span.trace === trace) return slot;
+    }
+  };
   for (let i = spans.length - 1; i >= 0; i--) {
-    const { trace, id } = spans[i]!;
-    let ids = byTrace.get(trace);
-    if (ids === undefined) byTrace.set(trace, (ids = new Map()));
-    next[i] = ids.get(id) ?? -1;
-    ids.set(id, i);
+    const slot = slotOf(spans[i]!.trace, spans[i]!.id);
+    next[i] = slots[slot]!;
+    slots[slot] = i;
     if (i % SLICE === 0) yield;
   }
   const position = new Int32Array(spans.length);
@@ -76,7 +90,14 @@ export function* indexSpanIds(spans: readonly Span[]): Generator<void, SpanIds> 
     position[next[i]!] = position[i]! + 1;
     if (position[i]! + 1 >= MAX_WITH_SAME_ID) next[i] = -1;
   }
-  return { first: (trace, id) => byTrace.get(trace)?.get(id) ?? -1, next: (index) => next[index]! };
+  return { first: (trace, id) => slots[slotOf(trace, id)]!, next: (index) => next[index]! };
+}
+
+/** FNV-1a, with the high bits mixed into the low ones. */
+function hashOf(text: string, seed: number): number {
+  let hash = seed;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash ^ (hash >>> 15);
 }
 
 /** Returns a key that is equal for two copies of a span. */
@@ -107,8 +128,7 @@ function unionLinkedTraces(linked: readonly Span[], traces: ReadonlyMap<string, 
 }
 
 /** Names a group by its root span: “web GET /orders (12 spans)”. */
-export function traceGroupName(spans: readonly Span[]): string {
-  const root = rootOf(spans);
+export function traceGroupName(spans: readonly Span[], root = rootOf(spans)): string {
   return root === undefined
     ? 'empty'
     : `${root.process.service} ${root.name} (${countText(spans.length, 'span')})`.trim();
