@@ -233,6 +233,7 @@ describe('no claim without evidence', () => {
   it.each([
     ['/api/users /api/orders /api/prices /api/stock /api/cart', []],
     ['/v1/user/profile /v1/user/theme /v1/user/cart /v1/user/feed /v1/user/inbox', []],
+    [[...'abcdefghij'].map((key) => `/item/${key}`).join(' '), ['POST /item/?']],
     ['/users/ann /users/bob /users/cy /users/di /users/ed', ['POST /users/?']],
     ['/p/OLJCESPC7Z/x /p/66VCHSJNUP/x /p/1YMWWN1N4O/x /p/LSPVECAV/x /p/2ZYFJ3GM2N/x', ['POST /p/?/x']],
   ])('tells keys from routes in %s', (paths, names) => {

@@ -31,24 +31,29 @@ const BEFORE_KEY =
 const METHOD = /^(?:HTTP ?)?(?:(?:GET|HEAD|POST|PUT|PATCH|DELETE)\b)?[ :]*/i;
 /** Span names that a server or a proxy gives to all its requests. */
 const ANY_HANDLER = /request|http|server|handler|ingress|\*/i;
+/** Fewer different values are more likely routes than keys. Plain words need more than values that look like keys. */
+const MIN_KEYS = 3;
+const MIN_WORDS = 10;
+/** Marks a template whose varying segment is a plain word. */
+const WORDS = '\n';
 const MAX_SEGMENTS = 16;
 
 /** Renames each group of at least `minCalls` calls and their server spans, with `?` for the segments that differ. */
 export function* renameByKey(graph: SpanGraph, calls: readonly number[], minCalls: number): Generator<void, void> {
   const { name, server, intern } = graph;
   if (calls.every((call) => name[call] === name[calls[0]!])) return;
+  const names = yield* namesOf(graph, calls);
   const byTemplate = new Map<string, Named[]>();
-  for (const [n, named] of (yield* namesOf(graph, calls)).entries()) {
+  for (const [n, named] of names.entries()) {
     if (n % (SLICE / 4) === SLICE / 4 - 1) yield;
     for (const template of templatesOf(named)) addTo(byTemplate, template, named);
   }
   const count = (group: readonly Named[]): number => group.reduce((sum, each) => sum + each.calls.length, 0);
   const renamed = new Set<Named>();
-  const groups = [...byTemplate.values()].filter((group) => group.length > 1).sort((a, b) => b.length - a.length);
-  for (const all of groups) {
+  const groups = [...byTemplate].filter(([, group]) => group.length >= MIN_KEYS);
+  for (const [template, all] of groups.sort((a, b) => b[1].length - a[1].length)) {
     const group = all.filter((named) => !renamed.has(named));
-    // Two names are more likely two routes than two keys.
-    if (group.length < 3 || count(group) < minCalls) continue;
+    if (group.length < (template.startsWith(WORDS) ? MIN_WORDS : MIN_KEYS) || count(group) < minCalls) continue;
     const { prefix, segments, separator, suffix } = group[0]!;
     const common = segments.map((segment, k) => (group.every((each) => each.segments[k] === segment) ? segment : '?'));
     const id = intern(prefix + common.join(separator) + suffix);
@@ -113,6 +118,10 @@ function templatesOf({ target, segments, separator, hasHandler }: Named): string
     separator === ':'
       ? k > 0 || segments.length === 1
       : k > 1 && (hasHandler || BEFORE_KEY.test(segments[k - 1]!) || /^[A-Z_-]+$/.test(segments[k]!));
-  const variants = masked.flatMap((segment, k) => (segment !== '?' && mayBeKey(k) ? [masked.with(k, '?')] : []));
-  return [masked, ...variants].map((each) => `${target}\n${each.join(separator)}`);
+  const template = (parts: readonly string[]): string => `${target}\n${parts.join(separator)}`;
+  const variants = masked.flatMap((segment, k) => {
+    const prefix = mayBeKey(k) ? '' : separator === '/' && k > 1 ? WORDS : undefined;
+    return segment === '?' || prefix === undefined ? [] : [prefix + template(masked.with(k, '?'))];
+  });
+  return [template(masked), ...variants];
 }
