@@ -17,6 +17,11 @@ fan-out:
   aliases: [parallel backend calls]
   russian: [веерный запрос, разветвление запросов]
   start: fan-out-slowest
+N+1 queries:
+  aliases: [N+1 query problem, N+1 problem, N+1 selects]
+  russian: [проблема N+1, запросы N+1]
+  related: [batch query, ORM]
+  start: n-plus-one
 hedged request:
   aliases: [request hedging, backup request, speculative retry]
   russian: [хеджирование запросов, хеджированный запрос, подстраховочный запрос]

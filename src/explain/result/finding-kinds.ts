@@ -60,7 +60,7 @@ export const FINDING_KINDS: { readonly [K in Finding['kind']]: FindingKind } = {
     plural: 'repeated calls',
     status: 'repeated',
     icon: 'sync',
-    lesson: lesson('Sequential and parallel requests', 'ch1-4/response-time', 'fan-out', 'ch1-4/fan-out-slowest'),
+    lesson: lesson('N+1 queries', 'ch1-4/response-time', 'n1-queries', 'ch1-4/n-plus-one'),
   },
   pool: {
     rank: 2,
