@@ -4,6 +4,7 @@ import { runToEnd } from '../../src/base/job';
 import { analyzeSpans } from '../../src/explain/analysis/analyze';
 import { spanName } from '../../src/formats/spans/span-name';
 import { compareWithTypical, listTraces } from '../../src/explain/analysis/trace-list';
+import { processOf } from '../../src/formats/otlp/json';
 import { mapSpans } from '../../src/formats/spans/map';
 import type { Attributes, Span } from '../../src/formats/spans/span';
 import { explanationChunk, fetchExplanation, packExplanation } from '../../src/rpc/packed-explanation';
@@ -156,6 +157,19 @@ describe('clocks', () => {
       [],
       ['1 event with a time before that of the cause; drawn later.'],
     ]));
+
+  it('are one for one host name, unless the host IDs conflict', () => {
+    const skewNotes = (...hosts: Attributes[]): number => {
+      const [caller, callee] = hosts.map((host, n) => processOf({ 'service.name': `s${n}`, ...host }));
+      const spans = [
+        span('c', 0, 50, { kind: 'client', process: caller! }),
+        span('c/s', 10, 55, { kind: 'server', process: callee! }),
+      ];
+      return runToEnd(mapSpans(spans, createTraceBuilder({ title: '' }))).length;
+    };
+    const host = (id: string): Attributes => ({ 'host.name': 'vm', 'host.id': id });
+    expect([skewNotes({ 'host.name': 'vm' }, host('a')), skewNotes(host('b'), host('a'))]).toEqual([0, 1]);
+  });
 
   it('count as changed if the calls contradict each other by more than that', () =>
     expect(notesOf(undefined, 543)[0]).toContain('was changed during the recording'));

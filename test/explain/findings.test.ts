@@ -225,6 +225,24 @@ describe('no claim without evidence', () => {
     expect(findings(...first, insert, query('s/x', 24, 'ROLLBACK', api))[0]).toMatchObject({ write: undefined });
   });
 
+  it('sees no retry after an error that the same request would get again', () => {
+    const rejected = query('r/a', 0, 'INSERT INTO t VALUES ($1)', { ...FAILED, message: 'duplicate key value' });
+    expect(brief(root, rejected, query('r/b', 5, 'INSERT INTO t VALUES ($1)'))).toEqual(['failure a']);
+  });
+
+  it('follows a linked consumer after the response, but not another request', () => {
+    const consumer = { trace: 'job', kind: 'consumer', links: [{ trace: 't', id: 'p' }] } as const;
+    const other = span('other', 500, 9000, { trace: 'other' });
+    const { after } = explain(root, span('r/p', 1, 2, { kind: 'producer' }), span('c', 300, 400, consumer), other);
+    expect(after).toMatchObject({
+      untilMs: 400,
+      time: [
+        { wait: 'queue', ms: 298 },
+        { name: 'c', ms: 100 },
+      ],
+    });
+  });
+
   it('takes calls without a status as successful if no span has one', () =>
     expect(brief(root, call('r/a', 0, 10, post('/x')), server('a/s', 1, 13), call('r/b', 20, 30, post('/x')))).toEqual(
       [],

@@ -3,8 +3,9 @@ import { addTo } from '../../base/collections';
 import { createHeap } from '../../base/heap';
 import { SLICE } from '../../base/job';
 import { resendCount } from '../../formats/spans/attempts';
-import { addressOf, hostOf, httpCode, textOf } from '../../formats/spans/attributes';
+import { addressOf, hostOf, httpCode, rpcStatus, textOf } from '../../formats/spans/attributes';
 import type { Attributes } from '../../formats/spans/span';
+import { spanError } from '../../formats/spans/span-error';
 import { httpName, pathOf, queryOf, urlPath } from '../../formats/spans/span-name';
 import { SPAN_FLAG, SPAN_ROLE } from '../result/explanation';
 import { sortSpans } from '../result/sort-spans';
@@ -21,6 +22,9 @@ export interface Retries {
 
 /** The statuses below 500 after which a client sends the same request again. */
 const RETRIED_STATUSES: ReadonlySet<number> = new Set([401, 408, 409, 423, 425, 429, 499]);
+/** Errors that the same request would get again, so the next call has other arguments. */
+const RPC_PERMANENT = /^(?:INVALID_ARGUMENT|ALREADY_EXISTS|PERMISSION_DENIED|FAILED_PRECONDITION|OUT_OF_RANGE)$/;
+const QUERY_PERMANENT = /duplicate (?:key|entry)|constraint/i;
 /** The methods whose arguments are in the body, so that equal URLs do not prove equal requests. */
 const HAS_BODY = /^(?:POST|PATCH)$/i;
 
@@ -84,6 +88,8 @@ function canBeRetried(graph: SpanGraph, call: number): boolean {
   const span = graph.spans[call]!;
   const code = httpCode(span.attributes);
   if (code >= 400 && code < 500) return RETRIED_STATUSES.has(code);
+  if (RPC_PERMANENT.test(rpcStatus(span.attributes) ?? '')) return false;
+  if (hasFlag(graph, call, SPAN_FLAG.query) && QUERY_PERMANENT.test(spanError(span).message ?? '')) return false;
   return hasFlag(graph, call, SPAN_FLAG.failed | SPAN_FLAG.abandoned) && !isMiss(span);
 }
 

@@ -74,12 +74,12 @@ export function isExecution({ role }: Pick<SpanGraph, 'role'>, span: number): bo
 }
 
 /** The spans without a parent share one scope if they are in the root's trace. */
-function scopesOf({ spans, root, tree: { order, parent } }: LinkedSpans, columns: Columns): Int32Array {
+function scopesOf({ tree: { order, parent } }: LinkedSpans, columns: Columns): Int32Array {
   const scope = new Int32Array(order.length);
   for (let n = 0; n < order.length; n++) {
     const i = order[n]!;
     const up = parent[i]!;
-    if (up < 0) scope[i] = spans[i]!.trace === spans[root]!.trace ? -1 : -2 - i;
+    if (up < 0) scope[i] = hasFlag(columns, i, SPAN_FLAG.otherRoot) ? -2 - i : -1;
     else scope[i] = hasFlag(columns, up, SPAN_FLAG.call) || isExecution(columns, up) ? up : scope[up]!;
   }
   return scope;
@@ -98,7 +98,7 @@ function outcomeFlags(span: Span, outcome: number): number {
 
 type Columns = Pick<SpanGraph, 'server' | 'start' | 'end' | 'role' | 'flags' | 'texts' | 'intern' | 'service' | 'name'>;
 
-function* columnsOf({ spans, ids, lanes, tree, outcomes, clockOffset }: LinkedSpans): Generator<void, Columns> {
+function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: LinkedSpans): Generator<void, Columns> {
   const { parent, firstChild, children } = tree;
   const { length } = spans;
   const server = new Int32Array(length).fill(-1);
@@ -127,6 +127,7 @@ function* columnsOf({ spans, ids, lanes, tree, outcomes, clockOffset }: LinkedSp
     role[i] = SPAN_ROLE[span.kind];
     flags[i] =
       outcomeFlags(span, outcomes.of[i]!) |
+      (parent[i]! < 0 && span.trace !== spans[root]!.trace ? SPAN_FLAG.otherRoot : 0) |
       (isConnectionSetup(span) ? SPAN_FLAG.setup : 0) |
       (span.follows === true ? SPAN_FLAG.follows : 0) |
       (span.start === undefined ? SPAN_FLAG.noStart : 0) |

@@ -125,6 +125,8 @@ export const SPAN_FLAG = {
   succeeded: 4096,
   /** The span opens a connection. After the response, that is no work for the request. */
   setup: 8192,
+  /** The span has no parent, and belongs to another trace that is linked to the root's. */
+  otherRoot: 16_384,
 } as const;
 
 /** The segments of the critical path in time order. Each is time that its span spent outside its children. */

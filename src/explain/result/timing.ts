@@ -28,12 +28,13 @@ interface Times {
   readonly end: Float64Array;
 }
 
-/** With `isRoot`, the spans without a parent count as descendants of `top`. */
+/** With `isRoot`, the spans of its trace without a parent count as descendants of `top`. */
 export function* timingOf(spans: SpanTable, recorded: Tree, top: number, isRoot: boolean): Generator<void, SpanTiming> {
   const { role, flags } = spans;
   const times = correctedTimes(spans);
   const { start, end } = times;
-  const others = isRoot ? topsOf(recorded).filter((span) => span !== top) : [];
+  const isOther = (span: number): boolean => span !== top && (flags[span]! & SPAN_FLAG.otherRoot) === 0;
+  const others = isRoot ? topsOf(recorded).filter(isOther) : [];
   const tree = others.length === 0 ? recorded : treeOf(placeUnder(top, others, spans, recorded, times));
   yield;
   const { ownEnd, reach } = workEnds(spans, tree, times);

@@ -63,7 +63,10 @@ test('opens fitted with the first finding selected, and a click selects a span o
   await click('12 × GetDriver');
   await expect.poll(() => shapes('.span-selected')).toBe(12);
   // A focus narrows the lanes and the findings, the keys stay inside it, and the breadcrumb widens it again.
-  await click('FindNearest');
+  await view.page
+    .locator('.explanation-view .span')
+    .getByRole('button', { name: /^driver .*FindNearest/ })
+    .click();
   await view.page.getByRole('button', { name: 'Explain from This Span' }).click();
   await expect.poll(heads).toEqual(['driver', 'redis']);
   expect(await view.page.locator('.finding').count()).toBe(2);

@@ -31,6 +31,6 @@ export function createLimits(onChange: () => void): Limits {
     moreButton: (list, shown, total) =>
       shown >= total
         ? nothing
-        : html`<button class="link more-items" aria-label="Show more ${list}" @click=${() => raise(list, shown)}>${grouped(total - shown)} more</button>`,
+        : html`<button class="link more-items" aria-label="${grouped(total - shown)} more ${list}" @click=${() => raise(list, shown)}>${grouped(total - shown)} more</button>`,
   };
 }

@@ -27,7 +27,7 @@ export function timeSections(explanation: Explanation, store: Store, limits: Lim
     ${
       after === undefined
         ? nothing
-        : html`<section class="time after" aria-labelledby="after-title">
+        : html`<section class="later" aria-labelledby="after-title">
           <h2 id="after-title">${afterHeading(explanation)}</h2>
           ${table('after', after.time, after.us, time.length)}
         </section>`

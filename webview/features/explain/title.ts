@@ -27,7 +27,7 @@ function breadcrumb(explanation: Explanation, store: Store): TemplateResult | ty
   const { root } = focus.whole;
   const callers = callersOf(explanation).filter((span) => span !== root);
   const crumb = (span: number, text = qualifiedName(namesOf(spans, span))): TemplateResult =>
-    html`<button class="link" title=${text} @click=${() => store.explainFrom(span)}><bdi>${text}</bdi></button>${icon('chevron-right')}`;
+    html`<button title=${text} @click=${() => store.explainFrom(span)}><bdi>${text}</bdi></button>${icon('chevron-right')}`;
   return html`<nav class="callers" aria-label="Callers">
     ${crumb(root, `Whole trace: ${qualifiedName(focus.whole.summary)}`)}
     ${callers.length > MAX_CRUMBS ? html`<span>${callers.length - MAX_CRUMBS} more</span>${icon('chevron-right')}` : nothing}
