@@ -1,7 +1,7 @@
 faultline: 1
 extend: n-plus-one.scenario.yaml
-title: "Batch query: all items in one round trip"
-about: The server `web` reads the list of alice’s five orders, and then reads all five with one query. The two queries take 41 ms in total.
+title: "N+1 queries avoided: one batch query reads all items"
+about: The server web reads the list of alice’s five orders, and then reads all five with one query. The two queries take 41 ms in total.
 topics: [N+1 queries]
 covers: [F1]
 workload:

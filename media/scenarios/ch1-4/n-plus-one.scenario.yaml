@@ -1,6 +1,6 @@
 faultline: 1
 title: "N+1 queries: one round trip for each item"
-about: The server `web` reads the list of alice’s five orders, and then reads each order with its own query. Each query is fast, but the six queries take 125 ms in total.
+about: The server web reads the list of alice’s five orders, and then reads each order with its own query. Each query is fast, but the six queries take 125 ms in total.
 topics: [N+1 queries]
 model: isolation
 covers: [F1]

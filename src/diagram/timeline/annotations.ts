@@ -101,7 +101,7 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
 
   function addRepeatedWrite(write: Write | undefined): void {
     if (write !== undefined && write.spans.length > 1)
-      for (const span of write.spans) warnings.set(span, `runs ${write.spans.length} times`);
+      for (const [k, span] of write.spans.entries()) warnings.set(span, `run ${k + 1} of ${write.spans.length}`);
   }
 
   /** Adds one bracket for each lane that handles the calls. The covered time is known only for all of them together. */

@@ -40,7 +40,7 @@ export interface Timing {
   readonly after?: LaterWork | undefined;
 }
 
-export interface LaterWork {
+interface LaterWork {
   /** Time from the root's start to the end of the work. */
   readonly untilUs: number;
   /** The sum of the rows. A wait in a queue counts from the send, which may precede the response. */

@@ -173,12 +173,12 @@ function awaitedSpans(spans: SpanTable, { order, parent }: Tree, { start, end }:
   };
 }
 
-/** Returns the part of a path after a time. A wait that began earlier stays whole. */
+/** Returns the part of a path after a time. A wait in a queue that began earlier stays whole. */
 function pathAfter(path: CriticalPath, us: number): CriticalPath {
   const later = pathFrom(
     path,
     firstWhere(0, path.length, (n) => path.end[n]! > us),
   );
-  if (later.wait[0] === 0) later.start[0] = us;
+  if (WAITS[later.wait[0]!] !== 'queue') later.start[0] = us;
   return later;
 }

@@ -66,7 +66,8 @@ export function* groupTraces(spans: readonly Span[]): Generator<void, TraceGroup
 
 /** Builds a hash table with linear probing. A `Map` of this size would block for 100 ms whenever it grows. */
 export function* indexSpanIds(spans: readonly Span[]): Generator<void, SpanIds> {
-  const mask = 2 ** Math.ceil(Math.log2(2 * spans.length + 2)) - 1;
+  // The size is a power of two, and at least twice the number of spans.
+  const mask = -1 >>> Math.clz32(2 * spans.length + 1);
   const slots = new Int32Array(mask + 1).fill(-1);
   const next = new Int32Array(spans.length);
   let [lastTrace, traceHash] = ['', 0];
