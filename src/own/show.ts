@@ -7,7 +7,7 @@ import type { Protocol } from './protocol';
 
 const ROUND_FIELD = /^(?:current)?(term|epoch|view)$/i;
 
-/** `fields` has the tagged initial fields of each role, and `code` the text of all files. */
+/** `fields` has the tagged initial fields of each role that are not hidden, and `code` the text of all files. */
 export function showOf(
   { description, diskRoles }: Protocol,
   fields: ReadonlyMap<string, PlainObject>,
@@ -20,7 +20,11 @@ export function showOf(
   const bands = bandsOf(fields);
   const routine = routineOf(description);
   const names = new Set([...fields.values()].flatMap(Object.keys));
+  const hidden = Object.entries(description.roles).flatMap(([role, each]) =>
+    each.hidden.map((field) => `${role}.${field}`),
+  );
   return {
+    ...(hidden.length > 0 && { hidden }),
     ...(figures.length > 0 && { figures }),
     ...(Object.keys(bands).length > 0 && { bands }),
     ...(routine.length > 0 && { routine }),

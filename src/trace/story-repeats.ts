@@ -16,6 +16,11 @@ export interface Repeats {
 /** Max length of the chain of causes within one handler. */
 const MAX_CAUSES = 16;
 
+/** A request of a user-written protocol has an id in the field `#`, which differs even if the request is a repeat. */
+function withoutId(body: EventDetails['send']['body']): EventDetails['send']['body'] {
+  return { ...body, '#': null };
+}
+
 export function createRepeats(trace: Trace): Repeats {
   const lastSends = new Map<string, number>();
   const repeated = new Set<number>();
@@ -28,7 +33,7 @@ export function createRepeats(trace: Trace): Repeats {
       const last = lastSends.get(link);
       lastSends.set(link, send);
       if (last === undefined || !isIdle(send)) return false;
-      if (!deepEqual(body, (trace.detail(last) as EventDetails['send']).body)) return false;
+      if (!deepEqual(withoutId(body), withoutId((trace.detail(last) as EventDetails['send']).body))) return false;
       repeated.add(send);
       return true;
     },

@@ -40,6 +40,8 @@ export interface Show {
    * stands for its operation.
    */
   readonly labelsOperations?: true;
+  /** Fields that the default label of a state change omits, each as `role.field`. */
+  readonly hidden?: readonly string[];
   /** Background traffic, such as heartbeats. */
   readonly routine?: readonly Routine[];
   /** Message types that the story omits unless its rules need them, from `story` in the scenario. */
