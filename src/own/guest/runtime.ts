@@ -28,7 +28,7 @@ export interface Wait {
 }
 
 /** A pending call of `this.until`. */
-export interface Condition extends Omit<Wait, 'responseType'> {
+interface Condition extends Omit<Wait, 'responseType'> {
   readonly holds: () => unknown;
   readonly caller: string | undefined;
 }

@@ -36,6 +36,11 @@ smokeTest('creates a protocol, and follows its unsaved code with a verdict and w
   const seeds = await commands.executeCommand<{ problem?: string }>('faultline.manySeeds', scenario, 3);
   assert(seeds.problem?.startsWith(`With seed 1, line ${line + 1} of typed/typed.ts fails`), JSON.stringify(seeds));
 
+  await replaceIn(code, 'this.log.psuh(value)', 'Array.prototype.includes.call({ length: 2 ** 50 }, 1)');
+  await problemsOf(code.uri, (all) =>
+    all.some(({ range, message }) => range.start.line === line && message.includes('includes() runs for too long')),
+  );
+
   const syntaxLine = await replaceIn(code, 'log: string[] = [];', 'log = ;');
   await problemsOf(code.uri, (all) => all.length === 1 && all[0]!.range.start.line === syntaxLine);
   assertEqual((await statusWhen(scenario, (status) => status.error?.phase === 'load')).error?.line, syntaxLine + 1);
