@@ -50,7 +50,8 @@ export function createRoundOutcomes(trace: Trace): RoundOutcomes {
   }
 
   function close({ count, others }: OpenRound): void {
-    if (count < 0) return;
+    // A round that is still counting when the trace ends has not failed.
+    if (count < 0 || (others.length === 0 && trace.t[count] === trace.t[trace.length - 1])) return;
     addTo(dependents, trace.cause[count]!, count);
     for (const other of others) {
       addTo(dependents, other, count);

@@ -1,6 +1,13 @@
-/** Figures on the lanes and in the side area. */
+/** Figures on the lanes, in the side area and in panels, and the verdict. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { HostMessage } from '../../../src/rpc/messages';
+import { MODELS } from '../../../src/models/registry';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
+import { decisiveOf, panelsOf } from '../../../src/trace/lesson';
+import type { FramesData } from '../../../src/trace/panels';
+import type { Trace } from '../../../src/trace/trace';
+import { bundledFiles } from '../../bundled';
 import { sets, traceWith } from '../../trace/figures/support';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
@@ -72,4 +79,40 @@ test('runs no seeds until the side area is visible', async () => {
   expect(await requested()).toBe(false);
   await view.chooseInMenu('[aria-label="Show the side area"]');
   await expect.poll(requested).toBe(true);
+});
+
+/** Opens the story of a bundled scenario with its verdict and its panels. */
+async function openLesson(id: string, options: Parameters<Stage['open']>[0] = {}): Promise<Trace> {
+  const { text, files } = bundledFiles(`/${id}.scenario.yaml`)[0]!;
+  const { trace } = runScenario(parseScenario(text, MODELS, files).scenario!);
+  view = await stage.open({ trace, first: true, query: '&story', ...options });
+  const run = Number(await view.page.locator('[data-run]').first().getAttribute('data-run'));
+  const lesson = { decisive: decisiveOf(trace), panels: panelsOf(trace) };
+  await send({ type: 'complete', run, total: trace.length, missing: [], ...lesson } as HostMessage);
+  await view.page.getByRole('radio', { name: 'Story' }).click();
+  return trace;
+}
+
+test('a click on a key frame goes to its step, and later frames are dimmed', async () => {
+  const { frames } = panelsOf(await openLesson('raft-figure-8')) as FramesData;
+  await view.page.getByRole('button', { name: /^\(c\) .*s1 leads term 3/ }).click();
+  await expect.poll(() => view.step()).toBe(frames[2]!.event);
+  await expect.poll(() => view.page.locator('.panels .future').count()).toBe(2);
+  expect(await view.axe()).toEqual([]);
+  await view.screenshot('panels');
+  await view.page.getByRole('button', { name: 'Panels', exact: true }).click();
+  await expect.poll(() => view.page.locator('.panels').isVisible()).toBe(false);
+  expect(await view.errors()).toEqual([]);
+});
+
+test('a verdict is dimmed before its step, and is announced with the votes', async () => {
+  const { event, verdict } = decisiveOf(await openLesson('quorum-overlaps'))!;
+  await send({ type: 'goTo', event: event - 8 });
+  await expect.poll(() => view.page.locator('.label.remedy.ahead').count()).toBeGreaterThan(0);
+  await view.screenshot('verdict-ahead');
+  await send({ type: 'goTo', event });
+  await expect.poll(() => view.announced()).toContain(`Also in the previous quorum: replica-2. Verdict: ${verdict}`);
+  await view.page.locator('.diagram [tabindex="0"]').first().press('End');
+  await expect.poll(() => view.page.locator('.label.remedy:not(.ahead)').count()).toBeGreaterThan(0);
+  expect(await view.errors()).toEqual([]);
 });

@@ -105,7 +105,7 @@ export class PerspectivePanel extends LitElement {
     if (first < 0) {
       return html`<p class="verdict">
         ${glyph('same')}<span><strong><bdi>${node}</bdi> cannot tell ${columns.length === 2 ? 'these two runs' : `these ${columns.length} runs`} apart.</strong>
-          It sees the same events in both.</span>
+          It sees the same events in each.</span>
       </p>`;
     }
     return html`<p class="verdict">

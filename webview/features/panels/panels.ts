@@ -20,6 +20,8 @@ export interface Panels {
 
 /** The padding of the element on both sides, as in panels.css. */
 const PADDING_PX = 24;
+/** Panels that are too wide shrink down to this scale, and then scroll. */
+const MIN_ZOOM = 0.75;
 /** The dimmed future starts this far after the current stop, so that its marks and labels stay clear. */
 const VEIL_PX = { x: 4, y: 8 };
 
@@ -46,7 +48,7 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
       const end = store.endOf(store.step);
       const current = layout.panels.findLast(({ stops, along }) => along === undefined && isReached(stops[0], end));
       return html`<section id="panels" class="panels" aria-label="Panels" ?hidden=${!isOpen}>
-        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
+        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${Math.max(MIN_ZOOM, Math.min(1, widthPx / layout.widthPx))}`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
       </section>`;
     },
   };
@@ -85,7 +87,7 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
     });
     if (stops.length === 0)
       return html`<div class="panel" role="img" aria-label=${description} .style=${style}>${picture}</div>`;
-    return html`<button class="panel" aria-label=${description} aria-current=${isCurrent ? 'step' : nothing} .style=${style} @click=${(event: MouseEvent) => store.goTo(stopAt(panel, event))}>${picture}${veil(panel, end)}</button>`;
+    return html`<div class="panel" .style=${style}>${picture}${veil(panel, end)}<button aria-label=${description} aria-current=${isCurrent ? 'step' : nothing} @click=${(event: MouseEvent) => store.goTo(stopAt(panel, event))}></button></div>`;
   }
 
   /** Dims the part of a panel that lies after the current step. Nothing is dimmed at the first step. */
@@ -105,9 +107,9 @@ function isReached(stop: Panel['stops'][number] | undefined, end: number): boole
 }
 
 /** Returns the event nearest to a click, or the first one for the keyboard. */
-function stopAt({ stops, along }: Panel, { clientX, clientY, currentTarget, detail }: MouseEvent): number {
+function stopAt({ stops, along, width }: Panel, { clientX, clientY, currentTarget, detail }: MouseEvent): number {
   if (along === undefined || detail === 0) return stops[0]!.event;
-  const { left, top } = (currentTarget as HTMLElement).getBoundingClientRect();
-  const px = along === 'x' ? clientX - left : clientY - top;
+  const box = (currentTarget as HTMLElement).getBoundingClientRect();
+  const px = ((along === 'x' ? clientX - box.left : clientY - box.top) * width) / box.width;
   return stops.reduce((best, stop) => (Math.abs(stop.px - px) <= Math.abs(best.px - px) ? stop : best)).event;
 }
