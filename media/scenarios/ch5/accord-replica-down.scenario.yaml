@@ -19,6 +19,7 @@ expect:
 verdict:
   at: { kind: decide }
   text: The fast quorum is unavailable after the crash, but a majority commits the write on the slow path.
+  params: { fastPath: true }
   expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: Accept }

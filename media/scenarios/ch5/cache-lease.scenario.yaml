@@ -8,7 +8,7 @@ params: { lease: true }
 expect:
   - holds: cache-catches-up
 verdict:
-  at: { kind: deliver, type: Fill }
+  at: { kind: deliver, type: Fill, ignored: lease void }
   text: The invalidation has revoked the lease, so the cache rejects the stale fill.
   params: { lease: true }
 notes:

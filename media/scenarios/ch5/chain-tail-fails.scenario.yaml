@@ -13,6 +13,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: tea }
   text: The predecessor has every write of the crashed tail, so it becomes the tail without data loss.
+  params: { answers: tail }
   expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: BecomeTail }

@@ -11,7 +11,7 @@ expect:
 verdict:
   at: { kind: return, name: write, status: ok }
   text: One standby is enough to confirm the write, so the crash of the other standby blocks nothing.
-  params: { waitFor: 1 }
+  params: { waitFor: 1, commit: 'on' }
   expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }

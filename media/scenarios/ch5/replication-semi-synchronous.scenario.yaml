@@ -14,7 +14,7 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The promoted standby had confirmed the write, so the write survives the crash of the primary.
-  params: { waitFor: 1 }
+  params: { waitFor: 1, commit: 'on' }
   expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }

@@ -11,7 +11,7 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The log has the new lines, so recovery completes the update and the list is consistent.
-  params: { method: log }
+  params: { method: log, syncFirst: true, syncList: true }
   expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync log }

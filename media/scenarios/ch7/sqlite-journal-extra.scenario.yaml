@@ -14,7 +14,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: tea }
   text: The deletion of the journal is synced before the acknowledgement, so the commit survives the power failure.
-  params: { synchronous: extra }
+  params: { synchronous: extra, journal: delete }
   expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
