@@ -65,6 +65,7 @@ export function* searchDeeply(
   observations: Observations,
 ): Generator<void, TrialResult | undefined, void> {
   const random = new Random(scenario.world.seed, number);
+  const varies = bounds.isDeep === true && allowsVariation(goals, bounds);
   const endGoals = goals.filter(({ needsEnd }) => needsEnd).length;
   const setting: WalkSetting = {
     ...profile,
@@ -73,10 +74,11 @@ export function* searchDeeply(
     frequencies,
     maxFaults: bounds.isDeep === true ? MAX_FAULTS : bounds.faults + SPARE_FAULTS,
     healingShare: endGoals === 0 ? 0 : endGoals === goals.length ? 1 : 0.5,
-    varies: bounds.isDeep === true && allowsVariation(goals, bounds),
+    // The scenario's own faults are timed to its operations, such as a failover that an operator starts after a crash.
+    movesOperations: varies && scenario.world.faults.length === 0,
   };
   for (const witness of starts) {
-    const variation = setting.varies && random.chance(0.5) ? { seed: 1 + random.below(MAX_SEED) } : {};
+    const variation = varies && random.chance(0.5) ? { seed: 1 + random.below(MAX_SEED) } : {};
     const start = SteeredRun.start(scenario, witness?.schedule ?? { faults: [], variation });
     const reader = StepReader.startingAt(start.world);
     const focus = witness && runToStep(start, reader, witness);

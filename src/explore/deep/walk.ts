@@ -24,8 +24,7 @@ export interface WalkSetting extends Setting {
   readonly shapes: number;
   /** The probability that all faults of a walk end in time for the end-of-run goals. */
   readonly healingShare: number;
-  /** Whether the seed and the times of operations may change. */
-  readonly varies: boolean;
+  readonly movesOperations: boolean;
 }
 
 /** A partition has many forms, and a delay or a crash can have lasting effects. */
@@ -100,7 +99,7 @@ export class Walk {
     this.activeShare = hasJitter ? random.pick([0, 0.5]) : 1;
     this.faultRate = Math.min(0.7, random.pick([1, 2, 3, 5]) / shapes);
     this.endRate = Math.min(0.5, random.pick([0, 1, 2, 4]) / shapes);
-    this.moveRate = setting.varies && random.chance(MOVING_SHARE) ? Math.min(0.5, random.pick([2, 6]) / shapes) : 0;
+    this.moveRate = setting.movesOperations && random.chance(MOVING_SHARE) ? Math.min(0.5, random.pick([2, 6]) / shapes) : 0;
     const isImpatient = !heals && random.chance(IMPATIENT_SHARE);
     this.patience = isImpatient ? Math.max(MIN_PATIENCE, setting.steps * PATIENCE) : Infinity;
     this.salt = random.below(1 << 30);
