@@ -1,6 +1,6 @@
 /**
  * Judges an answer to a puzzle. It runs the bundled scenarios, never the reader's copies, and tries the most
- * likely failures first: no fault, every single fault, other seeds, and then pairs of faults.
+ * likely failures first: no fault, every single fault, other seeds, pairs of faults, and then random schedules with more.
  */
 import type { Problem } from '../base/problem';
 import { startExploring } from '../explore/explore';
@@ -24,6 +24,8 @@ export interface JudgeJob {
 const EXTRA_ROUNDS = [1, 2, 3, 4, 5, 6];
 /** The limit on schedules with two faults in one scenario. An answer with many steps can have millions. */
 const MAX_PAIRS = 20_000;
+/** The number of random schedules in each scenario. They reject an answer that only survives a few faults. */
+const RANDOM_SCHEDULES = 100;
 
 export function startJudging(submission: Submission): JudgeJob {
   const count = { schedules: 0 };
@@ -77,7 +79,8 @@ function* judge(submission: Submission, count: Counter): Generator<void, Verdict
     (yield* runWithoutFaults(stages, [0], count)) ??
     (yield* searchLevel(jobs, 1, Infinity, count)) ??
     (yield* runWithoutFaults(stages, EXTRA_ROUNDS, count)) ??
-    (yield* searchLevel(jobs, 2, MAX_PAIRS, count));
+    (yield* searchLevel(jobs, 2, MAX_PAIRS, count)) ??
+    (yield* searchAtRandom(stages, count));
   const { schedules } = count;
   if (found !== undefined)
     return failedVerdict(yield* minimize(found.stage, found.faults, found.goal), answer, schedules);
@@ -115,6 +118,12 @@ function* runWithoutFaults(stages: readonly Stage[], rounds: readonly number[], 
     }
   }
   return undefined;
+}
+
+function searchAtRandom(stages: readonly Stage[], count: Counter): Search {
+  const start = ({ scenario, goals, bounds }: Stage): ExploreJob =>
+    startExploring(scenario, goals, { ...bounds, faults: 0, isDeep: true, isSystematic: undefined });
+  return searchLevel(new Map(stages.map((stage) => [stage, start(stage)])), Infinity, RANDOM_SCHEDULES, count);
 }
 
 /** Advances the search of each stage until it has tried all schedules with `level` faults, or `maxSchedules` more. */

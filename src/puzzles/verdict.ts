@@ -58,7 +58,7 @@ export function coverageText(stages: readonly Stage[], schedules: number, hasAll
   const withPairs = stages.filter(({ bounds }) => bounds.faults > 1).length;
   const where = withPairs === stages.length ? '' : ` in ${withPairs} of them`;
   const pairs = withPairs === 0 ? '' : `, and ${hasAllPairs ? 'every pair' : 'some of the pairs'}${where}`;
-  const tried = `every single fault in ${countText(stages.length, 'scenario')}${pairs}`;
+  const tried = `every single fault in ${countText(stages.length, 'scenario')}${pairs}; also random schedules with more faults`;
   return `no failure in ${schedulesText(schedules)} with ${listText(kinds)} (${tried})`;
 }
 

@@ -61,10 +61,10 @@ test('reports its progress, and then what it has tried', slow, () => {
   while (!job.advance(100));
   expect(job.verdict).toEqual({
     kind: 'solved',
-    schedules: 196,
+    schedules: 496,
     text:
-      'Solved: no failure in 196 schedules with power cuts ' +
-      '(every single fault in 3 scenarios, and every pair in 1 of them)',
+      'Solved: no failure in 496 schedules with power cuts ' +
+      '(every single fault in 3 scenarios, and every pair in 1 of them; also random schedules with more faults)',
   });
 });
 

@@ -30,6 +30,10 @@ export const shard: Answers = {
     'does nothing': [of('async move() {}'), /the target does not serve a read/],
     'moves no data': [edited('this.data = data;', ''), LOST],
     'does not retry': [edited(`this.within(200, ${SEND})`, SEND), /with a lost receive, the move never returns/],
+    'gives up after three attempts': [
+      edited('for (;;)', 'for (let i = 0; i < 3; i++)'),
+      /with a (lost|delayed) receive, a /,
+    ],
     'lets a repeated copy replace newer writes': [edited('if (this.isOwner) return;', ''), LOST],
     'never stops the source': [edited('this.isOwner = false;', ''), /the source serves|does not return it/],
     'resumes after a timeout': [
