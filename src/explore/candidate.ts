@@ -3,7 +3,7 @@ import type { ExploredFaultKind } from '../scenario/explore-options';
 import type { SearchFault } from './search-fault';
 
 export interface Bounds {
-  /** The exhaustive search tries the schedules with up to this many faults. */
+  /** The exhaustive search tries the schedules with up to this many faults. With 0, it tries none. */
   readonly faults: number;
   readonly only: readonly ExploredFaultKind[];
   /** The nodes that may be crashed, paused or partitioned. */
@@ -17,8 +17,10 @@ export interface Bounds {
   readonly untilUs: number;
   /** The nodes that are not clients of the workload. A partition can separate them while the clients reach them all. */
   readonly servers: readonly string[];
-  /** The deep search may exceed `faults`, and may vary the seed and the operation times. */
+  /** The deep search may exceed `faults`. */
   readonly isDeep?: true;
+  /** The deep search may change the seed and the operation times. */
+  readonly varies?: true;
   /** Omits the deep search, and tries the faults in the order of their times. */
   readonly isSystematic?: true;
   /** The only restart time after a power cut. By default, every distinct time is tried. */

@@ -24,7 +24,7 @@ export function boundsOf(
   const names = world.nodes.map(({ id }) => id);
   const clients = new Set(world.workload.map(({ client }) => client));
   return {
-    ...((faults ?? explore?.faults) === undefined && { isDeep: true }),
+    ...((faults ?? explore?.faults) === undefined && { isDeep: true, varies: true }),
     faults: faults ?? explore?.faults ?? 2,
     only: only ?? explore?.only ?? defaultKinds(scenario),
     nodes: explore?.nodes ?? names,

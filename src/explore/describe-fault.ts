@@ -46,23 +46,20 @@ function faultLine(fault: FaultSpec): string {
       fields.push(['node', fault.node], ['at', time(fault.atUs)], ['for', time(fault.forUs)]);
       break;
     case 'partition':
-      fields.push(
-        ['at', time(fault.atUs)],
-        ['until', time(fault.untilUs)],
-        [
-          'groups',
-          'groups' in fault.cut
-            ? `[${fault.cut.groups.map((group) => `[${group.map(quoteIfNeeded).join(', ')}]`).join(', ')}]`
-            : undefined,
-        ],
-      );
+      fields.push(['at', time(fault.atUs)], ['until', time(fault.untilUs)]);
+      if ('groups' in fault.cut) fields.push(['groups', `[${fault.cut.groups.map(listOf).join(', ')}]`]);
+      else fields.push(['from', listOf(fault.cut.from)], ['to', listOf(fault.cut.to)]);
       break;
     default:
       throw new Error(`a search makes no fault of the kind ${fault.kind}`);
   }
   const isFormatted = (key: string): boolean =>
-    key === 'groups' || key === 'keep' || (key === 'after' && fault.kind === 'crash');
+    fault.kind === 'partition' || key === 'keep' || (key === 'after' && fault.kind === 'crash');
   return `${fault.kind}: { ${fields.flatMap(([key, value]) => (value === undefined ? [] : [`${key}: ${isFormatted(key) ? value : quoteIfNeeded(value)}`])).join(', ')} }`;
+}
+
+function listOf(names: readonly string[]): string {
+  return `[${names.map(quoteIfNeeded).join(', ')}]`;
 }
 
 /** Describes a fault: `40 ms to 50 ms: a2 is down, and comes back without its memory`. */
@@ -94,7 +91,9 @@ export function faultSentence(fault: SearchFault): string {
     case 'pause':
       return `${span(fault.atUs, fault.atUs + fault.forUs)}: ${fault.node} is paused`;
     case 'partition': {
-      const [group = [], rest = []] = 'groups' in fault.cut ? fault.cut.groups : [];
+      if ('from' in fault.cut)
+        return `${span(fault.atUs, fault.untilUs)}: all messages from ${fault.cut.from.join(' and ')} to ${fault.cut.to.join(' and ')} are lost`;
+      const [group = [], rest = []] = fault.cut.groups;
       const others = fault.isPartial ? rest.join(' and ') : 'the others';
       return `${span(fault.atUs, fault.untilUs)}: ${group.join(' and ')} ${group.length === 1 ? 'is' : 'are'} partitioned from ${others}`;
     }

@@ -66,7 +66,7 @@ export class Levels {
   next(): GroupTask | undefined {
     const { parts } = this;
     const group = this.groups[Math.floor(this.issued / parts.length)];
-    if (group === undefined || this.isFull) return undefined;
+    if (group === undefined || this.isFull || this.isDone) return undefined;
     return {
       kind: 'group',
       faults: faultsOf(group),

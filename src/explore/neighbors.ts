@@ -16,6 +16,9 @@ export function drawNeighbor(
   bounds: Bounds,
   random: Random,
 ): SearchFault[] {
+  const losses = faults.filter((fault): fault is Loss => fault.kind === 'lose');
+  if (losses.length > 1 && bounds.only.includes('partition') && random.chance(0.5))
+    return withOneWayPartition(faults, losses, trace, random);
   const [first, second, ...others] = random.shuffled(faults) as [SearchFault, SearchFault, ...SearchFault[]];
   const node = random.pick(nodesOf(first));
   const share = random.pick([0, 0, 0.5, 1]);
@@ -36,6 +39,30 @@ export function drawNeighbor(
     ...outagesOf(node, random.pick(nodesOf(second)), names, bounds, atUs, endUs, lastUs),
   ].filter(({ kind }) => (bounds.only as readonly string[]).includes(kind));
   return replacements.length === 0 ? kept : [...kept, random.pick(replacements)];
+}
+
+type Loss = Extract<SearchFault, { readonly kind: 'lose' }>;
+
+/** Replaces consecutive losses of messages to one node with a partition of their links, in that direction only. */
+function withOneWayPartition(
+  faults: readonly SearchFault[],
+  losses: readonly Loss[],
+  trace: Trace,
+  random: Random,
+): SearchFault[] {
+  const { from, to } = random.pick(losses);
+  const hasOneSender = random.chance(0.5);
+  const series = losses
+    .filter((loss) => loss.to === to && (!hasOneSender || loss.from === from))
+    .map((loss) => ({ loss, sentUs: faultStartUs(loss, trace) }))
+    .filter(({ sentUs }) => sentUs >= 0)
+    .sort((a, b) => a.sentUs - b.sentUs);
+  const start = random.chance(0.6) ? 0 : random.below(series.length);
+  const replaced = series.slice(start, random.chance(0.6) ? undefined : start + 2 + random.below(series.length));
+  const kept = faults.filter((fault) => !replaced.some(({ loss }) => loss === fault));
+  if (replaced.length < 2) return faults.filter((fault) => fault !== losses[0]);
+  const cut = { from: [...new Set(replaced.map(({ loss }) => loss.from!))], to: [to!] };
+  return [...kept, { kind: 'partition', atUs: replaced[0]!.sentUs, untilUs: replaced.at(-1)!.sentUs + 1, cut }];
 }
 
 function outagesOf(

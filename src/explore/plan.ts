@@ -127,7 +127,10 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
 const HEAD_START_EVENTS = 20_000;
 const EVENTS_PER_DEEP_TASK = 2_000;
 const MAX_STARTS_PER_TASK = 32;
-/** The schedules of the exhaustive search per walk: at first, at first if a level is too large to finish soon, and later. */
+/**
+ * The schedules of the exhaustive search per walk, up to `MIN_WALKS` and after them. With more than `LARGE_LEVEL` single
+ * faults it cannot finish soon, so it starts later and gets fewer.
+ */
 const SCHEDULES_PER_WALK = { early: 0.5, earlyIfLarge: 0.15, late: 5 };
 const LARGE_LEVEL = 10_000;
 /** After this many walks, the exhaustive search has priority, and its end is the end of the search. */
@@ -177,8 +180,11 @@ class TaskMix {
     const { walks, survey } = this;
     const { early, earlyIfLarge, late } = SCHEDULES_PER_WALK;
     const earlyWalks = Math.min(walks, MIN_WALKS);
-    const earlyQuota = earlyWalks * (survey.singleFaults > LARGE_LEVEL ? earlyIfLarge : early);
-    return HEAD_START_EVENTS / survey.profile.events + earlyQuota + (walks - earlyWalks) * late;
+    const earlyQuota =
+      survey.singleFaults > LARGE_LEVEL
+        ? earlyWalks * earlyIfLarge - SCHEDULES_PER_TASK
+        : earlyWalks * early + HEAD_START_EVENTS / survey.profile.events;
+    return earlyQuota + (walks - earlyWalks) * late;
   }
 
   private wantsWalks(): boolean {

@@ -79,7 +79,12 @@ export async function shrink(
   isStopped = (): boolean => false,
 ): Promise<ShrinkResult> {
   if (goal === undefined) return { faults, operations: [], runs: 0 };
-  const job = startShrinking(scenario, faults, goal, { variation, bounds, minFaults: complete + 1 });
+  const job = startShrinking(scenario, faults, goal, {
+    variation,
+    keepsDelays: !bounds.only.includes('lose'),
+    bounds,
+    minFaults: complete + 1,
+  });
   while (!job.advance(1) && !isStopped()) await driver.sleep(0);
   return job.smallest;
 }

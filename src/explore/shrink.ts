@@ -51,8 +51,8 @@ interface Candidate {
   readonly variation: Variation;
 }
 
-/** The limits of the search for a neighbor with fewer faults. They start again after each success. */
-const NEIGHBOR_EVENTS = 60_000;
+/** The limits of the search for a neighbor with fewer faults: events per fault, and proposals. They start again after each success. */
+const NEIGHBOR_EVENTS = 20_000;
 const MAX_NEIGHBORS = 400;
 
 export function startShrinking(
@@ -90,8 +90,10 @@ export function startShrinking(
     yield* attempt({});
     // Each run that exhausts a limit of the sandbox can take seconds.
     if (error?.exhausted) return;
-    do yield* untilUnchanged(removeFaults);
-    while (yield* findNeighbor());
+    do {
+      yield* untilUnchanged(removeFaults);
+      yield* removeEnds(({ kind }) => kind === 'delay');
+    } while (yield* findNeighbor());
     yield* untilUnchanged(simplify);
   }
 
@@ -118,7 +120,7 @@ export function startShrinking(
     if (bounds === undefined || trace === undefined || best.faults.length <= Math.max(1, minFaults)) return false;
     const random = new Random(scenario.world.seed, runs);
     const tried = new Set<string>();
-    for (let i = 0; i < MAX_NEIGHBORS && tried.size * trace.length < NEIGHBOR_EVENTS; i++) {
+    for (let i = 0; i < MAX_NEIGHBORS && tried.size * trace.length < NEIGHBOR_EVENTS * best.faults.length; i++) {
       const faults = drawNeighbor(best.faults, trace, bounds, random);
       const key = JSON.stringify(faults);
       if (!tried.has(key) && (yield* attempt({ faults }))) return true;
@@ -131,8 +133,7 @@ export function startShrinking(
     yield* removeFaults();
     for (let i = best.operations.length - 1; i >= 0; i--)
       yield* attempt({ operations: best.operations.filter((_, k) => k !== i) });
-    for (const [i, fault] of best.faults.entries())
-      if (!keepsDelays || fault.kind !== 'delay') yield* tryReplace(i, withoutEnd(fault));
+    yield* removeEnds(() => true);
     for (let i = 0; i < best.faults.length; i++)
       for (const field of TIME_FIELDS) {
         const us = (best.faults[i] as { readonly [field: string]: unknown })[field];
@@ -142,6 +143,11 @@ export function startShrinking(
       yield* round(us, (value) =>
         attempt({ variation: { ...best.variation, timesUs: { ...best.variation.timesUs, [item]: value } } }),
       );
+  }
+
+  function* removeEnds(isSelected: (fault: SearchFault) => boolean): Generator<void, void, void> {
+    for (const [i, fault] of best.faults.entries())
+      if (isSelected(fault) && (!keepsDelays || fault.kind !== 'delay')) yield* tryReplace(i, withoutEnd(fault));
   }
 
   function* tryReplace(i: number, simpler: SearchFault | undefined): Generator<void, boolean, void> {

@@ -70,6 +70,9 @@ export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials
     options = { events: trial.trace.length + SPARE_EVENTS };
     return trial;
   };
+  const safetyGoals = goals.filter(({ needsEnd }) => !needsEnd);
+  // A goal about the end can rely on the times of operations, such as a last read after all faults.
+  const goalsFor = ({ timesUs }: Variation = {}): readonly Goal[] => (timesUs === undefined ? goals : safetyGoals);
   const specOf = (faults: readonly SearchFault[]): WorldSpec => withFaults(scenario, faults).world;
   const prefixAt = (world: World): Prefix => ({
     run(faults, untilUs, skipGoals) {
@@ -85,7 +88,7 @@ export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials
     run(faults, variation) {
       count++;
       return isVaried(variation)
-        ? { ...tryRun(withVariation(scenario, variation), faults, goals), variation }
+        ? { ...tryRun(withVariation(scenario, variation), faults, goalsFor(variation)), variation }
         : run(faults, goals);
     },
     replay: (faults) => run(faults, []),
@@ -98,7 +101,7 @@ export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials
         return { faults: followed.schedule.faults, trace: EMPTY_TRACE, defect: messageOf(error) };
       }
       const { world, schedule } = followed;
-      const checked = world.over === undefined ? goals.filter(({ needsEnd }) => !needsEnd) : goals;
+      const checked = world.over === undefined ? safetyGoals : goalsFor(schedule.variation);
       const varied = withVariation(scenario, schedule.variation);
       return checkGoals(varied, schedule.faults, checked, world, traceOf(header, world.log));
     },

@@ -65,7 +65,7 @@ export function* searchDeeply(
   observations: Observations,
 ): Generator<void, TrialResult | undefined, void> {
   const random = new Random(scenario.world.seed, number);
-  const varies = bounds.isDeep === true && allowsVariation(goals, bounds);
+  const varies = bounds.varies === true && allowsVariation(goals, bounds);
   const endGoals = goals.filter(({ needsEnd }) => needsEnd).length;
   const setting: WalkSetting = {
     ...profile,

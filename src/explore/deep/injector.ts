@@ -25,11 +25,13 @@ export interface Setting {
 
 /** The shortest drawn duration is the longest one, halved this many times. */
 const DURATION_OCTAVES = 6;
+/** Each power cut repeats the run twice: to list the unsynced changes, and to lose them. */
+const MAX_POWER_CUTS = 4;
 
 export class Injector {
   private readonly names: readonly string[];
-  /** The node whose incoming messages, or all messages, are delayed until the active faults end. */
-  private slow: { readonly node: number; readonly isMuted: boolean } | undefined;
+  /** The node whose incoming messages, or all messages, are delayed or lost until the active faults end. */
+  private slow: { readonly kind: 'delay' | 'lose'; readonly node: number; readonly isMuted: boolean } | undefined;
 
   /** Every fault ends at `horizonUs` at the latest. */
   constructor(
@@ -50,11 +52,12 @@ export class Injector {
     this.add(this.faultsFor(kind, step));
   }
 
-  /** Delays the messages of a step that the slow node receives or sends. */
-  delayToSlowNode({ sends }: Step): void {
+  /** Delays or loses the messages of a step that the slow node receives or sends. */
+  impairSlowNode({ sends }: Step): void {
     if (this.slow === undefined) return;
+    const { kind } = this.slow;
     const selected = sends.filter((send) => this.isSlow(send));
-    this.add(selected.flatMap((send) => this.messageFault('delay', send, this.horizonUs)));
+    this.add(selected.flatMap((send) => this.messageFault(kind, send, this.horizonUs)));
   }
 
   /** Delays each message of a step with this probability, by up to `maxUs`. */
@@ -75,7 +78,7 @@ export class Injector {
   }
 
   get hasActiveFault(): boolean {
-    return this.run.schedule.faults.some((fault) => endUsOf(fault) > this.atUs);
+    return this.slow !== undefined || this.run.schedule.faults.some((fault) => endUsOf(fault) > this.atUs);
   }
 
   /** Moves the end of the selected faults to `endUs`, if they would end later. */
@@ -129,11 +132,14 @@ export class Injector {
       case 'partition':
         return this.partition(random.chance(0.8) ? node : random.pick(this.names));
       case 'delay':
-        return random.chance(0.3) ? this.slowDown(step) : this.messageFaults(kind, step);
+        return random.chance(0.3) ? this.slowDown(kind, step) : this.messageFaults(kind, step);
       case 'duplicate':
         return random.chance(0.7) ? this.staleCopies(step) : this.messageFaults(kind, step);
       case 'lose':
-        return this.messageFaults(kind, step);
+        // A partition loses a series of messages with one fault.
+        return !this.setting.bounds.only.includes('partition') && random.chance(0.4)
+          ? this.slowDown(kind, step)
+          : this.messageFaults(kind, step);
     }
   }
 
@@ -163,6 +169,7 @@ export class Injector {
     const { random } = this;
     const { bounds } = this.setting;
     const { world, schedule } = this.run;
+    if (schedule.faults.filter(({ kind }) => kind === 'power-cut').length >= MAX_POWER_CUTS) return [];
     const scenario = withVariation(this.setting.scenario, schedule.variation);
     const candidates = powerCutCandidates(traceOf(headerOf(scenario), world.log), event, bounds);
     if (candidates.length === 0) return [];
@@ -187,15 +194,15 @@ export class Injector {
     return [{ ...partitionBetween(group, rest, names, this.atUs), untilUs: this.drawEndUs() }];
   }
 
-  /** Delays all messages to the node, so that it acts on stale information and then receives stale messages. */
-  private slowDown({ node, sends }: Step): DeepFault[] {
+  /** Affects all messages to the node. With delays, it acts on stale information and then receives stale messages. */
+  private slowDown(kind: 'delay' | 'lose', { node, sends }: Step): DeepFault[] {
     const { log } = this.run.world;
     const slowNode = sends.length > 0 && this.random.chance(0.5) ? log.receiverOf(this.random.pick(sends)) : node;
-    this.slow = { node: slowNode, isMuted: this.random.chance(0.6) };
+    this.slow = { kind, node: slowNode, isMuted: this.random.chance(0.6) };
     const faults: DeepFault[] = [];
     for (let i = 0; i < log.length; i++)
       if (log.kind[i] === KIND.send && log.partner[i]! < 0 && this.isSlow(i))
-        faults.push(...this.messageFault('delay', i, this.horizonUs));
+        faults.push(...this.messageFault(kind, i, this.horizonUs));
     return faults;
   }
 

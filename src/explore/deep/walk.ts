@@ -99,7 +99,10 @@ export class Walk {
     this.activeShare = hasJitter ? random.pick([0, 0.5]) : 1;
     this.faultRate = Math.min(0.7, random.pick([1, 2, 3, 5]) / shapes);
     this.endRate = Math.min(0.5, random.pick([0, 1, 2, 4]) / shapes);
-    this.moveRate = setting.movesOperations && random.chance(MOVING_SHARE) ? Math.min(0.5, random.pick([2, 6]) / shapes) : 0;
+    this.moveRate =
+      setting.movesOperations && !heals && random.chance(MOVING_SHARE)
+        ? Math.min(0.5, random.pick([2, 6]) / shapes)
+        : 0;
     const isImpatient = !heals && random.chance(IMPATIENT_SHARE);
     this.patience = isImpatient ? Math.max(MIN_PATIENCE, setting.steps * PATIENCE) : Infinity;
     this.salt = random.below(1 << 30);
@@ -107,7 +110,7 @@ export class Walk {
     this.replacingShare = random.pick([0, 0.7, 1]);
   }
 
-  /** Runs to the end, or until nothing new happens. `focus` is the step at which the run stands, if it continues a witness. */
+  /** Runs to the end, or until nothing new happens. `focus` is the last step of the witness that the walk continues. */
   finish(focus: Step | undefined): void {
     const { run, reader, random } = this;
     if (focus !== undefined) this.act(focus, FOCUS_BONUS);
@@ -160,7 +163,7 @@ export class Walk {
       else injector.end(() => random.chance(0.5));
     }
     if (this.run.world.nowUs > this.lastFaultUs) return;
-    injector.delayToSlowNode(step);
+    injector.impairSlowNode(step);
     if (this.jitter !== undefined) injector.delayAtRandom(step, this.jitter.probability, this.jitter.maxUs);
     if (this.moveRate > 0 && random.chance(this.moveRate * weight + bonus)) injector.moveNextOperation();
     if (!random.chance(this.activeShare)) return;
