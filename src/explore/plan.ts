@@ -133,6 +133,7 @@ const MAX_STARTS_PER_TASK = 32;
  */
 const SCHEDULES_PER_WALK = { early: 0.5, earlyIfLarge: 0.15, late: 5 };
 const LARGE_LEVEL = 10_000;
+const PAIRS_BEFORE_WALKS = 3_000;
 /** After this many walks, the exhaustive search has priority, and its end is the end of the search. */
 const MIN_WALKS = 5_000;
 /** The share of walks that start from the beginning. The others continue a witness. */
@@ -178,6 +179,8 @@ class TaskMix {
 
   private exhaustiveQuota(): number {
     const { walks, survey } = this;
+    // Within a limit on faults, the most promising pairs come first, and then both searches have equal shares.
+    if (this.bounds.isDeep !== true) return survey.singleFaults + PAIRS_BEFORE_WALKS + walks;
     const { early, earlyIfLarge, late } = SCHEDULES_PER_WALK;
     const earlyWalks = Math.min(walks, MIN_WALKS);
     const earlyQuota =
