@@ -1,6 +1,6 @@
 # Redis and Valkey, with Sentinel.
 title: Redis Sentinel
-detect: '\d+:[MSXC] \d\d \w\w\w \d{4} \d\d:\d\d:\d\d\.\d+ [-.*#] | is starting oO0Oo|[-+](sdown|monitor|switch-master) '
+detect: '\d+:[MSXC] \d\d \w\w\w \d{4} \d\d:\d\d:\d\d\.\d+ [-.*#] | is starting oO0Oo|\+(sdown|monitor) master |\+switch-master '
 leaderRole: master
 termName: epoch
 splitBrain: true

@@ -75,6 +75,7 @@ async function capture({ name, theme, size, press, recording, log }) {
     else await view.locator(recording === undefined ? 'fl-notes-panel .page' : '.timeline-footer .omitted').waitFor();
     await page.mouse.move(size.width / 2, 3);
     await waitForStableDom(view);
+    if (log !== undefined) await view.locator('.side').evaluate((side) => side.scrollTo(0, 0));
     await page.screenshot({ path: join(target, `${name}.png`), animations: 'disabled', caret: 'hide' });
     shrinkPng(join(target, `${name}.png`));
     say(`${name}.png`);

@@ -3,7 +3,7 @@ import { segmentsOf } from '../files/joined';
 import type { ReadContext } from '../io/reader';
 import { createTimeReader, numericTime } from '../logs/line-time';
 import type { LineTime } from '../logs/line-time';
-import { isComposeStatus, logLines } from '../logs/log-lines';
+import { logLines } from '../logs/log-lines';
 import type { LogFile } from '../logs/log-lines';
 import { literalFilter } from './expression';
 import type { Groups } from './expression';
@@ -86,10 +86,6 @@ export function* scanLines(files: readonly LogFile[], system: System, context: R
       return stream;
     };
     for (const output of logLines([file])) {
-      if (output.source?.isContainer !== true && isComposeStatus(output.text)) {
-        context.ignore('status line', 'of Compose');
-        continue;
-      }
       const syslog = SYSLOG.exec(output.text);
       const { text, time: runtimeTime = output.time } = unwrapped(output.text.slice(syslog?.[0].length));
       const stream = streamOf(output.source?.name, syslog?.[2], syslog?.[3]);

@@ -1,5 +1,8 @@
 /** Selects the patterns for a log: the user's, and the bundled one that its content indicates. */
+import { addTo } from '../../base/collections';
 import { runToEnd } from '../../base/job';
+import { headerOf } from '../files/joined';
+import { fieldLogLikelihood } from '../logs/field-log';
 import { firstItems, logLines } from '../logs/log-lines';
 import type { LogFile, LogLine } from '../logs/log-lines';
 import { textLogLikelihood } from '../logs/text-log';
@@ -95,7 +98,14 @@ function* detectBundled(files: readonly LogFile[]): Generator<void, LogPatterns 
   if (best === undefined) return undefined;
   const others = sample.filter((line) => !best.sources.has(nameOf(line)));
   const isMajority = best.sources.size > new Set(others.map(nameOf)).size;
-  return isMajority || textLogLikelihood(others) === 0 ? best.patterns : undefined;
+  return isMajority || !logsMessages(others) ? best.patterns : undefined;
+}
+
+function logsMessages(lines: readonly LogLine[]): boolean {
+  const bySource = new Map<string, string[]>();
+  for (const { source, text } of lines) addTo(bySource, source?.name ?? '', text);
+  const joined = [...bySource].map(([name, texts]) => `${headerOf(name || 'log')}${texts.join('\n')}\n`).join('');
+  return textLogLikelihood(lines) > 0 || fieldLogLikelihood(joined) > 0;
 }
 
 function detectorsOf({ detect, rules }: LogPatterns): Expression[] {

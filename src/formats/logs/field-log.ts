@@ -44,7 +44,7 @@ export const fieldLog: Format = {
   marker: /[ "](?:peer|to|dest|dst|receiver)(?:=|" ?:)/gi,
 };
 
-function fieldLogLikelihood(text: string): number {
+export function fieldLogLikelihood(text: string): number {
   const records = firstItems(fieldRecords(logFiles(text)), SAMPLE_LINES);
   const structured = records.filter((record) => record?.members !== undefined).length;
   // The lines of containers and files can have different formats.

@@ -47,7 +47,9 @@ export function createTimeReader(): (line: string) => LineTime | undefined {
   return (line) => {
     const prefix = line.slice(0, PREFIX_CHARS);
     const number = LEADING_NUMBER.exec(prefix);
-    const match = number === null ? DATE_TIME.exec(prefix) : null;
+    const dated = DATE_TIME.exec(prefix);
+    // A number directly before a time is a process id.
+    const match = number === null || (dated !== null && dated.index <= number[0].length + 1) ? dated : null;
     const us = parse(match?.[1]);
     if (match === null || us === undefined) {
       const field = number ?? TIME_FIELD.exec(line);

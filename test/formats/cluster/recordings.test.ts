@@ -244,6 +244,14 @@ describe('layouts', () => {
     expect([leaders, findings]).toEqual([TRUTH[name]!.leaders, TRUTH[name]!.findings]);
   });
 
+  it.each([
+    ['log', 'web  | sent Ping to api', 'api  | received Ping from web'],
+    ['field-log', 'web  | {"event":"send","peer":"api"}', 'api  | {"event":"recv","peer":"web"}'],
+  ])('keeps the messages of applications beside a database: %s', (id, ...lines) => {
+    const database = recording('postgresql')['pg2.log']!.replace(/^(?=.)/gm, 'db   | ');
+    expect(open(database + lines.join('\n')).trace.header.source).toBe(id);
+  });
+
   it('joins names if all servers have the same port', () => {
     const logs = Object.entries(recording('sentinel')).map(([file, log]) => [
       file,
