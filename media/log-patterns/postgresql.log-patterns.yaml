@@ -1,6 +1,6 @@
 # PostgreSQL streaming replication, with English messages in the formats stderr, csvlog and jsonlog.
 title: PostgreSQL
-detect: '(LOG: +(\w{5}: )?|")(starting PostgreSQL \d|database system (is|was) |(checkpoint|restartpoint) starting: |received promote request|started streaming WAL)|FATAL: +could not (receive data from WAL|connect to the primary)'
+detect: '\d \w+ \[\d+\] (LOG|ERROR|FATAL):  |(LOG: +(\w{5}: )?|")(starting PostgreSQL \d|database system (is|was) |(checkpoint|restartpoint) starting: |received promote request|started streaming WAL)|FATAL: +could not (receive data from WAL|connect to the primary)'
 leaderRole: primary
 termName: timeline
 splitBrain: true

@@ -129,6 +129,12 @@ function gapBefore(old: Leadership | undefined, next: Leadership, { run, system 
     return exactly(recent === undefined ? 0 : at - recent.t, missing + (text ?? ''));
   }
   const { lane, end } = old;
+  // The old leader can learn of its successor long after the election.
+  if (next.reportedBy === lane.name)
+    return exactly(
+      0,
+      `The log of ${next.lane.name} is missing, so the time of the failover is unknown. ${lane.name} learned of it at this time.`,
+    );
   const stall = lane.stalls.find(({ from, to }) => from.t <= at && at <= to.t && from.t >= old.start.t);
   if (stall !== undefined) {
     const [us, length] = [at - stall.from.t, formatDuration(stall.to.t - stall.from.t)];

@@ -74,7 +74,14 @@ function apply(
     const t = isFormer ? Math.min(at.t, list[0]?.start.t ?? Infinity, run.lanes.get(at.node)!.signs[0]!.t) : at.t;
     const detail = { ...roleDetail(system.leaderRole, term), untimed: true };
     const start = infer(laneOf(run, node), { t, rank: -1, line: at.line }, 'state', detail);
-    return { lane: laneOf(run, node), term, start, origin: isFirst ? 'before' : 'promoted', end: undefined };
+    return {
+      lane: laneOf(run, node),
+      term,
+      start,
+      origin: isFirst ? 'before' : 'promoted',
+      reportedBy: at.node,
+      end: undefined,
+    };
   }
   // The node's log shows no role before this remark, so the node has been the leader since that log begins.
   const [change] = lane.changes;

@@ -41,6 +41,8 @@ export interface Leadership {
   readonly start: LogEvent;
   /** `promoted` from another role, `started` as the leader, or leader since `before` its log begins. */
   readonly origin: 'promoted' | 'started' | 'before';
+  /** The node whose report is the only evidence of the start. */
+  readonly reportedBy?: string;
   /** True if the node had another role before, perhaps in an earlier process. */
   readonly hasFollowed?: boolean;
   /** Undefined if the node's log shows no end. For `crashed`, the event follows the last line before the crash. */

@@ -130,10 +130,7 @@ function* selectFiles(
   let { format, files } = requested ? { format: requested, files: texts } : yield* commonFormat(texts, registry);
   if (requested === undefined && LOG_FORMATS.has(format.id)) {
     const isMatched = (yield* selectPatterns(withSources(files), patterns)).length > 0;
-    const keepsFormat =
-      !isMatched &&
-      !asCluster &&
-      (format.id === 'maelstrom' || files.length < 2 || (yield* hasMessages(files, format)));
+    const keepsFormat = !isMatched && !asCluster && (format.id === 'maelstrom' || (yield* hasMessages(files, format)));
     if (!isMatched) for (const { file } of patterns) note(`No rule of ${file} matches a line.`);
     if (!keepsFormat) {
       format = registry.byId(CLUSTER_LOG)!;

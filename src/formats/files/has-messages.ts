@@ -33,7 +33,7 @@ export function* hasMessages(files: readonly JoinedFile[], format: Format): Gene
   const messages = head.kind
     .subarray(0, head.length)
     .filter((kind) => kind === KIND.send || kind === KIND.deliver).length;
-  if ((messages > 0 && messages * 4 >= lineCount) || linksNodes(head, names)) return true;
+  if ((messages > 0 && (files.length === 1 || messages * 4 >= lineCount)) || linksNodes(head, names)) return true;
   const samples: string[][] = [];
   for (const [n, { text }] of files.entries()) {
     const found: string[] = [];

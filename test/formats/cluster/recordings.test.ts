@@ -209,6 +209,9 @@ describe('incomplete logs', () => {
     expect([kinds(findings), lanes.length]).toEqual([kinds(TRUTH[name]!.findings), starts.length]);
   });
 
+  it('gives no time for an election that only the old leader reports', () =>
+    expect(openLogs(recording('etcd-json')['etcd1.log']!).report.findings[0]!.detail).toContain('is unknown'));
+
   it('reports a standby that is restarted as a primary', () => {
     const logs = recording('postgresql-crash');
     const restart = '2026-12-26 23:22:18.680 MSK [1] LOG:  starting PostgreSQL 18.6';

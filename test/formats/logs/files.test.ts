@@ -99,6 +99,17 @@ it('reports a position by file and line, and names the files that it omits', asy
   ]);
 });
 
+it.each<[string, Tree]>([
+  ['one log without messages', { 'run/a.log': 'started' }],
+  [
+    'a line that only reads like a message',
+    { 'run/a.log': `${'idle\n'.repeat(9)}received TERM from systemd`, 'run/b.log': 'idle' },
+  ],
+  ['a silent node beside others', { 'run/n1.log': N1, 'run/n2.log': N2, 'run/n3.log': '10:00:00.005 idle' }],
+])('has one lane per file: %s', async (_, tree) =>
+  expect(lanes(await openTree(tree)).sort()).toEqual(Object.keys(tree).map((path) => path.slice(4, -4))),
+);
+
 it('names the cause of a refusal', async () => {
   const errorOf = async (tree: Tree): Promise<string | undefined> => (await openTree(tree)).problems[0]?.message;
   const profile = fixture('vendors/chrome.json');
@@ -106,6 +117,5 @@ it('names the cause of a refusal', async () => {
     'each of these files is a whole run',
   );
   expect(await errorOf({ 'run/a.log': '', 'run/b.log': '\n' })).toBe('the files are empty');
-  expect(await errorOf({ 'run/a.log': 'started' })).toBe('no line of this log says who sent a message to whom');
   await expect(errorOf({ 'run/a.png': '' })).rejects.toThrow('run contains no logs');
 });
