@@ -111,7 +111,10 @@ export function createSideArea({
     panes.invalidate();
     requestRender();
   });
-  const clusterView = createClusterView(store, transport, changeListener('details'));
+  const clusterView = createClusterView(store, transport, () => {
+    panes.invalidate();
+    requestRender();
+  });
   const notes = createNotes({
     store,
     transport,
