@@ -87,7 +87,9 @@ function itemsOf(scene: Scene, period: Period, isWhole: boolean): readonly Item[
   const us = (untilUs ?? t[to < 0 ? length - 1 : to]!) - t[from]!;
   if (!hasDuration || !isWhole || !isTimed(scene) || us <= 0 || (to < 0 && kind !== 'waits' && kind !== 'paused'))
     return items;
-  const text = `${to < 0 ? '≥ ' : ''}${durationText(us)}`;
+  // A crash without a time of its own happened somewhere after the point at which it is drawn.
+  const isUpperBound = kind === 'down' && scene.details.get(from)?.untimed === true;
+  const text = `${to < 0 ? '≥ ' : isUpperBound ? '≤ ' : ''}${durationText(us)}`;
   // The duration of a span belongs to its first line.
   const at = kind === 'waits' || kind === 'holds' ? 1 : items.length;
   return items.toSpliced(at, 0, { text, className: `duration ${style}`, event: to < 0 ? length - 1 : to });
