@@ -4,6 +4,8 @@
  * If no single removal helps, several faults may each suffice. All are then removed, and put back one by one while the
  * property still holds, which leaves a minimal set.
  */
+import { formatTime } from '../base/time';
+import type { Trace } from '../trace/trace';
 import type { Cause, Causes, Suspect } from '../rpc/why';
 import { listText } from '../trace/labels/wording';
 import { SKIPPED, verdictOf } from './experiment';
@@ -33,9 +35,9 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
     if (verdict === 'holds') needed.push(causeOf(suspect, [suspect], trial!, violation));
     else (verdict === 'violated' ? notNeeded : undecided).push(suspect);
   }
-  const undecidedRemarks = listRemark('Not decided, because the run without it gives no verdict', undecided);
+  const undecidedRemarks = listRemark('Not decided, because the run without it gives no verdict', undecided, lab.trace);
   if (needed.length > 0)
-    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded), ...undecidedRemarks] };
+    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded, lab.trace), ...undecidedRemarks] };
 
   let removed = suspects;
   let trial = yield* run(removed);
@@ -45,7 +47,7 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
     return { needed, notNeeded, remarks: [remark] };
   }
   if (verdict === 'unknown')
-    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded), ...undecidedRemarks] };
+    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded, lab.trace), ...undecidedRemarks] };
   for (const suspect of suspects) {
     const fewer = removed.filter((each) => each !== suspect);
     const next = yield* run(fewer);
@@ -55,7 +57,7 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
   return {
     needed: removed.map((suspect) => causeOf(suspect, removed, trial!, violation)),
     notNeeded: others,
-    remarks: ['Removing any single fault is not enough.', ...listRemark('Not needed', others)],
+    remarks: ['Removing any single fault is not enough.', ...listRemark('Not needed', others, lab.trace)],
   };
 }
 
@@ -93,8 +95,10 @@ function namesOf(suspects: readonly Suspect[]): string {
 
 const MAX_LISTED = 3;
 
-function listRemark(heading: string, suspects: readonly Suspect[]): string[] {
-  const texts = suspects.slice(0, MAX_LISTED).map(({ text }) => text);
+function listRemark(heading: string, suspects: readonly Suspect[], { t }: Trace): string[] {
+  const texts = suspects
+    .slice(0, MAX_LISTED)
+    .map(({ text, event }) => (event < 0 ? text : `${text} (at ${formatTime(t[event]!)})`));
   if (suspects.length > MAX_LISTED) texts.push(`and ${suspects.length - MAX_LISTED} more`);
   return texts.length === 0 ? [] : [`${heading}: ${texts.join('; ')}.`];
 }

@@ -80,7 +80,7 @@ describe('causes', () => {
       shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 900ms, for: 5ms } }]`),
     );
     expect(text.match(/Without this fault/g)).toHaveLength(1);
-    expect(text).toContain('Not needed: shop is paused for 5 ms.');
+    expect(text).toContain('Not needed: shop is paused for 5 ms (at 900 ms).');
   });
 
   it('names a pair if each of two faults suffices', () => {

@@ -155,7 +155,7 @@ function defaultClause(source: CaptionSource, event: number): readonly [Clause['
       return operation === undefined ? ['label', label] : ['verb', diskText({ ...operation, durable: true })];
     }
     case 'state':
-      return ['verb', stateChange(detail(kind))];
+      return ['verb', stateChange(detail(kind), columns.t[event] === 0 && columns.cause[event]! < 0)];
     case 'vote': {
       const vote = detail(kind);
       if (vote === undefined) return ['verb', 'counts a vote'];
@@ -206,8 +206,8 @@ function clockChange(change: EventDetails['clock-set'] | undefined): string {
   return `jumps ${jumpUs < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(jumpUs))}`;
 }
 
-function stateChange(change: EventDetails['state'] | undefined): string {
-  if (change?.role) return `becomes ${change.role}`;
+function stateChange(change: EventDetails['state'] | undefined, isInitial: boolean): string {
+  if (change?.role) return `${isInitial ? 'starts as' : 'becomes'} ${change.role}`;
   const fields = Object.entries(change?.set ?? {}).slice(0, MAX_FIELDS);
   if (fields.length === 0) return 'updates its state';
   return listText(

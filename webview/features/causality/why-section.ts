@@ -82,7 +82,7 @@ function remediesTemplate(why: Why): Template {
   if (remedies === 'pending') return html`<p class="quiet" aria-busy="true">Looking for what prevents it…</p>`;
   const changes = [...remedies.checked, ...remedies.lucky];
   const item = (each: ParameterChange): TemplateResult =>
-    html`<li class=${remedies.checked.includes(each) ? '' : 'quiet'}><code>${each.setting}</code> ${each.result} ${tryButton(why, each)}</li>`;
+    html`<li class=${remedies.checked.includes(each) ? '' : 'quiet'}><code>${each.setting}</code>. ${each.result} ${tryButton(why, each)}</li>`;
   return html`${changes.length === 0 ? nothing : html`<h3>What prevents it</h3><ul class="remedies">${changes.map(item)}</ul>`}${remarksTemplate(remedies.remarks)}`;
 }
 
