@@ -9,7 +9,7 @@ import type { WhyLink } from '../trace/causality/why';
 import { KIND } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
-export interface PastEvent {
+interface PastEvent {
   /** The previous event of its chain, or -1. */
   readonly before: number;
   readonly link: WhyLink;

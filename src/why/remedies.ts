@@ -76,7 +76,7 @@ function passedText(
   const still = [...trial.violated.keys()].filter((each) => !violates.includes(each));
   const runs = schedules > 1 ? `in ${grouped(schedules)} schedules ${scope}` : 'in this run';
   return [
-    trial.violated.size === 0 ? `No failure ${runs}.` : `${id} holds ${runs}.`,
+    trial.violated.size === 0 ? `No such failure ${runs}.` : `${id} holds ${runs}.`,
     ...(violates.length === 0 ? [] : [`But this violates ${listText(violates)}.`]),
     ...(still.length === 0 ? [] : [`${listText(still)} ${still.length === 1 ? 'is' : 'are'} still violated.`]),
   ].join(' ');

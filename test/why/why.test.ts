@@ -67,6 +67,13 @@ describe('the chain', () => {
     ]);
   });
 
+  it('does not call a queued request unanswered if its response was lost', () => {
+    const charge = '{ at: 0ms, client: alice, op: charge, args: { amount: 10 } }';
+    const { text } = explain(shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 2 } }]`, `${charge}, ${charge}`));
+    expect(text).toMatch(/times out.* was lost/);
+    expect(text).not.toContain('had not responded');
+  });
+
   it('blames no message for a service time', () => {
     const { text } = explain(bundled('reply-lost'));
     expect(text.match(/It waited/g)).toHaveLength(1);

@@ -11,6 +11,8 @@ export interface SideAddress {
   readonly at?: 'head' | 'saved';
   /** Id of the scenario text before a change (see previous-texts.ts). */
   readonly before?: number;
+  /** Set if that text is a what-if in memory, and so the one after the change. */
+  readonly isWhatIf?: true;
 }
 export interface ComparisonAddress {
   readonly left: SideAddress;
@@ -43,9 +45,9 @@ export function namesOf({ left, right }: ComparisonAddress): { readonly left: st
   return a === b ? { left: `${a} (1)`, right: `${b} (2)` } : { left: a, right: b };
 }
 
-function nameOf({ uri, seed, at, before }: SideAddress, folder = ''): string {
+function nameOf({ uri, seed, at, before, isWhatIf }: SideAddress, folder = ''): string {
   const file = decoded(uri.slice(uri.lastIndexOf('/') + 1)).replace(/\.(scenario\.ya?ml|trace\.jsonl)$/, '');
-  return `${folder}${file}${at === 'head' ? ' in git' : at === 'saved' ? ' as saved' : ''}${before === undefined ? '' : ' before the change'}${seed === undefined ? '' : `, seed ${seed}`}`;
+  return `${folder}${file}${at === 'head' ? ' in git' : at === 'saved' ? ' as saved' : ''}${before === undefined ? '' : isWhatIf ? ', what-if' : ' before the change'}${seed === undefined ? '' : `, seed ${seed}`}`;
 }
 
 /** Returns the parent folder's name, such as `ch8/`. */

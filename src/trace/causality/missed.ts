@@ -84,7 +84,13 @@ function missedResponse(columns: Columns, request: number, timer: number): Misse
     ];
   });
   const delivery = partner[request]!;
-  return missed[0] ?? (kind[delivery] === KIND.deliver ? { how: 'unanswered', event: delivery } : undefined);
+  if (missed.length > 0 || kind[delivery] !== KIND.deliver) return missed[0];
+  // A request that waited in a queue is not the recorded cause of its response, so any later message may be that.
+  const later: number[] = [];
+  for (let i = delivery + 1; i < timer; i++)
+    if (kind[i] === KIND.send && node[i] === node[delivery] && node[partner[i]!] === node[timer]) later.push(i);
+  if (later.length > 0) return later.flatMap((send) => fateOf(columns, send, timer) ?? [])[0];
+  return { how: 'unanswered', event: delivery };
 }
 
 /** Returns the next message of the same type on the same link, if it was sent before the timeout but had not arrived. */

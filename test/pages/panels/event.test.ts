@@ -40,10 +40,10 @@ test('shows the first effects as buttons and counts the rest', async () => {
   expect(await effects.innerText()).toContain('and 1,497 more');
 });
 
-test('shows event numbers instead of times for an untimed trace', async () => {
+test('shows steps instead of times for an untimed trace', async () => {
   await panels.mount('fl-event-panel', { ...lostReply(), timed: false });
   expect(await text()).toContain('no time given');
-  expect(await text()).toContain('#8');
+  expect(await text()).toContain('step 9');
   expect(await text()).not.toContain('25 ms');
 });
 

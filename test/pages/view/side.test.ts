@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterEach(() => view?.close());
 afterAll(() => stage?.close());
 
-test('initially shows event, note, page and states, with the other panes and the verdicts under “More”', async () => {
+test('initially shows event, note, page and states, with the other panes under “More”', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true });
   const { page } = view;
   await page.keyboard.press('n');
@@ -21,7 +21,8 @@ test('initially shows event, note, page and states, with the other panes and the
   await expect.poll(() => page.locator('.states').innerText()).toMatch(/ledger 1 entry/);
   expect(await page.locator('fl-notes-panel').getByText('Only its answer died').isVisible()).toBe(true);
   const more = page.locator('.more > h2 button');
-  expect(await more.innerText()).toContain('2 of 3 as expected');
+  // The expectations of a bundled scenario are hidden.
+  expect(await more.innerText()).toBe('More');
   expect(await page.locator('.pane').count()).toBe(0);
   // The key of a pane also expands “More”.
   await page.keyboard.press('p');

@@ -300,6 +300,9 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: Gesture, tr
       expect(edited.faults.length, label).toBe(old.faults.length - 1);
       expect(added, label).toEqual([]);
       break;
+    case 'remove':
+      expect(edited.faults, label).toEqual(old.faults.filter((_, i) => i !== gesture.paths[0]![1]));
+      break;
     case 'remove-fault':
       expect(edited.faults, label).toEqual(old.faults.filter((_, i) => i !== gesture.fault));
       break;
