@@ -144,6 +144,11 @@ it.each<[string, string, readonly FaultSpec[]]>([
     'a restarted broker does not remain leader',
     [{ kind: 'crash', node: 'controller', atUs: 20_000, restartUs: 4_000_000 }],
   ],
+  [
+    'kafka-eligible-replicas',
+    'a heartbeat from before its crash does not elect a broker that has lost its log',
+    [{ kind: 'delay', type: 'BrokerHeartbeat', from: 'broker-1', to: 'controller', nth: 6, byUs: 2_000_000 }],
+  ],
 ])('%s: %s', (id, _, faults) => {
   const { text, files } = bundled.get(id)!;
   const { scenario, goals } = searchOf(text, 1, files);

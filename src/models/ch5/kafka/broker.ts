@@ -113,7 +113,9 @@ function onPartition(ctx: BrokerContext, partition: Partition): void {
 
 /** Whether the state was sent before the controller removed this restarted broker from the ISR and the ELR. */
 function predatesRestart(ctx: BrokerContext, { isr, elr }: Partition): boolean {
-  return ctx.params.eligible && (elr.includes(ctx.self) || (isr.includes(ctx.self) && isr.length > 1));
+  // Without an unclean election, a restarted broker leads only if no other replica is in the ISR or the ELR.
+  const hasBetterReplica = isr.length > 1 || (elr.length > 0 && !ctx.params.unclean);
+  return ctx.params.eligible && (elr.includes(ctx.self) || (isr.includes(ctx.self) && hasBetterReplica));
 }
 
 function applyPartition(ctx: BrokerContext, partition: Partition): void {
