@@ -19,6 +19,7 @@ import { mainEventOf } from '../layout/moments';
 import { DOT, FAILED, GLYPHS, MORE, NOT_REACHED, REFUSED, WRITES_LOST } from '../glyphs';
 import { durationText } from '../duration';
 import { isTimed } from '../scene';
+import { positionOf } from '../strips/positions';
 import { timerStartOf } from '../strips/timers';
 import { markText } from '../labels/mark-text';
 import { TICK_PX, hasTick, isSuperseded } from '../quorums/ticks';
@@ -247,11 +248,15 @@ function requestStripeLabel(frame: Frame, i: number, y: number): void {
 }
 
 /** Returns ` after 150 ms` for a timer of a story that has no block to show its duration. */
-function waitText({ lanes: { strips }, scene }: Frame, i: number): string {
+function waitText({ axis, lanes: { strips }, scene }: Frame, i: number): string {
   const { kind, partner, t } = scene.columns;
   if (strips === undefined || kind[i] !== KIND.timer || partner[i]! < 0 || !isTimed(scene)) return '';
   const start = timerStartOf(scene, i);
-  const isSaid = strips.isNamed('timer', start) || /\d/.test(scene.details.description(i) ?? '');
+  const [from, to] = [positionOf(axis, start), positionOf(axis, i)];
+  const { segments = [] } = strips.lanes.find(({ node }) => node === scene.columns.node[i]) ?? {};
+  const isSaid =
+    segments.some((each) => each.isBlock && each.from === from && each.to === to) ||
+    /\d/.test(scene.details.description(i) ?? '');
   return isSaid || t[i] === t[start] ? '' : ` after ${durationText(t[i]! - t[start]!)}`;
 }
 

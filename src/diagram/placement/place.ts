@@ -6,6 +6,7 @@
 import { onScreen, rightwardBounds } from '../frame';
 import type { Frame, Label } from '../frame';
 import type { PlacedLabels } from '../labels/draw-labels';
+import { nearestEvent } from '../layout/axis';
 import { LABEL_PX, leftOf } from '../layout/labels';
 import type { ArrowSubject, LabelBox, LabelRequest, PointSubject, Subject } from '../layout/labels';
 import { laneHalfPx, laneX } from '../layout/lanes';
@@ -178,7 +179,10 @@ function offerDistant(frame: Frame, sink: PositionSink, block: Block, subject: S
 
 function offerAtPoint(frame: Frame, sink: PositionSink, block: Block, { x, y, node, wide }: PointSubject): void {
   const { lanes, rightward, scene } = frame;
-  const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, block.lines[0]!.label.event);
+  const halfPx =
+    node === undefined || lanes.strips === undefined
+      ? 0
+      : laneHalfPx(lanes, node, nearestEvent(frame.axis, y + frame.base));
   const gapPx = rightward ? RIGHTWARD_GAP_PX : halfPx > 0 ? halfPx + STRIP_GAP_PX : MARK_GAP_PX;
   const at = onScreen(frame, node === undefined ? x : laneX(lanes, node), y);
   const anchor: Anchor = {

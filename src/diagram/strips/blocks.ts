@@ -62,7 +62,7 @@ export function blocksOf(scene: Scene, axis: Axis, node: number): readonly Block
           to: other.from,
           className: `strip-block ${period.style}`,
           isHatched: period.kind === 'paused' || period.kind === 'waits',
-          items: itemsOf(scene, period, isFirst && isLast),
+          items: itemsOf(scene, axis, period, isFirst && isLast),
           track: isFirst ? track : '',
           replaced: isFirst ? replacedBy(scene, axis, node, period, from) : [],
         });
@@ -80,19 +80,19 @@ function endPosition(axis: Axis, { to, untilUs }: Period): Position {
 }
 
 /** Only a block that is the whole period shows its duration. */
-function itemsOf(scene: Scene, period: Period, isWhole: boolean): readonly Item[] {
+function itemsOf(scene: Scene, { moments }: Axis, period: Period, isWhole: boolean): readonly Item[] {
   const { t, length } = scene.columns;
   const { kind, from, to, untilUs, lines, style, hasDuration } = period;
   const items: Item[] = lines.map((text, k) => ({ text, className: `${k === 0 ? 'main' : 'detail'} ${style}` }));
   const us = (untilUs ?? t[to < 0 ? length - 1 : to]!) - t[from]!;
   if (!hasDuration || !isWhole || !isTimed(scene) || us <= 0 || (to < 0 && kind !== 'waits' && kind !== 'paused'))
     return items;
-  // A crash without a time of its own happened somewhere after the point at which it is drawn.
-  const isUpperBound = kind === 'down' && scene.details.get(from)?.untimed === true;
-  const text = `${to < 0 ? '≥ ' : isUpperBound ? '≤ ' : ''}${durationText(us)}`;
+  const text = `${to < 0 ? '≥ ' : ''}${durationText(us)}`;
+  // The last step reveals the end of a period that outlasts the story.
+  const event = Math.min(to < 0 ? length - 1 : to, moments!.all.at(-1)!.to - 1);
   // The duration of a span belongs to its first line.
   const at = kind === 'waits' || kind === 'holds' ? 1 : items.length;
-  return items.toSpliced(at, 0, { text, className: `duration ${style}`, event: to < 0 ? length - 1 : to });
+  return items.toSpliced(at, 0, { text, className: `duration ${style}`, event });
 }
 
 function replacedBy(scene: Scene, axis: Axis, node: number, period: Period, from: Position): readonly number[] {

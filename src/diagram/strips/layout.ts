@@ -175,7 +175,7 @@ function blockAt(blocks: readonly Block[], at: Position): Block | undefined {
 
 function stripOf(axis: Axis, ruler: Ruler, { node, blocks, cards, strips }: Content, widthPx: number): LaneStrip {
   const end = endOf(axis);
-  const segments: Segment[] = blocks.map((block) => ({ ...block, x: 0, widthPx }));
+  const segments: Segment[] = blocks.map((block) => ({ ...block, isBlock: true, x: 0, widthPx }));
   const captions: Caption[] = [];
   const starts = strips.flatMap((states) => states.map(({ at }) => at));
   for (const { event, from, to, items, className } of blocks) {

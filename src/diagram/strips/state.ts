@@ -65,10 +65,15 @@ export function statesOf(
     const boxes = heading === undefined ? change.boxes : change.boxes.map((box) => withoutKey(box, heading));
     addTo(byPosition, Math.max(start, change.at), { ...change, boxes });
   }
+  let before: readonly ValueChange[] = [];
   return [...byPosition].map(([at, own]) => {
     const last = own.flatMap(({ boxes }) => boxes).findLast(isCurrent);
     const look = key !== undefined && last?.look === 'pending' ? 'pending' : 'safe';
-    const boxed = boxItems(role, own);
+    const boxed = boxItems(
+      role,
+      own.map((change) => withoutRepetition(change, before)),
+    );
+    before = own;
     const isText =
       role.figures.length === 1 && role.figures[0]!.is !== 'boxes' && (key !== undefined || !own.some(hasPending));
     const title = at === start ? titleOf(role, heading, own.length === 0) : [];
@@ -80,6 +85,16 @@ export function statesOf(
       boxed,
     };
   });
+}
+
+/** If only a position in a list has moved, its entries are omitted, because they would look like new ones. */
+function withoutRepetition(change: ValueChange, before: readonly ValueChange[]): ValueChange {
+  const { figure, boxes } = change;
+  const entriesOf = (list: readonly HuedBox[]): string => JSON.stringify(list.filter(({ look }) => look !== 'plain'));
+  const last = boxes.at(-1);
+  const isMoved = figure.is === 'boxes' && figure.marks !== undefined && last?.look === 'plain';
+  const isRepeated = before.some((other) => other.figure === figure && entriesOf(other.boxes) === entriesOf(boxes));
+  return isMoved && isRepeated ? { ...change, boxes: [last] } : change;
 }
 
 function isCurrent({ look }: HuedBox): boolean {

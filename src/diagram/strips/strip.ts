@@ -73,6 +73,7 @@ export interface Segment {
   readonly from: Position;
   readonly to: Position;
   readonly className: string;
+  readonly isBlock?: true;
   readonly isHatched?: boolean | undefined;
   /** The offset of its centre from the lane. */
   readonly x: number;

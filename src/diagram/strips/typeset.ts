@@ -166,7 +166,7 @@ function boxFactor({ look }: HuedBox): number {
 }
 
 function padOf({ look }: HuedBox): number {
-  return look === 'plain' ? 0 : BOX_PAD_PX;
+  return look === 'plain' ? BOX_GAP_PX : BOX_PAD_PX;
 }
 
 function isTooWide(ruler: Ruler, text: string, maxPx: number): boolean {

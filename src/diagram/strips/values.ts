@@ -54,6 +54,8 @@ export function valueChangesOf(
   function hueOf({ event, at, figure, key }: Found, { text, note, look, colour }: Box): string {
     if (colour !== undefined) return hueClass({ scene }, colour);
     if (look === 'plain' || figures[figure]!.is === 'bars') return 'neutral';
+    // Siblings have several writers.
+    if (text.includes(' | ')) return VALUE_HUES[0]!;
     // A pending value has no version yet.
     const value = `${figure} ${key !== '' && text.startsWith(`${key}: `) ? text.slice(key.length + 2) : text} ${key}`;
     let hue = hues.get(`${value} ${note}`) ?? (look === 'safe' ? hues.get(`${value} undefined`) : undefined);

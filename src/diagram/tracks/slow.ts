@@ -29,7 +29,7 @@ export const slow: Track = {
     const waves = trackSegments(axis, changes, top, bottom).map(({ y1, y2 }) =>
       wave(y2 - y1).replace('M0 0', `M0 ${round(y1 - top)}`),
     );
-    const halfPx = laneHalfPx(lanes, lane);
+    const halfPx = laneHalfPx(lanes, lane, changes.event(0));
     path('slow', waves.join(''), laneX - (halfPx === 0 ? 0 : halfPx + AMPLITUDE_PX), 'lanes');
   },
   describe(scene, changes, k, { event }) {
