@@ -86,6 +86,11 @@ describe('a block', () => {
     expect(laneOf(trace, 'a').captions).toEqual(['leader', 'paused ≥ 2 s']);
   });
 
+  test('shows an upper bound if the time of a crash is an estimate', () => {
+    const estimated = steps.map((step) => (step.kind === 'crash' ? { ...step, untimed: true as const } : step));
+    expect(laneOf(recorded(estimated), 'a').captions.at(-1)).toBe('down ≤ 1.5 s');
+  });
+
   test('has no duration in a trace without times', () => {
     expect(laneOf(recorded(steps, { timed: false }), 'a').captions).toEqual(['leader', 'paused', 'leader', 'down']);
   });

@@ -7,7 +7,7 @@ import { KIND } from '../../trace/trace';
 import { detailIn, keyOf } from '../frame';
 import type { Frame } from '../frame';
 import { durationText } from '../duration';
-import { isTimed } from '../scene';
+import { hasTime, isTimed } from '../scene';
 import { markText } from '../labels/mark-text';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
@@ -77,7 +77,9 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
 function durationOf({ scene, knowledge }: Frame, start: number): string {
   const { partner, t } = scene.columns;
   const heal = partner[start]!;
-  return heal > start && isTimed(scene) && knowledge === undefined ? ` for ${durationText(t[heal]! - t[start]!)}` : '';
+  return heal > start && isTimed(scene) && hasTime(scene, start) && hasTime(scene, heal) && knowledge === undefined
+    ? ` for ${durationText(t[heal]! - t[start]!)}`
+    : '';
 }
 
 /** Returns the x of the wall in a gap. In a story, returns undefined if a delivered message would cross it anywhere. */

@@ -6,7 +6,7 @@ import { KIND } from '../../trace/trace';
 import { clientClass } from '../colours';
 import { durationText } from '../duration';
 import type { Axis } from '../layout/axis';
-import { isTimed } from '../scene';
+import { hasTime, isTimed } from '../scene';
 import type { Scene } from '../scene';
 import { TRACKS } from '../tracks/all';
 import { timerStartOf } from './timers';
@@ -81,18 +81,30 @@ function endPosition(axis: Axis, { to, untilUs }: Period): Position {
 
 /** Only a block that is the whole period shows its duration. */
 function itemsOf(scene: Scene, { moments }: Axis, period: Period, isWhole: boolean): readonly Item[] {
-  const { t, length } = scene.columns;
-  const { kind, from, to, untilUs, lines, style, hasDuration } = period;
+  const { kind, to, lines, style } = period;
   const items: Item[] = lines.map((text, k) => ({ text, className: `${k === 0 ? 'main' : 'detail'} ${style}` }));
-  const us = (untilUs ?? t[to < 0 ? length - 1 : to]!) - t[from]!;
-  if (!hasDuration || !isWhole || !isTimed(scene) || us <= 0 || (to < 0 && kind !== 'waits' && kind !== 'paused'))
-    return items;
-  const text = `${to < 0 ? '≥ ' : ''}${durationText(us)}`;
+  const text = isWhole && period.hasDuration ? durationOf(scene, period) : '';
+  if (text === '') return items;
   // The last step reveals the end of a period that outlasts the story.
-  const event = Math.min(to < 0 ? length - 1 : to, moments!.all.at(-1)!.to - 1);
+  const event = Math.min(to < 0 ? Infinity : to, moments!.all.at(-1)!.to - 1);
   // The duration of a span belongs to its first line.
   const at = kind === 'waits' || kind === 'holds' ? 1 : items.length;
   return items.toSpliced(at, 0, { text, className: `duration ${style}`, event });
+}
+
+/** Returns a duration, a bound, or '' if the trace proves neither. */
+function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
+  const { t, length, node, eventsOf } = scene.columns;
+  const text = (bound: string, us: number): string => (us > 0 ? `${bound}${durationText(us)}` : '');
+  if (!isTimed(scene) || (to >= 0 && !hasTime(scene, to))) return '';
+  if (!hasTime(scene, from)) {
+    // A crash that nothing recorded lies after the node's last event.
+    const events = eventsOf(node[from]!);
+    const last = events.at(events.before(from) - 1);
+    return kind === 'down' && to >= 0 && last >= 0 && hasTime(scene, last) ? text('≤ ', t[to]! - t[last]!) : '';
+  }
+  if (to >= 0) return text('', (untilUs ?? t[to]!) - t[from]!);
+  return kind === 'waits' || kind === 'paused' ? text('≥ ', t[length - 1]! - t[from]!) : '';
 }
 
 function replacedBy(scene: Scene, axis: Axis, node: number, period: Period, from: Position): readonly number[] {
