@@ -19,7 +19,7 @@ const MAX_MINOR_PASSES = 2;
 const MAX_GROWN_ROWS = 3;
 
 /** Limits for shrinking rows: as a fraction of the row height, and in pixels. */
-const MIN_SCALE = 0.66;
+const MIN_SCALE = 0.4;
 const MIN_SHRUNK_PX = 24;
 /** Rows shrink by this multiple of the excess, because some of them will grow again. */
 const SHRINK_MARGIN = 2;
@@ -49,7 +49,7 @@ export type FitOptions = Pick<
 
 /**
  * Returns the axis with grown rows, or the same axis if it is not that of a short story. If the story then exceeds
- * `maxPx`, the other rows shrink, provided that this makes it fit.
+ * `maxPx`, the other rows shrink.
  */
 export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   const { axis, lanes } = options;
@@ -58,10 +58,14 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   const excessPx = heightOf(grown) - maxPx;
   const minScale = Math.max(MIN_SCALE, MIN_SHRUNK_PX / axis.rowPx);
   const scale = Math.max(minScale, 1 - (SHRINK_MARGIN * excessPx) / heightOf(axis));
-  if (excessPx <= 0 || excessPx > (1 - minScale) * heightOf(axis)) return grown;
-  const offsets = axis.moments!.offsets.map((offset) => 0.5 + (offset - 0.5) * scale);
-  const shrunk = growRows({ ...options, axis: { ...axis, offsets } });
-  return heightOf(shrunk) <= maxPx ? shrunk : grown;
+  if (excessPx <= 0 || minScale >= 1) return grown;
+  for (const each of new Set([scale, minScale])) {
+    const offsets = axis.moments!.offsets.map((offset) => 0.5 + (offset - 0.5) * each);
+    const shrunk = growRows({ ...options, axis: { ...axis, offsets } });
+    if (heightOf(shrunk) <= maxPx) return shrunk;
+    if (each === minScale && heightOf(shrunk) < heightOf(grown)) return shrunk;
+  }
+  return grown;
 }
 
 function growRows(options: FitOptions): Axis {

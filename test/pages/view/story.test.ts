@@ -24,6 +24,9 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   expect(await view.step()).toBe(2);
   await press('ArrowRight');
   await expect.poll(view.step).toBe(7);
+  // The duration of a block is dimmed until the step reaches its end.
+  const duration = view.page.locator('.picture .strip-text.duration');
+  await expect.poll(() => duration.getAttribute('class')).toContain('ahead');
   await press('Shift+ArrowRight');
   await expect.poll(view.step).toBe(8);
   // An expanded gap does not count as a row of the story, and collapses when the user leaves it.
@@ -33,6 +36,7 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await press('End');
   await expect.poll(view.step).toBe(30);
   await expect.poll(currentRow).toBe('Step 9 of 9');
+  await expect.poll(() => duration.getAttribute('class')).not.toContain('ahead');
   await expect.poll(() => view.announced()).toMatch(/: alice receives .* and gets /);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
