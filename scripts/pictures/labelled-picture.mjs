@@ -1,6 +1,6 @@
 // Generates the annotated diagram in docs/diagram.md from the CLI's SVG output. Run `npm run build`, then
 //   node scripts/pictures/labelled-picture.mjs [file]
-// Each label finds its target by tooltip text, by visible text (prefix `=`) or by CSS class (prefix `.`), so the labels
+// Each label finds its target by tooltip text, by the first words of a text (prefix `=`) or by CSS class (prefix `.`), so the labels
 // survive layout changes.
 import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
@@ -9,28 +9,26 @@ import { chromiumArgs, ensureChromium } from '../vscode/ensure-chromium.mjs';
 import { fail, root, say } from '../shell.mjs';
 import { shrinkPng } from './small-png.mjs';
 
-const SCENARIO = 'reply-lost';
+const SCENARIO = 'lease-pause-fenced';
 const LABELS = [
   { side: 'left', at: '.page-name', text: 'A node. Its lane runs down from here.' },
-  { side: 'left', at: 'alice invokes charge', edge: 'top', text: 'A client starts an operation.' },
-  { side: 'left', at: '0 s alice sets timer timeout', edge: 'top', text: 'A timer starts.' },
-  { side: 'left', at: '100 ms alice sends Charge', edge: 'top', text: 'The client tries again.' },
-  { side: 'left', at: 'alice invokes charge', edge: 'bottom', text: 'The operation returns.' },
-  {
-    side: 'right',
-    at: '0 s alice sends Charge',
-    edge: 'bottom',
-    text: 'A message arrives. The line leans because this takes time.',
-  },
-  { side: 'right', at: '=alice: 10', text: 'The shop stores a charge.' },
-  { side: 'left', at: '=lost', edge: 'below', text: 'A message is lost.' },
-  { side: 'right', at: 'shop violates', text: 'An invariant is violated.' },
+  { side: 'left', at: '=leader', text: 'A block is a period. This one is a role.' },
+  { side: 'left', at: '=paused', text: 'The process is paused, for 16 s.' },
+  { side: 'left', at: '=Write “a”', edge: 'below', text: 'A message. The line leans because it takes time.' },
+  { side: 'right', at: '=Stored', text: 'A strip is the state of a node.' },
+  { side: 'right', at: '=b', edge: 'top', text: 'A value has the color of its writer.' },
+  { side: 'right', at: '=1 < 2', text: 'The comparison that rejects a message.' },
+  { side: 'right', at: '=✓', text: 'The verdict: green if the remedy works, red for a violation.' },
 ];
 
 const target = resolve(process.argv[2] ?? join(root, 'media', 'screenshots', 'diagram-labelled.png'));
-const rendered = spawnSync(process.execPath, [join(root, 'dist', 'cli.js'), 'run', SCENARIO, '--format', 'svg'], {
-  encoding: 'utf8',
-});
+const rendered = spawnSync(
+  process.execPath,
+  [join(root, 'dist', 'cli.js'), 'run', SCENARIO, '--format', 'svg', '--story'],
+  {
+    encoding: 'utf8',
+  },
+);
 if (rendered.status !== 0 && rendered.status !== 1) fail(`The CLI failed to render the diagram: ${rendered.stderr}`);
 
 const browser = await chromium.launch({ executablePath: ensureChromium(), args: chromiumArgs });
@@ -61,7 +59,9 @@ function addLabels(labels) {
     const element = each.at.startsWith('.')
       ? document.querySelector(each.at)
       : each.at.startsWith('=')
-        ? [...document.querySelectorAll('text')].find(({ textContent }) => textContent === each.at.slice(1))
+        ? [...document.querySelectorAll('text')].find(({ textContent }) =>
+            `${textContent} `.replace(',', '').startsWith(`${each.at.slice(1)} `),
+          )
         : titles.find(({ textContent }) => textContent.includes(each.at))?.parentElement;
     if (!element) {
       missing.push(each.at);

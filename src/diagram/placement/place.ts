@@ -6,7 +6,7 @@
 import { onScreen, rightwardBounds } from '../frame';
 import type { Frame, Label } from '../frame';
 import type { PlacedLabels } from '../labels/draw-labels';
-import { nearestEvent } from '../layout/axis';
+import { nearestEvent, yOf } from '../layout/axis';
 import { LABEL_PX, leftOf } from '../layout/labels';
 import type { ArrowSubject, LabelBox, LabelRequest, PointSubject, Subject } from '../layout/labels';
 import { laneHalfPx, laneX } from '../layout/lanes';
@@ -179,10 +179,7 @@ function offerDistant(frame: Frame, sink: PositionSink, block: Block, subject: S
 
 function offerAtPoint(frame: Frame, sink: PositionSink, block: Block, { x, y, node, wide }: PointSubject): void {
   const { lanes, rightward, scene } = frame;
-  const halfPx =
-    node === undefined || lanes.strips === undefined
-      ? 0
-      : laneHalfPx(lanes, node, nearestEvent(frame.axis, y + frame.base));
+  const halfPx = node === undefined || lanes.strips === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
   const gapPx = rightward ? RIGHTWARD_GAP_PX : halfPx > 0 ? halfPx + STRIP_GAP_PX : MARK_GAP_PX;
   const at = onScreen(frame, node === undefined ? x : laneX(lanes, node), y);
   const anchor: Anchor = {
@@ -200,6 +197,12 @@ function offerAtPoint(frame: Frame, sink: PositionSink, block: Block, { x, y, no
   // A point between the lanes has space on all four sides.
   if (rightward) besideLane(sink, block, anchor, 0);
   else aboveOrBelow(sink, block, { ...anchor, beforePx: RIGHTWARD_GAP_PX, afterPx: RIGHTWARD_GAP_PX }, 6);
+}
+
+/** Returns an event of the row at y, or undefined between two rows. */
+function eventAtY({ axis, base }: Frame, y: number): number | undefined {
+  const event = nearestEvent(axis, y + base);
+  return Math.abs(yOf(axis, event) - base - y) < 1 ? event : undefined;
 }
 
 function padded({ x, y, halfWidth, halfHeight, cos, sin }: Shape, xPx: number, yPx: number): Shape {

@@ -9,6 +9,7 @@ import { rowYs } from '../placement/row-space';
 import { round } from '../round';
 import { placeStrips } from './place';
 import { yOfPosition } from './positions';
+import type { Caption } from './strip';
 
 const HATCH_PX = 9;
 /** Distance between a strip and the labels. */
@@ -27,6 +28,7 @@ export function drawStrips(frame: Frame): void {
     event < 0 ? FIRST_KEY - ++count : keyOf(event, STRIP_PART) + ++count * KEY_STEP;
   const ys = rowYs(axis);
   const placed = placeStrips(frame);
+  const lines = obstacles.filter(({ coverable }) => coverable === true);
   for (const { node, segments } of lanes.strips.lanes) {
     const knownY = frame.knowledge === undefined ? Infinity : fogFrom(frame, node);
     for (const { event, from, to, className, isHatched, x, widthPx } of segments) {
@@ -46,7 +48,7 @@ export function drawStrips(frame: Frame): void {
       });
     }
   }
-  for (const { content, x, top: y } of placed) {
+  for (const { content, node, x, top: y } of placed) {
     const { event, pieces, widthPx, heightPx } = content;
     if (event >= 0 && frame.emphasis(event) === 'fog') continue;
     const top = y - base;
@@ -60,6 +62,16 @@ export function drawStrips(frame: Frame): void {
     }
     const extent = { left: x - widthPx / 2, right: x + widthPx / 2, top, bottom: top + heightPx };
     obstacles.push({ ...extent, isOfStrip: true });
+    // A line along the lane, such as the outline of a quorum overlap, runs behind the text.
+    if (
+      lines.some(
+        (line) =>
+          line.left < extent.right && line.right > extent.left && line.top < extent.bottom - 2 && line.bottom > top + 2,
+      )
+    ) {
+      const className = `strip-plate ${'row' in content ? '' : backgroundOf(frame, node, content).replace(/^\S+ /, '')}`;
+      layers.chips.path(nextKey(event), className, roundedRect(widthPx - 4, heightPx - 2), extent.left + 2, top + 1);
+    }
     const box = {
       x,
       y: top + heightPx / 2 + 4,
@@ -69,4 +81,12 @@ export function drawStrips(frame: Frame): void {
     } as const;
     if (frame.printed === undefined) frame.labelBounds.push({ ...extent, box });
   }
+}
+
+/** Returns the classes of the segment in which a caption stands. */
+function backgroundOf({ lanes }: Frame, node: number, { from, x }: Caption): string {
+  const { segments } = lanes.strips!.lanes.find((strip) => strip.node === node)!;
+  return (
+    segments.find((each) => each.from <= from && from < each.to && (each.x === x || each.x === 0))?.className ?? ''
+  );
 }

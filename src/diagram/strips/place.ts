@@ -12,6 +12,7 @@ import type { Caption, Card, LaneStrip } from './strip';
 /** A caption or a card with its centre and its top. */
 export interface Placed {
   readonly content: Caption | Card;
+  readonly node: number;
   readonly x: number;
   readonly top: number;
   /** If it does not fit: the row that needs more space above it, and how much at least. */
@@ -110,6 +111,7 @@ function lanesOf(frame: Frame): readonly Lane[] {
 
 function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: Lane): readonly Placed[] {
   const placed: Placed[] = [];
+  const { node } = strip;
   const last = ys.length - 1;
   for (const card of strip.cards) placed.push(placeCard(card));
   for (const caption of strip.captions) placed.push(placeCaption(caption));
@@ -122,7 +124,7 @@ function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: 
     const isStacked = (previous?.content as Card | undefined)?.row === row;
     const top = isStacked ? below : ys[row]! - heightPx / 2;
     const bottom = top + heightPx;
-    const lacking = (at: number, px: number): Placed => ({ content: card, x, top, lacks: { row: at, px } });
+    const lacking = (at: number, px: number): Placed => ({ content: card, node, x, top, lacks: { row: at, px } });
     const above = Math.max(below, yOfPosition(axis, ys, row - 1) + (row === 0 ? 0 : MARK_HALF_PX + GAP_PX));
     if (top < above - 0.01) return lacking(row, above - top);
     const limit = yOfPosition(axis, ys, row + 1) - (row + 1 === last ? 0 : MARK_HALF_PX + GAP_PX);
@@ -135,7 +137,7 @@ function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: 
       const isAbove = hindrance.y1.row < row && (hindrance.y2.row <= row || range[0] + range[1] < top + bottom);
       return lacking(isAbove ? row : row + 1, STEP_PX);
     }
-    return { content: card, x, top };
+    return { content: card, node, x, top };
   }
 
   function placeCaption(caption: Caption): Placed {
@@ -158,15 +160,15 @@ function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: 
     if (lackingPx > 0.01) {
       const top = freeRanges(first, Infinity, texts).find(([a, b]) => b - a >= heightPx)![0];
       const row = Math.min(last, Math.floor(from) + 1);
-      return { content: caption, x: centre, top, lacks: { row, px: Math.max(STEP_PX, lackingPx) } };
+      return { content: caption, node, x: centre, top, lacks: { row, px: Math.max(STEP_PX, lackingPx) } };
     }
     if (caption.isCentred === true)
-      return { content: caption, x: centre, top: (largest[0] + largest[1] - heightPx) / 2 };
+      return { content: caption, node, x: centre, top: (largest[0] + largest[1] - heightPx) / 2 };
     const top = free.find(([a, b]) => b - a >= heightPx - 0.01)![0];
     // A value that stands beyond the next row would seem to belong to that row.
     const row = Math.ceil(from) + 1;
     const isLate = from >= 0 && row < last && top > ys[row]! - heightPx / 2;
-    return { content: caption, x: centre, top, lacks: isLate ? { row, px: STEP_PX } : undefined };
+    return { content: caption, node, x: centre, top, lacks: isLate ? { row, px: STEP_PX } : undefined };
   }
 
   /** Returns the range that a hindrance takes of a column, if any. */

@@ -25,8 +25,8 @@ beforeAll(() => {
 /** `onLanes` and `onStrips` are the shares of texts that may cover a lane's line and a strip, each on a plate. */
 const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number; readonly onStrips: number })[] =
   [
-    { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.01, onStrips: 0.025 },
-    { name: 'half a window, with lanes down to 96 px', ...downward(640, 520), onLanes: 0.03, onStrips: 0.09 },
+    { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.01, onStrips: 0.03 },
+    { name: 'half a window, with lanes down to 96 px', ...downward(640, 520), onLanes: 0.03, onStrips: 0.1 },
     {
       name: 'a rightward diagram',
       timeDirection: 'right',
@@ -34,7 +34,7 @@ const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: n
       onLanes: 0.01,
       onStrips: 0,
     },
-    { name: 'an export', timeDirection: 'down', onLanes: 0.01, onStrips: 0.025 },
+    { name: 'an export', timeDirection: 'down', onLanes: 0.01, onStrips: 0.03 },
   ];
 
 function downward(acrossPx: number, alongPx: number): Viewport {
