@@ -145,7 +145,7 @@ function titleOf({ scene }: Frame, event: number, { figure }: SmallFigure): read
   const role = scene.columns.nodes[scene.columns.node[event]!]!.role ?? '';
   const own = figures.filter(
     (each) =>
-      each.is !== 'spread' &&
+      (each.is === 'boxes' || each.is === 'cells') &&
       each.lane !== false &&
       !(each.is === 'boxes' && each.files) &&
       listOf(each.role ?? role).includes(role),

@@ -89,15 +89,18 @@ function growRows(options: FitOptions): Axis {
   const { drawn, growths } = growUntilFit(start, draw);
   const unsolved = new Set(drawn.misfits.map(({ key }) => key));
   const useful = growths.filter(({ keys }) => keys.some((key) => !unsolved.has(key)));
-  if (useful.length === growths.length) return withRowSpaces(drawn);
+  if (useful.length === growths.length) return settled(drawn, draw);
   // Undo the growth that did not help any label, unless other labels have come to depend on it.
   const lean = useful.length === 0 ? start : draw(spaceRows(withGrowths(cleared, useful), start.frame));
-  return withRowSpaces(majorCount(lean) <= majorCount(drawn) ? lean : drawn);
+  return settled(majorCount(lean) <= majorCount(drawn) ? lean : drawn, draw);
 }
 
-/** A band may need more space once the other rows have grown. */
-function withRowSpaces({ frame }: DrawnWindow): Axis {
-  return reserveRowSpaces(frame.axis, frame);
+/** A band may need more space once the other rows have grown. That moves the arrows, so the strips are fitted again. */
+function settled({ frame }: DrawnWindow, draw: (axis: Axis) => DrawnWindow): Axis {
+  const axis = fitStrips(reserveRowSpaces(frame.axis, frame), frame);
+  if (axis === frame.axis) return axis;
+  const final = draw(axis).frame;
+  return fitStrips(reserveRowSpaces(axis, final), final);
 }
 
 /** Moves the rows apart for the marks and the strips, which needs no label placement. */
