@@ -1,6 +1,7 @@
 // Builds the Node extension as two files: extension.js contains the activation code, and core.js loads on the first
 // dynamic import. Node scans every file it loads in full, and most windows that activate the extension never open a
 // diagram. The command line, cli.js, loads the same core.js, so that the package contains the models only once for Node.
+// The player's worker is linked from the same chunks when a file is exported (src/player/link-worker.ts).
 //
 // esbuild splits only ES modules, one file per `import()`. VS Code needs CommonJS and prefers few files, so the chunks
 // are converted and concatenated.
@@ -8,7 +9,7 @@ import { chmod, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { transform } from 'esbuild';
 
-const [ENTRY_FILE, CLI_FILE, LAZY_FILE] = ['extension.js', 'cli.js', 'core.js'];
+const [ENTRY_FILE, CLI_FILE, LAZY_FILE, WORKER_FILE] = ['extension.js', 'cli.js', 'core.js', 'player-worker.js'];
 
 /** Returns the module loader of an entry file. It replaces `require` in every chunk. */
 const loaderOf = (entry) => `
@@ -21,7 +22,14 @@ function load(name) {
 module.exports = load('./${entry}');
 `;
 
-/** Adapts the esbuild options of the extension and the command line to emit the three files. */
+/** The worker has all its chunks. The Node build of `yaml` imports two built-in modules, but does not need them. */
+const WORKER_LOADER = `
+const loaded = { process: { env: {} }, buffer: {} };
+const load = (name) => (loaded[name] ??= chunks[name]({}, load));
+load('./${WORKER_FILE}');
+`;
+
+/** Adapts the esbuild options of the extension, the command line and the player's worker to emit the four files. */
 export function withSharedCore(options) {
   const pack = {
     name: 'split-bundle',
@@ -41,20 +49,28 @@ async function writeFiles({ outputFiles, metafile }, options) {
   };
   const eager = chunksFrom(ENTRY_FILE, ['import-statement']);
   const ofCli = chunksFrom(CLI_FILE, ['import-statement', 'dynamic-import']);
-  const chunkTable = async (includes) => {
-    const chunks = outputFiles
-      .map(({ path, text }) => [relative(folder, path), text])
-      .filter(([name]) => includes(name));
-    return `{\n${(await Promise.all(chunks.map(([name, text]) => asMethod(name, text, options)))).join(',\n')}\n}`;
-  };
-  const entryText = async (entry, includes) =>
-    `'use strict';\nconst chunks = ${await chunkTable(includes)};${loaderOf(entry)}`;
-  await writeFile(join(folder, ENTRY_FILE), await entryText(ENTRY_FILE, (name) => eager.has(name)));
-  const cli = await entryText(CLI_FILE, (name) => name === CLI_FILE || (eager.has(name) && ofCli.has(name)));
+  const methods = new Map();
+  for (const { path, text } of outputFiles)
+    methods.set(relative(folder, path), await asMethod(relative(folder, path), text, options));
+  const chunkTable = (includes, textOf = (method) => method) =>
+    `{\n${[...methods].flatMap(([name, method]) => (includes(name) ? [textOf(method)] : [])).join(',\n')}\n}`;
+  const entryText = (entry, includes) => `'use strict';\nconst chunks = ${chunkTable(includes)};${loaderOf(entry)}`;
+  await writeFile(
+    join(folder, ENTRY_FILE),
+    entryText(ENTRY_FILE, (name) => eager.has(name)),
+  );
+  const cli = entryText(CLI_FILE, (name) => name === CLI_FILE || (eager.has(name) && ofCli.has(name)));
   await writeFile(join(folder, CLI_FILE), `#!/usr/bin/env node\n${cli}`);
   await chmod(join(folder, CLI_FILE), 0o755);
-  const core = await chunkTable((name) => name !== CLI_FILE && !eager.has(name));
-  await writeFile(join(folder, LAZY_FILE), `'use strict';\nmodule.exports = ${core};\n`);
+  const isShared = (name) => name !== CLI_FILE && name !== WORKER_FILE && !eager.has(name);
+  const core = `'use strict';\nmodule.exports = ${chunkTable(isShared)};\n`;
+  await writeFile(join(folder, LAZY_FILE), core);
+  const ofWorker = chunksFrom(WORKER_FILE, ['import-statement']);
+  const worker = chunkTable(
+    (name) => ofWorker.has(name),
+    (method) => (core.includes(method) ? `/*core ${core.indexOf(method)} ${method.length}*/` : method),
+  );
+  await writeFile(join(folder, WORKER_FILE), `'use strict';\nconst chunks = ${worker};${WORKER_LOADER}`);
 }
 
 /**

@@ -20,8 +20,8 @@ export async function buildAll({ watch = false, production = false, tests = fals
   const metafiles = [];
   let ok = true;
   for (const options of bundles({ production, tests })) {
-    const isNeeded =
-      only === undefined || only in options.entryPoints || (only === 'cli' && 'engine' in options.entryPoints);
+    const isPartOfCli = ['engine', 'player'].some((name) => name in options.entryPoints);
+    const isNeeded = only === undefined || only in options.entryPoints || (only === 'cli' && isPartOfCli);
     if (!isNeeded) continue;
     if (watch) {
       const context = await esbuild.context(options);
@@ -87,15 +87,23 @@ function bundles({ production, tests }) {
     banner: { js: '#!/usr/bin/env node' },
     plugins: [executable('dist/cli.js')],
   };
+  const worker = { 'player-worker': 'webview/player/worker.ts' };
   const list = [
     ...(production
-      ? [withSharedCore({ ...extension, entryPoints: { ...extension.entryPoints, ...cli.entryPoints } })]
+      ? [withSharedCore({ ...extension, entryPoints: { ...extension.entryPoints, ...cli.entryPoints, ...worker } })]
       : [extension, cli]),
     engineBundle(common),
     { ...nodeOptions, entryPoints: { receiver: 'src/receiver/thread.ts' }, mainFields: ['module', 'main'] },
     { ...workerOptions, entryPoints: { 'extension-web': 'src/host/extension-web.ts' }, external: ['vscode'] },
     { ...pageOptions, entryPoints: { webview: 'webview/main.ts' } },
     { ...pageOptions, entryPoints: { preview: 'webview/preview/main.ts' } },
+    // Exported files embed the player, so it is minified in every build.
+    {
+      ...pageOptions,
+      entryPoints: { player: 'webview/player/main.ts', ...(production ? {} : worker) },
+      minify: true,
+      sourcemap: false,
+    },
     { ...pageOptions, entryPoints: { mermaid: 'webview/ui/mermaid-bundle.ts' }, plugins: [sequenceDiagramsOnly()] },
   ];
   if (tests) {

@@ -19,7 +19,7 @@ export function* inRanges(
 }
 
 /** Runs a job to completion. */
-export function runToEnd<T>(job: Generator<void, T>): T {
+export function runToEnd<T>(job: Generator<unknown, T>): T {
   for (;;) {
     const { done, value } = job.next();
     if (done === true) return value;

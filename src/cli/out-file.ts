@@ -69,7 +69,7 @@ function withOption(args: Args, name: string, value: string): Args {
   };
 }
 
-function isSameFile(a: string, b: string): boolean {
+export function isSameFile(a: string, b: string): boolean {
   try {
     const [first, second] = [statSync(a, { bigint: true }), statSync(b, { bigint: true })];
     return first.isFile() && first.ino !== 0n && first.ino === second.ino && first.dev === second.dev;

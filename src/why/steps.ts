@@ -1,5 +1,6 @@
 /** The numbered steps of a run, as the editor counts them when it opens the story. */
 import { createFolds } from '../diagram/layout/folds';
+import type { Fold } from '../diagram/layout/folds';
 import { MAX_MOMENT_EVENTS, groupMoments, mainEventOf } from '../diagram/layout/moments';
 import { firstWhere } from '../base/binary-search';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
@@ -19,6 +20,8 @@ export interface Steps {
   eventOf(step: number): number;
   /** Returns the last event of a step, including those that the story omits. */
   endOf(step: number): number;
+  /** Returns the repeated exchange that a step stands for. */
+  foldOf(step: number): Fold | undefined;
   captionOf(step: number): string;
 }
 
@@ -43,6 +46,10 @@ export function stepsOf(trace: Trace, noted: readonly number[] = []): Steps {
     eventsOf,
     eventOf: (step) => mainEventOf(trace, eventsOf(step)),
     endOf: (step) => (moments ? moments.all[step - 1]!.to - 1 : visible[step - 1]!),
+    foldOf(step) {
+      const fold = folds.of(eventsOf(step)[0]!);
+      return fold < 0 ? undefined : folds.at(fold);
+    },
     captionOf(step) {
       const fold = folds.of(eventsOf(step)[0]!);
       if (fold < 0) return stepCaption(source, eventsOf(step));

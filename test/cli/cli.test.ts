@@ -398,7 +398,7 @@ describe('run', { tags: 'slow' }, () => {
     [['models', '--json=yes'], '--json takes no value'],
     [
       ['rnu'],
-      'unknown command "rnu"; valid: models, scenarios, run, test, explore, puzzle, judge, diff, convert, explain, check, notes (did you mean run?)',
+      'unknown command "rnu"; valid: models, scenarios, run, test, explore, puzzle, judge, diff, convert, export, explain, check, notes (did you mean run?)',
     ],
   ])('rejects %j', async (args, message) => {
     const { status, out, err } = await faultline(...args);

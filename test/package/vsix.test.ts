@@ -26,6 +26,9 @@ const required = [
   'dist/webview.css',
   'dist/mermaid.js',
   'dist/preview.js',
+  'dist/player.js',
+  'dist/player.css',
+  'dist/player-worker.js',
   'dist/gallery.json',
   'dist/third-party-notices.txt',
   'media/schema/log-patterns.schema.json',
@@ -111,10 +114,10 @@ test('contains the engine for user-written protocols once, with its licences', (
     expect(notices).toContain(name);
 });
 
-test('is smaller than 4 MB', () => {
+test('is smaller than 4.3 MB', () => {
   const packedBytes = entries.reduce((sum, entry) => sum + entry.packedBytes, 0);
   expect(packedBytes).toBeGreaterThan(0);
-  expect(packedBytes).toBeLessThan(4_000_000);
+  expect(packedBytes).toBeLessThan(4_300_000);
 });
 
 test('contains the entry points that the manifest names', () => {

@@ -5,6 +5,7 @@ import type { Viewer } from '../../trace/figures/reader';
 import type { ChangesChunk } from '../../trace/state/track-changes';
 import type { Spacing, TimeDirection } from '../../diagram/layout/axis-options';
 import type { Fold } from '../../diagram/layout/folds';
+import type { LaneOptions } from '../../diagram/layout/lanes';
 import type { PartOfTrace } from '../../diagram/part';
 
 /**
@@ -82,6 +83,8 @@ export interface SvgOptions extends PartOfTrace {
   readonly timeDirection?: TimeDirection;
   /** Width over which the lanes are spread, within the limits for a readable lane width. */
   readonly pagePx?: number;
+  /** Fits the lanes to a screen: replaces the limits of a printed page, and leaves no space after the last lane. */
+  readonly screen?: LaneOptions;
   /** Omits the title, for embedding in a document that already shows it. */
   readonly untitled?: boolean;
   /** Colour theme. By default it follows the viewer's preference. */

@@ -109,11 +109,12 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const numbers = noteBadges(notes);
   const display = { kind: clocks, readings };
   const lanes = withStrips({ scene, axis: unfitted, lanes: plainLanes, ruler: RULER, rightward, clocks: display });
+  const rightPx = options.screen === undefined ? RIGHT_PX : 0;
   const content = {
     scene,
     lanes,
     rightward,
-    contentWidthPx: lanes.widthPx + (rightward ? BOTTOM_MARGIN_PX : RIGHT_PX),
+    contentWidthPx: lanes.widthPx + (rightward ? BOTTOM_MARGIN_PX : rightPx),
     ruler: RULER,
     noted: new Map([...numbers.keys()].map((event) => [event, 1])),
     clocks: display,
@@ -131,12 +132,12 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const facts = summary(trace, shown, lanes, axis, options.story === true);
   // The title and the summary may be wider than a single lane.
   const headerTextPx = Math.min(
-    PAGE_PX,
+    options.screen === undefined ? PAGE_PX : 0,
     2 * LEFT_PX + Math.max(textWidthPx(facts, FONT_PX), options.untitled === true ? 0 : textWidthPx(title, 16)),
   );
   const width = Math.max(
     headerTextPx,
-    rightward ? Math.max(MIN_WIDTH_PX, RIGHTWARD_HEADERS_PX + alongPx + RIGHT_PX) : lanes.widthPx + RIGHT_PX,
+    rightward ? Math.max(MIN_WIDTH_PX, RIGHTWARD_HEADERS_PX + alongPx + RIGHT_PX) : lanes.widthPx + rightPx,
   );
   const [x, y] = rightward ? [RIGHTWARD_HEADERS_PX, titlePx] : [0, headPx];
   const [diagramWidth, diagramHeight] = rightward
@@ -279,7 +280,7 @@ function lanesOf(trace: Trace, options: SvgOptions): Lanes {
   return layoutLanes(
     nodes,
     options.pagePx ?? PAGE_PX,
-    {
+    options.screen ?? {
       gutterPx: Math.max(92, Math.ceil(timesPx(trace, options.events)) + 20),
       minLanePx: nodes > MANY_LANES ? MANY_LANE_PX : 170,
       maxLanePx: 320,
@@ -289,7 +290,7 @@ function lanesOf(trace: Trace, options: SvgOptions): Lanes {
 }
 
 /** Returns the width of the widest time label. */
-function timesPx({ length, t, header }: Trace, events: ArrayLike<number> | undefined): number {
+export function timesPx({ length, t, header }: Trace, events: ArrayLike<number> | undefined): number {
   if (header.timed === false) return 0;
   let widest = 0;
   const count = Math.min(MAX_SVG_EVENTS, events?.length ?? length);

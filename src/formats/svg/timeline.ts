@@ -5,8 +5,9 @@ import { fitText, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/part';
 import { describeSpan } from '../../diagram/timeline/annotations';
 import { drawTimeline } from '../../diagram/timeline/draw';
+import type { DrawnTimeline } from '../../diagram/timeline/draw';
 import { FONT_PX, TIMELINE_LAYERS } from '../../diagram/timeline/frame';
-import type { Target } from '../../diagram/timeline/frame';
+import type { Target, TimelineWindow } from '../../diagram/timeline/frame';
 import { layOutLanes } from '../../diagram/timeline/lane-layout';
 import { opensCompressed, timeScaleOf } from '../../diagram/timeline/time-scale';
 import type { TimeScale } from '../../diagram/timeline/time-scale';
@@ -27,6 +28,8 @@ import { createStringLayer } from './string-layer';
 import type { StringLayer } from './string-layer';
 import { styleOf } from './style';
 import { px, xmlText } from './xml';
+
+type StringLayers = { readonly [L in (typeof TIMELINE_LAYERS)[number]]: StringLayer };
 
 const PAGE_PX = 1100;
 /** Height that a lane gets if its rows need less. */
@@ -68,27 +71,10 @@ export function* writeTimelineSvg(
     return event < 0 || (x >= 0 && x <= widthPx && lanes.boxOf(trace.node[event]!) !== undefined);
   });
 
-  const targets: (Target | undefined)[] = [];
-  const tooltip = (key: number): string => xmlText(describeTarget(trace, timeline, targets[key]));
-  const layers = Object.fromEntries(TIMELINE_LAYERS.map((name) => [name, createStringLayer(false, tooltip)])) as {
-    [L in (typeof TIMELINE_LAYERS)[number]]: StringLayer;
-  };
-  const { crowded } = drawTimeline(
-    layers,
-    {
-      timeline,
-      scale,
-      lanes,
-      left,
-      top: 0,
-      widthPx,
-      heightPx,
-      ruler: { widthPx: (text) => textWidthPx(text, MEASURED_PX), fit: (text, max) => fitText(text, max, MEASURED_PX) },
-      isInferred: (node) => nodes[node]!.role === 'inferred',
-      notes: noteBadges(notes),
-      logText: (event) => oneLine((trace.detail(event) as EventDetails['note']).text.slice(0, 200)),
-    },
-    targets,
+  const { layers, crowded } = drawTimelineLayers(
+    trace,
+    { timeline, scale, lanes, left, widthPx, heightPx, notes: noteBadges(notes) },
+    (target) => describeTarget(trace, timeline, target),
   );
 
   const { service, name, us } = explanation.summary;
@@ -124,6 +110,31 @@ export function* writeTimelineSvg(
   yield footnotes.draw(footer + FOOTER_PX);
   yield '</svg>\n';
   return { lengthPx: width, rows: [] };
+}
+
+/** Draws a timeline into strings. `describe` returns the tooltip of a shape. */
+export function drawTimelineLayers(
+  trace: Trace,
+  window: Omit<TimelineWindow, 'top' | 'ruler' | 'isInferred' | 'logText'>,
+  describe: (target: Target | undefined) => string,
+): DrawnTimeline & { readonly layers: StringLayers } {
+  const targets: (Target | undefined)[] = [];
+  const tooltip = (key: number): string => xmlText(describe(targets[key]));
+  const layers = Object.fromEntries(
+    TIMELINE_LAYERS.map((name) => [name, createStringLayer(false, tooltip)]),
+  ) as StringLayers;
+  const drawn = drawTimeline(
+    layers,
+    {
+      ...window,
+      top: 0,
+      ruler: { widthPx: (text) => textWidthPx(text, MEASURED_PX), fit: (text, max) => fitText(text, max, MEASURED_PX) },
+      isInferred: (node) => trace.header.nodes[node]!.role === 'inferred',
+      logText: (event) => oneLine((trace.detail(event) as EventDetails['note']).text.slice(0, 200)),
+    },
+    targets,
+  );
+  return { ...drawn, layers };
 }
 
 const STYLE = `svg.timeline { font-size: ${FONT_PX}px; }\n.page-lane { font-size: 13px; font-weight: 600; }\n`;

@@ -7,7 +7,7 @@ import { htmlText } from '../html-text';
 import { inlineText, readPage } from '../pages';
 import { markdownText } from '../markdown-text';
 
-/** Added to the heading levels of a note, so that they nest under the document's own headings. */
+/** Added to the heading levels of a note, so that they nest under the headings of a Markdown document. */
 const HEADING_OFFSET = 3;
 
 export function blocksHtml(blocks: readonly Block[]): string {
@@ -17,13 +17,14 @@ export function blocksHtml(blocks: readonly Block[]): string {
 function blockHtml(block: Block): string {
   switch (block.kind) {
     case 'heading': {
-      const level = Math.min(6, block.level + HEADING_OFFSET);
+      // Levels 1 and 2 are the titles of pages.
+      const level = Math.max(2, block.level - 1);
       return `<h${level}>${inlineHtml(block.inline)}</h${level}>`;
     }
     case 'paragraph':
       return `<p>${inlineHtml(block.inline)}</p>`;
     case 'code':
-      return `<pre><code>${htmlText(block.text)}</code></pre>`;
+      return `<pre tabindex="0"><code>${htmlText(block.text)}</code></pre>`;
     case 'list': {
       const items = block.items.map((item) => `<li>${blocksHtml(item)}</li>`).join('\n');
       return block.ordered ? `<ol start="${Math.trunc(block.start)}">${items}</ol>` : `<ul>${items}</ul>`;
@@ -33,10 +34,10 @@ function blockHtml(block: Block): string {
     case 'table': {
       const row = (cells: readonly (readonly Inline[])[], tag: 'td' | 'th'): string =>
         `<tr>${cells.map((cell) => `<${tag}>${inlineHtml(cell)}</${tag}>`).join('')}</tr>`;
-      return `<table><thead>${row(block.head, 'th')}</thead><tbody>${block.rows.map((cells) => row(cells, 'td')).join('')}</tbody></table>`;
+      return `<table tabindex="0"><thead>${row(block.head, 'th')}</thead><tbody>${block.rows.map((cells) => row(cells, 'td')).join('')}</tbody></table>`;
     }
     case 'question':
-      return `<blockquote>${blocksHtml(block.ask)}${blocksHtml([choicesOf(block)])}${blocksHtml(block.answer)}</blockquote>`;
+      return `<blockquote>${blocksHtml(block.ask)}${block.choices.length === 0 ? '' : blockHtml(choicesOf(block))}<details><summary>Answer</summary>${blocksHtml([...rightChoicesOf(block), ...block.answer])}</details></blockquote>`;
     case 'rule':
       return '<hr>';
   }
@@ -51,7 +52,13 @@ function choicesOf({ choices }: Question): Block {
   };
 }
 
-function inlineHtml(inline: readonly Inline[]): string {
+function rightChoicesOf({ choices }: Question): Block[] {
+  return choices.flatMap(({ inline, right }) =>
+    right ? [{ kind: 'paragraph', inline: [{ kind: 'strong', inline }] }] : [],
+  );
+}
+
+export function inlineHtml(inline: readonly Inline[]): string {
   return inline
     .map((part) => {
       switch (part.kind) {

@@ -1,0 +1,139 @@
+/** Records the calls of the renderer, so that a picture can be replayed without its future. No label moves then. */
+import { drawWindow } from '../../diagram/draw/window';
+import type { DrawWindowOptions } from '../../diagram/draw/window';
+import { PARTS, TYPE_PART } from '../../diagram/frame';
+import type { Band, Layers } from '../../diagram/frame';
+import type { Layer } from '../../diagram/layer';
+import { KIND } from '../../trace/trace';
+import type { Columns } from '../../trace/trace';
+import { createStringLayer } from './string-layer';
+import { LAYERS } from './write';
+
+/** The part of a run that a picture shows. */
+export interface Past {
+  hasHappened(event: number): boolean;
+  /** The y from which the caller covers `under` with a veil. */
+  readonly veilY: number;
+}
+
+/** The SVG below and above the veil. */
+export interface VeiledPicture {
+  readonly under: string;
+  readonly over: string;
+}
+
+export interface Recording {
+  readonly bands: readonly Band[];
+  /** Returns the baselines of the last lines of an event's labels. */
+  labelEnds(event: number): readonly number[];
+  /** Without `past`, returns the whole picture. */
+  replay(past?: Past): VeiledPicture;
+}
+
+interface Call {
+  /** A plate takes the key of its label. */
+  key: number;
+  readonly className: string;
+  readonly y: number;
+  replay(layer: Layer, className: string): void;
+}
+
+type LayerName = keyof Layers | 'times';
+
+const NAMES: readonly LayerName[] = [...LAYERS, 'times'];
+const VEILED: ReadonlySet<LayerName> = new Set(['bands', 'lanes', 'bars', 'regions', 'lines']);
+/** The classes that reveal the fate of a message in flight. */
+const FATES = / (?:lost|ignored|fail|unknown)\b/g;
+/** Shapes among the lines that begin above the row of their event. */
+const REACHES_BACK = /quorum|strip|card|decisive/;
+/** The distance from a baseline to the top of its text. */
+const ASCENT_PX = 8;
+
+export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Recording {
+  const calls = new Map<LayerName, Call[]>(NAMES.map((name) => [name, []]));
+  const layer = (name: LayerName): Layer =>
+    recorder((call) => {
+      const plate = calls.get('chips')!.at(-1);
+      if (name === 'labels' && plate?.className.startsWith('plate') === true && plate.key < 0) plate.key = call.key;
+      calls.get(name)!.push(call);
+    });
+  const layers = Object.fromEntries(LAYERS.map((name) => [name, layer(name)])) as Record<keyof Layers, Layer>;
+  const unused = recorder(() => {});
+  const times = hasTimes ? layer('times') : unused;
+  const { frame } = drawWindow({ layers, times, grid: unused, ghosts: unused, changes: unused }, window);
+
+  const extents = new Map<number, readonly [top: number, bottom: number]>();
+  const labelsOf = new Map<number, Set<number>>();
+  for (const { key, y } of calls.get('labels')!) {
+    if (key < 0) continue;
+    const [label, event] = [labelKeyOf(key), Math.floor(key / PARTS)];
+    const [top, bottom] = extents.get(label) ?? [y, y];
+    extents.set(label, [Math.min(top, y), Math.max(bottom, y)]);
+    labelsOf.set(event, (labelsOf.get(event) ?? new Set<number>()).add(label));
+  }
+
+  /** Returns the class with which a call is replayed, or undefined if it belongs to the future. */
+  function classIn({ hasHappened, veilY }: Past, name: LayerName, { key, className, y }: Call): string | undefined {
+    const event = name === 'times' || key < 0 ? -1 : Math.floor(key / PARTS);
+    const isPast = event < 0 || hasHappened(event);
+    const isInFlight = !isPast && isSent(window.scene.columns, event, hasHappened);
+    const shown = isPast ? className : className.replace(FATES, '');
+    if (name === 'lines') return isPast || (isInFlight && !REACHES_BACK.test(className)) ? shown : undefined;
+    if (VEILED.has(name)) return isPast || name !== 'bands' ? shown : undefined;
+    const isLabel = name === 'labels' || className.startsWith('plate');
+    const [top, bottom] = (isLabel ? extents.get(labelKeyOf(key)) : undefined) ?? [y, y];
+    if (event >= 0 && Math.floor(key % PARTS) === TYPE_PART)
+      return (isPast || isInFlight) && (bottom <= veilY + 4 || (isPast && top <= veilY)) ? shown : undefined;
+    return isPast && top - (isLabel ? ASCENT_PX : 0) <= veilY ? shown : undefined;
+  }
+
+  return {
+    bands: frame.bands,
+    labelEnds: (event) => [...(labelsOf.get(event) ?? [])].map((label) => extents.get(label)![1]),
+    replay(past) {
+      const picture = { under: '', over: '' };
+      for (const [name, recorded] of calls) {
+        const target = createStringLayer(false);
+        for (const call of recorded) {
+          const className = past === undefined ? call.className : classIn(past, name, call);
+          if (className !== undefined) call.replay(target, className);
+        }
+        picture[VEILED.has(name) ? 'under' : 'over'] += [...target.svg()].join('');
+      }
+      return picture;
+    },
+  };
+}
+
+/** Whether an event is the delivery or the loss of a message that has been sent. */
+function isSent({ kind, partner }: Columns, event: number, hasHappened: Past['hasHappened']): boolean {
+  return (
+    (kind[event] === KIND.deliver || kind[event] === KIND.lose) && partner[event]! >= 0 && hasHappened(partner[event]!)
+  );
+}
+
+function recorder(record: (call: Call) => void): Layer {
+  return {
+    begin() {},
+    path: (key, className, d, x, y) =>
+      record({ key, className, y: y ?? startY(d), replay: (to, as) => to.path(key, as, d, x, y) }),
+    glyph(key, className, d, x, y) {
+      if (x !== 0 || y !== 0) return record({ key, className, y, replay: (to, as) => to.glyph(key, as, d, x, y) });
+      // Plates and the outlines of clock readings have absolute coordinates, and belong to no event.
+      for (const part of d.split(/(?=M)/))
+        record({ key: -1, className, y: startY(part), replay: (to, as) => to.glyph(key, as, part, 0, 0) });
+    },
+    text: (key, className, text, x, y, anchor, slant) =>
+      record({ key, className, y, replay: (to, as) => to.text(key, as, text, x, y, anchor, slant) }),
+    end() {},
+  };
+}
+
+/** The lines of one label differ by thousandths in their keys, and appear together. */
+function labelKeyOf(key: number): number {
+  return Math.floor(key * 100 + 0.01) / 100;
+}
+
+function startY(path: string): number {
+  return Number(/^M-?[\d.]+ (-?[\d.]+)/.exec(path)?.[1] ?? 0);
+}

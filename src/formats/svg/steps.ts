@@ -1,0 +1,147 @@
+/** Lays out a story once for the width of a screen, and returns its picture at each step. */
+import { runToEnd } from '../../base/job';
+import { formatTime } from '../../base/time';
+import { momentsOf, yOf } from '../../diagram/layout/axis';
+import { fitText } from '../../diagram/layout/labels';
+import { laneX, nodeAt } from '../../diagram/layout/lanes';
+import type { LaneOptions, Lanes } from '../../diagram/layout/lanes';
+import { rowTimes } from '../../diagram/row-times';
+import { BOLD_WIDTH_FACTOR } from '../../diagram/ruler';
+import type { Scene } from '../../diagram/scene';
+import { KIND } from '../../trace/trace';
+import type { Trace } from '../../trace/trace';
+import type { SvgFold } from './options';
+import { FONT_PX, layOutPage, timesPx } from './page';
+import { recordWindow } from './recording';
+import type { Recording, VeiledPicture } from './recording';
+import { px, xmlText } from './xml';
+
+/** With narrower lanes the times are omitted, because the caption has them too. */
+const TIMED_LANE_PX = 120;
+/** Lanes that would be narrower do not fit. The picture then pans, and has lanes of `PANNED_LANE_PX`. */
+const MIN_LANE_PX = 68;
+const PANNED_LANE_PX = 110;
+const MAX_LANE_PX = 320;
+/** With more lanes, those without a part in the story are omitted. */
+const MAX_LANES = 12;
+/** The distances below a row that its marks reach, and that a message is drawn when it has just left. */
+const ROW_REACH_PX = 17;
+const SEND_REACH_PX = 34;
+/** The space that the veil leaves below a baseline, and above the next row. */
+const DESCENT_PX = 7;
+const NEXT_ROW_PX = 9;
+export const HEADS_PX = 36;
+
+export interface Step {
+  readonly events: readonly number[];
+  /** The last event that has happened, including the hidden ones. */
+  readonly last: number;
+  readonly y: number;
+  /** The y at which the future begins. */
+  readonly veilY: number;
+  /** The centres of the lanes that act in this step. */
+  readonly xs: readonly number[];
+  /** '' for a trace without times. */
+  readonly time: string;
+}
+
+export interface SteppedPicture {
+  readonly scene: Scene;
+  readonly widthPx: number;
+  readonly heightPx: number;
+  readonly lanePx: number;
+  readonly laneXs: readonly number[];
+  /** The number of nodes without a lane. */
+  readonly omittedLanes: number;
+  readonly steps: readonly Step[];
+  /** Returns the zero-based step of an event. An event that the story omits belongs to the step before it. */
+  stepOf(event: number): number;
+  draw(step: number): VeiledPicture;
+  /** Returns the SVG of the lane headers, `HEADS_PX` high. Those at `actingXs` are highlighted. */
+  heads(actingXs: readonly number[]): string;
+}
+
+/** `events` must not be empty. */
+export function layOutSteps(
+  trace: Trace,
+  events: readonly number[],
+  folds: readonly SvgFold[],
+  availablePx: number,
+): SteppedPicture {
+  const hiddenLanes = idleLanes(trace, events);
+  const screen = fitLanes(trace.header.nodes.length - hiddenLanes.length, timesPx(trace, events), availablePx);
+  const page = runToEnd(layOutPage(trace, { story: true, events, folds, hiddenLanes, pagePx: availablePx, screen }));
+  const { axis, lanes, scene, top } = page.window;
+  const recording = recordWindow(page.window, screen.gutterPx > 0);
+  const moments = momentsOf(axis);
+  const times = moments && rowTimes(moments, trace);
+  const rows = moments?.all ?? events.map((event) => ({ events: [event], to: event + 1 }));
+  const ys = rows.map((row) => yOf(axis, row.events[0]!) - top);
+  const steps = rows.map((row, k): Step => ({
+    events: row.events,
+    last: Math.max(row.to - 1, ...row.events),
+    y: ys[k]!,
+    veilY: k === rows.length - 1 ? page.diagramHeight : veilYOf(trace, recording, row.events, ys[k]!, ys[k + 1]!),
+    xs: [...new Set(row.events.map((event) => laneX(lanes, trace.node[event]!)))],
+    time: trace.header.timed === false ? '' : (times?.[k] ?? formatTime(trace.t[row.events[0]!]!, 'short')),
+  }));
+  const shownIn = new Map(steps.flatMap((step, k) => step.events.map((event) => [event, k] as const)));
+  return {
+    scene,
+    widthPx: page.diagramWidth,
+    heightPx: page.diagramHeight,
+    lanePx: lanes.lanePx,
+    laneXs: Array.from({ length: lanes.count }, (_, index) => laneX(lanes, nodeAt(lanes, index))),
+    omittedLanes: trace.header.nodes.length - lanes.count,
+    steps,
+    stepOf: (event) =>
+      shownIn.get(event) ??
+      Math.max(
+        0,
+        steps.findLastIndex((step) => step.events[0]! <= event),
+      ),
+    draw(k) {
+      const { last, veilY } = steps[k]!;
+      const hasHappened = (event: number): boolean => (shownIn.get(event) ?? (event <= last ? k : Infinity)) <= k;
+      return recording.replay(k === steps.length - 1 ? undefined : { hasHappened, veilY });
+    },
+    heads: (actingXs) => drawHeads(trace, lanes, actingXs),
+  };
+}
+
+function fitLanes(count: number, timePx: number, availablePx: number): LaneOptions {
+  const timedGutterPx = timePx === 0 ? 0 : Math.ceil(timePx) + 20;
+  const gutterPx = (availablePx - timedGutterPx) / count >= TIMED_LANE_PX ? timedGutterPx : 0;
+  const fits = (availablePx - gutterPx) / count >= MIN_LANE_PX;
+  return { gutterPx, minLanePx: fits ? MIN_LANE_PX : PANNED_LANE_PX, maxLanePx: MAX_LANE_PX };
+}
+
+function idleLanes({ header: { nodes }, node, partner }: Trace, events: readonly number[]): string[] {
+  if (nodes.length <= MAX_LANES) return [];
+  const active = new Set(events.flatMap((event) => [node[event], node[partner[event]!]]));
+  return nodes.flatMap(({ id }, index) => (active.has(index) ? [] : [id]));
+}
+
+/** The veil begins below the labels and the verdict of a row. */
+function veilYOf(trace: Trace, recording: Recording, events: readonly number[], y: number, nextY: number): number {
+  const sends = events.some((event) => trace.kind[event] === KIND.send);
+  const ends = [
+    y + (sends ? Math.min(SEND_REACH_PX, 0.62 * (nextY - y)) : 0),
+    ...events.flatMap((event) => recording.labelEnds(event).flatMap((end) => (end < nextY ? [end + DESCENT_PX] : []))),
+    ...recording.bands.flatMap(({ event, bottom }) => (events.includes(event) ? [bottom] : [])),
+  ];
+  return Math.max(y + ROW_REACH_PX, Math.min(nextY - NEXT_ROW_PX, Math.max(...ends)));
+}
+
+function drawHeads({ header }: Trace, lanes: Lanes, actingXs: readonly number[]): string {
+  const { count, lanePx } = lanes;
+  return Array.from({ length: count }, (_, index) => {
+    const { id, role = id } = header.nodes[nodeAt(lanes, index)]!;
+    const x = laneX(lanes, nodeAt(lanes, index));
+    const text = (className: string, content: string, y: number, maxPx: number): string =>
+      `<text class="${className}" x="${px(x)}" y="${y}">${xmlText(fitText(content, maxPx, FONT_PX))}</text>`;
+    const name = text('head-name', id, role === id ? 22 : 15, lanePx / BOLD_WIDTH_FACTOR);
+    const rule = `<path d="M${px(x - lanePx / 2)} ${HEADS_PX - 1}h${lanePx}"/>`;
+    return `<g class="head${actingXs.includes(x) ? ' acting' : ''}">${name}${role === id ? '' : text('head-role', role, 28, lanePx)}${rule}</g>`;
+  }).join('');
+}

@@ -1,0 +1,110 @@
+/** Builds the deck of a chapter, or of files and folders. */
+import { CHAPTERS } from '../notes/chapters';
+import { currentAnchor } from '../notes/moved-anchors';
+import { runName } from '../notes/own/run-name';
+import { inlineText, readPage } from '../notes/pages';
+import { pathOf } from '../notes/paths';
+import { blocksHtml } from '../notes/study/blocks';
+import type { Article, Deck, Page } from './deck';
+import type { Environment } from './environment';
+import { addMarkdown } from './markdown-pages';
+import { createPageList } from './page-list';
+import type { PageList } from './page-list';
+
+/** A key of `CHAPTERS`, or the addresses of runs, Markdown files and folders. */
+export type DeckInput = { readonly chapter: string } | { readonly files: readonly string[]; readonly title?: string };
+
+export interface BuiltDeck {
+  readonly deck: Deck;
+  /** The pages that could not be built, each with its title and the cause. */
+  readonly errors: readonly string[];
+  /** What pages omit, and which data of a recording the file contains. */
+  readonly warnings: readonly string[];
+}
+
+const MAX_FILES = 200;
+const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
+/** The files of a folder that get pages. A notes file belongs to its run. */
+const PAGE_FILE =
+  /\.(?:scenario\.ya?ml|jsonl|(?:otlp|jaeger|zipkin|trace)\.json|har|edn|shiviz|mmd)$|(?<!\.notes)\.md$/i;
+const DATA_FILE = /\.(?:json|ndjson|log|txt|pb|gz|zst)$/i;
+
+export async function buildDeck(input: DeckInput, environment: Environment, hasWhatIfs = true): Promise<BuiltDeck> {
+  const list = createPageList(environment, hasWhatIfs);
+  const warnings: string[] = [];
+  const [subtitle = '', chapterTitle] = 'chapter' in input ? CHAPTERS.get(input.chapter)! : [];
+  const inputs =
+    'chapter' in input
+      ? pathOf(environment.gallery, input.chapter).map(({ path }) => environment.bundled(path))
+      : input.files;
+  const files: string[] = [];
+  for (const address of inputs) files.push(...(await filesOf(address, environment, warnings)));
+  const titles: string[] = [];
+  if (files.length <= MAX_FILES) for (const file of files) titles.push(await addFile(list, file));
+  const { pages, recordings } = list;
+  const isSingle = files.length === 1 && files[0] === inputs[0];
+  const title =
+    chapterTitle ??
+    (isSingle ? titles[0]! : (('title' in input ? input.title : undefined) ?? environment.nameOf(inputs[0]!)));
+  for (const page of pages) {
+    const remarks = [...page.omissions, ...(recordings.includes(page.id) ? [disclosureOf(page)] : [])];
+    warnings.push(...remarks.map((remark) => `Page “${page.title}”: ${remark}`));
+  }
+  const emptiness =
+    files.length > MAX_FILES
+      ? `${title} has ${files.length} files; the limit is ${MAX_FILES}`
+      : `${title} has no scenario, trace or text`;
+  const deck = { title, subtitle, pages, sections: await sectionsOf(pages, environment) };
+  return { deck, errors: pages.length === 0 ? [emptiness] : list.errors, warnings };
+}
+
+/** Returns the files of a folder in the order of their names. A folder with only logs is one recording. */
+async function filesOf(address: string, { list, nameOf }: Environment, warnings: string[]): Promise<readonly string[]> {
+  const entries = await list(address);
+  if (entries === undefined) return [address];
+  const files = entries.filter((file) => PAGE_FILE.test(file));
+  const others = entries.filter((file) => !PAGE_FILE.test(file) && DATA_FILE.test(file)).map(nameOf);
+  if (files.length === 0 && others.some((name) => name.endsWith('.log'))) return [address];
+  if (others.length > 0) warnings.push(`Not included, because the name is not that of a run: ${others.join(', ')}.`);
+  return files.sort((a, b) => runName(nameOf(a)).localeCompare(runName(nameOf(b)), 'en', { numeric: true }));
+}
+
+/** Adds the pages of a file, and returns its title. */
+async function addFile(list: PageList, file: string): Promise<string> {
+  let title = list.environment.nameOf(file);
+  await list.attempt(title, async () => {
+    if (MARKDOWN_FILE.test(file)) title = await addMarkdown(list, file);
+    else {
+      await list.addRun(await list.load(file), file);
+      const page = list.pages.at(-1)!;
+      title = page.run?.questions[0]?.title ?? page.title;
+    }
+  });
+  return title;
+}
+
+function disclosureOf({ timeline }: Page): string {
+  return timeline === undefined
+    ? 'The file contains the whole trace, including attribute values that the diagram does not show.'
+    : 'The file contains the attribute values that the timeline and the findings show, such as routes, queries and error messages.';
+}
+
+async function sectionsOf(pages: readonly Page[], environment: Environment): Promise<Deck['sections']> {
+  const sees = new Set(pages.flatMap(({ run }) => run?.notes.flatMap(({ see }) => see ?? []) ?? []));
+  const sections: [string, Article][] = [];
+  for (const see of sees) {
+    const [page = '', anchor] = see.split('#');
+    const note = environment.gallery.notes.find((each) => each.page === page);
+    if (note === undefined) continue;
+    const { blocks } = readPage(page, await environment.readText(environment.bundled(note.path)));
+    const at = blocks.findIndex(
+      (block) => block.kind === 'heading' && (anchor === undefined || block.anchor === currentAnchor(page, anchor)),
+    );
+    const heading = blocks[at];
+    if (heading?.kind !== 'heading') continue;
+    const end = blocks.findIndex((block, k) => k > at && block.kind === 'heading');
+    const html = blocksHtml(blocks.slice(at + 1, end < 0 ? undefined : end));
+    sections.push([see, { title: inlineText(heading.inline), html }]);
+  }
+  return Object.fromEntries(sections);
+}

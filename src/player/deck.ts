@@ -1,0 +1,104 @@
+/** The content of a player, as plain data. */
+import type { SvgFold } from '../formats/svg/options';
+import type { Gesture } from '../scenario/edit/gesture';
+import type { SpreadData } from '../trace/figures/data';
+import type { Decisive } from '../trace/lesson';
+import type { PanelsData } from '../trace/panels';
+
+/** Markup that Faultline generated. All text in it is escaped. */
+export type Html = string;
+
+export interface Deck {
+  readonly title: string;
+  readonly subtitle: string;
+  readonly pages: readonly Page[];
+  /** The sections of the chapter notes that notes refer to, by `chapter/page#heading`. */
+  readonly sections: { readonly [see: string]: Article };
+}
+
+export interface Article {
+  readonly title: string;
+  readonly html: Html;
+}
+
+export interface Page {
+  /** The first part of the URL fragment. */
+  readonly id: string;
+  readonly title: string;
+  /** The text of a page without a diagram, or the summary of a diagram. */
+  readonly html: Html;
+  /** Sentences about what the page omits. */
+  readonly omissions: readonly string[];
+  readonly run?: Run;
+  readonly timeline?: TimelineSteps;
+}
+
+export interface Run {
+  /** The trace in the native format. */
+  readonly jsonl: string;
+  /** The visible events. There is at least one. */
+  readonly events: readonly number[];
+  readonly folds: readonly (SvgFold & { readonly caption: string })[];
+  readonly decisive?: Decisive | undefined;
+  readonly panels?: PanelsData | undefined;
+  /** The results of the `spread` figures, with their indices. */
+  readonly spreads?: readonly (readonly [number, SpreadData])[];
+  /** The event at which the page opens. Default: the first. */
+  readonly start?: number;
+  readonly notes: readonly Note[];
+  readonly questions: readonly Question[];
+  /** The causes of the run's violation, and what prevents it. */
+  readonly why?: Html;
+  /** Absent for a recording and for a protocol that is the user's own code. */
+  readonly whatIf?: WhatIfBase | undefined;
+}
+
+export interface Note {
+  /** -1 for a note on the whole run, which the first step shows. */
+  readonly event: number;
+  readonly html: Html;
+  readonly see?: string | undefined;
+}
+
+export interface Question {
+  /** The question is asked at the step of `lastShown`, and before the step of `deciding`. */
+  readonly lastShown: number;
+  readonly deciding: number;
+  /** Replace the title and the summary of the page until the question is answered. */
+  readonly title?: string;
+  readonly setup?: Html;
+  readonly ask: Html;
+  readonly choices: readonly { readonly html: Html; readonly right: boolean; readonly reason: Html }[];
+}
+
+export interface WhatIfBase {
+  readonly scenario: string;
+  /** The violation of the run, or that it has none, as a sentence. */
+  readonly outcome: string;
+  /** The parameter changes that *Why* found. */
+  readonly settings: readonly { readonly text: string; readonly gesture: Gesture; readonly result: string }[];
+}
+
+export interface WhatIfRequest {
+  readonly scenario: string;
+  readonly gesture: Gesture;
+}
+export type WhatIfResponse = { readonly run: Run } | { readonly refusal: string };
+
+/** The timeline of a span trace. It is drawn at export, so the file has no data beyond the pictures. */
+export interface TimelineSteps {
+  readonly headsPx: number;
+  readonly widthPx: number;
+  readonly heightPx: number;
+  readonly heads: Html;
+  readonly steps: readonly TimelineStep[];
+}
+
+export interface TimelineStep {
+  /** The kind of the step, such as `Finding 1 of 3`. */
+  readonly heading: string;
+  readonly caption: string;
+  readonly svg: Html;
+  /** The first highlighted bar, or the top left corner. */
+  readonly focus: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+}

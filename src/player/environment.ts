@@ -1,0 +1,34 @@
+/** What the command line and the extension supply to an export. An address is a path or a URI, as the host chooses. */
+import type { Gallery } from '../notes/gallery';
+import type { PinnedNote } from '../rpc/messages';
+import type { Draft } from '../scenario/edit/draft';
+import type { Trace } from '../trace/trace';
+
+export interface LoadedRun {
+  readonly trace: Trace;
+  /** The notes of the scenario, and those of the run's notes file. */
+  readonly notes: readonly PinnedNote[];
+  /** Absent for a recording. */
+  readonly draft?: Draft | undefined;
+  /** What the reader of a recording assumed or omitted. */
+  readonly missing?: readonly string[] | undefined;
+}
+
+/** A method that cannot read its file rejects with a `PageError`. */
+export interface Environment {
+  readonly gallery: Gallery;
+  /** Returns the address of a bundled file. `path` starts with `media/`. */
+  bundled(path: string): string;
+  /** Resolves the path of a link in the file `from`. */
+  linked(path: string, from: string): string;
+  nameOf(address: string): string;
+  /** Resolves to the addresses of a folder's files, or to undefined for a file. */
+  list(address: string): Promise<readonly string[] | undefined>;
+  readText(address: string): Promise<string>;
+  readBytes(address: string): Promise<Uint8Array>;
+  loadRun(address: string): Promise<LoadedRun>;
+  /** Runs a job to its end. It may reject to cancel the export. */
+  complete<T>(job: Generator<void, T>): Promise<T>;
+  /** Called before each file is loaded. */
+  onProgress?(name: string): void;
+}

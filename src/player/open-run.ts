@@ -1,0 +1,67 @@
+/** Reads an embedded run, and lays it out for a screen. */
+import { countText } from '../base/count';
+import { runToEnd } from '../base/job';
+import { createJsonlReader } from '../formats/jsonl/read';
+import { layOutFigures } from '../formats/svg/figures';
+import type { FigureBlock } from '../formats/svg/figures';
+import { layOutPanelsBlock } from '../formats/svg/panels';
+import { layOutSteps } from '../formats/svg/steps';
+import type { SteppedPicture } from '../formats/svg/steps';
+import { captionSourceOf, stepCaption } from '../trace/labels/caption';
+import { attachLesson } from '../trace/lesson';
+import type { Trace } from '../trace/trace';
+import type { Note, Question, Run } from './deck';
+
+/** Steps are zero-based. */
+export interface OpenRun extends SteppedPicture {
+  readonly run: Run;
+  readonly trace: Trace;
+  /** Says which nodes have no lane, or is ''. */
+  readonly lanesRemark: string;
+  captionOf(step: number): string;
+  stepOfNote(note: Note): number;
+  stepOfQuestion(question: Question): number;
+  /** While a question is open, figures omit what only an observer knows, and the results of other seeds. */
+  figures(step: number, widthPx: number, isAsking: boolean): FigureBlock;
+  panels(widthPx: number): FigureBlock | undefined;
+}
+
+export function openRun(run: Run, widthPx: number): OpenRun {
+  const trace = traceOf(run);
+  const picture = layOutSteps(trace, run.events, run.folds, widthPx);
+  const { scene, steps, stepOf, omittedLanes } = picture;
+  const source = captionSourceOf(trace);
+  const spreads = new Map(run.spreads);
+  return {
+    ...picture,
+    run,
+    trace,
+    lanesRemark: omittedLanes === 0 ? '' : `Not drawn: ${countText(omittedLanes, 'other node')}.`,
+    captionOf(step) {
+      const { events } = steps[step]!;
+      return run.folds.find(({ event }) => event === events[0])?.caption ?? stepCaption(source, events);
+    },
+    stepOfNote: ({ event }) => stepOf(event < 0 ? (run.start ?? -1) : event),
+    stepOfQuestion: ({ lastShown, deciding }) => Math.max(0, Math.min(stepOf(lastShown), stepOf(deciding) - 1)),
+    figures: (step, pagePx, isAsking) =>
+      runToEnd(
+        layOutFigures(
+          trace,
+          scene,
+          isAsking ? { viewer: { isObserver: false } } : { spreads },
+          steps[step]!.last,
+          pagePx,
+        ),
+      ),
+    panels: (pagePx) => run.panels && layOutPanelsBlock(scene, run.panels, pagePx),
+  };
+}
+
+function traceOf({ jsonl, decisive, panels }: Run): Trace {
+  const reader = createJsonlReader();
+  reader.feed(jsonl);
+  reader.finish();
+  while (!reader.step());
+  attachLesson(reader.trace, { decisive: () => decisive, panels: () => panels });
+  return reader.trace;
+}

@@ -1,0 +1,89 @@
+/** Collects the pages of a deck. An input that fails gets a page with the cause. */
+import { slugOf } from '../notes/anchors';
+import { runName } from '../notes/own/run-name';
+import { PREDICTIONS } from '../notes/predictions/all';
+import type { Page } from './deck';
+import { PageError } from './embed-run';
+import type { Environment, LoadedRun } from './environment';
+import { paragraphHtml } from './html';
+import { predictionQuestions, runPage } from './run-page';
+import type { RunPageOptions } from './run-page';
+
+export interface PageList {
+  readonly environment: Environment;
+  readonly pages: readonly Page[];
+  /** The failures, each with the title of its page. */
+  readonly errors: readonly string[];
+  /** The ids of the pages that show a recording. */
+  readonly recordings: readonly string[];
+  /** Makes the page's id unique. */
+  add(page: Page): void;
+  load(address: string): Promise<LoadedRun>;
+  /** `heading` replaces the run's title, and names the page. */
+  addRun(
+    loaded: LoadedRun,
+    address: string | undefined,
+    options?: Omit<RunPageOptions, 'name' | 'hasWhatIfs'>,
+    heading?: string,
+  ): Promise<void>;
+  /** Runs `build`. If that throws a `PageError`, adds a page with its message. */
+  attempt(title: string, build: () => Promise<void>): Promise<void>;
+}
+
+export function createPageList(environment: Environment, hasWhatIfs: boolean): PageList {
+  const [pages, errors, recordings]: [Page[], string[], string[]] = [[], [], []];
+  const ids = new Set(['contents']);
+  const add = (page: Page): void => {
+    const base = page.id || 'page';
+    let id = base;
+    for (let n = 2; ids.has(id); n++) id = `${base}-${n}`;
+    ids.add(id);
+    pages.push({ ...page, id });
+  };
+  return {
+    environment,
+    pages,
+    errors,
+    recordings,
+    add,
+    load(address) {
+      environment.onProgress?.(environment.nameOf(address));
+      return environment.loadRun(address);
+    },
+    async addRun(loaded, address, options = {}, heading) {
+      const { trace, draft } = loaded;
+      const name =
+        address === undefined ? trace.header.title : runName(environment.nameOf(address)).replace(/\..*/, '');
+      const bundled = environment.gallery.scenarios.find(({ path }) => environment.bundled(path) === address);
+      const written = options.questions ?? [];
+      const questions =
+        written.length > 0 ? written : predictionQuestions(bundled && PREDICTIONS.get(bundled.id), trace);
+      const page = await environment.complete(runPage(loaded, { ...options, name, hasWhatIfs, questions }));
+      if (heading === undefined) add(page);
+      else {
+        const untitled = page.run?.questions.map((question) => ({ ...question, title: heading }));
+        add({
+          ...page,
+          id: slugOf(heading),
+          title: heading,
+          ...(page.run && { run: { ...page.run, questions: untitled! } }),
+        });
+      }
+      if (draft === undefined && address !== undefined) recordings.push(pages.at(-1)!.id);
+    },
+    async attempt(title, build) {
+      try {
+        await build();
+      } catch (error) {
+        if (!(error instanceof PageError)) throw error;
+        errors.push(`Page “${title}”: ${error.message}`);
+        add({
+          id: slugOf(title),
+          title,
+          html: paragraphHtml(`This page cannot be shown: ${error.message}`),
+          omissions: [],
+        });
+      }
+    },
+  };
+}

@@ -1,0 +1,121 @@
+/** Builds the page of one run: its story, notes and questions, the result of *Why*, and the base of its what-ifs. */
+import { explainedOf } from '../explain/result/explained';
+import { MODELS } from '../models/registry';
+import { slugOf } from '../notes/anchors';
+import { htmlText } from '../notes/html-text';
+import { pose } from '../notes/predictions/prediction';
+import type { Prediction } from '../notes/predictions/prediction';
+import { blocksHtml } from '../notes/study/blocks';
+import type { PinnedNote } from '../rpc/messages';
+import type { Draft } from '../scenario/edit/draft';
+import { whatIfText } from '../scenario/edit/what-if';
+import { startSpread } from '../scenario/run/spread';
+import type { Scenario } from '../scenario/scenario';
+import type { SpreadData } from '../trace/figures/data';
+import type { Trace } from '../trace/trace';
+import { gestureOf } from '../why/gesture';
+import { reportOf, whyLines } from '../why/report';
+import type { WhyReport } from '../why/report';
+import { stepsOf } from '../why/steps';
+import type { Note, Page, Question, WhatIfBase } from './deck';
+import { checkLength, embedRun } from './embed-run';
+import type { Part } from './embed-run';
+import type { LoadedRun } from './environment';
+import { paragraphHtml, reportHtml } from './html';
+import { timelinePage } from './timeline-page';
+import { outcomeText } from './what-if';
+
+export interface RunPageOptions {
+  /** The file name without its extension. */
+  readonly name: string;
+  readonly hasWhatIfs: boolean;
+  readonly part?: Part | undefined;
+  /** The event at which the page opens. */
+  readonly start?: number | undefined;
+  /** The text of a document around the run, and its questions. */
+  readonly notes?: readonly Note[];
+  readonly questions?: readonly Question[];
+}
+
+/** Throws a `PageError` if the run is empty or too large. */
+export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<void, Page> {
+  const { trace, draft, missing = [] } = loaded;
+  const { name, part, start, questions = [] } = options;
+  const notes = [...(options.notes ?? []), ...loaded.notes.flatMap(noteOf)];
+  const explanation = explainedOf(trace)?.explanation;
+  if (explanation !== undefined) {
+    const page = yield* timelinePage(trace, explanation, notes);
+    return { ...page, id: slugOf(name), omissions: [...missing, ...page.omissions] };
+  }
+  checkLength(trace);
+  const noted = [...loaded.notes.map(({ event }) => event), ...(start === undefined ? [] : [start])];
+  const steps = stepsOf(trace, noted);
+  const { run, omissions } = embedRun(trace, steps, part);
+  const [first, last] = [part?.from ?? 0, omissions.length > 0 ? run.events.at(-1)! : (part?.to ?? Infinity)];
+  // The report refers to the step numbers of the whole story.
+  const isWhole = part === undefined && omissions.length === 0;
+  const report = draft && (yield* reportOf(draft.scenario, trace, steps));
+  return {
+    id: slugOf(name),
+    title: trace.header.title || name,
+    html: paragraphHtml(draft?.scenario.about ?? ''),
+    omissions: [...missing, ...omissions],
+    run: {
+      ...run,
+      ...(start !== undefined && { start }),
+      notes: notes.filter(({ event }) => event < 0 || (event >= first && event <= last)),
+      questions: questions.filter(({ lastShown, deciding }) => lastShown >= first && deciding <= last),
+      ...(draft && { spreads: yield* spreadsOf(draft.scenario, trace) }),
+      ...(isWhole && report?.violation && { why: reportHtml(whyLines(report, steps)) }),
+      whatIf: options.hasWhatIfs && draft && report ? whatIfBaseOf(draft, trace, report) : undefined,
+    },
+  };
+}
+
+/** Returns the question of a bundled scenario, or none if its events do not occur. */
+export function predictionQuestions(prediction: Prediction | undefined, trace: Trace): Question[] {
+  const posed = prediction && pose(prediction, trace);
+  if (posed === undefined) return [];
+  const { lastShown, deciding, title, setup, ask } = posed;
+  const choices = posed.choices.map(({ text, right, reason }) => ({
+    html: htmlText(text),
+    right: right === true,
+    reason: paragraphHtml(reason),
+  }));
+  return [{ lastShown, deciding, title, setup: paragraphHtml(setup), ask: paragraphHtml(ask), choices }];
+}
+
+function noteOf({ event, text, blocks, see, lane, was, author, date }: PinnedNote): Note[] {
+  if (text === undefined) return [];
+  const location = was === undefined ? lane && `Lane ${lane}` : `Written ${was}, which does not occur in this run`;
+  const byline = [location, author, date].filter(Boolean).join(', ');
+  const body = blocks === undefined ? paragraphHtml(text) : blocksHtml(blocks);
+  return [{ event, see, html: byline === '' ? body : `${body}<p><small>${htmlText(byline)}</small></p>` }];
+}
+
+function* spreadsOf(scenario: Scenario, { header }: Trace): Generator<void, [number, SpreadData][]> {
+  const spreads: [number, SpreadData][] = [];
+  for (const [index, figure] of (header.show?.figures ?? []).entries()) {
+    if (figure.is !== 'spread') continue;
+    const job = startSpread(scenario, figure);
+    while (!job.advance(scenario.world.seed)) yield;
+    spreads.push([index, job.data(scenario.world.seed)]);
+  }
+  return spreads;
+}
+
+/** The player has only the bundled models. The code of a user's protocol is never embedded. */
+function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase | undefined {
+  if (!MODELS.includes(draft.scenario.world.model)) return undefined;
+  const changes = report.violation ? [...report.remedies.checked, ...report.remedies.lucky] : report.safeguards;
+  return {
+    // The expectations name the consistency properties that the outcome reports.
+    scenario: whatIfText(draft, 'a scenario', true),
+    outcome: outcomeText(draft.scenario, trace),
+    settings: changes.map(({ setting, param, value, result }) => ({
+      text: setting,
+      gesture: gestureOf({ param, value }),
+      result: report.violation ? result : '',
+    })),
+  };
+}

@@ -1,0 +1,114 @@
+/** Builds the page of a span trace: the timeline, then a step for each finding and each large row of the time table. */
+import { countText } from '../base/count';
+import { fitText, textWidthPx } from '../diagram/layout/labels';
+import { lanesOfPart } from '../diagram/part';
+import { BOLD_WIDTH_FACTOR } from '../diagram/ruler';
+import { describeSpan } from '../diagram/timeline/annotations';
+import { highlightOf } from '../diagram/timeline/draw';
+import { FONT_PX, TIMELINE_LAYERS } from '../diagram/timeline/frame';
+import { layOutLanes } from '../diagram/timeline/lane-layout';
+import { opensCompressed, timeScaleOf } from '../diagram/timeline/time-scale';
+import { CRITICAL_PATH_LEGEND, buildTimeline, omittedText, overlapText } from '../diagram/timeline/timeline';
+import { formatDuration } from '../explain/result/duration';
+import type { Explanation } from '../explain/result/explanation';
+import { reportLines } from '../explain/result/report';
+import { findingSelection, rowSelection } from '../explain/result/selection';
+import type { SpanSelection } from '../explain/result/selection';
+import { findingText, mainRows, rowName, shareText } from '../explain/result/text';
+import { noteBadges } from '../formats/svg/notes';
+import { MAX_SVG_NODES } from '../formats/svg/options';
+import { drawTimelineLayers } from '../formats/svg/timeline';
+import { px, xmlText } from '../formats/svg/xml';
+import type { Trace } from '../trace/trace';
+import type { Note, Page, TimelineStep } from './deck';
+import { paragraphHtml, reportHtml } from './html';
+
+/** The width at which the labels have 16.5 px in a window of 1,280 px. */
+const PAGE_PX = 925;
+const LANE_PX = 48;
+const MAX_HEADS_PX = 120;
+const PAD_PX = 8;
+const MAX_FINDING_STEPS = 20;
+const MAX_TIME_STEPS = 5;
+
+type Topic = Pick<TimelineStep, 'heading' | 'caption'> & { readonly selection?: SpanSelection };
+
+export function* timelinePage(
+  trace: Trace,
+  explanation: Explanation,
+  allNotes: readonly Note[],
+): Generator<void, Omit<Page, 'id'>> {
+  const { nodes } = trace.header;
+  const timeline = yield* buildTimeline(trace, nodes.length, explanation, false);
+  const lanes = layOutLanes(timeline, lanesOfPart(trace, {}, nodes.length), nodes.length * LANE_PX, 1, LANE_PX / 3);
+  const boxes = lanes.boxes.slice(0, MAX_SVG_NODES);
+  const namesPx = Math.max(0, ...boxes.map(({ node }) => textWidthPx(nodes[node]!.id, FONT_PX) * BOLD_WIDTH_FACTOR));
+  const headsPx = Math.ceil(Math.min(MAX_HEADS_PX, namesPx + 2 * PAD_PX));
+  const [widthPx, heightPx] = [PAGE_PX - headsPx, boxes.at(-1)?.bottom ?? 0];
+  const scale = timeScaleOf(timeline, opensCompressed(timeline, widthPx), widthPx, 1);
+  const notes = allNotes.toSorted((a, b) => a.event - b.event);
+  const badges = noteBadges(notes.map(({ event }) => ({ event, text: '' })));
+  const [title, facts, ...report] = reportLines(explanation);
+
+  const steps: TimelineStep[] = [];
+  let isCrowded = false;
+  for (const { selection, ...text } of [{ heading: '', caption: facts! }, ...topicsOf(explanation)] as Topic[]) {
+    const highlight = selection && highlightOf(timeline, selection);
+    const { layers, frame, crowded } = drawTimelineLayers(
+      trace,
+      { timeline, scale, lanes, left: 0, widthPx, heightPx, notes: badges, highlight },
+      (target) =>
+        target && 'span' in target && (target.count ?? 1) === 1
+          ? describeSpan(explanation, target.span, timeline.annotations)
+          : '',
+    );
+    isCrowded ||= crowded;
+    const bar = frame.regions.find(({ target }) => 'span' in target && selection?.spans.includes(target.span) === true);
+    const { left, top, right, bottom } = bar ?? { left: 0, top: 0, right: 1, bottom: 1 };
+    steps.push({
+      ...text,
+      svg: TIMELINE_LAYERS.flatMap((layer) => [...layers[layer].svg()]).join(''),
+      focus: { x: left, y: top, width: right - left, height: bottom - top },
+    });
+    yield;
+  }
+
+  const heads = boxes.map(({ node, y }) => {
+    const name = fitText(nodes[node]!.id, (headsPx - PAD_PX) / BOLD_WIDTH_FACTOR, FONT_PX);
+    return `<text class="head-name" x="${PAD_PX}" y="${px(y + 4.5)}">${xmlText(name)}</text>`;
+  });
+  const legend = explanation.path.length === 0 ? '' : CRITICAL_PATH_LEGEND.term + CRITICAL_PATH_LEGEND.definition;
+  const noteHtml = ({ event, html }: Note): string =>
+    `<div class="p-note" role="note">${paragraphHtml(badges.has(event) ? `Note ${badges.get(event)!}` : '')}${html}</div>`;
+  const { length: findings } = explanation.findings;
+  return {
+    title: title!,
+    html: notes.map(noteHtml).join('') + reportHtml(report) + paragraphHtml(legend),
+    omissions: [
+      overlapText(timeline),
+      isCrowded ? 'Dense spans are merged.' : '',
+      omittedText(timeline).replace(/.$/, '$&.'),
+      boxes.length < lanes.boxes.length ? `Not drawn: ${countText(lanes.boxes.length - boxes.length, 'lane')}.` : '',
+      findings > MAX_FINDING_STEPS ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.` : '',
+    ].filter((each) => each !== ''),
+    timeline: { headsPx, widthPx, heightPx, heads: heads.join(''), steps },
+  };
+}
+
+function topicsOf(explanation: Explanation): Topic[] {
+  const { findings, time, summary } = explanation;
+  return [
+    ...findings.slice(0, MAX_FINDING_STEPS).map((finding, k) => ({
+      heading: `Finding ${k + 1} of ${findings.length}`,
+      caption: findingText(finding),
+      selection: findingSelection(explanation, k),
+    })),
+    ...mainRows(time, summary.us)
+      .rows.slice(0, MAX_TIME_STEPS)
+      .map((row, k) => ({
+        heading: 'Where the time went',
+        caption: `${row.service} ${rowName(row)}: ${formatDuration(row.us)} (${shareText(row.us, summary.us)})`,
+        selection: rowSelection(explanation, k),
+      })),
+  ];
+}

@@ -1,0 +1,80 @@
+/** The pages of the player: the contents, a text or a diagram, with the header and the dialog. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { unsafeHTML } from 'lit/directives/unsafe-html.js';
+import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
+import type { Page } from '../../src/player/deck';
+import { CONTENTS } from './player';
+import type { Dialog, Player } from './player';
+import { omissionsTemplate, runSide, timelineSide } from './side';
+import { runStage, timelineStage } from './stage';
+
+/** The width of the panels in the units of the picture. A phone pans across them. */
+const OVERVIEW_PX = 780;
+
+export function frameTemplate(player: Player, stepBar: HTMLElement): TemplateResult {
+  const { page, dialog } = player;
+  return html`${page ? html`${headerTemplate(player, page)}${bodyTemplate(player, page)}` : contentsTemplate(player)}
+    <footer>${stepBar}</footer>${dialog && dialogTemplate(player, dialog)}`;
+}
+
+function contentsTemplate(player: Player): TemplateResult {
+  const { title, subtitle, pages } = player.deck;
+  return html`<main class="p-contents">
+    <p class="p-kicker">${subtitle}</p>
+    <h1>${title}</h1>
+    <nav aria-label="Contents"><ol>
+      ${pages.map((page, k) => html`<li><a href="#${page.id}/1" data-page=${k}>${titleTemplate(player, page)}</a></li>`)}
+    </ol></nav>
+  </main>`;
+}
+
+/** The second half of a title states the outcome, so it waits for the page's questions. */
+function titleTemplate(player: Player, page: Page): TemplateResult {
+  const question = player.openQuestionOf(page);
+  const [topic, rest] = (question?.title ?? page.title).split(/: (.*)/);
+  const isHeld = question !== undefined && question.title === undefined;
+  return html`<b>${topic}</b> ${rest === undefined ? nothing : html`<span>${isHeld ? 'what will happen?' : rest}</span>`}`;
+}
+
+function headerTemplate(player: Player, page: Page): TemplateResult {
+  const { whatIf, pageIndex, deck } = player;
+  if (whatIf !== undefined)
+    return html`<header class="p-head p-what-if">
+      <h1><b>What if</b> <span>${whatIf.changes.map(({ text }) => text).join(', and ')}?</span></h1>
+      <button aria-label="Undo" @click=${() => player.undo()}>Undo</button>
+    </header>`;
+  const position = `${pageIndex + 1}/${deck.pages.length}`;
+  return html`<header class="p-head">
+    <h1>${titleTemplate(player, page)}</h1>
+    ${deck.pages.length > 1 ? html`<a href="#contents" data-page=${CONTENTS} aria-label="Contents">☰ ${position}</a>` : nothing}
+  </header>`;
+}
+
+function bodyTemplate(player: Player, page: Page): TemplateResult {
+  const { open, step, screen } = player;
+  const { timeline } = page;
+  if (open !== undefined)
+    return html`<main class="p-run">${keyed(open, runStage(open, step, screen))}${runSide(player, page, open)}</main>`;
+  if (timeline !== undefined)
+    return html`<main class="p-spans">${timelineStage(timeline, step, screen)}${timelineSide(page, timeline, step)}</main>`;
+  return html`<main class="p-text" tabindex="0"><div>${unsafeHTML(page.html)}${omissionsTemplate(page.omissions)}</div></main>`;
+}
+
+function dialogTemplate(player: Player, dialog: Dialog): TemplateResult {
+  const { deck, open } = player;
+  const section = dialog.is === 'section' ? deck.sections[dialog.see] : undefined;
+  const title = section?.title ?? (dialog.is === 'why' ? 'Why' : 'Overview');
+  const close = (): void => player.showDialog(undefined);
+  return html`<dialog class=${dialog.is === 'overview' ? 'p-wide' : ''} aria-label=${title} @close=${close}>
+    <div class="p-dialog-head"><h2>${title}</h2><button @click=${close}>Close</button></div>
+    ${dialog.is === 'overview' ? overviewTemplate(player) : unsafeHTML(section?.html ?? open!.run.why)}
+  </dialog>`;
+}
+
+function overviewTemplate({ open, screen: { scale } }: Player): TemplateResult {
+  const { heightPx, draw } = open!.panels(OVERVIEW_PX)!;
+  return html`<div class="p-overview" tabindex="0" role="group" aria-label="Panels"><svg class="p-picture"
+    width=${OVERVIEW_PX * scale} height=${heightPx * scale} viewBox="0 0 ${OVERVIEW_PX} ${heightPx}">${unsafeSVG(draw(0))}</svg></div>`;
+}

@@ -1,0 +1,58 @@
+/** The keys and the touch gestures of the player. */
+import type { Player } from './player';
+
+const SWIPE_PX = 48;
+/** A tap on this share of the diagram, at its left, goes back. */
+const BACK_SHARE = 0.25;
+
+export function listenToKeys(player: Player): void {
+  addEventListener('keydown', (event) => {
+    const { key, target } = event;
+    const activatesControl = key === ' ' && (target as Element).closest('button, summary') !== null;
+    if (event.ctrlKey || event.altKey || event.metaKey || player.dialog !== undefined || activatesControl) return;
+    // Presentation remotes send PageDown and PageUp.
+    if (key === 'ArrowRight' || key === 'PageDown' || key === ' ') player.move(1);
+    else if (key === 'ArrowLeft' || key === 'PageUp') player.move(-1);
+    else if (key === 'Home' || key === 'End') player.goTo(key === 'Home' ? 0 : Infinity);
+    else if (key === 'Escape' && player.whatIf !== undefined) player.undo();
+    else if (key === 'Escape') player.showPage(player.home);
+    else if (/^[1-9]$/.test(key)) player.choose(Number(key) - 1);
+    else return;
+    event.preventDefault();
+  });
+}
+
+export function listenToPointer(player: Player, root: HTMLElement): void {
+  let start: Touch | undefined;
+  root.addEventListener(
+    'touchstart',
+    ({ touches, target }) => {
+      start = touches.length > 1 || isDragged(target as Element) ? undefined : touches[0];
+    },
+    { passive: true },
+  );
+  root.addEventListener('touchend', ({ changedTouches }) => {
+    const end = changedTouches[0];
+    if (start === undefined || end === undefined) return;
+    const [dx, dy] = [end.clientX - start.clientX, end.clientY - start.clientY];
+    if (Math.abs(dx) > SWIPE_PX && Math.abs(dx) > 2 * Math.abs(dy)) player.move(dx < 0 ? 1 : -1);
+  });
+  root.addEventListener('click', (click) => {
+    const target = click.target as Element;
+    // A VS Code webview does not follow links to a fragment.
+    const link = target.closest<HTMLElement>('a[data-page]');
+    if (link !== null && !click.ctrlKey && !click.metaKey) {
+      click.preventDefault();
+      return player.showPage(Number(link.dataset['page']));
+    }
+    const stage = target.closest('.p-stage');
+    if (stage !== null) player.move(click.clientX < BACK_SHARE * stage.clientWidth ? -1 : 1);
+  });
+}
+
+/** A sideways drag belongs to a control, to content that is wider than the screen, and to a zoomed page. */
+function isDragged(target: Element): boolean {
+  const scroller = target.closest('.p-stage, pre, table');
+  const pans = scroller !== null && scroller.scrollWidth > scroller.clientWidth + 2;
+  return pans || (visualViewport?.scale ?? 1) > 1.01 || target.closest('input, dialog') !== null;
+}

@@ -1,0 +1,59 @@
+/** The what-ifs that a step offers, and the outcome of one. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { OpenRun } from '../../src/player/open-run';
+import { captionSourceOf, messageCaption } from '../../src/trace/labels/caption';
+import { KIND } from '../../src/trace/trace';
+import type { EventDetails } from '../../src/trace/trace';
+import type { Change, Player } from './player';
+
+/** Further changes of one step are folded. */
+const MAX_SHOWN = 2;
+
+export function offersTemplate(player: Player, open: OpenRun): TemplateResult | typeof nothing {
+  const { step, attempt } = player;
+  const base = open.run.whatIf;
+  if (base === undefined) return nothing;
+  const ofMessages = messageChanges(open, step);
+  const isVerdict = step === open.steps.length - 1 || isViolation(open, step);
+  const changes = [...(isVerdict ? base.settings : []), ...ofMessages];
+  const button = (change: Change): TemplateResult => {
+    const isOnly = ofMessages.length === 1 && change === ofMessages[0];
+    const text = isOnly ? `this message ${change.gesture.do === 'lose' ? 'is lost' : 'arrives'}` : change.text;
+    const apply = ({ currentTarget }: Event): void => {
+      // The space bar must step, not repeat the change.
+      (currentTarget as HTMLElement).blur();
+      void player.apply(change);
+    };
+    return html`<button class="p-offer" aria-label="What if ${text}?" title=${change.text} @click=${apply}>What if ${text}?</button>`;
+  };
+  const folded = changes.length > MAX_SHOWN + 1 ? changes.slice(MAX_SHOWN) : [];
+  return html`${changes.slice(0, changes.length - folded.length).map(button)}
+    ${folded.length === 0 ? nothing : html`<details><summary>${folded.length} more</summary>${folded.map(button)}</details>`}
+    ${attempt && html`<p role="alert">${attempt.refusal === undefined ? 'Running…' : `This what-if cannot run: ${attempt.refusal}.`}</p>`}`;
+}
+
+export function outcomeTemplate({ whatIf, page }: Player): TemplateResult | typeof nothing {
+  if (whatIf === undefined) return nothing;
+  const [now, before] = [whatIf.run.whatIf!.outcome, page!.run!.whatIf!.outcome];
+  const result = whatIf.changes.length === 1 ? whatIf.changes[0]!.result : undefined;
+  return html`<div class="p-summary">
+    <p><b>Outcome.</b> ${now} ${result}</p>
+    <p>${now === before ? 'The original run has the same outcome.' : html`<b>Original run.</b> ${before}`}</p>
+  </div>`;
+}
+
+export function isViolation({ steps, trace }: OpenRun, step: number): boolean {
+  return steps[step]!.events.some((event) => trace.kind[event] === KIND.violation);
+}
+
+function messageChanges({ steps, trace }: OpenRun, step: number): Change[] {
+  const source = captionSourceOf(trace);
+  return steps[step]!.events.flatMap((event): Change[] => {
+    if (trace.kind[event] === KIND.deliver)
+      return [{ text: `${messageCaption(source, event)} is lost`, gesture: { do: 'lose', event } }];
+    const isDropped =
+      trace.kind[event] === KIND.lose && (trace.detail(event) as EventDetails['lose']).reason === 'dropped';
+    return isDropped ? [{ text: `${messageCaption(source, event)} arrives`, gesture: { do: 'undo', event } }] : [];
+  });
+}

@@ -1,0 +1,162 @@
+/** The state of the player: the page, the step, the answers and the what-if. Pages and steps are zero-based. */
+import type { Deck, Page, Question, Run, WhatIfRequest } from '../../src/player/deck';
+import { openRun } from '../../src/player/open-run';
+import type { OpenRun } from '../../src/player/open-run';
+import { simulate } from './embedded';
+import { measureScreen } from './screen';
+import type { Screen } from './screen';
+
+export const CONTENTS = -1;
+/** The answer to a question that the reader has passed without a choice. */
+const SKIPPED = -1;
+
+export interface Change {
+  /** Completes “What if …?”. */
+  readonly text: string;
+  readonly gesture: WhatIfRequest['gesture'];
+  /** What *Why* found for this change. */
+  readonly result?: string;
+}
+
+interface WhatIf {
+  readonly run: Run;
+  readonly changes: readonly Change[];
+  /** The step of the original run at which the what-if began. */
+  readonly from: number;
+}
+
+export type Dialog = { readonly is: 'section'; readonly see: string } | { readonly is: 'why' | 'overview' };
+
+export class Player {
+  screen: Screen = measureScreen();
+  pageIndex = CONTENTS;
+  step = 0;
+  whatIf: WhatIf | undefined;
+  dialog: Dialog | undefined;
+  /** The state of a what-if that has no result: it is running, or was refused. */
+  attempt: { readonly refusal?: string } | undefined;
+  readonly answers = new Map<Question, number>();
+  readonly deck: Deck;
+  readonly #onChange: () => void;
+  #opened = new WeakMap<Run, OpenRun>();
+
+  constructor(deck: Deck, onChange: () => void) {
+    this.deck = deck;
+    this.#onChange = onChange;
+  }
+
+  get page(): Page | undefined {
+    return this.deck.pages[this.pageIndex];
+  }
+
+  get open(): OpenRun | undefined {
+    const run = this.whatIf?.run ?? this.page?.run;
+    return run && this.#layOut(run);
+  }
+
+  /** The number of steps, or 0 on a page without a diagram. */
+  get count(): number {
+    return (this.open ?? this.page?.timeline)?.steps.length ?? 0;
+  }
+
+  /** The contents, or the only page. */
+  get home(): number {
+    return this.deck.pages.length > 1 ? CONTENTS : 0;
+  }
+
+  /** The question that is asked at the current step. */
+  get question(): Question | undefined {
+    const { open, step } = this;
+    return open?.run.questions.find((question) => open.stepOfQuestion(question) === step);
+  }
+
+  /** Returns the first question of a page that the reader has not yet passed. */
+  openQuestionOf(page: Page | undefined): Question | undefined {
+    return page?.run?.questions.find((question) => !this.answers.has(question));
+  }
+
+  canMove(by: 1 | -1): boolean {
+    const [step, page] = [this.step + by, this.pageIndex + by];
+    if (step >= 0 && step < this.count) return true;
+    return this.whatIf ? by > 0 : page >= this.home && page < this.deck.pages.length;
+  }
+
+  /** Shows a page of the deck, by default at its own first step. */
+  showPage(pageIndex: number, step?: number): void {
+    [this.pageIndex, this.whatIf] = [pageIndex, undefined];
+    this.goTo(step ?? this.open?.stepOf(this.open.run.start ?? -1) ?? 0);
+  }
+
+  goTo(step: number): void {
+    const { open } = this;
+    this.step = Math.max(0, Math.min(step, this.count - 1));
+    this.dialog = this.attempt = undefined;
+    for (const question of open?.run.questions ?? [])
+      if (open!.stepOfQuestion(question) < this.step && !this.answers.has(question))
+        this.answers.set(question, SKIPPED);
+    this.#onChange();
+  }
+
+  move(by: 1 | -1): void {
+    const step = this.step + by;
+    if (!this.canMove(by)) return;
+    if (step >= 0 && step < this.count) this.goTo(step);
+    else if (this.whatIf) this.undo();
+    else this.showPage(this.pageIndex + by, by > 0 ? undefined : Infinity);
+  }
+
+  choose(choice: number): void {
+    const { question } = this;
+    if (question?.choices[choice] === undefined) return;
+    this.answers.set(question, choice);
+    this.goTo(this.step + 1);
+  }
+
+  showDialog(dialog: Dialog | undefined): void {
+    this.dialog = dialog;
+    this.#onChange();
+  }
+
+  /** Runs a change of the current run. Its result is dropped if the reader moves on meanwhile. */
+  async apply(change: Change): Promise<void> {
+    const before = this.open!;
+    const attempt = (this.attempt = {});
+    this.#onChange();
+    const response = await simulate({ scenario: before.run.whatIf!.scenario, gesture: change.gesture });
+    if (this.attempt !== attempt) return;
+    if ('refusal' in response) {
+      this.attempt = response;
+      return this.#onChange();
+    }
+    const { changes = [], from = this.step } = this.whatIf ?? {};
+    this.whatIf = { run: response.run, changes: [...changes, change], from };
+    this.goTo(stepOfChange(before, this.open!, change));
+  }
+
+  undo(): void {
+    this.showPage(this.pageIndex, this.whatIf?.from ?? this.step);
+  }
+
+  resize(): void {
+    const screen = measureScreen();
+    if (screen.stagePx !== this.screen.stagePx || screen.scale !== this.screen.scale) this.#opened = new WeakMap();
+    this.screen = screen;
+    this.goTo(this.step);
+  }
+
+  #layOut(run: Run): OpenRun {
+    const open = this.#opened.get(run) ?? openRun(run, Math.floor(this.screen.stagePx / this.screen.scale));
+    this.#opened.set(run, open);
+    return open;
+  }
+}
+
+/** Returns the step at which the changed message ends, or else the first step that differs. */
+function stepOfChange(before: OpenRun, after: OpenRun, { gesture }: Change): number {
+  if ('event' in gesture) {
+    const send = before.trace.partner[gesture.event]!;
+    return after.stepOf(Math.max(send, after.trace.partner[send] ?? -1));
+  }
+  const first = after.steps.findIndex((_, k) => k >= before.steps.length || after.captionOf(k) !== before.captionOf(k));
+  return first < 0 ? after.steps.length - 1 : first;
+}

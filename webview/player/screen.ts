@@ -1,0 +1,28 @@
+/** The sizes of the two layouts of player.css: the side area beside the diagram, or below it. */
+import { FONT_PX } from '../../src/formats/svg/page';
+
+const PHONE_PX = 600;
+const PHONE_LABEL_PX = 12.1;
+const LABEL_PX = 16.5;
+const LABEL_REM = 0.825;
+const SIDE_REM = 19;
+const MAX_SIDE_SHARE = 0.42;
+
+export interface Screen {
+  /** The factor from the units of a picture to pixels. */
+  readonly scale: number;
+  readonly widthPx: number;
+  readonly stagePx: number;
+  readonly sidePx: number;
+}
+
+export function measureScreen(): Screen {
+  const widthPx = document.documentElement.clientWidth;
+  if (!matchMedia('(min-aspect-ratio: 5/4)').matches) {
+    const scale = (widthPx < PHONE_PX ? PHONE_LABEL_PX : LABEL_PX) / FONT_PX;
+    return { scale, widthPx, stagePx: widthPx, sidePx: widthPx };
+  }
+  const remPx = parseFloat(getComputedStyle(document.documentElement).fontSize);
+  const sidePx = Math.min(MAX_SIDE_SHARE * widthPx, SIDE_REM * remPx);
+  return { scale: Math.max(PHONE_LABEL_PX, LABEL_REM * remPx) / FONT_PX, widthPx, stagePx: widthPx - sidePx, sidePx };
+}

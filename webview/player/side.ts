@@ -1,0 +1,102 @@
+/** The area beside or below the diagram: caption, question, notes, what-ifs and figures. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { unsafeHTML } from 'lit/directives/unsafe-html.js';
+import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
+import type { Note, Page, Question, TimelineSteps } from '../../src/player/deck';
+import type { OpenRun } from '../../src/player/open-run';
+import { isViolation, offersTemplate, outcomeTemplate } from './offers';
+import type { Dialog, Player } from './player';
+
+type View = TemplateResult | typeof nothing;
+
+/** A longer caption gets a smaller font. */
+const LONG_CAPTION_CHARS = 100;
+/** The margin that a block of figures has for a printed page. */
+const FIGURE_MARGIN_PX = 7;
+
+export function runSide(player: Player, page: Page, open: OpenRun): TemplateResult {
+  const { step, question, whatIf } = player;
+  const { run, steps } = open;
+  const pending = whatIf ? undefined : player.openQuestionOf(page);
+  const answered = run.questions.find((each) => open.stepOfQuestion(each) === step - 1);
+  const isLast = step === steps.length - 1;
+  const notes = run.notes.filter((note) => open.stepOfNote(note) === step);
+  const setup = step === 0 ? (run.questions[0]?.setup ?? '') : '';
+  const isQuiet = notes.length === 0 && !question && !answered && !isLast;
+  const passed = run.notes.filter((note) => open.stepOfNote(note) < step);
+  const earlier = isQuiet ? passed.sort((a, b) => a.event - b.event).at(-1) : undefined;
+  const link = (text: string, dialog: Dialog): View =>
+    pending ? nothing : html`<button class="p-link" @click=${() => player.showDialog(dialog)}>${text}</button>`;
+  const noteTemplate = ({ html: text, see = '' }: Note): View => {
+    const section = Object.hasOwn(player.deck.sections, see) ? player.deck.sections[see] : undefined;
+    return html`<div class="p-note" role="note">${unsafeHTML(text)}${section && link(`Read: ${section.title}`, { is: 'section', see })}</div>`;
+  };
+  const summary = isLast && !whatIf && notes.length === 0 && !answered ? page.html : setup;
+  return html`<aside class="p-side ${question ? 'p-asking' : ''}" tabindex="0" aria-label="Step details">
+    <div class="p-words">
+      ${captionTemplate(steps[step]!.time, open.captionOf(step), isViolation(open, step))}
+      ${answered && answerTemplate(player, answered)}
+      ${summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`}
+      ${notes.map(noteTemplate)}
+      ${earlier && html`<div class="p-note p-earlier">${unsafeHTML(earlier.html)}</div>`}
+      ${question && keyed(question, questionTemplate(player, question))}
+      ${isLast ? outcomeTemplate(player) : nothing}
+      ${step === 0 || isLast ? omissionsTemplate([open.lanesRemark, ...(whatIf ? [] : page.omissions)]) : nothing}
+    </div>
+    <div class="p-offers">
+      ${run.why !== undefined && (isLast || isViolation(open, step)) ? link('Why?', { is: 'why' }) : nothing}
+      ${run.panels !== undefined && isLast ? link('Overview', { is: 'overview' }) : nothing}
+      ${pending || question ? nothing : keyed(step, offersTemplate(player, open))}
+    </div>
+    ${figuresTemplate(player, open, pending !== undefined)}
+  </aside>`;
+}
+
+export function timelineSide(page: Page, { steps }: TimelineSteps, step: number): TemplateResult {
+  const { heading, caption } = steps[step]!;
+  return html`<aside class="p-side" tabindex="0" aria-label="Step details"><div class="p-words">
+    ${captionTemplate(heading, caption, false)}
+    ${step === 0 ? html`<div class="p-report">${unsafeHTML(page.html)}</div>${omissionsTemplate(page.omissions)}` : nothing}
+  </div></aside>`;
+}
+
+export function omissionsTemplate(omissions: readonly string[]): View {
+  const text = omissions.join(' ').trim();
+  return text === '' ? nothing : html`<p class="p-omissions">${text}</p>`;
+}
+
+function captionTemplate(heading: string, caption: string, isBad: boolean): View {
+  return html`<p class="p-caption ${isBad ? 'p-bad' : ''} ${caption.length > LONG_CAPTION_CHARS ? 'p-long' : ''}">
+    <span class="p-time">${heading}</span> <span role="status" aria-live="polite" aria-label="Caption">${caption}</span></p>`;
+}
+
+function questionTemplate(player: Player, { ask, choices }: Question): View {
+  return html`<div class="p-question" role="group" aria-label="Question">
+    ${unsafeHTML(ask)}
+    ${choices.map(
+      (choice, k) =>
+        html`<button @click=${() => player.choose(k)}><kbd>${k + 1}</kbd><span>${unsafeHTML(choice.html)}</span></button>`,
+    )}
+  </div>`;
+}
+
+function answerTemplate({ answers }: Player, question: Question): View {
+  const chosen = question.choices[answers.get(question) ?? -1];
+  const right = chosen?.right === true ? chosen : question.choices.find((choice) => choice.right);
+  const wrong = chosen === right ? undefined : chosen;
+  return html`<div class="p-answer" role="group" aria-label="Answer">
+    ${wrong && html`<div class="p-wrong"><b>✕ Wrong.</b> ${unsafeHTML(wrong.reason)}</div>`}
+    <div><b>${chosen?.right === true ? '✓ Right:' : 'Answer:'} ${unsafeHTML(right?.html)}</b> ${unsafeHTML(right?.reason)}</div>
+  </div>`;
+}
+
+function figuresTemplate({ step, screen: { scale, sidePx } }: Player, open: OpenRun, isAsking: boolean): View {
+  const widthPx = Math.floor(sidePx / scale);
+  const block = open.figures(step, widthPx, isAsking);
+  const heightPx = block.heightPx - 2 * FIGURE_MARGIN_PX;
+  if (heightPx <= 0) return nothing;
+  return html`<div class="p-figures"><svg class="p-picture" role="img" aria-label="Figures" width=${widthPx * scale}
+    height=${heightPx * scale} viewBox="0 ${FIGURE_MARGIN_PX} ${widthPx} ${heightPx}">${unsafeSVG(block.draw(0))}</svg></div>`;
+}
