@@ -35,7 +35,7 @@ export interface SmallRun {
   /** The ranges of rows in which a node is down. `to` may be the number of rows. */
   readonly outages: readonly { readonly node: number; readonly from: number; readonly to: number }[];
 }
-export interface RowPoint {
+interface RowPoint {
   readonly node: number;
   readonly row: number;
 }

@@ -1,6 +1,6 @@
 /** Draws a quorum as a row of ticks on the voters' lanes, on a line from the node that counts them. */
 import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
-import type { QuorumRow } from '../../trace/quorums/quorum-rows';
+import type { QuorumRow } from '../../trace/quorums/quorum-row';
 import { KIND } from '../../trace/trace';
 import { operationClass } from '../colours';
 import { isLaneIn, keyOf } from '../frame';

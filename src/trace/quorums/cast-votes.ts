@@ -6,7 +6,7 @@ import { bandLookOf } from '../labels/role-styles';
 import { nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import type { NodeRoles } from './node-roles';
-import type { QuorumRow } from './quorum-rows';
+import type { QuorumRow } from './quorum-row';
 import { MAX_ROUND_MEMBERS } from './tally';
 import type { Tally } from './tally';
 

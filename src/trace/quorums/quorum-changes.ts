@@ -1,7 +1,8 @@
 /** Transfers quorum rows to the diagram as track changes, each of which describes only its own event. */
 import type { ChangeSource, Changes } from '../state/track-changes';
-import { QUORUM_ROW_KINDS, QUORUM_STATES, createQuorumRows } from './quorum-rows';
-import type { QuorumRow } from './quorum-rows';
+import { QUORUM_STATES } from './quorum-row';
+import type { QuorumRow } from './quorum-row';
+import { QUORUM_ROW_KINDS, createQuorumRows } from './quorum-rows';
 
 type NameLists = [granted: string[], refused: string[], missing: string[], shared: string[]];
 
