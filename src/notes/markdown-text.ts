@@ -18,10 +18,9 @@ export function unescapedText(markdown: string): string {
 
 /** Percent-encodes each path segment, so that spaces and brackets cannot end the link target. */
 export function linkPath(path: string): string {
-  return path
-    .split('/')
-    .map((part) =>
-      encodeURIComponent(part).replace(/[()'*!]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`),
-    )
-    .join('/');
+  return path.split('/').map(linkSegment).join('/');
+}
+
+export function linkSegment(text: string): string {
+  return encodeURIComponent(text).replace(/[()'*!]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 }

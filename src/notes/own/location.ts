@@ -10,6 +10,7 @@
  *
  * Values are percent-encoded. Locations by kind survive edits of the scenario; indices do not.
  */
+import { linkSegment } from '../markdown-text';
 import { formatDuration, parseDuration } from '../../scenario/schema/units';
 import { parseDestination } from '../../trace/find/go-to';
 import { find } from '../../trace/match';
@@ -80,7 +81,7 @@ export function formatRunLocation(location: RunLocation): string {
     case 'event': {
       const { kind, nth = 1 } = location.rule;
       const fields = TEXT_RULE_FIELDS.flatMap((field) =>
-        location.rule[field] === undefined ? [] : [`${field}=${encodeURIComponent(String(location.rule[field]))}`],
+        location.rule[field] === undefined ? [] : [`${field}=${linkSegment(String(location.rule[field]))}`],
       );
       return [`event=${kind}:${nth}`, ...fields].join('&');
     }

@@ -164,3 +164,9 @@ test('finds run links in Markdown, except in code blocks', () => {
   ]);
   expect(links.map(({ place }) => place?.ok)).toEqual([true, true, true, false]);
 });
+
+test('encodes a parenthesis, which would end a Markdown link', () => {
+  expect(formatRunLocation({ kind: 'event', rule: { kind: 'state', role: 'wait (1' } })).toBe(
+    'event=state:1&role=wait%20%281',
+  );
+});
