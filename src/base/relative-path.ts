@@ -13,3 +13,8 @@ export function resolvePath(currentPath: string, path: string): string | undefin
   }
   return steps.join('/');
 }
+
+/** Explains why a path cannot be resolved. A backslash is refused everywhere, so that a file works on every system. */
+export function unresolvedText(path: string): string {
+  return path.includes('\\') ? 'has a backslash; write paths with “/”, also on Windows' : 'is outside the open folder';
+}

@@ -1,6 +1,6 @@
 /** Reads and compiles the files of a protocol, following their imports. */
 import type { CodeLocation, CodeProblem, ProtocolSources } from '../kernel/api/user-code';
-import { resolvePath } from '../base/relative-path';
+import { resolvePath, unresolvedText } from '../base/relative-path';
 import type { Compilation, CompiledModule } from './engine';
 import type { Position } from './wire';
 
@@ -55,7 +55,7 @@ export function readProgram(
     if (!/^\.\.?\//.test(specifier))
       return `"${specifier}" cannot be imported; a protocol can import only faultline and its own files`;
     const stem = resolvePath(from, specifier);
-    if (stem === undefined || /[\\:]/.test(specifier)) return `"${specifier}" is outside the open folder`;
+    if (stem === undefined || /[\\:]/.test(specifier)) return `"${specifier}" ${unresolvedText(specifier)}`;
     const candidates = /\.[jt]s$/.test(stem)
       ? new Set([stem, stem.replace(/\.js$/, '.ts')])
       : ['.ts', '.js', '/index.ts', '/index.js'].map((suffix) => stem + suffix);

@@ -49,6 +49,14 @@ describe('a protocol in a file', { tags: 'slow' }, () => {
     rmSync(outside, { recursive: true });
   });
 
+  test('runs code that has a comment in windows-1251', async () => {
+    const comment = Buffer.from([0x2f, 0x2f, 0x20, 0xf1, 0xf7, 0xe5, 0xf2, 0x0a]);
+    mkdirSync(join(program.folder, 'legacy'));
+    writeFileSync(join(program.folder, 'legacy/ledger.ts'), Buffer.concat([comment, Buffer.from(LEDGER)]));
+    writeFileSync(join(program.folder, 'legacy/run.scenario.yaml'), scenario(''));
+    expect(await program.faultline('run', 'legacy/run.scenario.yaml')).toMatchObject({ status: 0, err: '' });
+  });
+
   test('runs, with the lines of its events in JSON', async () => {
     const { status, out } = await program.faultline('run', 'samples/register.scenario.yaml', '--format', 'json');
     const { events, sources } = JSON.parse(out) as { events: { type?: string }[]; sources: { event: number }[] };

@@ -233,6 +233,7 @@ describe('the scenario', () => {
 
   test('names only existing files inside the folder', () => {
     expect(messageOf('model: ../p.ts')).toBe('"../p.ts" is outside the open folder');
+    expect(messageOf('model: .\\p.ts')).toContain('write paths with “/”');
     expect(messageOf('model: /p.ts')).toBe('"/p.ts" is outside the open folder');
     expect(messageOf('answer: ./q.ts')).toBe('there is no file "./q.ts"');
     expect(messageOf('model: request-reply\nanswer: ./p.ts')).toMatch(/^"answer" needs a model that is a file/);

@@ -1,7 +1,7 @@
 /** Resolves `model: ./protocol.ts` and `answer: ./answer.ts`, which name user-written code. */
 import type { Model } from '../../kernel/api/model';
 import type { CodeProblem } from '../../kernel/api/user-code';
-import { resolvePath } from '../../base/relative-path';
+import { resolvePath, unresolvedText } from '../../base/relative-path';
 import type { Span } from '../scenario';
 import { isCodePath } from './extend';
 import type { Files } from './extend';
@@ -44,7 +44,7 @@ export function withOwnProtocol(
   const entries: string[] = [];
   for (const each of answer === undefined ? [model] : [model, answer]) {
     const path = /^\/|[\\:]/.test(each.written) ? undefined : resolvePath(files.at, each.written);
-    if (path === undefined) return fail('outside', each, `"${each.written}" is outside the open folder`);
+    if (path === undefined) return fail('outside', each, `"${each.written}" ${unresolvedText(each.written)}`);
     if (files.read(path) === undefined) return fail('missing-file', each, `there is no file "${each.written}"`);
     entries.push(path);
   }
