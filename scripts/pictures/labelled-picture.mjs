@@ -14,9 +14,8 @@ const LABELS = [
   { side: 'left', at: '.page-name', text: 'A node. Its lane runs down from here.' },
   { side: 'left', at: '=leader', text: 'A block is a period. This one is a role.' },
   { side: 'left', at: '=paused', text: 'The process is paused, for 16 s.' },
-  { side: 'left', at: '=Write “a”', edge: 'below', text: 'A message. The line leans because it takes time.' },
-  { side: 'right', at: '=Stored', text: 'A strip is the state of a node.' },
-  { side: 'right', at: '=b', edge: 'top', text: 'A value has the color of its writer.' },
+  { side: 'right', at: '=Granted token 2', edge: 'top', text: 'A message. The line leans because it takes time.' },
+  { side: 'right', at: '=Stored', text: 'A strip is the state of a node, in the color of its writer.' },
   { side: 'right', at: '=1 < 2', text: 'The comparison that rejects a message.' },
   { side: 'right', at: '=✓', text: 'The verdict: green if the remedy works, red for a violation.' },
 ];
@@ -70,7 +69,7 @@ function addLabels(labels) {
     const box = element.getBoundingClientRect();
     const y =
       { top: box.top + 4, bottom: box.bottom - 4, below: box.bottom + 3 }[each.edge] ?? (box.top + box.bottom) / 2;
-    return [{ ...each, x: each.side === 'left' ? box.left - 3 : box.right + 3, y }];
+    return [{ ...each, x: each.side === 'left' ? box.left - 8 : box.right + 8, y }];
   });
   for (const { side, text, x, y } of anchored.sort((a, b) => a.y - b.y)) {
     const box = document.createElement('div');
