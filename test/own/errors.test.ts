@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { MODELS } from '../../src/models/registry';
 import { createProtocolLoader } from '../../src/own/loader';
 import { parseScenario } from '../../src/scenario/parse/parse';
+import { startSeedSearch } from '../../src/scenario/run/find-seed';
 import { runScenario } from '../../src/scenario/run/run';
 import { createTestEngine, errorOf, IMPORTS, parseProtocol, scenarioOf } from './protocols';
 
@@ -151,6 +152,7 @@ test.each([
 
 test.each([
   ['a syntax error', 'export class A extends Node {\n  get( { }\n  x y\n}', /^p.ts:4: SyntaxError/],
+  ['exponential nesting', `${'(a = '.repeat(50)}1${') => 1'.repeat(50)};`, /nested too deeply/],
   ['a duplicate variable', 'let a = 1;\nlet a = 2;', /^p.ts:3: SyntaxError: Identifier 'a' has already been declared/],
   ['await in a plain method', 'class A {\n  f() { await g(); }\n}', /^p.ts:3: .*only in an async function/],
   ['an import of a package', "\nimport fs from 'node:fs';\nfs.x;", /^p.ts:3: "node:fs" cannot be imported/],
@@ -207,6 +209,12 @@ test('runs a protocol again after its sandbox ran out of memory', () => {
   const code = `${operation(body)}\nconst params = parameters({ size: 0 });`;
   expect(errorOf(code, `${WORKLOAD}\nparams: { size: 1000000000 }`)).toContain('out of memory');
   expect(runScenario(scenarioOf(code, WORKLOAD)).end.reason).toBe('quiet');
+});
+
+test('ends a search for a seed at the first run that exceeds a limit', () => {
+  const search = startSeedSearch(scenarioOf(operation('new Uint8Array(1e9);'), WORKLOAD), { violated: 'x' }, 1, 9);
+  while (!search.advance(100));
+  expect([search.tried, search.found, search.error?.location.line]).toEqual([0, undefined, 7]);
 });
 
 test('gives user code only deterministic globals without I/O', () => {

@@ -1,11 +1,24 @@
 /** Compiles TypeScript or JavaScript to an instrumented CommonJS module. Every line keeps its number. */
 import { transform } from 'sucrase';
+import State from 'sucrase/dist/esm/parser/tokenizer/state.js';
 import type { Compilation } from '../engine';
 import { instrument } from './instrument';
 
 type ParserError = Error & { readonly loc?: { readonly line: number; readonly column: number } };
 
+/** The parser backtracks, so nested arrow functions in parameters take exponential time. This bounds its work. */
+const MAX_REPARSED_CHARS = 2_000_000;
+let reparsedChars = 0;
+
+const { restoreFromSnapshot } = State.prototype;
+State.prototype.restoreFromSnapshot = function (snapshot): void {
+  reparsedChars += this.pos - snapshot.pos;
+  if (reparsedChars > MAX_REPARSED_CHARS) throw new Error('an expression is nested too deeply');
+  restoreFromSnapshot.call(this, snapshot);
+};
+
 export function compile(text: string): Compilation {
+  reparsedChars = 0;
   const source = text.replace(/^\uFEFF/, ' ').replace(/\r\n?/g, '\n');
   let stripped: string | undefined;
   try {
