@@ -39,7 +39,7 @@ function coverageText({ faults, share, complete, randomSchedules }: Progress): s
 export function searchFailureText({ goal, defect, complete, schedules }: SearchFailure, shrunk: ShrinkResult): string {
   if (defect !== undefined) return `This is a bug in the model, not in the protocol: ${defect}`;
   const count = shrunk.faults.length;
-  const timing = shrunk.variation === undefined ? '' : `${count === 0 ? ', by' : ' and'} ${variationText(shrunk)}`;
+  const timing = shrunk.variation === undefined ? '' : `, with ${variationText(shrunk)}`;
   if (shrunk.error !== undefined) {
     const { location, message } = shrunk.error;
     const faults = count === 0 ? 'without any further fault' : `with ${countText(count, 'fault')}`;
@@ -55,7 +55,7 @@ export function searchFailureText({ goal, defect, complete, schedules }: SearchF
 
 function variationText({ variation, moved = [] }: ShrinkResult): string {
   if (moved.length === 0) return 'another seed';
-  return variation?.seed === undefined ? 'other operation times' : 'another seed with other operation times';
+  return variation?.seed === undefined ? 'other operation times' : 'another seed and other operation times';
 }
 
 /** Describes each difference between the failing run and the scenario. Empty if the scenario's own run fails. */

@@ -71,7 +71,7 @@ until: 1s`,
   job.advance(5_000);
   const shrunk = await shrink(scenario, job.found!, DRIVER);
   expect(searchFailureText(job.found!, shrunk)).toBe(
-    'alone is broken without any further fault, by other operation times.',
+    'alone is broken without any further fault, with other operation times.',
   );
   expect(faultSentences(shrunk).at(-1)).toMatch(/^[\d.]+ .s: bob invokes work$/);
   expect(counterexampleText(source, shrunk, job.found!.goal!)).toMatch(/client: bob\n {4}at: [\d.]{1,2}ms\n/);
