@@ -143,7 +143,7 @@ async function copyToWorkspace(workbench: Workbench): Promise<void> {
   await workbench.webview(LOSS);
   await workbench.command('Faultline: Open a Copy in the Workspace');
   await activeTab(workbench.page, COPIES[1]).waitFor();
-  expect(existsSync(join(workbench.folder, COPIES[1]))).toBe(true);
+  await expect.poll(() => existsSync(join(workbench.folder, COPIES[1]))).toBe(true);
   // The path of a bundled file contains the folder `scenarios`.
   const breadcrumbs = workbench.page.locator('.editor-group-container.active .breadcrumbs-control');
   await expect.poll(() => breadcrumbs.innerText()).not.toContain('scenarios');
