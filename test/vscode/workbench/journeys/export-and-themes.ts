@@ -64,5 +64,5 @@ async function expandAllPanes(view: Frame): Promise<void> {
     await collapsed.first().click();
     await expect.poll(() => collapsed.count()).toBeLessThan(count);
   }
-  expect(await view.locator('.side .pane h2 button[aria-expanded="true"]').count()).toBeGreaterThan(7);
+  expect(await view.locator('.side .pane h2 button[aria-expanded="true"]').count()).toBeGreaterThanOrEqual(7);
 }

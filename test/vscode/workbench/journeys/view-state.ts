@@ -57,7 +57,7 @@ async function stepInOtherTab(workbench: Workbench, hidden: Frame): Promise<void
   const view = await workbench.webview(LOSS);
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
   await statusBarItem(page, /^Step 1 of /).click();
-  const input = page.locator('.quick-input-widget input[placeholder="#14"]');
+  const input = page.locator('.quick-input-widget input[placeholder="4"]');
   await input.fill('#3');
   await input.press('Enter');
   await expectEvent(view, 3);
