@@ -124,7 +124,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
 }
 
 /** The exhaustive search runs alone for about this many events, so that a small one finishes its first level. */
-const HEAD_START_EVENTS = 20_000;
+const HEAD_START_EVENTS = 250_000;
 const EVENTS_PER_DEEP_TASK = 2_000;
 const MAX_STARTS_PER_TASK = 32;
 /**
@@ -186,7 +186,7 @@ class TaskMix {
     const earlyQuota =
       survey.singleFaults > LARGE_LEVEL
         ? earlyWalks * earlyIfLarge - SCHEDULES_PER_TASK
-        : earlyWalks * early + HEAD_START_EVENTS / survey.profile.events;
+        : earlyWalks * early + Math.min(survey.singleFaults, HEAD_START_EVENTS / survey.profile.events);
     return earlyQuota + (walks - earlyWalks) * late;
   }
 
