@@ -19,6 +19,7 @@ expect:
   - event: { kind: return, node: web, count: 6 }
 notes:
   - at: { kind: return, nth: 1 }
+    see: ch1-4/response-time#n1-queries
     text: The first query returns the list. `web` now knows all five orders that it needs.
   - at: { kind: return, nth: 6 }
     see: ch1-4/response-time#n1-queries
