@@ -25,8 +25,8 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await press('ArrowRight');
   await expect.poll(view.step).toBe(7);
   // The duration of a block is dimmed until the step reaches its end.
-  const duration = view.page.locator('.picture .strip-text.duration');
-  await expect.poll(() => duration.getAttribute('class')).toContain('ahead');
+  const dimmed = view.page.locator('.picture .strip-text.duration.ahead:visible');
+  await expect.poll(() => dimmed.count()).toBeGreaterThan(0);
   await press('Shift+ArrowRight');
   await expect.poll(view.step).toBe(8);
   // An expanded gap does not count as a row of the story, and collapses when the user leaves it.
@@ -36,7 +36,7 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await press('End');
   await expect.poll(view.step).toBe(30);
   await expect.poll(currentRow).toBe('Step 9 of 9');
-  await expect.poll(() => duration.getAttribute('class')).not.toContain('ahead');
+  await expect.poll(() => dimmed.count()).toBe(0);
   await expect.poll(() => view.announced()).toMatch(/: alice receives .* and gets /);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
