@@ -19,7 +19,7 @@ export const FAULTS: Predictions = {
       },
       {
         text: 'The shop rejects the request as a duplicate.',
-        reason: 'The shop keeps no record of the requests that it has processed.',
+        reason: 'The shop doesn’t compare a request with earlier requests, so it detects no duplicate.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Charge', nth: 2 },
@@ -51,7 +51,7 @@ export const FAULTS: Predictions = {
     title: 'Short timeout: a slow node misses a heartbeat',
     setup:
       'The dispatcher suspects a node after 1.5 seconds without a heartbeat. node-1 is only slow, but its e-mail job is reassigned to node-2.',
-    ask: 'How often does ann receive the e-mail?',
+    ask: 'How many times does ann receive the e-mail?',
     choices: [
       { text: 'Once, because node-1 stops when it is suspected.', reason: 'node-1 doesn’t know that it is suspected.' },
       {

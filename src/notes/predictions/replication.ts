@@ -124,7 +124,7 @@ export const REPLICATION: Predictions = {
     fact: 'is off',
   },
   'own-write-vanishes': {
-    title: 'Read-after-write: alice reads from a follower',
+    title: 'Replication lag: alice reads from a follower',
     setup:
       'alice writes a post to the leader, and then reads it from a follower. Asynchronous replication to the followers takes 150 ms.',
     ask: 'alice’s read has reached follower-2. What does it return?',
@@ -170,7 +170,7 @@ export const REPLICATION: Predictions = {
     fact: '70 ms',
   },
   'reads-go-back': {
-    title: 'Monotonic reads: bob reads from two followers',
+    title: 'Replication lag: bob reads from two followers',
     setup:
       'bob reads twice, each time from a random follower. Replication takes 15 ms to follower-2, and 200 ms to follower-1.',
     ask: 'bob has already read “nice”. What does his second read return?',

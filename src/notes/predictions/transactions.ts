@@ -92,7 +92,7 @@ export const TRANSACTIONS: Predictions = {
     fact: 'price: 10',
   },
   'isolation-read-skew': {
-    title: 'Read skew: two reads at read committed',
+    title: 'Read committed: two reads and a transfer',
     setup:
       'The accounts “checking” and “savings” contain 100 and 50. At read committed, alice reads “checking”. Then bob transfers 30 to “savings” and commits.',
     ask: 'alice now reads “savings” in the same transaction. What does she get?',
@@ -186,7 +186,7 @@ export const TRANSACTIONS: Predictions = {
     fact: 'aborted',
   },
   'isolation-write-skew': {
-    title: 'Write skew: two doctors and snapshot isolation',
+    title: 'Snapshot isolation: two doctors on call',
     setup:
       'At least one doctor must stay on call. With snapshot isolation, anna and ben both see two doctors on call, and each updates their own row.',
     ask: 'anna has committed. What happens to ben’s commit?',
