@@ -56,7 +56,8 @@ export const COMMAND_GROUPS: Readonly<Record<string, Group>> = {
     const isFile = /^faultline\.(scenario|trace|recording)$/.test(view.viewType);
     // The Markdown of a scenario has a block that only Faultline renders.
     const text = isFile ? ['copyLink', ...(isScenario(view) ? [] : ['copyMarkdown']), 'exportNotes'] : [];
-    return ['exportPicture', 'copyPicture', 'copyMermaid', ...text];
+    const player = view.feed.run?.compared === undefined ? ['present', 'exportPlayer'] : [];
+    return ['exportPicture', 'copyPicture', 'copyMermaid', ...text, ...player];
   },
 };
 

@@ -143,6 +143,7 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
       const done = progressTallyText(tallyOf(progress, scenariosIn(item.path), []));
       row.description = [done, item.chapter.topic].filter((part) => part !== '').join(' · ');
       row.tooltip = row.description;
+      row.contextValue = 'chapter';
       return row;
     }
     case 'more': {

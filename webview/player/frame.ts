@@ -48,7 +48,7 @@ function headerTemplate(player: Player, page: Page): TemplateResult {
   const position = `${pageIndex + 1}/${deck.pages.length}`;
   return html`<header class="p-head">
     <h1>${titleTemplate(player, page)}</h1>
-    ${deck.pages.length > 1 ? html`<a href="#contents" data-page=${CONTENTS} aria-label="Contents">☰ ${position}</a>` : nothing}
+    ${deck.pages.length > 1 ? html`<a href="#contents" data-page=${CONTENTS} aria-label="Contents, page ${position}">☰ ${position}</a>` : nothing}
   </header>`;
 }
 
@@ -65,7 +65,7 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
 function dialogTemplate(player: Player, dialog: Dialog): TemplateResult {
   const { deck, open } = player;
   const section = dialog.is === 'section' ? deck.sections[dialog.see] : undefined;
-  const title = section?.title ?? (dialog.is === 'why' ? 'Why' : 'Overview');
+  const title = section?.title ?? (dialog.is === 'why' ? 'Causes and remedies' : 'Overview');
   const close = (): void => player.showDialog(undefined);
   return html`<dialog class=${dialog.is === 'overview' ? 'p-wide' : ''} aria-label=${title} @close=${close}>
     <div class="p-dialog-head"><h2>${title}</h2><button @click=${close}>Close</button></div>

@@ -22,10 +22,16 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   const pending = whatIf ? undefined : player.openQuestionOf(page);
   const answered = run.questions.find((each) => open.stepOfQuestion(each) === step - 1);
   const isLast = step === steps.length - 1;
-  const notes = run.notes.filter((note) => open.stepOfNote(note) === step);
+  // A note at the step of a question could give the answer away, so it follows the answer.
+  const stepOfNote = (note: Note): number => {
+    const own = open.stepOfNote(note);
+    const isAsked = note.event >= 0 && run.questions.some((each) => open.stepOfQuestion(each) === own);
+    return isAsked ? Math.min(own + 1, steps.length - 1) : own;
+  };
+  const notes = run.notes.filter((note) => stepOfNote(note) === step);
   const setup = step === 0 ? (run.questions[0]?.setup ?? '') : '';
   const isQuiet = notes.length === 0 && !question && !answered && !isLast;
-  const passed = run.notes.filter((note) => open.stepOfNote(note) < step);
+  const passed = run.notes.filter((note) => stepOfNote(note) < step);
   const earlier = isQuiet ? passed.sort((a, b) => a.event - b.event).at(-1) : undefined;
   const link = (text: string, dialog: Dialog): View =>
     pending ? nothing : html`<button class="p-link" @click=${() => player.showDialog(dialog)}>${text}</button>`;

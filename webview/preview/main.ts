@@ -1,5 +1,5 @@
 /**
- * Makes the diagrams in a Markdown preview interactive: step buttons, a description of the current event, a dimmed
+ * Makes the diagrams in a Markdown preview interactive: a step bar, the caption of the current step, a dimmed
  * future and tooltips. VS Code runs this script in every preview (`markdown.previewScripts`). Without it, a diagram is
  * a static image with a caption.
  *

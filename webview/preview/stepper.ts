@@ -1,5 +1,8 @@
-/** The step buttons and overlays of a diagram in a Markdown preview. Content is inserted only as text. */
+/** The step bar and the overlays of a diagram in a Markdown preview. Content is inserted only as text. */
 import { readBlockSteps } from '../../src/rpc/block-steps';
+import { createStepBar } from '../player/step-bar';
+
+const KEYS = ['Home', 'ArrowLeft', 'ArrowRight', 'End'];
 
 /**
  * Adds the controls to `figure`. `event` is the initial step, by default the one that the diagram marks. `onStep` is
@@ -24,36 +27,18 @@ export function attachStepper(
   tip.hidden = true;
   diagram.append(ahead, now, tip);
 
-  const bar = createElement('div', 'faultline-steps');
-  bar.setAttribute('role', 'toolbar');
-  bar.setAttribute('aria-label', 'Step through the diagram');
-  const caption = createElement('span', 'faultline-words');
-  caption.setAttribute('aria-live', 'polite');
-  const moves: readonly (readonly [name: string, sign: string, to: () => number])[] = [
-    ['First step', '|◀', () => 0],
-    ['Step back', '◀', () => Math.max(0, current - 1)],
-    ['Step forward', '▶', () => Math.min(rows.length - 1, current + 1)],
-    ['Last step', '▶|', () => rows.length - 1],
-  ];
-  const buttons = moves.map(([name, symbol, to]) => {
-    const button = createElement('button', '');
-    button.type = 'button';
-    button.title = name;
-    button.setAttribute('aria-label', name);
-    // The variation selector prevents emoji presentation.
-    button.textContent = symbol.replace(/[◀▶]/, '$&\uFE0E');
-    button.addEventListener('click', () => go(to()));
-    return button;
-  });
-  bar.append(...buttons, caption);
-  figure.querySelector('figcaption')?.before(bar);
+  const bar = createStepBar({ move: (by) => go(current + by), goTo: go });
+  const caption = createElement('div', 'faultline-words');
+  caption.setAttribute('role', 'status');
+  caption.setAttribute('aria-label', 'Caption');
+  figure.querySelector('figcaption')?.before(bar.element, caption);
   figure.classList.add('faultline-live');
 
-  bar.addEventListener('keydown', (keyEvent) => {
-    const move = moves[['Home', 'ArrowLeft', 'ArrowRight', 'End'].indexOf(keyEvent.key)];
-    if (move === undefined || keyEvent.ctrlKey || keyEvent.altKey || keyEvent.metaKey) return;
+  bar.element.addEventListener('keydown', (keyEvent) => {
+    const to = [0, current - 1, current + 1, rows.length - 1][KEYS.indexOf(keyEvent.key)];
+    if (to === undefined || keyEvent.ctrlKey || keyEvent.altKey || keyEvent.metaKey) return;
     keyEvent.preventDefault();
-    go(move[2]());
+    go(to);
   });
   diagram.addEventListener('click', (mouse) => go(rowAt(mouse)));
   diagram.addEventListener('pointermove', (mouse) => {
@@ -72,7 +57,7 @@ export function attachStepper(
   render();
 
   function go(to: number): void {
-    if (to < 0) return;
+    if (to < 0 || to >= rows.length) return;
     current = to;
     onStep(rows[current]![0]);
     render();
@@ -82,9 +67,8 @@ export function attachStepper(
     const row = rows[current];
     now.hidden = row === undefined;
     ahead.hidden = row === undefined || current === rows.length - 1;
-    caption.textContent = row === undefined ? `${rows.length} steps` : row[2];
-    buttons[0]!.disabled = buttons[1]!.disabled = current <= 0;
-    buttons[2]!.disabled = buttons[3]!.disabled = current === rows.length - 1;
+    caption.textContent = row?.[2] ?? '';
+    bar.show({ step: current, count: rows.length, hasBack: current > 0, hasNext: current < rows.length - 1 });
     if (row === undefined) return;
     const last = rows.at(-1)![1];
     const half = halfRow();

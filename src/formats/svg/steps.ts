@@ -16,8 +16,9 @@ import { recordWindow } from './recording';
 import type { Recording, VeiledPicture } from './recording';
 import { px, xmlText } from './xml';
 
-/** With narrower lanes the times are omitted, because the caption has them too. */
-const TIMED_LANE_PX = 120;
+/** With narrower lanes or on a narrower screen, the times are omitted. The caption has them too. */
+const TIMED_LANE_PX = 100;
+const TIMED_SCREEN_PX = 440;
 /** Lanes that would be narrower do not fit. The picture then pans, and has lanes of `PANNED_LANE_PX`. */
 const MIN_LANE_PX = 68;
 const PANNED_LANE_PX = 110;
@@ -83,7 +84,7 @@ export function layOutSteps(
     y: ys[k]!,
     veilY: k === rows.length - 1 ? page.diagramHeight : veilYOf(trace, recording, row.events, ys[k]!, ys[k + 1]!),
     xs: [...new Set(row.events.map((event) => laneX(lanes, trace.node[event]!)))],
-    time: trace.header.timed === false ? '' : (times?.[k] ?? formatTime(trace.t[row.events[0]!]!, 'short')),
+    time: timeText(trace, row.events[0]!, times?.[k]),
   }));
   const shownIn = new Map(steps.flatMap((step, k) => step.events.map((event) => [event, k] as const)));
   return {
@@ -109,9 +110,16 @@ export function layOutSteps(
   };
 }
 
+/** The label of a row omits the unit of zero, which a caption needs. */
+function timeText({ header, t }: Trace, event: number, rowLabel: string | undefined): string {
+  if (header.timed === false) return '';
+  return rowLabel === undefined || t[event] === 0 ? formatTime(t[event]!) : rowLabel;
+}
+
 function fitLanes(count: number, timePx: number, availablePx: number): LaneOptions {
   const timedGutterPx = timePx === 0 ? 0 : Math.ceil(timePx) + 20;
-  const gutterPx = (availablePx - timedGutterPx) / count >= TIMED_LANE_PX ? timedGutterPx : 0;
+  const hasTimes = availablePx >= TIMED_SCREEN_PX && (availablePx - timedGutterPx) / count >= TIMED_LANE_PX;
+  const gutterPx = hasTimes ? timedGutterPx : 0;
   const fits = (availablePx - gutterPx) / count >= MIN_LANE_PX;
   return { gutterPx, minLanePx: fits ? MIN_LANE_PX : PANNED_LANE_PX, maxLanePx: MAX_LANE_PX };
 }

@@ -1,6 +1,6 @@
 /**
  * The data model of exported study notes: for each run, its diagrams, the user's notes with their locations, and
- * references to the chapter notes. html.ts and markdown.ts render it.
+ * references to the chapter notes. markdown.ts renders it.
  */
 import type { Block, PinnedNote } from '../../rpc/messages';
 import type { Trace } from '../../trace/trace';
@@ -41,7 +41,7 @@ export interface StudyPicture {
   /** Index of the note that the diagram belongs to, or -1 if it belongs to the run. */
   readonly note: number;
   readonly words: string;
-  /** URL of the image: a relative path or a `data:` URL. */
+  /** The relative path of the image. */
   readonly address: string;
 }
 

@@ -3,7 +3,6 @@ import MarkdownIt from 'markdown-it';
 import { describe, expect, test } from 'vitest';
 import { MODELS } from '../../../src/models/registry';
 import { pinNotes } from '../../../src/notes/own/pins';
-import { studyHtml, slidesHtml } from '../../../src/notes/study/html';
 import { slidesMarkdown, studyMarkdown } from '../../../src/notes/study/markdown';
 import { documentPictures, slidePictures, studyNotes } from '../../../src/notes/study/study';
 import type { Study } from '../../../src/notes/study/study';
@@ -79,17 +78,12 @@ test('creates slides for the start, the end and each pinned note', () => {
   expect(run!.pictures.map(({ step }) => step)).toEqual([0, 14, 15, expect.any(Number), 30]);
   // A single run has no separate title slide, because its title is the title of the deck.
   expect(slidesMarkdown(slides).split('\n\n---\n\n').length).toBe(1 + run!.pictures.length);
-  expect(slidesHtml(slides).match(/<section /g)?.length).toBe(1 + run!.pictures.length);
   const several = { title: 'Study notes', runs: [run!, run!] };
-  expect(slidesHtml(several).match(/<section /g)?.length).toBe(3 + 2 * run!.pictures.length);
-  expect(studyHtml(several).match(/<h1/g)).toHaveLength(1);
-  expect(studyHtml(slides).match(/<h1/g)).toHaveLength(1);
+  expect(slidesMarkdown(several).split('\n\n---\n\n').length).toBe(3 + 2 * run!.pictures.length);
 });
 
 describe('escapes note text', () => {
   for (const [name, html] of [
-    ['the page', studyHtml(document)],
-    ['the slides', slidesHtml(slides)],
     // Simulates a Markdown renderer that allows raw HTML, as many sites do.
     ['the document', new MarkdownIt({ html: true }).render(studyMarkdown(document))],
     ['the slides in Markdown', new MarkdownIt({ html: true }).render(slidesMarkdown(slides))],

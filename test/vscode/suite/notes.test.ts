@@ -407,7 +407,7 @@ test('renames the notes file and updates references when a run is renamed', asyn
   await removeFile('after.notes.md');
 });
 
-smokeTest('exports study notes as a page, a document with pictures, or slides', async () => {
+smokeTest('exports study notes as the player, or as a document with pictures', async () => {
   const text = (await vscode.workspace.openTextDocument(bundled(SCENARIO))).getText();
   const scenario = await fileWith('studied.scenario.yaml', text);
   const notesFile = await fileWith(
@@ -421,18 +421,21 @@ smokeTest('exports study notes as a page, a document with pictures, or slides', 
   assert(
     page.includes('My &#60;b&#62;own&#60;/b&#62; words.') &&
       page.includes('but its reply is lost.') &&
-      page.includes('Chapter 8, Unreliable networks: Lost reply'),
-    page.slice(-3000),
+      page.includes('id="worker"'),
+    page.slice(page.indexOf('id="handout"')).slice(0, 3000),
   );
   assert(
-    /At the first crash on shop, which does not happen in this run[^]*?For when it dies\./.test(page),
+    /For when it dies\.[^]*?crash on shop.*, which does not occur in this run/.test(page),
     'a note whose event is gone',
   );
   assertEqual(await exported('study.md', 'document'), true, 'document');
   assert((await textOf('study.md')).includes('](<study.files/1.svg>)'), 'no picture');
   assert((await textOf('study.files/1.svg')).startsWith('<svg'), 'no SVG');
   assertEqual(await exported('slides.html', 'slides'), true, 'slides');
-  assert((await textOf('slides.html')).includes('id="slide-5"'), 'too few slides');
+  assert((await textOf('slides.html')) === page, 'both HTML forms are the player');
+  const request = { uri: scenario.uri, target: inWorkspace('slides.html') };
+  assertEqual(await vscode.commands.executeCommand('faultline.exportPlayer', request), true, 'player');
+  assert((await textOf('slides.html')) === page, 'the same player');
   // Without notes there is nothing to export.
   const bare = await fileWith('bare/plain.notes.md', '');
   assertEqual(

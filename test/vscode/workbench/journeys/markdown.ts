@@ -50,7 +50,7 @@ const preview = (workbench: Workbench): Promise<Frame> => workbench.webview('.fa
 
 async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void> {
   const description = (): Promise<string> => view.locator('.faultline-words').first().innerText();
-  const forward = view.locator('.faultline-steps button[aria-label="Step forward"]').first();
+  const forward = view.locator('.faultline-steps button[aria-label="Next"]').first();
   expect(await description()).toContain('35 ms: “Reply charged” from shop to alice is lost');
   await forward.press('Home');
   expect(await description()).toMatch(/^#11\b/);

@@ -45,7 +45,7 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
 
   await workbench.execute('markdown.showPreview');
   const preview = await workbench.webview('.faultline-block .faultline-steps');
-  await preview.locator('.faultline-steps button[aria-label="Step forward"]').click();
+  await preview.locator('.faultline-steps button[aria-label="Next"]').click();
   expect(await preview.locator('.faultline-words').innerText()).toContain('alice: writes “hello”');
   await workbench.screenshot('inserted-diagram');
 }

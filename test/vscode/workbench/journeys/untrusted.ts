@@ -82,7 +82,7 @@ async function previewDiagram(workbench: Workbench): Promise<void> {
   const preview = await workbench.webview('.faultline-steps');
   const description = (): Promise<string> => preview.locator('.faultline-words').first().innerText();
   await expect.poll(description).toContain('35 ms: “Reply charged” from shop to alice is lost');
-  await preview.locator('.faultline-steps button[aria-label="Step forward"]').first().click();
+  await preview.locator('.faultline-steps button[aria-label="Next"]').first().click();
   await expect.poll(description).toContain('100 ms: alice times out');
   await preview
     .locator('.faultline-picture')

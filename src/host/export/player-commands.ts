@@ -1,0 +1,124 @@
+/** *Present* and *Export as Web Page…*: the player of a chapter, a diagram, a Markdown file or a folder. */
+import { CancellationError, ProgressLocation, Uri, ViewColumn, commands, env, window, workspace } from 'vscode';
+import { countText } from '../../base/count';
+import { CHAPTERS } from '../../notes/chapters';
+import { runName } from '../../notes/own/run-name';
+import { buildDeck } from '../../player/build-deck';
+import type { BuiltDeck, DeckInput } from '../../player/build-deck';
+import { playerHtml } from '../../player/document';
+import { activeFile } from '../active-file';
+import { isScenario } from '../compare/compare-sides';
+import type { Host } from '../host';
+import { writeVerified } from '../write-file';
+import { nameOf, playerEnvironment } from './player-environment';
+
+const MAX_REMARKS = 3;
+
+/** Resolves to whether the player opened. */
+export async function present(host: Host, argument: unknown, selected: unknown): Promise<boolean> {
+  const input = await inputOf(host, argument, selected);
+  const built = input && (await build(host, input, 'Preparing the presentation'));
+  if (built === undefined) return false;
+  const panel = window.createWebviewPanel('faultline.player', built.deck.title, ViewColumn.Active, {
+    enableScripts: true,
+    localResourceRoots: [],
+    // The page has the position and the answers.
+    retainContextWhenHidden: true,
+  });
+  panel.webview.html = built.html;
+  if (built.errors.length > 0) void window.showWarningMessage(remarksText(built.errors));
+  return true;
+}
+
+/** Resolves to whether a file was written. A `target` in the argument replaces the save dialog. */
+export async function exportPlayer(host: Host, argument: unknown, selected: unknown): Promise<boolean> {
+  const input = await inputOf(host, argument, selected);
+  if (input === undefined) return false;
+  const { target } = (argument ?? {}) as { readonly target?: unknown };
+  const file = target instanceof Uri ? target : await chooseTarget(input);
+  return file !== undefined && writePlayer(host, input, file);
+}
+
+export async function writePlayer(host: Host, input: DeckInput, target: Uri): Promise<boolean> {
+  const built = await build(host, input, `Exporting ${nameOf(target)}`);
+  if (built === undefined) return false;
+  await writeVerified(target, built.html);
+  const remarks = [...built.errors, ...built.warnings];
+  const summary = `Exported ${nameOf(target)}: ${countText(built.deck.pages.length, 'page')}. ${remarksText(remarks)}`;
+  void offerToOpen(target, summary.trim(), remarks.length > 0);
+  return true;
+}
+
+export async function offerToOpen(target: Uri, summary: string, isWarning = false): Promise<void> {
+  const open = 'Open';
+  const choice = isWarning ? window.showWarningMessage(summary, open) : window.showInformationMessage(summary, open);
+  if ((await choice) !== open) return;
+  if (target.path.endsWith('.md')) await commands.executeCommand('markdown.showPreview', target);
+  else if (target.scheme === 'file' && env.remoteName === undefined) await env.openExternal(target);
+  else await commands.executeCommand('vscode.open', target);
+}
+
+/** Resolves to undefined if the user cancels, or if no page can be built. */
+async function build(
+  host: Host,
+  input: DeckInput,
+  title: string,
+): Promise<(BuiltDeck & { readonly html: string }) | undefined> {
+  try {
+    return await window.withProgress(
+      { location: ProgressLocation.Notification, title, cancellable: true },
+      async (progress, token) => {
+        const environment = await playerEnvironment(host, token, (message) => progress.report({ message }));
+        const built = await buildDeck(input, environment);
+        if (built.errors.length < built.deck.pages.length)
+          return { ...built, html: await playerHtml(built.deck, environment) };
+        void window.showErrorMessage(remarksText(built.errors));
+        return undefined;
+      },
+    );
+  } catch (error) {
+    if (error instanceof CancellationError) return undefined;
+    throw error;
+  }
+}
+
+/** A notification would render a Markdown link in a title or a file name. */
+function remarksText(remarks: readonly string[]): string {
+  const shown = remarks.slice(0, MAX_REMARKS).map((remark) => remark.replace(/\.?$/, '.').replaceAll('](', '] ('));
+  const more = remarks.length - shown.length;
+  return [...shown, ...(more > 0 ? [`The pages state ${more} more.`] : [])].join(' ');
+}
+
+/** The argument is a file with the selection of the Explorer, a row of the side bar, or the id of a chapter. */
+async function inputOf(host: Host, argument: unknown, selected: unknown): Promise<DeckInput | undefined> {
+  if (typeof argument === 'string' && CHAPTERS.has(argument)) return { chapter: argument };
+  const row = (argument ?? {}) as { readonly uri?: unknown; readonly chapter?: { readonly id: string } };
+  if (row.chapter !== undefined) return { chapter: row.chapter.id };
+  const files = [selected].flat().filter((each) => each instanceof Uri);
+  if (files.length > 1) return { files: files.map(String), title: nameOf(Uri.joinPath(files[0]!, '..')) };
+  const file = argument instanceof Uri ? argument : row.uri instanceof Uri ? row.uri : presentableFile(host);
+  if (file !== undefined) return { files: [file.toString()] };
+  const chapters = [...CHAPTERS].map(([id, [label, description]]) => ({ id, label, description }));
+  const chosen = await window.showQuickPick(chapters, { placeHolder: 'Select a chapter' });
+  return chosen && { chapter: chosen.id };
+}
+
+function presentableFile({ views }: Host): Uri | undefined {
+  const file = activeFile(views);
+  const isDiagram = file !== undefined && (isScenario(file) || file === views.active()?.uri);
+  return isDiagram || window.activeTextEditor?.document.languageId === 'markdown' ? file : undefined;
+}
+
+function chooseTarget(input: DeckInput): Thenable<Uri | undefined> {
+  const first = 'files' in input ? Uri.parse(input.files[0]!) : undefined;
+  const stem = 'chapter' in input ? input.chapter : (input.title ?? runName(nameOf(first!)).replace(/\.\w+$/, ''));
+  const folder =
+    first !== undefined && workspace.getWorkspaceFolder(first) !== undefined
+      ? Uri.joinPath(first, '..')
+      : workspace.workspaceFolders?.[0]?.uri;
+  return window.showSaveDialog({
+    saveLabel: 'Export',
+    filters: { HTML: ['html'] },
+    ...(folder && { defaultUri: Uri.joinPath(folder, `${stem}.html`) }),
+  });
+}

@@ -1,0 +1,106 @@
+/** File access for the player in VS Code. An address is the string of a URI. */
+import { CancellationError, FileSystemError, FileType, Uri, workspace } from 'vscode';
+import type { CancellationToken } from 'vscode';
+import { MODELS } from '../../models/registry';
+import type { DocumentHost } from '../../player/document';
+import { PageError } from '../../player/embed-run';
+import type { Environment, LoadedRun } from '../../player/environment';
+import { openDraft } from '../../scenario/edit/draft';
+import { loadScenarioFiles } from '../code/protocol-files';
+import { isScenario, openSide } from '../compare/compare-sides';
+import { pinnedSideNotes } from '../documents/pinned-side-notes';
+import { linkedFile } from '../documents/run-address';
+import { latestTextOf } from '../documents/side-notes';
+import { isFolder } from '../files';
+import { uriOf } from '../gallery';
+import type { Host } from '../host';
+import { resultOf } from '../slices';
+import type { LiveRun } from '../view/feed';
+
+/** After cancellation, the methods reject with a `CancellationError`. */
+export async function playerEnvironment(
+  host: Host,
+  token: CancellationToken,
+  onProgress: (name: string) => void,
+): Promise<Environment & DocumentHost> {
+  return {
+    gallery: await host.gallery(),
+    bundled: (path) => uriOf({ path }).toString(),
+    linked(path, from) {
+      const uri = linkedFile(path, Uri.parse(from));
+      if (uri === undefined) throw new PageError(`${path} needs an open folder`);
+      return uri.toString();
+    },
+    nameOf: (address) => nameOf(Uri.parse(address)),
+    async list(address) {
+      const folder = Uri.parse(address);
+      if (!(await isFolder(folder))) return undefined;
+      const entries = await workspace.fs.readDirectory(folder);
+      return entries.flatMap(([name, type]) => (type & FileType.File ? [Uri.joinPath(folder, name).toString()] : []));
+    },
+    readText: (address) => textOf(Uri.parse(address)),
+    async readBytes(address) {
+      try {
+        return await workspace.fs.readFile(Uri.parse(address));
+      } catch (error) {
+        throw error instanceof FileSystemError ? unreadable(Uri.parse(address)) : error;
+      }
+    },
+    loadRun: (address) => loadRun(host, Uri.parse(address), token),
+    async complete(job) {
+      const result = await resultOf(job, token);
+      if (token.isCancellationRequested) throw new CancellationError();
+      return result!;
+    },
+    onProgress,
+    readBuilt: async (name) =>
+      new TextDecoder().decode(await workspace.fs.readFile(Uri.joinPath(host.extensionUri, 'dist', name))),
+    sha256: (bytes) => crypto.subtle.digest('SHA-256', new Uint8Array(bytes)),
+  };
+}
+
+export function nameOf({ path }: Uri): string {
+  return path.replace(/\/$/, '').replace(/.*\//, '');
+}
+
+function unreadable(uri: Uri): PageError {
+  return new PageError(`${nameOf(uri)} doesn’t exist or cannot be read`);
+}
+
+async function textOf(uri: Uri): Promise<string> {
+  const untitled = workspace.textDocuments.find((each) => each.isUntitled && each.uri.toString() === uri.toString());
+  const text = untitled?.getText() ?? (await latestTextOf(uri));
+  if (text === undefined) throw unreadable(uri);
+  return text;
+}
+
+async function loadRun(host: Host, uri: Uri, token: CancellationToken): Promise<LoadedRun> {
+  // An open diagram shows the trace and the layout that the user selected. A received trace has no file at all.
+  const shown = [...host.views.all].find((view) => view.uri.toString() === uri.toString())?.feed.run;
+  const isShown = !isScenario(uri) && shown?.over === true && shown.compared === undefined;
+  const { trace, notes, missing } = isShown ? shown : await readRun(host, uri, token);
+  const all = [...notes.filter(({ side }) => side !== true), ...(await pinnedSideNotes(uri, trace))];
+  if (!isScenario(uri)) return { trace, notes: all, missing };
+  const text = await textOf(uri);
+  const opened = openDraft(text, MODELS, (await loadScenarioFiles(uri, text))?.files);
+  if (!opened.ok) throw new PageError(opened.message);
+  return { trace, notes: all, draft: opened.draft };
+}
+
+async function readRun(host: Host, uri: Uri, token: CancellationToken): Promise<LiveRun> {
+  const side = await openSide({ uri: uri.toString() }, { of: () => undefined }, host.onError).catch(() => undefined);
+  if (side === undefined) throw unreadable(uri);
+  let listener: { dispose(): void } | undefined;
+  try {
+    await Promise.race([side.settled(), new Promise((resolve) => (listener = token.onCancellationRequested(resolve)))]);
+    if (token.isCancellationRequested) throw new CancellationError();
+    const { run, problems } = side.feed;
+    const error = problems.find(({ severity }) => severity === 'error');
+    if (error !== undefined) throw new PageError(`${nameOf(uri)}, line ${error.line}: ${error.message}`);
+    if (run === undefined) throw unreadable(uri);
+    return run;
+  } finally {
+    listener?.dispose();
+    side.dispose();
+  }
+}

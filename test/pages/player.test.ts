@@ -1,0 +1,147 @@
+/** Drives a file that the built command line exports, from `file://`, with the keyboard and with touch. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { sharedBrowser } from '../browser';
+import { root } from '../bundled';
+import { axeViolations } from './axe';
+
+const CLI = join(root, 'dist', 'cli.js');
+const PROJECTOR = { viewport: { width: 1280, height: 720 } };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' } as const;
+const folder = mkdtempSync(join(tmpdir(), 'faultline-player-'));
+
+beforeAll(() => {
+  const link = (id: string) => `[Run](faultline:/scenarios/ch8/${id}.scenario.yaml)`;
+  writeFileSync(
+    join(folder, 'club.md'),
+    `# Club\n\n${link('lease-pause')}\n\n${link('reply-lost')}\n\n## End\n\n<b>Bye</b>`,
+  );
+  execFileSync(process.execPath, [CLI, 'export', 'club.md', '--out', 'club.html'], { cwd: folder });
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** The test fails if the page sends a request or logs an error. */
+async function open(options: BrowserContextOptions, fragment = ''): Promise<Page> {
+  const page = await (await sharedBrowser()).newPage(options);
+  const problems: string[] = [];
+  page.on(
+    'request',
+    (request) => /^(?:file:.*club\.html|blob:|data:)/.test(request.url()) || problems.push(request.url()),
+  );
+  page.on('pageerror', (error) => problems.push(error.message));
+  page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
+  onTestFinished(async () => {
+    await page.close();
+    expect(problems).toEqual([]);
+  });
+  await page.goto(pathToFileURL(join(folder, 'club.html')).href + fragment);
+  if (options.javaScriptEnabled !== false) await page.getByRole('button', { name: 'Next' }).waitFor();
+  return page;
+}
+
+const fragmentOf = (page: Page) => new URL(page.url()).hash;
+async function press(page: Page, ...keys: string[]): Promise<string> {
+  for (const key of keys) await page.keyboard.press(key);
+  return page.evaluate(() => location.hash);
+}
+
+/** Checks the size of the labels and the position of the marker, at each step of the current page. */
+async function expectLegibleSteps(page: Page, minPx: number): Promise<void> {
+  const count = Number(await page.getByRole('slider', { name: 'Step' }).getAttribute('max'));
+  for (let step = 1; step <= count; step++) {
+    await page.getByRole('slider', { name: 'Step' }).fill(String(step));
+    const { sizes, isInView } = await page.getByRole('region', { name: 'Diagram' }).evaluate((stage) => {
+      const [view, marker] = [stage, stage.querySelector('[aria-current="step"]')!].map((each) =>
+        each.getBoundingClientRect(),
+      );
+      return {
+        sizes: [...stage.querySelectorAll('text')].map((text) => {
+          const { a, b } = text.getScreenCTM()!;
+          return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+        }),
+        isInView: marker!.top >= view!.top && marker!.bottom <= view!.bottom + 1,
+      };
+    });
+    expect([step, isInView, Math.min(...sizes) >= minPx]).toEqual([step, true, true]);
+  }
+}
+
+test('steps, asks and runs what-ifs with the keyboard', async () => {
+  const page = await open(PROJECTOR, '#unknown');
+  const contents = page.getByRole('navigation', { name: 'Contents' });
+  expect(await contents.innerText()).not.toContain('charges twice');
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await press(page, 'ArrowRight', ' ', 'PageDown', 'PageUp')).toBe('#club/2');
+  await expectLegibleSteps(page, 16);
+  expect(await press(page, 'Home', 'End', 'ArrowRight')).toBe('#reply-lost/1');
+
+  await page.getByRole('slider', { name: 'Step' }).fill('6');
+  expect(await page.getByRole('group', { name: 'Question' }).innerText()).toContain('What happens next?');
+  expect(await page.getByRole('region', { name: 'Diagram' }).textContent()).not.toContain('2 times');
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await press(page, '2')).toBe('#reply-lost/7');
+  expect(await page.getByRole('group', { name: 'Answer' }).innerText()).toContain('Right');
+
+  await press(page, 'End');
+  await page.getByRole('button', { name: 'What if idempotencyKey: true?' }).click();
+  await page.getByRole('button', { name: 'Undo' }).waitFor();
+  await press(page, 'End');
+  expect(await page.getByRole('main').innerText()).toContain('Outcome. No invariant is violated.');
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await press(page, 'Escape', 'ArrowLeft')).toBe('#reply-lost/8');
+  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toBe('order 1 of alice is charged 2 times');
+  expect(await press(page, 'End', 'ArrowRight')).toBe('#end/1');
+  expect(await page.getByRole('main').innerText()).toBe('<b>Bye</b>');
+  expect(await press(page, 'Escape')).toBe('#contents');
+});
+
+test('steps with taps and swipes on a phone, in the dark theme', async () => {
+  const page = await open(PHONE, '#reply-lost/2');
+  const touch = await page.context().newCDPSession(page);
+  const swipe = async (from: number, to: number) => {
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: from, y: 300 }] });
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: to, y: 300 }] });
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+  for (const [gesture, step] of [
+    [() => page.touchscreen.tap(300, 300), 3],
+    [() => page.touchscreen.tap(40, 300), 2],
+    [() => swipe(300, 100), 3],
+    [() => swipe(100, 300), 2],
+  ] as const) {
+    await gesture();
+    await expect.poll(() => fragmentOf(page)).toBe(`#reply-lost/${step}`);
+  }
+  await expectLegibleSteps(page, 12);
+  await page.getByRole('slider', { name: 'Step' }).fill('4');
+  expect(await page.getByRole('note').innerText()).toContain('its reply is lost');
+  expect(await page.getByRole('img', { name: 'Figures' }).textContent()).toContain('alice: 10');
+  expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe('rgb(13, 17, 23)');
+  expect(await axeViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'What if this message arrives?' }).press('Enter');
+  await page.getByRole('button', { name: 'Undo' }).waitFor();
+  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toContain('alice receives “Reply charged”');
+});
+
+test('shows every diagram with its notes without scripts, and in print', async () => {
+  const printed = await open(PROJECTOR);
+  await printed.emulateMedia({ media: 'print' });
+  for (const page of [printed, await open({ ...PHONE, javaScriptEnabled: false })]) {
+    expect(await page.getByRole('img', { name: 'Space-time diagram' }).count()).toBe(2);
+    expect(await page.getByRole('main').innerText()).toContain('The shop has charged alice, but its reply is lost.');
+  }
+});
+
+test('writes no file if a page fails', () => {
+  writeFileSync(join(folder, 'bad.md'), '# Broken\n\n[Run](gone.scenario.yaml)');
+  const { status, stderr } = spawnSync(process.execPath, [CLI, 'export', 'bad.md', '--out', 'bad.html'], {
+    cwd: folder,
+  });
+  expect([status, existsSync(join(folder, 'bad.html'))]).toEqual([2, false]);
+  expect(String(stderr)).toMatch(/^faultline: error: Page “Broken”: .*gone\.scenario\.yaml/);
+});

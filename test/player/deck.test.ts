@@ -1,0 +1,192 @@
+/** Tests the pages that an input becomes, their steps, and the messages for what cannot be shown. */
+import { describe, expect, test } from 'vitest';
+import { buildDeck } from '../../src/player/build-deck';
+import { linkWorker } from '../../src/player/link-worker';
+import { openRun } from '../../src/player/open-run';
+import { runWhatIf } from '../../src/player/what-if';
+import { KIND } from '../../src/trace/trace';
+import { stepsOf } from '../../src/why/steps';
+import { memoryEnvironment } from './environment';
+
+const LOST = 'faultline:/scenarios/ch8/reply-lost.scenario.yaml';
+const PLAIN = 'faultline: 1\ntitle: Plain\nmodel: request-reply\n';
+const PHONE_PX = 354;
+
+const deckOf = (files: Record<string, string>, input = Object.keys(files)[0]!) =>
+  buildDeck({ files: [input] }, memoryEnvironment(files));
+const pathOf = (id: string) => memoryEnvironment().gallery.scenarios.find((each) => each.id === id)!.path;
+const runOf = async (id: string) => (await deckOf({}, pathOf(id))).deck.pages[0]!.run!;
+const block = (lines: string) => `\`\`\`faultline\n${lines}\n\`\`\``;
+const notesTrace = (count: number) =>
+  [
+    { faultline: 1, title: 'Long', nodes: [{ id: 'n1' }] },
+    ...Array.from({ length: count }, (_, t) => ({ t, node: 'n1', kind: 'note', text: `line ${t}` })),
+  ]
+    .map((line) => JSON.stringify(line))
+    .join('\n');
+
+describe('steps', { tags: 'slow' }, () => {
+  test.each(['reply-lost', 'raft-election', 'lease-pause'])('%s has the steps of the editor', async (id) => {
+    const { trace, notes } = await memoryEnvironment().loadRun(pathOf(id));
+    const expected = stepsOf(
+      trace,
+      notes.map(({ event }) => event),
+    );
+    const open = openRun(await runOf(id), PHONE_PX);
+    expect(open.steps.map((_, k) => open.captionOf(k))).toEqual(
+      Array.from({ length: expected.count }, (_, k) => expected.captionOf(k + 1)),
+    );
+    expect(open.widthPx).toBeLessThanOrEqual(PHONE_PX);
+  });
+
+  test('a picture hides the future, and its labels never move', async () => {
+    const open = openRun(await runOf('reply-lost'), 600);
+    const pictures = open.steps.map((_, k) => open.draw(k));
+    const labels = pictures.map(({ over }) =>
+      [...over.matchAll(/<text class="[^"]*"(.*)<\/text>/g)].map(([, rest]) => rest),
+    );
+    for (const [k, shown] of labels.slice(0, -1).entries())
+      expect(labels[k + 1]).toEqual(expect.arrayContaining(shown));
+    const asked = open.stepOfQuestion(open.run.questions[0]!);
+    expect([asked, pictures.findIndex(({ over }) => over.includes('2 times'))]).toEqual([5, 7]);
+    // The reply is sent in step 3 and lost in step 4.
+    expect(pictures.findIndex(({ under, over }) => /class="[^"]*\blost\b/.test(under + over))).toBe(3);
+  });
+
+  test('of many nodes, only those of the story get a lane', async () => {
+    const open = openRun(await runOf('fan-out-tail'), PHONE_PX);
+    expect(open.laneXs.length).toBeLessThanOrEqual(5);
+    expect(open.lanesRemark).toBe(`Not drawn: ${102 - open.laneXs.length} other nodes.`);
+  });
+});
+
+describe('what-ifs', { tags: 'slow' }, () => {
+  test('a remedy and a delivered reply each prevent the violation', async () => {
+    const run = await runOf('reply-lost');
+    const { scenario, settings, outcome } = run.whatIf!;
+    expect([outcome, settings.map(({ text }) => text)]).toEqual([
+      'Violation: order 1 of alice is charged 2 times.',
+      ['idempotencyKey: true'],
+    ]);
+    const event = openRun(run, PHONE_PX).trace.kind.indexOf(KIND.lose);
+    for (const gesture of [settings[0]!.gesture, { do: 'undo', event } as const])
+      expect(runWhatIf({ scenario, gesture })).toMatchObject({
+        run: { whatIf: { outcome: 'No invariant is violated.' } },
+      });
+  });
+
+  test('a run beyond the budget is refused', () => {
+    const scenario = 'faultline: 1\ntitle: Long\nmodel: raft\nuntil: 1000s\n';
+    expect(runWhatIf({ scenario, gesture: { do: 'set-seed', value: 2 } })).toEqual({
+      refusal: 'the run exceeds 100,000 events',
+    });
+  });
+
+  test('the worker is linked from ranges of the core', async () => {
+    const built: Record<string, string> = { 'player-worker.js': '{\n/*core 2 5*/,\nb}', 'core.js': '..a($&)..' };
+    expect(await linkWorker(async (name) => built[name]!)).toBe('{\na($&),\nb}');
+  });
+});
+
+describe('Markdown', { tags: 'slow' }, () => {
+  test('headings and rules start pages, and a short text joins its run', async () => {
+    const markdown = `---\nmarp: true\n---\n# Встреча 8\n\nHello.\n\n---\n\n### More\n\n## Retry\n\nShort.\n\n[Run](${LOST})\n\n## Long\n\n${'word '.repeat(100)}\n\n${block(PLAIN)}`;
+    const { deck, errors } = await deckOf({ 'club.md': markdown });
+    expect([deck.title, errors]).toEqual(['Встреча 8', []]);
+    expect(deck.pages.map(({ id, run }) => [id, run !== undefined])).toEqual([
+      ['встреча-8', false],
+      ['встреча-8-2', false],
+      ['retry', true],
+      ['long', false],
+      ['long-2', true],
+    ]);
+    expect(deck.pages[2]!.run!.notes[0]).toEqual({ event: -1, html: '<p>Short.</p>' });
+  });
+
+  test('a block has its range, step and caption', async () => {
+    const { deck } = await deckOf({
+      'a.md': block(`scenario: ${LOST}\nfrom: 11\nto: 19\nstep: lose:1\ncaption: The loss`),
+    });
+    const open = openRun(deck.pages[0]!.run!, PHONE_PX);
+    const [caption] = open.run.notes;
+    expect([open.run.events.at(0)! >= 11, open.run.events.at(-1)! <= 19, caption!.html]).toEqual([
+      true,
+      true,
+      '<p>The loss</p>',
+    ]);
+    expect(open.captionOf(open.stepOfNote(caption!))).toBe('“Reply charged” from shop to alice is lost');
+  });
+
+  test('a prediction attaches to its run, and a question folds its answer', async () => {
+    const predict = `> **Predict** from \`timer:1\` in [Lost](${LOST}): what comes next?\n>\n> - [ ] a reply\n> - [x] a timeout\n>\n> **Answer.** She waits.`;
+    const { deck } = await deckOf({ 'a.md': `> **Question.** How many?\n>\n> **Answer.** Two.\n\n${predict}` });
+    expect(deck.pages[0]!.html).toContain('<details><summary>Answer</summary><p>Two.</p></details>');
+    const open = openRun(deck.pages[1]!.run!, PHONE_PX);
+    const [question] = open.run.questions;
+    expect(question).toMatchObject({ ask: '<p>What comes next?</p>', choices: [{ right: false }, { right: true }] });
+    expect(open.captionOf(open.stepOfQuestion(question!) + 1)).toContain('alice times out');
+  });
+
+  test('embeds inserted diagrams, local images and sequence diagrams, and reports other images', async () => {
+    const { deck, warnings, errors } = await deckOf({
+      'a.md':
+        '# A\n\n![own](own.png) ![far](https://example.com/x.png)\n\n# B\n\n![d](p.faultline.svg)\n\n*Plain*\n\n# C\n\n```mermaid\nsequenceDiagram\nalice->>bob: Ping\n```',
+      'own.png': 'PNG',
+      'p.faultline.svg': '<svg x="0">\n<metadata id="faultline-scenario">p.scenario.yaml</metadata>',
+      'p.scenario.yaml': PLAIN,
+    });
+    expect(errors).toEqual([]);
+    expect(deck.pages[0]!.html).toBe('<p><img alt="own" src="data:image/png;base64,UE5H"></p><p>far</p>');
+    expect(warnings).toEqual(['Page “A”: The image “far” is omitted: it is not a local file.']);
+    expect(deck.pages[1]!.run!.notes).toEqual([]);
+    expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends Ping to bob');
+  });
+
+  test('names the page and the cause of each failure, and keeps the other pages', async () => {
+    const { deck, errors } = await deckOf({
+      'a.md': `# Gone\n\n[x](gone.scenario.yaml)\n\n# Range\n\n${block(`scenario: ${LOST}\nfrom: crash:1`)}\n\n# Fine\n\nText.`,
+    });
+    expect(errors).toEqual([
+      'Page “Gone”: gone.scenario.yaml is missing',
+      expect.stringMatching(/^Page “Range”: from: /),
+    ]);
+    expect(deck.pages.map(({ id }) => id)).toEqual(['gone', 'range', 'fine']);
+  });
+});
+
+describe('files', { tags: 'slow' }, () => {
+  test('a folder is ordered by name, without its notes files', async () => {
+    const files = { 'club/10-b.scenario.yaml': PLAIN, 'club/2-a.scenario.yaml': PLAIN, 'club/2-a.notes.md': '# Notes' };
+    const { deck } = await deckOf(files, 'club');
+    expect([deck.title, ...deck.pages.map(({ id }) => id)]).toEqual(['club', '2-a', '10-b']);
+  });
+
+  test('a long story says what it omits, and a longer trace is refused', async () => {
+    expect((await deckOf({ 'a.trace.jsonl': notesTrace(2_500) })).warnings).toEqual([
+      'Page “Long”: The diagram shows only the first 2,000 of 2,500 events.',
+      'Page “Long”: The file contains the whole trace, including attribute values that the diagram does not show.',
+    ]);
+    expect((await deckOf({ 'a.trace.jsonl': notesTrace(100_001) })).errors).toEqual([
+      'Page “a.trace.jsonl”: the run has 100,001 events; a page holds at most 100,000',
+    ]);
+  });
+
+  test('a span trace has its findings, and no attribute that is not shown', async () => {
+    const span = {
+      traceId: 'a'.repeat(32),
+      id: 'b'.repeat(16),
+      name: 'get /cart',
+      kind: 'SERVER',
+      timestamp: 1e15,
+      duration: 5000,
+    };
+    const tags = { error: 'out of stock', 'user.token': 'hidden-value' };
+    const { deck, warnings } = await deckOf({
+      'a.zipkin.json': JSON.stringify([{ ...span, localEndpoint: { serviceName: 'shop' }, tags }]),
+    });
+    const [, finding] = deck.pages[0]!.timeline!.steps;
+    expect(finding).toMatchObject({ heading: 'Finding 1 of 1', caption: expect.stringContaining('out of stock') });
+    expect(JSON.stringify(deck)).not.toContain('hidden-value');
+    expect(warnings.at(-1)).toContain('contains the attribute values');
+  });
+});

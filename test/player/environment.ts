@@ -1,0 +1,48 @@
+/** An environment for the player with the bundled files and some more in memory. An address is a path. */
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { runToEnd } from '../../src/base/job';
+import { detectFormat } from '../../src/formats/formats';
+import { MODELS } from '../../src/models/registry';
+import { pinNotes } from '../../src/notes/own/pins';
+import { PageError } from '../../src/player/embed-run';
+import type { Environment } from '../../src/player/environment';
+import { openDraft } from '../../src/scenario/edit/draft';
+import { runScenario } from '../../src/scenario/run/run';
+import { bundledFiles, bundledGallery, root } from '../bundled';
+
+export function memoryEnvironment(files: Record<string, string> = {}): Environment {
+  const read = async (path: string) => {
+    const text = path.startsWith('media/') ? readFileSync(join(root, path), 'utf8') : files[path];
+    if (text === undefined) throw new PageError(`${path} is missing`);
+    return text;
+  };
+  return {
+    gallery: bundledGallery(),
+    bundled: (path) => path,
+    linked: (path, from) =>
+      path.startsWith('faultline:/') ? path.replace('faultline:', 'media') : posix.join(from, '..', path),
+    nameOf: (path) => posix.basename(path),
+    async list(folder) {
+      const paths = Object.keys(files).filter((path) => path.startsWith(`${folder}/`));
+      return paths.length === 0 ? undefined : paths;
+    },
+    readText: read,
+    readBytes: async (path) => Buffer.from(await read(path)),
+    async loadRun(path) {
+      const text = await read(path);
+      if (!path.endsWith('.yaml')) {
+        const reader = detectFormat(text)!.read!({ fileName: path });
+        reader.feed(text);
+        reader.finish();
+        while (!reader.step());
+        return { trace: reader.trace, notes: [] };
+      }
+      const opened = openDraft(text, MODELS, bundledFiles('.scenario.yaml').find((each) => each.path === path)?.files);
+      if (!opened.ok) throw new PageError(opened.message);
+      const { trace } = runScenario({ ...opened.draft.scenario, expect: [] });
+      return { trace, draft: opened.draft, notes: pinNotes(opened.draft.scenario, trace).notes };
+    },
+    complete: async (job) => runToEnd(job),
+  };
+}
