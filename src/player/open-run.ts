@@ -42,7 +42,10 @@ export function openRun(run: Run, widthPx: number): OpenRun {
       return run.folds.find(({ event }) => event === events[0])?.caption ?? stepCaption(source, events);
     },
     stepOfNote: ({ event }) => stepOf(event < 0 ? (run.start ?? -1) : event),
-    stepOfQuestion: ({ lastShown, deciding }) => Math.max(0, Math.min(stepOf(lastShown), stepOf(deciding) - 1)),
+    stepOfQuestion({ lastShown, deciding }) {
+      const step = stepOf(lastShown);
+      return steps[step]!.last >= deciding ? Math.max(0, step - 1) : step;
+    },
     figures: (step, pagePx, isAsking) =>
       runToEnd(
         layOutFigures(

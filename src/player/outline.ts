@@ -28,7 +28,7 @@ export type RunReference =
   /** The picture that *Insert Diagram* wrote. */
   | { readonly kind: 'picture'; readonly path: string };
 
-/** ``> **Predict** from `timer:1` in [Lost reply](lost.scenario.yaml): what comes next?``, with choices and an answer. */
+/** ``> **Predict** from `timer:2` in [Lost reply](lost.scenario.yaml): what comes next?``, with choices and an answer. */
 export interface WrittenPrediction {
   readonly path: string;
   /** The first hidden event. */

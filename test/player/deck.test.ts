@@ -118,7 +118,7 @@ describe('Markdown', { tags: 'slow' }, () => {
   });
 
   test('a prediction attaches to its run, and a question folds its answer', async () => {
-    const predict = `> **Predict** from \`timer:1\` in [Lost](${LOST}): what comes next?\n>\n> - [ ] a reply\n> - [x] a timeout\n>\n> **Answer.** She waits.`;
+    const predict = `> **Predict** from \`timer:2\` in [Lost](${LOST}): what comes next?\n>\n> - [ ] a reply\n> - [x] a timeout\n>\n> **Answer.** She waits.`;
     const { deck } = await deckOf({ 'a.md': `> **Question.** How many?\n>\n> **Answer.** Two.\n\n${predict}` });
     expect(deck.pages[0]!.html).toContain('<details><summary>Answer</summary><p>Two.</p></details>');
     const open = openRun(deck.pages[1]!.run!, PHONE_PX);

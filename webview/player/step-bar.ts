@@ -1,6 +1,6 @@
 /** The step bar of the player and of the Markdown preview: Back, a slider, the position and Next. */
 
-export interface StepBarState {
+interface StepBarState {
   /** Zero-based, or -1 before the first step. */
   readonly step: number;
   /** 0 for a page without steps, which has no slider. */

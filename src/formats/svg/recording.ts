@@ -10,7 +10,7 @@ import { createStringLayer } from './string-layer';
 import { LAYERS } from './write';
 
 /** The part of a run that a picture shows. */
-export interface Past {
+interface Past {
   hasHappened(event: number): boolean;
   /** The y from which the caller covers `under` with a veil. */
   readonly veilY: number;

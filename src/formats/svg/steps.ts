@@ -33,7 +33,7 @@ const DESCENT_PX = 7;
 const NEXT_ROW_PX = 9;
 export const HEADS_PX = 36;
 
-export interface Step {
+interface Step {
   readonly events: readonly number[];
   /** The last event that has happened, including the hidden ones. */
   readonly last: number;

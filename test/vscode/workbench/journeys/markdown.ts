@@ -42,7 +42,26 @@ export async function previewMarkdown(workbench: Workbench): Promise<void> {
   await workbench.reset();
   await followTheme(workbench);
   await workbench.reset();
+  await presentDocument(workbench);
+  await workbench.reset();
   await openScenarioFromHeading(workbench);
+}
+
+async function presentDocument(workbench: Workbench): Promise<void> {
+  await workbench.writeFile(
+    'markdown/talk.md',
+    '# Retry\n\n[Run](faultline:/scenarios/ch8/reply-lost.scenario.yaml#event=violation:1)\n',
+  );
+  await workbench.openFile('markdown/talk.md');
+  await workbench.execute('faultline.present');
+  const player = await workbench.webview('#player .p-stage');
+  const caption = (): Promise<string> => player.getByRole('status', { name: 'Caption' }).innerText();
+  expect(await caption()).toBe('order 1 of alice is charged 2 times');
+  await player.getByRole('button', { name: 'What if idempotencyKey: true?' }).click();
+  await player.getByRole('button', { name: 'Undo' }).waitFor();
+  await workbench.screenshot('present');
+  await player.getByRole('button', { name: 'Next' }).press('End');
+  expect(await player.getByRole('main').innerText()).toContain('No invariant is violated.');
 }
 
 /** Finds the preview again on each call, because VS Code replaces its frame on every refresh. */
