@@ -72,11 +72,11 @@ async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void
   const forward = view.locator('.faultline-steps button[aria-label="Next"]').first();
   expect(await description()).toContain('35 ms: “Reply charged” from shop to alice is lost');
   await forward.press('Home');
-  expect(await description()).toMatch(/^#11\b/);
+  expect(await description()).toMatch(/^30 ms: /);
   await forward.click();
-  expect(await description()).toMatch(/^#14\b/);
+  expect(await description()).toMatch(/^35 ms: /);
   await forward.press('End');
-  expect(await description()).toMatch(/^#19\b/);
+  expect(await description()).toMatch(/^110 ms: /);
   expect(await view.locator('a', { hasText: 'Open at this step' }).first().getAttribute('data-href')).toBe(
     'ch8/reply-lost.scenario.yaml%23step%3D19.faultline-place',
   );
@@ -84,7 +84,7 @@ async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void
     .locator('.faultline-picture')
     .first()
     .hover({ position: { x: 200, y: 140 } });
-  await expect.poll(() => view.locator('.faultline-tip').first().innerText()).toMatch(/^#\d+, /);
+  await expect.poll(() => view.locator('.faultline-tip').first().innerText()).toMatch(/^\d+ ms: /);
   await workbench.screenshot('markdown-steps');
 }
 
