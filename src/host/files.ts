@@ -1,5 +1,6 @@
 /** Reads and watches single files, consistently with VS Code's own editors. */
 import { Disposable, FileSystemError, FileType, RelativePattern, Uri, window, workspace } from 'vscode';
+import { pathInside } from './uris';
 import { writeVerified } from './write-file';
 import { decodeFileText } from '../formats/io/normalize';
 import { isUtf8 } from '../formats/io/utf8';
@@ -82,10 +83,8 @@ export interface Renamed {
 /** Returns a file's URI after the renames, or undefined if they do not affect it. */
 export function movedTo(file: Uri, files: readonly Renamed[]): Uri | undefined {
   for (const { oldUri, newUri } of files) {
-    if (file.scheme !== oldUri.scheme) continue;
-    if (file.path === oldUri.path) return newUri;
-    if (file.path.startsWith(`${oldUri.path}/`))
-      return newUri.with({ path: newUri.path + file.path.slice(oldUri.path.length) });
+    const inside = pathInside(oldUri, file);
+    if (inside !== undefined) return inside === '' ? newUri : Uri.joinPath(newUri, inside);
   }
   return undefined;
 }

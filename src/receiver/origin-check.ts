@@ -5,14 +5,21 @@
 
 const LOOPBACK_HOSTS = ['127.0.0.1', 'localhost', '[::1]'];
 
-/** Returns the reason to reject a request, or undefined if it is allowed. */
+/** A container reaches its host under these names. No web page can be served from them. */
+const CONTAINER_HOSTS = ['host.docker.internal', 'host.containers.internal'];
+
+/**
+ * Returns the reason to reject a request, or undefined if it is allowed. The port in `host` is ignored, because a
+ * forwarded port has another number.
+ */
 export function checkRequestOrigin(
   host: string | undefined,
   origin: string | undefined,
   port: number,
 ): string | undefined {
-  if (!LOOPBACK_HOSTS.some((name) => host?.toLowerCase() === `${name}:${port}`))
-    return `Send to 127.0.0.1:${port}. Requests to another name are refused.`;
+  const name = host?.toLowerCase().replace(/:\d+$/, '') ?? '';
+  if (!LOOPBACK_HOSTS.includes(name) && !CONTAINER_HOSTS.includes(name))
+    return `Send to 127.0.0.1:${port}, or to a local port that is forwarded to it. Requests to another name are refused.`;
   if (origin !== undefined && !isLocalOrigin(origin)) return 'Pages of other machines may not send traces here.';
   return undefined;
 }

@@ -4,7 +4,7 @@
  */
 import { createServer as createHttpServer } from 'node:http';
 import { createServer as createHttp2Server } from 'node:http2';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import type { ReceiverOptions, RequestContext } from './batch';
 import { handleGrpc, isGrpc } from './grpc';
@@ -26,6 +26,8 @@ const LOOPBACK = '127.0.0.1';
 const MAX_BYTES = 64 * 1024 * 1024;
 /** Number of following ports to try if the requested one is in use, before falling back to any free port. */
 const MAX_PORTS = 20;
+/** Windows takes two seconds to refuse a connection. A local listener accepts one in far less time. */
+const PROBE_TIMEOUT_MS = 300;
 /** The first bytes of the HTTP/2 connection preface. */
 const PREFACE = Buffer.from('PRI');
 /** The content type and the major version of the first TLS record. */
@@ -57,7 +59,7 @@ export async function startReceiver({
   }
 
   async function listenIfFree(port: number): Promise<void> {
-    if (servers.has(port)) return;
+    if (servers.has(port) || (port !== 0 && (await isAnswering(port)))) return;
     await listen(port).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE' && error.code !== 'EACCES') throw error;
     });
@@ -79,6 +81,21 @@ export async function startReceiver({
       await Promise.all(closed);
     },
   };
+}
+
+/**
+ * Whether another program accepts connections on a local port. On macOS and Windows, binding the loopback address
+ * succeeds beside a listener on all addresses, and would take its connections.
+ */
+function isAnswering(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host: LOOPBACK, port, timeout: PROBE_TIMEOUT_MS });
+    const end = (answered: boolean) => (): void => {
+      socket.destroy();
+      resolve(answered);
+    };
+    socket.once('connect', end(true)).once('error', end(false)).once('timeout', end(false));
+  });
 }
 
 /** Returns a function that serves a connection with HTTP/1.1 or HTTP/2, according to its first bytes. */

@@ -1,7 +1,10 @@
 /** Tests the receiver with the official SDKs over each protocol, and the requests that it must reject. */
+import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
 import type { IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:http2';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { PbfReader } from 'pbf';
@@ -137,7 +140,7 @@ test('accepts only writes, and only from local programs and pages', async () => 
   const { port, batches } = await receiver();
   const forbidden: readonly { readonly headers: Record<string, string> }[] = [
     { headers: { host: `evil.example:${port}` } },
-    { headers: { host: '127.0.0.1' } },
+    { headers: { host: `127.0.0.1.evil.example:${port}` } },
     { headers: { origin: 'https://evil.example' } },
     { headers: { origin: 'null' } },
     { headers: { origin: 'http://localhost.evil.example' } },
@@ -202,6 +205,22 @@ test('falls back to another port if the requested one is in use', async () => {
   expect((await send(second.port)).status).toBe(200);
 });
 
+test('connects to a port before it binds it, because binding does not fail on every system', async () => {
+  const other = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  await once(other, 'listening');
+  const { port } = other.address() as AddressInfo;
+  const [second] = await Promise.all([startReceiver({ port, ingest: () => ({}) }), once(other, 'connection')]);
+  open.push(second);
+  other.close();
+  expect(second.port).not.toBe(port);
+});
+
+test('accepts a request through a forwarded port, and from a container', async () => {
+  const { port } = await receiver();
+  for (const host of ['localhost:14318', 'host.docker.internal:4318', 'localhost'])
+    expect((await send(port, { headers: { host } })).status, host).toBe(200);
+});
+
 test('serves HTTP and gRPC on a further port if it is free, and releases both ports', async () => {
   const [main, other] = [await receiver(), await receiver()];
   const listening = open[0]!;
@@ -250,7 +269,7 @@ test('encodes an error as a Status message in the encoding of the request', asyn
     { code: 3, message: 'malformed' },
   ]);
   const type = 'application/x-protobuf';
-  const binary = await send(port, { headers: { 'content-type': type, host: `host.docker.internal:${port}` } });
+  const binary = await send(port, { headers: { 'content-type': type, host: `evil.example:${port}` } });
   const fields = new PbfReader(Buffer.from(binary.text)).readFields(
     (field, into: unknown[], pbf) => void into.push(field, field === 1 ? pbf.readVarint() : pbf.readString()),
     [],

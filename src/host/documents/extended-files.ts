@@ -3,6 +3,7 @@
  * folder are read, or bundled files for a bundled scenario. A file outside the workspace is confined to its own folder.
  */
 import { Disposable, RelativePattern, Uri, workspace } from 'vscode';
+import { pathInside } from '../uris';
 import { readText } from '../files';
 import type { Files } from '../../scenario/parse/extend';
 import { isBundled } from '../bundled-files';
@@ -132,5 +133,5 @@ export function workspaceFolderOf(uri: Uri): Uri | undefined {
   if (uri.scheme !== 'untitled') return workspace.getWorkspaceFolder(uri)?.uri;
   return workspace.workspaceFolders
     ?.map((folder) => folder.uri)
-    .find(({ path }) => uri.path.startsWith(`${path.replace(/\/$/, '')}/`));
+    .find((folder) => pathInside(folder, folder.with({ path: uri.path })) !== undefined);
 }
