@@ -1,4 +1,5 @@
 /** CLI output: results go to standard output, diagnostics to standard error. */
+import { nearest } from '../base/suggest';
 import type { Problem } from '../base/problem';
 import { oneLine } from '../trace/labels/text';
 import { fileErrorCause } from './file-error';
@@ -65,4 +66,16 @@ export function reportError(io: Io, message: string, suggestion?: string): void 
 
 function didYouMean(suggestion: string | undefined): string {
   return suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
+}
+
+/** Reports an unknown name with the closest known one. */
+export function reportUnknown(
+  io: Io,
+  what: string,
+  name: string,
+  known: readonly string[],
+  listCommand: string,
+): ExitStatus {
+  reportError(io, `unknown ${what} "${name}"; \`faultline ${listCommand}\` lists them`, nearest(name, known));
+  return EXIT.wrongInput;
 }

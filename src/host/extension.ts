@@ -1,6 +1,10 @@
 // Entry point for the Node extension host. Both hosts run the same code; only the bundle differs.
 import { TabInputText, Uri, window } from 'vscode';
 import type { ExtensionContext } from 'vscode';
+import type { NodeSystem } from './assistants/terminal-command';
+import { registerTerminalCommand } from './assistants/terminal-command';
+import { registerCurrentTool } from './assistants/current-tool';
+import { isSameUri } from './uris';
 import { SEARCH_THREAD, threadsFor } from '../explore/thread-start';
 import type { Thread } from '../explore/threads';
 import type { ReceiverModule } from '../receiver/receiving';
@@ -10,15 +14,19 @@ import { openDiagram } from './open';
 import type { OpenFile } from './recording/trace-file';
 
 /** Available only in the Node host. */
-declare const process: { readonly env: { readonly [name: string]: string | undefined } };
+declare const process: Omit<NodeSystem, 'chmod'>;
 declare const require: (path: string) => unknown;
 
 export function activate(context: ExtensionContext): ReturnType<typeof start> {
   // The receiver is a separate bundle, because few users need it.
   const loadReceiver = (): ReceiverModule => require(`${context.extensionPath}/dist/receiver.js`) as ReceiverModule;
-  const { open } = require('node:fs/promises') as { readonly open: OpenFile };
+  const { open, chmod } = require('node:fs/promises') as Pick<NodeSystem, 'chmod'> & { readonly open: OpenFile };
   const api = start(context, {
-    registerExtras: (host) => [registerLive(host, context, loadReceiver)],
+    registerExtras(host) {
+      const { platform, execPath, env } = process;
+      const command = registerTerminalCommand(context, { platform, execPath, env, chmod }, host.onError);
+      return [registerLive(host, context, loadReceiver), command, registerCurrentTool(host, command)];
+    },
     openFile: open,
     startSearchThreads: () => searchThreads(context),
   });
@@ -42,7 +50,7 @@ function searchThreads({ extensionPath }: ExtensionContext): Thread[] {
 
 async function showFirst(uri: Uri): Promise<void> {
   const text = window.tabGroups.activeTabGroup.activeTab;
-  if (!(text?.input instanceof TabInputText) || text.input.uri.path !== uri.path) return;
+  if (!(text?.input instanceof TabInputText) || !isSameUri(text.input.uri, uri)) return;
   await openDiagram(uri);
   await window.tabGroups.close(text);
 }

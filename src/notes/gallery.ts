@@ -126,7 +126,7 @@ function noteEntry(path: string, page: string, text: string, all: readonly Galle
     page,
     path,
     title: headings.find(({ level }) => level === 1)?.title ?? page,
-    headings,
+    headings: headings.map(({ anchor, title, level }) => ({ anchor, title, level })),
     moved: movedAnchorsOf(page),
     scenarios: [...new Set(scenarios)],
     sections: sectionsOf(page, text, all),

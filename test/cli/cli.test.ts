@@ -144,9 +144,9 @@ describe('models', { tags: 'slow' }, () => {
   });
 
   it('prints readable text without --json', async () => {
-    const { status, out } = await faultline('models');
+    const { status, out } = await faultline('models', 'request-reply');
     expect(status).toBe(0);
-    expect(out).toContain('request-reply (ch8): Request and reply\n');
+    expect((await faultline('models')).out).toContain('request-reply (ch8): Request and reply\n');
     expect(out).toMatch(/^ {4}timeout = 100ms +The time that the client waits/m);
   });
 
@@ -394,11 +394,11 @@ describe('run', { tags: 'slow' }, () => {
       '5 seeds starting at 4294967293 exceed the highest seed, 4294967295',
     ],
     [['run', 'reply-lost', '--story'], '--story goes with --format svg'],
-    [['models', 'extra'], '"extra" is not expected here'],
+    [['models', 'raft', 'extra'], '"extra" is not expected here'],
     [['models', '--json=yes'], '--json takes no value'],
     [
       ['rnu'],
-      'unknown command "rnu"; valid: models, scenarios, run, test, explore, puzzle, judge, diff, convert, export, explain, check, notes (did you mean run?)',
+      'unknown command "rnu"; valid: models, scenarios, run, test, explore, new, puzzle, judge, diff, convert, export, explain, check, notes, docs, skill (did you mean run?)',
     ],
   ])('rejects %j', async (args, message) => {
     const { status, out, err } = await faultline(...args);

@@ -47,8 +47,9 @@ export async function buildProgram(): Promise<Program> {
   });
   await buildEngine(join(folder, 'dist'));
   mkdirSync(join(folder, 'media'));
-  for (const subfolder of ['api', 'notes', 'puzzles', 'scenarios'])
+  for (const subfolder of ['api', 'notes', 'puzzles', 'scenarios', 'skills'])
     cpSync(join(root, 'media', subfolder), join(folder, 'media', subfolder), { recursive: true });
+  cpSync(join(root, 'docs'), join(folder, 'docs'), { recursive: true });
   cpSync(join(root, 'package.json'), join(folder, 'package.json'));
   writeFileSync(join(folder, 'dist', 'gallery.json'), JSON.stringify(bundledGallery()));
   return {

@@ -1,9 +1,8 @@
 /** `faultline explain` for the logs of a cluster: prints who led when, and the findings. */
 import { basename } from 'node:path';
-import { countText } from '../../base/count';
 import { formatForPatterns } from '../../formats/cluster/read';
 import { formatById } from '../../formats/formats';
-import { CLUSTER_LOG, clusterLogsOf, noFindingsText } from '../../trace/cluster/report';
+import { CLUSTER_LOG, clusterLogsOf, clusterReportLines } from '../../trace/cluster/report';
 import type { ClusterReport } from '../../trace/cluster/report';
 import type { Args } from '../args';
 import { findInput, isScenario } from '../input';
@@ -30,7 +29,9 @@ export async function explainLogs(args: Args, io: Io): Promise<ExitStatus | unde
   reportProblems(io, input.displayPath, reader.problems);
   for (const line of reader.missing) printDiagnostic(io, `${input.displayPath}: note: ${line}`);
   await io.out(
-    args.has('json') ? `${JSON.stringify(reportJson(report), undefined, 2)}\n` : formatLines(reportLines(report)),
+    args.has('json')
+      ? `${JSON.stringify(reportJson(report), undefined, 2)}\n`
+      : formatLines(clusterReportLines(report)),
   );
   return EXIT.ok;
 }
@@ -54,31 +55,4 @@ function reportJson({ leaders, findings, rules }: ClusterReport): object {
     })),
     rules: rules.map(({ file, line, lines }) => ({ file, line, lines })),
   };
-}
-
-function reportLines(report: ClusterReport): string[] {
-  const { leaders, findings, rules } = report;
-  const section = (title: string, lines: readonly string[]): string[] =>
-    lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
-  return [
-    ...section(
-      'Findings',
-      findings.length === 0
-        ? [noFindingsText(report)]
-        : findings.flatMap(({ when, headline, detail }) => [
-            `${when}  ${headline}`.trim(),
-            ...(detail === '' ? [] : [`  ${detail}`]),
-          ]),
-    ),
-    ...section(
-      'Leaders',
-      leaders.map(({ node, text }) => (text === '' ? node : `${node}: ${text}`)),
-    ),
-    ...section(
-      'Rules',
-      rules
-        .filter(({ isBundled }) => !isBundled)
-        .map(({ file, line, lines }) => `${file}:${line}: ${countText(lines, 'line')}`),
-    ),
-  ].slice(1);
 }

@@ -1,22 +1,18 @@
 /** `faultline explain` for a scenario: prints its steps, why it violates an invariant, and what prevents that. */
+import type { SteppedRun } from '../../why/step-report';
+import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
-import { formatTime } from '../../base/time';
 import { pinNote } from '../../notes/own/pins';
 import type { ParameterChange, Suspect } from '../../rpc/why';
 import { runScenario } from '../../scenario/run/run';
 import type { Scenario } from '../../scenario/scenario';
 import { eventCaption } from '../../trace/labels/caption';
-import { fieldLabel } from '../../trace/labels/field-labels';
-import { proseValue } from '../../trace/labels/wording';
-import { statesOf } from '../../trace/state/state-index';
-import { KIND, labelOf } from '../../trace/trace';
-import type { Trace } from '../../trace/trace';
-import { violationAt, violationEvents } from '../../why/property';
-import { answerLines, remedyText, reportOf, safeguardText, whyLines } from '../../why/report';
+import { labelOf } from '../../trace/trace';
+import { violationEvents } from '../../why/property';
+import { remedyText, reportOf, safeguardText, whyLines } from '../../why/report';
 import type { WhyReport } from '../../why/report';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
-import { answerWhy } from '../../why/why';
 import type { Args, Option } from '../args';
 import { findInput, isScenario } from '../input';
 import { EXIT, formatLines, reportError } from '../io';
@@ -32,11 +28,8 @@ export const SCENARIO_OPTIONS: readonly Option[] = [
 /** The text lists at most this many steps. */
 const MAX_LISTED_STEPS = 500;
 
-interface Explained {
+interface Explained extends SteppedRun {
   readonly scenario: Scenario;
-  readonly trace: Trace;
-  readonly steps: Steps;
-  readonly notes: readonly { readonly event: number; readonly text?: string }[];
 }
 
 export function namesScenario({ files }: Args): boolean {
@@ -97,47 +90,19 @@ function explainRun(run: Explained): Output {
 }
 
 function explainStep(run: Explained, step: number): Output {
-  const { scenario, trace, steps } = run;
-  const event = steps.eventOf(step);
-  const report =
-    trace.kind[event] === KIND.violation
-      ? runToEnd(reportOf(scenario, trace, steps, violationAt(scenario, trace, event)))
-      : undefined;
-  const answer = report?.violation === undefined ? answerWhy(trace, event, steps.isShown) : report.answer;
-  const notes = run.notes.flatMap((note) =>
-    note.event >= 0 && note.text !== undefined && steps.stepOf(note.event) === step ? [note.text] : [],
-  );
-  const states = statesOf(trace);
-  states.update(Infinity);
-  const nodes = states.at(steps.endOf(step)).map(({ id, role, status, state }) => ({ id, role, status, state }));
+  const { steps } = run;
+  const report = runToEnd(stepReport(run, step));
+  const { why, answer, notes, nodes } = report;
   return {
     json: () => ({
       steps: [stepJson(steps, step)],
-      ...(report === undefined ? { causes: [], remedies: [] } : reportJson(report, steps)),
-      chain: answer.sentences.map(({ event: each, text }) => ({ step: steps.stepOf(each), event: each, text })),
+      ...(why === undefined ? { causes: [], remedies: [] } : reportJson(why, steps)),
+      chain: answer.sentences.map(({ event, text }) => ({ step: steps.stepOf(event), event, text })),
       notes,
       nodes,
     }),
-    lines: () => [
-      stepLine(run, step).trimStart(),
-      ...notes.flatMap((note) => ['', ...note.trim().split('\n')]),
-      '',
-      ...(report === undefined ? answerLines(answer, steps) : whyLines(report, steps)),
-      '',
-      'State',
-      ...nodes.map(({ id, role, status, state }) => {
-        const fields = Object.entries(state).map(
-          ([field, value]) => `${fieldLabel(field)}: ${proseValue(value, field)}`,
-        );
-        return `- ${id} (${role}${status === 'up' ? '' : `, ${status}`}) ${fields.join('; ')}`.trimEnd();
-      }),
-    ],
+    lines: () => stepReportLines(run, report),
   };
-}
-
-function stepLine({ trace, steps }: Explained, step: number): string {
-  const number = String(step).padStart(String(steps.count).length);
-  return `${number}. ${formatTime(trace.t[steps.eventOf(step)]!)}: ${steps.captionOf(step)}`;
 }
 
 function stepJson(steps: Steps, step: number): object {

@@ -1,32 +1,49 @@
 /** `faultline models`: lists the protocol models and everything that a scenario can configure in them. */
+import { ALL_OPTION, lineParts, pagedText } from '../paged';
 import type { Model, ParamSpec, ParamSpecs } from '../../kernel/api/model';
 import { MODELS } from '../../models/registry';
 import { listSimplifications } from '../../models/simplifications';
 import { modelPage } from '../../scenario/language/model-page';
 import { formatDuration } from '../../scenario/schema/units';
 import { gallery } from '../bundled';
-import { JSON_OPTION, NO_FILES } from '../command';
+import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
-import { EXIT } from '../io';
+import { EXIT, reportUnknown } from '../io';
 
 export const models: Command = {
   name: 'models',
-  usage: 'models [--json | --markdown]',
-  summary: 'List the protocols with their parameters, roles, messages and invariants.',
-  options: [JSON_OPTION, { name: 'markdown', summary: 'Print a page of documentation for each protocol.' }],
-  files: NO_FILES,
+  usage: 'models [NAME] [--all] [--json | --markdown]',
+  summary: 'List the protocols, or print one with its parameters, roles, messages and invariants.',
+  options: [
+    { ...ALL_OPTION, summary: 'Print the details of every protocol, also beyond 8 KB.' },
+    JSON_OPTION,
+    { name: 'markdown', summary: 'Print a page of documentation for each protocol.' },
+  ],
+  files: { min: 0, max: 1, what: 'NAME' },
   async run(args, io) {
-    if (args.has('markdown')) {
-      const { scenarios } = gallery();
-      await io.out(`${MODELS.map((model) => modelPage(model, scenarios)).join('\n\n')}\n`);
-      return EXIT.ok;
-    }
-    await io.out(
-      args.has('json') ? `${JSON.stringify(MODELS.map(modelObject), null, 2)}\n` : MODELS.map(modelText).join('\n'),
-    );
+    const [name] = args.files;
+    const chosen = MODELS.filter(({ id }) => id === (name ?? id));
+    if (chosen.length === 0)
+      return reportUnknown(
+        io,
+        'protocol',
+        name!,
+        MODELS.map(({ id }) => id),
+        'models',
+      );
+    if (args.has('markdown'))
+      await io.out(`${chosen.map((model) => modelPage(model, gallery().scenarios)).join('\n\n')}\n`);
+    else if (args.has('json')) await io.out(`${JSON.stringify(chosen.map(modelObject), null, 2)}\n`);
+    else if (name !== undefined || args.has('all'))
+      await io.out(pagedText(lineParts(chosen.map(modelText).join('\n')), args));
+    else await io.out(`${MODELS.map(headLine).join('\n')}\n\n\`faultline models NAME\` prints one of them.\n`);
     return EXIT.ok;
   },
 };
+
+function headLine({ id, chapter, title }: Model): string {
+  return `${id} (${chapter}): ${title}`;
+}
 
 /** Converts a model to its JSON form. Durations are formatted as in scenario files. */
 function modelObject(model: Model): object {
@@ -61,7 +78,7 @@ function mapValues<T>(record: { readonly [key: string]: T }, transform: (value: 
 }
 
 function modelText(model: Model): string {
-  const lines = [`${model.id} (${model.chapter}): ${model.title}`, `  ${model.summary}`, `  source: ${model.source}`];
+  const lines = [headLine(model), `  ${model.summary}`, `  source: ${model.source}`];
   lines.push('  simplifications', ...listSimplifications(model).map((sentence) => `    ${sentence}`));
   appendSection(
     lines,

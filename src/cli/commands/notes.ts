@@ -1,23 +1,83 @@
-/** `faultline notes`: lists the chapter notes with their headings and scenarios. */
-import { gallery } from '../bundled';
-import { JSON_OPTION, NO_FILES } from '../command';
+/** `faultline notes`: lists the chapter notes, or prints a page, a section or the questions. */
+import { readFileSync } from 'node:fs';
+import { GLOSSARY_PAGE } from '../../notes/anchors';
+import { CHAPTERS, chaptersOf } from '../../notes/chapters';
+import { GLOSSARY } from '../../notes/gallery';
+import type { GalleryNote } from '../../notes/gallery';
+import { currentAnchor } from '../../notes/moved-anchors';
+import type { Args } from '../args';
+import { bundledPath, gallery } from '../bundled';
+import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
-import { EXIT } from '../io';
+import { EXIT, reportError, reportUnknown } from '../io';
+import type { ExitStatus, Io } from '../io';
+import { printPage } from '../markdown-page';
+import { ALL_OPTION, pagedText } from '../paged';
 
 export const notes: Command = {
   name: 'notes',
-  usage: 'notes [--json]',
-  summary: 'List the chapter notes with their headings and scenarios.',
-  options: [JSON_OPTION],
-  files: NO_FILES,
+  usage: 'notes [PAGE[#HEADING]] [--questions CHAPTER] [--all] [--json]',
+  summary: 'List the chapter notes, or print a page, a section or the questions of a chapter.',
+  details: ['PAGE is a name from the list, such as ch8/timeouts, or glossary.'],
+  options: [
+    {
+      name: 'questions',
+      value: 'CHAPTER',
+      summary: 'Print the questions of a chapter (ch8) or a page, with their answers.',
+    },
+    ALL_OPTION,
+    { ...JSON_OPTION, summary: 'Print the list as JSON, for scripts.' },
+  ],
+  files: { min: 0, max: 1, what: 'PAGE' },
   async run(args, io) {
     const list = gallery().notes;
-    await io.out(args.has('json') ? `${JSON.stringify(list, null, 2)}\n` : list.map(noteText).join('\n'));
-    return EXIT.ok;
+    const [reference] = args.files;
+    if (args.has('json') && (reference !== undefined || args.has('questions'))) {
+      reportError(io, '--json is for the list of pages only');
+      return EXIT.wrongInput;
+    }
+    if (args.has('questions')) return printQuestions(args.value('questions')!, args, io);
+    if (reference === undefined) {
+      await io.out(args.has('json') ? `${JSON.stringify(list, null, 2)}\n` : list.map(noteText).join('\n'));
+      return EXIT.ok;
+    }
+    const [page = '', anchor = ''] = reference.split('#');
+    const path = page === GLOSSARY_PAGE ? GLOSSARY : list.find((note) => note.page === page)?.path;
+    if (path === undefined)
+      return reportUnknown(
+        io,
+        'page',
+        page,
+        list.map((note) => note.page),
+        'notes',
+      );
+    return printPage(page, readFileSync(bundledPath(path), 'utf8'), currentAnchor(page, anchor), args, io);
   },
 };
 
-function noteText({ page, title, headings, scenarios }: ReturnType<typeof gallery>['notes'][number]): string {
+async function printQuestions(scope: string, args: Args, io: Io): Promise<ExitStatus> {
+  const all = chaptersOf(gallery()).flatMap(({ pages }) => pages.map(({ note }) => note));
+  const pages = all.filter(({ page }) => page === scope || page.startsWith(`${scope}/`));
+  if (pages.length === 0)
+    return reportUnknown(io, 'chapter or page', scope, [...CHAPTERS.keys(), ...all.map(({ page }) => page)], 'notes');
+  const parts = pages.flatMap((note) =>
+    questionsOf(note).map((question, i) => ({
+      text: `${i === 0 ? `# ${note.title} (${note.page})\n\n` : ''}${question}\n`,
+      name: `--questions ${note.page}`,
+    })),
+  );
+  await io.out(parts.length === 0 ? `${scope} has no questions.\n` : pagedText(parts, args));
+  return EXIT.ok;
+}
+
+/** Returns each question with its choices and its answer, as Markdown without the quotation marks. */
+function questionsOf({ path }: GalleryNote): string[] {
+  const quotations =
+    readFileSync(bundledPath(path), 'utf8').match(/^> \*\*(?:Question|Predict)\b.*\n(?:>.*\n)*/gm) ?? [];
+  return quotations.map((quotation) => quotation.replace(/^> ?/gm, ''));
+}
+
+function noteText({ page, title, headings, scenarios }: GalleryNote): string {
   const subheadings = headings.filter(({ level }) => level > 1);
   return [
     `${page}: ${title}`,

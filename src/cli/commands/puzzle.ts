@@ -1,16 +1,14 @@
 /** `faultline puzzle`: lists the puzzles, copies one into a folder, and prints its hints and its solution. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeProject } from '../project-folder';
 import { nearest } from '../../base/suggest';
 import { PUZZLES, puzzleFolder } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';
 import { bundledPath } from '../bundled';
 import type { Command } from '../command';
-import { statusAfterWrite, tryWrite } from './explore-output';
 import { EXIT, formatLines, reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
-
-const API_FILE = 'faultline.d.ts';
 
 export const puzzle: Command = {
   name: 'puzzle',
@@ -48,24 +46,9 @@ export function readPuzzleFile(source: Puzzle, name: string): string {
   return readFileSync(bundledPath(`${puzzleFolder(source)}/${name}`), 'utf8');
 }
 
-async function copyPuzzle(source: Puzzle, folder: string, io: Io): Promise<ExitStatus> {
+function copyPuzzle(source: Puzzle, folder: string, io: Io): Promise<ExitStatus> {
   const texts = new Map(source.files.map((name) => [name, readPuzzleFile(source, name)]));
-  texts.set(API_FILE, readFileSync(bundledPath(`media/api/${API_FILE}`), 'utf8'));
-  const missing = [...texts].filter(([name]) => !existsSync(join(folder, name)));
-  const result = tryWrite(folder, () => {
-    mkdirSync(folder, { recursive: true });
-    for (const [name, text] of missing) writeFileSync(join(folder, name), text, { flag: 'wx' });
-  });
-  if (result.error !== undefined) return statusAfterWrite(io, result, EXIT.ok);
   const answer = join(folder, source.starter);
-  await io.out(
-    formatLines([
-      `${source.title}. ${source.summary}`,
-      ...[...texts.keys()].map((name) => {
-        return `${missing.some(([each]) => each === name) ? 'Written' : 'Kept'}: ${join(folder, name)}`;
-      }),
-      `Edit ${answer}, and check it with: faultline judge ${answer}`,
-    ]),
-  );
-  return EXIT.ok;
+  const last = `Edit ${answer}, and check it with: faultline judge ${answer}`;
+  return writeProject(folder, texts, { first: `${source.title}. ${source.summary}`, last }, io);
 }

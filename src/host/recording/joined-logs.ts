@@ -4,6 +4,7 @@
  */
 import { Disposable, FileType, RelativePattern, Uri, languages, workspace } from 'vscode';
 import type { Diagnostic, DiagnosticCollection } from 'vscode';
+import { isSameUri, segmentsOf } from '../uris';
 import type { Problem } from '../../base/problem';
 import type { Files } from '../../formats/files/folder';
 import { isFolder, watchFile } from '../files';
@@ -13,7 +14,7 @@ const SELECTION = 'files=';
 export const PATTERN_FILES = '{*.,}log-patterns.{yaml,yml}';
 
 export function selectionUri(uris: readonly Uri[]): Uri {
-  const [first, ...others] = uris.map(({ path }) => path.split('/'));
+  const [first, ...others] = uris.map(segmentsOf);
   if (others.length === 0) return uris[0]!;
   let depth = 0;
   while ([first!, ...others].every((parts) => depth < parts.length - 1 && parts[depth] === first![depth])) depth++;
@@ -69,13 +70,13 @@ export function watchDocument(document: Uri, changed: () => void): Disposable {
     watchers.push(watchFile(uri, changed));
     void watchIfFolder(uri);
   }
-  const parents = new Map(uris.map((uri) => Uri.joinPath(uri, '..')).map((uri) => [uri.path, uri]));
+  const parents = new Map(uris.map((uri) => Uri.joinPath(uri, '..')).map((uri) => [uri.toString(), uri]));
   for (const parent of parents.values()) watch(new RelativePattern(parent, PATTERN_FILES));
   watchers.push(
     workspace.onDidChangeTextDocument(({ document: edited, contentChanges }) => {
       if (contentChanges.length === 0 || languages.match({ pattern: `**/${PATTERN_FILES}` }, edited) === 0) return;
-      const folder = Uri.joinPath(edited.uri, '..').path;
-      if (parents.has(folder) || uris.some(({ path }) => path === folder)) changed();
+      const folder = Uri.joinPath(edited.uri, '..');
+      if ([...parents.values(), ...uris].some((uri) => isSameUri(uri, folder))) changed();
     }),
   );
   return new Disposable(() => {

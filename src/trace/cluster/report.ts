@@ -1,4 +1,5 @@
 /** What the logs of a cluster prove: who led when, and the findings. It is attached to the trace of these logs. */
+import { countText } from '../../base/count';
 import type { Trace, TraceHeader } from '../trace';
 
 /** The id of the format whose traces have a report. */
@@ -109,4 +110,32 @@ export function clusterLogsOf(trace: Trace): ClusterLogs | undefined {
 
 export function attachClusterLogs(trace: Trace, logs: ClusterLogs): void {
   attached.set(trace, logs);
+}
+
+/** Returns the findings, the leaders and the matches of the user's rules as text. */
+export function clusterReportLines(report: ClusterReport): string[] {
+  const { leaders, findings, rules } = report;
+  const section = (title: string, lines: readonly string[]): string[] =>
+    lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
+  return [
+    ...section(
+      'Findings',
+      findings.length === 0
+        ? [noFindingsText(report)]
+        : findings.flatMap(({ when, headline, detail }) => [
+            `${when}  ${headline}`.trim(),
+            ...(detail === '' ? [] : [`  ${detail}`]),
+          ]),
+    ),
+    ...section(
+      'Leaders',
+      leaders.map(({ node, text }) => (text === '' ? node : `${node}: ${text}`)),
+    ),
+    ...section(
+      'Rules',
+      rules
+        .filter(({ isBundled }) => !isBundled)
+        .map(({ file, line, lines }) => `${file}:${line}: ${countText(lines, 'line')}`),
+    ),
+  ].slice(1);
 }

@@ -1,7 +1,7 @@
 /** Opens a scenario with a user-written protocol as the extension host does, with its files in memory. */
 import type { SearchDriver } from '../../../src/explore/search';
 import { displayedFeed } from '../../../src/host/scenario/displayed-feed';
-import { exampleFiles } from '../../../src/host/protocols/example';
+import { exampleProject } from '../../../src/own/example';
 import { startLiveVerdict } from '../../../src/host/scenario/live-verdict';
 import type { Check } from '../../../src/host/scenario/live-verdict';
 import { preloadCode } from '../../../src/host/code/preload-code';
@@ -13,7 +13,8 @@ import { loadProtocol } from '../../own/protocols';
 
 export const SCENARIO = 'a/p.scenario.yaml';
 export const CODE = 'a/p.ts';
-export const EXAMPLE = exampleFiles('p.ts');
+const { files: EXAMPLE_FILES } = exampleProject('p');
+export const EXAMPLE = { code: EXAMPLE_FILES['p.ts']!, scenario: EXAMPLE_FILES['p.scenario.yaml']! };
 /** The example without the `await` that its comment suggests to remove. */
 export const UNSAFE_CODE = EXAMPLE.code.replace('await this.one(Follower)', 'this.one(Follower)');
 

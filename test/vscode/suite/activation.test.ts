@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
 import { assert, assertEqual, note, smokeTest } from './harness';
-import { extensionApi } from './support';
+import { IN_WORKER, extensionApi } from './support';
 
-const IN_WORKER = typeof WorkerGlobalScope !== 'undefined';
 /** Commands that open ports or contact servers. The Command Palette hides them in the web host. */
 const NEED_NODE = [
   'openFromServer',

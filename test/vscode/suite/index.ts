@@ -1,5 +1,6 @@
 /** Entry point that VS Code loads. Each test file must be imported here. */
 import './activation.test';
+import './assistants.test';
 import './bundled.test';
 import './change.test';
 import './channel.test';

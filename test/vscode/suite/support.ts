@@ -118,3 +118,5 @@ export async function stepOf(uri: vscode.Uri, matches: (step: number | undefined
 export async function closeAll(): Promise<void> {
   await vscode.commands.executeCommand('workbench.action.closeAllEditors');
 }
+
+export const IN_WORKER = typeof WorkerGlobalScope !== 'undefined';

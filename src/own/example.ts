@@ -42,11 +42,26 @@ export const atEnd: Rules = {
 };
 `;
 
-/** `codeFile` is the name of the protocol's file, which the scenario refers to. */
-export function exampleFiles(codeFile: string): { readonly code: string; readonly scenario: string } {
-  const scenario = `faultline: 1
+export const PROTOCOL_NAME_RULE = 'Use letters, digits, “-” and “_”. The name “faultline” is reserved.';
+
+/** The name “faultline” would hide the API's type declarations. */
+export function isProtocolName(name: string): boolean {
+  return /^[a-z\d][\w-]{0,59}$/i.test(name) && name.toLowerCase() !== 'faultline';
+}
+
+interface ExampleProject {
+  /** The text of each file, by its name. */
+  readonly files: { readonly [name: string]: string };
+  /** The names of the two files. */
+  readonly code: string;
+  readonly scenario: string;
+}
+
+export function exampleProject(name: string): ExampleProject {
+  const [code, scenario] = [`${name}.ts`, `${name}.scenario.yaml`];
+  const text = `faultline: 1
 title: "Synchronous replication: the leader waits for the follower"
-model: ./${codeFile}
+model: ./${code}
 workload:
   - { at: 0ms, client: alice, op: save, args: { value: tea } }
   - { at: 100ms, client: bob, op: save, args: { value: milk } }
@@ -55,5 +70,5 @@ explore: { faults: 1 } # After each edit, a search tries every schedule with up 
 expect:
   - holds: acknowledged-writes-survive
 `;
-  return { code: CODE, scenario };
+  return { files: { [code]: CODE, [scenario]: text }, code, scenario };
 }

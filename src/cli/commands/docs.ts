@@ -1,0 +1,34 @@
+/** `faultline docs`: lists the pages of the manual, or prints one. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { outlineOf } from '../../notes/headings';
+import { bundledPath } from '../bundled';
+import type { Command } from '../command';
+import { EXIT, reportUnknown } from '../io';
+import { printPage } from '../markdown-page';
+import { ALL_OPTION } from '../paged';
+import { table } from '../table';
+
+export const docs: Command = {
+  name: 'docs',
+  usage: 'docs [PAGE[#HEADING]] [--all]',
+  summary: 'List the pages of the manual, or print one: the scenario format, the API for your own protocol, and more.',
+  options: [ALL_OPTION],
+  files: { min: 0, max: 1, what: 'PAGE' },
+  async run(args, io) {
+    const pages = readdirSync(bundledPath('docs'))
+      .flatMap((name) => /^(.+)\.md$/.exec(name)?.[1] ?? [])
+      .sort();
+    const textOf = (page: string): string => readFileSync(bundledPath(`docs/${page}.md`), 'utf8');
+    if (args.files.length === 0) {
+      await io.out(
+        table([['page', 'title'], ...pages.map((page) => [page, outlineOf(textOf(page)).headings[0]?.title ?? ''])]),
+      );
+      return EXIT.ok;
+    }
+    // The pages link to each other by file name, so that form works too.
+    const [page = '', anchor = ''] = args.files[0]!.replace(/\.md(?=#|$)/, '').split('#');
+    return pages.includes(page)
+      ? printPage(page, textOf(page), anchor, args, io)
+      : reportUnknown(io, 'page', page, pages, 'docs');
+  },
+};

@@ -1,0 +1,73 @@
+/** One step as text, for `faultline explain --step` and for assistants: its note, its causes and the nodes' state. */
+import { formatTime } from '../base/time';
+import type { WhyAnswer } from '../rpc/why';
+import type { Scenario } from '../scenario/scenario';
+import { fieldLabel } from '../trace/labels/field-labels';
+import { proseValue } from '../trace/labels/wording';
+import { statesOf } from '../trace/state/state-index';
+import { KIND } from '../trace/trace';
+import type { PlainObject, Trace } from '../trace/trace';
+import { violationAt } from './property';
+import { answerLines, reportOf, whyLines } from './report';
+import type { WhyReport } from './report';
+import type { Steps } from './steps';
+import { answerWhy } from './why';
+
+export interface SteppedRun {
+  /** Absent for a recording. */
+  readonly scenario?: Scenario | undefined;
+  readonly trace: Trace;
+  readonly steps: Steps;
+  readonly notes: readonly { readonly event: number; readonly text?: string }[];
+}
+
+interface StepReport {
+  readonly step: number;
+  /** The result of the experiments, if the step is a violation. */
+  readonly why: WhyReport | undefined;
+  readonly answer: WhyAnswer;
+  readonly notes: readonly string[];
+  readonly nodes: readonly {
+    readonly id: string;
+    readonly role: string;
+    readonly status: string;
+    readonly state: PlainObject;
+  }[];
+}
+
+const EVENTS_PER_SLICE = 5_000;
+
+export function* stepReport(run: SteppedRun, step: number): Generator<void, StepReport> {
+  const { scenario, trace, steps } = run;
+  const event = steps.eventOf(step);
+  const isViolation = scenario !== undefined && trace.kind[event] === KIND.violation;
+  const why = isViolation ? yield* reportOf(scenario, trace, steps, violationAt(scenario, trace, event)) : undefined;
+  const answer = why?.violation === undefined ? answerWhy(trace, event, steps.isShown) : why.answer;
+  const notes = run.notes.flatMap((note) =>
+    note.event >= 0 && note.text !== undefined && steps.stepOf(note.event) === step ? [note.text] : [],
+  );
+  const states = statesOf(trace);
+  while (!states.update(EVENTS_PER_SLICE)) yield;
+  const nodes = states.at(steps.endOf(step)).map(({ id, role, status, state }) => ({ id, role, status, state }));
+  return { step, why, answer, notes, nodes };
+}
+
+export function stepReportLines(run: SteppedRun, { step, why, answer, notes, nodes }: StepReport): string[] {
+  return [
+    stepLine(run, step).trimStart(),
+    ...notes.flatMap((note) => ['', ...note.trim().split('\n')]),
+    '',
+    ...(why === undefined ? answerLines(answer, run.steps) : whyLines(why, run.steps)),
+    '',
+    'State',
+    ...nodes.map(({ id, role, status, state }) => {
+      const fields = Object.entries(state).map(([field, value]) => `${fieldLabel(field)}: ${proseValue(value, field)}`);
+      return `- ${id} (${role}${status === 'up' ? '' : `, ${status}`}) ${fields.join('; ')}`.trimEnd();
+    }),
+  ];
+}
+
+export function stepLine({ trace, steps }: SteppedRun, step: number): string {
+  const number = String(step).padStart(String(steps.count).length);
+  return `${number}. ${formatTime(trace.t[steps.eventOf(step)]!)}: ${steps.captionOf(step)}`;
+}
