@@ -2,13 +2,16 @@
 // the Marketplace page.
 //   node scripts/package.mjs [--tests]    also builds the extension-host suite (which does not ship)
 //   node scripts/package.mjs --install    also installs the VSIX into your VS Code
-import { existsSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
+// For the Marketplace, set FAULTLINE_REPOSITORY to the address of the repository.
+import { cpSync, existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { writeExtensionReadme } from './build/extension-readme.mjs';
+import { extensionReadme } from './build/extension-readme.mjs';
+import { manifestFor, repositoryAddress } from './build/repository.mjs';
 import { ensureDependencies } from './ensure-dependencies.mjs';
-import { fail, findOnPath, onWindows, root, run, say } from './shell.mjs';
+import { fail, findEditor, onWindows, root, run, say } from './shell.mjs';
 
 export const vsix = join(root, 'faultline.vsix');
 
@@ -17,6 +20,7 @@ const inputs = [
   'src',
   'webview',
   'media',
+  'docs',
   'scripts',
   'package.json',
   'package-lock.json',
@@ -36,22 +40,7 @@ export async function packageVsix({ tests = false } = {}) {
   if (!(await buildAll({ production: true, tests }))) return false;
   // Write to a temporary file and rename it, so that a concurrent reader never sees a partial VSIX.
   const tempFile = join(root, 'dist', 'fresh.vsix');
-  const vsce = join(root, 'node_modules/@vscode/vsce/vsce');
-  const args = [
-    'package',
-    '--no-dependencies',
-    '--allow-missing-repository',
-    '--no-rewrite-relative-links',
-    '--readme-path',
-    writeExtensionReadme(),
-    '--out',
-    tempFile,
-  ];
-  const result = spawnSync(process.execPath, [vsce, ...args], {
-    cwd: root,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+  const result = await runVsce(tempFile, repositoryAddress());
   const output = `${result.stdout}${result.stderr}`;
   const warned = /\bWARN(ING)?\b/i.test(output);
   if (result.status === 0 && !warned) {
@@ -64,10 +53,38 @@ export async function packageVsix({ tests = false } = {}) {
   return false;
 }
 
+/**
+ * Runs vsce on the built files. With the address of a repository, it packages a copy whose manifest names it, and
+ * applies all of its checks. Without one, the package is for local use.
+ */
+export async function runVsce(target, address) {
+  const vsce = (cwd, ...args) =>
+    spawnSync(process.execPath, [join(root, 'node_modules/@vscode/vsce/vsce'), 'package', '--out', target, ...args], {
+      cwd,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+  if (address === undefined) {
+    writeFileSync(join(root, 'dist/readme.md'), extensionReadme(undefined));
+    return vsce(root, '--allow-missing-repository', '--no-rewrite-relative-links', '--readme-path', 'dist/readme.md');
+  }
+  const { PackageManager, listFiles } = await import('@vscode/vsce');
+  const copy = mkdtempSync(join(tmpdir(), 'faultline-package-'));
+  try {
+    for (const file of ['.vscodeignore', ...(await listFiles({ cwd: root, packageManager: PackageManager.None }))])
+      cpSync(join(root, file), join(copy, file));
+    writeFileSync(join(copy, 'package.json'), manifestFor(address));
+    writeFileSync(join(copy, 'README.md'), extensionReadme(address));
+    return vsce(copy);
+  } finally {
+    rmSync(copy, { recursive: true, force: true });
+  }
+}
+
 function install() {
-  const code = findOnPath('code', 'code-insiders', 'codium');
+  const code = findEditor();
   const manualSteps = `In VS Code, open the Extensions view, select “Install from VSIX…” in its menu, and choose\n  ${vsix}`;
-  if (!code) fail(`The command “code” is not on the path. ${manualSteps}`);
+  if (!code) fail(`No VS Code was found. ${manualSteps}`);
   // On Windows, `code` is a batch file, so it needs a shell and quoted arguments.
   const quoted = (text) => (onWindows ? `"${text}"` : text);
   if (run(quoted(code), ['--install-extension', quoted(vsix), '--force'], { shell: onWindows }).status !== 0)

@@ -7,7 +7,8 @@ import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { ensureDependencies } from './ensure-dependencies.mjs';
 import { packageVsix, vsix, vsixIsCurrent } from './package.mjs';
-import { cacheDir, fail, findOnPath, onWindows, root, say } from './shell.mjs';
+import { cacheDir, fail, findEditor, onWindows, profileDir, root, say } from './shell.mjs';
+import { hasDisplay, hasServer } from './platform.mjs';
 import { startServer } from './vscode/server.mjs';
 import { zipEntries } from './zip.mjs';
 
@@ -29,9 +30,8 @@ process.env.FAULTLINE_FIRST_SCENARIO = firstScenario;
 const requestedHost = process.argv.includes('--host') ? process.argv[process.argv.indexOf('--host') + 1] : undefined;
 const code = requestedHost === 'server' ? undefined : desktopCode();
 if (code) openDesktop(code);
-else if (requestedHost === 'desktop')
-  fail(`No VS Code ${minVersion} or newer with its \`code\` command was found on the path.`);
-else if (onWindows) fail(`Install VS Code ${minVersion} or newer, with its \`code\` command on the path.`);
+else if (requestedHost === 'desktop') fail(`No VS Code ${minVersion} or newer was found.`);
+else if (!hasServer(process)) fail(`Install VS Code ${minVersion} or newer.`);
 else await openServer();
 
 /** Copies the bundled scenarios and recordings into the workspace, but never overwrites a file the user modified. */
@@ -53,21 +53,20 @@ function fillWorkspace() {
 
 /** Returns the `code` command of a supported desktop VS Code, or undefined if there is none or no display. */
 function desktopCode() {
-  const hasDisplay = onWindows || process.platform === 'darwin' || process.env.DISPLAY || process.env.WAYLAND_DISPLAY;
   // In a remote window's terminal, `code` forwards to that window and ignores the profile options.
-  if (!hasDisplay || process.env.VSCODE_IPC_HOOK_CLI) return undefined;
-  const command = findOnPath('code', 'code-insiders', 'codium');
+  if (!hasDisplay(process) || process.env.VSCODE_IPC_HOOK_CLI) return undefined;
+  const command = findEditor();
   const version = command && runCode(command, ['--version'], 'pipe').stdout?.split('\n')[0]?.trim();
   if (!version || !/^\d+\.\d+/.test(version)) return undefined;
   if (isOlder(version, minVersion)) {
-    say(`The VS Code on the path is ${version}; ${minVersion} or newer is needed. Using the server instead.`);
+    say(`The installed VS Code is ${version}; ${minVersion} or newer is needed. Using the server instead.`);
     return undefined;
   }
   return command;
 }
 
 function openDesktop(command) {
-  const home = join(cacheDir, 'start-desktop');
+  const home = profileDir('start-desktop');
   const profile = ['--user-data-dir', join(home, 'user-data'), '--extensions-dir', join(home, 'extensions')];
   if (process.getuid?.() === 0) profile.push('--no-sandbox');
   installOnce(home, () => {
@@ -83,7 +82,7 @@ function openDesktop(command) {
 }
 
 async function openServer() {
-  const home = join(cacheDir, 'start-server');
+  const home = profileDir('start-server');
   let install;
   installOnce(home, () => {
     install = vsix;

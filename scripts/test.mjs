@@ -7,14 +7,15 @@ import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { ensureDependencies } from './ensure-dependencies.mjs';
+import { defaultHost, hasServer } from './platform.mjs';
 import { fail, root, say } from './shell.mjs';
 import { failure, merge, success } from './test/counts.mjs';
 import { reportAndExit, runScript, runSteps } from './test/steps.mjs';
 import { runVitest } from './test/vitest.mjs';
 import { ensureChromium } from './vscode/ensure-chromium.mjs';
-import { defaultHost, runSuite } from './vscode/suite.mjs';
+import { runSuite } from './vscode/suite.mjs';
 
-const host = optionValue('--host') ?? defaultHost();
+const host = optionValue('--host') ?? defaultHost(process);
 
 const steps = {
   format: () => runScript('format', 'scripts/format.mjs', '--check'),
@@ -22,7 +23,7 @@ const steps = {
   generated: async () =>
     merge(
       await runScript('registry', 'scripts/build/registry.mjs', '--check'),
-      await runScript('schema', 'scripts/build/schema.mjs', '--check'),
+      await runScript('log patterns', 'scripts/build/log-patterns.mjs', '--check'),
     ),
   types: () => runScript('types', 'scripts/typecheck.mjs'),
   lint: () => runScript('lint', 'scripts/lint.mjs'),
@@ -40,7 +41,9 @@ const downloadScripts = {
   workbench: ['ensure-vscode-server.mjs', 'ensure-chromium.mjs'],
 };
 
-const only = optionValue('--only')?.split(',') ?? Object.keys(steps);
+const possible = Object.keys(steps).filter((name) => name !== 'workbench' || hasServer(process));
+const only = optionValue('--only')?.split(',') ?? possible;
+if (!hasServer(process)) say('The step “workbench” is skipped, because it needs the VS Code server.');
 const unknown = only.filter((name) => !Object.hasOwn(steps, name));
 if (unknown.length > 0) fail(`No such step: ${unknown.join(', ')}. There are: ${Object.keys(steps).join(', ')}.`);
 

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { scenarioSchema } from '../src/scenario/schema/json-schema';
 import { EVENT_KINDS } from '../src/kernel/event';
 import { MODELS } from '../src/models/registry';
 import { anchorMaker, headingTitle } from '../src/notes/anchors';
@@ -51,7 +52,7 @@ describe('docs/scenarios.md', () => {
   });
 
   test('documents every key, fault and expectation', () => {
-    const { properties } = JSON.parse(textOf('media/schema/scenario.schema.json')) as {
+    const { properties } = scenarioSchema(MODELS) as {
       properties: { [key: string]: object };
     };
     const expectations = Object.keys((properties['expect'] as { items: { properties: object } }).items.properties);

@@ -17,7 +17,11 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
@@ -26,12 +30,14 @@ jobs:
           node-version: 20
           cache: npm
       - uses: actions/cache@v4
+        if: runner.os != 'Windows'
         with:
           path: .cache/vscode-server
-          key: vscode-server-${{ runner.os }}-${{ hashFiles('scripts/vscode/ensure-vscode-server.mjs') }}
+          key: vscode-server-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('scripts/vscode/ensure-vscode-server.mjs') }}
       - name: Test
-        if: github.event_name != 'schedule'
+        if: github.event_name != 'schedule' || runner.os != 'Linux'
+        shell: bash
         run: bash .ci/run
       - name: Soak test
-        if: github.event_name == 'schedule'
+        if: github.event_name == 'schedule' && runner.os == 'Linux'
         run: npm run test:soak

@@ -1,17 +1,15 @@
-// Builds the README of the extension's page in VS Code. That page loads images only from https: and data: URLs, so the
-// images are embedded.
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+// Builds the extension's page from media/extension-readme.md. The Marketplace loads images only from https addresses.
+// Without a repository there are none, so a local package embeds its images, and names the docs without links.
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { root } from '../shell.mjs';
 
-/** Writes the README into dist/ and returns its path relative to the project root. */
-export function writeExtensionReadme() {
+/** @param {string | undefined} address of the repository */
+export function extensionReadme(address) {
   const source = readFileSync(join(root, 'media/extension-readme.md'), 'utf8');
-  const embedded = source.replace(
-    /(?<=\]\()[\w/-]+\.png(?=\))/g,
-    (image) => `data:image/png;base64,${readFileSync(join(root, 'media', image), 'base64')}`,
-  );
-  const target = 'dist/readme.md';
-  writeFileSync(join(root, target), embedded);
-  return target;
+  return source.replace(/(!?)\[([^\]]*)\]\((?!https:)([^)]+)\)/g, (_, image, text, target) => {
+    const path = posix.join('media', target);
+    if (address !== undefined) return `${image}[${text}](${address}/${image ? 'raw' : 'blob'}/HEAD/${path})`;
+    return image ? `![${text}](data:image/png;base64,${readFileSync(join(root, path), 'base64')})` : text;
+  });
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import * as esbuild from 'esbuild';
 import { engineBundle } from './engine.mjs';
 import { writeGallery } from './gallery.mjs';
+import { writeScenarioSchema } from './schema.mjs';
 import { withSharedCore } from './split-bundle.mjs';
 import { sequenceDiagramsOnly } from './mermaid-plugin.mjs';
 import { alias, root } from '../shell.mjs';
@@ -33,6 +34,7 @@ export async function buildAll({ watch = false, production = false, tests = fals
     }
   }
   if (ok) await writeGallery();
+  if (ok && only === undefined) await writeScenarioSchema();
   if (ok && production) writeThirdPartyNotices(metafiles);
   return ok;
 }

@@ -1,6 +1,6 @@
 // Writes dist/third-party-notices.txt with the licence texts of the bundled packages and sample logs, as those licences
 // require.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../shell.mjs';
 
@@ -33,8 +33,21 @@ function logNotices() {
 }
 
 function notice(folder) {
-  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const file = existsSync(folder) && readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-  const licence = file ? readFileSync(join(folder, file), 'utf8').trim() : `Licence: ${license}`;
-  return { title: `${name} ${version}`, licence };
+  const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  return { title: `${name} ${version}`, licence: licenceOf(name, folder).trim() };
+}
+
+/** Throws if a package has no licence text, because its name alone does not meet the terms. */
+function licenceOf(name, folder) {
+  const read = (pattern) => {
+    const file = readdirSync(folder).find((entry) => pattern.test(entry));
+    return file && readFileSync(join(folder, file), 'utf8');
+  };
+  const inReadme = /^#+ Licen[cs]e\s+([^]*?Permission is hereby granted[^]*?)(?=^#|(?![^]))/im;
+  const licence = read(/^licen[cs]e/i) ?? inReadme.exec(read(/^readme/i) ?? '')?.[1];
+  if (licence !== undefined) return licence;
+  // The packages of FAST are published without their repository's licence file, which is Microsoft's MIT licence.
+  if (name.startsWith('@microsoft/fast-'))
+    return readFileSync(join(root, 'LICENSE'), 'utf8').replace(/^Copyright.*/m, 'Copyright (c) Microsoft Corporation.');
+  throw new Error(`${name} has no licence text. Add it in scripts/build/third-party.mjs.`);
 }

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { chromium } from 'playwright-core';
 import { chromiumArgs, ensureChromium } from '../vscode/ensure-chromium.mjs';
 import { vsix } from '../package.mjs';
-import { cacheDir, root, say } from '../shell.mjs';
+import { profileDir, root, say } from '../shell.mjs';
 import { shrinkPng } from './small-png.mjs';
 import { startServer } from '../vscode/server.mjs';
 import { frameWith, waitForStableDom } from '../vscode/workbench-page.mjs';
@@ -25,7 +25,7 @@ try {
 }
 
 async function capture(path, theme) {
-  const home = join(cacheDir, 'runs', `puzzle-pictures-${process.pid}`);
+  const home = profileDir('runs', `puzzle-pictures-${process.pid}`);
   const folder = join(home, 'workspace');
   mkdirSync(folder, { recursive: true });
   const settings = {

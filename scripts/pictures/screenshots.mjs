@@ -8,7 +8,7 @@ import { gunzipSync } from 'node:zlib';
 import { chromium } from 'playwright-core';
 import { chromiumArgs, ensureChromium } from '../vscode/ensure-chromium.mjs';
 import { vsix } from '../package.mjs';
-import { cacheDir, root, say } from '../shell.mjs';
+import { profileDir, root, say } from '../shell.mjs';
 import { shrinkPng } from './small-png.mjs';
 import { prepareWorkspace } from '../vscode/suite.mjs';
 import { startServer } from '../vscode/server.mjs';
@@ -46,7 +46,7 @@ try {
 }
 
 async function capture({ name, theme, size, press, recording, log }) {
-  const home = join(cacheDir, 'runs', `screenshots-${process.pid}-${name}`);
+  const home = profileDir('runs', `screenshots-${process.pid}-${name}`);
   const folder = join(home, 'workspace');
   prepareWorkspace(root, folder);
   if (recording !== undefined)

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { chromium } from 'playwright-core';
 import { chromiumArgs, ensureChromium } from '../vscode/ensure-chromium.mjs';
 import { vsix } from '../package.mjs';
-import { cacheDir, root, say } from '../shell.mjs';
+import { profileDir, root, say } from '../shell.mjs';
 import { shrinkPng } from './small-png.mjs';
 import { prepareWorkspace } from '../vscode/suite.mjs';
 import { startServer } from '../vscode/server.mjs';
@@ -26,7 +26,7 @@ try {
 }
 
 async function captureAll(theme, colorTheme) {
-  const home = join(cacheDir, 'runs', `walkthrough-${process.pid}-${theme}`);
+  const home = profileDir('runs', `walkthrough-${process.pid}-${theme}`);
   const folder = join(home, 'workspace');
   prepareWorkspace(root, folder);
   const settings = {

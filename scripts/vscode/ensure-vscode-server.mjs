@@ -4,7 +4,8 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cacheDir, fail, findOnPath, npm, onWindows, say } from '../shell.mjs';
+import { hasServer, nodePackage } from '../platform.mjs';
+import { cacheDir, fail, findOnPath, npm, say } from '../shell.mjs';
 
 const serverVersion = '4.139.1';
 const nodeVersion = '24';
@@ -16,12 +17,12 @@ const compiledModules = ['@vscode/spdlog', '@vscode/native-watchdog', 'node-pty'
  * @returns {Promise<{ node: string, entry: string }>} paths of its Node executable and its entry script
  */
 export async function ensureVscodeServer() {
-  const nodePackage = `node-${{ win32: 'win' }[process.platform] ?? process.platform}-${process.arch}`;
+  if (!hasServer(process)) fail('The VS Code server does not run on Windows. Use a desktop VS Code, or WSL.');
   const folder = join(cacheDir, 'vscode-server', serverVersion);
   const modules = join(folder, 'node_modules');
-  const nodeHome = join(modules, nodePackage);
+  const nodeHome = join(modules, nodePackage(process));
   const server = {
-    node: join(nodeHome, 'bin', onWindows ? 'node.exe' : 'node'),
+    node: join(nodeHome, 'bin', 'node'),
     entry: join(modules, 'code-server', 'out', 'node', 'entry.js'),
   };
   /** The marker of the last step. */
@@ -51,7 +52,7 @@ export async function ensureVscodeServer() {
           '--prefix',
           folder,
           '--ignore-scripts',
-          `${nodePackage}@${nodeVersion}`,
+          `${nodePackage(process)}@${nodeVersion}`,
           `code-server@${serverVersion}`,
         ],
         {

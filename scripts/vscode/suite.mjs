@@ -9,7 +9,8 @@ import { pathToFileURL } from 'node:url';
 import { chromiumArgs, ensureChromium } from './ensure-chromium.mjs';
 import { ensureDependencies } from '../ensure-dependencies.mjs';
 import { packageVsix, vsix } from '../package.mjs';
-import { cacheDir, fail, onWindows, root, say } from '../shell.mjs';
+import { fail, profileDir, root, say } from '../shell.mjs';
+import { defaultHost } from '../platform.mjs';
 import { createResultParser, sumResults } from './suite-results.mjs';
 import { coarseScreen, startServer, stillSettings } from './server.mjs';
 import { unzip } from '../zip.mjs';
@@ -17,19 +18,13 @@ import { unzip } from '../zip.mjs';
 /** Time limit for a VS Code that hangs; far longer than the suite takes on a slow machine. */
 const SUITE_TIMEOUT_MS = 1_800_000;
 
-/** Returns the host to use when `--host` is not given. */
-export function defaultHost() {
-  const hasDisplay = onWindows || process.platform === 'darwin' || process.env.DISPLAY || process.env.WAYLAND_DISPLAY;
-  return process.env.CI || !hasDisplay ? 'server' : 'desktop';
-}
-
 /**
  * Runs the suite. Needs the VSIX and dist/test/index.js.
  * @param {{ host?: string, kinds?: string[] }} options
  * @returns {Promise<import('./suite-results.mjs').Result & { failed: number }>}
  */
-export async function runSuite({ host = defaultHost(), kinds = ['node', 'web'] } = {}) {
-  const home = join(cacheDir, 'runs', `suite-${process.pid}`);
+export async function runSuite({ host = defaultHost(process), kinds = ['node', 'web'] } = {}) {
+  const home = profileDir('runs', `suite-${process.pid}`);
   const extension = join(home, 'extension');
   try {
     unzip(vsix, 'extension/', extension);
@@ -166,7 +161,7 @@ async function runOnDesktop({ home, extension, tests }) {
         '--disable-extensions',
         '--disable-workspace-trust',
         '--user-data-dir',
-        join(home, 'desktop'),
+        join(home, 'user-data'),
       ].concat(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     });
   } catch (error) {

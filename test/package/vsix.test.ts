@@ -33,6 +33,7 @@ const required = [
   'dist/third-party-notices.txt',
   'media/schema/log-patterns.schema.json',
   'media/schema/scenario.schema.json',
+  'media/skills/faultline/SKILL.md',
 ];
 
 /** Patterns of other files that may be present. */
@@ -43,6 +44,7 @@ const allowed = [
   /^media\/scenarios\/[\w-]+\/[\w-]+\.scenario\.yaml$/,
   /^media\/traces\/[\w-]+\/([\w-]+\.log|README\.md)$/,
   /^media\/notes\/[\w-]+\/[\w-]+\.md$/,
+  /^docs\/[\w-]+\.md$/,
   /^media\/notes\/glossary\.md$/,
   /^media\/puzzles\/[\w-]+\/[\w.-]+\.(ts|scenario\.yaml)$/,
   /^media\/preview\/[\w-]+\.css$/,
@@ -79,6 +81,13 @@ test('includes the licence of each third-party log', () => {
     expect(readme).toMatch(/Copyright \(c\)/);
     expect(notices).toContain(readme);
   }
+});
+
+test('has a copyright line for every bundled package', () => {
+  const notices = String(entries.find(({ name }) => name.endsWith('third-party-notices.txt'))!.read());
+  const sections = notices.split(/^(?=\S+ \d+\.\d+\.\d+\S*\n-+\n)/m).slice(1);
+  expect(sections.length).toBeGreaterThan(20);
+  expect(sections.filter((section) => !/copyright|public domain/i.test(section))).toEqual([]);
 });
 
 test('has no source map references in its bundles', () => {

@@ -1,20 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { MODELS } from '../../../src/models/registry';
 import { scenarioSchema } from '../../../src/scenario/schema/json-schema';
-import { bundledFiles, root } from '../../bundled';
+import { bundledFiles } from '../../bundled';
 import { chat, chatScenario } from '../chat-model';
 import { violations } from '../json-schema-validator';
 
 const schema = scenarioSchema([chat]);
 const check = (...lines: readonly string[]) => violations(schema, parse(chatScenario(...lines)));
-
-it('the shipped schema is up to date (if not, run `npm run schema`)', () => {
-  const shipped = readFileSync(join(root, 'media/schema/scenario.schema.json'), 'utf8');
-  expect(shipped).toBe(`${JSON.stringify(scenarioSchema(MODELS), null, 1)}\n`);
-});
 
 const bundledSchema = scenarioSchema(MODELS);
 

@@ -3,7 +3,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
 import { vsix } from '../../../scripts/package.mjs';
-import { cacheDir } from '../../../scripts/shell.mjs';
+import { profileDir } from '../../../scripts/shell.mjs';
 import { startServer } from '../../../scripts/vscode/server.mjs';
 import { installDriver } from './driver';
 
@@ -29,7 +29,7 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
 /** Needs faultline.vsix (`npm run package`). */
 export async function startTestServer(): Promise<TestServer & { stop(): Promise<void> }> {
   if (!existsSync(vsix)) throw new Error('faultline.vsix is not there: run "npm run package" first.');
-  const home = join(cacheDir, 'runs', `workbench-${process.pid}`);
+  const home = profileDir('runs', `workbench-${process.pid}`);
   await installDriver(home);
   // The short grace time stops the extension hosts of closed windows.
   const { origin, stop } = await startServer({ folder: join(home, 'empty'), home, vsix, graceSeconds: 10 });

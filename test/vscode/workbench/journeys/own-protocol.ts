@@ -1,6 +1,6 @@
 /** A user-written protocol in Restricted Mode: it runs once the folder is trusted, in the diagram and as a test. */
 import { expect } from 'vitest';
-import { exampleFiles } from '../../../../src/host/protocols/example';
+import { exampleProject } from '../../../../src/own/example';
 import { activeTab, statusBarItem } from '../controls';
 import type { Workbench } from '../workbench';
 
@@ -29,7 +29,7 @@ export async function trustAndWriteProtocol(workbench: Workbench): Promise<void>
   await page.locator('.view-overlays [class*="TextEditorDecorationType"]').first().waitFor();
   await workbench.screenshot('protocol-line');
 
-  const { code } = exampleFiles('mine.ts');
+  const code = exampleProject('mine').files['mine.ts']!;
   await workbench.writeFile('mine/mine.ts', code.replace('this.log.push', 'this.log.psuh'));
   await expect.poll(() => view.locator('.banner.code-error').innerText()).toMatch(/mine\.ts, line 10: TypeError/);
   await workbench.execute('testing.runAll');
