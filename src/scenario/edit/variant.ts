@@ -108,7 +108,14 @@ function appendedIndices(before: readonly unknown[], after: readonly unknown[]):
 }
 
 /** Normalizes a scenario for comparison, ignoring its title, its description and how it is split across files. */
-function normalize({ extend: _extend, also: _also, about: _about, ...value }: ScenarioValue): ScenarioValue {
+function normalize({
+  extend: _extend,
+  also: _also,
+  about: _about,
+  verdict: _verdict,
+  panels: _panels,
+  ...value
+}: ScenarioValue): ScenarioValue {
   return {
     ...value,
     title: '',
