@@ -1,5 +1,5 @@
 /** The one menu of a diagram, with all that the toolbar leaves out. Each of them also has a key or a command. */
-import { html, nothing } from 'lit';
+import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { HostCommand } from '../../src/rpc/host-commands';
 import { isFirstStep, isLastStep } from '../store/steps/step-position';
@@ -20,10 +20,16 @@ const MENU_ID = 'view-menu';
 /** `zoom` zooms in (1), out (-1) or to a readable scale (0). */
 export function viewMenu(services: Services, zoom: (direction: number) => void): TemplateResult {
   const { store } = services;
+  // The commands are rendered only while the menu is open, which keeps the DOM small.
+  const renderCommands = (event: ToggleEvent): void => {
+    const commands = html`<section>${actions(services)}</section><section>${moves(store)}</section>`;
+    const menu = event.currentTarget as HTMLElement;
+    render(event.newState === 'open' ? commands : nothing, menu.firstElementChild as HTMLElement);
+    position(event);
+  };
   return html`<button class="tool" popovertarget=${MENU_ID} aria-label="More controls" title="More controls">${icon('ellipsis')}</button>
-    <div id=${MENU_ID} class="view-menu" popover role="group" aria-label="More controls" @beforetoggle=${position} @keydown=${onKey}>
-      <section @click=${close}>${actions(services)}</section>
-      <section @click=${close}>${moves(store)}</section>
+    <div id=${MENU_ID} class="view-menu" popover role="group" aria-label="More controls" @beforetoggle=${renderCommands} @keydown=${onKey}>
+      <div @click=${close}></div>
       <section>${store.view.tab === 'diagram' ? diagramItems(store, zoom) : nothing}${store.view.tab === 'sequence' ? nothing : conesItem(store)}</section>
       <section>${speedRow(store)}${store.view.tab === 'diagram' && store.run?.info.comparison === undefined ? html`<div class="row">${icon('watch')}<span class="name">Clocks</span>${clockDropdown(store)}${keyHint('K')}</div>` : nothing}</section>
       <section>${sideItem(store)}<div @click=${close}>${hostItem(services, 'viewOptions', 'More view options…', 'eye')}</div>${menuItem({ icon: 'question', name: 'What the signs mean', key: '?', run: showLegend })}</section>
