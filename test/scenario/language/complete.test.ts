@@ -11,7 +11,7 @@ import { sampleOf, scaled } from '../../sampling';
 
 const scenarios = bundledFiles('.scenario.yaml');
 const library = buildGallery([...scenarios, ...bundledFiles('.md')]);
-const EVERY = Number(process.env['EVERY'] ?? 97);
+const EVERY = Number(process.env['EVERY'] ?? 53);
 
 /** Returns the completions at the `¦` marker. */
 function completionsAt(marked: string): readonly Completion[] {
