@@ -39,9 +39,9 @@ it('finds headings and links, except in code blocks', () => {
     ].join('\n'),
   );
   expect(headings).toEqual([
-    { anchor: 'title', title: 'Title', level: 1 },
-    { anchor: 'with-code-and-stress', title: 'With code and stress', level: 2 },
-    { anchor: 'setext', title: 'Setext', level: 2 },
+    { anchor: 'title', title: 'Title', level: 1, line: 0 },
+    { anchor: 'with-code-and-stress', title: 'With code and stress', level: 2, line: 6 },
+    { anchor: 'setext', title: 'Setext', level: 2, line: 11 },
   ]);
   expect(links).toEqual(['../x.scenario.yaml', 'y.md#z']);
 });
