@@ -54,7 +54,8 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
   }
 
   function recordTopic(topic: 'step' | 'notice'): void {
-    if (firedTopics.size === 0) setTimeout(() => (firedTopics = new Set()), 0);
+    // A timer would be too late, because the browser handles the next key before it.
+    if (firedTopics.size === 0) queueMicrotask(() => (firedTopics = new Set()));
     firedTopics.add(topic);
     prefix = firedTopics.size === 2 ? `${store.notice}. ` : '';
   }
