@@ -24,7 +24,8 @@ test('has at most 1,000 elements with 15 nodes, and does not update a collapsed 
   for (let n = 0; n < 12; n++) await page.keyboard.press('ArrowDown');
   await expect.poll(() => page.locator('fl-state-panel .card').count()).toBe(15);
   // Off-screen trees are released once the intersection observer has reported them.
-  await expect.poll(() => page.locator('fl-value-tree[away]').count()).toBeGreaterThan(5);
+  await expect.poll(() => page.locator('.card[data-node="node-15"] fl-value-tree[away]').count()).toBe(1);
+  await expect.poll(() => page.locator('.card[data-node="node-6"] fl-value-tree:not([away])').count()).toBe(1);
   expect(await elementsOf(page)).toBeLessThanOrEqual(MAX_ELEMENTS);
 
   const current = (): Promise<string> =>
