@@ -161,7 +161,7 @@ test('gives each copy of a bundled scenario the notes on the original', async ()
 test('keeps the unsaved changes if a full disk truncates their variant', async () => {
   const files = memoryFiles('faultline-short', false);
   try {
-    files.write('/run.scenario.yaml', await textOf(SCENARIO));
+    files.write('/run.scenario.yaml', (await vscode.workspace.openTextDocument(bundled(SCENARIO))).getText());
     const uri = vscode.Uri.parse('faultline-short:/run.scenario.yaml');
     await openView(uri);
     await (await extensionApi()).runOf(uri);
@@ -313,12 +313,12 @@ test('loses no note with concurrent writers', async () => {
     inWorkspace(name),
     new TextEncoder().encode((await textOf(name)).replace('\n\n## ', '\n\n## Lane a\n\nFrom elsewhere.\n\n## ')),
   );
-  const [own] = /^## At .+$/m.exec(await textOf(name)) ?? [''];
+  const pin = /^## .+ <!-- (At .+) -->$/m.exec(await textOf(name))?.[1];
   assertEqual(
     await Promise.all([
       add('Three.'),
       vscode.commands.executeCommand('faultline.deleteNote', {
-        note: { text: 'One.', pin: own.slice('## '.length), side: true, after: 0 },
+        note: { text: 'One.', pin, side: true, after: 0 },
       }),
     ]),
     [true, true],
