@@ -64,6 +64,13 @@ test('contains no sources, tests, source maps or tools', () => {
   );
 });
 
+test('contains every file that the manifest references', () => {
+  const manifest = String(entries.find(({ name }) => name === 'extension/package.json')!.read());
+  const files = [...manifest.matchAll(/"(?:\.\/)?((?:media|dist)\/[^"*]+\.\w+)"/g)].map(([, file]) => file!);
+  expect(files).toContain('media/schema/scenario.schema.json');
+  expect(files.filter((file) => !names.includes(file))).toEqual([]);
+});
+
 test('includes the licence of each third-party log', () => {
   const logs = names.filter((name) => name.endsWith('.log'));
   expect(logs.length).toBeGreaterThan(0);
