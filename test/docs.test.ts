@@ -41,6 +41,14 @@ test('the README links to every page', () => {
   expect(pages.slice(1).filter((page) => !links.some((href) => href.split('#')[0] === page))).toEqual([]);
 });
 
+test('the docs name each setting once', () => {
+  const { configuration } = JSON.parse(textOf('package.json')).contributes;
+  const settings: string[] = [configuration].flat().flatMap(({ properties }) => Object.keys(properties));
+  const text = pages.map(textOf).join('\n');
+  expect(settings.length).toBeGreaterThan(10);
+  expect(settings.filter((setting) => text.split(`\`${setting}\``).length !== 2)).toEqual([]);
+});
+
 describe('docs/scenarios.md', () => {
   const text = textOf('docs/scenarios.md');
 
