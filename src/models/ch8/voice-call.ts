@@ -249,6 +249,10 @@ type History = {
 
 const history: Monitor<History> = {
   init: () => ({ spoken: new Map(), played: { tcp: [], udp: [] }, lengths: { tcp: 0, udp: 0 } }),
+  // A crash can separate the send of a frame from the state change that follows it.
+  onSend({ spoken }, { type, body, event, timeUs }) {
+    if (type === 'Frame') spoken.set((body as Messages['Frame']).frame, { event, timeUs });
+  },
   onState({ spoken, played, lengths }, { set, event, timeUs }) {
     const state = set as Partial<SpeakerState & ListenerState>;
     if (state.next !== undefined && state.next > 1) spoken.set(state.next - 1, { event, timeUs });

@@ -47,7 +47,10 @@ export const shard: Process<ShardState, Params, Messages> = {
 
   /** The crash may have interrupted a broadcast. Read sets are idempotent, so all are sent again. */
   onRestart(ctx) {
-    for (const tx of ctx.state.told) broadcastReadSet(ctx, ownReadSet(ctx, tx));
+    for (const tx of ctx.state.told) {
+      if (ctx.state.consent[tx]?.[ctx.self] === undefined) storeReadSet(ctx, ctx.self, computeReadSet(ctx, tx));
+      broadcastReadSet(ctx, ownReadSet(ctx, tx));
+    }
     ctx.set({ restartedUs: ctx.clock('wall').readingUs });
     requestCatchUp(ctx, ctx.nodes('client'));
   },
@@ -97,6 +100,10 @@ function ownReadSet({ self, state }: ShardContext, tx: number): Messages['ReadSe
   return { tx, ok: state.consent[tx]![self]! };
 }
 
+function computeReadSet(ctx: ShardContext, tx: number): Messages['ReadSet'] {
+  return { tx, ok: !wouldOverdraw(ctx, ctx.state.known[tx]!.body) };
+}
+
 function storeReadSet(ctx: ShardContext, from: string, { tx, ok }: Messages['ReadSet']): void {
   ctx.set({ consent: { ...ctx.state.consent, [tx]: { ...ctx.state.consent[tx], [from]: ok } } });
 }
@@ -117,7 +124,7 @@ function executeQueue(ctx: ShardContext): void {
 function tryExecute(ctx: ShardContext, tx: number): boolean {
   const { client, body } = ctx.state.known[tx]!;
   if (!ctx.state.told.includes(tx)) {
-    const readSet = { tx, ok: !wouldOverdraw(ctx, body) };
+    const readSet = computeReadSet(ctx, tx);
     ctx.set({ told: [...ctx.state.told, tx] });
     storeReadSet(ctx, ctx.self, readSet);
     broadcastReadSet(ctx, readSet);
