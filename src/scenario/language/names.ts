@@ -23,6 +23,8 @@ export function validNamesAt(kind: KeyKind, path: Path, ancestors: readonly Tree
     if (kind === 'operation')
       return canInvoke(name, scalarAt(map, 'client'), scope) && acceptsArgs(name, valueAt(map, 'args'), scope);
     if (kind === 'message') return isValidRoute(name, scalarAt(map, 'from'), scalarAt(map, 'to'), scope);
+    if (kind === 'param' && path[0] === 'vary')
+      return name !== scalarAt(valueAt(ancestors[1], path[1] === 'rows' ? 'columns' : 'rows'), 'param');
     if (kind !== 'node') return true;
     if (key === 'client') return canInvoke(scalarAt(map, 'op'), name, scope);
     if (key === 'from')
