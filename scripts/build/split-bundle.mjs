@@ -1,7 +1,7 @@
 // Builds the Node extension as two files: extension.js contains the activation code, and core.js loads on the first
 // dynamic import. Node scans every file it loads in full, and most windows that activate the extension never open a
 // diagram. The command line, cli.js, loads the same core.js, so that the package contains the models only once for Node.
-// The player's worker is linked from the same chunks when a file is exported (src/player/link-worker.ts).
+// The workers of the player and of user code are linked from the same chunks at run time (src/player/link-worker.ts).
 //
 // esbuild splits only ES modules, one file per `import()`. VS Code needs CommonJS and prefers few files, so the chunks
 // are converted and concatenated.
@@ -9,7 +9,8 @@ import { chmod, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { transform } from 'esbuild';
 
-const [ENTRY_FILE, CLI_FILE, LAZY_FILE, WORKER_FILE] = ['extension.js', 'cli.js', 'core.js', 'player-worker.js'];
+const [ENTRY_FILE, CLI_FILE, LAZY_FILE] = ['extension.js', 'cli.js', 'core.js'];
+const WORKER_FILES = ['player-worker.js', 'code-worker.js'];
 
 /** Returns the module loader of an entry file. It replaces `require` in every chunk. */
 const loaderOf = (entry) => `
@@ -22,14 +23,14 @@ function load(name) {
 module.exports = load('./${entry}');
 `;
 
-/** The worker has all its chunks. The Node build of `yaml` imports two built-in modules, but does not need them. */
-const WORKER_LOADER = `
+/** A worker has all its chunks. The Node build of `yaml` imports two built-in modules, but does not need them. */
+const workerLoaderOf = (entry) => `
 const loaded = { process: { env: {} }, buffer: {} };
 const load = (name) => (loaded[name] ??= chunks[name]({}, load));
-load('./${WORKER_FILE}');
+load('./${entry}');
 `;
 
-/** Adapts the esbuild options of the extension, the command line and the player's worker to emit the four files. */
+/** Adapts the esbuild options of the extension, the command line and the workers to emit their files and core.js. */
 export function withSharedCore(options) {
   const pack = {
     name: 'split-bundle',
@@ -62,15 +63,17 @@ async function writeFiles({ outputFiles, metafile }, options) {
   const cli = entryText(CLI_FILE, (name) => name === CLI_FILE || (eager.has(name) && ofCli.has(name)));
   await writeFile(join(folder, CLI_FILE), `#!/usr/bin/env node\n${cli}`);
   await chmod(join(folder, CLI_FILE), 0o755);
-  const isShared = (name) => name !== CLI_FILE && name !== WORKER_FILE && !eager.has(name);
+  const isShared = (name) => name !== CLI_FILE && !WORKER_FILES.includes(name) && !eager.has(name);
   const core = `'use strict';\nmodule.exports = ${chunkTable(isShared)};\n`;
   await writeFile(join(folder, LAZY_FILE), core);
-  const ofWorker = chunksFrom(WORKER_FILE, ['import-statement']);
-  const worker = chunkTable(
-    (name) => ofWorker.has(name),
-    (method) => (core.includes(method) ? `/*core ${core.indexOf(method)} ${method.length}*/` : method),
-  );
-  await writeFile(join(folder, WORKER_FILE), `'use strict';\nconst chunks = ${worker};${WORKER_LOADER}`);
+  for (const file of WORKER_FILES) {
+    const ofWorker = chunksFrom(file, ['import-statement']);
+    const worker = chunkTable(
+      (name) => ofWorker.has(name),
+      (method) => (core.includes(method) ? `/*core ${core.indexOf(method)} ${method.length}*/` : method),
+    );
+    await writeFile(join(folder, file), `'use strict';\nconst chunks = ${worker};${workerLoaderOf(file)}`);
+  }
 }
 
 /**

@@ -90,10 +90,16 @@ function bundles({ production, tests }) {
     plugins: [executable('dist/cli.js')],
   };
   const worker = { 'player-worker': 'webview/player/worker.ts' };
+  const codeWorker = { 'code-worker': 'src/host/code/worker.ts' };
   const list = [
     ...(production
-      ? [withSharedCore({ ...extension, entryPoints: { ...extension.entryPoints, ...cli.entryPoints, ...worker } })]
-      : [extension, cli]),
+      ? [
+          withSharedCore({
+            ...extension,
+            entryPoints: { ...extension.entryPoints, ...cli.entryPoints, ...worker, ...codeWorker },
+          }),
+        ]
+      : [extension, cli, { ...pageOptions, entryPoints: codeWorker, sourcemap: false }]),
     engineBundle(common),
     { ...nodeOptions, entryPoints: { receiver: 'src/receiver/thread.ts' }, mainFields: ['module', 'main'] },
     { ...workerOptions, entryPoints: { 'extension-web': 'src/host/extension-web.ts' }, external: ['vscode'] },

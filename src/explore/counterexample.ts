@@ -59,7 +59,7 @@ export function counterexampleText(
   return best;
 }
 
-interface ExtendPaths {
+export interface ExtendPaths {
   readonly path: string;
   readonly at: string;
   readonly old: string;

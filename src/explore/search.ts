@@ -6,7 +6,7 @@ import type { Goal } from './goal';
 import { maxSchedulesFor } from './plan';
 import type { SearchFailure, Progress } from './plan';
 import { startShrinking } from './shrink';
-import type { ShrinkResult } from './shrink';
+import type { ShrinkJob, ShrinkResult } from './shrink';
 import { searchInThreads } from './threads';
 import type { Thread } from './threads';
 import type { SearchEnding } from './summary';
@@ -22,6 +22,8 @@ export interface SearchDriver {
   readonly megabytes?: number;
   /** If absent, the search stays on the current thread. */
   readonly startThreads?: (() => readonly Thread[]) | undefined;
+  /** User code must not run on the current thread, so its search starts in the threads. */
+  readonly isolatesUserCode?: true;
 }
 
 export interface SearchResult {
@@ -44,7 +46,8 @@ export async function search(
   const job = startExploring(scenario, goals, bounds, maxSchedulesFor(driver.megabytes));
   const startMs = driver.nowMs();
   const { startThreads } = driver;
-  while (startThreads === undefined || driver.nowMs() - startMs < SINGLE_THREAD_MS) {
+  const isIsolated = driver.isolatesUserCode === true && scenario.world.model.sources !== undefined;
+  while (startThreads === undefined || (!isIsolated && driver.nowMs() - startMs < SINGLE_THREAD_MS)) {
     const endMs = driver.nowMs() + SLICE_MS;
     do if (job.advance(1)) return resultOf(job, bounds);
     while (driver.nowMs() < endMs);
@@ -71,20 +74,23 @@ function resultOf({ found, progress }: Omit<SearchResult, 'ending'>, bounds: Bou
   };
 }
 
-/** Minimizes the faults and operations of a counterexample. If stopped, returns the smallest found so far. */
-export async function shrink(
+/** Returns the job that minimizes the faults and operations of a counterexample. */
+export function startMinimizing(
   scenario: Scenario,
   { faults, variation, goal, bounds, complete }: SearchFailure,
-  driver: SearchDriver,
-  isStopped = (): boolean => false,
-): Promise<ShrinkResult> {
-  if (goal === undefined) return { faults, operations: [], runs: 0 };
-  const job = startShrinking(scenario, faults, goal, {
+): ShrinkJob {
+  if (goal === undefined) return { advance: () => true, smallest: { faults, operations: [], runs: 0 } };
+  return startShrinking(scenario, faults, goal, {
     variation,
     keepsDelays: !bounds.only.includes('lose'),
     bounds,
     minFaults: complete + 1,
   });
-  while (!job.advance(1) && !isStopped()) await driver.sleep(0);
+}
+
+/** Minimizes a counterexample on the current thread. */
+export async function shrink(scenario: Scenario, found: SearchFailure, driver: SearchDriver): Promise<ShrinkResult> {
+  const job = startMinimizing(scenario, found);
+  while (!job.advance(1)) await driver.sleep(0);
   return job.smallest;
 }

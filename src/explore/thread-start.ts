@@ -1,12 +1,6 @@
-/**
- * Constants for starting search workers. They are in a separate module so that the extension can load the search
- * lazily.
- */
+/** Constants for starting search workers. */
 
-/**
- * The `workerData` that makes the CLI bundle act as a search worker. The extension uses that bundle too, so that the
- * models are shipped only once.
- */
+/** The `workerData` that makes the CLI bundle act as a search worker. */
 export const SEARCH_THREAD = 'faultline-search';
 export const MAX_THREADS = 8;
 

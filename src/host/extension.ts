@@ -5,7 +5,6 @@ import type { NodeSystem } from './assistants/terminal-command';
 import { registerTerminalCommand } from './assistants/terminal-command';
 import { registerCurrentTool } from './assistants/current-tool';
 import { isSameUri } from './uris';
-import { SEARCH_THREAD, threadsFor } from '../explore/thread-start';
 import type { Thread } from '../explore/threads';
 import type { ReceiverModule } from '../receiver/receiving';
 import { activate as start } from './activate';
@@ -28,7 +27,7 @@ export function activate(context: ExtensionContext): ReturnType<typeof start> {
       return [registerLive(host, context, loadReceiver), command, registerCurrentTool(host, command)];
     },
     openFile: open,
-    startSearchThreads: () => searchThreads(context),
+    workers: { createWorker, cores },
   });
   // `npm start` names an initial scenario. A new window opens it as text, because extensions are not loaded yet, so
   // reopen it as a diagram.
@@ -37,15 +36,22 @@ export function activate(context: ExtensionContext): ReturnType<typeof start> {
   return api;
 }
 
-function searchThreads({ extensionPath }: ExtensionContext): Thread[] {
-  const { availableParallelism } = require('node:os') as { readonly availableParallelism: () => number };
+/** Defines the globals of a web worker that the script uses. */
+const WORKER_GLOBALS = `{
+  const { parentPort } = require('node:worker_threads');
+  globalThis.postMessage = (message) => parentPort.postMessage(message);
+  globalThis.addEventListener = (type, listener) => parentPort.on(type, (data) => listener({ data }));
+}`;
+
+function createWorker(script: string): Thread {
   const { Worker } = require('node:worker_threads') as {
-    readonly Worker: new (file: string, options: { readonly workerData: string }) => Thread;
+    readonly Worker: new (script: string, options: { readonly eval: true }) => Thread;
   };
-  return Array.from(
-    { length: threadsFor(availableParallelism()) },
-    () => new Worker(`${extensionPath}/dist/cli.js`, { workerData: SEARCH_THREAD }),
-  );
+  return new Worker(`'use strict';${WORKER_GLOBALS}${script}`, { eval: true });
+}
+
+function cores(): number {
+  return (require('node:os') as { readonly availableParallelism: () => number }).availableParallelism();
 }
 
 async function showFirst(uri: Uri): Promise<void> {

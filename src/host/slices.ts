@@ -24,6 +24,8 @@ export interface Cancellation {
   readonly isCancellationRequested: boolean;
 }
 
+export const NEVER: Cancellation = { isCancellationRequested: false };
+
 /**
  * Calls `work` until it returns true; one call should take much less than `SLICE_MS`. A slice ends after `SLICE_MS`, or
  * when `work` returns `'waits'`. `afterSlice` is then called and awaited, so it can supply what `work` waits for.
@@ -47,10 +49,7 @@ export async function inSlices(
 }
 
 /** Resolves to the job's result, or to undefined if it is cancelled. */
-export async function resultOf<T>(
-  job: Generator<void, T>,
-  cancellation: Cancellation = { isCancellationRequested: false },
-): Promise<T | undefined> {
+export async function resultOf<T>(job: Generator<void, T>, cancellation: Cancellation = NEVER): Promise<T | undefined> {
   let result: T | undefined;
   await inSlices(() => {
     const step = job.next();

@@ -1,6 +1,6 @@
 /**
- * The interface of the engine, which compiles and runs user code. The engine is a separate bundle that every host reads
- * on first use, so the package has one copy and activation does not parse it.
+ * The interface of the engine, which compiles and runs user code. The engine is a separate bundle that is read on first
+ * use, so the package has one copy and activation does not parse it.
  */
 import type { Failure } from './wire';
 
@@ -47,7 +47,7 @@ export interface EngineModule {
 /** Starts the engine from the contents of its files. `nowMs` is the real clock, for the time limit of user code. */
 export function startEngine(script: string, wasm: Uint8Array, nowMs: () => number): Engine {
   const module = { exports: {} as EngineModule };
-  // The web extension host cannot import a second script. This text is our own bundle, never user code.
+  // A worker receives the engine as text. This text is our own bundle, never user code.
   // oxlint-disable-next-line no-new-func, no-implied-eval
   new Function('module', script)(module);
   return module.exports.createEngine(wasm, nowMs);

@@ -10,6 +10,13 @@ import { Runner } from './runner';
 const MAX_PROTOCOLS = 4;
 const MAX_COMPILATIONS = 64;
 
+const runners = new WeakMap<Model, Runner>();
+
+/** Returns the runner of a model that a loader has returned. */
+export function runnerOf(model: Model): Runner {
+  return runners.get(model)!;
+}
+
 /** Returns the cached value of a key or creates it, and evicts the least recently used entry. */
 function cached<T>(
   cache: Map<string, T>,
@@ -45,7 +52,9 @@ export function createProtocolLoader(getEngine: () => Engine): ProtocolLoader {
     if ('message' in program) return program;
     const load = (): { result: Model | CodeProblem; runner: Runner } => {
       const runner = new Runner(engine, program);
-      return { result: modelOf(id, program, runner), runner };
+      const result = modelOf(id, program.sources, runner);
+      if ('id' in result) runners.set(result, runner);
+      return { result, runner };
     };
     const key = JSON.stringify([id, program.sources]);
     return cached(protocols, MAX_PROTOCOLS, key, load, ({ runner }) => runner.release()).result;

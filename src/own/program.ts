@@ -29,13 +29,14 @@ function lineLocation({ path, text }: SourceFile, line: number, column?: number)
 }
 
 /** Returns a function that converts the guest's positions. An unknown position is the first line of the user's file. */
-export function createLocator({ sources, answer }: Program): (position: Position) => CodeLocation {
+export function createLocator({ entries, files }: ProtocolSources): (position: Position) => CodeLocation {
+  const ownFile = files.findIndex(({ path }) => path === entries.at(-1));
   const locations = new Map<Position, CodeLocation>();
   return (position) => {
     let location = locations.get(position);
     if (location === undefined) {
-      const [index = 0, line = 1] = position === '' ? [answer ?? 0] : position.split(':').map(Number);
-      locations.set(position, (location = lineLocation(sources.files[index] ?? sources.files[0]!, line)));
+      const [index = 0, line = 1] = position === '' ? [ownFile] : position.split(':').map(Number);
+      locations.set(position, (location = lineLocation(files[index] ?? files[0]!, line)));
     }
     return location;
   };

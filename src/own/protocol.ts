@@ -5,12 +5,12 @@ import { CodeError } from '../kernel/user-code';
 import { fieldsOf, pick } from './fields';
 import type { Fields } from './fields';
 import { isFailure } from './runner';
-import type { History, Runner } from './runner';
+import type { CodeRunner, History } from './runner';
 import type { Description, Failure, NodeNames, Position } from './wire';
 
 export interface Protocol {
   readonly description: Description;
-  readonly runner: Runner;
+  readonly runner: CodeRunner;
   /** Whether the code mentions `random`. If not, runs with different seeds can share a history. */
   readonly usesRandom: boolean;
   /** The roles that are shown with a disk. */

@@ -25,6 +25,9 @@ export function isFailure(value: unknown): value is Failure {
   return Array.isArray(value) && value[0] === 'error';
 }
 
+/** The calls that a model makes. A tape (tape.ts) implements them too. */
+export type CodeRunner = Pick<Runner, 'advance' | 'describe' | 'request' | 'requestJson'>;
+
 export class Runner {
   private readonly engine: Engine;
   private readonly program: Program;

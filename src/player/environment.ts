@@ -3,6 +3,7 @@ import type { Gallery } from '../notes/gallery';
 import type { PinnedNote } from '../rpc/messages';
 import type { Draft } from '../scenario/edit/draft';
 import type { Trace } from '../trace/trace';
+import type { Experiments } from '../why/report';
 
 export interface LoadedRun {
   readonly trace: Trace;
@@ -10,6 +11,8 @@ export interface LoadedRun {
   readonly notes: readonly PinnedNote[];
   /** Absent for a recording. */
   readonly draft?: Draft | undefined;
+  /** The results of *Why*, if the scenario cannot run on the thread of the export. */
+  readonly experiments?: Experiments | undefined;
   /** What the reader of a recording assumed or omitted. */
   readonly missing?: readonly string[] | undefined;
 }

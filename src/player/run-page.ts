@@ -14,7 +14,7 @@ import type { Scenario } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
 import type { Trace } from '../trace/trace';
 import { gestureOf } from '../why/gesture';
-import { reportOf, whyLines } from '../why/report';
+import { reportFrom, reportOf, whyLines } from '../why/report';
 import type { WhyReport } from '../why/report';
 import { stepsOf } from '../why/steps';
 import type { Note, Page, Question, WhatIfBase } from './deck';
@@ -39,7 +39,7 @@ export interface RunPageOptions {
 
 /** Throws a `PageError` if the run is empty or too large. */
 export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<void, Page> {
-  const { trace, draft, missing = [] } = loaded;
+  const { trace, draft, experiments, missing = [] } = loaded;
   const { name, part, start, questions = [] } = options;
   const notes = [...(options.notes ?? []), ...loaded.notes.flatMap(noteOf)];
   const explanation = explainedOf(trace)?.explanation;
@@ -54,7 +54,9 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const [first, last] = [part?.from ?? 0, omissions.length > 0 ? run.events.at(-1)! : (part?.to ?? Infinity)];
   // The report refers to the step numbers of the whole story.
   const isWhole = part === undefined && omissions.length === 0;
-  const report = draft && (yield* reportOf(draft.scenario, trace, steps));
+  const report = experiments
+    ? reportFrom(experiments, trace, steps)
+    : draft && (yield* reportOf(draft.scenario, trace, steps));
   return {
     id: slugOf(name),
     title: trace.header.title || name,

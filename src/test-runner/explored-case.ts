@@ -3,17 +3,32 @@ import { boundsOf } from '../explore/choices';
 import { counterexampleText } from '../explore/counterexample';
 import type { SourceScenario } from '../explore/counterexample';
 import { goalsOf } from '../explore/goal';
+import type { SearchFailure } from '../explore/plan';
 import { search, shrink } from '../explore/search';
 import type { SearchDriver } from '../explore/search';
+import type { ShrinkResult } from '../explore/shrink';
 import { faultSentences, searchFailureText, nothingFoundText } from '../explore/summary';
 import type { TestCase } from './test-scenario';
 
 export const EXPLORE_TIMEOUT_SECONDS = 10;
 const text = 'no failure is found';
 
+/** Returns the smallest counterexample, and its scenario file if one can be written. */
+type Minimize = (
+  source: SourceScenario,
+  found: SearchFailure,
+  driver: SearchDriver,
+) => Promise<{ readonly shrunk: ShrinkResult; readonly file: string | undefined }>;
+
+const minimizeHere: Minimize = async (source, found, driver) => {
+  const shrunk = await shrink(source.scenario, found, driver);
+  return { shrunk, file: found.goal && counterexampleText(source, shrunk, found.goal) };
+};
+
 export async function exploredCase(
   origin: Omit<SourceScenario, 'withoutFaults'>,
   driver: SearchDriver,
+  minimize = minimizeHere,
 ): Promise<TestCase & { readonly message: string }> {
   const { scenario } = origin;
   const { goals, withoutFaults } = goalsOf(scenario);
@@ -32,8 +47,7 @@ export async function exploredCase(
         ending,
       ),
     };
-  const shrunk = await shrink(scenario, found, driver);
-  const file = found.goal && counterexampleText({ ...origin, withoutFaults }, shrunk, found.goal);
+  const { shrunk, file } = await minimize({ ...origin, withoutFaults }, found, driver);
   return {
     text,
     outcome: 'failed',

@@ -45,7 +45,7 @@ const STEPS_PER_SLICE = 100;
 export function createLab(scenario: Scenario, trace: Trace): Lab {
   const cost = scenario.world.model.sources === undefined ? 1 : USER_CODE_COST;
   const maxLength = trace.length * MAX_GROWTH + SPARE_EVENTS;
-  /** Code that has exceeded a limit is likely to block the thread again in each further variant. */
+  /** Code that has exceeded a limit is likely to take as long again in each further variant. */
   let isExhausted = false;
   return {
     scenario,

@@ -4,28 +4,49 @@ import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
 import { findCauses } from './causes';
 import { createLab } from './experiment';
+import type { Lab } from './experiment';
 import { firstViolation } from './property';
 import type { Violation } from './property';
 import { findRemedies, findSafeguards } from './remedies';
 import type { Steps } from './steps';
 import { answerWhy } from './why';
 
-export type WhyReport =
-  | { readonly violation: Violation; readonly answer: WhyAnswer; readonly causes: Causes; readonly remedies: Remedies }
-  | { readonly violation?: undefined; readonly safeguards: readonly ParameterChange[] };
+interface Explained {
+  readonly violation: Violation;
+  readonly causes: Causes;
+  readonly remedies: Remedies;
+}
+
+interface Safe {
+  readonly violation?: undefined;
+  readonly safeguards: readonly ParameterChange[];
+}
+
+/** The part of a report that needs further runs. It is plain data. */
+export type Experiments = Explained | Safe;
+export type WhyReport = (Explained & { readonly answer: WhyAnswer }) | Safe;
 
 /** Explains `violation`, by default the first one. */
 export function* reportOf(
   scenario: Scenario,
   trace: Trace,
   steps: Steps,
-  violation = firstViolation(scenario, trace),
+  violation?: Violation,
 ): Generator<void, WhyReport> {
-  const lab = createLab(scenario, trace);
+  return reportFrom(yield* runExperiments(createLab(scenario, trace), violation), trace, steps);
+}
+
+export function* runExperiments(
+  lab: Lab,
+  violation = firstViolation(lab.scenario, lab.trace),
+): Generator<void, Experiments> {
   if (violation === undefined) return { safeguards: yield* findSafeguards(lab) };
-  const causes = yield* findCauses(lab, violation);
-  const answer = answerWhy(trace, violation.event, steps.isShown, causes);
-  return { violation, answer, causes, remedies: yield* findRemedies(lab, violation) };
+  return { violation, causes: yield* findCauses(lab, violation), remedies: yield* findRemedies(lab, violation) };
+}
+
+export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyReport {
+  if (found.violation === undefined) return found;
+  return { ...found, answer: answerWhy(trace, found.violation.event, steps.isShown, found.causes) };
 }
 
 export function whyLines(report: WhyReport, steps: Steps): string[] {

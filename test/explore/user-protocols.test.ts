@@ -4,10 +4,9 @@ import { boundsOf } from '../../src/explore/choices';
 import { startExploring } from '../../src/explore/explore';
 import { goalsOf } from '../../src/explore/goal';
 import { createPlan } from '../../src/explore/plan';
-import type { TaskResult } from '../../src/explore/task';
-import { searchInThreads, serveSearch } from '../../src/explore/threads';
-import type { Thread } from '../../src/explore/threads';
+import { searchInThreads } from '../../src/explore/threads';
 import { createProtocolLoader } from '../../src/own/loader';
+import { fakeWorker } from '../own/fake-worker';
 import { createTestEngine, scenarioOf } from '../own/protocols';
 
 const SAVER = `import { Node } from './faultline';
@@ -16,19 +15,6 @@ export class Saver extends Node {
   async run() { await this.disk.write('data', ['new']); await this.disk.sync('data'); }
   async recover() { (await this.disk.read('data'))[0].length; }
 }`;
-
-/** A thread in this process with its own loader. Messages are cloned, as between real threads. */
-function fakeThread(): Thread {
-  let listener = (_: TaskResult): void => {};
-  const serve = serveSearch((result) => listener(structuredClone(result)), [], createProtocolLoader(createTestEngine));
-  return {
-    postMessage: (message) => queueMicrotask(() => serve(structuredClone(message))),
-    on(event: string, handler: (message: never) => void) {
-      if (event === 'message') listener = handler as typeof listener;
-    },
-    terminate() {},
-  };
-}
 
 test('a protocol with a disk gets power cuts, and one without gets none', () => {
   expect(boundsOf(scenarioOf(SAVER)).only).toContain('power-cut');
@@ -48,6 +34,12 @@ test('threads find the same error in user code as a single thread', { tags: 'slo
   while (!job.advance(100));
   expect(job.found).toMatchObject({ goal: { id: 'error' }, faults: [{ kind: 'power-cut', keep: [1] }] });
   const plan = createPlan(goals, bounds, 1_000);
-  await searchInThreads(plan, [fakeThread(), fakeThread()], scenario, goals, bounds).done;
+  await searchInThreads(
+    plan,
+    [fakeWorker(createProtocolLoader(createTestEngine)), fakeWorker(createProtocolLoader(createTestEngine))],
+    scenario,
+    goals,
+    bounds,
+  ).done;
   expect(plan.found).toEqual(job.found);
 });

@@ -17,6 +17,7 @@ const required = [
   'dist/extension-web.js',
   'dist/receiver.js',
   'dist/cli.js',
+  'dist/code-worker.js',
   'dist/engine.js',
   'dist/engine.wasm',
   'media/api/faultline.d.ts',

@@ -1,16 +1,13 @@
-/**
- * Reads the code of a scenario's protocol in advance, because the parser is synchronous. The imports of a file are
- * known only once it is compiled, so each round reads the files that the previous one missed. Independent of VS Code.
- */
-import type { ProtocolLoader } from '../../kernel/api/user-code';
+/** Loads the code of a scenario's protocol in advance, because the parser is synchronous. Independent of VS Code. */
 import { scalarAt } from '../../scenario/language/draft';
 import { readLoosely } from '../../scenario/language/loose-tree';
 import { isCodePath, mergeLayers } from '../../scenario/parse/extend';
 import type { Files } from '../../scenario/parse/extend';
-import { withOwnProtocol } from '../../scenario/parse/protocol';
+import { codeEntries } from '../../scenario/parse/protocol';
 import { SILENT } from '../../scenario/parse/report';
 import { readYaml } from '../../scenario/parse/yaml-tree';
 import type { Tree } from '../../scenario/parse/yaml-tree';
+import type { CodeLoader } from './remote-protocols';
 
 export interface PreloadedCode {
   readonly files: Files;
@@ -18,31 +15,18 @@ export interface PreloadedCode {
   readonly texts: ReadonlyMap<string, string | undefined>;
 }
 
-/** Resolves to undefined, without starting the engine, if the scenario's model is not code. */
+/** Resolves to undefined, without starting a worker, if the scenario's model is not code. */
 export async function preloadCode(
   text: string,
   extended: Files,
-  getLoader: () => Promise<ProtocolLoader>,
+  loadCode: CodeLoader,
   read: (path: string) => Promise<string | undefined>,
 ): Promise<PreloadedCode | undefined> {
   const root = mergedTree(text, extended);
-  if (!isCodePath(scalarAt(root, 'model'))) return undefined;
-  const texts = new Map<string, string | undefined>();
-  const files: Files = {
-    ...extended,
-    read: (path) => texts.get(path) ?? extended.read(path),
-    loadProtocol: await getLoader(),
-  };
-  for (;;) {
-    const missed = new Set<string>();
-    const recordingRead = (path: string): string | undefined => {
-      if (!texts.has(path)) missed.add(path);
-      return texts.get(path);
-    };
-    withOwnProtocol(root, [], { ...files, read: recordingRead }, SILENT);
-    if (missed.size === 0) return { files, texts };
-    for (const path of missed) texts.set(path, await read(path));
-  }
+  const model = scalarAt(root, 'model');
+  if (!isCodePath(model)) return undefined;
+  const { texts, loadProtocol } = await loadCode(model, codeEntries(root, extended.at), read);
+  return { files: { ...extended, read: (path) => texts.get(path) ?? extended.read(path), loadProtocol }, texts };
 }
 
 /** Returns the tree of a scenario with its bases. It tolerates syntax errors, because completion needs the model. */

@@ -19,7 +19,7 @@ export async function loadScenarioFiles(
   return (await import('./load-code')).withCode(uri, text, extended, read);
 }
 
-/** A cheap test that avoids loading the engine's module for most texts. */
+/** A cheap test that avoids loading the modules for user code for most texts. */
 function mayNameCode(text = ''): boolean {
   return /\.[jt]s\b/.test(text);
 }

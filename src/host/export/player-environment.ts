@@ -3,10 +3,11 @@ import { CancellationError, FileSystemError, FileType, Uri, workspace } from 'vs
 import type { CancellationToken } from 'vscode';
 import { MODELS } from '../../models/registry';
 import type { DocumentHost } from '../../player/document';
-import { PageError } from '../../player/embed-run';
+import { PageError, checkLength } from '../../player/embed-run';
 import type { Environment, LoadedRun } from '../../player/environment';
 import { openDraft } from '../../scenario/edit/draft';
 import { loadScenarioFiles } from '../code/protocol-files';
+import { runJob } from '../code/run-job';
 import { isScenario, openSide } from '../compare/compare-sides';
 import { pinnedSideNotes } from '../documents/pinned-side-notes';
 import { linkedFile } from '../documents/run-address';
@@ -84,7 +85,12 @@ async function loadRun(host: Host, uri: Uri, token: CancellationToken): Promise<
   const text = await textOf(uri);
   const opened = openDraft(text, MODELS, (await loadScenarioFiles(uri, text))?.files);
   if (!opened.ok) throw new PageError(opened.message);
-  return { trace, notes: all, draft: opened.draft };
+  const { draft } = opened;
+  if (draft.scenario.world.model.sources === undefined) return { trace, notes: all, draft };
+  checkLength(trace);
+  const experiments = await runJob('experiments', { scenario: draft.scenario }, undefined, token);
+  if (experiments === undefined) throw new CancellationError();
+  return { trace, notes: all, draft, experiments };
 }
 
 async function readRun(host: Host, uri: Uri, token: CancellationToken): Promise<LiveRun> {

@@ -1,20 +1,21 @@
 /** The background check of a scenario with `explore`: a search for faults that break it. Independent of VS Code. */
 import { countText } from '../../base/count';
 import { boundsOf } from '../../explore/choices';
-import { counterexampleText } from '../../explore/counterexample';
 import { findViolation, goalsOf } from '../../explore/goal';
 import type { Progress, SearchFailure } from '../../explore/plan';
-import { search, shrink } from '../../explore/search';
+import { search } from '../../explore/search';
 import type { SearchDriver } from '../../explore/search';
 import { faultSentences, nothingFoundText, searchFailureText } from '../../explore/summary';
 import { MODELS } from '../../models/registry';
 import type { Files } from '../../scenario/parse/extend';
 import { parseScenario } from '../../scenario/parse/parse';
-import { runScenario } from '../../scenario/run/run';
 import type { Scenario } from '../../scenario/scenario';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
+import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
+import { simulate } from '../code/simulate';
 import type { Check, CheckResult } from '../scenario/live-verdict';
+import type { Cancellation } from '../slices';
 
 interface CheckedScenario {
   readonly text: string;
@@ -36,13 +37,12 @@ export function searchCheck(
   if (withoutFaults) return undefined;
   return async ({ cancellation, hasTimeLimit, onProgress }) => {
     const deadlineMs = hasTimeLimit ? performance.now() + TIME_LIMIT_MS : Infinity;
-    const isCancelled = (): boolean => cancellation.isCancellationRequested;
     const driver = createDriver(
-      () => isCancelled() || performance.now() > deadlineMs,
+      () => cancellation.isCancellationRequested || performance.now() > deadlineMs,
       ({ schedules }) => onProgress(`No failure so far (${countText(schedules, 'schedule')})`),
     );
     const { found, progress, ending } = await search(scenario, goals, boundsOf(scenario, {}), driver);
-    if (found !== undefined) return describeFailure(source, found, driver, isCancelled);
+    if (found !== undefined) return describeFailure(source, found, cancellation);
     const ids = goals.map(({ id }) => id);
     return { state: ending === 'complete' ? 'passed' : 'stopped', text: nothingFoundText(ids, progress, ending) };
   };
@@ -51,22 +51,27 @@ export function searchCheck(
 async function describeFailure(
   source: CheckedScenario,
   found: SearchFailure,
-  driver: SearchDriver,
-  isCancelled: () => boolean,
+  cancellation: Cancellation,
 ): Promise<CheckResult> {
-  const shrunk = await shrink(source.scenario, found, driver, isCancelled);
+  const shrunk = await shrinkFailure(source.scenario, found, cancellation);
   const faults = faultSentences(shrunk);
   const result: CheckResult = { state: 'failed', text: searchFailureText(found, shrunk) };
   const { goal } = found;
   // Without further faults, the scenario's own run is the failing one.
-  if (goal === undefined || faults.length === 0 || isCancelled()) return result;
-  const text = counterexampleText({ ...source, models: MODELS, withoutFaults: false, keepsNodes: true }, shrunk, goal);
+  if (goal === undefined || faults.length === 0 || cancellation.isCancellationRequested) return result;
+  const text = await writeCounterexample(
+    { ...source, withoutFaults: false, keepsNodes: true },
+    shrunk,
+    goal,
+    cancellation,
+  );
   const scenario = text === undefined ? undefined : parseScenario(text, MODELS, source.files).scenario;
-  if (text === undefined || scenario === undefined) return result;
-  const { trace, end } = runScenario(scenario);
+  const run = scenario && (await simulate(scenario, cancellation));
+  if (text === undefined || scenario === undefined || run === undefined) return result;
+  const { trace, world } = run;
   const failure = { scenario, text, faults };
   const event = findViolation(goal, trace);
-  if (end.error !== undefined) return { ...result, failure: { ...failure, event } };
+  if (world.over!.error !== undefined) return { ...result, failure: { ...failure, event } };
   const { detail } = trace.kind[event] === KIND.violation ? (trace.detail(event) as EventDetails['violation']) : {};
   const explained = detail ? result.text.replace(/\.( No .*)?$/, (rest) => `: ${detail}${rest}`) : result.text;
   return { ...result, text: explained, failure: { ...failure, event, rule: goal.id } };

@@ -9,7 +9,7 @@ import { addressOf } from '../documents/extended-files';
 import type { OpenPuzzle } from '../puzzles/open-puzzle';
 import type { OpenScenario } from '../scenario/open-scenario';
 import { isSameCode } from '../scenario/scenario-run';
-import { searchDriver } from '../documents/search-driver';
+import { searchDriver } from '../code/search-driver';
 import type { View } from '../view/views';
 import type { CodeDiagnostics } from '../code/code-diagnostics';
 import { isInCode, isNotTrusted } from '../documents/code-problems';
@@ -48,8 +48,8 @@ export function startSession(
       const { files, text } = open;
       puzzle = files && puzzleOf(text, files);
       if (files?.loadProtocol === undefined) return undefined;
-      if (puzzle) return puzzleCheck(host, puzzle, files);
-      return searchCheck({ text, scenario, files }, (isStopped, report) => searchDriver(host, isStopped, report));
+      if (puzzle) return puzzleCheck(host, puzzle, scenario, files);
+      return searchCheck({ text, scenario, files }, searchDriver);
     },
     onChange: queueUpdate,
     onError: host.onError,

@@ -1,14 +1,17 @@
 /** Recognizes the scenario of a puzzle, and runs its judge in the background. */
 import { resolvePath } from '../../base/relative-path';
+import type { JobState } from '../../jobs/jobs';
 import { puzzleOfModel } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';
-import { startJudging } from '../../puzzles/judge';
+import { runningVerdict } from '../../puzzles/verdict';
 import { scalarAt } from '../../scenario/language/draft';
 import type { Files } from '../../scenario/parse/extend';
+import type { Scenario } from '../../scenario/scenario';
 import type { Host } from '../host';
 import type { Check } from '../scenario/live-verdict';
 import { mergedTree } from '../code/preload-code';
-import { inSlices } from '../slices';
+import { runJob } from '../code/run-job';
+import { readScenario } from '../scenario/scenario-run';
 import { progressKey } from './puzzle-progress';
 import { readPuzzle, readPuzzleFile } from './solve-puzzle';
 
@@ -37,18 +40,22 @@ export function puzzleOf(text: string, files: Files): OpenPuzzle | undefined {
   return puzzle.scenarios.includes(files.at.split('/').at(-1)!) ? { ...puzzle, paths: { model, answer } } : undefined;
 }
 
-export function puzzleCheck(host: Host, puzzle: OpenPuzzle, files: Files): Check {
+export function puzzleCheck(host: Host, puzzle: OpenPuzzle, scenario: Scenario, files: Files): Check {
   return async ({ cancellation, onProgress }) => {
-    const job = startJudging({ puzzle, originals: await readPuzzle(puzzle), files, ...puzzle.paths });
-    await inSlices(
-      () => job.advance(1),
-      cancellation,
-      () => onProgress(job.verdict.text),
-    );
-    const { kind, text, failure } = job.verdict;
+    const submission = { puzzle, originals: await readPuzzle(puzzle), ...puzzle.paths };
+    let verdict: JobState<'judge'> = runningVerdict(0);
+    const final = await runJob('judge', { scenario, files }, submission, cancellation, (state) => {
+      verdict = state();
+      onProgress(verdict.text);
+    });
+    const { kind, text, failure } = final ?? verdict;
     // A copy of our solution does not count as the user's progress.
     if (kind === 'solved' && files.read(puzzle.paths.answer) !== (await readPuzzleFile(puzzle, puzzle.solution)))
       host.progress.stepped(progressKey(puzzle));
-    return { state: STATES[kind], text, failure };
+    if (failure === undefined) return { state: STATES[kind], text };
+    // The text of a failure is a file for the folder of the puzzle file.
+    const at = puzzle.paths.model.replace(/[^/]*$/, 'failure.scenario.yaml');
+    const failing = readScenario(failure.text, { ...files, at }).scenario!;
+    return { state: STATES[kind], text, failure: { ...failure, scenario: failing } };
   };
 }

@@ -11,7 +11,6 @@ import type { Changes } from './changes';
 import type { Host } from '../host';
 import { SCENARIO_EDITOR } from '../open';
 import type { ScenarioStore } from './scenario-store';
-import { inSlices } from '../slices';
 import type { View } from '../view/views';
 
 export interface Tables extends Disposable {
@@ -93,9 +92,10 @@ export function createTables(host: Host, store: ScenarioStore, changes: Changes)
     const scenario = open?.parsed?.scenario;
     if (open === undefined || scenario === undefined || (entry.key === undefined && scenario.vary === undefined))
       return;
-    const [{ tableKey, runVaryTable }, { quickHash }] = await Promise.all([
+    const [{ tableKey }, { quickHash }, { runJob }] = await Promise.all([
       import('../../scenario/vary/vary'),
       import('../../trace/hash'),
+      import('../code/run-job'),
     ]);
     entry.shownHash = (open.run && quickHash(open.run.trace)) ?? '';
     entry.scenario = scenario;
@@ -108,22 +108,16 @@ export function createTables(host: Host, store: ScenarioStore, changes: Changes)
     entry.running = undefined;
     if (key === undefined) return broadcastState(uri, entry);
     const running = (entry.running = { isCancellationRequested: false });
-    const runs = runVaryTable(scenario, { hashes: true });
     let lastSentMs = performance.now();
-    await inSlices(
-      () => {
-        const { done, value } = runs.next();
-        if (value.total > 0) entry.table = value;
-        return done === true;
-      },
-      running,
-      () => {
-        if (performance.now() - lastSentMs < PROGRESS_MS || entry.running !== running) return;
-        lastSentMs = performance.now();
-        void broadcastState(uri, entry);
-      },
-    );
+    const table = await runJob('table', { scenario }, undefined, running, (state) => {
+      if (entry.running !== running) return;
+      entry.table = state();
+      if (performance.now() - lastSentMs < PROGRESS_MS) return;
+      lastSentMs = performance.now();
+      void broadcastState(uri, entry);
+    });
     if (entry.running !== running) return;
+    entry.table = table ?? entry.table;
     entry.running = undefined;
     await broadcastState(uri, entry);
   }

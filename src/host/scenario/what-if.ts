@@ -9,12 +9,11 @@ import { selfContainedText, whatIfText } from '../../scenario/edit/what-if';
 import { chooseScenarioTarget, folderInWorkspace, freeUri, nameOf } from '../documents/copy-to-workspace';
 import { copySideNotes } from '../documents/copy-side-notes';
 import { ghostBetween } from '../documents/ghosts';
+import { NEVER } from '../slices';
 import type { LiveRun } from '../view/feed';
 import { writeVerified } from '../write-file';
 import type { WhatIfStep } from './open-scenario';
 import { runLive } from './scenario-run';
-
-const NEVER = { isCancellationRequested: false };
 
 /** Runs an edit of a failing run. Its ghost is the `original` failing run. */
 export async function runEditedFailure({ scenario, text }: Draft, original: LiveRun): Promise<LiveRun> {

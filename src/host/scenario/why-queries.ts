@@ -1,4 +1,5 @@
-/** Answers a view's questions about why an event happened. The work runs in slices. Independent of VS Code. */
+/** Answers a view's questions about why an event happened. Independent of VS Code. */
+import type { Subject } from '../../jobs/jobs';
 import type { Causes, Remedies, WhyAnswer, WhyOverview, WhyRequest } from '../../rpc/why';
 import { sideOf } from '../../trace/compare/of-side';
 import { matchPhrase } from '../../trace/labels/phrases';
@@ -6,14 +7,12 @@ import { statesOf } from '../../trace/state/state-index';
 import { STORY_KINDS } from '../../trace/story';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
-import { findCauses } from '../../why/causes';
-import { createLab } from '../../why/experiment';
-import type { Lab } from '../../why/experiment';
 import { firstViolation, violationAt } from '../../why/property';
 import type { Violation } from '../../why/property';
-import { NO_REMEDIES, findRemedies, findSafeguards } from '../../why/remedies';
+import { NO_REMEDIES } from '../../why/remedies';
 import { answerWhy } from '../../why/why';
-import { inSlices, resultOf } from '../slices';
+import { runJob } from '../code/run-job';
+import { inSlices } from '../slices';
 import type { Cancellation } from '../slices';
 import { RequestError } from '../view/channel';
 import type { Feed, LiveRun } from '../view/feed';
@@ -25,7 +24,7 @@ const EVENTS_PER_SLICE = 5_000;
 
 /** The experiments of a run. A violation's results depend only on its invariant. */
 interface Results {
-  readonly lab: Lab;
+  readonly subject: Subject;
   readonly causes: Map<string, Promise<Causes>>;
   readonly remedies: Map<string, Promise<Remedies>>;
 }
@@ -39,7 +38,9 @@ export async function whyOf(run: LiveRun, feed: Pick<Feed, 'run'>, request: WhyR
   const violation = onlyKnown ? undefined : violationOf(run, event);
   const found = resultsOf(run);
   const causes =
-    found && violation && (await cached(found.causes, violation, () => findCauses(found.lab, violation), run, feed));
+    found &&
+    violation &&
+    (await cached(found.causes, violation, () => runJob('causes', found.subject, violation, untilReplaced(run, feed))));
   const noted = run.notes.map((note) => note.event);
   return answerWhy(run.trace, event, await storyOf(run.trace, noted, untilReplaced(run, feed)), causes, onlyKnown);
 }
@@ -47,16 +48,18 @@ export async function whyOf(run: LiveRun, feed: Pick<Feed, 'run'>, request: WhyR
 export async function remediesOf(run: LiveRun, feed: Pick<Feed, 'run'>, event: number): Promise<Remedies> {
   const [violation, found] = [violationOf(run, event), resultsOf(run)];
   if (violation === undefined || found === undefined) return NO_REMEDIES;
-  return cached(found.remedies, violation, () => findRemedies(found.lab, violation), run, feed);
+  return cached(found.remedies, violation, () =>
+    runJob('remedies', found.subject, violation, untilReplaced(run, feed)),
+  );
 }
 
 /** For a run without a violation event. */
 export async function whyOverviewOf(run: LiveRun, feed: Pick<Feed, 'run'>): Promise<WhyOverview> {
   const found = run.trace.length > MAX_STORY_EVENTS ? undefined : resultsOf(run);
   if (found === undefined || run.code?.error !== undefined) return { safeguards: [] };
-  const violation = firstViolation(found.lab.scenario, run.trace);
+  const violation = firstViolation(found.subject.scenario, run.trace);
   if (violation !== undefined) return { violation: violation.event, safeguards: [] };
-  return { safeguards: await finished(findSafeguards(found.lab), untilReplaced(run, feed)) };
+  return { safeguards: await finished(runJob('safeguards', found.subject, undefined, untilReplaced(run, feed))) };
 }
 
 function resultsOf(run: LiveRun): Results | undefined {
@@ -65,7 +68,7 @@ function resultsOf(run: LiveRun): Results | undefined {
   if (!results.has(run)) {
     // The run may use a trial seed.
     const world = { ...scenario.world, seed: trace.header.seed ?? scenario.world.seed };
-    results.set(run, { lab: createLab({ ...scenario, world }, trace), causes: new Map(), remedies: new Map() });
+    results.set(run, { subject: { scenario: { ...scenario, world }, trace }, causes: new Map(), remedies: new Map() });
   }
   return results.get(run);
 }
@@ -77,16 +80,10 @@ function violationOf({ scenario, trace }: LiveRun, event: number): Violation | u
   return first?.event === event ? first : undefined;
 }
 
-function cached<T>(
-  cache: Map<string, Promise<T>>,
-  { id }: Violation,
-  start: () => Generator<void, T>,
-  run: LiveRun,
-  feed: Pick<Feed, 'run'>,
-): Promise<T> {
+function cached<T>(cache: Map<string, Promise<T>>, { id }: Violation, start: () => Promise<T | undefined>): Promise<T> {
   const known = cache.get(id);
   if (known !== undefined) return known;
-  const result = finished(start(), untilReplaced(run, feed));
+  const result = finished(start());
   cache.set(id, result);
   // A failing run can be shown again after it was replaced.
   result.catch(() => cache.delete(id));
@@ -101,8 +98,8 @@ function untilReplaced(run: LiveRun, feed: Pick<Feed, 'run'>): Cancellation {
   };
 }
 
-async function finished<T>(job: Generator<void, T>, cancellation: Cancellation): Promise<T> {
-  const result = await resultOf(job, cancellation);
+async function finished<T>(job: Promise<T | undefined>): Promise<T> {
+  const result = await job;
   if (result === undefined) throw new RequestError('The document has a newer run.');
   return result;
 }

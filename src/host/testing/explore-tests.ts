@@ -3,13 +3,12 @@ import { TestMessage } from 'vscode';
 import type { CancellationToken, TestController, TestRunRequest } from 'vscode';
 import { MODELS } from '../../models/registry';
 import { EXPLORE_TIMEOUT_SECONDS, exploredCase } from '../../test-runner/explored-case';
-import type { Host } from '../host';
+import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
 import { requestedScenarios, appendTestOutput } from './run-tests';
-import { searchDriver } from '../documents/search-driver';
+import { searchDriver } from '../code/search-driver';
 import type { TestTree } from './test-tree';
 
 export async function exploreTests(
-  host: Host,
   controller: TestController,
   tree: TestTree,
   request: TestRunRequest,
@@ -30,7 +29,11 @@ export async function exploreTests(
       const endMs = performance.now() + EXPLORE_TIMEOUT_SECONDS * 1_000;
       const { outcome, message } = await exploredCase(
         { ...read, models: MODELS },
-        searchDriver(host, () => token.isCancellationRequested || performance.now() > endMs),
+        searchDriver(() => token.isCancellationRequested || performance.now() > endMs),
+        async (source, found) => {
+          const shrunk = await shrinkFailure(source.scenario, found, token);
+          return { shrunk, file: found.goal && (await writeCounterexample(source, shrunk, found.goal, token)) };
+        },
       );
       if (outcome === 'failed') run.failed(item, new TestMessage(message));
       else run[outcome](item);

@@ -5,17 +5,15 @@
 import { ProgressLocation, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import { boundsOf } from '../../explore/choices';
 import type { SearchFailure, Progress } from '../../explore/plan';
-import { counterexampleText } from '../../explore/counterexample';
 import { findViolation, removeFaults, goalsOf, goalForInvariant } from '../../explore/goal';
 import type { Goal, Goals } from '../../explore/goal';
-import { search, shrink } from '../../explore/search';
+import { search } from '../../explore/search';
 import type { ShrinkResult } from '../../explore/shrink';
 import { faultSentences, searchFailureText, nothingFoundText, searchProgressText } from '../../explore/summary';
 import type { SearchEnding } from '../../explore/summary';
 import { MODELS } from '../../models/registry';
 import type { Files } from '../../scenario/parse/extend';
 import { parseScenario } from '../../scenario/parse/parse';
-import { runScenario } from '../../scenario/run/run';
 import type { Scenario } from '../../scenario/scenario';
 import { isBundled } from '../bundled-files';
 import { exists } from '../files';
@@ -25,7 +23,10 @@ import { openRun } from '../notes/run-locations';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { reportCannotRun } from '../code/cannot-run';
 import { currentText, loadExtendedFiles } from '../documents/extended-files';
-import { searchDriver } from '../documents/search-driver';
+import { searchDriver } from '../code/search-driver';
+import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
+import { simulate } from '../code/simulate';
+import { NEVER } from '../slices';
 
 /** A search stops after this time and reports what it has covered. */
 const TIME_LIMIT_MS = 120_000;
@@ -103,13 +104,12 @@ async function runSearch(
   const outcome = await window.withProgress(
     { location: ProgressLocation.Notification, title: 'Looking for a failure', cancellable: true },
     async (progress, token) => {
-      const isStopped = (): boolean => token.isCancellationRequested;
-      const isOver = (): boolean => isStopped() || performance.now() > deadlineMs;
-      const driver = searchDriver(host, isOver, (now) => progress.report({ message: searchProgressText(now) }));
+      const isOver = (): boolean => token.isCancellationRequested || performance.now() > deadlineMs;
+      const driver = searchDriver(isOver, (now) => progress.report({ message: searchProgressText(now) }));
       const result = await search(scenario, goals, bounds, driver);
       if (result.found?.goal === undefined) return { ...result, small: undefined };
       progress.report({ message: 'found one, looking for a shorter one' });
-      return { ...result, small: await shrink(scenario, result.found, { ...driver, isStopped }, isStopped) };
+      return { ...result, small: await shrinkFailure(scenario, result.found, token) };
     },
   );
   if (outcome.found === undefined) return offerMore(host, input, outcome.progress, outcome.ending, faults);
@@ -169,10 +169,11 @@ async function openFound(
   );
   const at = (files ?? (await loadExtendedFiles(uri, text))?.files)?.at ?? old;
   const extend = isSibling ? { path: old, old: at, at: `${at.slice(0, at.lastIndexOf('/') + 1)}${name}` } : undefined;
-  const content = counterexampleText(
-    { text, scenario: original, models: MODELS, files, withoutFaults },
+  const content = await writeCounterexample(
+    { text, scenario: original, files, withoutFaults },
     shrunk,
     found.goal,
+    NEVER,
     extend,
   );
   if (content === undefined) {
@@ -188,7 +189,7 @@ async function openFound(
   await workspace.applyEdit(edit);
   const extended = (await loadScenarioFiles(target, content))?.files;
   const { scenario } = parseScenario(content, MODELS, extended);
-  const event = scenario === undefined ? -1 : findViolation(found.goal, runScenario(scenario).trace);
+  const event = scenario === undefined ? -1 : findViolation(found.goal, (await simulate(scenario, NEVER))!.trace);
   await openRun(host, target, ...(event < 0 ? [] : [{ kind: 'step' as const, event }]));
   void window.showInformationMessage(`${message} The diagram shows the event that violates it. Press W to see why.`);
   return target;

@@ -3,14 +3,10 @@ import { Location, Position, TestMessage, TestMessageStackFrame, TestRunRequest,
 import type { CancellationToken, TestController, TestItem, TestRun, Uri } from 'vscode';
 import { spanLocation } from '../../scenario/parse/locations';
 import type { Scenario, Span } from '../../scenario/scenario';
-import { startTest } from '../../test-runner/test-scenario';
 import type { TestCase } from '../../test-runner/test-scenario';
-import { stepsFor } from '../code/step-budget';
+import { runJob } from '../code/run-job';
 import { addressOf } from '../documents/extended-files';
-import { inSlices } from '../slices';
 import type { ParsedTest, TestTree } from './test-tree';
-
-const STEPS_PER_SLICE = 50;
 
 export async function runTests(
   controller: TestController,
@@ -75,15 +71,15 @@ async function runOne(
     run.errored(item, new TestMessage(String(item.error)), elapsedMs());
     return appendTestOutput(run, `${item.label}: ${String(item.error)}`, item);
   }
-  const job = startTest(read.scenario);
+  let cases: readonly TestCase[] | undefined;
   try {
-    if (!(await inSlices(() => job.advance(stepsFor(read.scenario, STEPS_PER_SLICE)), token))) return run.skipped(item);
+    cases = await runJob('test', { scenario: read.scenario }, undefined, token);
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     run.errored(item, new TestMessage(`This is a bug in the model, not in the protocol: ${text}`), elapsedMs());
     return appendTestOutput(run, `${item.label}: ${text}`, item);
   }
-  const cases = job.cases!;
+  if (cases === undefined) return run.skipped(item);
   const codeError = cases[0]?.error;
   if (codeError !== undefined) {
     const { file, line, column } = codeError.location;

@@ -19,7 +19,7 @@ interface FailureMenuArgs {
 export function registerTests(host: Host): Disposable {
   let explorer: { readonly tree: TestTree; readonly subscription: Disposable } | undefined;
   let isDisposed = false;
-  const tree = (): TestTree => (explorer ??= createExplorer(host)).tree;
+  const tree = (): TestTree => (explorer ??= createExplorer()).tree;
   const discover = (): void =>
     void workspace.findFiles(SCENARIO_FILES.pattern, '**/node_modules/**', 1).then((found) => {
       if (found.length > 0 && !isDisposed) tree();
@@ -63,7 +63,7 @@ function isWorkspaceScenario(uri: Uri): boolean {
   );
 }
 
-function createExplorer(host: Host): { readonly tree: TestTree; readonly subscription: Disposable } {
+function createExplorer(): { readonly tree: TestTree; readonly subscription: Disposable } {
   const controller = tests.createTestController('faultline', 'Faultline');
   const tree = createTestTree(controller);
   const run = async (request: TestRunRequest, token: CancellationToken): Promise<void> => {
@@ -81,7 +81,7 @@ function createExplorer(host: Host): { readonly tree: TestTree; readonly subscri
   controller.createRunProfile(
     'Find Failures',
     TestRunProfileKind.Run,
-    async (request, token) => (await import('./explore-tests')).exploreTests(host, controller, tree, request, token),
+    async (request, token) => (await import('./explore-tests')).exploreTests(controller, tree, request, token),
     false,
   );
   return { tree, subscription: Disposable.from(controller, tree) };

@@ -10,12 +10,11 @@ import { alignedPerspectives } from '../../trace/causality/perspective';
 import { createStateIndex } from '../../trace/state/state-index';
 import type { StateIndex } from '../../trace/state/state-index';
 import type { Trace } from '../../trace/trace';
-import { inSlices } from '../slices';
+import { NEVER, inSlices } from '../slices';
 
 const EVENTS_PER_SLICE = 5_000;
 const MAX_STATES = 100;
 const MAX_ROWS = 2_000;
-const NEVER = { isCancellationRequested: false };
 
 /** Indexes for finding each node's state in one run at a given row. */
 interface SideStates {

@@ -4,11 +4,10 @@ import { phraseTextOf } from '../../trace/labels/phrases';
 import { statesOf } from '../../trace/state/state-index';
 import { createStoryReader } from '../../trace/story';
 import type { Trace } from '../../trace/trace';
-import { inSlices } from '../slices';
+import { NEVER, inSlices } from '../slices';
 import type { LiveRun } from './feed';
 
 const STEPS_PER_SLICE = 5_000;
-const NEVER = { isCancellationRequested: false };
 
 /**
  * Returns one byte per event, 1 if the story omits it, or undefined if it omits none. Requested when the run has

@@ -21,6 +21,18 @@ function referenceAt(root: Tree | undefined, key: string): CodeReference | undef
   return tree?.kind === 'scalar' && isCodePath(tree.value) ? { written: tree.value, span: tree.span } : undefined;
 }
 
+function pathOf(at: string, { written }: CodeReference): string | undefined {
+  return /^\/|[\\:]/.test(written) ? undefined : resolvePath(at, written);
+}
+
+/** Returns the paths of the protocol and of the answer that the scenario at `at` names, if they are readable. */
+export function codeEntries(root: Tree | undefined, at: string): string[] {
+  return ['model', 'answer'].flatMap((key) => {
+    const reference = referenceAt(root, key);
+    return (reference && pathOf(at, reference)) ?? [];
+  });
+}
+
 /**
  * Returns the models that a scenario can name: the given ones, and its own protocol if it has one. If that cannot be
  * loaded, reports the reason and returns undefined. `root` is the tree after `extend` is merged.
@@ -43,7 +55,7 @@ export function withOwnProtocol(
     return fail('not-trusted', model, `${abbreviate(model.written)} is code. It runs only in a folder that you trust`);
   const entries: string[] = [];
   for (const each of answer === undefined ? [model] : [model, answer]) {
-    const path = /^\/|[\\:]/.test(each.written) ? undefined : resolvePath(files.at, each.written);
+    const path = pathOf(files.at, each);
     if (path === undefined) return fail('outside', each, `"${each.written}" ${unresolvedText(each.written)}`);
     if (files.read(path) === undefined) return fail('missing-file', each, `there is no file "${each.written}"`);
     entries.push(path);

@@ -4,6 +4,7 @@
  * The caller schedules the slices, and cancels by no longer calling `advance`.
  */
 import { KIND } from '../../kernel/event';
+import type { Model } from '../../kernel/api/model';
 import type { CodeProblem } from '../../kernel/api/user-code';
 import { eventSources } from '../../kernel/user-code';
 import type { EventSource } from '../../kernel/user-code';
@@ -59,6 +60,11 @@ export function startRun(scenario: Scenario, options?: WorldOptions): ScenarioRu
   const trace = traceOf(headerOf(scenario), world.log);
   if ((scenario.verdict ?? scenario.panels) !== undefined) attachLesson(trace, createLesson(scenario, world, trace));
   return { scenario, world, trace };
+}
+
+/** Returns the scenario with another instance of its model. */
+export function withModel(scenario: Scenario, model: Model): Scenario {
+  return { ...scenario, world: { ...scenario.world, model } };
 }
 
 /** Runs up to `maxSteps` steps. Returns true once the run has finished. */

@@ -36,11 +36,11 @@ describe('preloading', () => {
     expect(paths).toEqual(['main.ts', 'lib/roles.js', CODE]);
   });
 
-  test('does not start the engine for a bundled model', async () => {
-    const getLoader = vi.fn();
+  test('does not start a worker for a bundled model', async () => {
+    const loadCode = vi.fn();
     const text = '# See main.ts\nmodel: request-reply\n';
-    expect(await preloadCode(text, untrusted, getLoader, async () => undefined)).toBeUndefined();
-    expect(getLoader).not.toHaveBeenCalled();
+    expect(await preloadCode(text, untrusted, loadCode, async () => undefined)).toBeUndefined();
+    expect(loadCode).not.toHaveBeenCalled();
   });
 });
 

@@ -9,7 +9,9 @@ import { searchCheck } from '../../../src/host/protocols/search-check';
 import { openScenario } from '../../../src/host/scenario/open-scenario';
 import { yieldToEventLoop } from '../../../src/host/slices';
 import type { Files } from '../../../src/scenario/parse/extend';
-import { loadProtocol } from '../../own/protocols';
+import { createCodeLoader } from '../../../src/host/code/remote-protocols';
+import { createWorkerPool } from '../../../src/host/code/worker-pool';
+import { fakeWorker } from '../../own/fake-worker';
 
 export const SCENARIO = 'a/p.scenario.yaml';
 export const CODE = 'a/p.ts';
@@ -22,10 +24,11 @@ export function lineOf(text: string, part: string): number {
   return text.split('\n').findIndex((line) => line.includes(part)) + 1;
 }
 
-export async function loadFiles(texts: { readonly [path: string]: string }): Promise<Files> {
-  const extended: Files = { at: SCENARIO, read: (path) => (path.endsWith('.yaml') ? texts[path] : undefined) };
-  const getLoader = async () => loadProtocol;
-  return (await preloadCode(texts[SCENARIO]!, extended, getLoader, async (path) => texts[path]))?.files ?? extended;
+const loadCode = createCodeLoader(createWorkerPool(fakeWorker));
+
+export async function loadFiles(texts: { readonly [path: string]: string }, at = SCENARIO): Promise<Files> {
+  const extended: Files = { at, read: (path) => (path.endsWith('.yaml') ? texts[path] : undefined) };
+  return (await preloadCode(texts[at]!, extended, loadCode, async (path) => texts[path]))?.files ?? extended;
 }
 
 /** `check` replaces the search. */
@@ -63,5 +66,12 @@ export async function openProtocol(code = EXAMPLE.code, scenario = EXAMPLE.scena
 }
 
 function createDriver(isStopped: SearchDriver['isStopped'], onProgress: SearchDriver['onProgress']): SearchDriver {
-  return { nowMs: () => performance.now(), sleep: yieldToEventLoop, isStopped, onProgress };
+  return {
+    nowMs: () => performance.now(),
+    sleep: yieldToEventLoop,
+    isStopped,
+    onProgress,
+    startThreads: () => [fakeWorker()],
+    isolatesUserCode: true,
+  };
 }

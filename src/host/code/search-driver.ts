@@ -1,11 +1,12 @@
 /** Returns the driver that runs a failure search in the extension host. */
 import type { SearchDriver } from '../../explore/search';
-import type { Host } from '../host';
+import { threadsFor } from '../../explore/thread-start';
 import { searchMegabytes } from '../settings';
 import { yieldToEventLoop } from '../slices';
+import { startWorker } from './start-worker';
+import { workerPlatform } from './worker-platform';
 
 export function searchDriver(
-  host: Host,
   isStopped: SearchDriver['isStopped'],
   report: SearchDriver['onProgress'] = () => {},
 ): SearchDriver {
@@ -14,7 +15,8 @@ export function searchDriver(
     sleep: (ms) => (ms === 0 ? yieldToEventLoop() : new Promise((resolve) => setTimeout(resolve, ms))),
     isStopped,
     onProgress: report,
-    startThreads: host.startSearchThreads,
+    startThreads: () => Array.from({ length: threadsFor(workerPlatform().cores()) }, () => startWorker()),
+    isolatesUserCode: true,
     megabytes: searchMegabytes(),
   };
 }
