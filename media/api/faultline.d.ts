@@ -4,14 +4,14 @@
 /**
  * A role. Its fields are the memory of each node, and a crash clears them. Its methods are the messages that it
  * handles. Nothing else runs on a node between two `await`s.
+ *
+ * `static hidden = ['nextIndex']` names the fields that the diagram omits. Rules still see them.
  */
 export class Node {
   /** The names of the nodes, unless the scenario sets `nodes`. Default: one node, named after the class. */
   static names?: readonly string[];
   /** The fields that survive a crash, as if each change were synced immediately. */
   static durable?: readonly string[];
-  /** The fields that the diagram omits. Rules still see them, and they do not change the run. */
-  static hidden?: readonly string[];
   /** The initial files on the disk of each node, with their lines. */
   static files?: { readonly [file: string]: readonly string[] };
 
@@ -32,9 +32,9 @@ export class Node {
   /** Returns the result if it arrives in time, and otherwise throws `Timeout`. The work is not cancelled. */
   protected within<T>(ms: number, result: Promise<T>): Promise<T>;
   /** Returns a timer that is not running yet. The diagram shows `name` when it fires. */
-  protected timer(name: string, onTimeout: () => unknown): Timer;
+  [timer: Named<'timer'>]: Replaceable<this, (name: string, onTimeout: () => unknown) => Timer>;
   /** Waits until a condition on this node's state holds. It still holds when the code continues. */
-  protected until(condition: () => unknown): Promise<void>;
+  [until: Named<'until'>]: Replaceable<this, (condition: () => unknown) => Promise<void>>;
   /** Reads this node's clock, which a scenario can skew. Default: the wall clock. */
   protected clock(which?: 'wall' | 'monotonic'): Promise<number>;
   /** Returns an integer from 0 to `below - 1`. The same seed gives the same numbers. */
@@ -60,11 +60,11 @@ export interface Timer {
  */
 export type Remote<T> = {
   readonly name: string;
-  readonly tell: { readonly [M in Methods<T>]: (...args: Args<T[M]>) => void };
+  readonly tell: { readonly [M in Methods<T>]: (...args: Args<Declared<T>[M]>) => void };
 } & {
   readonly [M in Methods<T>]: (
-    ...args: Args<T[M]>
-  ) => Promise<T[M] extends (...args: never) => infer R ? Awaited<R> : never>;
+    ...args: Args<Declared<T>[M]>
+  ) => Promise<Declared<T>[M] extends (...args: never) => infer R ? Awaited<R> : never>;
 };
 
 /**
@@ -127,15 +127,23 @@ export interface Operation {
   readonly end?: number;
 }
 /** A node as a rule sees it: a copy of its fields and files. */
-export type Seen<T> = Readonly<Omit<T, Methods<T> | 'disk'>> & {
+export type Seen<T> = Readonly<Omit<Declared<T>, Methods<T> | 'disk'>> & {
   readonly up: boolean;
   readonly files: { readonly [file: string]: readonly string[] | undefined };
 };
 
 type Kind<T> = abstract new () => T;
 type Methods<T> = Exclude<
-  { [K in keyof T]: T[K] extends (...args: never) => unknown ? K : never }[keyof T],
+  { [K in keyof Declared<T>]: Declared<T>[K] extends (...args: never) => unknown ? K : never }[keyof Declared<T>],
   'recover' | 'run'
 >;
+/**
+ * A class can have its own `timer` or `until`, even a private one, which a declared method would rule out. So both are
+ * index signatures. `Replaceable` is the method inside a class, and `any` where the class is checked against `Node`.
+ */
+type Named<K extends string> = `${K}${string}` & `${string}${K}`;
+type Replaceable<This, Method> = [This] extends [object] ? any : Method;
+/** The members of a class, without the index signatures. */
+type Declared<T> = { [K in keyof T as {} extends Record<K, 1> ? never : K]: T[K] };
 type Args<F> = F extends (...args: infer A) => unknown ? A : never;
 export {};

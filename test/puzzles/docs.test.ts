@@ -48,7 +48,7 @@ test('the search finds the failures that the tutorial describes', { tags: 'slow'
 
 test('the reference names every member of the API', () => {
   const members = read('media/api/faultline.d.ts').matchAll(
-    /^(?:export (?:class|function) | {2}(?:static |protected |readonly )*)(\w+)[(<?: ]/gm,
+    /^(?:export (?:class|function) | {2}(?:(?:static |protected |readonly )*|\[))(\w+)[(<?: ]/gm,
   );
   const names = [...members].map((match) => match[1]!).filter((name) => name !== 'readonly');
   expect(names.length).toBeGreaterThan(30);

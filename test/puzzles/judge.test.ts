@@ -1,6 +1,6 @@
 /** Tests what the judge does for every puzzle: its verdicts, the failing run, and attempts to change the rules. */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, test } from 'vitest';
@@ -29,7 +29,35 @@ test('the catalogue lists every file of every puzzle, and a page for each', () =
   }
 });
 
-test('the puzzles, starters and solutions type-check against the API', slow, () => {
+/** Members whose names the API has used only since b13c3c1c, and a class that uses the API's versions. */
+const OWN_NAMES = `import { Client, Node, type Rules } from './faultline';
+export class Fields extends Node { timer = 0; until?: number; static hidden = 5; run() { this.timer++; } }
+export class Private extends Node { private timer = ''; private until() {} private static hidden = true; }
+export class Methods extends Node { timer(n: number) { return n; } protected until() {} static hidden() {} }
+export class Accessor extends Client {
+  get until() { return 1; }
+  async go() { await this.sleep(await this.one(Methods).timer(this.until)); }
+}
+export class Current extends Node {
+  static hidden = ['election'];
+  private election = this.timer('election', () => {});
+  async run() {
+    await this.until(() => this.election.isRunning);
+    // @ts-expect-error
+    this.election.restart(1);
+    // @ts-expect-error
+    await this.until(5);
+    // @ts-expect-error
+    await this.one(Current).until(() => true);
+  }
+}
+export const always: Rules = {
+  own: (world) => world.one(Fields).timer > (world.one(Fields).until ?? 0),
+  // @ts-expect-error
+  inherited: (world) => world.one(Current).timer,
+};`;
+
+test('the puzzles, starters, solutions and classes with their own API names type-check', slow, () => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-puzzles-'));
   try {
     const names = PUZZLES.flatMap((puzzle) =>
@@ -39,9 +67,10 @@ test('the puzzles, starters and solutions type-check against the API', slow, () 
       }),
     );
     copyFileSync(join(root, 'media/api/faultline.d.ts'), join(folder, 'faultline.d.ts'));
+    writeFileSync(join(folder, 'own-names.ts'), OWN_NAMES);
     const compiler = join(root, 'node_modules/typescript-native/bin/tsc');
     const options = ['--noEmit', '--strict', '--target', 'es2023', '--types', ''];
-    const { status, stdout } = spawnSync(process.execPath, [compiler, ...options, ...names], {
+    const { status, stdout } = spawnSync(process.execPath, [compiler, ...options, ...names, 'own-names.ts'], {
       cwd: folder,
       encoding: 'utf8',
     });
