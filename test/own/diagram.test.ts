@@ -1,6 +1,9 @@
 /** What the diagram shows of a user's protocol without any declaration. */
 import { expect, test } from 'vitest';
+import { sequenceOf } from '../../src/formats/mermaid/write';
 import { hashOf } from '../../src/scenario/run/run';
+import type { Outcome } from '../../src/scenario/run/run';
+import { eventCaption } from '../../src/trace/labels/caption';
 import { describe as describeEvent } from '../../src/trace/labels/describe';
 import { storyEvents } from '../../src/trace/story';
 import { KIND, labelOf } from '../../src/trace/trace';
@@ -48,10 +51,16 @@ test('the lanes name each field, and a role has its term', () => {
   );
 });
 
-test('a hidden field is not drawn, and does not change the hash', () => {
+test('a hidden field is neither drawn nor named, and does not change the hash', () => {
   const hidden = runProtocol(PROTOCOL.replace('term = 1;', "static hidden = ['next']; term = 1;"), KEYS);
   const { texts } = drawStory(hidden.trace, [], { timeDirection: 'down', size: { acrossPx: 950, alongPx: 660 } });
   expect(texts.map(({ text }) => text).filter((text) => /next|f: 1|^tea$/.test(text))).toEqual(['tea']);
+  const wordsOf = (run: Outcome): string[] => [
+    ...eventsOf(run, 'state').flatMap(({ event }) => [eventCaption(run.trace, event), describeEvent(run.trace, event)]),
+    sequenceOf(run.trace).source,
+  ];
+  expect(wordsOf(outcome).join()).toMatch(/next/);
+  expect(wordsOf(hidden).filter((text) => /next|sets nothing/.test(text))).toEqual([]);
   expect(hashOf(hidden)).toBe(hashOf(outcome));
 });
 

@@ -1,5 +1,4 @@
 /** Event marks on the lanes, and their labels. */
-import { withoutHiddenFields } from '../../trace/labels/hidden-fields';
 import { momentsOf, yOf } from '../layout/axis';
 import { IMPORTANCE, IMPORTANCE_OF } from '../layout/importance';
 import { laneLabelBox } from '../layout/labels';
@@ -168,7 +167,7 @@ function requestMarkLabel(
     markText(
       kind,
       labelAt(frame, i),
-      detail === undefined ? undefined : withoutHiddenFields(scene.info.header, scene.columns.node[i]!, shownDetail),
+      detail === undefined ? undefined : shownDetail,
       roundWord(scene, scene.columns.node[i]!),
     );
   const fates = kind === 'deliver' ? fateNames(scene, i) : '';

@@ -38,7 +38,7 @@ export const SENTENCES: { readonly [K in EventKind]: Sentence } = {
     always: [],
     sometimes: 'writes begins to sync syncs its disk renames to deletes loses what was not synced of not yet durable',
   },
-  state: { always: [], sometimes: 'becomes sets nothing' },
+  state: { always: [], sometimes: 'becomes sets nothing hidden fields' },
   vote: { always: [' in round '], sometimes: 'is told that votes for refuses its vote to' },
   quorum: { always: [' has ', ' of ', ' in round ', ', needs ', ': '], sometimes: 'quorum reached no quorum yet' },
   invoke: { always: [' invokes ', '('], sometimes: '' },

@@ -1,13 +1,11 @@
-/** Removes the fields that a protocol hides from the detail of a state event, for its label. */
-import { isRecord } from '../../base/plain';
-import type { Trace } from '../trace';
+/** Removes the fields that a protocol hides from the detail of a state event. */
+import type { EventDetails, Trace } from '../trace';
 
-type Detail = { readonly [field: string]: unknown } | undefined;
+type Change = EventDetails['state'];
 
-export function withoutHiddenFields({ show, nodes }: Trace['header'], node: number, detail: Detail): Detail {
+export function withoutHiddenFields({ show, nodes }: Trace['header'], node: number, change: Change): Change {
   const hidden = show?.hidden;
-  const set = detail?.['set'];
-  if (hidden === undefined || !isRecord(set)) return detail;
-  const shown = Object.entries(set).filter(([field]) => !hidden.includes(`${nodes[node]!.role}.${field}`));
-  return { ...detail, set: Object.fromEntries(shown) };
+  if (hidden === undefined) return change;
+  const shown = Object.entries(change.set ?? {}).filter(([field]) => !hidden.includes(`${nodes[node]!.role}.${field}`));
+  return { ...change, set: Object.fromEntries(shown) };
 }

@@ -98,7 +98,9 @@ export function sentenceOf(
       const d = detailOf(kind, detail);
       if (d === undefined) return label === '' ? 'changes its state' : `sets ${label}`;
       const fields = settingText(d.set, maxChars);
-      if (d.role === undefined) return fields === '' ? 'sets nothing' : `sets ${fields}`;
+      // The label names the changed fields, including those that the detail omits.
+      const withoutFields = label === '' ? 'sets nothing' : 'sets hidden fields';
+      if (d.role === undefined) return fields === '' ? withoutFields : `sets ${fields}`;
       return fields === '' ? `becomes ${d.role}` : `becomes ${d.role}, sets ${fields}`;
     }
     case 'vote': {

@@ -2,13 +2,19 @@
 import { KIND } from '../../kernel/event';
 import type { EventDetail, EventDetails } from '../../kernel/event';
 import type { Trace } from '../trace';
+import { withoutHiddenFields } from './hidden-fields';
 import { displayedIgnoreReason } from './ignore-reasons';
 
 const MAX_REWORDED_CHARS = 2_000;
 
-/** Returns the detail of an event for display: a violation or the reason for ignoring a message is reworded. */
+/**
+ * Returns the detail of an event for display. A violation or the reason for ignoring a message is reworded, and a change
+ * of state omits the hidden fields.
+ */
 export function displayedDetail(trace: Trace, i: number): EventDetail {
   const detail = trace.detail(i);
+  if (trace.kind[i] === KIND.state)
+    return withoutHiddenFields(trace.header, trace.node[i]!, detail as EventDetails['state']);
   const rewordings = trace.header.show?.violations;
   if (trace.kind[i] === KIND.deliver) {
     const delivery = detail as EventDetails['deliver'];
