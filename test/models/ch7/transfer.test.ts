@@ -121,3 +121,16 @@ test('updating one account after the other gives a wrong sum in many runs', () =
   );
   expect(shareOf(violated, (each) => each.includes('sum-is-constant'))).toBeGreaterThan(0.1);
 });
+
+test('a late duplicate of the first request does not reopen a committed transfer', () => {
+  const world = bundledWorld('transfer-intents', model);
+  const run = runToEnd({
+    ...world,
+    faults: [
+      { kind: 'duplicate', type: 'Put', nth: 1, afterUs: 100_000 },
+      { kind: 'delay', type: 'Done', to: 'alice', nth: 5, byUs: 500_000 },
+    ],
+    untilUs: 3_000_000,
+  });
+  expect(run.violated).toEqual([]);
+});

@@ -94,7 +94,7 @@ export const model: Model = {
     'One node stores all keys, and it keeps only the newest version of each. Percolator and CockroachDB keep timestamped versions on many nodes.',
     'A writer computes the new balances from the last ones that it observed. Only `intents` detects that they are stale.',
     'A saga retries a request after a timeout. The other methods give up, and leave their intents to the next client that finds them.',
-    'The store does not detect duplicate requests, and transaction records are never deleted.',
+    'The store does not detect duplicate requests, but it never reopens a decided transaction record. Records are never deleted.',
   ],
   params,
   roles: {

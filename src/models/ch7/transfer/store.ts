@@ -26,6 +26,9 @@ export function serve(cell: Cell, request: Request): { readonly cell: Cell; read
   if (request.do === 'Get') return { cell, reply: { ok: true, ...cell } };
   if (request.do === 'CompareAndSet' && request.version !== cell.version)
     return { cell, reply: { ok: false, ...cell } };
+  // A late duplicate of the request that creates a transaction record must not undo the decision.
+  if (request.do === 'Put' && (cell.value === 'committed' || cell.value === 'aborted'))
+    return { cell, reply: { ok: false, ...cell } };
   const written = { ...request.to, version: cell.version + 1 };
   return { cell: written, reply: { ok: true, ...written } };
 }
