@@ -64,7 +64,11 @@ export function createProblems(limit = MAX_PROBLEMS): ProblemList {
         unlisted.set(problem.code, (unlisted.get(problem.code) ?? 0) + 1);
         return;
       }
-      listed.push({ ...problem, endLine: problem.line, endColumn: problem.endColumn ?? problem.column + 1 });
+      listed.push({
+        ...problem,
+        endLine: problem.line,
+        endColumn: Math.max(problem.endColumn ?? 0, problem.column + 1),
+      });
     },
   };
 }
