@@ -88,7 +88,7 @@ async function previewDiagram(workbench: Workbench): Promise<void> {
     .locator('.faultline-picture')
     .first()
     .hover({ position: { x: 200, y: 140 } });
-  await expect.poll(() => preview.locator('.faultline-tip').first().innerText()).toMatch(/^#\d+, /);
+  await expect.poll(() => preview.locator('.faultline-tip').first().innerText()).toMatch(/^\d+ m?s: (alice|shop) /);
   await workbench.screenshot('untrusted-preview');
 }
 
