@@ -11,6 +11,7 @@ import { pageSections } from '../../notes/shown';
 import { termFinder } from '../../trace/labels/terms';
 import type { TermFinder } from '../../trace/labels/terms';
 import type { Host } from '../host';
+import { trackPreviewWork } from '../preview-work';
 import type { MarkdownIt } from './markdown-preview';
 import { movedAnchorsOf } from '../../notes/moved-anchors';
 
@@ -21,7 +22,7 @@ export function extendNotePreview(md: MarkdownIt, host: Host): MarkdownIt {
   let gallery: Gallery | undefined;
   let find: TermFinder = () => [];
   let waiting = false;
-  host
+  const loading = host
     .gallery()
     .then((loaded) => {
       gallery = loaded;
@@ -29,6 +30,7 @@ export function extendNotePreview(md: MarkdownIt, host: Host): MarkdownIt {
       return waiting ? commands.executeCommand('markdown.preview.refresh') : undefined;
     })
     .then(undefined, host.onError);
+  trackPreviewWork(loading);
 
   const pageOf = (env: unknown): PreviewedPage | undefined => {
     const { currentDocument } = (env ?? {}) as {

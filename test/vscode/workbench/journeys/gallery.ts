@@ -39,8 +39,9 @@ async function openGalleryWithKeyboard(workbench: Workbench): Promise<void> {
 
 async function followLinkInChapterNote(workbench: Workbench): Promise<void> {
   await (await galleryRow(workbench, 'Unreliable networks')).click();
-  // The preview is replaced once, when the diagram of the first scenario has been drawn.
-  const note = await workbench.webview('.faultline-block img');
+  // The page opens with its diagram, so it needs no refresh.
+  const note = await workbench.webview('h1#unreliable-networks');
+  expect(await note.locator('.faultline-block img').count()).toBeGreaterThan(0);
   await expect.poll(() => note.locator('h1').innerText()).toBe('Unreliable networks');
   expect(await note.getByText('Answer.').first().isVisible()).toBe(false);
   await workbench.screenshot('note');
