@@ -71,7 +71,7 @@ rules:
     term: $term
     vote: { for: '#$index', term: $term }
     examples: ['"id":6015300, "attr":{"lastVote":{"term":1,"candidateIndex":0}}}']
-  - match: '"id":(21448|21449),'
+  - match: '"id":21448,|"id":21449,'
     role: secondary
     examples: ['"id":21448,   "msg":"Not becoming primary, we received insufficient votes"}']
   - match: '"id":21752,.*target:\[?(?<host>[^ \]]+).*replSetRequestVotes: 1,.* dryRun: false, term: (?<term>\d+)'

@@ -1,6 +1,7 @@
 # Redis and Valkey, with Sentinel.
 title: Redis Sentinel
-detect: '\d+:[MSXC] \d\d \w\w\w \d{4} \d\d:\d\d:\d\d\.\d+ [-.*#] | is starting oO0Oo|\+(sdown|monitor) master |\+switch-master '
+# The roles are spelled out as alternatives, so that lines without one of these literals are skipped quickly.
+detect: '\d(:M |:S |:X |:C )\d\d \w\w\w \d{4} \d\d:\d\d:\d\d\.\d+ [-.*#] | is starting oO0Oo|\+(sdown|monitor) master |\+switch-master '
 leaderRole: master
 termName: epoch
 splitBrain: true
