@@ -2,7 +2,7 @@
  * Builds the CLI into a temporary folder with its installed layout, so that concurrent builds cannot affect the tests.
  */
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
@@ -28,16 +28,34 @@ export interface Program {
 /** Loading extra CA certificates takes Node longer than the CLI runs, and the CLI opens no connections. */
 const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
-export async function buildProgram(): Promise<Program> {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-cli-'));
-  const main = join(folder, 'dist', 'cli.js');
+/**
+ * The tests start hundreds of processes, and compiling the bundle takes half of each. This entry point runs it from
+ * V8's code cache, which its first run writes.
+ */
+const LAUNCHER = `
+const { existsSync, readFileSync, writeFileSync } = require('node:fs');
+const cache = __dirname + '/bundle.cache';
+const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
+const filename = __dirname + '/bundle.js';
+const script = new (require('node:vm').Script)(readFileSync(filename, 'utf8'), { filename, cachedData });
+if (!cachedData) process.on('exit', () => writeFileSync(cache, script.createCachedData()));
+script.runInThisContext()(require, module, __filename, __dirname);
+`;
+
+/** The files of `dist`, which each worker builds once. */
+let built: Promise<ReadonlyMap<string, Uint8Array>> | undefined;
+
+async function buildDist(folder: string): Promise<ReadonlyMap<string, Uint8Array>> {
+  const dist = join(folder, 'dist');
   await build({
     absWorkingDir: root,
     entryPoints: ['src/cli/main.ts'],
-    outfile: main,
+    outfile: join(dist, 'bundle.js'),
+    banner: { js: '(function (require, module, __filename, __dirname) {' },
+    footer: { js: '})' },
+    supported: { 'dynamic-import': false },
     alias,
     bundle: true,
-    // Minified like the release. Half the size also halves the startup time, and the tests start hundreds of processes.
     minify: true,
     platform: 'node',
     format: 'cjs',
@@ -45,13 +63,22 @@ export async function buildProgram(): Promise<Program> {
     mainFields: ['module', 'main'],
     logLevel: 'warning',
   });
-  await buildEngine(join(folder, 'dist'));
-  mkdirSync(join(folder, 'media'));
+  await buildEngine(dist);
+  writeFileSync(join(dist, 'gallery.json'), JSON.stringify(bundledGallery()));
+  writeFileSync(join(dist, 'cli.js'), LAUNCHER);
+  await run(folder, join(dist, 'cli.js'), ['run', 'reply-lost', '--format', 'text']);
+  return new Map(readdirSync(dist).map((name) => [name, readFileSync(join(dist, name))]));
+}
+
+export async function buildProgram(): Promise<Program> {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-cli-'));
+  const main = join(folder, 'dist', 'cli.js');
+  mkdirSync(join(folder, 'dist'));
   for (const subfolder of ['api', 'notes', 'puzzles', 'scenarios', 'skills'])
     cpSync(join(root, 'media', subfolder), join(folder, 'media', subfolder), { recursive: true });
   cpSync(join(root, 'docs'), join(folder, 'docs'), { recursive: true });
   cpSync(join(root, 'package.json'), join(folder, 'package.json'));
-  writeFileSync(join(folder, 'dist', 'gallery.json'), JSON.stringify(bundledGallery()));
+  for (const [name, bytes] of await (built ??= buildDist(folder))) writeFileSync(join(folder, 'dist', name), bytes);
   return {
     folder,
     faultline: (...args) => run(folder, main, args),
