@@ -6,13 +6,14 @@ import type { Sandbox } from '../../src/own/engine';
 import { createProtocolLoader } from '../../src/own/loader';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
+import { scaled } from '../sampling';
 import { createTestEngine, IMPORTS, scenarioOf } from './protocols';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-const EDITS = 500;
-const WARM_UP_EDITS = 100;
+const EDITS = scaled(500, 100);
+const WARM_UP_EDITS = EDITS / 5;
 
 const version = (n: number): string => `${IMPORTS}\nexport class A extends Node { n = 0; run() { this.n = ${n}; } }`;
 
@@ -26,7 +27,7 @@ async function usedBytes(): Promise<number> {
   return heapUsed + external;
 }
 
-test('frees old sandboxes, so that memory stays flat over 500 edits', { tags: 'slow' }, async () => {
+test('frees old sandboxes, so that memory stays flat over many edits', { tags: 'slow' }, async () => {
   const engine = createTestEngine();
   const sandboxes: WeakRef<Sandbox>[] = [];
   const loader = createProtocolLoader(() => ({
