@@ -44,6 +44,7 @@ rules:
     examples: ['raft.node: a1 lost leader b2 at term 3']
   - match: '\b(?<node>[0-9a-f]+) stepped down to follower since quorum is not active'
     was: leader
+    suspects: majority
     note: has no quorum
     examples: ['a1 stepped down to follower since quorum is not active']
   - match: '\b(?<node>[0-9a-f]+) is starting a new election at term'

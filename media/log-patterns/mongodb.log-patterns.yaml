@@ -61,6 +61,7 @@ rules:
     examples: ['"id":21402,   "msg":"Stepping down from primary, because a new term has begun","attr":{"term":2}}']
   - match: '"id":21809,'
     was: primary
+    suspects: majority
     note: has no majority
     examples: ['"id":21809,   "msg":"Can''t see a majority of the set, relinquishing primary"}']
 

@@ -59,7 +59,10 @@ const rule = record('a rule', {
     }),
     'Data has diverged or is rolled back.',
   ),
-  suspects: optional(template, 'The node reports that this node is unreachable, or “leader” for the current leader.'),
+  suspects: optional(
+    template,
+    'The node reports that this node is unreachable. It can also be “leader” or “majority”.',
+  ),
   leader: optional(
     record('a leader', {
       node: optional(template, 'The leader, if the line names it.'),

@@ -3,12 +3,14 @@
  * 1. A node is known to run only until its last line. So an old leader overlaps with a new one only if it logs a line
  *    after the new one took over, and before it steps down or restarts.
  * 2. A failure lies between the old leader's last line and the first suspicion of another node. So the time without a
- *    leader is a range, unless the old leader logs its end or its stall.
+ *    leader is a range, unless the old leader logs its end or its stall. A leader in a network partition keeps
+ *    logging, so its lines give no upper bound.
  * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
 import { firstWhere } from '../../base/binary-search';
 import { formatDuration } from '../../explain/result/duration';
 import type { ClusterFinding } from '../../trace/cluster/report';
+import { MAJORITY } from './patterns';
 import type { Divergence, Lane, Leadership, LogEvent, Run } from './run';
 import type { System } from './select';
 
@@ -143,6 +145,13 @@ function gapBefore(old: Leadership | undefined, next: Leadership, { run, system 
       `${lane.name} stalled for ${length}. The cluster had no working ${leaderRole} for about ${formatDuration(us)}.`,
     );
   }
+  if (hasLostMajority(old, run)) {
+    const us = Math.max(0, at - Math.min(provenEnd(old), recent?.t ?? at));
+    return exactly(
+      us,
+      `${lane.name} lost contact with the majority. The cluster had no working ${leaderRole} for at least ${formatDuration(us)}, plus the timeout that detected it.`,
+    );
+  }
   if (end !== undefined && end.kind !== 'crashed' && end.event.t <= at + uncertainty(end.event, next.start)) {
     const us = Math.max(0, at - end.event.t);
     const duration = about !== '' && us < 1e6 ? 'about 1 s or less' : about + formatDuration(us);
@@ -168,6 +177,14 @@ function gapBefore(old: Leadership | undefined, next: Leadership, { run, system 
   const max = `at most ${formatDuration(us)} (since its last line)`;
   const min = minUs > 0 ? `at least ${formatDuration(minUs)} (since ${suspicion!.node} suspected it) and ` : '';
   return { us, minUs, text: `${cause} The cluster had no working ${leaderRole} for ${min}${max}.` };
+}
+
+function hasLostMajority(leadership: Leadership, { suspicions }: Run): boolean {
+  const first = firstWhere(0, suspicions.length, (i) => suspicions[i]!.at.t >= leadership.start.t);
+  const until = provenEnd(leadership) + MIN_OVERLAP_US;
+  for (let n = first; n < suspicions.length && suspicions[n]!.at.t <= until; n++)
+    if (suspicions[n]!.node === MAJORITY && suspicions[n]!.at.node === leadership.lane.name) return true;
+  return false;
 }
 
 function uncertainty(a: LogEvent, b: LogEvent): number {

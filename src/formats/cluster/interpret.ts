@@ -5,7 +5,7 @@ import type { Resolve } from './names';
 import type { NodeLog } from './node-logs';
 import { createNodeState } from './node-state';
 import type { AddEvent } from './node-state';
-import { ANY_LEADER } from './patterns';
+import { ANY_LEADER, MAJORITY } from './patterns';
 import type { MessageRule, Rule } from './patterns';
 import { newLane } from './run';
 import type { Lane, LogEvent, Run } from './run';
@@ -170,7 +170,7 @@ function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolv
         pending.push((at) => run.leaderRemarks.push({ at, node, term, isFormer: leader.former === true }));
     }
     if (suspects !== undefined) {
-      const node = suspects === ANY_LEADER ? undefined : nodeIn(suspects);
+      const node = suspects === ANY_LEADER ? undefined : suspects === MAJORITY ? MAJORITY : nodeIn(suspects);
       pending.push((at) => run.suspicions.push({ at, node }));
     }
     const text = textOf(diverged?.text);

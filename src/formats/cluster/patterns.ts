@@ -53,3 +53,5 @@ export const WRITER_GROUP = 'node';
 export const INDEX_VARIABLE = 'index';
 /** The value of `suspects` for a line that does not name the leader. */
 export const ANY_LEADER = 'leader';
+/** The value of `suspects` for a leader that cannot reach a majority. */
+export const MAJORITY = 'majority';

@@ -62,6 +62,18 @@ const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: 
     leaders: ['mongo1 1', 'mongo2 2', 'mongo1 3'],
     findings: ['failover mongo1 mongo2 7.6', 'failover mongo2 mongo1 0.0'],
   },
+  'etcd-partition': {
+    leaders: ['etcd1 2', 'etcd2 3'],
+    findings: ['failover etcd1 etcd2 0.2', 'diverged etcd1 0.0'],
+  },
+  'sentinel-partition': {
+    leaders: ['redis1', 'redis3 1'],
+    findings: ['failover redis1 redis3 11.2', 'two-leaders redis1 redis3 17.1', 'diverged redis1 0.0'],
+  },
+  'mongodb-partition': {
+    leaders: ['mongo1 1', 'mongo3 2'],
+    findings: ['failover mongo1 mongo3 0.0', 'stale-leader mongo1 mongo3 0.0', 'diverged mongo1 0.0'],
+  },
   'postgresql-crash': { leaders: ['pg1 1', 'pg2 2'], findings: ['failover pg1 pg2 5.7'] },
 };
 const kinds = (findings: readonly string[]): string[] => findings.map((each) => each.replace(/ \S+$/, ''));
@@ -97,6 +109,11 @@ it.each([
   const { minUs, us } = openLogs(recording(name)).report.findings[0]!;
   // The fault was timed outside the logs, a few milliseconds after its signal.
   expect([minUs! / 1e6 <= seconds + 0.005, seconds <= us / 1e6]).toEqual([true, true]);
+});
+
+it.each(['etcd-partition', 'mongodb-partition'])('gives only a lower bound for the outage in %s', (name) => {
+  const { detail } = openLogs(recording(name)).report.findings[0]!;
+  expect(detail).toMatch(/^\w+1 lost contact with the majority\. .* for at least \d+ ms, plus the timeout/);
 });
 
 it('draws a stall, and a crash after the last line', () => {
