@@ -82,6 +82,8 @@ export interface Phrase {
   readonly becomes?: string;
   /** The node's previous role, with `becomes`. */
   readonly after?: string;
+  /** Only what the restart handler does, such as restoring a decision that was made before the crash. */
+  readonly atRestart?: true;
   /** This timer fired. */
   readonly timer?: string;
   /** A message of this type. */

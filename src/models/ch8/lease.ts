@@ -303,6 +303,7 @@ export const model: Model = {
       { event: 'return', where: { status: 'ok' }, say: 'write: ok' },
       { event: 'return', where: { status: 'fail' }, say: 'write: rejected' },
       { role: 'lock-service', field: 'token', say: 'grants token {token} to {holder}', story: true },
+      { role: 'lock-service', field: 'expiresUs', atRestart: true, say: 'waits for one lease period' },
       { role: 'lock-service', field: 'expiresUs', say: 'renews the lease of {holder}' },
       { role: 'storage', field: 'writes', say: 'accepts the write', story: true },
       { becomes: 'leader', say: 'leader, token {token}' },

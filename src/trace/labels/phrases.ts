@@ -103,6 +103,7 @@ function firstMatch(trace: Trace, i: number, phrases: readonly Phrase[] | undefi
 }
 
 function appliesTo(phrase: Phrase, trace: Trace, i: number): boolean {
+  if (phrase.atRestart === true && trace.kind[trace.cause[i]!] !== KIND.restart) return false;
   const label = trace.labels[trace.label[i]!];
   if (phrase.sends !== undefined) return label === phrase.sends;
   if (phrase.timer !== undefined) return label === phrase.timer;

@@ -89,6 +89,14 @@ describe('protocol phrases', () => {
       { becomes: 'leader', say: 'wins the election' },
     ]);
     expect([1, 2, 5, 6].map((i) => phraseTextOf(trace, i))).toEqual([undefined, undefined, '', 'flushed 1']);
+    const recovery = withPhrases(
+      [...steps, { t: 3, node: 'n1', kind: 'state', cause: 6, set: { flushed: 2 } }],
+      [
+        { field: 'flushed', atRestart: true, say: 'recovers {flushed}' },
+        { field: 'flushed', say: 'flushed {flushed}' },
+      ],
+    );
+    expect([6, 7].map((i) => phraseTextOf(recovery, i))).toEqual(['recovers 1', 'flushed 2']);
   });
 
   it('distinguish an addition from a removal', () => {

@@ -32,6 +32,7 @@ export function show(params: PlainObject): Show {
       { event: 'lose', where: { type: 'Progress' }, story: false },
       { event: 'return', where: { f: 'read', status: 'ok', result: null }, say: 'reads nothing' },
       { event: 'return', say: 'reads “{result}”' },
+      { becomes: 'primary', atRestart: true, say: 'restarts as primary' },
       { becomes: 'primary', after: 'standby', say: 'is promoted to primary' },
       { becomes: 'needs a new copy', say: 'needs a base backup', story: false },
       { field: 'outdated', say: 'can’t catch up', story: true },

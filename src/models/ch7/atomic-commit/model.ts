@@ -202,6 +202,7 @@ export const model: Model = {
     says: [
       { event: 'quorum', say: '{have} of {of} voted yes' },
       { field: 'state', where: { state: 'prepared' }, say: 'in doubt', story: true },
+      { field: 'state', atRestart: true, say: 'recovers as {state}', story: true },
       { field: 'state', where: { state: 'committed' }, say: 'commits', story: true },
       { field: 'state', where: { state: 'aborted' }, say: 'aborts', story: true },
       { event: 'invoke', where: { f: 'transact' }, say: 'requests a commit' },
