@@ -25,6 +25,7 @@ import type { Scenario } from '../../src/scenario/scenario';
 import { standaloneText } from '../../src/scenario/parse/standalone';
 import { eventLine } from '../../src/trace/lines';
 import { bundledFiles, idOf } from '../bundled';
+import { IS_SOAK } from '../sampling';
 
 const bundled = new Map(bundledFiles('.scenario.yaml').map((file) => [idOf(file.path), file]));
 const texts = new Map([...bundled].map(([id, { text }]) => [id, text]));
@@ -99,7 +100,11 @@ describe('known failures with their faults removed', () => {
   });
 });
 
-const WITH_EXPLORE_BOUNDS = [...texts].flatMap(([id, text]) => (text.includes('\nexplore:') ? [id] : []));
+/** These have thousands of single faults or long runs, so only a soak run tries them. */
+const LARGE = ['chain-head-fails', 'chain-tail-fails', 'failover-manual-crash', 'kafka-eligible-replicas'];
+const WITH_EXPLORE_BOUNDS = [...texts].flatMap(([id, text]) =>
+  text.includes('\nexplore:') && !text.includes('- violated:') && (IS_SOAK || !LARGE.includes(id)) ? [id] : [],
+);
 
 it.each([
   'user-name-once',
@@ -109,6 +114,10 @@ it.each([
   'raft-failover',
   'reads-sticky',
   'isolation-write-skew-locks',
+  // These inherit their bounds.
+  'cache-lease',
+  'commit-one-no',
+  'convergence-window',
   ...WITH_EXPLORE_BOUNDS,
 ])('%s tolerates every single fault', { tags: 'slow' }, (id) => {
   const { text, files } = bundled.get(id)!;

@@ -11,6 +11,8 @@ workload:
   - { at: 0ms, client: manager, op: release }
   - { at: 100ms, client: users, op: visit, args: { user: { sequence: { from: 1, step: 1 } } }, repeat: { count: 100, every: 50ms } }
 until: 6s
+# The canary judges a random sample, so another seed or a fault among the users' requests can hide the bug.
+explore: { only: [duplicate], until: 100ms }
 expect:
   - atEnd: { node: canary, state: { version: old } }
   - holds: few-see-errors

@@ -5,6 +5,8 @@ about: The head of the chain crashes before it forwards a write. The write was n
 topics: [head failure, chain replication]
 covers: [R11]
 params: { answers: tail }
+# Chain replication assumes reliable links, and a master that never removes a running server.
+explore: { only: [duplicate, crash] }
 expect:
   - linearizable: register
   - holds: acknowledged-survives

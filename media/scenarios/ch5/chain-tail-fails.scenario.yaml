@@ -6,6 +6,8 @@ topics: [tail failure, chain replication]
 covers: [R11]
 faults:
   - crash: { node: tail, at: 100ms }
+# Chain replication assumes reliable links, and a master that never removes a running server.
+explore: { only: [duplicate, crash] }
 expect:
   - linearizable: register
   - holds: acknowledged-survives

@@ -16,8 +16,8 @@ workload:
   - { at: 0ms, client: alice, op: put, args: { key: post, value: hello } }
 until: 1s
 # A follower detects a lost entry only at the next write, and this run has one write.
-# A crash of the leader can also lose the request with which a restarted follower catches up.
-explore: { faults: 1, only: [delay, duplicate, crash, pause] }
+# The leader stays up, because its crash can lose the request with which a restarted follower catches up.
+explore: { only: [delay, duplicate, crash, pause], nodes: [follower-1, follower-2, follower-3] }
 expect:
   - holds: replicas-converge
 notes:

@@ -5,6 +5,8 @@ about: Both followers leave the in-sync replicas, and the leader loses power. Th
 topics: [eligible leader replicas, Kafka, last replica standing]
 covers: [R16]
 params: { eligible: true }
+# With a minimum of two in-sync replicas, eligible replicas tolerate one unclean shutdown, and this run has one.
+explore: { only: [lose, delay, duplicate, pause, partition] }
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - holds: committed-survives

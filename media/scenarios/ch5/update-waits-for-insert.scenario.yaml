@@ -6,7 +6,8 @@ topics: [causal consistency, all-to-all topology]
 covers: [R12]
 params: { causal: true }
 # Leaders poll for lost updates every 10 s, and the run ends before the first poll.
-explore: { only: [delay, duplicate, crash, pause] }
+# A second crash can lose the request with which a restarted leader catches up.
+explore: { faults: 1, only: [delay, duplicate, crash, pause] }
 expect:
   - holds: cause-before-effect
   - holds: leaders-converge

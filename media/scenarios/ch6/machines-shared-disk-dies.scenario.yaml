@@ -6,6 +6,8 @@ topics: [shared disk, single point of failure]
 covers: [P1]
 params: { architecture: shared-disk }
 nodes: { client: [web, app], machine: [machine-1, machine-2], disk: [disk] }
+# A client tries each machine once, so it gives up if the remaining machine does not respond in time.
+explore: { only: [duplicate] }
 expect:
   - holds: every-request-answered
 verdict:

@@ -7,6 +7,8 @@ covers: [T6]
 workload:
   - { at: 0ms, client: alice, op: transact }
 until: 2s
+# Without `patience`, a participant that misses Prepare keeps its lock if the coordinator crashes before it decides.
+explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - holds: all-agree
   - holds: no-lock-for-ever

@@ -12,6 +12,8 @@ workload:
 until: 1.2s
 vary:
   rows: { crash: alice, after: send }
+# After a timeout, a client leaves the intents until a later reader finds them.
+explore: { only: [delay, duplicate, pause] }
 expect:
   - everywhere: sum-is-constant
   - everywhere: transfer-all-or-nothing

@@ -13,6 +13,8 @@ network:
 faults:
   - lie: { node: lieutenant-2, behaviour: flip }
 until: 300ms
+# The algorithm assumes synchronous rounds, in which every message of a loyal general arrives in time.
+explore: { only: [duplicate] }
 expect:
   - holds: ic1
   - holds: ic2

@@ -12,6 +12,8 @@ network:
 faults:
   - lie: { node: lieutenant-3, behaviour: flip }
 until: 300ms
+# The algorithm assumes synchronous rounds, in which every message of a loyal general arrives in time.
+explore: { only: [duplicate] }
 expect:
   - holds: ic1
   - holds: ic2

@@ -12,6 +12,8 @@ network:
 faults:
   - lie: { node: general, behaviour: tell, args: { to: { lieutenant-1: attack, lieutenant-2: retreat } } }
 until: 300ms
+# The algorithm assumes synchronous rounds, in which every message of a loyal general arrives in time.
+explore: { only: [duplicate] }
 expect:
   - holds: ic1
   - holds: ic2

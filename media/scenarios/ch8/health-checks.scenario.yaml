@@ -21,6 +21,8 @@ faults:
   # The crash comes after the first check, because a server that fails its first check is removed immediately.
   - crash: { node: web-1, at: 1.8s, restart: 4.5s }
 until: 6.5s
+# The load balancer cannot distinguish a failed server from a lost or late health check.
+explore: { only: [duplicate, crash] }
 expect:
   - holds: dead-leaves-rotation
   - holds: healthy-stays

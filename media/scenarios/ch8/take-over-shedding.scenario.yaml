@@ -20,6 +20,8 @@ workload:
 faults:
   - slow: { node: node-1, at: 50ms, factor: 5 }
 until: 4.4s
+# Load shedding prevents a cascade, but the dispatcher still suspects every node whose heartbeats stop.
+explore: { only: [duplicate] }
 expect:
   - holds: some-node-left
   - event: { kind: return, status: fail, count: 2 }
