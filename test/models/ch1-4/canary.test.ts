@@ -83,3 +83,15 @@ test('a mixed-version cluster loses no field over 1,000 seeds, unless the old ve
   for (const seed of SEEDS) expect([seed, violated(seed, true)]).toEqual([seed, []]);
   expect(shareOf(SEEDS, (seed) => violated(seed, false).includes('no-field-lost'))).toBeGreaterThan(0.3);
 });
+
+test.each([1_500_000, 4_000_000])(
+  'a duplicate of Install after %d µs neither delays nor undoes the rollback',
+  (afterUs) => {
+    const world = bundledWorld('canary-rolled-back', model);
+    const run = runToEnd({ ...world, faults: [{ kind: 'duplicate', type: 'Install', nth: 1, afterUs }] });
+    expect(run.violated).toEqual([]);
+    expect(
+      eventsOf(run, 'state').findLast(({ node, set }) => node === 'canary' && 'version' in set)?.set['version'],
+    ).toBe('old');
+  },
+);

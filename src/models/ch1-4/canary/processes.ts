@@ -63,7 +63,8 @@ export const server: Process<ServerState, Params, Messages> = {
     const { from, type, body } = message;
     switch (type) {
       case 'Install':
-        ctx.set({ version: body.version, requests: 0, errors: 0 });
+        // A late duplicate would reset the sample, or install the new version again after a rollback.
+        if (message.isDuplicate !== true) ctx.set({ version: body.version, requests: 0, errors: 0 });
         return ctx.send(from, 'Installed', { version: body.version });
       case 'Save':
       case 'Visit':
