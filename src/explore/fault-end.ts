@@ -4,7 +4,9 @@
  */
 import type { SearchFault } from './search-fault';
 
-export function faultEndsBy(fault: SearchFault, us: number): boolean {
+/** `arrivalUs` is the time from which a delay or a duplicate counts. Only the deep search knows it. */
+export function faultEndsBy(fault: SearchFault & { readonly arrivalUs?: number }, us: number): boolean {
+  const { arrivalUs = 0 } = fault;
   switch (fault.kind) {
     case 'crash':
       return 'atUs' in fault && fault.restartUs !== undefined && fault.restartUs <= us;
@@ -15,9 +17,9 @@ export function faultEndsBy(fault: SearchFault, us: number): boolean {
     case 'partition':
       return fault.untilUs !== undefined && fault.untilUs <= us;
     case 'delay':
-      return fault.byUs <= us;
+      return arrivalUs + fault.byUs <= us;
     case 'duplicate':
-      return (fault.afterUs ?? 0) <= us;
+      return arrivalUs + (fault.afterUs ?? 0) <= us;
     default:
       return true;
   }

@@ -121,8 +121,8 @@ function* runWithoutFaults(stages: readonly Stage[], rounds: readonly number[], 
 }
 
 function searchAtRandom(stages: readonly Stage[], count: Counter): Search {
-  const start = ({ scenario, goals, bounds }: Stage): ExploreJob =>
-    startExploring(scenario, goals, { ...bounds, faults: 0, isDeep: true, isSystematic: undefined });
+  const start = ({ scenario, randomGoals, bounds }: Stage): ExploreJob =>
+    startExploring(scenario, randomGoals, { ...bounds, faults: 0, isDeep: true, isSystematic: undefined });
   return searchLevel(new Map(stages.map((stage) => [stage, start(stage)])), Infinity, RANDOM_SCHEDULES, count);
 }
 

@@ -32,6 +32,11 @@ export interface Stage {
   readonly bounds: Bounds;
   /** The properties that must hold under all faults. */
   readonly goals: readonly Goal[];
+  /**
+   * The same for random schedules, which check the end of a run only if all faults have ended. With permanent faults, a
+   * client can conflict with another and then crash, so that no rule can tell a lost conflict from a blocked client.
+   */
+  readonly randomGoals: readonly Goal[];
   /** The events that must occur if the search adds no fault, such as successful operations. */
   readonly faultFreeGoals: readonly Goal[];
 }
@@ -51,13 +56,14 @@ export function loadStage({ puzzle, originals, files, model, answer }: Submissio
     ...expectationGoal(each, expectationText(each), undefined),
     needsEnd: false,
   });
-  const rules = goalsOf(scenario).goals.map((goal) => (puzzle.permanentFaults ? { ...goal, needsEnd: false } : goal));
+  const goals = [...goalsOf(scenario).goals, ...events.filter(({ count }) => count === 0).map(goalOf)];
   return {
     text,
     files: stageFiles,
     scenario,
     bounds: { ...boundsOf(scenario), isSystematic: true, restartAfterUs: RESTART_AFTER_US },
-    goals: [...rules, ...events.filter(({ count }) => count === 0).map(goalOf)],
+    goals: puzzle.permanentFaults ? goals.map((goal) => ({ ...goal, needsEnd: false })) : goals,
+    randomGoals: goals,
     faultFreeGoals: events.filter(({ count }) => count !== 0).map(goalOf),
   };
 }

@@ -4,10 +4,13 @@ import { copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, test } from 'vitest';
+import { tryRun } from '../../src/explore/try-run';
 import { KIND } from '../../src/kernel/event';
 import { MODELS } from '../../src/models/registry';
 import { PUZZLES, puzzleFolder } from '../../src/puzzles/catalogue';
 import { startJudging } from '../../src/puzzles/judge';
+import { loadStage } from '../../src/puzzles/stages';
+import type { Stage } from '../../src/puzzles/stages';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { hashOf, runScenario } from '../../src/scenario/run/run';
 import { root } from '../bundled';
@@ -78,6 +81,23 @@ test('the puzzles, starters, solutions and classes with their own API names type
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test('the random schedules delay no message beyond the read with which a rule checks progress', slow, () => {
+  const timeline = puzzleById('timeline');
+  expect(verdictOf(submissionOf(timeline, bundledText(timeline, timeline.solution))).text).toMatch(/^Solved/);
+});
+
+test('a random schedule does not blame an answer for a conflict with a teller that then crashes', () => {
+  const transfer = puzzleById('transfer');
+  const submission = submissionOf(transfer, bundledText(transfer, transfer.solution));
+  const { scenario, goals, randomGoals } = loadStage(submission, 'transfer-reader.scenario.yaml') as Stage;
+  const faults = [
+    { kind: 'pause', node: 'alice', atUs: 420_001, forUs: 4_610_000 },
+    { kind: 'crash', node: 'alice', atUs: 5_050_002 },
+  ] as const;
+  const brokenIn = (checked: typeof goals) => tryRun(scenario, faults, checked).broken?.goal.id;
+  expect([brokenIn(goals), brokenIn(randomGoals)]).toEqual(['makes-progress', undefined]);
 });
 
 test('reports its progress, and then what it has tried', slow, () => {

@@ -15,7 +15,8 @@ workload:
 faults:
   - delay: { type: replicate, to: follower-2, by: 1s }
   - delay: { type: replicate, to: follower-1, nth: 2, by: 500ms }
-until: 6s
+# Added delays end in the first half of the run. The lag of 1 s must then end before the auditor reads.
+until: 5800ms
 limits: { events: 10000 }
 explore: { faults: 1, only: [delay], until: 900ms }
 expect:
