@@ -7,7 +7,6 @@ import { knownBug, KNOWN_BUGS } from '../explore/known-bugs';
 import type { Figure } from './figure';
 
 const LIMIT_SECONDS = 20;
-const RATE_SECONDS = 10;
 const DRIVER = { nowMs: () => 0, sleep: () => Promise.resolve(), isStopped: () => false, onProgress: () => {} };
 
 function cpuSeconds(): number {
@@ -15,11 +14,11 @@ function cpuSeconds(): number {
   return (user + system) / 1_000_000;
 }
 
-function searchFor(name: string, limitSeconds: number, faults?: number) {
+function searchFor(name: string) {
   const { scenario } = knownBug(name);
   const start = cpuSeconds();
-  const job = startExploring(scenario, goalsOf(scenario).goals, boundsOf(scenario, { faults }));
-  while (!job.advance(5) && cpuSeconds() - start < limitSeconds);
+  const job = startExploring(scenario, goalsOf(scenario).goals, boundsOf(scenario));
+  while (!job.advance(5) && cpuSeconds() - start < LIMIT_SECONDS);
   return { scenario, found: job.found, schedules: job.progress.schedules, seconds: cpuSeconds() - start };
 }
 
@@ -27,19 +26,12 @@ export async function bench(): Promise<Figure[]> {
   const figures: Figure[] = [];
   let count = 0;
   for (const name of Object.keys(KNOWN_BUGS)) {
-    const { scenario, found, schedules, seconds } = searchFor(name, LIMIT_SECONDS);
+    const { scenario, found, schedules, seconds } = searchFor(name);
     const shrunk = found && (await shrink(scenario, found, DRIVER));
     if (shrunk !== undefined) count++;
     const result = shrunk === undefined ? 'not found' : `found; faults: ${shrunk.faults.length}`;
     figures.push({ name, value: Number(seconds.toFixed(1)), unit: 's', note: `${result}; ${schedules} schedules` });
   }
   figures.push({ name: 'known bugs found', value: count, unit: 'bugs', note: `of ${figures.length}; aim: 8` });
-  for (const [name, faults] of [
-    ['exhaustive search of a user’s Raft', 2],
-    ['default search of a user’s Raft', undefined],
-  ] as const) {
-    const { schedules, seconds } = searchFor('raft', RATE_SECONDS, faults);
-    figures.push({ name, value: Math.round(schedules / seconds), unit: 'schedules/s' });
-  }
   return figures;
 }
