@@ -1,6 +1,7 @@
 // Builds the Node extension as two files: extension.js contains the activation code, and core.js loads on the first
 // dynamic import. Node scans every file it loads in full, and most windows that activate the extension never open a
-// diagram. The command line, cli.js, loads the same core.js, so that the package contains the models only once for Node.
+// diagram. The command line, cli.js, loads the same core.js, and so does extension-web.js, so that the package
+// contains the models only once.
 // The workers of the player and of user code are linked from the same chunks at run time (src/player/link-worker.ts).
 //
 // esbuild splits only ES modules, one file per `import()`. VS Code needs CommonJS and prefers few files, so the chunks
@@ -11,6 +12,7 @@ import { transform } from 'esbuild';
 
 const [ENTRY_FILE, CLI_FILE, LAZY_FILE] = ['extension.js', 'cli.js', 'core.js'];
 const WORKER_FILES = ['player-worker.js', 'code-worker.js'];
+const WEB_FILE = 'extension-web.js';
 
 /** Returns the module loader of an entry file. It replaces `require` in every chunk. */
 const loaderOf = (entry) => `
@@ -23,14 +25,28 @@ function load(name) {
 module.exports = load('./${entry}');
 `;
 
-/** A worker has all its chunks. The Node build of `yaml` imports two built-in modules, but does not need them. */
+/** The web extension host cannot require a second script, so the activation reads and evaluates core.js. */
+const WEB_LOADER = `
+const loaded = {};
+const load = (name) => (name.startsWith('./') ? (loaded[name] ??= chunks[name]({}, load)) : require(name));
+exports.activate = async (context) => {
+  const { Uri, workspace } = require('vscode');
+  const bytes = await workspace.fs.readFile(Uri.joinPath(context.extensionUri, 'dist', '${LAZY_FILE}'));
+  const core = {};
+  new Function('module', new TextDecoder().decode(bytes))(core);
+  Object.assign(chunks, core.exports);
+  return load('./${WEB_FILE}').activate(context);
+};
+`;
+
+/** A worker has all its chunks. */
 const workerLoaderOf = (entry) => `
-const loaded = { process: { env: {} }, buffer: {} };
+const loaded = {};
 const load = (name) => (loaded[name] ??= chunks[name]({}, load));
 load('./${entry}');
 `;
 
-/** Adapts the esbuild options of the extension, the command line and the workers to emit their files and core.js. */
+/** Adapts the esbuild options of both extensions, the command line and the workers to emit their files and core.js. */
 export function withSharedCore(options) {
   const pack = {
     name: 'split-bundle',
@@ -63,7 +79,10 @@ async function writeFiles({ outputFiles, metafile }, options) {
   const cli = entryText(CLI_FILE, (name) => name === CLI_FILE || (eager.has(name) && ofCli.has(name)));
   await writeFile(join(folder, CLI_FILE), `#!/usr/bin/env node\n${cli}`);
   await chmod(join(folder, CLI_FILE), 0o755);
-  const isShared = (name) => name !== CLI_FILE && !WORKER_FILES.includes(name) && !eager.has(name);
+  const ofWeb = chunksFrom(WEB_FILE, ['import-statement', 'dynamic-import']);
+  const web = chunkTable((name) => name === WEB_FILE || (eager.has(name) && ofWeb.has(name)));
+  await writeFile(join(folder, WEB_FILE), `'use strict';\nconst chunks = ${web};${WEB_LOADER}`);
+  const isShared = (name) => ![CLI_FILE, WEB_FILE, ...WORKER_FILES].includes(name) && !eager.has(name);
   const core = `'use strict';\nmodule.exports = ${chunkTable(isShared)};\n`;
   await writeFile(join(folder, LAZY_FILE), core);
   for (const file of WORKER_FILES) {

@@ -91,18 +91,16 @@ function bundles({ production, tests }) {
   };
   const worker = { 'player-worker': 'webview/player/worker.ts' };
   const codeWorker = { 'code-worker': 'src/host/code/worker.ts' };
+  const web = { 'extension-web': 'src/host/extension-web.ts' };
+  const entryPoints = { ...extension.entryPoints, ...cli.entryPoints, ...web, ...worker, ...codeWorker };
+  // The shared core also runs in browsers, where the Node build of fflate cannot load.
+  const coreAlias = { ...alias, fflate: 'fflate/browser' };
   const list = [
     ...(production
-      ? [
-          withSharedCore({
-            ...extension,
-            entryPoints: { ...extension.entryPoints, ...cli.entryPoints, ...worker, ...codeWorker },
-          }),
-        ]
-      : [extension, cli, { ...pageOptions, entryPoints: codeWorker, sourcemap: false }]),
+      ? [withSharedCore({ ...extension, entryPoints, alias: coreAlias })]
+      : [extension, cli, { ...workerOptions, entryPoints: web, external: ['vscode'] }, { ...pageOptions, entryPoints: codeWorker, sourcemap: false }]),
     engineBundle(common),
     { ...nodeOptions, entryPoints: { receiver: 'src/receiver/thread.ts' }, mainFields: ['module', 'main'] },
-    { ...workerOptions, entryPoints: { 'extension-web': 'src/host/extension-web.ts' }, external: ['vscode'] },
     { ...pageOptions, entryPoints: { webview: 'webview/main.ts' } },
     { ...pageOptions, entryPoints: { preview: 'webview/preview/main.ts' } },
     // Exported files embed the player, so it is minified in every build.

@@ -119,6 +119,12 @@ test('keeps the activation bundle small, without models or parsers', () => {
   );
 });
 
+test('has a core that loads in a browser', () => {
+  const core = String(entries.find(({ name }) => name === 'extension/dist/core.js')!.read());
+  const modules = new Set([...core.matchAll(/\brequire\("([^".][^"]*)"\)/g)].map(([, name]) => name));
+  expect([...modules]).toEqual(['vscode']);
+});
+
 test('contains the engine for user-written protocols once, with its licences', () => {
   const bundles = entries.filter(({ name }) => /^extension\/dist\/.*\.js$/.test(name));
   // Strings from QuickJS's bindings, sucrase and acorn.
@@ -131,10 +137,10 @@ test('contains the engine for user-written protocols once, with its licences', (
     expect(notices).toContain(name);
 });
 
-test('is smaller than 4.3 MB', () => {
+test('is smaller than 4 MB', () => {
   const packedBytes = entries.reduce((sum, entry) => sum + entry.packedBytes, 0);
   expect(packedBytes).toBeGreaterThan(0);
-  expect(packedBytes).toBeLessThan(4_300_000);
+  expect(packedBytes).toBeLessThan(4_000_000);
 });
 
 test('contains the entry points that the manifest names', () => {
