@@ -7,6 +7,7 @@ import { pose } from '../notes/predictions/prediction';
 import type { Prediction } from '../notes/predictions/prediction';
 import { blocksHtml } from '../notes/study/blocks';
 import type { PinnedNote } from '../rpc/messages';
+import { remedyGroups } from '../rpc/why';
 import type { Draft } from '../scenario/edit/draft';
 import { whatIfText } from '../scenario/edit/what-if';
 import { startSpread } from '../scenario/run/spread';
@@ -109,7 +110,9 @@ function* spreadsOf(scenario: Scenario, { header }: Trace): Generator<void, [num
 /** The player has only the bundled models. The code of a user's protocol is never embedded. */
 function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase | undefined {
   if (!MODELS.includes(draft.scenario.world.model)) return undefined;
-  const changes = report.violation ? [...report.remedies.checked, ...report.remedies.lucky] : report.safeguards;
+  const changes = report.violation
+    ? remedyGroups(report.remedies).flatMap((group) => group.changes)
+    : report.safeguards;
   return {
     // The expectations name the consistency properties that the outcome reports.
     scenario: whatIfText(draft, 'a scenario', true),

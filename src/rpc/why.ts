@@ -39,18 +39,35 @@ export interface ParameterChange {
   readonly value: Plain;
   /** As written in a scenario: `timeout: 200ms`. */
   readonly setting: string;
-  /** The invariants that hold in the original run, but not with this change. */
+  /** The invariants that hold in the original run, but not with this change, in that run or in the search. */
   readonly violates: readonly string[];
   /** The result of the experiment, in sentences. */
   readonly result: string;
+  /** The section of the chapter notes that explains the change: `chapter/page#heading`. */
+  readonly see?: string;
 }
 
 export interface Remedies {
   /** Design choices for which a search found no failure. */
   readonly checked: readonly ParameterChange[];
+  /** Design choices that prevent the violation, but break another invariant. */
+  readonly tradeOffs: readonly ParameterChange[];
   /** Design choices that avoid the violation in this run, but fail in a similar one. */
   readonly lucky: readonly ParameterChange[];
   readonly remarks: readonly string[];
+}
+
+/** Returns the non-empty groups of changes. Only the first heading offers them as remedies. */
+export function remedyGroups({
+  checked,
+  tradeOffs,
+  lucky,
+}: Remedies): { readonly heading: string; readonly changes: readonly ParameterChange[] }[] {
+  return [
+    { heading: 'What prevents it', changes: checked },
+    { heading: 'What trades it for another violation', changes: tradeOffs },
+    { heading: 'What is not enough', changes: lucky },
+  ].filter(({ changes }) => changes.length > 0);
 }
 
 export interface WhySentence {

@@ -16,8 +16,8 @@ export interface LuckCheck {
   readonly schedules: number;
   /** What the schedules vary: `with one fault`. */
   readonly scope: string;
-  /** The faults with which the violation returns, if there are any. */
-  readonly failure?: readonly SearchFault[];
+  /** The faults with which a goal is violated, if there are any. Without a goal, the model failed with an error. */
+  readonly failure?: { readonly faults: readonly SearchFault[]; readonly goal?: Goal | undefined };
 }
 
 /** Max number of faults that are replaced. */
@@ -25,7 +25,7 @@ const MAX_REPLACED = 8;
 
 export function* checkLuck(
   scenario: Scenario,
-  goal: Goal,
+  goals: readonly Goal[],
   maxSchedules: number,
   mayDelay = true,
 ): Generator<void, LuckCheck> {
@@ -41,11 +41,11 @@ export function* checkLuck(
   for (const [k, fault] of replaced.entries()) {
     const faults = world.faults.filter((each) => each !== fault && !isDiskOf(each, fault));
     const rest = { ...scenario, world: { ...world, faults } };
-    const job = startExploring(rest, [goal], { ...boundsOf(rest, { faults: 1, only }), isSystematic: true });
+    const job = startExploring(rest, goals, { ...boundsOf(rest, { faults: 1, only }), isSystematic: true });
     const share = (maxSchedules - schedules) / (replaced.length - k);
     while (!job.advance(1) && job.progress.schedules < share) yield;
     schedules += job.progress.schedules;
-    if (job.found !== undefined) return { schedules, scope, failure: job.found.faults };
+    if (job.found !== undefined) return { schedules, scope, failure: job.found };
   }
   return { schedules, scope };
 }

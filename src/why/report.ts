@@ -1,4 +1,5 @@
 /** The complete explanation of a scenario's run, for the command line and for exports. */
+import { remedyGroups } from '../rpc/why';
 import type { Causes, ParameterChange, Remedies, WhyAnswer } from '../rpc/why';
 import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
@@ -56,12 +57,15 @@ export function whyLines(report: WhyReport, steps: Steps): string[] {
     return ['No invariant is violated.', ...heading, ...safeguards.map((each) => `- ${safeguardText(each)}`)];
   }
   const { violation, answer, remedies } = report;
-  const changes = [...remedies.checked, ...remedies.lucky].map((each) => `- ${remedyText(each)}`);
   return [
     `Step ${steps.stepOf(violation.event)} violates ${violation.id}: ${violation.text}.`,
     '',
     ...answerLines(answer, steps),
-    ...(changes.length === 0 ? [] : ['', 'What prevents it', ...changes]),
+    ...remedyGroups(remedies).flatMap(({ heading, changes }) => [
+      '',
+      heading,
+      ...changes.map((each) => `- ${remedyText(each)}`),
+    ]),
     ...remedies.remarks,
   ];
 }

@@ -16,10 +16,11 @@ import { gestureOf } from '../../src/why/gesture';
 import { checkLuck } from '../../src/why/luck';
 import { withSetting } from '../../src/why/parameters';
 import { firstViolation } from '../../src/why/property';
+import { sectionOf } from '../../src/why/reading';
 import { findRemedies, findSafeguards } from '../../src/why/remedies';
 import { stepsOf } from '../../src/why/steps';
 import { answerWhy } from '../../src/why/why';
-import { bundledFiles, idOf } from '../bundled';
+import { bundledFiles, bundledGallery, idOf } from '../bundled';
 import { IS_SOAK, shareOf } from '../sampling';
 
 function open(text: string, files?: Draft['files']): Draft {
@@ -62,18 +63,19 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
       continue;
     }
     const causes = runToEnd(findCauses(lab, violation));
-    const { checked } = runToEnd(findRemedies(lab, violation, IS_SOAK ? undefined : 0));
+    const { checked, tradeOffs } = runToEnd(findRemedies(lab, violation, IS_SOAK ? undefined : 0));
     const { sentences, otherCauses } = answerWhy(trace, violation.event, steps.isShown, causes);
     expect(sentences.length, id).toBeLessThanOrEqual(7);
     expect(sentences.filter(({ cause }) => cause).length + otherCauses.length, id).toBe(causes.needed.length);
-    explained.push(causes.needed.length + checked.length > 0);
+    explained.push(causes.needed.length + checked.length + tradeOffs.length > 0);
     if (violation.checker !== undefined) continue;
     for (const { remove } of causes.needed) expect(violatedWith({ remove }), id).not.toContain(violation.id);
     for (const { removal } of causes.notNeeded) expect(violatedWith({ remove: [removal] }), id).toContain(violation.id);
-    for (const remedy of checked) {
+    for (const remedy of [...checked, ...tradeOffs]) {
       const violated = violatedWith(remedy);
       expect(violated, id).not.toContain(violation.id);
-      expect(violated.filter((each) => !lab.violated.has(each)).sort(), id).toEqual(remedy.violates.toSorted());
+      expect(remedy.violates, id).toEqual(expect.arrayContaining(violated.filter((each) => !lab.violated.has(each))));
+      expect(remedy.violates.length === 0, id).toBe(checked.includes(remedy));
     }
   }
   expect(shareOf(explained, Boolean)).toBeGreaterThan(0.85);
@@ -93,11 +95,25 @@ test('each design choice protects its invariants in a search', { tags: 'slow' },
           const changed = { ...scenario, world: withSetting(scenario.world, setting) };
           const goal = goalForInvariant(changed, invariant)!;
           if (violatedIn(changed).includes(invariant)) return false;
-          return runToEnd(checkLuck(changed, goal, IS_SOAK ? 2_000 : 20, assumes === undefined)).failure === undefined;
+          return (
+            runToEnd(checkLuck(changed, [goal], IS_SOAK ? 2_000 : 20, assumes === undefined)).failure === undefined
+          );
         });
         return isConfirmed ? [] : [`${model.id} ${param} ${invariant}`];
       }),
     );
   });
   expect(unconfirmed).toEqual([]);
+});
+
+test('each design choice has a section of the chapter notes', () => {
+  const sections = bundledGallery().notes.flatMap(({ page, headings }) =>
+    headings.map(({ anchor }) => `${page}#${anchor}`),
+  );
+  const unexplained = MODELS.flatMap(({ id, designChoices = [] }) =>
+    designChoices
+      .filter(({ param, value }) => !sections.includes(sectionOf(id, { param, value: String(value) }) ?? ''))
+      .map(({ param }) => `${id} ${param}`),
+  );
+  expect(unexplained).toEqual([]);
 });

@@ -132,8 +132,10 @@ describe('remedies', () => {
     expect(settings('generals-three-lieutenant-lies')).toEqual(['algorithm: signed']);
   });
 
-  it('names the invariant that a remedy breaks', () => {
-    expect(explain(bundled('voice-over-tcp')).text).toMatch(/transport: udp\..* But this violates nothing-lost\./);
+  it('offers no change as a remedy that breaks another invariant', () => {
+    const { text } = explain(bundled('voice-over-tcp'));
+    expect(text).toMatch(/for another violation\n- transport: udp\..* But this violates nothing-lost\./);
+    expect(text).not.toContain('What prevents it');
   });
 
   it('asks the reverse in a run without a violation', () => {
@@ -167,6 +169,15 @@ describe('a protocol of the user', () => {
     ]);
     expect(text).toContain('lucky: true. Avoids it in this run only');
     expect(text).toContain('but the response was lost');
+  });
+
+  it('has no remedy that breaks another invariant after a different fault', { tags: 'slow' }, () => {
+    const charged = 'export const atEnd: Rules = { charged: (world) => world.one(Shop).charges >= 1 };';
+    const { report, text } = explain(scenarioOf(`${code}\n${charged}`, keys));
+    expect(report.violation && report.remedies.checked.map(({ setting }) => setting)).toEqual(['dedupe: true']);
+    expect(text).toMatch(
+      /another violation\n- tries: 1\. once holds .* But charged is violated with this fault instead/,
+    );
   });
 
   it('gets causes but no remedies as a puzzle', () => {

@@ -138,7 +138,7 @@ function reportJson(report: WhyReport, steps: Steps): object {
       ...(cause.remove.length > 1 && { together: true }),
     })),
     notNeeded: causes.notNeeded.map(suspectJson),
-    remedies: remedies.checked.map((each) => changeJson(each, remedyText(each))),
+    remedies: [...remedies.checked, ...remedies.tradeOffs].map((each) => changeJson(each, remedyText(each))),
     remarks: [...causes.remarks, ...remedies.remarks],
   };
 }

@@ -3,9 +3,11 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { grouped } from '../../../src/base/count';
+import { remedyGroups } from '../../../src/rpc/why';
 import type { Cause, ParameterChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
 import { eventsOfStep, stepPosition } from '../../store/steps/step-position';
 import type { Store } from '../../store/store';
+import { emit } from '../../ui/emit';
 import { icon } from '../../ui/icon';
 import { NO_CAUSE } from './why';
 import type { Why } from './why';
@@ -42,7 +44,7 @@ function keepInView(section: Element | undefined): void {
   resizes = new ResizeObserver(() => {
     scrolled = section.closest('.side');
     // The explanation of a prediction, at the top, must stay in view.
-    if (scrolled === null || scrolled.querySelector('fl-prediction-card') !== null) return;
+    if (scrolled === null || scrolled.querySelector('fl-prediction-card:not([collapsed])') !== null) return;
     const [area, answer] = [scrolled.getBoundingClientRect(), section.getBoundingClientRect()];
     scrolled.scrollBy(0, Math.min(answer.top - area.top, Math.max(0, answer.bottom - area.bottom)));
   });
@@ -80,10 +82,15 @@ function remediesTemplate(why: Why): Template {
   const { remedies } = why;
   if (remedies === undefined) return nothing;
   if (remedies === 'pending') return html`<p class="quiet" aria-busy="true">Looking for what prevents it…</p>`;
-  const changes = [...remedies.checked, ...remedies.lucky];
   const item = (each: ParameterChange): TemplateResult =>
-    html`<li class=${remedies.checked.includes(each) ? '' : 'quiet'}><code>${each.setting}</code>. ${each.result} ${tryButton(why, each)}</li>`;
-  return html`${changes.length === 0 ? nothing : html`<h3>What prevents it</h3><ul class="remedies">${changes.map(item)}</ul>`}${remarksTemplate(remedies.remarks)}`;
+    html`<li><code>${each.setting}</code>. ${each.result} ${tryButton(why, each)} ${readButton(each)}</li>`;
+  return html`${remedyGroups(remedies).map(({ heading, changes }) => html`<h3>${heading}</h3><ul class="remedies">${changes.map(item)}</ul>`)}${remarksTemplate(remedies.remarks)}`;
+}
+
+function readButton({ see, setting }: ParameterChange): Template {
+  return see === undefined
+    ? nothing
+    : html`<button class="link" aria-label=${`Read about ${setting}`} @click=${(event: Event) => emit(event.currentTarget as HTMLElement, 'show-page', { see })}>Read</button>`;
 }
 
 function tryButton(why: Why, { param, value, setting }: ParameterChange): TemplateResult {

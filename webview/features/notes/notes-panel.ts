@@ -7,6 +7,7 @@
  * - `row`: the events of the current row of a story, whose notes are all shown
  * - `page`, `anchor`: the chapter page, and the heading to scroll to ('' for the top)
  * - `loading`, `problem`: whether the page is loading, and why it failed to load ('' if it did not)
+ * - `reveals`: a counter; when it changes, the page is scrolled into view
  * - `terms`: the glossary terms that get a tooltip
  * - `about`: the chapter sections that mention the open scenario
  * - `fixed`: whether the scenario's own notes are read-only
@@ -65,6 +66,7 @@ export class NotesPanel extends LitElement {
     anchor: {},
     loading: { type: Boolean },
     problem: {},
+    reveals: { type: Number },
     terms: { attribute: false },
     about: { attribute: false },
     writing: { attribute: false },
@@ -78,6 +80,7 @@ export class NotesPanel extends LitElement {
   declare anchor: string;
   declare loading: boolean;
   declare problem: string;
+  declare reveals: number;
   declare terms: readonly Term[];
   declare about: readonly SectionAbout[];
   declare writing: unknown;
@@ -113,6 +116,9 @@ export class NotesPanel extends LitElement {
 
   protected override updated(changed: PropertyValues<this>): void {
     if (changed.has('page') || changed.has('anchor')) this.#scrollTo(this.anchor);
+    // Below Why and in a narrow window, the page starts outside the visible part of the side area.
+    if (changed.get('reveals') !== undefined)
+      this.renderRoot.querySelector('.page, .empty')?.scrollIntoView({ block: 'nearest' });
     if (changed.has('notes') && !changed.has('current')) this.#revealAddedNote(changed.get('notes') ?? []);
     this.#tip.reposition(this.renderRoot, this);
   }

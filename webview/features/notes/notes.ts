@@ -15,7 +15,7 @@ import { createNoteEditorController } from './note-writing';
 import { eventsOfStep } from '../../store/steps/step-position';
 
 export interface NotesController {
-  /** Shows `chapter/page#heading`. */
+  /** Shows `chapter/page#heading`, and scrolls the page into view. */
   show(see: string): void;
   answer(answered: PanelEvents['answer-question']): void;
   /** Opens the note editor. */
@@ -43,6 +43,8 @@ export function createNotes({ store, transport, glossary, onChange, open }: Note
   let loading = false;
   let problem = '';
   let previousNotes: Run['notes'] | undefined;
+  /** The number of requests for a page by the user. */
+  let reveals = 0;
   let title = '';
   let about: readonly SectionAbout[] = [];
   let aboutRun: number | undefined;
@@ -53,7 +55,10 @@ export function createNotes({ store, transport, glossary, onChange, open }: Note
   const editor = createNoteEditorController(store, transport, onChange, open);
 
   return {
-    show,
+    show(see) {
+      reveals++;
+      show(see);
+    },
     answer: ({ question, how }) => transport.send({ type: 'answered', question, how }),
     openEditor: editor.open,
     get isEditing() {
@@ -68,6 +73,7 @@ export function createNotes({ store, transport, glossary, onChange, open }: Note
         .page=${page}
         .anchor=${page?.moved !== undefined && Object.hasOwn(page.moved, anchor) ? page.moved[anchor] : anchor}
         .loading=${loading}
+        .reveals=${reveals}
         .problem=${problem}
         .terms=${glossary.terms}
         .about=${about}
