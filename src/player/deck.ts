@@ -82,6 +82,8 @@ export interface WhatIfBase {
 export interface WhatIfRequest {
   readonly scenario: string;
   readonly gesture: Gesture;
+  /** The notes of the run before the change. A note is kept if its event still occurs. */
+  readonly notes: readonly Note[];
 }
 export type WhatIfResponse = { readonly run: Run } | { readonly refusal: string };
 

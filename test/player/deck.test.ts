@@ -70,14 +70,25 @@ describe('what-ifs', { tags: 'slow' }, () => {
     ]);
     const event = openRun(run, PHONE_PX).trace.kind.indexOf(KIND.lose);
     for (const gesture of [settings[0]!.gesture, { do: 'undo', event } as const])
-      expect(runWhatIf({ scenario, gesture })).toMatchObject({
+      expect(runWhatIf({ scenario, gesture, notes: [] })).toMatchObject({
         run: { whatIf: { outcome: 'No invariant is violated.' } },
       });
   });
 
+  test('a what-if keeps the notes whose events still occur', async () => {
+    const { whatIf, notes } = await runOf('reply-lost');
+    const response = runWhatIf({ scenario: whatIf!.scenario, gesture: whatIf!.settings[0]!.gesture, notes });
+    if ('refusal' in response) throw new Error(response.refusal);
+    const open = openRun(response.run, PHONE_PX);
+    expect(response.run.notes.map((note) => [note.html, open.captionOf(open.stepOfNote(note))])).toEqual([
+      [notes[0]!.html, '“Reply charged” from shop to alice is lost'],
+      [notes[1]!.html, expect.stringContaining('alice times out')],
+    ]);
+  });
+
   test('a run beyond the budget is refused', () => {
     const scenario = 'faultline: 1\ntitle: Long\nmodel: raft\nuntil: 1000s\n';
-    expect(runWhatIf({ scenario, gesture: { do: 'set-seed', value: 2 } })).toEqual({
+    expect(runWhatIf({ scenario, gesture: { do: 'set-seed', value: 2 }, notes: [] })).toEqual({
       refusal: 'the run exceeds 100,000 events',
     });
   });

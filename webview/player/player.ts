@@ -122,7 +122,8 @@ export class Player {
     const before = this.open!;
     const attempt = (this.attempt = {});
     this.#onChange();
-    const response = await simulate({ scenario: before.run.whatIf!.scenario, gesture: change.gesture });
+    const { whatIf, notes } = before.run;
+    const response = await simulate({ scenario: whatIf!.scenario, gesture: change.gesture, notes });
     if (this.attempt !== attempt) return;
     if ('refusal' in response) {
       this.attempt = response;
