@@ -228,6 +228,8 @@ export interface SectionAbout {
   /** Title of the page. */
   readonly of: string;
 }
+export type FieldCommand = 'undo' | 'redo';
+
 /** The result of a question: a right choice, a wrong choice, or the answer was revealed. */
 export type Answered = 'right' | 'wrong' | 'seen';
 export type Block =
@@ -381,6 +383,8 @@ export type HostMessage =
   | { readonly type: 'showPage'; readonly see: string }
   /** Hide the run, and ask its prediction. */
   | { readonly type: 'predict' }
+  /** Undo or redo in the text field that is being edited. */
+  | { readonly type: 'fieldCommand'; readonly command: FieldCommand }
   /** Open the note editor. */
   | { readonly type: 'writeNote'; readonly offer: NoteOffer }
   | { readonly type: 'settings'; readonly settings: ViewSettings }
@@ -615,6 +619,10 @@ export type ViewMessage =
   | { readonly type: 'answered'; readonly question: string; readonly how: Answered }
   /** The scenario's prediction was answered, or skipped (`seen`). */
   | { readonly type: 'predicted'; readonly how: Answered }
+  /** The user started or stopped editing a text field. */
+  | { readonly type: 'editingField'; readonly isEditing: boolean }
+  /** A `fieldCommand` found no text field. */
+  | { readonly type: 'fieldCommandDeclined'; readonly command: FieldCommand }
   /** Open the scenario that follows this one. */
   | { readonly type: 'openNext' }
   | { readonly type: 'copyToWorkspace' }

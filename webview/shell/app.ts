@@ -6,6 +6,7 @@ import { followNewest } from '../features/live/following';
 import { stepPosition } from '../store/steps/step-position';
 import { connect } from '../store/transport';
 import type { PanelEvents } from '../ui/emit';
+import { keepUndoInFields, runInField } from '../ui/field-undo';
 import { runCommand } from './commands';
 import { createComponents } from './components';
 import type { Components } from './components';
@@ -30,6 +31,7 @@ export function startApp(root: HTMLElement): void {
   persistViewState(store, (view) => transport.setState(view));
   reportSteps(services);
   followNewest(store, (isHeld) => transport.send({ type: 'hold', isHeld }));
+  keepUndoInFields((isEditing) => transport.send({ type: 'editingField', isEditing }));
   handlePanelEvents(root, services, components);
   handleKeys({
     store,
@@ -92,7 +94,9 @@ function handleMessage(services: Services, components: Components, message: Host
   else if (message.type === 'table') runs.update(message.state);
   else if (message.type === 'protocolStatus') components.statusLine.update(message.status);
   else if (message.type === 'changed') changeLine.show(message.change);
-  else store.receive(message);
+  else if (message.type === 'fieldCommand') {
+    if (!runInField(message.command)) services.transport.send({ ...message, type: 'fieldCommandDeclined' });
+  } else store.receive(message);
 }
 
 function handlePanelEvents(root: HTMLElement, services: Services, { legend }: Components): void {

@@ -13,6 +13,7 @@ import type { Changes } from '../scenario/changes';
 import { copyToWorkspace } from '../documents/copy-to-workspace';
 import { createPictureExport } from '../export/export-picture';
 import type { Feed, LiveRun } from '../view/feed';
+import { runDefault, setEditingField } from '../view/field-undo';
 import type { Finder } from '../view/find';
 import type { Host } from '../host';
 import { recordPrediction, resumePrediction } from '../notes/predictions';
@@ -131,6 +132,8 @@ export function openView(
       change: async ({ run, what, event }) => changes?.run(what, view, { run, event }),
       answered: ({ question, how }) => host.progress.answered(question, how),
       predicted: ({ how }) => recordPrediction(host, uri, how),
+      editingField: ({ isEditing }) => setEditingField(view, isEditing),
+      fieldCommandDeclined: ({ command }) => runDefault(command),
       openNext: async () => (await import('../notes/note-queries')).openNextScenario(host, uri),
       drag: async ({ run, drag }) => changes?.drag(view, run, drag),
       dismissGhost: ({ run }) => dismissGhost?.(run),

@@ -53,7 +53,7 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
 
   await addNote(view, 'Written where nothing is trusted.');
   await expect.poll(() => view.locator('fl-note-editor').count()).toBe(0);
-  await undoInSecondNote(view);
+  await undoInSecondNote(workbench, view);
   await workbench.execute('workbench.action.files.save');
   await expect.poll(() => workbench.readFile(SCENARIO)).toContain('Written where nothing is trusted.');
   await view.getByRole('button', { name: /All notes/ }).click();
@@ -64,13 +64,18 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
 }
 
 /** Undo and redo act on the text field, so the note that was saved before stays in the scenario. */
-async function undoInSecondNote(view: Frame): Promise<void> {
+async function undoInSecondNote(workbench: Workbench, view: Frame): Promise<void> {
   await view.locator('.diagram .view').press('a');
   const field = view.getByRole('textbox', { name: 'Text of the note, in Markdown' });
   await field.pressSequentially('tpyo');
   await field.press('Control+z');
   await expect.poll(() => field.inputValue()).not.toContain('tpyo');
   await field.press('Control+Shift+z');
+  await expect.poll(() => field.inputValue()).toBe('tpyo');
+  // The Edit menu runs the commands, not the keys.
+  await workbench.execute('undo');
+  await expect.poll(() => field.inputValue()).not.toContain('tpyo');
+  await workbench.execute('redo');
   await expect.poll(() => field.inputValue()).toBe('tpyo');
   await field.press('Escape');
 }
