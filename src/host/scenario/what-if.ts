@@ -5,7 +5,7 @@
 import type { Uri } from 'vscode';
 import type { Draft } from '../../scenario/edit/draft';
 import { editScenario } from '../../scenario/edit/edit-scenario';
-import { selfContainedText, whatIfText } from '../../scenario/edit/what-if';
+import { selfContainedText, whatIfText, withChapterPage } from '../../scenario/edit/what-if';
 import { chooseScenarioTarget, folderInWorkspace, freeUri, nameOf } from '../documents/copy-to-workspace';
 import { copySideNotes } from '../documents/copy-side-notes';
 import { ghostBetween } from '../documents/ghosts';
@@ -44,7 +44,7 @@ export async function keepWhatIf(
   return target;
 }
 
-/** Drops the original's claims if the run has changed, but keeps the expectations that the user added. */
+/** Drops the original's claims if the run has changed, but keeps its chapter page and the expectations that the user added. */
 function keptText(draft: Draft, id: string, steps: readonly WhatIfStep[]): string {
   if (!steps.some(({ changesRun }) => changesRun)) return selfContainedText(draft);
   const added = steps.filter(({ changesRun }) => !changesRun).length;
@@ -52,5 +52,6 @@ function keptText(draft: Draft, id: string, steps: readonly WhatIfStep[]): strin
   const paths = Array.from({ length: inherited }, () => ['expect', 0]);
   const edited = added > 0 && inherited > 0 ? editScenario(draft, { do: 'remove', paths }) : undefined;
   const keepsExpectations = added > 0 && edited?.ok !== false;
-  return whatIfText(edited?.ok ? edited.draft : draft, id, keepsExpectations);
+  const text = whatIfText(edited?.ok ? edited.draft : draft, id, keepsExpectations);
+  return withChapterPage(text, draft);
 }

@@ -22,3 +22,11 @@ export function whatIfText(draft: Draft, name: string, keepsExpectations = false
   if (rest === undefined) return text;
   return `faultline: 1\ntitle: ${JSON.stringify(`What-if copy of ${name}`)}\n${rest}${standaloneVerdict(text)}`;
 }
+
+/** Adds a note that refers to the original's chapter page. A section describes the topic, so it holds for any run. */
+export function withChapterPage(whatIf: string, { scenario, text }: Draft): string {
+  const see = scenario.notes.find((note) => note.see !== undefined)?.see;
+  // `whatIfText` returns a text that it cannot edit unchanged, with its notes.
+  if (see === undefined || whatIf === text) return whatIf;
+  return `${whatIf.trimEnd()}\nnotes:\n  - see: ${JSON.stringify(see)}\n`;
+}

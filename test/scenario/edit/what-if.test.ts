@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MODELS } from '../../../src/models/registry';
 import { openDraft } from '../../../src/scenario/edit/draft';
-import { whatIfText } from '../../../src/scenario/edit/what-if';
+import { whatIfText, withChapterPage } from '../../../src/scenario/edit/what-if';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import { describeOutcomeChange } from '../../../src/trace/compare/outcome';
@@ -9,13 +9,15 @@ import { bundledFiles, idOf } from '../../bundled';
 
 const files = bundledFiles('.scenario.yaml');
 
-test('the what-if copy of every bundled scenario has the same setup, and no expectations or notes', () => {
+test('the what-if copy of every bundled scenario has the same setup, and only the chapter page of its notes', () => {
   for (const { path, text, files: extended } of files) {
     const opened = openDraft(text, MODELS, extended);
     if (!opened.ok) throw new Error(`${path}: ${opened.message}`);
-    const { scenario, problems } = parseScenario(whatIfText(opened.draft, idOf(path)), MODELS);
+    const copy = withChapterPage(whatIfText(opened.draft, idOf(path)), opened.draft);
+    const { scenario, problems } = parseScenario(copy, MODELS);
     expect(problems, path).toEqual([]);
-    expect([scenario!.expect, scenario!.notes], path).toEqual([[], []]);
+    const pages = opened.draft.scenario.notes.flatMap(({ see }) => (see === undefined ? [] : [{ see }])).slice(0, 1);
+    expect([scenario!.expect, scenario!.notes.map(({ span: _, ...note }) => note)], path).toEqual([[], pages]);
     const { model, ...world } = opened.draft.scenario.world;
     expect({ ...scenario!.world, model: scenario!.world.model.id }, path).toEqual({
       ...world,
