@@ -1,5 +1,6 @@
 /** Writes the files of a protocol or a puzzle into the workspace, and opens the code beside its diagram. */
-import { Uri, ViewColumn, commands, window, workspace } from 'vscode';
+import { TabInputText, Uri, ViewColumn, commands, window, workspace } from 'vscode';
+import { isSameUri } from '../uris';
 import { writeVerified } from '../write-file';
 import { exists } from '../files';
 import type { Host } from '../host';
@@ -57,7 +58,13 @@ export async function createProject(host: Host, root: Uri, path: string, project
 
 /** Opens the code on the left, with the focus, and the diagram on the right. */
 export async function openProject(code: Uri, scenario: Uri): Promise<void> {
-  await window.showTextDocument(code, { viewColumn: ViewColumn.One, preview: false });
+  const wasOpen = window.tabGroups.all.some(({ tabs }) =>
+    tabs.some(({ input }) => input instanceof TabInputText && isSameUri(input.uri, code)),
+  );
+  const { document } = await window.showTextDocument(code, { viewColumn: ViewColumn.One, preview: false });
+  // Half a window is too narrow for the task of a puzzle. The toggle applies only to this file, until it is closed.
+  if (!wasOpen && workspace.getConfiguration('editor', document).get('wordWrap') === 'off')
+    await commands.executeCommand('editor.action.toggleWordWrap');
   const options = { viewColumn: ViewColumn.Two, preview: false, preserveFocus: true };
   await commands.executeCommand('vscode.openWith', scenario, SCENARIO_EDITOR, options);
 }

@@ -40,6 +40,11 @@ test('stops at the question, hides the result, and leads to the deciding step', 
   await expect.poll(title).toBe('Lost reply: the retry charges twice');
   expect(await predicted()).toEqual([{ type: 'predicted', how: 'wrong' }]);
   expect(await view.axe()).toEqual([]);
+  // At any other step, the explanation makes room for the notes and for Why.
+  await page.locator('.view').press('Home');
+  await expect.poll(() => card.innerText()).not.toContain('ledger');
+  await card.getByRole('button', { name: 'Explanation' }).click();
+  await expect.poll(() => card.innerText()).toContain('doesn’t check the ledger');
   await card.getByRole('button', { name: 'Close' }).click();
   await card.waitFor({ state: 'detached' });
 });

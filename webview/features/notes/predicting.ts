@@ -1,6 +1,6 @@
 /**
  * Controller of a scenario's prediction. The later events stay hidden until the user answers or skips. An answer leads
- * to the deciding event, and its explanation stays until it is closed.
+ * to the deciding event, and its explanation collapses at the next step.
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
@@ -26,7 +26,14 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
   let isRequested = false;
   let prediction: PosedPrediction | undefined;
   let chosen = -1;
+  /** The step to which the answer led, until the user leaves it. */
+  let explainedStep: number | undefined;
   for (const topic of ['run', 'progress'] as const) store.on(topic, update);
+  store.on('step', () => {
+    if (explainedStep === undefined || explainedStep === store.step) return;
+    explainedStep = undefined;
+    onChange();
+  });
 
   return {
     start() {
@@ -40,6 +47,7 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
         : html`<fl-prediction-card
             .prediction=${prediction}
             .chosen=${chosen}
+            ?collapsed=${chosen >= 0 && explainedStep === undefined}
             .actions=${{ choose, skip, close, showDeciding }}
           ></fl-prediction-card>`,
   };
@@ -97,7 +105,10 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
   }
 
   function showDeciding(): void {
-    if (prediction !== undefined) store.goTo(prediction.deciding);
+    if (prediction === undefined) return;
+    store.goTo(prediction.deciding);
+    explainedStep = store.step;
+    onChange();
   }
 
   function skip(): void {

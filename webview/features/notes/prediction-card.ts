@@ -1,7 +1,8 @@
 /**
  * <fl-prediction-card>: the question and choices of a prediction, and after the answer the reason for each choice.
  *
- * Properties: `prediction`, `chosen` (the index of the user's choice, or -1) and `actions`.
+ * Properties: `prediction`, `chosen` (the index of the user's choice, or -1), `actions`, and `collapsed`, which shows
+ * only the result.
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
@@ -20,24 +21,26 @@ class PredictionCard extends LitElement {
   static override properties = {
     prediction: { attribute: false },
     chosen: { type: Number },
+    collapsed: { type: Boolean },
     actions: { attribute: false },
   };
   declare prediction: PosedPrediction;
   declare chosen: number;
+  declare collapsed: boolean;
   declare actions: PredictionActions;
 
   protected override render(): TemplateResult {
-    const { prediction, chosen, actions } = this;
+    const { prediction, chosen, collapsed, actions } = this;
     const isAnswered = chosen >= 0;
     const result = prediction.choices[chosen]?.right === true ? 'Right answer' : 'Wrong answer';
     return html`<div role="group" aria-label="Prediction" class=${isAnswered ? 'answered' : ''}>
       <p class="head">
         <strong role="status">${isAnswered ? result : 'Predict first'}</strong>
-        ${isAnswered ? html`<button class="link" @click=${actions.showDeciding}>Deciding Step</button>` : nothing}
+        ${collapsed ? html`<button class="link" @click=${actions.showDeciding}>Explanation</button>` : nothing}
         <button class="link" @click=${isAnswered ? actions.close : actions.skip}>${isAnswered ? 'Close' : 'Skip'}</button>
       </p>
-      <p class="ask">${prediction.ask}</p>
-      <ol role="list">${prediction.choices.map((choice, i) => this.#choice(choice, i))}</ol>
+      <p class="ask" ?hidden=${collapsed}>${prediction.ask}</p>
+      <ol role="list" ?hidden=${collapsed}>${prediction.choices.map((choice, i) => this.#choice(choice, i))}</ol>
     </div>`;
   }
 
@@ -68,6 +71,9 @@ class PredictionCard extends LitElement {
         padding: 8px 14px 10px;
         border-block-end: 1px solid var(--line);
         line-height: 1.45;
+      }
+      :host([collapsed]) [role='group'] {
+        padding-block: 2px;
       }
       p,
       ol {

@@ -20,6 +20,8 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
   await pressButton(page, 'Step through it', 'Go to Next Fault');
   await expectEvent(view, REPLY_LOST.loss);
+  // The button passes the focus to the diagram, so the keys that the step names work.
+  await expect.poll(() => view.evaluate(() => document.hasFocus())).toBe(true);
 
   await pressButton(page, 'Ask why', 'Go to the Violation');
   await view.locator('.why-answer').getByText('idempotencyKey: true').waitFor();
