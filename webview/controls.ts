@@ -4,7 +4,6 @@
  *
  * - `vscode-button` (appearance, disabled)
  * - `vscode-dropdown` with `vscode-option` (value, `change`)
- * - `vscode-panels` with `vscode-panel-tab` and `vscode-panel-view` (activeid, `change`)
  * - `vscode-progress-ring`
  */
 import { html, ref, slotted } from '@microsoft/fast-element';
@@ -13,9 +12,6 @@ import {
   vsCodeButton,
   vsCodeDropdown,
   vsCodeOption,
-  vsCodePanelTab,
-  vsCodePanelView,
-  vsCodePanels,
   vsCodeProgressRing,
 } from '@vscode/webview-ui-toolkit';
 import type { Button, Option } from '@vscode/webview-ui-toolkit';
@@ -47,9 +43,6 @@ export function defineControls(): void {
     vsCodeButton({ template: button }),
     vsCodeDropdown(),
     vsCodeOption({ template: option }),
-    vsCodePanels(),
-    vsCodePanelTab(),
-    vsCodePanelView(),
     vsCodeProgressRing(),
   );
 }

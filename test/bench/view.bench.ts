@@ -186,7 +186,7 @@ async function compareWithMermaid(stage: Stage, messages: number): Promise<Figur
   const view = await stage.open({ scene: 'messages:5', query: '&sequence=100000' });
   const ours: number[] = [];
   for (let run = 0; run < OPEN_RUNS; run++) ours.push((await timeToOpen(view.page, `messages:${messages}`)).first);
-  await view.page.click('#tab-sequence');
+  await view.show('Sequence diagram');
   await waitForMermaid(view.page);
   const mermaid: number[] = [];
   for (let run = 0; run < 3; run++) {

@@ -9,7 +9,7 @@ import type { LaneActions } from '../store/lane-actions';
 import type { Player } from './player';
 import { nextSpacing } from './spacing-choice';
 import { toggleTimeDirection } from './time-direction';
-import { toggleStory } from './story-choice';
+import { toggleStory } from './view-choice';
 import type { Store } from '../store/store';
 import { shortcutKey } from '../ui/shortcut-key';
 

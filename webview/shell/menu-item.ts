@@ -1,4 +1,4 @@
-/** One button of the view menu: an icon, a name, an optional current value and its key. */
+/** The parts of a popover menu. An item has an icon, a name, an optional current value and its key. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { icon } from '../ui/icon';
@@ -32,4 +32,23 @@ export function menuItem(item: MenuItem): TemplateResult {
 /** The style sheet shows the key, so that it is not part of the item's text. */
 export function keyHint(key: string): TemplateResult {
   return html`<kbd data-key=${key} aria-hidden="true"></kbd>`;
+}
+
+export function closeMenu({ currentTarget }: Event): void {
+  (currentTarget as HTMLElement).closest<HTMLElement>('[popover]')!.hidePopover();
+}
+
+/** Places a menu below its button, whose position depends on the heading. */
+export function placeMenu({ currentTarget }: Event): void {
+  const menu = currentTarget as HTMLElement;
+  menu.style.setProperty('--top', `${Math.round(menu.previousElementSibling!.getBoundingClientRect().bottom) + 4}px`);
+}
+
+/** The up and down arrows move the focus between the items. A dropdown keeps them. */
+export function moveInMenu(event: KeyboardEvent): void {
+  const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (direction === undefined || !(event.target instanceof HTMLButtonElement)) return;
+  event.preventDefault();
+  const items = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('button:enabled')];
+  items.at((items.indexOf(event.target) + direction) % items.length)?.focus();
 }

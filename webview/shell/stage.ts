@@ -1,4 +1,4 @@
-/** The tabs with the three views of a trace: the space-time diagram, the sequence diagram and the event list. */
+/** The three views of a trace: the space-time diagram, the sequence diagram and the event list. */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Diagram } from '../diagram/diagram';
@@ -8,8 +8,6 @@ import type { Causal } from '../store/causal';
 import type { Find } from '../store/find/find';
 import { createKnownRows } from '../store/visibility/known-rows';
 import type { Run, Store } from '../store/store';
-import { TABS } from '../store/view-state';
-import type { Tab } from '../store/view-state';
 import type { Transport } from '../store/transport';
 import { icon } from '../ui/icon';
 import type { Part } from '../ui/part';
@@ -18,11 +16,9 @@ import { createSequence } from '../features/sequence/sequence';
 import { foldLabel } from '../../src/diagram/labels/fold-labels';
 import { rowAnnotation, activePartitionsAt, endsToFetch } from '../features/events/row-details';
 import { hiddenLine } from '../features/events/hidden-line';
-import { storySwitch } from './story-choice';
+import { viewChoice } from './view-choice';
 import { timelineTools } from './timeline-tools';
 import { eventRef, isTimed } from '../store/event-labels';
-
-const TITLES: { readonly [K in Tab]: string } = { diagram: 'Diagram', sequence: 'Sequence', events: 'Events' };
 
 interface StageOptions {
   readonly store: Store;
@@ -70,18 +66,13 @@ export function createStage({
 
   function template(): TemplateResult {
     const { tab } = store.view;
-    return html`<vscode-panels
-      activeid=${`tab-${tab}`}
-      .activeindicator=${false}
-      aria-label="Views of the trace"
-      @change=${(event: CustomEvent<Element | undefined>) => onTabChange(event)}
-    >
-      ${TABS.map((each) => html`<vscode-panel-tab id=${`tab-${each}`}>${TITLES[each]}</vscode-panel-tab>`)}
-      <div slot="end" class="tools">${tab === 'diagram' ? html`${panels.toggle()}${storySwitch(store)}${timelineTools(store, diagram.zoom)}` : nothing}</div>
-      <vscode-panel-view id="view-diagram">${panels.template()}${diagram.element}</vscode-panel-view>
-      <vscode-panel-view id="view-sequence">${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy)}</vscode-panel-view>
-      <vscode-panel-view id="view-events">${events()}</vscode-panel-view>
-    </vscode-panels>`;
+    return html`<div class="stage-bar">
+        ${viewChoice(store)}
+        <div class="tools">${tab === 'diagram' ? html`${panels.toggle()}${timelineTools(store, diagram.zoom)}` : nothing}</div>
+      </div>
+      <div id="view-diagram" class="stage-view" ?hidden=${tab !== 'diagram'}>${panels.template()}${diagram.element}</div>
+      <div id="view-sequence" class="stage-view" ?hidden=${tab !== 'sequence'}>${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy)}</div>
+      <div id="view-events" class="stage-view" ?hidden=${tab !== 'events'}>${events()}</div>`;
   }
 
   /** Replaces the sequence diagram in a node's perspective, because it always shows both ends of each message. */
@@ -114,7 +105,7 @@ export function createStage({
         },
       };
     }
-    // Do not update the list while its tab is hidden.
+    // Do not update the list while it is hidden.
     if (view.tab !== 'events') return html`<fl-events-list .source=${source}></fl-events-list>`;
     return html`${hiddenLine(store, knownRows.rows())}<fl-events-list
       .source=${source}
@@ -138,11 +129,5 @@ export function createStage({
       isFound = (event) => find.isHit(event);
     }
     return isFound;
-  }
-
-  function onTabChange(event: CustomEvent<Element | undefined>): void {
-    const id = event.detail?.id ?? '';
-    const tab = TABS.find((each) => `tab-${each}` === id);
-    if (tab !== undefined && tab !== store.view.tab) store.setView({ tab });
   }
 }

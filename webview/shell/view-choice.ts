@@ -1,27 +1,56 @@
-/** The switch between the story of a run and all its events. It is hidden if the story omits nothing. */
-import { html, nothing } from 'lit';
+/** The menu that selects the view of a run: its story, all its events, the sequence diagram or the event list. */
+import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import { grouped } from '../../src/base/count';
 import type { Store } from '../store/store';
+import type { Tab } from '../store/view-state';
+import { icon } from '../ui/icon';
+import { closeMenu, menuItem, moveInMenu, placeMenu } from './menu-item';
 
-export function storySwitch(store: Store): TemplateResult | typeof nothing {
-  if (!store.hasStory) return nothing;
-  const total = store.run!.columns.length;
-  // Hide the count in a perspective, because it would reveal how many events are still to come.
-  const storyTitle =
-    store.run!.seenBy === undefined && store.storyPosition !== undefined
-      ? `The ${grouped(store.storyPosition.rows)} steps that explain what happened`
-      : 'The steps that explain what happened';
-  const choice = (story: boolean, label: string, title: string): TemplateResult => html`<button
-    role="radio"
-    aria-checked=${String(store.showsStory === story)}
-    tabindex=${store.showsStory === story ? 0 : -1}
-    title=${`${title} (Y)`}
-    @click=${() => setShowStory(store, story)}
-  >${label}</button>`;
-  return html`<div class="story-choice" role="radiogroup" aria-label="Events on the diagram" @keydown=${(event: KeyboardEvent) => onKey(event, store)}>
-    ${choice(true, 'Story', storyTitle)}${choice(false, 'Everything', store.run!.seenBy === undefined ? `All ${grouped(total)} events` : 'All events')}
-  </div>`;
+const MENU_ID = 'view-choice';
+
+interface ViewOption {
+  readonly name: string;
+  readonly tab: Tab;
+  /** Undefined if the view does not change this setting. */
+  readonly isStory?: boolean;
+  readonly size?: string;
+}
+
+export function viewChoice(store: Store): TemplateResult {
+  const options = optionsOf(store);
+  const current = options.find(
+    ({ tab, isStory = store.showsStory }) => tab === store.view.tab && isStory === store.showsStory,
+  )!;
+  const item = (option: ViewOption): TemplateResult =>
+    menuItem({
+      icon: option === current ? 'check' : 'blank',
+      name: option.name,
+      value: option.size ?? '',
+      key: option.isStory === undefined ? '' : 'Y',
+      pressed: option === current,
+      run(event) {
+        closeMenu(event);
+        store.setView({ tab: option.tab });
+        if (option.isStory !== undefined) setShowStory(store, option.isStory);
+      },
+    });
+  return html`<button class="view-choice" popovertarget=${MENU_ID}><span class="quiet">View:</span> ${current.name}${icon('chevron-down')}</button>
+    <div id=${MENU_ID} class="menu" popover role="group" aria-label="Views" @beforetoggle=${placeMenu} @keydown=${moveInMenu}>
+      <section>${options.map(item)}</section>
+    </div>`;
+}
+
+function optionsOf({ hasStory, run }: Store): ViewOption[] {
+  // The count is hidden in a perspective, because it would reveal how many events are still to come.
+  const size = run === undefined || run.seenBy !== undefined ? '' : `${grouped(run.columns.length)} events`;
+  const diagrams: ViewOption[] = hasStory
+    ? [
+        { name: 'Story', tab: 'diagram', isStory: true },
+        { name: 'Everything', tab: 'diagram', isStory: false, size },
+      ]
+    : [{ name: 'Diagram', tab: 'diagram' }];
+  return [...diagrams, { name: 'Sequence diagram', tab: 'sequence' }, { name: 'Event list', tab: 'events' }];
 }
 
 export function toggleStory(store: Store): void {
@@ -37,14 +66,4 @@ export function toggleStory(store: Store): void {
 function setShowStory(store: Store, story: boolean): void {
   store.setView({ show: story ? 'story' : 'everything' });
   store.announce(story ? 'The story is shown' : 'All events are shown');
-}
-
-/** Arrow keys change the selection, as in any radio group, instead of stepping. */
-function onKey(event: KeyboardEvent, store: Store): void {
-  if (!event.key.startsWith('Arrow')) return;
-  event.preventDefault();
-  event.stopPropagation();
-  const group = event.currentTarget as HTMLElement;
-  setShowStory(store, !store.showsStory);
-  group.querySelectorAll<HTMLElement>('button')[store.showsStory ? 0 : 1]?.focus();
 }

@@ -1,4 +1,4 @@
-/** The one menu of a diagram, with all that the toolbar leaves out. Each of them also has a key or a command. */
+/** The toolbar's menu, with all that the toolbar leaves out. Each of them also has a key or a command. */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { HostCommand } from '../../src/rpc/host-commands';
@@ -10,7 +10,7 @@ import type { Move } from '../store/steps/step';
 import type { Store } from '../store/store';
 import { emit } from '../ui/emit';
 import { icon } from '../ui/icon';
-import { keyHint, menuItem } from './menu-item';
+import { closeMenu, keyHint, menuItem, moveInMenu, placeMenu } from './menu-item';
 import { SPEEDS } from './player';
 import { spacingItem } from './spacing-choice';
 import { directionItem } from './time-direction';
@@ -25,14 +25,14 @@ export function viewMenu(services: Services, zoom: (direction: number) => void):
     const commands = html`<section>${actions(services)}</section><section>${moves(store)}</section>`;
     const menu = event.currentTarget as HTMLElement;
     render(event.newState === 'open' ? commands : nothing, menu.firstElementChild as HTMLElement);
-    position(event);
+    placeMenu(event);
   };
   return html`<button class="tool" popovertarget=${MENU_ID} aria-label="More controls" title="More controls">${icon('ellipsis')}</button>
-    <div id=${MENU_ID} class="view-menu" popover role="group" aria-label="More controls" @beforetoggle=${renderCommands} @keydown=${onKey}>
-      <div @click=${close}></div>
+    <div id=${MENU_ID} class="menu view-menu" popover role="group" aria-label="More controls" @beforetoggle=${renderCommands} @keydown=${moveInMenu}>
+      <div @click=${closeMenu}></div>
       <section>${store.view.tab === 'diagram' ? diagramItems(store, zoom) : nothing}${store.view.tab === 'sequence' ? nothing : conesItem(store)}</section>
       <section>${speedRow(store)}${store.view.tab === 'diagram' && store.run?.info.comparison === undefined ? html`<div class="row">${icon('watch')}<span class="name">Clocks</span>${clockDropdown(store)}${keyHint('K')}</div>` : nothing}</section>
-      <section>${sideItem(store)}<div @click=${close}>${hostItem(services, 'viewOptions', 'More view options…', 'eye')}</div>${menuItem({ icon: 'question', name: 'What the signs mean', key: '?', run: showLegend })}</section>
+      <section>${sideItem(store)}<div @click=${closeMenu}>${hostItem(services, 'viewOptions', 'More view options…', 'eye')}</div>${menuItem({ icon: 'question', name: 'What the signs mean', key: '?', run: showLegend })}</section>
     </div>`;
 }
 
@@ -63,7 +63,7 @@ function sideItem(store: Store): TemplateResult {
     name: sideOpen ? 'Hide the side area' : 'Show the side area',
     key: '',
     run(event) {
-      close(event);
+      closeMenu(event);
       store.setView({ sideOpen: !sideOpen });
     },
   });
@@ -120,25 +120,6 @@ function speedRow(store: Store): TemplateResult {
 }
 
 function showLegend(event: Event): void {
-  close(event);
+  closeMenu(event);
   emit(event.currentTarget as HTMLElement, 'show-legend', {});
-}
-
-function close({ currentTarget }: Event): void {
-  (currentTarget as HTMLElement).closest<HTMLElement>('[popover]')!.hidePopover();
-}
-
-/** Places the menu below the toolbar, whose position depends on the heading. */
-function position({ currentTarget }: Event): void {
-  const menu = currentTarget as HTMLElement;
-  menu.style.setProperty('--top', `${Math.round(menu.previousElementSibling!.getBoundingClientRect().bottom) + 4}px`);
-}
-
-/** The up and down arrows move the focus between the items. A dropdown keeps them. */
-function onKey(event: KeyboardEvent): void {
-  const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (direction === undefined || !(event.target instanceof HTMLButtonElement)) return;
-  event.preventDefault();
-  const items = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('button:enabled')];
-  items.at((items.indexOf(event.target) + direction) % items.length)?.focus();
 }

@@ -9,7 +9,7 @@ export async function promptGoTo(view: View): Promise<void> {
   const isStory = view.step?.story !== undefined;
   const typed = await window.showInputBox({
     title: 'Go to Step or Time',
-    prompt: 'Enter a step (4), a time (1.5s), the n-th event of a kind (lose:2), or a number from the Events tab (#14)',
+    prompt: 'Enter a step (4), a time (1.5s), the n-th event of a kind (lose:2), or a number from the event list (#14)',
     placeHolder: '4',
     validateInput(text) {
       const { run } = feed;

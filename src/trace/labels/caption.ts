@@ -1,6 +1,6 @@
 /**
  * Captions: sentences about an event or a step, in the words of the diagram's labels. The side area, notes, exports and
- * the command line all use them. Transcripts and the Events tab, which list every field, use sentence.ts instead.
+ * the command line all use them. Transcripts and the event list, which list every field, use sentence.ts instead.
  */
 import { addTo } from '../../base/collections';
 import { isolateRtl } from '../../base/bidi';

@@ -40,7 +40,7 @@ test('marks and describes the past and future of an event, also after a reload',
   await expect.poll(() => view.page.locator('.picture .dim').count()).toBe(0);
   // The event list has the same information as text.
   await view.page.keyboard.press('x');
-  await view.page.click('#tab-events');
+  await view.show('Event list');
   const asides = async (): Promise<string> =>
     (await view.page.locator('fl-events-list .item .aside').allInnerTexts()).join(' ');
   await expect.poll(asides).toMatch(/before #8[^]*concurrent with #8[^]*lost at #\d+: dropped on the way/);
@@ -156,7 +156,7 @@ test('reveals nothing that the node cannot know in the single-node view', async 
     )
     .toEqual(['alice']);
   await expect.poll(() => liveText(view)).toMatch(/Seen as alice|alice can(not)? know/);
-  await view.page.click('#tab-events');
+  await view.show('Event list');
   const rows = view.page.locator('fl-events-list [role=row]');
   await rows.nth(3).waitFor();
   const texts = await rows.allInnerTexts();

@@ -87,7 +87,7 @@ test('opens at the first difference, and navigates to and describes each differe
   await page.getByRole('button', { name: 'Swap sides' }).click();
   expect(await page.evaluate(() => window.fakeHost.received.some(({ type }) => type === 'swapSides'))).toBe(true);
   await page.keyboard.press('Tab');
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await view.show('Event list');
   await expect.poll(() => page.locator('fl-events-list .item').last().innerText()).toContain('(− only in seed 1)');
   expect(await view.errors()).toEqual([]);
   await view.close();

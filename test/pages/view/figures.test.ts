@@ -89,7 +89,7 @@ async function openLesson(id: string, options: Parameters<Stage['open']>[0] = {}
   const run = Number(await view.page.locator('[data-run]').first().getAttribute('data-run'));
   const lesson = { decisive: decisiveOf(trace), panels: panelsOf(trace) };
   await send({ type: 'complete', run, total: trace.length, missing: [], ...lesson } as HostMessage);
-  await view.page.getByRole('radio', { name: 'Story' }).click();
+  await view.show('Story');
   return trace;
 }
 

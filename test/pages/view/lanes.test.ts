@@ -72,10 +72,10 @@ test('hides, shows and moves lanes with keys and mouse, and keeps them after a r
   await page.mouse.up();
   await expect.poll(() => heads(view)).toEqual([third, fourth, second]);
 
-  await page.click('#tab-events');
+  await view.show('Event list');
   await page.locator('.hidden-line').waitFor();
   expect(await page.locator('.hidden-line').innerText()).toMatch(/of 73 events are hidden/);
-  await page.click('#tab-diagram');
+  await view.show('Diagram');
   // Saving the view state is throttled.
   await expect.poll(() => page.evaluate(() => sessionStorage.getItem('state'))).toContain('"hiddenLanes":["alice"]');
   await page.reload();

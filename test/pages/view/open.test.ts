@@ -93,7 +93,7 @@ test('prints only the diagram, dark on white, in a dark theme', async () => {
 test('describes every glyph of the diagram in the event list', async () => {
   const view = await stage.open({ scene: 'everything', width: 1000, height: 2300 });
   const { page } = view;
-  await page.click('#tab-events');
+  await view.show('Event list');
   const rows = page.locator('fl-events-list [role=row]');
   const texts = async (): Promise<string> =>
     (await rows.allInnerTexts()).map((text) => text.replace(/\s+/g, ' ')).join('\n');
@@ -134,7 +134,7 @@ test('describes every glyph of the diagram in the event list', async () => {
   await view.close();
 
   const compared = await stage.open({ scene: 'compared-later' });
-  await compared.page.click('#tab-events');
+  await compared.show('Event list');
   await expect
     .poll(async () => (await compared.page.locator('fl-events-list [role=row]').allInnerTexts()).join())
     .toMatch(/≈ at a different time in|~ different in|only in/);
@@ -142,7 +142,7 @@ test('describes every glyph of the diagram in the event list', async () => {
 
   // The single-node view also applies to the list.
   const asNode = await stage.open({ scene: 'reply-lost' });
-  await asNode.page.click('#tab-events');
+  await asNode.show('Event list');
   await asNode.page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'seeAsNode', node: 'alice' }));
   await asNode.page.locator('fl-events-list [role=row]').nth(1).click();
   // Keys can step past the last event that the node knows of.

@@ -40,7 +40,7 @@ describe('reloading the page', () => {
     expect(await view.page.locator('.spacing').getAttribute('aria-label')).toContain('Spacing: to scale');
     expect(await view.page.locator('fl-event-panel').isVisible()).toBe(false);
     expect(await view.page.locator('.sash').getAttribute('aria-valuenow')).toBe(share);
-    await view.page.click('#tab-events');
+    await view.show('Event list');
     await view.nextFrames();
     await view.page.reload();
     await view.page.locator('fl-events-list').waitFor();

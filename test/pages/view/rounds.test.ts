@@ -119,7 +119,7 @@ test('lists pending messages, timers and writes, and pins a field to its lane', 
 test('shows an active partition in the event list and the pending pane', async () => {
   view = await stage.open({ trace: bundled('partition-one-way'), theme: 'light' });
   const { page } = view;
-  await page.click('#tab-events');
+  await view.show('Event list');
   await page.locator('fl-events-list [role=grid]').focus();
   const row = (): Promise<string> => page.locator('fl-events-list [aria-selected=true]').innerText();
   await page.keyboard.press('n');

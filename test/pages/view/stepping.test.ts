@@ -124,7 +124,7 @@ describe('keys', () => {
   test('step once when the list or the slider has the focus', async () => {
     await view.page.focus('.track input');
     expect(await press('ArrowRight')).toBe(1);
-    await view.page.click('#tab-events');
+    await view.show('Event list');
     await view.page.locator('fl-events-list [role=grid]').focus();
     expect(await press('ArrowDown')).toBe(2);
   });
@@ -133,7 +133,7 @@ describe('keys', () => {
     const { page } = view;
     const announcement = (): Promise<string> =>
       page.evaluate(() => document.querySelector('[aria-live]')!.textContent!);
-    await page.click('#tab-events');
+    await view.show('Event list');
     const list = page.locator('fl-events-list [role=grid]');
     await list.focus();
     expect(await press('n')).toBe(LOST);
@@ -152,7 +152,7 @@ describe('keys', () => {
 
   test('open panes and the legend, mark events and hide lanes from the list, but leave the hidden diagram unchanged', async () => {
     const { page } = view;
-    await page.click('#tab-events');
+    await view.show('Event list');
     const list = page.locator('fl-events-list [role=grid]');
     const rows = (): Promise<string | null> => list.getAttribute('aria-rowcount');
     await list.focus();
@@ -175,7 +175,7 @@ describe('keys', () => {
     await press('t', 'r', '?');
     await page.getByRole('dialog').waitFor();
     await press('Escape');
-    await page.click('#tab-diagram');
+    await view.show('Diagram');
     expect(await page.locator('.spacing').getAttribute('aria-label')).toContain('Spacing: even');
   });
 });

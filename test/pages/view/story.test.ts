@@ -64,12 +64,13 @@ test('selects the events of a mark in turn, and loses its message', async () => 
   expect(await currentRow()).toBe('Step 1 of 9');
 });
 
-test('keeps the tabs, the story switch and the menu usable in half a window', async () => {
+test('has ten controls on the first diagram, and a usable menu in half a window', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story', width: 640 });
   const { page } = view;
-  const story = (await page.getByRole('radio', { name: 'Story' }).boundingBox())!;
-  const tab = (await page.locator('#tab-events').boundingBox())!;
-  expect(tab.x + tab.width).toBeLessThanOrEqual(story.x);
+  await page.getByRole('button', { name: /^All notes here/ }).waitFor();
+  // The links of the chapter page and the heads of the lanes are content.
+  const controls = page.locator(':is(.toolbar, .stage-bar, .reading, .ways, .more) :is(button, input):visible');
+  expect(await controls.count()).toBe(10);
   await page.getByRole('button', { name: 'More controls' }).click();
   await view.screenshot('view-menu');
   expect(await view.axe()).toEqual([]);
@@ -86,12 +87,10 @@ test('toggles between story and all events with Y', async () => {
   await expect.poll(currentRow).toBe('Step 8 of 31');
   await press('y');
   await expect.poll(currentRow).toBe('Step 2 of 9');
-  // In the radio group, arrow keys change the selection and do not step.
-  const before = await view.step();
-  await page.getByRole('radio', { name: 'Story' }).focus();
-  await press('ArrowRight');
-  await expect.poll(() => page.getByRole('radio', { name: 'Everything' }).getAttribute('aria-checked')).toBe('true');
-  expect(await view.step()).toBe(before);
+  await view.show('Everything');
+  await expect.poll(currentRow).toBe('Step 8 of 31');
+  await page.getByRole('button', { name: 'View: Everything' }).click();
+  expect(await view.axe()).toEqual([]);
 });
 
 test('goes to a hidden event on request, and lists all events', async () => {
@@ -99,7 +98,7 @@ test('goes to a hidden event on request, and lists all events', async () => {
   const { page } = view;
   await page.evaluate(() => window.fakeHost.send({ type: 'goTo', event: 9 }));
   await expect.poll(() => view.step()).toBe(9);
-  await page.click('#tab-events');
+  await view.show('Event list');
   await expect.poll(() => page.locator('fl-events-list [role=grid]').getAttribute('aria-rowcount')).toBe('32');
   expect(await page.locator('.hidden-line').count()).toBe(0);
 });

@@ -54,12 +54,12 @@ describe.each(THEME_NAMES)('%s', (theme) => {
       await view.page.locator('.banner.progress').waitFor();
       await view.screenshot(`banners-${theme}`);
       expect(await view.axe()).toEqual([]);
-      await view.page.click('#tab-sequence');
+      await view.show('Sequence diagram');
       await view.page.waitForFunction(() =>
         document.querySelector('fl-sequence-view')?.shadowRoot?.querySelector('.scroller svg'),
       );
       expect(await view.axe()).toEqual([]);
-      await view.page.click('#tab-events');
+      await view.show('Event list');
       await view.page.locator('fl-events-list [role=row]').nth(3).waitFor();
       expect(await view.axe()).toEqual([]);
       await view.page.locator('fl-state-panel button.see').first().click();
@@ -109,7 +109,7 @@ test('shows hostile names as text', async () => {
   await view.page.keyboard.press('ArrowDown');
   await view.announced();
   await view.chooseInMenu('.spacing');
-  await view.page.click('#tab-events');
+  await view.show('Event list');
   await view.page.locator('fl-events-list [role=row]').nth(3).waitFor();
   expect(await view.page.evaluate(() => 'hacked' in window)).toBe(false);
   expect(await view.page.evaluate(() => document.querySelectorAll('img').length)).toBe(0);

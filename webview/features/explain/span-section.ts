@@ -126,7 +126,7 @@ export function createSpanSection(
         : html`<h3>Logs</h3>
           <ul class="logs">${logs.slice(0, shown).map((log) => logItem(log, stacks, openSource))}</ul>
           ${limits.moreButton('logs', shown, logs.length)}
-          ${omittedLogs > 0 && shown >= logs.length ? html`<p class="quiet">The Events tab has the remaining ${omittedLogs}.</p>` : nothing}`
+          ${omittedLogs > 0 && shown >= logs.length ? html`<p class="quiet">The event list has the remaining ${omittedLogs}.</p>` : nothing}`
     }
       ${stacks.length === 0 ? nothing : html`<h3>Stack</h3>${stacks.map((stack) => stackBlock(stack, openSource))}`}
       <details class="process">

@@ -5,7 +5,7 @@
  * - `source`: the Mermaid source, or '' for none
  * - `from`, `to`, `total`: the range of lines shown (`to` is exclusive), where a line is a message or a note
  * - `highlight`: the index of the current line within that range, or -1
- * - `active`: whether the tab is visible; Mermaid loads and runs only then
+ * - `active`: whether the view is visible; Mermaid loads and runs only then
  * - `problem`: why there is no source, or ''
  *
  * Events: `sequence-drawn` {ms} after a new diagram is on screen
@@ -75,7 +75,7 @@ export class SequenceView extends LitElement {
       return html`<div class="problem" role="alert">
         <p>${glyph('warning')} <strong>This part can’t be shown as a sequence diagram.</strong></p>
         <pre tabindex="0" role="region" aria-label="What went wrong">${problem}</pre>
-        <p class="quiet">The Diagram and Events tabs show the same messages.</p>
+        <p class="quiet">The diagram and the event list show the same messages.</p>
       </div>`;
     }
     if (this.source === '') return html`<p class="empty">No messages to show.</p>`;

@@ -1,4 +1,4 @@
-/** Controller of the sequence diagram tab. Requests the messages around the step while the tab is visible. */
+/** Controller of the sequence diagram. Requests the messages around the step while the diagram is visible. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Requests } from '../../../src/rpc/messages';
