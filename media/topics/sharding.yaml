@@ -30,7 +30,7 @@ lock manager:
   start: machines-change-locked
 sharding:
   aliases: [partitioning, data partitioning, horizontal partitioning, partitioning of key-value data, partitioning and replication]
-  russian: [шардирование, шардинг, секционирование, партиционирование, секционирование и репликация, секционирование данных типа ключ-значение]
+  russian: [шардирование, шардинг, секционирование, партиционирование, секционирование и репликация, партиции и репликация, разбиение на партиции, секционирование данных типа ключ-значение]
   related: [shard, шард, секция, партиция]
   start: shard-hash-scan
 hash partitioning:

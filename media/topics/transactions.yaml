@@ -6,7 +6,7 @@ ACID:
     - ACID properties
     - ACID consistency
     - ACID guarantees
-  russian: [свойства ACID, неустоявшаяся концепция транзакции]
+  russian: [свойства ACID, смысл аббревиатуры ACID, неустоявшаяся концепция транзакции]
   related: [transaction, транзакция]
   start: transfer-crash
 atomicity:
@@ -16,7 +16,7 @@ atomicity:
   start: transfer-crash
 isolation:
   aliases: [transaction isolation, intermediate state]
-  russian: [изоляция, изолированность, изоляция транзакций]
+  russian: [изоляция, изолированность, изоляция транзакций, изолированность транзакций]
   start: transfer-naive
 durability:
   aliases: [durable write, power failure, power loss]

@@ -28,7 +28,7 @@ export const SCOPE_EXCEPTIONS: { readonly [S in NameScope]: readonly string[] } 
     lock service, serial order, hash tree, event ordering, ordering events, in doubt,
     hash of key, key hash,
     кворум, фейловер, ребалансировка, перебалансировка, фантом, сага, перцентиль, процентиль, взаимоблокировка, дедлок,
-    офлайн, оффлайн, репликация журнала, журнал репликации, снимок состояния, время ответа`),
+    офлайн, оффлайн, репликация журнала, журнал репликации, снимок состояния, время ответа, время ожидания`),
   title: list(`
     TCP, ACID, AP, CP, SI, OLAP, Apache Kafka, Kafka broker, Redis Cluster, two generals, new view, fast path, slow path,
     false positive, time-out, elapsed time, round trip, node down, step down, stepping down, at least once,
@@ -39,7 +39,8 @@ export const SCOPE_EXCEPTIONS: { readonly [S in NameScope]: readonly string[] } 
     term number, shared storage, money transfer, bank transfer, counter increment, analytic query, commit point,
     update in place, in-place update, conflicting messages, merge conflict, digital signature, common knowledge,
     real-time order, transaction ordering, transaction dependencies, fault detection, time to detect,
-    network delay, garbage collection, multiple datacenters, abandoned transaction, сборка мусора`),
+    network delay, garbage collection, multiple datacenters, abandoned transaction, сборка мусора,
+    хранилище данных, узкое место, синхронизированные реплики, согласованные реплики`),
 };
 
 const exceptions = new Map(

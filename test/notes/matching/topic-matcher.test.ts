@@ -143,6 +143,14 @@ test.each([
   expect(offersOf(markdown)).toEqual([]);
 });
 
+test.each([
+  ['Глава 5', 'Второй запрос читает с другой, ещё не согласованной реплики.'],
+  ['Глава 6', 'Когда-нибудь одно хранилище данных придётся разделить.'],
+  ['Глава 7', 'Из-за очереди время ожидания сильно растёт.'],
+])('an everyday Russian phrase is no link: %s, %s', (chapter, line) => {
+  expect(offersOf(`# ${chapter}\n\n${line}`)).toEqual([]);
+});
+
 test('allows at most two other words inside a name', () => {
   expect(offersOf('## Hinted asynchronous background handoff')[0]).toBe('hinted-handoff');
   expect(offersOf('## Hinted use and implementation details handoff')).toEqual([]);
