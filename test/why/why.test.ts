@@ -1,10 +1,16 @@
 /** The answers of `faultline explain` for scenarios, and the experiments behind them. */
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
+import { runLive } from '../../src/host/scenario/scenario-run';
+import { remediesOf } from '../../src/host/scenario/why-queries';
+import type { LiveRun } from '../../src/host/view/feed';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
+import { createLab } from '../../src/why/experiment';
+import { withSetting } from '../../src/why/parameters';
+import { violationEvents } from '../../src/why/property';
 import { reportOf, whyLines } from '../../src/why/report';
 import { stepsOf } from '../../src/why/steps';
 import { answerWhy } from '../../src/why/why';
@@ -138,6 +144,24 @@ describe('remedies', () => {
     expect(text).not.toContain('What prevents it');
   });
 
+  it('stops when an edit replaces the run, and starts again if the run returns', async () => {
+    const scenario = bundled('reply-lost');
+    const { run } = (await runLive(
+      scenario,
+      { readOnly: false, bundled: false },
+      { isCancellationRequested: false },
+      () => {},
+    ))!;
+    run.scenario = scenario;
+    const [event] = violationEvents(run.trace);
+    const feed: { run: LiveRun | undefined } = { run: undefined };
+    await expect(remediesOf(run, feed, event!)).rejects.toThrow('The document has a newer run.');
+    feed.run = run;
+    expect((await remediesOf(run, feed, event!)).checked).toMatchObject([
+      { setting: 'idempotencyKey: true', see: 'ch8/unreliable-networks#idempotency-keys' },
+    ]);
+  });
+
   it('asks the reverse in a run without a violation', () => {
     expect(explain(bundled('lease-pause-fenced')).text).toMatch(/With fencing: false, node-1 /);
   });
@@ -178,6 +202,18 @@ describe('a protocol of the user', () => {
     expect(text).toMatch(
       /another violation\n- tries: 1\. once holds .* But charged is violated with this fault instead/,
     );
+  });
+
+  it('is not run again after a variant has exceeded a limit', { tags: 'slow' }, () => {
+    const recursive = code.replace(
+      'if (params.lucky) await',
+      'if (params.lucky) (function f() { f(); })(); if (params.lucky) await',
+    );
+    const scenario = scenarioOf(recursive, keys);
+    const lab = createLab(scenario, runScenario(scenario).trace);
+    const isRun = (param: string): boolean =>
+      runToEnd(lab.run(withSetting(scenario.world, { param, value: true }))) !== undefined;
+    expect(['dedupe', 'lucky', 'dedupe'].map(isRun)).toEqual([true, false, false]);
   });
 
   it('gets causes but no remedies as a puzzle', () => {
