@@ -40,9 +40,13 @@ export function idOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1).replace('.scenario.yaml', '');
 }
 
-/** Builds the index of the bundled content, as the build does. */
+let gallery: Gallery | undefined;
+
+/** Builds the index of the bundled content, as the build does, once per worker. */
 export function bundledGallery(): Gallery {
+  if (gallery !== undefined) return gallery;
   const topics = readdirSync(join(root, 'media/topics')).map((name) => `media/topics/${name}`);
   const others = [GLOSSARY, ...topics].map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
-  return buildGallery([...bundledFiles('.scenario.yaml'), ...bundledFiles('.md'), ...others]);
+  gallery = buildGallery([...bundledFiles('.scenario.yaml'), ...bundledFiles('.md'), ...others]);
+  return gallery;
 }
