@@ -14,7 +14,7 @@ interface ViewOption {
   readonly tab: Tab;
   /** Undefined if the view does not change this setting. */
   readonly isStory?: boolean;
-  readonly size?: string;
+  readonly title?: string;
 }
 
 export function viewChoice(store: Store): TemplateResult {
@@ -26,7 +26,7 @@ export function viewChoice(store: Store): TemplateResult {
     menuItem({
       icon: option === current ? 'check' : 'blank',
       name: option.name,
-      value: option.size ?? '',
+      ...(option.title !== undefined && { title: option.title }),
       key: option.isStory === undefined ? '' : 'Y',
       pressed: option === current,
       run(event) {
@@ -43,11 +43,12 @@ export function viewChoice(store: Store): TemplateResult {
 
 function optionsOf({ hasStory, run }: Store): ViewOption[] {
   // The count is hidden in a perspective, because it would reveal how many events are still to come.
-  const size = run === undefined || run.seenBy !== undefined ? '' : `${grouped(run.columns.length)} events`;
+  const title =
+    run === undefined || run.seenBy !== undefined ? 'All events' : `All ${grouped(run.columns.length)} events`;
   const diagrams: ViewOption[] = hasStory
     ? [
-        { name: 'Story', tab: 'diagram', isStory: true },
-        { name: 'Everything', tab: 'diagram', isStory: false, size },
+        { name: 'Story', tab: 'diagram', isStory: true, title: 'The steps that explain what happened' },
+        { name: 'Everything', tab: 'diagram', isStory: false, title },
       ]
     : [{ name: 'Diagram', tab: 'diagram' }];
   return [...diagrams, { name: 'Sequence diagram', tab: 'sequence' }, { name: 'Event list', tab: 'events' }];

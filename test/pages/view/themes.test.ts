@@ -81,7 +81,7 @@ test('keeps all controls visible and room for the diagram at 200 % zoom', async 
   const layout = await view.page.evaluate(() => {
     const controls = [
       ...document.querySelectorAll<HTMLElement>(
-        '.toolbar vscode-button, .toolbar input, .toolbar .tool, .tools button, [role=tab]',
+        '.toolbar vscode-button, .toolbar input, .toolbar .tool, .stage-bar button',
       ),
     ].filter((each) => each.offsetParent !== null);
     const cut = controls.filter((each) => {
@@ -94,8 +94,8 @@ test('keeps all controls visible and room for the diagram at 200 % zoom', async 
       scrolls: [document.documentElement.scrollWidth > innerWidth, document.documentElement.scrollHeight > innerHeight],
     };
   });
-  // Three step buttons, the slider, the menu and three tabs.
-  expect(layout.some).toBeGreaterThanOrEqual(8);
+  // Three step buttons, the slider, the menu and the choice of the view.
+  expect(layout.some).toBeGreaterThanOrEqual(6);
   expect(layout.cut).toEqual([]);
   expect(layout.scrolls).toEqual([false, false]);
   expect((await view.page.locator('.diagram .view').boundingBox())!.height).toBeGreaterThan(120);
