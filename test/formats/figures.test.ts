@@ -91,3 +91,18 @@ it('draws every kind of figure for states of any shape', () => {
     { numRuns: 60 },
   );
 });
+
+it('wraps a long title and caption instead of truncating them', () => {
+  const title =
+    'Detectors that suspect the server, in the order in which they began to suspect it, with the time of each';
+  const caption =
+    'a slot without an entry belongs to the node that had it before the last migration of its range of keys';
+  const svg = storySvg(
+    traceWith({ show: { figures: [{ ...LOG, title, caption }] } }, [sets(1, 's1', { log: [1], commit: 1 })]),
+  );
+  const linesOf = (name: string) =>
+    [...svg.matchAll(new RegExp(`<text class="${name}"[^>]*>([^<]*)<`, 'g'))].map(([, text]) => text);
+  expect(linesOf('figure-name').join(' ')).toContain(title);
+  expect(linesOf('figure-note').join(' ')).toContain(caption);
+  expect(linesOf('figure-name')).not.toContain(title);
+});

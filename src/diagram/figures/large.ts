@@ -5,7 +5,7 @@ import { BOLD_WIDTH_FACTOR } from '../ruler';
 import { drawBars } from './bars';
 import { drawBoxes } from './boxes';
 import { drawCells } from './cells';
-import { LOCK, boxClass, fitSmall, roundedRect, smallPx } from './pen';
+import { LOCK, SMALL_FACTOR, boxClass, fitSmall, roundedRect, smallPx, wrapped } from './pen';
 import type { Pen } from './pen';
 import { drawRanges } from './ranges';
 import { drawSpread } from './spread';
@@ -67,13 +67,17 @@ export function drawFigureContent(
   }
 }
 
-/** Draws the title, with the caption after it or below it. Returns the bottom. */
+/** Draws the title, with the caption after it or below it. Each wraps to two lines. Returns the bottom. */
 function drawTitle(pen: Pen, { title, caption }: FigureData, widthPx: number): number {
-  pen.text('figure-name', pen.ruler.fit(title, widthPx / BOLD_WIDTH_FACTOR), 0, 12);
+  const titleLines = wrapped(pen.ruler, title, widthPx / BOLD_WIDTH_FACTOR, 2);
+  const baselineOf = (line: number): number => 12 + line * (LINE_PX - 2);
+  titleLines.forEach((line, k) => pen.text('figure-name', line, 0, baselineOf(k)));
   const x = pen.ruler.widthPx(title) * BOLD_WIDTH_FACTOR + 8;
   const isInline = caption === '' || x + smallPx(pen, caption) <= widthPx;
-  pen.text('figure-note', fitSmall(pen, caption, widthPx), isInline ? x : 0, isInline ? 12 : 12 + LINE_PX - 2);
-  return isInline ? LINE_PX : 2 * LINE_PX - 2;
+  const captionLines = isInline ? [] : wrapped(pen.ruler, caption, widthPx / SMALL_FACTOR, 2);
+  if (isInline) pen.text('figure-note', caption, x, baselineOf(0));
+  captionLines.forEach((line, k) => pen.text('figure-note', line, 0, baselineOf(titleLines.length + k)));
+  return baselineOf(titleLines.length + captionLines.length - 1) + 4;
 }
 
 function boxesIn(data: FigureData): readonly Box[] {
