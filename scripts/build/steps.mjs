@@ -98,7 +98,12 @@ function bundles({ production, tests }) {
   const list = [
     ...(production
       ? [withSharedCore({ ...extension, entryPoints, alias: coreAlias })]
-      : [extension, cli, { ...workerOptions, entryPoints: web, external: ['vscode'] }, { ...pageOptions, entryPoints: codeWorker, sourcemap: false }]),
+      : [
+          extension,
+          cli,
+          { ...workerOptions, entryPoints: web, external: ['vscode'] },
+          { ...pageOptions, entryPoints: codeWorker, sourcemap: false },
+        ]),
     engineBundle(common),
     { ...nodeOptions, entryPoints: { receiver: 'src/receiver/thread.ts' }, mainFields: ['module', 'main'] },
     { ...pageOptions, entryPoints: { webview: 'webview/main.ts' } },

@@ -7,7 +7,7 @@ import { pose } from '../notes/predictions/prediction';
 import type { Prediction } from '../notes/predictions/prediction';
 import { blocksHtml } from '../notes/study/blocks';
 import type { PinnedNote } from '../rpc/messages';
-import { remedyGroups } from '../rpc/why';
+import { remedyGroups } from '../trace/labels/remedy-groups';
 import type { Draft } from '../scenario/edit/draft';
 import { whatIfText } from '../scenario/edit/what-if';
 import { startSpread } from '../scenario/run/spread';

@@ -57,19 +57,6 @@ export interface Remedies {
   readonly remarks: readonly string[];
 }
 
-/** Returns the non-empty groups of changes. Only the first heading offers them as remedies. */
-export function remedyGroups({
-  checked,
-  tradeOffs,
-  lucky,
-}: Remedies): { readonly heading: string; readonly changes: readonly ParameterChange[] }[] {
-  return [
-    { heading: 'What prevents it', changes: checked },
-    { heading: 'What trades it for another violation', changes: tradeOffs },
-    { heading: 'What is not enough', changes: lucky },
-  ].filter(({ changes }) => changes.length > 0);
-}
-
 export interface WhySentence {
   readonly event: number;
   readonly text: string;

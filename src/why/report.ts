@@ -1,5 +1,5 @@
 /** The complete explanation of a scenario's run, for the command line and for exports. */
-import { remedyGroups } from '../rpc/why';
+import { remedyGroups } from '../trace/labels/remedy-groups';
 import type { Causes, ParameterChange, Remedies, WhyAnswer } from '../rpc/why';
 import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';

@@ -153,6 +153,7 @@ export function createStore(options: StoreOptions): Store {
       case 'checkOperations':
       case 'showPage':
       case 'predict':
+      case 'fieldCommand':
       case 'writeNote':
       case 'rasterise':
       case 'timeComparison':

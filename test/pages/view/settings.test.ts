@@ -85,7 +85,7 @@ test('changes, validates and resets settings, and runs many seeds', async () => 
     .first()
     .click();
   await expect
-    .poll(() => page.evaluate(() => window.fakeHost.received.at(-1)))
+    .poll(() => page.evaluate(() => window.fakeHost.received.findLast(({ type }) => type === 'seeds')))
     .toMatchObject({ type: 'seeds', wish: { what: 'open' } });
   await seeds.locator('.stat').last().scrollIntoViewIfNeeded();
   expect(await view.axe()).toEqual([]);

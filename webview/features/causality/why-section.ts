@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { grouped } from '../../../src/base/count';
-import { remedyGroups } from '../../../src/rpc/why';
+import { remedyGroups } from '../../../src/trace/labels/remedy-groups';
 import type { Cause, ParameterChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
 import { eventsOfStep, stepPosition } from '../../store/steps/step-position';
 import type { Store } from '../../store/store';
