@@ -67,6 +67,9 @@ export async function openProject(code: Uri, scenario: Uri): Promise<void> {
     await commands.executeCommand('editor.action.toggleWordWrap');
   const options = { viewColumn: ViewColumn.Two, preview: false, preserveFocus: true };
   await commands.executeCommand('vscode.openWith', scenario, SCENARIO_EDITOR, options);
+  // A new group becomes active despite `preserveFocus`, and an active diagram would scroll the task out of view.
+  if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One)
+    await window.showTextDocument(document, { viewColumn: ViewColumn.One, preview: false });
 }
 
 /** Reads a file of the extension package. */
