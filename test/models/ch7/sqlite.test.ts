@@ -95,6 +95,25 @@ test.each([
   }
 });
 
+test('a reader that begins at any time during a truncating checkpoint sees one state', () => {
+  const truncate = (ms: number): WorkloadItem => at(ms, 'carol', 'checkpoint', { mode: 'truncate' });
+  const startsMs = Array.from({ length: 60 }, (_, n) => 900 + 2 * n);
+  const failing = startsMs.filter((ms) => {
+    const workload = [update(0, 'tea'), update(200, 'milk'), at(400, 'carol', 'checkpoint', { mode: 'passive' })];
+    const reader = at(ms, 'bob', 'read', { lasts: 1_000_000 });
+    const world = buildWorld(
+      { journal: 'wal' },
+      ...workload,
+      update(600, 'rye'),
+      truncate(900),
+      reader,
+      update(1_300, 'jam'),
+    );
+    return runToEnd(world).violated.length > 0;
+  });
+  expect(failing).toEqual([]);
+});
+
 test('a checkpoint syncs the WAL, and syncs the database only once all frames are copied', () => {
   const syncs = (...others: readonly WorkloadItem[]): number =>
     statsOf(

@@ -94,7 +94,8 @@ function onRead(ctx: DatabaseContext, request: Request): void {
   const { lock, readers, waiting, copied, log } = ctx.state;
   if (lock === 'pending' || lock === 'exclusive') return setQueues(ctx, { waiting: [...waiting, request] });
   // If all frames have been copied to the database, the reader ignores the WAL. `log` excludes a running commit.
-  const mark = copied === log ? 0 : log;
+  // A running checkpoint may already have truncated the WAL.
+  const mark = copied === log || readFrames(ctx.disk).length === 0 ? 0 : log;
   const { client, id, lasts } = request;
   setReaders(ctx, [...readers, { client, id, lasts, mark, first: valueAt(ctx.disk, mark) }]);
   ctx.setTimer('read', lasts, id);
