@@ -27,6 +27,8 @@ export interface Show {
   readonly tracks?: { readonly [track: string]: { readonly [role: string]: Plain } };
   /** Quorums that the protocol does not report with `ctx.quorum`. */
   readonly quorums?: readonly QuorumShow[];
+  /** The types of the messages that start a voting round. A round without any response then shows its missing votes. */
+  readonly voteRequests?: readonly string[];
   /** Labels for events, in the protocol's terms. The first matching phrase applies. */
   readonly says?: readonly Phrase[];
   /**

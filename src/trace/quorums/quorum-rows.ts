@@ -4,6 +4,7 @@
  * A row has only the votes that its node has received. It is found at:
  * - each count (`quorum` event);
  * - the delivery of a refusal, and the failure of an operation that is waiting for a quorum;
+ * - a timeout or a failure in a round without any response (unanswered-rounds.ts);
  * - a decision that `show.quorums` describes, in a protocol without counts.
  *
  * A recording with votes but no counts does not show which votes arrived. Its rows have the votes that were cast
@@ -22,8 +23,20 @@ import { createQuorumComparer, isCausedBy } from './overlap';
 import type { Ballots, QuorumRow } from './quorum-row';
 import { MAX_ROUND_MEMBERS } from './tally';
 import type { Tally } from './tally';
+import { createUnansweredRounds } from './unanswered-rounds';
 
-export const QUORUM_ROW_KINDS: readonly EventKind[] = ['vote', 'quorum', 'deliver', 'return', 'decide', 'state'];
+export const QUORUM_ROW_KINDS: readonly EventKind[] = [
+  'vote',
+  'quorum',
+  'deliver',
+  'return',
+  'decide',
+  'state',
+  'invoke',
+  'send',
+  'timer',
+  'crash',
+];
 /** Max number of refusals in flight that are tracked. The oldest are evicted. */
 const MAX_REFUSALS = 4096;
 
@@ -38,8 +51,11 @@ export function createQuorumRows(trace: Trace): (event: number) => QuorumRow | u
   const refusals = new WeakMap<Tally, Set<string>>();
   /** Each node's latest round without a quorum. */
   const waiting = new Map<number, Tally>();
+  const unansweredRowAt = createUnansweredRounds(trace);
 
-  return (i) => {
+  return (i) => unansweredRowAt(i) ?? rowAt(i);
+
+  function rowAt(i: number): QuorumRow | undefined {
     switch (trace.kind[i]) {
       case KIND.vote:
         return onVote(i);
@@ -56,7 +72,7 @@ export function createQuorumRows(trace: Trace): (event: number) => QuorumRow | u
       default:
         return undefined;
     }
-  };
+  }
 
   function onVote(i: number): QuorumRow | undefined {
     const tally = tallies.read(i)!;

@@ -51,6 +51,23 @@ describe('quorum rows', () => {
     });
   });
 
+  test.each([
+    ['no response has only missing votes', '{ type: Put }', ['0 of 3 responded']],
+    ['some responses is counted as usual', '{ type: Put, to: replica-1 }', []],
+  ])('a round with %s', (_, rule, texts) => {
+    const text = `faultline: 1
+title: Lost requests
+model: quorum-store
+params: { n: 3, w: 3 }
+nodes: { client: [alice], replica: [replica-1, replica-2, replica-3] }
+workload: [{ at: 0ms, client: alice, op: put, args: { key: x, value: tea } }]
+faults: [{ lose: ${rule} }]
+`;
+    const rows = rowsOf(runScenario(parseScenario(text, MODELS).scenario!).trace);
+    const unanswered = rows.filter(({ missing }) => missing.length === 3);
+    expect([...new Set(unanswered.map((row) => row.text))]).toEqual(texts);
+  });
+
   test('an abort shows the participant that refused', () => {
     expect(rowsOf(traceOfScenario('commit-one-no')).at(-1)!.refused).toHaveLength(1);
   });

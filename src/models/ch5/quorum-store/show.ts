@@ -34,6 +34,7 @@ export function show(params: PlainObject): Show {
       },
       ...(deadline > 0 ? [LATENCY] : r + w <= n ? [STALENESS] : []),
     ],
+    voteRequests: ['Get', 'Put'],
     says: [
       { event: 'invoke', where: { f: 'get' }, say: 'reads {key}' },
       { event: 'invoke', where: { f: 'put' }, say: 'writes “{value}”' },

@@ -93,6 +93,7 @@ export const model: Model = {
         order: 'tag.count',
       },
     ],
+    voteRequests: ['Query', 'Store'],
     says: [
       { event: 'invoke', where: { f: 'write' }, say: 'writes {value}' },
       { event: 'return', where: { f: 'read', status: 'ok', result: null }, say: 'reads nothing' },

@@ -114,6 +114,7 @@ export const model: Model = {
         fields: { promised: '{promised}', accepted: '{accepted.number}: {accepted.value}' },
       },
     ],
+    voteRequests: ['Prepare'],
     says: [
       { event: 'invoke', say: 'proposes “{value}”' },
       { event: 'return', where: { status: 'ok' }, say: 'returns “{result}”' },
