@@ -118,6 +118,8 @@ export interface ScenarioNote {
 export interface ScenarioVerdict {
   readonly at: EventRule;
   readonly text: string;
+  /** False if the sentence states a cost or a limit instead. */
+  readonly isRemedy: boolean;
   /** The parameter values that the sentence assumes. */
   readonly params: PlainObject;
   readonly expect: readonly Expectation[];

@@ -6,6 +6,8 @@ import type { Trace } from './trace';
 export interface Decisive {
   readonly event: number;
   readonly verdict: string;
+  /** Set if the sentence states a cost or a limit instead. */
+  readonly isCost?: true;
 }
 
 export interface Lesson {

@@ -1,5 +1,6 @@
 /** Reads the lines and marks of a chart from a finished run. */
 import type { WorldSpec } from '../../kernel/api/spec';
+import { valueAtPath } from '../../trace/labels/phrases';
 import { find, matches } from '../../trace/match';
 import type { ChartData, ChartPoint } from '../../trace/panels';
 import { statesOf } from '../../trace/state/state-index';
@@ -43,12 +44,12 @@ export function readChart(spec: ChartSpec, { model, params }: WorldSpec, trace: 
 }
 
 /** Returns the changes of a field. Its initial value is left out if it is 0, which usually means "not measured yet". */
-function pointsOf(trace: Trace, node: number, field: string): ChartPoint[] {
+function pointsOf(trace: Trace, node: number, path: string): ChartPoint[] {
   const states = statesOf(trace);
   states.update();
-  const writes = states.writesOf(node, field);
+  const writes = states.writesOf(node, path.split('.')[0]!);
   return Array.from({ length: writes?.length ?? 0 }, (_, k) => writes!.at(k)).flatMap((event) => {
-    const value = states.valueAt(node, field, event);
+    const value = valueAtPath(path, (field) => states.valueAt(node, field, event));
     const isUnset = value === 0 && trace.cause[event]! < 0;
     return typeof value !== 'number' || isUnset ? [] : [{ event, us: trace.t[event]!, value }];
   });

@@ -74,6 +74,7 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
       verdict: {
         at: { ...verdict.at } as EventRule,
         text: oneLine(verdict.text),
+        isRemedy: verdict.remedy !== false,
         params: { ...verdict.params },
         expect: [...expect, ...expectationsOf(verdict.expect ?? [], valueAt(root, 'verdict')!)],
       },

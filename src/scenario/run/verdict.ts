@@ -16,7 +16,7 @@ const MAX_SLICES = 100;
 const STEPS_PER_SLICE = 2_000;
 
 export function findDecisive(
-  { at, text, params, expect }: ScenarioVerdict,
+  { at, text, isRemedy, params, expect }: ScenarioVerdict,
   world: World,
   trace: Trace,
 ): Decisive | undefined {
@@ -24,7 +24,7 @@ export function findDecisive(
   if (Object.entries(params).some(([name, value]) => !deepEqual(world.spec.params[name]!, value))) return undefined;
   const event = find(trace, at);
   if (event < 0 || hasUnexpectedViolation(trace, expect)) return undefined;
-  return meetsAll(expect, world, trace) ? { event, verdict: text } : undefined;
+  return meetsAll(expect, world, trace) ? { event, verdict: text, ...(!isRemedy && { isCost: true }) } : undefined;
 }
 
 export function meetsAll(expect: readonly Expectation[], world: World, trace: Trace): boolean {

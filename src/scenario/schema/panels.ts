@@ -26,7 +26,10 @@ const line = record(
   'a line',
   {
     label: required(label, 'The name of the line.'),
-    field: optional(text(100), 'A number in the state of the node. Names that end in "Us" are times.'),
+    field: optional(
+      text(100),
+      'A number in the state of the node, such as "queue.length". Names that end in "Us" are times.',
+    ),
     param: optional(text(100), 'A parameter of the model, drawn as a constant.'),
   },
   {

@@ -31,6 +31,7 @@ import {
 import { panels } from './panels';
 import { checkEventRule, eventFields, eventRule } from './rules';
 import {
+  boolean,
   args,
   choice,
   dictionary,
@@ -256,6 +257,10 @@ const MAX_VERDICT_CHARS = 200;
 const verdict = record('"verdict"', {
   at: required(eventRule, 'The decisive event, at which the remedy takes effect.'),
   text: required(text(MAX_VERDICT_CHARS), 'What the remedy achieved and why, in one sentence.'),
+  remedy: optional(
+    boolean,
+    'Set to false if the sentence states a cost or a limit. It is then blue, without a check mark.',
+  ),
   params: optional(params, 'The parameter values that the sentence assumes. With other values, it is not shown.'),
   expect: optional(
     expectations,
@@ -323,10 +328,7 @@ export const scenario = record(
     expect: optional(expectations, 'What the run must show. Faultline checks it after each run.'),
     explore: optional(exploration, 'The faults that *Find a Failure* may use.'),
     notes: optional(notes, 'Notes pinned to events.'),
-    verdict: display(
-      verdict,
-      'A green sentence at the decisive event. It is shown only if the run meets the expectations.',
-    ),
+    verdict: display(verdict, 'A sentence at the decisive event. It is shown only if the run meets the expectations.'),
     panels: display(panels, 'A picture above the diagram: key frames of a figure, runs side by side, or a chart.'),
     story: optional(
       record('"story"', {

@@ -61,6 +61,12 @@ test('a chart counts the false suspicions of each detector', () => {
   expect(lines[2]!.points).toMatchObject([{ us: 0, value: 200_000 }]);
 });
 
+test('a chart follows the length of a nested list', () => {
+  const [tcp, udp] = (panelsOf(traceOf('voice-figures')) as ChartData).lines.map(({ points }) => points.at(-1)!.value);
+  expect(tcp).toBe(50);
+  expect(udp).toBeLessThan(50);
+});
+
 test('a figure is hidden only if it stays empty', () => {
   const firstFigure = (id: string) => {
     const trace = traceOf(id);

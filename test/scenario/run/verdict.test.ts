@@ -34,6 +34,13 @@ describe('the verdict of a scenario', () => {
     expect(hashOf(outcome)).toBe(hashOf(run(RUN)));
   });
 
+  test('states a cost if it is not about a remedy', () => {
+    expect([TEXT, `${TEXT}  remedy: false\n`].map((text) => decisiveOf(run(text).trace)!.isCost)).toEqual([
+      undefined,
+      true,
+    ]);
+  });
+
   test('is undefined before the run has finished', () => {
     expect(decisiveOf(startRun(parseScenario(TEXT, MODELS).scenario!).trace)).toBeUndefined();
   });
