@@ -70,7 +70,7 @@ export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: num
   // A change of status is the edge of a block. Any other mark leaves the middle to the lane's text.
   return STATUS_KINDS.has(frame.scene.columns.kind[markAt(frame, event)[0]!]!)
     ? laneX(frame.lanes, lane)
-    : laneEdgeX(frame.lanes, lane, lane, event);
+    : laneEdgeX(frame.lanes, lane, lane, event) + fanOffsetPx(frame, event);
 }
 
 /** Returns the offset from the lane of the last mark in this event's fan. */

@@ -12,6 +12,8 @@ import { bundledFiles, idOf } from '../bundled';
 import { traceOfSteps } from '../trace/traces';
 import type { Step } from '../trace/traces';
 import { drawStory, storyWindow } from './defects/drawing';
+import { recordWindow } from '../webview/diagram/recording';
+import type { Recording } from '../webview/diagram/recording';
 
 const VIEWPORT = { timeDirection: 'down', size: { acrossPx: 1400, alongPx: 660 } } as const;
 
@@ -29,12 +31,14 @@ function recorded(steps: readonly Step[], header: Partial<TraceHeader> = {}): Tr
 function laneOf(trace: Trace, name: string, lanes = storyWindow(trace, [], VIEWPORT).lanes) {
   const strip = lanes.strips!.lanes.find(({ node }) => trace.header.nodes[node]!.id === name);
   const { captions = [], cards = [], segments = [] } = strip ?? {};
-  const textOf = ({ pieces }: (typeof captions | typeof cards)[number]): string =>
+  const textOf = ({ typeset: { pieces } }: (typeof captions | typeof cards)[number]): string =>
     pieces.flatMap((piece) => ('text' in piece ? [piece.text] : [])).join(' ');
   return {
     captions: captions.map(textOf),
     cards: cards.map(textOf),
-    boxes: captions.flatMap(({ pieces }) => pieces.flatMap((piece) => ('d' in piece ? [piece.className] : []))),
+    boxes: captions.flatMap(({ typeset }) =>
+      typeset.pieces.flatMap((piece) => ('d' in piece ? [piece.className] : [])),
+    ),
     segments: segments.toSorted((a, b) => a.from - b.from).map(({ className }) => className),
   };
 }
@@ -171,5 +175,26 @@ describe('a rejection', () => {
       { show: { bands: { '': { round: { field: 'term', word: 'term' } } } } },
     );
     expect(laneOf(trace, 'b').cards).toEqual(cards);
+  });
+});
+
+describe('a window', () => {
+  const textsOf = ({ find }: Recording): string[] =>
+    [...find('strip-text'), ...find('figure-text')].map(({ className, content, y }) => `${y} ${className} ${content}`);
+
+  test.each([false, true])('has the blocks, values and cards of the story (rightward: %s)', (rightward) => {
+    const size = rightward ? { widthPx: 6_000, heightPx: 600 } : { widthPx: 1_100, heightPx: 4_000 };
+    const { find } = recordWindow(bundled('lease-pause-fenced'), { ...size, rightward });
+    expect(find('strip-text').map(({ content }) => content)).toEqual(
+      expect.arrayContaining(['paused', '16 s', '10 s', 'b', 'token 2', 'rejects', '1 < 2']),
+    );
+  });
+
+  test('draws a text at the same place and in the same colour after scrolling', () => {
+    const trace = bundled('two-centres-last-write');
+    const all = textsOf(recordWindow(trace, { heightPx: 2_000 }));
+    const parts = [0, 300, 600, 900, 1_200].flatMap((top) => textsOf(recordWindow(trace, { top, heightPx: 400 })));
+    expect(all.filter((text) => /client-1 .*eggs/.test(text))).toHaveLength(2);
+    expect(new Set(parts)).toEqual(new Set(all));
   });
 });

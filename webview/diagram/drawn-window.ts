@@ -5,6 +5,7 @@
  */
 import type { RemovedSpot } from '../../src/diagram/draw/ghost';
 import { drawWindow, redrawCones } from '../../src/diagram/draw/window';
+import type { Frame } from '../../src/diagram/frame';
 import { rowCount } from '../../src/diagram/layout/rows';
 import type { FitOptions } from '../../src/diagram/placement/fit';
 import { isShortStory } from '../../src/diagram/placement/short-story';
@@ -84,8 +85,10 @@ export function createDrawnWindow({
   const storyFit = createStoryFit(store, camera, laneSizer, state);
   let base = 0;
   let removedSpots: readonly RemovedSpot[] = [];
-  /** Cache key of the last drawn range: all its inputs except the trace. */
+  /** Cache key of the last drawn range: all its inputs except the trace and the position across the lanes. */
   let drawnKey = '';
+  let drawnRange: readonly [fromPx: number, alongPx: number] = [0, 0];
+  let drawnAcross = 0;
   /** The cones and perspective that dimmed the last drawn range. */
   let drawnCausal: Pick<Causal, 'cones' | 'knowledge'> = { cones: undefined, knowledge: undefined };
   /** True if the overscan was truncated because it had too many events. */
@@ -159,24 +162,29 @@ export function createDrawnWindow({
       storyFit.invalidate();
     }
     const whole = isShortStory(state.axis, state.lanes);
-    if (whole && storyFit.update(state.axis, contentOf(run))) state.dirty = true;
+    if (!whole) storyFit.invalidate();
+    else if (storyFit.update(state.axis, contentOf(run))) state.dirty = true;
     const { axis, lanes } = state;
     state.drawnAlongPx = camera.alongPx;
     const { along, alongPx, across, widthPx, heightPx, totalPx, rightward } = camera;
-    const key = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${across} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
+    const key = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
     const inside =
       drawn !== undefined &&
       (along >= drawn.top || drawn.top <= 0) &&
       (along + alongPx <= drawn.bottom || drawn.bottom >= totalPx);
     if (Math.abs(along - lastAlong) >= 1) direction = along > lastAlong ? 1 : -1;
     lastAlong = along;
-    const needsRedraw = state.dirty || !inside || key !== drawnKey || Math.abs(along - base) > REBASE_PX;
+    // A short story is drawn across all lanes. Only the sentence of a verdict follows the viewport.
+    const followsAcross = !whole || drawn?.bands.some(({ top, bottom }) => bottom > along && top < along + alongPx);
+    const isAside = followsAcross === true && across !== drawnAcross;
+    const needsRedraw = state.dirty || !inside || isAside || key !== drawnKey || Math.abs(along - base) > REBASE_PX;
     if (needsRedraw) {
       drawRange(run, axis);
       drawnKey = key;
     } else {
       if (!flushed && (conesStale || along < committed.top || along + alongPx > committed.bottom)) flush(Infinity);
       if (conesStale) redrawCones(surface, drawn!, state.crowded, causal);
+      if (whole && drawn!.left !== across + lanes.gutterPx) shiftAcross(drawn!);
     }
     conesStale = false;
     overlays.step(run, axis, base);
@@ -187,6 +195,13 @@ export function createDrawnWindow({
     if (needsRedraw) frames.defer(overlays.minimap);
     else overlays.minimap();
     view.dataset['run'] = String(run.number);
+  }
+
+  /** Moves a short story across the lanes without a redraw. */
+  function shiftAcross(drawn: Frame): void {
+    const { across, acrossPx } = camera;
+    surface.setRange(...drawnRange, across, base);
+    state.drawn = { ...drawn, left: across + drawn.lanes.gutterPx, right: across + acrossPx };
   }
 
   /** Returns true if the viewport is close to the end of the drawn range. */
@@ -253,13 +268,15 @@ export function createDrawnWindow({
       },
       late,
     );
-    surface.setRange(top, bottom - top, camera.across, base);
+    [drawnRange, drawnAcross] = [[top, bottom - top], camera.across];
+    surface.setRange(...drawnRange, drawnAcross, base);
     flushed = late === undefined;
     committed = flushed
       ? result.frame
       : { top: Math.max(top, committed.top), bottom: Math.min(bottom, committed.bottom) };
     state.dirty = stale = false;
     state.drawn = result.frame;
+    state.lanes = result.frame.lanes;
     removedSpots = result.removed;
     const allHidden = run.columns.length > 0 && rowCount(axis.rows, run.columns.length) === 0;
     hint.hidden = !crowded && !allHidden;

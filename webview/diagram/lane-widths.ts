@@ -2,7 +2,6 @@
 import { heightOf } from '../../src/diagram/layout/axis';
 import { layoutLanes } from '../../src/diagram/layout/lanes';
 import type { LaneOptions, Lanes } from '../../src/diagram/layout/lanes';
-import { isShortStory } from '../../src/diagram/placement/short-story';
 import type { Ruler } from '../../src/diagram/ruler';
 import { formatTime } from '../../src/base/time';
 import type { Store } from '../store/store';
@@ -92,9 +91,9 @@ export function createLaneSizer({ element, surface, store, camera, ruler, state 
       options,
       store.visible.lanes,
     );
-    // The strips of a story are laid out with its rows (story-fit.ts), and stay valid while the lanes are the same.
+    // The strips stay valid until the story is fitted (story-fit.ts) or the window is drawn again.
     const { strips, halfPx } = state.lanes;
-    state.lanes = isShortStory(axis, lanes) ? { ...lanes, strips, halfPx } : lanes;
+    state.lanes = { ...lanes, strips, halfPx };
     surface.resize(camera.widthPx, camera.heightPx, state.lanes.gutterPx, camera.rightward);
     camera.setContent(heightOf(axis), state.lanes.widthPx + trailPx());
   }

@@ -68,10 +68,8 @@ function drawFold(frame: Frame, fold: Fold, event: number): void {
   const top = Math.max(frame.top - 40, even ? y - half : y);
   const bottom = Math.min(frame.bottom + 40, even ? y + half : Math.max(y + 2 * half, yOf(axis, fold.to - 1)));
   const [width, height] = [round(right - left), round(bottom - top)];
-  // A fold covers the strips of its lanes.
-  const layer = lanes.strips === undefined ? layers.bars : layers.lines;
-  layer.path(keyOf(event, PILE_PART), 'fold pile', `M4 ${height + 3}H${width - 4}`, left, top - base);
-  layer.path(
+  layers.bars.path(keyOf(event, PILE_PART), 'fold pile', `M4 ${height + 3}H${width - 4}`, left, top - base);
+  layers.bars.path(
     keyOf(event, BOX_PART),
     even ? 'fold' : 'fold lasting',
     `M5 0H${width - 5}q5 0 5 5V${height - 5}q0 5 -5 5H5q-5 0 -5 -5V5q0 -5 5 -5z`,

@@ -1,20 +1,19 @@
-/** Lane lines: solid while the node is up, hatched while it is paused, and interrupted while it is down. */
+/** Lane lines. A line remains only where its lane has no strip or block. */
 import { heightOf, yOf } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { KIND } from '../../trace/trace';
 import type { SceneColumns } from '../scene';
+import { fogFrom } from '../emphasis';
 import { nodesIn } from '../frame';
 import type { Frame } from '../frame';
-import { rowYs } from '../placement/row-space';
-import { yOfPosition } from '../strips/positions';
+import { positionToY } from '../strips/positions';
 import { round } from '../round';
 
 export type LaneStatus = 'up' | 'paused' | 'crashed';
 
 /** Segments of one lane in one window have consecutive keys. */
 const SEGMENTS = 4096;
-const BAR_PX = 12;
-const HATCH_PX = 6;
+const CAP_PX = 12;
 
 export function drawLanes(frame: Frame): void {
   for (const lane of nodesIn(frame)) drawLane(frame, lane);
@@ -33,51 +32,30 @@ function statusAfter(kind: number): LaneStatus {
 }
 
 function drawLane(frame: Frame, lane: number): void {
-  const { axis, scene } = frame;
-  const { columns } = scene;
-  const list = columns.statusOf(lane);
-  let position = list.before(frame.from);
-  let status = statusAt(columns, lane, frame.from - 1);
+  const { axis, lanes } = frame;
   const joinsY = frame.knowledge === undefined ? joinedAt(frame, lane) : -Infinity;
   let y = Math.max(frame.top, axis.marginPx - 14, joinsY);
   const end = Math.min(frame.bottom, heightOf(axis) - axis.marginPx + 14);
-  // In a node's perspective, crashes and pauses are not observable.
-  if (frame.knowledge !== undefined) return drawSegment(frame, lane, 0, 'up', y, end);
   // Cap the start of a lane whose node joins during the run.
   if (joinsY >= frame.top)
     frame.layers.lanes.path(
-      (lane * SEGMENTS + SEGMENTS - 1) * 2 + 1,
+      lane * SEGMENTS + SEGMENTS - 1,
       'lane',
-      `M${-BAR_PX / 2} 0H${BAR_PX / 2}`,
+      `M${-CAP_PX / 2} 0H${CAP_PX / 2}`,
       laneX(frame.lanes, lane),
       joinsY - frame.base,
     );
-  if (frame.lanes.strips !== undefined) return drawBetweenStrips(frame, lane, y, end);
-  let segment = 0;
-  for (; position < list.length && segment < SEGMENTS - 1; position++) {
-    const event = list.at(position);
-    if (event >= frame.to) break;
-    const until = yOf(axis, event);
-    drawSegment(frame, lane, segment++, status, y, until);
-    y = Math.max(y, until);
-    status = statusAfter(columns.kind[event]!);
+  const yOfPosition = positionToY(frame);
+  const segments = lanes.strips?.lanes.find(({ node }) => node === lane)?.segments ?? [];
+  // In a node's perspective, the strips end at the fog.
+  const knownY = frame.knowledge === undefined ? Infinity : fogFrom(frame, lane);
+  let count = 0;
+  for (const { from, to } of segments.toSorted((a, b) => a.from - b.from)) {
+    if (yOfPosition(from) >= knownY) break;
+    drawSegment(frame, lane, count++, y, Math.min(end, yOfPosition(from)));
+    y = Math.max(y, Math.min(knownY, yOfPosition(to)));
   }
-  drawSegment(frame, lane, segment, status, y, end);
-}
-
-/** In a short story, blocks show the status, and the line remains only where the lane has no block or strip. */
-function drawBetweenStrips(frame: Frame, lane: number, top: number, bottom: number): void {
-  const { axis, lanes } = frame;
-  const ys = rowYs(axis);
-  const segments = lanes.strips!.lanes.find(({ node }) => node === lane)?.segments ?? [];
-  let y = top;
-  segments
-    .toSorted((a, b) => a.from - b.from)
-    .forEach(({ from, to }, k) => {
-      drawSegment(frame, lane, k, 'up', y, yOfPosition(axis, ys, from));
-      y = Math.max(y, yOfPosition(axis, ys, to));
-    });
-  drawSegment(frame, lane, segments.length, 'up', y, bottom);
+  drawSegment(frame, lane, count, y, end);
 }
 
 /** Returns the y at which a simulated node joins, or -Infinity if it exists from the start. */
@@ -88,31 +66,11 @@ function joinedAt({ axis, scene: { columns, info } }: Frame, lane: number): numb
     : yOf(axis, birth);
 }
 
-function drawSegment(frame: Frame, lane: number, segment: number, status: LaneStatus, from: number, to: number): void {
+function drawSegment({ base, lanes, layers, scene }: Frame, lane: number, k: number, from: number, to: number): void {
   if (to <= from) return;
-  const x = laneX(frame.lanes, lane);
-  const y = from - frame.base;
-  const height = round(to - from);
-  const layer = frame.layers.lanes;
-  const key = (lane * SEGMENTS + segment) * 2;
-  if (status === 'up') {
-    // An inferred node recorded no events itself and is known only from other nodes' events.
-    layer.path(
-      key,
-      frame.scene.columns.nodes[lane]?.role === 'inferred' ? 'lane inferred' : 'lane',
-      `M0 0V${height}`,
-      x,
-      y,
-    );
-    return;
-  }
-  const half = BAR_PX / 2;
-  if (status === 'crashed') {
-    layer.path(key, 'lane crashed', `M0 0V${height}`, x, y);
-    return;
-  }
-  layer.path(key, 'lane paused', `M${-half} 0H${half}V${height}H${-half}z`, x, y);
-  layer.path(key + 1, 'hatch paused', hatching(BAR_PX, height, HATCH_PX), x - half, y);
+  // An inferred node recorded no events itself and is known only from other nodes' events.
+  const className = scene.columns.nodes[lane]?.role === 'inferred' ? 'lane inferred' : 'lane';
+  layers.lanes.path(lane * SEGMENTS + k, className, `M0 0V${round(to - from)}`, laneX(lanes, lane), from - base);
 }
 
 /** Returns diagonal hatching for a box at (0, 0). The pattern stays visible in forced-colours mode. */

@@ -2,14 +2,14 @@
 import { momentsOf, yOf } from '../layout/axis';
 import { IMPORTANCE, IMPORTANCE_OF } from '../layout/importance';
 import { laneLabelBox } from '../layout/labels';
-import { isLastLane, laneX } from '../layout/lanes';
+import { isLastLane, laneHalfPx, laneX } from '../layout/lanes';
 import { MAX_RIGHTWARD_LABEL_PX } from '../layout/rightward';
 import { changeAt } from '../../trace/state/track-changes';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import type { EventKind } from '../../trace/trace';
 import { hasSmallFigure } from '../figures/small';
 import { fateNames } from '../fate';
-import { TEXT_PART, detailIn, hasChip, keyOf, labelAt } from '../frame';
+import { TEXT_PART, detailIn, keyOf, labelAt } from '../frame';
 import type { Frame } from '../frame';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import { clientClass } from '../colours';
@@ -22,7 +22,6 @@ import { positionOf } from '../strips/positions';
 import { timerStartOf } from '../strips/timers';
 import { markText } from '../labels/mark-text';
 import { TICK_PX, hasTick, isSuperseded } from '../quorums/ticks';
-import { tracksOffsetPx } from '../tracks/draw';
 import { roleClassAt, roundWord } from '../tracks/role';
 import { drawBadge, drawLostBadge } from './badges';
 import { fanWidthPx, isMessage, markX, maxFanSlots, fanPosition } from '../mark-positions';
@@ -66,7 +65,7 @@ function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<numb
   // The labels of a partition are drawn with its wall or bracket.
   const isOfPartition =
     kind === 'partition' || (kind === 'heal' && frame.whole && frame.scene.columns.partner[i]! >= 0);
-  const isReplaced = hasChip(frame, i) || frame.lanes.strips?.replaced.has(i) === true;
+  const isReplaced = frame.lanes.strips?.replaced.has(i) === true;
   if (!isOfPartition && !isReplaced && sendStandingFor(frame, i) < 0)
     requestMarkLabel(frame, i, kind, x, y, detail, noted);
   drawBadge(
@@ -80,7 +79,10 @@ function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<numb
 function drawFanned(frame: Frame, i: number, kind: EventKind, x: number, y: number): void {
   const { slot, slots } = fanPosition(frame, i);
   const maxShown = maxFanSlots(frame);
-  if (slots <= maxShown || slot < maxShown - 1) drawGlyph(frame, i, kind, x, y);
+  // The card of a reading has the icon.
+  if (kind === 'clock' && frame.lanes.strips?.replaced.has(i) === true)
+    frame.layers.marks.glyph(keyOf(i, 1), 'mark dot clock', DOT, x, y - frame.base);
+  else if (slots <= maxShown || slot < maxShown - 1) drawGlyph(frame, i, kind, x, y);
   else if (slot === maxShown - 1) frame.layers.marks.glyph(keyOf(i, 1), 'mark line more', MORE, x, y - frame.base);
 }
 
@@ -175,14 +177,16 @@ function requestMarkLabel(
   if (label === '') return;
   const fullText = late ? `${label}, late` : label;
   const lane = laneX(lanes, scene.columns.node[i]!);
-  const crowd = kind === 'heal' ? x : lane + fanWidthPx(frame, i) + tracksOffsetPx(scene, scene.columns.node[i]!);
+  const halfPx = laneHalfPx(lanes, scene.columns.node[i]!, i);
+  const crowd = kind === 'heal' ? x : lane + halfPx + fanWidthPx(frame, i);
   const bold = BOLD.has(kind) ? BOLD_WIDTH_FACTOR : 1;
   const space = availableWidth(
     frame,
     kind,
     isLastLane(lanes, scene.columns.node[i]!),
     crowd + 16,
-    lane - (noted.has(i) ? 34 : 24),
+    lane - halfPx - (noted.has(i) ? 34 : 24),
+    halfPx,
   );
   const fullPx = frame.ruler.widthPx(fullText) * bold;
   // Use the left side only if the right side is too narrow.
@@ -192,7 +196,7 @@ function requestMarkLabel(
   const text = frame.ruler.fit(fullText, maxPx);
   const widthPx = frame.ruler.widthPx(text) * bold;
   const right = laneLabelBox(crowd + 6, y - frame.base, widthPx, true);
-  const left = laneLabelBox(lane - (noted.has(i) ? 24 : 14), y - frame.base, widthPx, false);
+  const left = laneLabelBox(lane - halfPx - (noted.has(i) ? 24 : 14), y - frame.base, widthPx, false);
   const fitsLeft = widthPx <= space.left;
   const candidates = onRight ? (fitsLeft ? [right, left] : [right]) : [left];
   // Prefer the untruncated text if the neighbouring lanes are empty at this row.
@@ -247,12 +251,12 @@ function requestStripeLabel(frame: Frame, i: number, y: number): void {
 }
 
 /** Returns ` after 150 ms` for a timer of a story that has no block to show its duration. */
-function waitText({ axis, lanes: { strips }, scene }: Frame, i: number): string {
+function waitText({ axis, lanes: { strips }, scene, whole }: Frame, i: number): string {
   const { kind, partner, t } = scene.columns;
-  if (strips === undefined || kind[i] !== KIND.timer || partner[i]! < 0 || !isTimed(scene)) return '';
+  if (!whole || kind[i] !== KIND.timer || partner[i]! < 0 || !isTimed(scene)) return '';
   const start = timerStartOf(scene, i);
   const [from, to] = [positionOf(axis, start), positionOf(axis, i)];
-  const { segments = [] } = strips.lanes.find(({ node }) => node === scene.columns.node[i]) ?? {};
+  const { segments = [] } = strips?.lanes.find(({ node }) => node === scene.columns.node[i]) ?? {};
   const isSaid =
     segments.some((each) => each.isBlock && each.from === from && each.to === to) ||
     /\d/.test(scene.details.description(i) ?? '');
@@ -274,12 +278,13 @@ function availableWidth(
   last: boolean,
   from: number,
   until: number,
+  halfPx: number,
 ): { readonly right: number; readonly left: number } {
   if (rightward) {
     const maxPx = ACROSS_LANES.has(kind) ? MAX_RIGHTWARD_PX : MAX_RIGHTWARD_LABEL_PX;
     return { right: maxPx, left: maxPx };
   }
-  const lane = lanes.lanePx - 34;
+  const lane = lanes.lanePx - 34 - halfPx;
   if (kind === 'violation') return { right: right - from - EDGE_PX, left: until - left };
   if (kind === 'heal')
     return { right: Math.min(Math.max(lanes.lanePx, 320), Math.max(lanes.widthPx, right) - from - EDGE_PX), left: 0 };

@@ -58,14 +58,8 @@ export function drawOperation(frame: Frame, start: number, lane: number, { y1, y
   const inCycle = placings?.cycle?.get(start);
   const unplaced = placings?.unplaced === start || placings?.missed === start || inCycle !== undefined;
   const className = `operation ${typeof status === 'string' && /^(ok|fail|unknown|open)$/.test(status) ? status : ''}${unplaced ? ' unplaced' : ''}${owner && ` ${owner}`}`;
-  // The blocks of a story cover the bar.
-  frame.layers[frame.lanes.strips === undefined ? 'bars' : 'bands'].path(
-    keyOf(start, 0),
-    className,
-    `${top}${bottom}z`,
-    x,
-    y1 - frame.base,
-  );
+  // Strips and blocks cover the bar.
+  frame.layers.bands.path(keyOf(start, 0), className, `${top}${bottom}z`, x, y1 - frame.base);
   if (frame.whole && columns.slotOf(start) > 0)
     frame.obstacles.push({
       left: x - HALF,

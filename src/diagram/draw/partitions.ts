@@ -137,8 +137,7 @@ function drawBracket(
   const ticks = sides.map(({ x, group }) => `M${x - TICK_PX} 0l${TICK_PX} ${tipOf(group)}L${x + TICK_PX} 0z`).join('');
   const breaks = gaps.map(({ x1, direction }) => ({ x: round(x1 + frame.lanes.lanePx / 2), direction }));
   const line = `M${left} 0${breaks.map(({ x }) => `H${x - BREAK_PX}M${x + BREAK_PX} 0`).join('')}H${right}`;
-  // A bracket runs over the strips.
-  const bars = frame.lanes.strips === undefined ? frame.layers.bars : frame.layers.lines;
+  const { bars } = frame.layers;
   frame.obstacles.push({ left, right, top: y - 1.5, bottom: y + 1.5 });
   bars.path(keyOf(event, 2), gaps.length === 0 ? 'bracket healed' : 'bracket', line + ticks, 0, y);
   if (gaps.length === 0) return;

@@ -3,7 +3,7 @@
  * the lane), and groups of simultaneous events on one node.
  */
 import { heightOf, yOf } from '../layout/axis';
-import { laneX } from '../layout/lanes';
+import { laneHalfPx, laneX } from '../layout/lanes';
 import { eventOfRow, isHidden, rowCount, rowsBefore } from '../layout/rows';
 import { spanOf } from '../layout/spans';
 import { KIND } from '../../trace/trace';
@@ -45,7 +45,7 @@ export function drawInstants(frame: Frame): void {
         keyOf(firstEvent, 5),
         'instant',
         `M-3 0a3 3 0 0 1 6 0V${height}a3 3 0 0 1 -6 0z`,
-        laneX(frame.lanes, lane),
+        laneX(frame.lanes, lane) + laneHalfPx(frame.lanes, lane, at(end)),
         y - frame.base,
       );
     }
@@ -102,9 +102,10 @@ function drawTimer(frame: Frame, start: number, lane: number): void {
   const { y1, y2, begins, ends } = extent(frame, start);
   const height = round(y2 - y1);
   if (height < 8) return;
-  const out = 14 + 5 * Math.min(6, frame.scene.columns.slotOf(start));
-  const top = begins ? `M0 0H${-out + 3}q-3 0 -3 3` : `M${-out} 0`;
-  const bottom = ends ? `V${height - 3}q0 3 3 3H0` : `V${height}`;
+  const out = Math.max(14, laneHalfPx(frame.lanes, lane) + 8) + 5 * Math.min(6, frame.scene.columns.slotOf(start));
+  const [startX, endX] = [start, end].map((event) => -laneHalfPx(frame.lanes, lane, event));
+  const top = begins ? `M${startX} 0H${-out + 3}q-3 0 -3 3` : `M${-out} 0`;
+  const bottom = ends ? `V${height - 3}q0 3 3 3H${endX}` : `V${height}`;
   const x = laneX(frame.lanes, lane) - out;
   if (frame.whole)
     frame.obstacles.push({ left: x - 1, right: x + 1, top: y1 - frame.base, bottom: y2 - frame.base, coverable: true });

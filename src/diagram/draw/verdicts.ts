@@ -1,10 +1,12 @@
 /**
- * Verdicts across the whole diagram: red for a violation, and green for the decisive event of a remedy.
+ * Verdicts across the whole diagram: red for a violation, green for the decisive event of a remedy, and blue for a cost.
  *
  * In a short story that runs downward, the sentence has a band of its own below its row. Otherwise a stripe lies behind
  * the row, and the sentence is an ordinary label.
  */
+import type { Decisive } from '../../trace/lesson';
 import { KIND } from '../../trace/trace';
+import { roundedRect } from '../figures/pen';
 import { TEXT_PART, keyOf } from '../frame';
 import type { Band, Frame, Label } from '../frame';
 import type { PlacedLabels } from '../labels/draw-labels';
@@ -12,6 +14,7 @@ import { yOf, yOfRow } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
 import { LABEL_PX } from '../layout/labels';
 import type { LabelBox } from '../layout/labels';
+import { laneHalfPx, laneX } from '../layout/lanes';
 import { pointOf } from '../mark-positions';
 import type { Misfit } from '../placement/place';
 import { layOutSentence } from '../placement/sentence';
@@ -24,6 +27,7 @@ const VERDICT_PART = 5;
 /** The keys of the bands count down from here, clear of those of the cones and the fog. */
 const FIRST_BAND_KEY = -3_000_000;
 const RING_PX = 12;
+const CARD_RING_PX = 3.5;
 const RING = `M${-RING_PX} 0a${RING_PX} ${RING_PX} 0 1 0 ${2 * RING_PX} 0a${RING_PX} ${RING_PX} 0 1 0 ${-2 * RING_PX} 0z`;
 /** Min distance from a row to a green band, and from a caption to it. A violation's mark lies on the edge of its band. */
 const LABELS_PX = 26;
@@ -61,14 +65,33 @@ export function drawViolations(frame: Frame, view: View): PlacedLabels {
 
 /** Call after the strips are drawn: the band starts below the captions of its row. Returns its labels. */
 export function drawRemedy(frame: Frame, view: View): PlacedLabels {
-  const { decisive, seenBy } = frame.scene;
-  if (decisive === undefined || seenBy !== undefined || !frame.events.includes(decisive.event)) return [];
-  drawRing(frame, decisive.event);
+  const decisive = decisiveIn(frame);
+  if (decisive === undefined) return [];
   const event = hasBands(frame) ? eventAboveBand(frame, decisive.event) : decisive.event;
-  const label = { key: keyOf(event, VERDICT_PART), className: 'label remedy', text: `✓ ${decisive.verdict}`, event };
-  if (hasBands(frame)) return addBand(frame, view, 'remedy', label);
-  requestStripe(frame, label);
-  return [];
+  const text = decisive.isCost === true ? decisive.verdict : `✓ ${decisive.verdict}`;
+  const label = { key: keyOf(event, VERDICT_PART), className: `label ${classOf(frame, 'remedy')}`, text, event };
+  if (!hasBands(frame)) {
+    requestStripe(frame, label);
+    return [];
+  }
+  if (isInLastRow(frame, event)) {
+    // The band hides the ends of the operations that never return, so their question marks would stand alone.
+    const others = frame.labelRequests.filter(({ label: { className } }) => className !== 'operation-open');
+    frame.labelRequests.splice(0, Infinity, ...others);
+  }
+  return addBand(frame, view, 'remedy', label);
+}
+
+function decisiveIn({ events, scene: { decisive, seenBy } }: Frame): Decisive | undefined {
+  return decisive !== undefined && seenBy === undefined && events.includes(decisive.event) ? decisive : undefined;
+}
+
+function classOf({ scene }: Frame, name: string): string {
+  return scene.decisive?.isCost === true && !name.includes('violation') ? `${name} cost` : name;
+}
+
+function isInLastRow({ axis: { moments } }: Frame, event: number): boolean {
+  return moments!.rowAt(event) === moments!.all.length - 1;
 }
 
 function hasBands({ whole, rightward }: Frame): boolean {
@@ -87,15 +110,15 @@ export function crossedSentences({ axis, base }: Frame, placed: PlacedLabels): M
 }
 
 /** Draws the bands above the lanes and below the messages. */
-export function drawBands({ axis, bands, base, layers, lanes, right, bottom: end }: Frame): void {
+export function drawBands(frame: Frame): void {
+  const { bands, base, layers, lanes, right, bottom: end } = frame;
   const widthPx = round(Math.max(right, lanes.widthPx) - lanes.gutterPx);
   const draw = (key: number, className: string, top: number, bottom: number): void =>
     layers.regions.path(key, className, `M0 0H${widthPx}V${round(bottom - top)}H0z`, lanes.gutterPx, top - base);
   bands.forEach(({ event, look, top, bottom }, k) => {
-    draw(FIRST_BAND_KEY - k, `verdict-band ${look}`, top, bottom);
+    draw(FIRST_BAND_KEY - k, classOf(frame, `verdict-band ${look}`), top, bottom);
     // The lanes end at a verdict that concludes the story.
-    if (look === 'remedy' && axis.moments!.rowAt(event) === axis.moments!.all.length - 1)
-      draw(FIRST_BAND_KEY + 1, 'verdict-end', bottom, end);
+    if (look === 'remedy' && isInLastRow(frame, event)) draw(FIRST_BAND_KEY + 1, 'verdict-end', bottom, end);
   });
 }
 
@@ -137,7 +160,9 @@ function addBand(frame: Frame, view: View, look: Band['look'], label: Label): Pl
 function belowCaptions({ axis, base, obstacles }: Frame, event: number): number {
   const row = axis.moments!.rowAt(event);
   const nextY = row + 1 < axis.moments!.all.length ? yOfRow(axis, row + 1) : Infinity;
-  const captions = obstacles.filter(({ isOfStrip, top }) => isOfStrip === true && top + base < nextY - CLEARANCE_PX);
+  const captions = obstacles.filter(
+    ({ isOfStrip, hasText, top }) => isOfStrip === true && hasText === true && top + base < nextY - CLEARANCE_PX,
+  );
   return Math.max(yOfRow(axis, row) + LABELS_PX, ...captions.map(({ bottom }) => bottom + base + CAPTION_GAP_PX));
 }
 
@@ -154,10 +179,25 @@ function eventAboveBand({ axis, strokes }: Frame, decisive: number): number {
   return decisive;
 }
 
-function drawRing(frame: Frame, event: number): void {
+/** Rings the decisive event or, if its mark is on a card, that card. Call before the strips, whose captions avoid it. */
+export function drawRing(frame: Frame): void {
+  const event = decisiveIn(frame)?.event;
+  if (event === undefined) return;
   const { x, y } = pointOf(frame, event);
   const top = y - frame.base;
-  frame.layers.lines.glyph(keyOf(event, VERDICT_PART) + 0.5, 'decisive', RING, x, top);
+  const node = frame.scene.columns.node[event]!;
+  const at = frame.whole ? frame.axis.moments!.rowAt(event) : y;
+  const { lanes = [], placed } = frame.lanes.strips ?? {};
+  const cards = lanes.find((strip) => strip.node === node)?.cards ?? [];
+  const card = cards.find((each) => each.at === at && (placed?.some(({ content }) => content === each) ?? true));
+  if (card !== undefined) {
+    const [acrossPx, alongPx] = [card.acrossPx + 2 * CARD_RING_PX, card.alongPx + 2 * CARD_RING_PX];
+    const [d, left] = [roundedRect(acrossPx, alongPx, 6), laneX(frame.lanes, node) - acrossPx / 2];
+    frame.layers.lines.path(keyOf(event, VERDICT_PART) + 0.5, classOf(frame, 'decisive'), d, left, top - alongPx / 2);
+    frame.obstacles.push({ left, right: left + acrossPx, top: top - alongPx / 2, bottom: top + alongPx / 2 });
+    return;
+  }
+  frame.layers.lines.glyph(keyOf(event, VERDICT_PART) + 0.5, classOf(frame, 'decisive'), RING, x, top);
   frame.obstacles.push({ left: x - RING_PX, right: x + RING_PX, top: top - RING_PX, bottom: top + RING_PX });
 }
 
@@ -165,15 +205,24 @@ function drawStripe(frame: Frame, event: number, look: Band['look']): void {
   const { axis, base, left, right } = frame;
   const half = Math.min(STRIPE_PX, axis.spacing === 'even' ? axis.rowPx - 2 : STRIPE_PX) / 2;
   const d = `M0 ${-half}H${round(right - left)}V${half}H0z`;
-  frame.layers.bands.path(keyOf(event, STRIPE_PART), `${look}-stripe`, d, left, yOf(axis, event) - base);
+  frame.layers.bands.path(
+    keyOf(event, STRIPE_PART),
+    classOf(frame, `${look}-stripe`),
+    d,
+    left,
+    yOf(axis, event) - base,
+  );
 }
 
 /** Draws the stripe of a remedy, and requests its sentence on the wider side of the event. */
 function requestStripe(frame: Frame, label: Label): void {
   const { event } = label;
   drawStripe(frame, event, 'remedy');
-  const { x, y } = pointOf(frame, event);
-  const isRight = frame.right - x >= x - frame.left;
+  const node = frame.scene.columns.node[event]!;
+  const { x: markX, y } = pointOf(frame, event);
+  const isRight = frame.right - markX >= markX - frame.left;
+  const halfPx = laneHalfPx(frame.lanes, node, event);
+  const x = halfPx === 0 ? markX : laneX(frame.lanes, node) + (isRight ? halfPx : -halfPx);
   const maxPx = frame.rightward ? MAX_RIGHTWARD_PX : (isRight ? frame.right - x : x - frame.left) - 3 * RING_PX;
   const text = frame.ruler.fit(label.text, maxPx / BOLD_WIDTH_FACTOR);
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
@@ -182,6 +231,6 @@ function requestStripe(frame: Frame, label: Label): void {
     label: { ...label, text },
     priority: IMPORTANCE.violation,
     candidates: [{ x: x + (isRight ? 2 : -2) * RING_PX, y: y - frame.base + 4, anchor, widthPx }],
-    subject: { text: label.text, x, y: y - frame.base, node: frame.scene.columns.node[event]!, wide: true },
+    subject: { text: label.text, x, y: y - frame.base, node, wide: true },
   });
 }

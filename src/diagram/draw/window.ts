@@ -10,7 +10,6 @@ import { isTimed } from '../scene';
 import type { Hits } from '../scene';
 import type { Scene } from '../scene';
 import type { CausalView } from '../scene';
-import { drawClocks } from './clocks';
 import { drawCones } from './cones';
 import { drawDensity } from './density';
 import { drawFog, drawUnknownFates } from './fog';
@@ -20,6 +19,7 @@ import { drawHits } from './hits';
 import { drawBreaks } from './breaks';
 import { drawFolds, separateFolds } from './folds';
 import type { ShownFold } from './folds';
+import { drawIntervals } from './intervals';
 import { drawLanes } from './lanes';
 import { drawFarBadges } from './badges';
 import { drawMarks } from './marks';
@@ -29,7 +29,7 @@ import { drawPins } from './pins';
 import { drawRegions } from './regions';
 import { drawSameIdLinks } from './same';
 import { drawInstants, drawSpans } from './spans';
-import { crossedSentences, drawBands, drawRemedy, drawViolations } from './verdicts';
+import { crossedSentences, drawBands, drawRemedy, drawRing, drawViolations } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
 import { drawVectorClocks } from '../figures/small';
 import { onScreen, rightwardBounds } from '../frame';
@@ -42,7 +42,8 @@ import type { PlacedLabels } from '../labels/draw-labels';
 import { placeStoryLabels } from '../placement/place';
 import type { Misfit } from '../placement/place';
 import { isShortStory } from '../placement/short-story';
-import { drawStrips } from '../strips/draw';
+import { drawStripTexts, drawStrips } from '../strips/draw';
+import { withWindowStrips, withWindowWidths } from '../strips/window';
 import { drawQuorums } from '../quorums/ticks';
 import { drawTracks } from '../tracks/draw';
 
@@ -52,6 +53,8 @@ const MARK_PX = 5;
 const BADGE_PX = 7;
 /** Labels of this priority or lower are thinned out when events are closer than one line. */
 const ORDINARY_PRIORITY = 5;
+/** In an export with many lanes, a verdict is centred within this width. */
+const MAX_VIEW_PX = 1_600;
 /** Maximum number of detail requests per frame for events outside the window. */
 const MAX_WANTED = 24;
 
@@ -102,8 +105,9 @@ export function* drawInSlices(
   options: DrawWindowOptions,
   late?: 'late',
 ): Generator<undefined, DrawnWindow> {
-  const { scene, axis, lanes, crowded, base, rightward } = options;
-  const whole = !crowded && isShortStory(axis, lanes);
+  const { scene, axis, crowded, base, rightward } = options;
+  const whole = !crowded && isShortStory(axis, options.lanes);
+  const lanes = whole ? options.lanes : withWindowWidths(options, crowded);
   // A short story is drawn as a whole, so that its labels do not depend on the scroll position.
   const { top, bottom, left, widthPx } = whole
     ? { top: 0, bottom: heightOf(axis), left: 0, widthPx: options.contentWidthPx }
@@ -113,7 +117,7 @@ export function* drawInSlices(
   const visible = crowded ? [] : visibleIn(axis, from, to);
   const { events, folds } = separateFolds(axis, withFoldAbove(axis, from, visible));
   const { from: laneFrom, to: laneTo } = lanesBetween(lanes, left, left + widthPx);
-  const frame: Frame = {
+  const bare: Frame = {
     scene,
     axis,
     lanes,
@@ -159,13 +163,19 @@ export function* drawInSlices(
   };
   const layers = [...Object.values(surfaces.layers), surfaces.grid, surfaces.times, surfaces.ghosts, surfaces.changes];
   for (const layer of layers) layer.begin();
+  drawQuorums(bare);
+  const foldEvents = folds.map(({ event }) => event);
+  const frame = whole ? bare : { ...bare, lanes: withWindowStrips(bare, foldEvents) };
   drawRegions(frame);
   drawLanes(frame);
   drawTracks(frame);
   drawCones(frame);
   drawFog(frame);
   drawBreaks(frame);
-  if (crowded) drawDensity(frame);
+  if (crowded) {
+    drawStrips(frame);
+    drawDensity(frame);
+  }
   const misfits = crowded ? [] : yield* drawEvents(frame, options, folds);
   if (crowded && options.printed !== undefined) drawFarBadges(frame, options.noted);
   drawGutter(knownRows(surfaces.times, axis.spacing === 'even' ? options.causal.emphasis : () => ''), surfaces.grid, {
@@ -209,7 +219,7 @@ export function redrawCones(
 
 function* drawEvents(
   frame: Frame,
-  { noted, left, viewPx = Infinity }: DrawWindowOptions,
+  { noted, left, viewPx = MAX_VIEW_PX }: DrawWindowOptions,
   folds: readonly ShownFold[],
 ): Generator<undefined, readonly Misfit[]> {
   drawPins(frame);
@@ -218,22 +228,23 @@ function* drawEvents(
   if (frame.axis.spacing === 'even' && frame.axis.moments === undefined) drawInstants(frame);
   yield;
   drawVectorClocks(frame);
-  drawQuorums(frame);
   drawMessages(frame);
   drawSameIdLinks(frame);
   yield;
   drawMarks(frame, noted);
   yield;
-  drawClocks(frame, noted);
+  drawIntervals(frame);
   drawUnknownFates(frame);
   const view = { left: left + frame.lanes.gutterPx, right: Math.min(frame.right, left + viewPx) };
   const violations = drawViolations(frame, view);
-  drawStrips(frame);
+  drawRing(frame);
+  const stripTexts = drawStrips(frame);
   const verdicts = [...violations, ...drawRemedy(frame, view)];
   drawBands(frame);
   removeUnknown(frame);
   const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
   yield;
+  drawStripTexts(frame, stripTexts, placed);
   drawLabels(frame, [...placed, ...verdicts]);
   const { details } = frame.scene;
   requestDetails(frame);

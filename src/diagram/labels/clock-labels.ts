@@ -1,5 +1,4 @@
-/** Formats clock readings and their comparisons: short forms for chips, and full forms for the panel. */
-import { boundsOf } from '../../trace/clocks/bounds';
+/** Formats clock readings and their comparisons: short forms for cards, and full forms for the panel. */
 import { compareHybrid } from '../../trace/clocks/hybrid';
 import type { HybridReading } from '../../trace/clocks/hybrid';
 import type { VectorReading } from '../../trace/clocks/vector';
@@ -24,30 +23,10 @@ export function formatVectorClock(
   return parts.join(', ');
 }
 
-type Fields = EventDetails['clock'];
-
-/** Returns texts for a recorded clock reading, from longest to shortest. The longer ones include the true time. */
-export function recordedTexts(detail: Fields, trueUs: number | undefined): string[] {
-  const clock = shortString(String(detail.clock), 16);
-  const value = detail.reading;
-  if ((clock !== 'wall' && clock !== 'monotonic') || typeof value !== 'number')
-    return [`${clock} ${shortText(value, 40)}`, shortText(value, 24)];
-  const formatted = `${formatTime(value)}${halfWidth(detail, value)}`;
-  // A monotonic clock starts with its process, so it is not comparable with true time.
-  if (clock === 'monotonic' || trueUs === undefined) return [`${clock} ${formatted}`, formatted, formatTime(value)];
-  return [
-    `${clock} ${formatted} · true ${formatTime(trueUs)}`,
-    `${formatted} · true ${formatTime(trueUs)}`,
-    formatted,
-    formatTime(value),
-  ];
-}
-
-function halfWidth(detail: Fields, reading: number): string {
-  const bounds = boundsOf(detail);
-  if (bounds === undefined || bounds.latest === bounds.earliest) return '';
-  const [down, up] = [reading - bounds.earliest, bounds.latest - reading];
-  return down === up ? ` ± ${formatTime(up)}` : ` −${formatTime(down)} +${formatTime(up)}`;
+/** Formats a recorded clock reading. */
+export function readingText({ clock, reading }: EventDetails['clock']): string {
+  const isTime = (clock === 'wall' || clock === 'monotonic') && typeof reading === 'number';
+  return isTime ? formatTime(reading) : shortText(reading, 24);
 }
 
 /** The order of two readings: `<`, `>`, `=`, or `‖` for concurrent vector clocks. */

@@ -1,5 +1,4 @@
 /** Draws labels at the positions that placement chose, with their insets and plates. */
-import { drawChips } from '../draw/clocks';
 import { TEXT_PART, keyOf } from '../frame';
 import type { Frame, Label } from '../frame';
 import { LABEL_PX, extentOf } from '../layout/labels';
@@ -17,13 +16,11 @@ const LEVEL = { cos: 1, sin: 0 };
 export type PlacedLabels = readonly (readonly [Label, LabelBox])[];
 
 export function drawLabels(frame: Frame, placed: PlacedLabels): void {
-  drawChips(frame, placed);
   let plates = 0;
   for (const [label, box] of placed) {
     if (frame.printed === undefined) frame.labelBounds.push({ ...extentOf(box, LABEL_PX), box });
-    if (label.chipPx !== undefined) continue;
     if (box.plate === true) {
-      const className = `plate${/ (?:violation|remedy)\b/.exec(label.className)?.[0] ?? ''}`;
+      const className = `plate${/ (?:violation|remedy(?: cost)?)\b/.exec(label.className)?.[0] ?? ''}`;
       frame.layers.chips.glyph(-++plates, className, platePath(box), 0, 0);
     }
     drawLine(frame, label, box);

@@ -13,7 +13,7 @@ export interface Lanes {
   readonly widthPx: number;
   /** The custom lane order. Absent if all lanes are shown in trace order. */
   readonly order?: LaneOrder | undefined;
-  /** The strips and blocks of a short story, and half the width that they give a lane: 0 for a line. */
+  /** The strips and blocks of a short story or of a window, and half the width that they give a lane: 0 for a line. */
   readonly strips?: Strips | undefined;
   readonly halfPx?: ((node: number, event?: number) => number) | undefined;
 }

@@ -25,8 +25,6 @@ export interface Block {
 /** Widths to wrap at, as fractions of the unwrapped width. They give about two, three and four lines. */
 const WRAP_FRACTIONS = [0.62, 0.43, 0.32];
 const MIN_WRAP_PX = 56;
-/** Height of a clock reading with its outline. */
-const CHIP_PX = 17;
 /** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. */
 const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
 /** The classes that the style sheet makes bold. */
@@ -65,8 +63,6 @@ function wrapped(labels: readonly Label[], ruler: Ruler, maxPx: number): Block {
 
 function linesOf(label: Label, ruler: Ruler, maxPx: number): BlockLine[] {
   const { className, inset } = label;
-  if (label.chipPx !== undefined)
-    return [{ label, line: 0, text: label.text, widthPx: label.chipPx, heightPx: CHIP_PX }];
   const factor = BOLD.test(className) ? BOLD_WIDTH_FACTOR : 1;
   const lines: BlockLine[] = [];
   const widthOf = (text: string): number => ruler.widthPx(text) * factor;

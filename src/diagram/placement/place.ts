@@ -12,7 +12,6 @@ import type { ArrowSubject, LabelBox, LabelRequest, PointSubject, Subject } from
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { rightwardRequests } from '../layout/rightward';
 import { SELF_ARC_PX } from '../message-path';
-import { tracksOffsetPx } from '../tracks/draw';
 import { narrowerBlocks, unwrapped } from './blocks';
 import type { Block } from './blocks';
 import { COST, obstaclesOf } from './obstacles';
@@ -47,7 +46,7 @@ interface Position {
 /** A request without a subject is placed before the others from this priority on, and else in the space left over. */
 const FIXED_PRIORITY = 6;
 const MARK_GAP_PX = 12;
-const STRIP_GAP_PX = 8;
+const STRIP_GAP_PX = 9;
 const RIGHTWARD_GAP_PX = 9;
 /** Clearance around a placed label. */
 const PAD_X_PX = 4;
@@ -55,12 +54,11 @@ const PAD_Y_PX = 1.5;
 /** An unrelated arrow within this distance makes a label ambiguous. */
 const NEAR_PX = 5;
 const AMBIGUITY_COST = 12;
-/** How far a node's label may move away from its lane, which lets it follow an inset. */
+/** How far a node's label may move away from its lane. */
 const SLIDE_PX = 98;
 const MAX_STRIPE_LINES = 4;
 /** Distance from the middle of a line to the y of its box. */
 const BASELINE_PX = 4;
-const CHIP_BASELINE_PX = 6.5;
 
 export function placeStoryLabels(frame: Frame): Placement {
   const { all, arrows, bounds } = obstaclesOf(frame);
@@ -139,20 +137,18 @@ interface PointGroup {
   readonly labels: Label[];
 }
 
-/** Groups the texts of each mark, in the order of their events. An inset stands alone, and is placed first. */
+/** Groups the texts of each mark, in the order of their events. */
 function groupByPoint(requests: readonly LabelRequest<Label>[]): PointGroup[] {
-  const insets: PointGroup[] = [];
   const texts = new Map<string, PointGroup>();
   for (const { label: short, subject } of requests) {
     if (subject === undefined || 'arrows' in subject) continue;
     const label = { ...short, text: subject.text };
     const point = `${subject.x} ${subject.y}`;
-    if (label.inset !== undefined) insets.push({ subject, labels: [label] });
-    else if (!texts.has(point)) texts.set(point, { subject, labels: [label] });
+    if (!texts.has(point)) texts.set(point, { subject, labels: [label] });
     else if (texts.get(point)!.labels.every(({ text }) => text !== label.text)) texts.get(point)!.labels.push(label);
   }
   for (const { labels } of texts.values()) labels.sort((a, b) => a.key - b.key);
-  return [...insets, ...texts.values()];
+  return [...texts.values()];
 }
 
 function spanOf({ arrows }: ArrowSubject): number {
@@ -178,15 +174,15 @@ function offerDistant(frame: Frame, sink: PositionSink, block: Block, subject: S
 }
 
 function offerAtPoint(frame: Frame, sink: PositionSink, block: Block, { x, y, node, wide }: PointSubject): void {
-  const { lanes, rightward, scene } = frame;
-  const halfPx = node === undefined || lanes.strips === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
-  const gapPx = rightward ? RIGHTWARD_GAP_PX : halfPx > 0 ? halfPx + STRIP_GAP_PX : MARK_GAP_PX;
+  const { lanes, rightward } = frame;
+  const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
+  const gapPx = halfPx > 0 ? halfPx + STRIP_GAP_PX : rightward ? RIGHTWARD_GAP_PX : MARK_GAP_PX;
   const at = onScreen(frame, node === undefined ? x : laneX(lanes, node), y);
   const anchor: Anchor = {
     x: at.x,
     y: at.y,
     beforePx: gapPx,
-    afterPx: gapPx + (node === undefined || lanes.strips !== undefined ? 0 : tracksOffsetPx(scene, node)),
+    afterPx: gapPx,
     slidePx: wide === true ? frame.right - frame.left : node === undefined ? 14 : Math.min(SLIDE_PX, lanes.lanePx / 2),
     staysInRow: wide === true,
   };
@@ -221,7 +217,7 @@ function boxesOf({ block, shape, alignment, covered }: Position): [Label, LabelB
   const right = alignment === 'start' ? -shape.halfWidth : alignment === 'end' ? shape.halfWidth : 0;
   let top = -shape.halfHeight;
   return block.lines.map(({ label, line, text, widthPx, heightPx }) => {
-    const down = top + heightPx / 2 + (label.chipPx === undefined ? BASELINE_PX : CHIP_BASELINE_PX);
+    const down = top + heightPx / 2 + BASELINE_PX;
     top += heightPx;
     const box: LabelBox = {
       x: shape.x + right * cos - down * sin,

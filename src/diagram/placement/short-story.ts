@@ -5,7 +5,9 @@ import type { Lanes } from '../layout/lanes';
 
 const MAX_ROWS = 120;
 const MAX_EVENTS = 600;
-const MAX_LANES = 48;
+/** Max number of lanes with events, and of all lanes. An empty lane costs little. */
+const MAX_ACTIVE_LANES = 48;
+const MAX_LANES = 256;
 /** A user who zooms out further wants an overview, which growing rows would defeat. */
 const MIN_ROW_PX = 18;
 
@@ -16,6 +18,11 @@ export function isShortStory(axis: Axis, lanes: Pick<Lanes, 'count'>): boolean {
     rows <= MAX_ROWS &&
     (axis.rows?.count ?? axis.columns.length) <= MAX_EVENTS &&
     lanes.count <= MAX_LANES &&
-    axis.rowPx >= MIN_ROW_PX
+    axis.rowPx >= MIN_ROW_PX &&
+    (lanes.count <= MAX_ACTIVE_LANES || activeLaneCount(axis) <= MAX_ACTIVE_LANES)
   );
+}
+
+function activeLaneCount({ moments, columns }: Axis): number {
+  return new Set(moments!.all.flatMap(({ events }) => events.map((event) => columns.node[event]))).size;
 }

@@ -2,15 +2,19 @@
  * Finds the blocks of a lane: the periods in which its node is down or paused, waits, has a role, holds a lease or
  * runs a timer that fires. Blocks never overlap: a more important period interrupts a less important one.
  */
+import { ORIGINS } from '../../trace/compare/merged';
 import { KIND } from '../../trace/trace';
 import { clientClass } from '../colours';
+import { ORIGIN_GLYPHS } from '../draw/origins';
+import { statusAt } from '../draw/lanes';
 import { durationText } from '../duration';
 import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';
 import type { Scene } from '../scene';
 import { TRACKS } from '../tracks/all';
 import { timerStartOf } from './timers';
-import { START, endOf, eventsAt, positionOf, positionOfTime } from './positions';
+import { eventsAtMark } from './positions';
+import type { StripRange } from './range';
 import type { Item, Period, Position } from './strip';
 
 /** The kinds of periods, from the most to the least important. */
@@ -30,25 +34,22 @@ export interface Block {
   readonly replaced: readonly number[];
 }
 
-/** A lane with more changes or faults is sampled at the rows of its story. */
-const MAX_CHANGES = 400;
 const NAMES_A_DURATION = /timeout|timer|wait|delay|backoff|deadline|lease/i;
 
-export function blocksOf(scene: Scene, axis: Axis, node: number): readonly Block[] {
+export function blocksOf(scene: Scene, range: StripRange, node: number): readonly Block[] {
   const periods = [
-    ...faultPeriods(scene, axis, node).map((period) => ({ period, track: '' })),
-    ...trackPeriods(scene, axis, node),
-    ...timerPeriods(scene, axis, node).map((period) => ({ period, track: 'timer' })),
+    ...faultPeriods(scene, range, node).map((period) => ({ period, track: '' })),
+    ...trackPeriods(scene, range, node),
+    ...timerPeriods(scene, range, node).map((period) => ({ period, track: 'timer' })),
   ].sort((a, b) => RANKS.indexOf(a.period.kind) - RANKS.indexOf(b.period.kind));
   const blocks: (Block & { readonly endEvent: number })[] = [];
-  const end = endOf(axis);
   for (const { period, track } of periods) {
     const from =
       scene.columns.cause[period.from]! < 0 && track !== '' && scene.columns.t[period.from] === 0
-        ? START
-        : positionOf(axis, period.from);
-    const to = Math.min(end, endPosition(axis, period));
-    if (to <= from || from > end - 1) continue;
+        ? range.start
+        : range.positionOf(period.from);
+    const to = endPosition(range, period);
+    if (to <= from || from > range.last) continue;
     const others = blocks.filter((block) => block.from < to && block.to > from).sort((a, b) => a.from - b.from);
     if (period.kind === 'timer' && others.length > 0) continue;
     let [event, start] = [period.from, from];
@@ -62,9 +63,9 @@ export function blocksOf(scene: Scene, axis: Axis, node: number): readonly Block
           to: other.from,
           className: `strip-block ${period.style}`,
           isHatched: period.kind === 'paused' || period.kind === 'waits',
-          items: itemsOf(scene, axis, period, isFirst && isLast),
+          items: itemsOf(scene, range, period, isFirst && isLast),
           track: isFirst ? track : '',
-          replaced: isFirst ? replacedBy(scene, axis, node, period, from) : [],
+          replaced: isFirst ? replacedBy(scene, range, period, from) : [],
         });
       }
       if (other.to > start) [event, start] = [Math.max(event, other.endEvent), other.to];
@@ -73,20 +74,44 @@ export function blocksOf(scene: Scene, axis: Axis, node: number): readonly Block
   return blocks.sort((a, b) => a.from - b.from);
 }
 
-function endPosition(axis: Axis, { to, untilUs }: Period): Position {
-  if (to < 0) return endOf(axis);
-  const position = untilUs === undefined ? positionOf(axis, to) : positionOfTime(axis, untilUs);
-  return position > endOf(axis) - 1 ? endOf(axis) : position;
+/** Whether a lane has a block anywhere, as far as its tracks are loaded. */
+export function hasBlocks({ columns, tracks }: Scene, node: number): boolean {
+  return (
+    columns.statusOf(node).length > 0 ||
+    TRACKS.some(({ id, periodAt }) => periodAt !== undefined && tracks.of(id, node).length > 0)
+  );
+}
+
+/** Whether a fault or a track gives the lane of an event a block directly after that event. */
+export function hasBlockAt(scene: Scene, axis: Axis, event: number): boolean {
+  const node = scene.columns.node[event]!;
+  if (showsFaults(scene) && statusAt(scene.columns, node, event) !== 'up') return true;
+  return TRACKS.some(({ id, periodAt }) => {
+    if (periodAt === undefined) return false;
+    const changes = scene.tracks.of(id, node);
+    const k = changes.at(event);
+    const period = k < 0 ? undefined : periodAt(scene, axis, changes, k);
+    return period !== undefined && (period.to < 0 || event < period.to);
+  });
+}
+
+function endPosition(range: StripRange, { to, untilUs }: Period): Position {
+  if (to < 0) return range.end;
+  const position = untilUs === undefined ? range.positionOf(to) : range.positionOfTime(untilUs);
+  return position > range.last ? range.end : position;
 }
 
 /** Only a block that is the whole period shows its duration. */
-function itemsOf(scene: Scene, { moments }: Axis, period: Period, isWhole: boolean): readonly Item[] {
+function itemsOf(scene: Scene, range: StripRange, period: Period, isWhole: boolean): readonly Item[] {
   const { kind, to, lines, style } = period;
   const items: Item[] = lines.map((text, k) => ({ text, className: `${k === 0 ? 'main' : 'detail'} ${style}` }));
-  const text = isWhole && period.hasDuration ? durationOf(scene, period) : '';
+  // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
+  const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
+  const text =
+    isWhole && isEndKnown && scene.info.comparison === undefined && period.hasDuration ? durationOf(scene, period) : '';
   if (text === '') return items;
   // The last step reveals the end of a period that outlasts the story.
-  const event = Math.min(to < 0 ? Infinity : to, moments!.all.at(-1)!.to - 1);
+  const event = range.isWhole ? Math.min(to < 0 ? Infinity : to, range.lastEvent) : to;
   // The duration of a span belongs to its first line.
   const at = kind === 'waits' || kind === 'holds' ? 1 : items.length;
   return items.toSpliced(at, 0, { text, className: `duration ${style}`, event });
@@ -107,53 +132,61 @@ function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
   return kind === 'waits' || kind === 'paused' ? text('≥ ', t[length - 1]! - t[from]!) : '';
 }
 
-function replacedBy(scene: Scene, axis: Axis, node: number, period: Period, from: Position): readonly number[] {
+function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {
   const { kind, to, lines, replaces } = period;
   const { description } = scene.details;
   const isSaid = (event: number): boolean => lines.includes(description(event) ?? '');
-  const ends = kind === 'paused' ? [period.from, to] : kind === 'timer' ? [period.from, to] : [];
+  const ends = kind === 'paused' || kind === 'timer' ? [period.from, to] : [];
   return [
     ...(replaces === undefined ? [] : [replaces]),
-    ...eventsAt(axis, node, from).filter(isSaid),
+    ...(from === start ? [] : eventsAtMark(axis, period.from).filter(isSaid)),
     ...ends.filter((event) => event >= 0 && (description(event) === undefined || isSaid(event))),
   ];
 }
 
 /** No node can observe that it is paused or that another node is down. */
-function faultPeriods({ columns, seenBy }: Scene, axis: Axis, node: number): readonly Period[] {
-  if (seenBy !== undefined && seenBy.reader !== true) return [];
+function showsFaults({ seenBy }: Scene): boolean {
+  return seenBy === undefined || seenBy.reader === true;
+}
+
+function faultPeriods(scene: Scene, range: StripRange, node: number): readonly Period[] {
+  if (!showsFaults(scene)) return [];
+  const { columns } = scene;
   const events = columns.statusOf(node);
-  return sampled(axis, events.length, (event) => events.before(event + 1) - 1).flatMap((k): Period[] => {
+  const list = {
+    length: events.length,
+    event: (k: number) => events.at(k),
+    at: (i: number) => events.before(i + 1) - 1,
+  };
+  return range.indicesOf(list).flatMap((k): Period[] => {
     const [from, to] = [events.at(k), k + 1 < events.length ? events.at(k + 1) : -1];
     const kind = columns.kind[from] === KIND.crash ? 'down' : columns.kind[from] === KIND.pause ? 'paused' : undefined;
-    return kind === undefined ? [] : [{ kind, from, to, lines: [kind], style: kind, hasDuration: true }];
+    if (kind === undefined) return [];
+    // In a comparison, a glyph names the run that has the fault.
+    const name = `${ORIGIN_GLYPHS[ORIGINS[columns.origins.of(from)]!] ?? ''} ${kind}`.trim();
+    return [{ kind, from, to, lines: [name], style: kind, hasDuration: true }];
   });
 }
 
-function trackPeriods(scene: Scene, axis: Axis, node: number): readonly { period: Period; track: string }[] {
+function trackPeriods(scene: Scene, range: StripRange, node: number): readonly { period: Period; track: string }[] {
   return TRACKS.flatMap(({ id, periodAt }) => {
     const changes = scene.tracks.of(id, node);
     if (periodAt === undefined) return [];
-    const periods = sampled(axis, changes.length, changes.at).flatMap((k) => periodAt(scene, axis, changes, k) ?? []);
+    const periods = range.indicesOf(changes).flatMap((k) => periodAt(scene, range.axis, changes, k) ?? []);
     return periods.filter(({ from }, k) => from !== periods[k - 1]?.from).map((period) => ({ period, track: id }));
   });
 }
 
-/** Returns the indices of all changes or, if there are too many, of those in effect before and after each row. */
-function sampled({ moments }: Axis, length: number, indexAt: (event: number) => number): readonly number[] {
-  if (length <= MAX_CHANGES) return Array.from({ length }, (_, k) => k);
-  return [...new Set(moments!.all.flatMap(({ from, to }) => [indexAt(from - 1), indexAt(to - 1)]))].filter(
-    (k) => k >= 0,
-  );
-}
-
-/** A block would reveal that its timer is going to fire, so a node's perspective has none. */
-function timerPeriods(scene: Scene, { moments }: Axis, node: number): readonly Period[] {
+/**
+ * A block would reveal that its timer is going to fire, so a node's perspective has none. Outside a short
+ * story, timers are brackets, because several may run at once.
+ */
+function timerPeriods(scene: Scene, { isWhole, rows }: StripRange, node: number): readonly Period[] {
   const { kind, label, labels, partner, node: nodes } = scene.columns;
-  if (scene.seenBy !== undefined) return [];
+  if (!isWhole || scene.seenBy !== undefined || scene.info.comparison !== undefined) return [];
   const isTimer = (event: number): boolean =>
     nodes[event] === node && kind[event] === KIND.timer && partner[event]! >= 0;
-  return moments!.all
+  return rows
     .flatMap(({ events }) => events.filter(isTimer))
     .map((to) => {
       const [name, phrase = ''] = [labels[label[to]!] ?? '', scene.details.description(to)];

@@ -1,86 +1,120 @@
-/** Draws the strips, blocks and cards of a short story, and keeps the labels off them. */
+/** Draws the strips, blocks and cards of the lanes, and keeps the labels off them. */
 import { hatching } from '../draw/lanes';
 import { fogFrom } from '../emphasis';
 import { roundedRect } from '../figures/pen';
-import { STRIP_PART, keyOf } from '../frame';
+import { STRIP_PART, keyOf, onScreen } from '../frame';
 import type { Frame } from '../frame';
+import type { PlacedLabels } from '../labels/draw-labels';
+import { LABEL_PX, extentOf } from '../layout/labels';
 import { laneX } from '../layout/lanes';
-import { rowYs } from '../placement/row-space';
+import type { Extent } from '../layout/occupied';
 import { round } from '../round';
 import { placeStrips } from './place';
-import { yOfPosition } from './positions';
-import type { Caption } from './strip';
+import { positionToY } from './positions';
+import type { Caption, Placed } from './strip';
 
 const HATCH_PX = 9;
 /** Distance between a strip and the labels. */
 const CLEAR_PX = 2;
+/** A segment extends at most this far beyond the window. */
+const OVERSCAN_PX = 20;
 /** The elements of one event differ by this fraction in their keys. */
-const KEY_STEP = 2 ** -14;
+const KEY_STEP = 2 ** -12;
 /** The keys of elements without an event count down from here. */
 const FIRST_KEY = -2_000_000;
 
-/** Must be called after the arrows and marks are drawn, and before the labels are placed. */
-export function drawStrips(frame: Frame): void {
-  const { axis, base, lanes, layers, obstacles } = frame;
-  if (lanes.strips === undefined) return;
-  let count = 0;
-  const nextKey = (event: number): number =>
-    event < 0 ? FIRST_KEY - ++count : keyOf(event, STRIP_PART) + ++count * KEY_STEP;
-  const ys = rowYs(axis);
-  const placed = placeStrips(frame);
-  const lines = obstacles.filter(({ coverable }) => coverable === true);
-  for (const { node, segments } of lanes.strips.lanes) {
+/** Returns a source of keys. They are counted by event, so that an element keeps its key in the next window. */
+function createKeys(): (event: number) => number {
+  const counts = new Map<number, number>();
+  return (event) => {
+    const count = (counts.get(event) ?? 0) + 1;
+    counts.set(event, count);
+    return event < 0 ? FIRST_KEY - count : keyOf(event, STRIP_PART) + count * KEY_STEP;
+  };
+}
+
+/**
+ * Draws the backgrounds, and returns the texts for `drawStripTexts`. Must be called after the arrows and marks are
+ * drawn, and before the labels are placed.
+ */
+export function drawStrips(frame: Frame): readonly Placed[] {
+  const { base, lanes, layers, obstacles } = frame;
+  let key = FIRST_KEY;
+  const yOf = positionToY(frame);
+  const placed = lanes.strips?.placed ?? placeStrips(frame);
+  for (const { node, segments } of lanes.strips?.lanes ?? []) {
     const knownY = frame.knowledge === undefined ? Infinity : fogFrom(frame, node);
-    for (const { event, from, to, className, isHatched, x, widthPx } of segments) {
-      const top = yOfPosition(axis, ys, from) - base;
-      const heightPx = round(Math.min(knownY, yOfPosition(axis, ys, to)) - base - top - 1);
+    for (const { from, to, className, isHatched, x, widthPx } of segments) {
+      // Clip by whole periods of the hatching, so that it stays fixed on scrolling.
+      const clippedPx = HATCH_PX * Math.floor(Math.max(0, frame.top - OVERSCAN_PX - yOf(from)) / HATCH_PX);
+      const top = yOf(from) + clippedPx - base;
+      const heightPx = round(Math.min(knownY, yOf(to), frame.bottom + OVERSCAN_PX) - base - top - 1);
       if (heightPx <= 0) continue;
       const [left, innerPx] = [laneX(lanes, node) + x - widthPx / 2, widthPx - (x === 0 ? 0 : 1)];
-      layers.bars.path(nextKey(event), className, roundedRect(innerPx, heightPx, 2.5), left, top);
+      layers.lanes.path(--key, className, roundedRect(innerPx, heightPx, 2.5), left, top);
       if (isHatched === true)
-        layers.bars.path(nextKey(event), `hatch ${className}`, hatching(innerPx, heightPx, HATCH_PX), left, top);
+        layers.lanes.path(--key, `hatch ${className}`, hatching(innerPx, heightPx, HATCH_PX), left, top);
       obstacles.push({
         left: left - CLEAR_PX,
         right: left + widthPx + CLEAR_PX,
         top: top - CLEAR_PX,
         bottom: top + heightPx + CLEAR_PX,
         coverable: true,
+        isOfStrip: true,
       });
     }
   }
-  for (const { content, node, x, top: y } of placed) {
-    const { event, pieces, widthPx, heightPx } = content;
-    if (event >= 0 && frame.emphasis(event) === 'fog') continue;
-    const top = y - base;
+  const known = placed.filter(({ content: { event } }) => event < 0 || frame.emphasis(event) !== 'fog');
+  for (const text of known) obstacles.push({ ...extentOfText(frame, text), isOfStrip: true, hasText: true });
+  return known;
+}
+
+/** In a window, an essential label may have found no other position than that of a text, which is then omitted. */
+export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: PlacedLabels): void {
+  const { layers, whole } = frame;
+  const nextKey = createKeys();
+  const lines = frame.obstacles.filter(({ coverable, isOfStrip }) => coverable === true && isOfStrip !== true);
+  const labelled = whole || texts.length === 0 ? [] : labels.map(([, box]) => extentOf(box, LABEL_PX));
+  for (const text of texts) {
+    const { content, node } = text;
+    const { event, typeset, acrossPx, alongPx } = content;
+    const extent = extentOfText(frame, text);
+    const [from, to] = [onScreen(frame, extent.left, extent.top), onScreen(frame, extent.right, extent.bottom)];
+    const bounds = { left: from.x, right: to.x, top: from.y, bottom: to.y };
+    if (labelled.some((label) => overlap(label, bounds, 0))) continue;
     // A card is above the strips and below its marks.
-    if ('row' in content)
-      layers.lines.path(nextKey(event), content.className, roundedRect(widthPx, heightPx), x - widthPx / 2, top);
-    for (const piece of pieces) {
-      const at = [x + piece.x, top + piece.y] as const;
-      if ('d' in piece) layers.labels.glyph(nextKey(event), piece.className, piece.d, ...at);
-      else layers.labels.text(nextKey(piece.event ?? event), piece.className, piece.text, ...at, 'middle');
+    if ('at' in content)
+      layers.lines.path(nextKey(event), content.className, roundedRect(acrossPx, alongPx), extent.left, extent.top);
+    const [x, middle] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+    for (const piece of typeset.pieces) {
+      const at = [x + piece.x, middle - typeset.heightPx / 2 + piece.y] as const;
+      if ('text' in piece) {
+        layers.labels.text(nextKey(piece.event ?? event), piece.className, piece.text, ...at, 'middle');
+        continue;
+      }
+      const glyph = onScreen(frame, ...at);
+      layers.labels.glyph(nextKey(event), piece.className, piece.d, glyph.x, glyph.y);
     }
-    const extent = { left: x - widthPx / 2, right: x + widthPx / 2, top, bottom: top + heightPx };
-    obstacles.push({ ...extent, isOfStrip: true });
-    // A line along the lane, such as the outline of a quorum overlap, runs behind the text.
-    if (
-      lines.some(
-        (line) =>
-          line.left < extent.right && line.right > extent.left && line.top < extent.bottom - 2 && line.bottom > top + 2,
-      )
-    ) {
-      const className = `strip-plate ${'row' in content ? '' : backgroundOf(frame, node, content).replace(/^\S+ /, '')}`;
-      layers.chips.path(nextKey(event), className, roundedRect(widthPx - 4, heightPx - 2), extent.left + 2, top + 1);
+    // An arrow in a window, or a line along the lane such as the outline of a quorum overlap, runs behind the text.
+    if (!whole || lines.some((line) => overlap(line, extent, 2))) {
+      const className = `strip-plate ${'at' in content ? '' : backgroundOf(frame, node, content).replace(/^\S+ /, '')}`;
+      const [insideX, insideY] = 'at' in content ? [4, 2] : [0, 1];
+      const d = roundedRect(acrossPx - 2 * insideX, alongPx - 2 * insideY);
+      layers.chips.path(nextKey(event), className, d, extent.left + insideX, extent.top + insideY);
     }
-    const box = {
-      x,
-      y: top + heightPx / 2 + 4,
-      anchor: 'middle',
-      widthPx,
-      padPx: Math.max(0, heightPx / 2 - 6),
-    } as const;
-    if (frame.printed === undefined) frame.labelBounds.push({ ...extent, box });
+    const padPx = Math.max(0, (to.y - from.y) / 2 - 6);
+    const box = { x, y: middle + 4, anchor: 'middle', widthPx: to.x - from.x, padPx } as const;
+    if (frame.printed === undefined) frame.labelBounds.push({ ...bounds, box });
   }
+}
+
+function extentOfText({ base }: Frame, { content: { acrossPx, alongPx }, x, top }: Placed): Extent {
+  return { left: x - acrossPx / 2, right: x + acrossPx / 2, top: top - base, bottom: top - base + alongPx };
+}
+
+/** `marginPx` is the overlap in y that does not count. */
+function overlap(a: Extent, b: Extent, marginPx: number): boolean {
+  return a.left < b.right && a.right > b.left && a.top < b.bottom - marginPx && a.bottom > b.top + marginPx;
 }
 
 /** Returns the classes of the segment in which a caption stands. */

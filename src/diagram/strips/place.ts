@@ -1,5 +1,5 @@
 /**
- * Places the captions and cards of the strips along their lanes, clear of the arrows that cross them, and moves rows
+ * Places the captions and cards of a short story along their lanes, clear of the arrows that cross them, and moves rows
  * apart where they do not fit.
  */
 import type { Frame } from '../frame';
@@ -7,17 +7,7 @@ import type { Axis } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { moveRows, rowYs, withRowYs } from '../placement/row-space';
 import { yOfPosition } from './positions';
-import type { Caption, Card, LaneStrip } from './strip';
-
-/** A caption or a card with its centre and its top. */
-export interface Placed {
-  readonly content: Caption | Card;
-  readonly node: number;
-  readonly x: number;
-  readonly top: number;
-  /** If it does not fit: the row that needs more space above it, and how much at least. */
-  readonly lacks?: { readonly row: number; readonly px: number } | undefined;
-}
+import type { Caption, Card, LaneStrip, Placed } from './strip';
 
 /** A y that moves with a row. */
 interface RowY {
@@ -35,14 +25,15 @@ interface Hindrance {
   readonly isArrow: boolean;
 }
 
-type Range = readonly [top: number, bottom: number];
+export type Range = readonly [top: number, bottom: number];
 
-const GAP_PX = 2.5;
+export const GAP_PX = 2.5;
 const ARROW_HALF_PX = 1.5;
-const MARK_HALF_PX = 8;
+export const MARK_HALF_PX = 8;
 /** Rows move in steps of at least this, and a row gains at most `MAX_GROWTH_PX`. */
 const STEP_PX = 5;
 const MAX_GROWTH_PX = 130;
+const MAX_RIGHTWARD_GROWTH_PX = 260;
 const MAX_ROUNDS = 40;
 
 export function placeStrips(frame: Frame): readonly Placed[] {
@@ -55,10 +46,11 @@ export function fitStrips(axis: Axis, drawn: Frame): Axis {
   const lanes = lanesOf(drawn);
   const ys = rowYs(axis);
   const grown = ys.map(() => 0);
+  const maxPx = drawn.rightward ? MAX_RIGHTWARD_GROWTH_PX : MAX_GROWTH_PX;
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const needs = new Map<number, number>();
     for (const { lacks } of lanes.flatMap((lane) => placeLane(axis, ys, lane)))
-      if (lacks !== undefined && grown[lacks.row]! < MAX_GROWTH_PX)
+      if (lacks !== undefined && grown[lacks.row]! < maxPx)
         needs.set(lacks.row, Math.max(needs.get(lacks.row) ?? 0, lacks.px));
     if (needs.size === 0) break;
     for (const [row, px] of needs) {
@@ -118,10 +110,10 @@ function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: 
   return placed;
 
   function placeCard(card: Card): Placed {
-    const { row, heightPx, widthPx } = card;
+    const { at: row, alongPx: heightPx, acrossPx: widthPx } = card;
     const previous = placed.at(-1);
-    const below = previous === undefined ? -Infinity : previous.top + previous.content.heightPx + GAP_PX;
-    const isStacked = (previous?.content as Card | undefined)?.row === row;
+    const below = previous === undefined ? -Infinity : previous.top + previous.content.alongPx + GAP_PX;
+    const isStacked = (previous?.content as Card | undefined)?.at === row;
     const top = isStacked ? below : ys[row]! - heightPx / 2;
     const bottom = top + heightPx;
     const lacking = (at: number, px: number): Placed => ({ content: card, node, x, top, lacks: { row: at, px } });
@@ -141,12 +133,12 @@ function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: 
   }
 
   function placeCaption(caption: Caption): Placed {
-    const { from, to, widthPx, heightPx } = caption;
+    const { from, to, acrossPx: widthPx, alongPx: heightPx } = caption;
     const centre = x + caption.x;
     const [start, end] = [yOfPosition(axis, ys, from) + GAP_PX, yOfPosition(axis, ys, to) - GAP_PX];
     const texts = placed
-      .filter((other) => Math.abs(other.x - centre) < (other.content.widthPx + widthPx) / 2)
-      .map(({ top, content }): Range => [top - 1, top + content.heightPx + 1]);
+      .filter((other) => Math.abs(other.x - centre) < (other.content.acrossPx + widthPx) / 2)
+      .map(({ top, content }): Range => [top - 1, top + content.alongPx + 1]);
     // A caption follows the earlier captions of its position.
     const first = Math.max(start, ...placed.filter((other) => isBefore(other, caption)).map(({ top }) => top));
     const taken = [...texts];
@@ -186,7 +178,7 @@ function isBefore({ content }: Placed, caption: Caption): boolean {
   return 'from' in content && content.from === caption.from && (content.x === caption.x || content.x === 0);
 }
 
-function freeRanges(from: number, to: number, taken: readonly Range[]): readonly Range[] {
+export function freeRanges(from: number, to: number, taken: readonly Range[]): readonly Range[] {
   const free: Range[] = [];
   let start = from;
   for (const [top, bottom] of [...taken.toSorted((a, b) => a[0] - b[0]), [to, to] as const]) {

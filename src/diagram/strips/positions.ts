@@ -1,17 +1,16 @@
 /** Converts events and times to positions in a story, and positions to pixels. */
 import { firstWhere } from '../../base/binary-search';
+import type { Frame } from '../frame';
+import { momentsOf } from '../layout/axis';
 import type { Axis } from '../layout/axis';
+import { rowYs } from '../placement/row-space';
 import type { Position } from './strip';
 
 export const START: Position = -1;
 /** How far the lanes extend into the margins. */
-const OVERHANG_PX = 14;
+export const OVERHANG_PX = 14;
 /** Min distance of a time between two rows from either row. */
 const MIN_FRACTION = 0.25;
-
-export function endOf({ moments }: Axis): Position {
-  return moments!.all.length;
-}
 
 /** A hidden event between two rows is halfway between them. */
 export function positionOf({ moments }: Axis, event: number): Position {
@@ -35,6 +34,19 @@ export function yOfPosition({ marginPx, rowPx }: Axis, ys: readonly number[], po
     row < 0 ? marginPx - OVERHANG_PX : row < ys.length - 1 ? ys[row]! : ys.at(-1)! - rowPx / 2 + OVERHANG_PX;
   const row = Math.floor(position);
   return yOfRow(row) + (position - row) * (yOfRow(row + 1) - yOfRow(row));
+}
+
+/** Returns the conversion for the strips of a frame. */
+export function positionToY({ axis, whole }: Pick<Frame, 'axis' | 'whole'>): (position: Position) => number {
+  if (!whole) return (y) => y;
+  const ys = rowYs(axis);
+  return (position) => yOfPosition(axis, ys, position);
+}
+
+/** Returns the visible events that share the mark of an event, which may itself be hidden. */
+export function eventsAtMark(axis: Axis, event: number): readonly number[] {
+  if (momentsOf(axis) === undefined) return [event];
+  return eventsAt(axis, axis.columns.node[event]!, positionOf(axis, event));
 }
 
 /** Returns the visible events of a node in a row. */

@@ -1,6 +1,6 @@
 /**
- * The cards of clock readings. An uncertainty interval is a bar, below the bar of the reading that it must follow, so
- * that commit wait shows as two bars that no longer overlap.
+ * The cards of clock readings. In a short story, an uncertainty interval is a bar, below the bar of the reading that it
+ * must follow, so that commit wait shows as two bars that no longer overlap.
  */
 import { formatTime } from '../../base/time';
 import { boundsOf, violatesBounds } from '../../trace/clocks/bounds';
@@ -10,12 +10,11 @@ import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
 import { hasClockErrors } from '../clock-error';
 import type { ClockDisplay } from '../frame';
-import { recordedTexts } from '../labels/clock-labels';
-import type { Axis } from '../layout/axis';
+import { readingText } from '../labels/clock-labels';
 import { isHidden } from '../layout/rows';
 import { isTimed } from '../scene';
 import type { Scene } from '../scene';
-import { eventsAt } from './positions';
+import type { StripRange } from './range';
 import { timerStartOf } from './timers';
 import type { IntervalBar, Item } from './strip';
 
@@ -26,7 +25,7 @@ export interface CardContent {
   readonly items: readonly Item[];
 }
 
-/** A story with more wall clock readings shows only those that belong to it. */
+/** A short story with more wall clock readings shows only those that belong to it. */
 const MAX_EXTRA_READINGS = 8;
 /** Max number of events of one row that are searched for readings. */
 const MAX_ROW_EVENTS = 200;
@@ -39,31 +38,38 @@ interface Reading {
   readonly bounds: ReadingBounds | undefined;
 }
 
-export function readingCards(scene: Scene, axis: Axis, { kind, readings }: ClockDisplay): readonly CardContent[] {
+/** `fits` selects the form of a logical clock, whose shortest form is the fallback. */
+export function readingCards(
+  scene: Scene,
+  range: StripRange,
+  { kind, readings }: ClockDisplay,
+  fits: (text: string) => boolean = () => true,
+): readonly CardContent[] {
   if (kind === 'none') return [];
-  if (kind === 'recorded') return recordedCards(scene, recordedReadings(scene, axis));
+  if (kind === 'recorded') return recordedCards(scene, recordedReadings(scene, range), range.isWhole);
   const { node, nodes, kind: kinds } = scene.columns;
-  return axis.moments!.all.flatMap(({ events }) => {
+  return range.rows.flatMap(({ events }) => {
     // A mark that several events share shows the clock after the last of them.
     const lasts = new Map(events.filter((i) => kinds[i] !== KIND.lose).map((i) => [node[i]!, i]));
     return [...lasts].flatMap(([lane, event]) => {
-      const [text] = computedTexts(kind, readings, event, lane, nodes.length, formatTime);
+      const texts = computedTexts(kind, readings, event, lane, nodes.length, formatTime);
+      const text = texts.find(fits) ?? texts.at(-1);
       return text === undefined ? [] : [{ event, className: 'chip', items: [{ text, className: 'chip' }] }];
     });
   });
 }
 
-/** Returns the readings of the story. If a clock is wrong, these include the wall clock readings at its marks. */
-function recordedReadings(scene: Scene, axis: Axis): readonly Reading[] {
+/** Returns the visible readings. If a clock is wrong, a story also has the wall clock readings at its marks. */
+function recordedReadings(scene: Scene, { axis, isWhole, rows }: StripRange): readonly Reading[] {
   const { kind, node } = scene.columns;
-  const needsAll = hasClockErrors(scene);
+  const needsAll = axis.moments !== undefined && hasClockErrors(scene);
   const [own, extra]: [Reading[], Reading[]] = [[], []];
-  axis.moments!.all.forEach(({ from, to }, row) => {
+  rows.forEach(({ from, to, events }) => {
     const seen = new Set<string>();
     for (let event = from; event < Math.min(to, from + MAX_ROW_EVENTS); event++) {
       if (kind[event] !== KIND.clock) continue;
       const isExtra = isHidden(axis.rows, event);
-      if (isExtra && (!needsAll || eventsAt(axis, node[event]!, row).length === 0)) continue;
+      if (isExtra && (!needsAll || events.every((other) => node[other] !== node[event]))) continue;
       scene.details.want(event, event + 1);
       const detail = scene.details.get(event) as EventDetails['clock'] | undefined;
       if (detail === undefined || (isExtra && detail.clock !== 'wall')) continue;
@@ -73,10 +79,10 @@ function recordedReadings(scene: Scene, axis: Axis): readonly Reading[] {
       (isExtra ? extra : own).push({ event, detail, bounds: boundsOf(detail) });
     }
   });
-  return extra.length > MAX_EXTRA_READINGS ? own : [...own, ...extra].sort((a, b) => a.event - b.event);
+  return isWhole && extra.length > MAX_EXTRA_READINGS ? own : [...own, ...extra].sort((a, b) => a.event - b.event);
 }
 
-function recordedCards(scene: Scene, readings: readonly Reading[]): readonly CardContent[] {
+function recordedCards(scene: Scene, readings: readonly Reading[], hasBars: boolean): readonly CardContent[] {
   const { cause, kind, node, t } = scene.columns;
   const intervals = readings.filter(({ bounds }) => bounds !== undefined && bounds.latest > bounds.earliest);
   const isAfterWait = ({ event }: Reading): boolean => kind[cause[event]!] === KIND.timer;
@@ -85,7 +91,8 @@ function recordedCards(scene: Scene, readings: readonly Reading[]): readonly Car
     const isWrong = bounds !== undefined && isTimed(scene) && violatesBounds(bounds, t[event]!);
     const className = isWrong ? 'chip recorded wrong' : 'chip recorded';
     const items: Item[] = [];
-    if (intervals.includes(reading)) {
+    if (intervals.includes(reading) && !hasBars) items.push({ text: rangeText(bounds!), className: 'main chip' });
+    else if (intervals.includes(reading)) {
       // A reading after a wait follows the one that started the wait. Any other follows the previous request's.
       const before = isAfterWait(reading) ? timerStartOf(scene, cause[event]!) : event;
       const earlier = intervals.findLast(
@@ -102,7 +109,7 @@ function recordedCards(scene: Scene, readings: readonly Reading[]): readonly Car
         ),
       );
     } else {
-      items.push({ text: recordedTexts(detail, undefined).at(-1)!, className: 'main chip', icon: 'clock' });
+      items.push({ text: readingText(detail), className: 'main chip', icon: 'clock' });
       if (detail.clock !== 'wall') items.push({ text: String(detail.clock), className: 'title' });
     }
     if (isWrong) items.push({ text: 'misses true time', className: 'detail lost' });

@@ -2,19 +2,19 @@
 import { isRecord } from '../../base/plain';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
-import type { Axis } from '../layout/axis';
 import type { Scene } from '../scene';
 import { comparisonText, rejectionAt } from '../tracks/rejects';
 import type { Rejection } from '../tracks/rejects';
 import { roundWord } from '../tracks/role';
+import type { StripRange } from './range';
 import type { CardContent } from './readings';
 
-export function rejectionCards(scene: Scene, { moments }: Axis): readonly CardContent[] {
-  return moments!.all.flatMap(({ events }) => {
+export function rejectionCards(scene: Scene, { rows }: StripRange): readonly CardContent[] {
+  return rows.flatMap(({ events }) => {
     const cards = new Map<number, CardContent>();
     for (const event of events) {
       const node = scene.columns.node[event]!;
-      const rejection = rejectionAt(scene.tracks.of('rejects', node), event) ?? staleRoundAt(scene, event);
+      const rejection = rejectionOf(scene, event);
       if (rejection === undefined || cards.has(node)) continue;
       const style = rejection.isLoss ? 'lost' : 'rejects';
       const items = [
@@ -27,15 +27,19 @@ export function rejectionCards(scene: Scene, { moments }: Axis): readonly CardCo
   });
 }
 
+export function rejectionOf(scene: Scene, event: number): Rejection | undefined {
+  return rejectionAt(scene.tracks.of('rejects', scene.columns.node[event]!), event) ?? staleRoundAt(scene, event);
+}
+
 /** A message that is ignored because of its term, epoch or view needs no declaration. */
 function staleRoundAt(scene: Scene, event: number): Rejection | undefined {
   const { kind, node, partner } = scene.columns;
-  if (kind[event] !== KIND.deliver || partner[event]! < 0) return undefined;
+  const roles = scene.tracks.of('role', node[event]!);
+  if (kind[event] !== KIND.deliver || partner[event]! < 0 || roles.length === 0) return undefined;
   const word = roundWord(scene, node[event]!);
   const { ignored = '' } = (scene.details.get(event) ?? {}) as Partial<EventDetails['deliver']>;
   if (!ignored.split(' ').includes(word)) return undefined;
   const { body } = (scene.details.get(partner[event]!) ?? {}) as Partial<EventDetails['send']>;
-  const roles = scene.tracks.of('role', node[event]!);
   const k = roles.at(event);
   const [sent, own] = [isRecord(body) ? body[word] : undefined, k < 0 ? NaN : parseFloat(roles.text(k, 1))];
   if (typeof sent !== 'number' || !(sent < own)) return undefined;

@@ -137,7 +137,8 @@ function titleOf({ figures: [figure, second] }: RoleState, key: string | undefin
   const isMap = figure!.is === 'cells' && figure!.map !== undefined;
   const name = key !== undefined && key !== 'value' ? key : figure!.title;
   const lines = [
-    ...(name.length > MAX_TITLE_CHARS ? [] : [name]),
+    // The title of a figure names the lists of all nodes, but a strip has only one.
+    ...(name.length > MAX_TITLE_CHARS ? [] : [name === key ? name : name.replace(/\b(log|queue)s$/i, '$1')]),
     ...(isMap && isEmpty && key !== undefined ? ['no\u00a0value'] : []),
   ];
   return lines.map((text) => ({ text, className: 'title' }));

@@ -1,12 +1,12 @@
 /**
- * In a short story, a lane widens to show what lasts: a strip with the node's state, and a block for each period such
- * as a lease or a pause. This file has the layout's types. The layout refers to rows, so it stays valid when they grow.
+ * A lane widens to show what lasts: a strip with the node's state, and a block for each period such as a lease or a
+ * pause. This file has the layout's types.
  */
 import type { Box } from '../../trace/figures/data';
 
 /**
- * A position along the time axis, in rows. A fraction lies between two rows, -1 is the start of the lanes, and the
- * number of rows is their end.
+ * A position along the time axis. In a short story it counts rows: a fraction lies between two rows, -1 is the start of
+ * the lanes, and the number of rows is their end. In a window it is a y.
  */
 export type Position = number;
 
@@ -68,8 +68,6 @@ export interface Typeset {
 
 /** A range of a lane with one background. */
 export interface Segment {
-  /** The event that starts it, or -1. */
-  readonly event: number;
   readonly from: Position;
   readonly to: Position;
   readonly className: string;
@@ -80,21 +78,43 @@ export interface Segment {
   readonly widthPx: number;
 }
 
+/** A typeset text, and its size across its lane and along the time axis. */
+export interface Text {
+  readonly typeset: Typeset;
+  readonly acrossPx: number;
+  readonly alongPx: number;
+}
+
 /** Text in a segment. It stands as close to `from` as the arrows allow, and ends before `to`. */
-export interface Caption extends Typeset {
+export interface Caption extends Text {
   readonly event: number;
   readonly from: Position;
   readonly to: Position;
   readonly x: number;
   /** Set if it should stand in the middle of the free space instead. */
   readonly isCentred?: boolean | undefined;
+  /** The track whose change it names, or ''. */
+  readonly track: string;
+  /** The events whose labels it replaces. */
+  readonly replaced: readonly number[];
 }
 
 /** An outlined text that is centred on a mark: a clock reading or a rejection. */
-export interface Card extends Typeset {
+export interface Card extends Text {
   readonly event: number;
-  readonly row: number;
+  readonly at: Position;
   readonly className: string;
+  readonly replaced: readonly number[];
+}
+
+/** A caption or a card with its centre and its top. */
+export interface Placed {
+  readonly content: Caption | Card;
+  readonly node: number;
+  readonly x: number;
+  readonly top: number;
+  /** If it does not fit: the row that needs more space above it, and how much at least. */
+  readonly lacks?: { readonly row: number; readonly px: number } | undefined;
 }
 
 export interface LaneStrip {
@@ -107,8 +127,9 @@ export interface LaneStrip {
 }
 
 export interface Strips {
-  /** The lanes that are wide anywhere. */
   readonly lanes: readonly LaneStrip[];
+  /** The texts of a window. Those of a short story are placed around its arrows, when it is drawn. */
+  readonly placed?: readonly Placed[];
   /** The events whose labels a block or a card replaces. */
   readonly replaced: ReadonlySet<number>;
   /** Whether a block names the change that an event makes to a track. */

@@ -5,7 +5,7 @@ import { BOLD_WIDTH_FACTOR } from '../ruler';
 import type { Ruler } from '../ruler';
 import type { HuedBox, IntervalBar, Item, Piece, Typeset } from './strip';
 
-const LINE_PX = 13;
+export const LINE_PX = 13;
 const BASELINE_PX = 10;
 const MAX_LINES = 4;
 const ICON_PX = 13;
@@ -17,6 +17,9 @@ const BOX_GAP_PX = 2;
 const MAX_BOX_LINES = 3;
 const BAR_PX = 8;
 const MIN_BARS_PX = 64;
+/** The widths at which a column wraps. It takes the first at which its item is not too tall. */
+const COLUMN_WIDTHS_PX = [96, 150, 240, 600];
+const COLUMN_GAP_PX = 6;
 /** A space, except before a unit of time. */
 const UNIT_SAFE = / (?![mµ]?s\b)/;
 /** Width of the smaller, regular font for words that would not fit otherwise, relative to the normal font. */
@@ -105,6 +108,32 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
       y += heightPx + BOX_GAP_PX;
     }
   }
+}
+
+/** For rightward time: stacks the items up to `maxHeightPx`, and continues in a further column. */
+export function typesetInColumns(items: readonly Item[], ruler: Ruler, maxHeightPx: number): Typeset {
+  const columns: Typeset[][] = [];
+  const heightOf = (column: readonly Typeset[]): number => column.reduce((sum, { heightPx }) => sum + heightPx, 0);
+  for (const item of items) {
+    let text = typeset([item], ruler, 'intervals' in item ? MIN_BARS_PX : COLUMN_WIDTHS_PX[0]!);
+    for (const px of COLUMN_WIDTHS_PX.slice(1)) if (text.heightPx > maxHeightPx) text = typeset([item], ruler, px);
+    if (columns.length === 0 || heightOf(columns.at(-1)!) + text.heightPx > maxHeightPx) columns.push([]);
+    columns.at(-1)!.push(text);
+  }
+  const widths = columns.map((column) => Math.max(...column.map(({ widthPx }) => widthPx)));
+  const widthPx = widths.reduce((sum, px) => sum + px + COLUMN_GAP_PX, -COLUMN_GAP_PX);
+  const heightPx = Math.max(...columns.map(heightOf));
+  const pieces: Piece[] = [];
+  let left = -widthPx / 2;
+  columns.forEach((column, k) => {
+    let top = (heightPx - heightOf(column)) / 2;
+    for (const text of column) {
+      for (const piece of text.pieces) pieces.push({ ...piece, x: piece.x + left + widths[k]! / 2, y: piece.y + top });
+      top += text.heightPx;
+    }
+    left += widths[k]! + COLUMN_GAP_PX;
+  });
+  return { pieces, widthPx, heightPx };
 }
 
 interface SizedBox {

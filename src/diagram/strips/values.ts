@@ -1,16 +1,18 @@
-/** Collects the changes of the figures that a story shows in its lanes, and colours each value by its first writer. */
+/** Collects the changes of the figures that a diagram shows in its lanes, and colours each value by its first writer. */
+import { firstWhere } from '../../base/binary-search';
 import { addTo } from '../../base/collections';
 import type { Box } from '../../trace/figures/data';
 import { figuresIn } from '../../trace/figures/declared';
+import { listOf } from '../../trace/figures/values';
 import { KIND } from '../../trace/trace';
 import type { Figure } from '../../trace/trace';
 import { operationClass } from '../colours';
 import { smallFigureAt } from '../figures/lane-changes';
 import type { SmallFigure } from '../figures/lane-changes';
 import { hueClass } from '../figures/pen';
-import type { Axis } from '../layout/axis';
 import type { Scene } from '../scene';
-import { START, eventsAt } from './positions';
+import { eventsAt } from './positions';
+import type { StripRange } from './range';
 import type { HuedBox, Position } from './strip';
 
 export interface ValueChange {
@@ -25,6 +27,8 @@ export interface ValueChange {
 /** Max number of changes that are examined at one position, and that are shown there. */
 const MAX_CHANGES = 24;
 const MAX_SHOWN = 5;
+/** A window colours values by their writers only if the run has at most this many changes and nodes. */
+const MAX_COLOURED = 600;
 /** The colours of the successive values of a single field that no client wrote. Clients have other colours. */
 const VALUE_HUES = ['owner-2', 'owner-5', 'owner-0'];
 
@@ -33,25 +37,73 @@ interface Found extends SmallFigure {
   readonly at: Position;
 }
 
+type HueOf = (change: Found, box: Box) => string;
+
 /** Returns the changes of each node that has any, in order. */
 export function valueChangesOf(
   scene: Scene,
-  axis: Axis,
+  range: StripRange,
   nodes: readonly number[],
 ): ReadonlyMap<number, readonly ValueChange[]> {
   const figures = figuresIn(scene.info.header);
-  const hues = new Map<string, string>();
-  let anonymous = 0;
   const byNode = new Map<number, ValueChange[]>();
-  const found = nodes.flatMap((node) => changesOn(scene, axis, node, figures)).sort((a, b) => a.event - b.event);
+  const found = nodes.flatMap((node) => changesOn(scene, range, node)).sort((a, b) => a.event - b.event);
+  if (found.length === 0) return byNode;
+  const hueOf = range.isWhole ? createHues(scene) : huesOfRun(scene);
   for (const change of found) {
     const { event, at, key } = change;
     const boxes = change.boxes.map((box) => ({ ...box, hue: hueOf(change, box) }));
     addTo(byNode, scene.columns.node[event]!, { event, at, figure: figures[change.figure]!, key, boxes });
   }
   return byNode;
+}
 
-  function hueOf({ event, at, figure, key }: Found, { text, note, look, colour }: Box): string {
+/** Returns the figures that a lane may show, or none if its first changes show nothing. */
+export function laneFiguresOf(scene: Scene, node: number): readonly Figure[] {
+  const changes = scene.tracks.of('figures', node);
+  const first = Array.from({ length: Math.min(changes.length, MAX_CHANGES) }, (_, k) => k);
+  const hasBoxes = (small: SmallFigure): boolean => small.boxes.length > 0 && isInLane(scene, small);
+  if (!first.some((k) => hasBoxes(smallFigureAt(changes, k)))) return [];
+  const role = scene.columns.nodes[node]!.role ?? '';
+  return figuresIn(scene.info.header).filter(
+    (figure) =>
+      figure.is !== 'spread' &&
+      figure.is !== 'ranges' &&
+      figure.lane !== false &&
+      listOf(figure.role ?? role).includes(role),
+  );
+}
+
+const runHues = new WeakMap<Scene['columns'], { readonly count: number; readonly hueOf: HueOf }>();
+
+/** The first writer of a value may be anywhere before a window, so the colours come from all changes of the run. */
+function huesOfRun(scene: Scene): HueOf {
+  const { columns, tracks } = scene;
+  const lists = columns.nodes.slice(0, MAX_COLOURED + 1).map((_, node) => tracks.of('figures', node));
+  const count = lists.reduce((sum, { length }) => sum + length, 0);
+  if (Math.max(count, lists.length) > MAX_COLOURED) return (_, { colour }) => hueClass({ scene }, colour);
+  const cached = runHues.get(columns);
+  if (cached?.count === count) return cached.hueOf;
+  const hueOf = createHues(scene);
+  const all = lists.flatMap((changes) =>
+    Array.from({ length: changes.length }, (_, k) => ({
+      ...smallFigureAt(changes, k),
+      event: changes.event(k),
+      at: 0,
+    })),
+  );
+  for (const change of all.sort((a, b) => a.event - b.event))
+    if (isInLane(scene, change)) for (const box of change.boxes) hueOf(change, box);
+  runHues.set(columns, { count, hueOf });
+  return hueOf;
+}
+
+/** Returns a function to call for the boxes of all changes, in order. */
+function createHues(scene: Scene): HueOf {
+  const figures = figuresIn(scene.info.header);
+  const hues = new Map<string, string>();
+  let anonymous = 0;
+  return ({ event, figure, key }, { text, note, look, colour }) => {
     if (colour !== undefined) return hueClass({ scene }, colour);
     if (look === 'plain' || figures[figure]!.is === 'bars') return 'neutral';
     // Siblings have several writers.
@@ -60,34 +112,51 @@ export function valueChangesOf(
     const value = `${figure} ${key !== '' && text.startsWith(`${key}: `) ? text.slice(key.length + 2) : text} ${key}`;
     let hue = hues.get(`${value} ${note}`) ?? (look === 'safe' ? hues.get(`${value} undefined`) : undefined);
     if (hue !== undefined && (hue !== 'neutral' || figures[figure]!.is === 'cells')) return hue;
-    const writer = at === START ? 'neutral' : operationClass(scene, event);
+    const writer = isInitial(scene, event) ? 'neutral' : operationClass(scene, event);
     if (writer !== '' && writer !== 'protocol') hue ??= writer;
     const declared = figures[figure]!;
     const isOnlyValue = declared.is === 'cells' && Object.keys(declared.fields ?? {}).length === 1;
     hue ??= isOnlyValue ? VALUE_HUES[anonymous++ % VALUE_HUES.length]! : 'neutral';
     hues.set(`${value} ${note}`, hue);
     return hue;
-  }
+  };
+}
+
+function isInitial({ columns: { cause, kind, t } }: Scene, event: number): boolean {
+  return t[event] === 0 && (cause[event]! < 0 || (kind[cause[event]!] === KIND.state && cause[cause[event]!]! < 0));
+}
+
+function isInLane({ info, seenBy }: Scene, small: SmallFigure): boolean {
+  const figure = figuresIn(info.header)[small.figure];
+  if (figure === undefined || figure.is === 'ranges' || small.isOnArrow) return false;
+  // A node cannot know which of its messages are still in flight.
+  return !(figure.is === 'boxes' && figure.link === true && seenBy !== undefined);
 }
 
 /**
  * Returns the last change of each part at each mark of a node. A strip keeps showing a cell's value, so cells also
  * change where the story has no mark.
  */
-function changesOn(scene: Scene, axis: Axis, node: number, figures: readonly Figure[]): readonly Found[] {
-  const { cause, kind, t } = scene.columns;
+function changesOn(scene: Scene, range: StripRange, node: number): readonly Found[] {
   const changes = scene.tracks.of('figures', node);
   if (changes.length === 0) return [];
+  const figures = figuresIn(scene.info.header);
   const found: Found[] = [];
-  const isInitial = (event: number): boolean =>
-    t[event] === 0 && (cause[event]! < 0 || (kind[cause[event]!] === KIND.state && cause[cause[event]!]! < 0));
   let next = 0;
-  while (next < changes.length && isInitial(changes.event(next))) next++;
-  collect(0, next, START, true);
-  axis.moments!.all.forEach(({ from, to }, row) => {
+  if (!range.isWhole) {
+    for (const k of range.indicesOf(changes)) {
+      const at = range.positionOf(changes.event(k));
+      // The change that is in effect at the top of the window must look as it does when it is inside.
+      if (next === 0) next = firstWhere(0, k, (each) => range.positionOf(changes.event(each)) >= at);
+      collectUpTo(changes.event(k) + 1, at, true);
+    }
+    return found;
+  }
+  while (next < changes.length && isInitial(scene, changes.event(next))) next++;
+  collect(0, next, range.start, true);
+  range.rows.forEach(({ from, to }, row) => {
     collectUpTo(from, row - 0.5, false);
-    const events = eventsAt(axis, node, row);
-    collectUpTo(to, row, events.length > 0 || t[from] === 0);
+    collectUpTo(to, row, eventsAt(range.axis, node, row).length > 0 || scene.columns.t[from] === 0);
   });
   return found;
 
@@ -101,11 +170,7 @@ function changesOn(scene: Scene, axis: Axis, node: number, figures: readonly Fig
     const latest = new Map<string, Found>();
     for (let k = Math.max(from, to - MAX_CHANGES); k < to; k++) {
       const small = smallFigureAt(changes, k);
-      const figure = figures[small.figure];
-      if (figure === undefined || figure.is === 'ranges' || small.isOnArrow) continue;
-      // A node cannot know which of its messages are still in flight.
-      if (figure.is === 'boxes' && figure.link === true && scene.seenBy !== undefined) continue;
-      if (hasMark || figure.is === 'cells' || small.boxes.length === 0)
+      if (isInLane(scene, small) && (hasMark || figures[small.figure]!.is === 'cells' || small.boxes.length === 0))
         latest.set(`${small.figure} ${small.part}`, { ...small, event: changes.event(k), at });
     }
     found.push(...[...latest.values()].slice(0, MAX_SHOWN));

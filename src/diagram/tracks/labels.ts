@@ -5,19 +5,16 @@ import { eventsBetween, timeAt } from '../layout/axis';
 import { laneAt, laneHalfPx, laneX } from '../layout/lanes';
 import type { Scene } from '../scene';
 import { TRACKS } from './all';
-import { tracksOffsetPx } from './draw';
 
 /** Hit-test range left and right of a lane. */
-const LEFT_PX = 15;
-const RIGHT_PX = 16.5;
+const HIT_PX = 15;
 
 /** Describes the tracks at a point of the diagram, such as `s3: leader, term 2 since 332 ms`, or returns ''. */
 export function describeTracksAt(frame: Frame, x: number, y: number): string {
   const { axis, lanes, scene } = frame;
   const lane = laneAt(lanes, x);
   const offset = lane < 0 ? Infinity : x - laneX(lanes, lane);
-  const isOnStrip = Math.abs(offset) <= laneHalfPx(lanes, lane);
-  if (!isOnStrip && (offset < -LEFT_PX || offset > RIGHT_PX + tracksOffsetPx(scene, lane))) return '';
+  if (Math.abs(offset) > Math.max(HIT_PX, laneHalfPx(lanes, lane))) return '';
   const { to } = eventsBetween(axis, -Infinity, y);
   const parts = describeTracks(scene, lane, to - 1, frame.knowledge !== undefined, { us: timeAt(axis, y), event: -1 });
   return parts.length === 0 ? '' : `${shortString(scene.columns.nodes[lane]?.id ?? '', 60)}: ${parts.join('; ')}`;

@@ -28,7 +28,6 @@ export const rejects: Track = {
   id: 'rejects',
   isFor: (header, role) => trackConfigOf(header, 'rejects', role).length > 0,
   kinds: ['deliver', 'send', 'state'],
-  widthPx: 0,
   legend: {
     description: 'The node rejects a message or discards a value, because of this comparison.',
     shapes: [{ className: 'strip-card rejects', d: roundedRect(28, 16), x: -14, y: -8 }],

@@ -1,6 +1,6 @@
 /**
- * A node's role and round: a band along its lane, in the colour of the round, with a label where the role changes.
- * Followers have no band. A model names the relevant state fields in `show: { bands: … }`; roles set by `ctx.become`
+ * A node's role and round: a block on its lane, in the colour of the round, or a label where no block names a change.
+ * Followers have no block. A model names the relevant state fields in `show: { bands: … }`; roles set by `ctx.become`
  * need no configuration. A change's texts are the role and the round.
  */
 import { bandLookOf } from '../../trace/labels/role-styles';
@@ -15,22 +15,18 @@ import { detailIn, maxLabelPx } from '../frame';
 import type { Frame } from '../frame';
 import { yOf } from '../layout/axis';
 import { laneLabelBox } from '../layout/labels';
+import { laneHalfPx } from '../layout/lanes';
 import type { Axis } from '../layout/axis';
 import { trackSegments } from '../layout/pieces';
 import type { TrackSegment } from '../layout/pieces';
 import { isHidden } from '../layout/rows';
-import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import { isTimed } from '../scene';
 import type { Scene } from '../scene';
-import { eventsAt, positionOf } from '../strips/positions';
+import { eventsAtMark } from '../strips/positions';
 import type { Period } from '../strips/strip';
 import type { Track, TrackPen } from './track';
 
-/** Half the width of a band. */
-const HALF_PX = 6;
-/** When zoomed out, changes closer than this are merged. */
-const FAR_PX = 6;
 /** Max number of changes at one position that are searched for a label. */
 const MAX_MERGED = 8;
 /** A longer phrase for a role change stays next to the block. */
@@ -40,12 +36,11 @@ export const role: Track = {
   id: 'role',
   isFor: () => true,
   kinds: ['state', 'crash'],
-  widthPx: 0,
   legend: {
     description:
-      'A role: leader (in the color of its term), candidate, Byzantine or another phase. Followers have no band.',
+      'A role: leader (in the color of its term), candidate, Byzantine or another phase. Followers have no block.',
     shapes: ['leads term-0', 'seeks term-1', 'lies', 'works'].map((style, k) => ({
-      className: `band ${style}`,
+      className: `strip-block ${style}`,
       d: 'M-4 -9h8v18h-8z',
       x: -21 + k * 14,
       y: 0,
@@ -136,21 +131,10 @@ function nameOf({ initialRole, show }: Lane, name: string): string {
 }
 
 function draw(pen: TrackPen): void {
-  const { frame, lane, changes, laneX: x, path } = pen;
-  const { axis, crowded, lanes, scene } = frame;
-  // When zoomed out, the band must be wider than the density bars to be visible.
-  const half = round(crowded ? Math.min(66, lanes.lanePx * 0.44) : HALF_PX);
-  const shapes = new Map<string, string>();
-  for (const segment of trackSegments(axis, changes, frame.top, frame.bottom, crowded ? FAR_PX : undefined)) {
-    const { k, y1, y2, begins } = segment;
-    const look = lookOf(scene, changes, k);
-    if (!crowded && begins && needsLabel(frame, lane, changes, k)) requestRoleLabel(pen, segment);
-    if (look === 'rests' || lanes.strips !== undefined) continue;
-    const className = `band ${styleOf(scene, changes, k)}${crowded ? ' far' : ''}`;
-    const box = `M${-half} ${round(y1 - frame.top)}h${2 * half}v${round(y2 - y1)}h${-2 * half}z`;
-    shapes.set(className, (shapes.get(className) ?? '') + box);
-  }
-  for (const [className, d] of shapes) path(className, d, x, 'bands');
+  const { frame, lane, changes } = pen;
+  if (frame.crowded) return;
+  for (const segment of trackSegments(frame.axis, changes, frame.top, frame.bottom))
+    if (segment.begins && needsLabel(frame, lane, changes, segment.k)) requestRoleLabel(pen, segment);
 }
 
 /** The block of a role is named by the protocol's phrase for the change, if that is short. */
@@ -169,9 +153,7 @@ function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period
   const setsRole = (event: number): boolean =>
     columns.kind[event] === KIND.state &&
     (event === from || (details.get(event) as EventDetails['state'] | undefined)?.role === name);
-  const said = eventsAt(axis, lane, positionOf(axis, from)).find(
-    (event) => setsRole(event) && details.description(event),
-  );
+  const said = eventsAtMark(axis, from).find((event) => setsRole(event) && details.description(event));
   const phrase = said === undefined ? '' : details.description(said)!;
   const isName = phrase !== '' && phrase.length <= MAX_NAME_CHARS && phrase.includes(inRound);
   const client = look === 'leads' && inRound === '' ? clientClass(scene, lane) : '';
@@ -193,7 +175,7 @@ function lookOf({ info, columns }: Scene, changes: Changes, k: number): BandLook
   return bandLookOf(name, bandShow(info.header, columns.nodes[columns.node[changes.event(k)]!]?.role)) ?? 'works';
 }
 
-/** Returns the classes of a band and its label: the look and, for a leader or candidate, the colour of its round. */
+/** Returns the classes of a block and its label: the look and, for a leader or candidate, the colour of its round. */
 function styleOf(scene: Scene, changes: Changes, k: number): string {
   const look = lookOf(scene, changes, k);
   if (look !== 'leads' && look !== 'seeks') return look;
@@ -208,13 +190,13 @@ function firstAtPosition({ axis }: Frame, changes: Changes, k: number): number {
   return first;
 }
 
-/** Whether the changes up to `k` start or end a band. A follower that only learns of a new round does not count. */
+/** Whether the changes up to `k` start or end a block. A follower that only learns of a new round does not count. */
 function changesBand(frame: Frame, changes: Changes, k: number): boolean {
   const before = firstAtPosition(frame, changes, k) - 1;
   return changes.text(k) !== '' && [before, k].some((each) => lookOf(frame.scene, changes, each) !== 'rests');
 }
 
-/** Returns the classes for the label of a state event that starts or ends a band, or undefined for any other. */
+/** Returns the classes for the label of a state event that starts or ends a block, or undefined for any other. */
 export function roleClassAt(frame: Frame, event: number): string | undefined {
   const { scene } = frame;
   const changes = scene.tracks.of(role.id, scene.columns.node[event]!);
@@ -250,8 +232,9 @@ function needsLabel(frame: Frame, lane: number, changes: Changes, k: number): bo
 function requestRoleLabel({ frame, lane, changes, laneX: x, requestLabel }: TrackPen, { k, y1 }: TrackSegment): void {
   const inRound = changes.text(k, 1);
   const fullText = `${changes.text(k)}${inRound === '' ? '' : `, ${roundWord(frame.scene, lane)} ${inRound}`}`;
-  const text = frame.ruler.fit(fullText, maxLabelPx(frame, 34));
+  const halfPx = laneHalfPx(frame.lanes, lane, changes.event(k));
+  const text = frame.ruler.fit(fullText, maxLabelPx(frame, 34 + halfPx));
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
-  const candidates = [false, true].map((right) => laneLabelBox(x + (right ? 4 : -4), y1 - frame.base, widthPx, right));
+  const candidates = [-1, 1].map((side) => laneLabelBox(x + side * (halfPx + 4), y1 - frame.base, widthPx, side > 0));
   requestLabel(k, `role ${styleOf(frame.scene, changes, k)}`, text, candidates, { fullText });
 }

@@ -19,7 +19,6 @@ export const slow: Track = {
   // Only simulated runs record slowdowns; an imported log may consist entirely of notes.
   isFor: ({ model }) => model !== undefined,
   kinds: ['note'],
-  widthPx: 0,
   legend: {
     description: 'The node is slow. Work and messages take longer.',
     shapes: [{ className: 'slow', d: wave(22), x: 0, y: -11 }],
@@ -30,7 +29,7 @@ export const slow: Track = {
       wave(y2 - y1).replace('M0 0', `M0 ${round(y1 - top)}`),
     );
     const halfPx = laneHalfPx(lanes, lane, changes.event(0));
-    path('slow', waves.join(''), laneX - (halfPx === 0 ? 0 : halfPx + AMPLITUDE_PX), 'lanes');
+    path('slow', waves.join(''), laneX - (halfPx === 0 ? 0 : halfPx + AMPLITUDE_PX), 'bands');
   },
   describe(scene, changes, k, { event }) {
     if (changes.value(k) === -Infinity) return changes.event(k) === event ? 'no longer slow' : '';

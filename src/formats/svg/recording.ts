@@ -119,7 +119,7 @@ function recorder(record: (call: Call) => void): Layer {
       record({ key, className, y: y ?? startY(d), replay: (to, as) => to.path(key, as, d, x, y) }),
     glyph(key, className, d, x, y) {
       if (x !== 0 || y !== 0) return record({ key, className, y, replay: (to, as) => to.glyph(key, as, d, x, y) });
-      // Plates and the outlines of clock readings have absolute coordinates, and belong to no event.
+      // Plates have absolute coordinates, and belong to no event.
       for (const part of d.split(/(?=M)/))
         record({ key: -1, className, y: startY(part), replay: (to, as) => to.glyph(key, as, part, 0, 0) });
     },

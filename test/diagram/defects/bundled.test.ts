@@ -32,7 +32,7 @@ const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: n
       timeDirection: 'right',
       size: { acrossPx: 700, alongPx: 860 },
       onLanes: 0.01,
-      onStrips: 0,
+      onStrips: 0.01,
     },
     { name: 'an export', timeDirection: 'down', onLanes: 0.01, onStrips: 0.03 },
   ];

@@ -7,9 +7,7 @@ import type { Edge, Point } from './geometry';
 
 /** Radius of a dot and of any other mark, with the width of a line. */
 const [DOT_PX, GLYPH_PX] = [5, 8];
-/** With more lanes, labels follow the viewport and have a halo instead of a plate. */
-const MAX_PLATED_LANES = 48;
-const LANES_AND_BARS = ['lane', 'band', 'operation', 'span', 'lease', 'wall', 'bracket', 'timer-line', 'waiting'];
+const LANES_AND_BARS = ['lane', 'operation', 'wall', 'bracket', 'timer-line', 'waiting'];
 
 export type Defects = ReturnType<typeof defectsOf>;
 
@@ -105,9 +103,7 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
     struck: texts.filter((text) => !is(text, 'badge-number') && arrows.some((arrow) => hits(text, arrow))).map(quote),
     onLane: onLanes.map(quote),
     onStrip: onStrips.map(quote),
-    onLaneWithoutPlate: (trace.header.nodes.length > MAX_PLATED_LANES ? [] : [...onLanes, ...onStrips])
-      // A clock reading has an opaque outline.
-      .filter((text) => !is(text, 'chip'))
+    onLaneWithoutPlate: [...onLanes, ...onStrips]
       .filter(({ edges }) => !plates.some((plate) => edges.every(([corner]) => contains(plate.edges, corner))))
       .map(quote),
     onMark: words
@@ -160,7 +156,8 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
   /** The arrows of a broadcast start at one point, or at both edges of a strip. */
   function isSameBroadcast(a: DrawnShape, b: DrawnShape): boolean {
     const isOnStrip = strips.length > 0 && trace.node[sendOf(a)] === trace.node[sendOf(b)];
-    return a.at[1] === b.at[1] && (a.at[0] === b.at[0] || isOnStrip);
+    const [across, along] = laneXs.length > 0 ? [0, 1] : [1, 0];
+    return a.at[along] === b.at[along] && (a.at[across] === b.at[across] || isOnStrip);
   }
 
   function isPassedBy(arrow: DrawnShape): (mark: DrawnShape) => boolean {

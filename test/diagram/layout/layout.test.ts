@@ -106,7 +106,7 @@ describe('messages', () => {
   it('end midway at the time of the loss', () => {
     expect(lineOf('scale', 1, 3)).toMatchObject({ fate: 'lost', reason: 'dropped', x1: 192, y2: 140 });
     // The midpoint is on an unrelated lane, so the loss is moved off it.
-    expect(lineOf('scale', 1, 3).x2).toBe(452);
+    expect(lineOf('scale', 1, 3).x2).toBe(492);
   });
   it('reach a paused node and wait on its lane', () => {
     expect(lineOf('scale', 4, 5)).toMatchObject({ fate: 'delivered', y2: 250, handledY: 330 });

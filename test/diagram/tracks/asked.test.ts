@@ -1,12 +1,11 @@
 /** Tests the tracks that a model configures in `show`. */
 import { describe, expect, test } from 'vitest';
-import { drawTracks } from '../../../src/diagram/tracks/draw';
 import { TRACKS } from '../../../src/diagram/tracks/all';
 import { traceOf } from '../../../src/trace/trace';
 import type { Show, Trace } from '../../../src/trace/trace';
 import { traceOfSteps } from '../../trace/traces';
 import type { Step } from '../../trace/traces';
-import { record } from '../../webview/diagram/recording';
+import { recordWindow } from '../../webview/diagram/recording';
 
 function traceWith(tracks: Show['tracks'], steps: readonly Step[]): Trace {
   const trace = traceOfSteps(steps);
@@ -24,13 +23,12 @@ function drawTrack(
   readonly texts: readonly string[];
   readonly words: readonly string[];
 } {
-  const { frame, find } = record(trace);
-  drawTracks(frame);
+  const { frame, find } = recordWindow(trace, { widthPx: 1400 });
   const changes = frame.scene.tracks.of(id, 0);
   const { describe: words } = TRACKS.find((track) => track.id === id)!;
   return {
     shapes: (...look) => find(...look).length,
-    texts: frame.labelRequests.map(({ label: of }) => of.text),
+    texts: [...find('strip-text', 'main'), ...find('label', 'held')].map(({ content }) => content),
     words: Array.from({ length: changes.length }, (_, k) =>
       words(frame.scene, changes, k, { us: 0, event: changes.event(k) }),
     ),
@@ -59,8 +57,8 @@ describe('spans', () => {
       ]),
       'span',
     );
-    expect(texts).toEqual(['holds lock on x, y', 'holds lock on x, y · waits for z', 'stalled']);
-    expect(words).toEqual([...texts, '']);
-    expect([shapes('span'), shapes('span', 'waits')]).toEqual([2, 1]);
+    expect(texts).toEqual(['down', 'holds lock on x, y', 'holds lock on x, y · waits for…', 'stalled']);
+    expect(words).toEqual(['holds lock on x, y', 'holds lock on x, y · waits for z', 'stalled', '']);
+    expect([shapes('strip-block', 'holds'), shapes('strip-block', 'hatch', 'waits')]).toEqual([2, 1]);
   });
 });

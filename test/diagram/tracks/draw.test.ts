@@ -1,14 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { laneX } from '../../../src/diagram/layout/lanes';
+import { laneAt, laneX } from '../../../src/diagram/layout/lanes';
 import { traceOf } from '../../../src/trace/trace';
 import type { Show, Trace } from '../../../src/trace/trace';
 import { drawMarks } from '../../../src/diagram/draw/marks';
 import { drawMessages } from '../../../src/diagram/draw/messages';
-import { drawTracks } from '../../../src/diagram/tracks/draw';
 import { describeTracksAt } from '../../../src/diagram/tracks/labels';
 import { traceOfSteps } from '../../trace/traces';
 import type { Step } from '../../trace/traces';
-import { record } from '../../webview/diagram/recording';
+import { record, recordWindow } from '../../webview/diagram/recording';
 
 const SHOW: Show = {
   bands: { node: { round: { field: 'term', word: 'term' }, looks: { auditor: 'works' } } },
@@ -34,28 +33,29 @@ const ELECTION: readonly Step[] = [
   { t: 30, node: 'b', kind: 'note', text: 'x' },
 ];
 
-describe('bands', () => {
-  test('draw one shape per style, none for followers, a label at each start and a lease bar', () => {
-    const { frame, find } = record(traceWith(ELECTION));
-    drawTracks(frame);
-    for (const style of ['seeks', 'leads'])
-      expect(find('band', style).map(({ x }) => x)).toEqual([laneX(frame.lanes, 0)]);
-    expect(find('band', 'rests')).toEqual([]);
-    expect(find('band', 'leads', 'term-1')).toHaveLength(1);
-    expect(find('band', 'works').map(({ x }) => x)).toEqual([laneX(frame.lanes, 1)]);
+describe('roles', () => {
+  test('are blocks with names, except for followers, and a line marks the expiry of a lease', () => {
+    const { frame, find } = recordWindow(traceWith(ELECTION));
+    const lanesOf = (...style: string[]): number[] =>
+      find('strip-block', ...style).map(({ x }) => laneAt(frame.lanes, x));
+    expect([lanesOf('seeks'), lanesOf('leads', 'term-1'), lanesOf('works'), lanesOf('rests')]).toEqual([
+      [0],
+      [0],
+      [1],
+      [],
+    ]);
     expect(
-      frame.labelRequests.filter(({ label: of }) => of.className.includes('role')).map(({ label: of }) => of.text),
-    ).toEqual(['candidate, term 2', 'leader, term 2', 'auditor, term 1']);
-    expect(find('lease')).toHaveLength(1);
+      find('strip-text')
+        .map(({ content }) => content)
+        .join(' '),
+    ).toBe('candidate term 2 leader term 2 auditor term 1');
     expect(find('lease-end')).toHaveLength(1);
-    expect(frame.labelRequests.map(({ label: of }) => of.text)).toContain('lease ends · token 7');
+    expect(find('label', 'lease').map(({ content }) => content)).toEqual(['lease expires']);
   });
 
   test('are not drawn before the track data arrives', () => {
-    const { frame, drawn } = record(traceWith(ELECTION), { blind: true });
-    drawTracks(frame);
-    expect(drawn).toEqual([]);
-    expect(frame.labelRequests).toEqual([]);
+    const { drawn } = recordWindow(traceWith(ELECTION), { blind: true });
+    expect(drawn.filter(({ className }) => /strip|lease|role/.test(className))).toEqual([]);
   });
 
   test('use a bounded number of elements and still report when a change occurred', () => {
@@ -66,15 +66,17 @@ describe('bands', () => {
       set: { term: t },
       role: t % 5 === 0 ? 'leader' : 'follower',
     }));
-    const { frame, drawn } = record(traceWith(steps), { spacing: 'scale', usPerPx: 8, heightPx: 400 });
-    drawTracks({ ...frame, crowded: true });
-    expect(drawn.filter(({ className }) => className.startsWith('band')).length).toBeLessThanOrEqual(24);
+    const { frame, drawn } = recordWindow(traceWith(steps), { spacing: 'scale', usPerPx: 8, heightPx: 400 }, true);
+    const blocks = drawn.filter(({ className }) => className.startsWith('strip-block'));
+    // At most one block in 6 px of each lane.
+    expect(blocks.length).toBeLessThanOrEqual(((frame.laneTo - frame.laneFrom) * 400) / 6);
+    expect(blocks.length).toBeGreaterThan(0);
     expect(drawn.filter(({ layer }) => layer === 'labels')).toEqual([]);
     expect(frame.labelRequests).toEqual([]);
     expect(describeTracksAt(frame, laneX(frame.lanes, 3), 26 + 100 / 8)).toBe('n3: follower, term 99 since 99 µs');
   });
 
-  test('describe themselves on hover, but only over the band', () => {
+  test('describe themselves on hover, but only over the lane', () => {
     const { frame } = record(traceWith(ELECTION));
     const [x, y] = [laneX(frame.lanes, 0), 26 + 28 * 4.9];
     expect(describeTracksAt(frame, x, y)).toBe(

@@ -1,7 +1,7 @@
 import { CHANGES } from '../../../src/diagram/tracks/all';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { leaseEndLabel, leaseSegments } from '../../../src/diagram/tracks/lease';
+import { leaseExpiries } from '../../../src/diagram/tracks/lease';
 import { trackSegments } from '../../../src/diagram/layout/pieces';
 import { heightOf, yOf, yOfTime } from '../../../src/diagram/layout/axis';
 import type { Axis } from '../../../src/diagram/layout/axis';
@@ -130,7 +130,7 @@ describe('bands', () => {
   });
 });
 
-describe('lease bar', () => {
+describe('a lease', () => {
   const steps: readonly Step[] = [
     { t: 0, node: 'a', kind: 'state', set: { until: 100, held: 1 } },
     note(50, 'a'),
@@ -145,35 +145,16 @@ describe('lease bar', () => {
   ];
   const trace = traceWith(steps);
 
-  it('ends on expiry, renewal, release or the end of the run', () => {
-    for (const axis of [axisOf(trace), axisOf(trace, 'scale')]) {
-      const segments = leaseSegments(axis, tracksOf(trace).of('lease', 0), 0, heightOf(axis) + 100);
-      expect(segments.map(({ runsOut, ends }) => [runsOut, ends])).toEqual([
-        [false, true],
-        [true, true],
-        [false, true],
-        [false, false],
+  it('expires only if it is not renewed or released and the run lasts long enough', () => {
+    for (const axis of [axisOf(trace), axisOf(trace, 'scale')])
+      expect(leaseExpiries(axis, tracksOf(trace).of('lease', 0), 0, heightOf(axis) + 100)).toEqual([
+        { k: 1, y: yOfTime(axis, 160) },
       ]);
-      expect(segments.map(({ y1 }) => y1)).toEqual([0, 2, 5, 8].map((event) => yOf(axis, event)));
-      expect(segments[0]!.y2).toBe(yOf(axis, 2));
-      expect(segments[1]!.y2).toBe(yOfTime(axis, 160));
-      expect(segments[2]!.y2).toBe(yOf(axis, 6));
-      expect(segments[3]!.y2).toBe(heightOf(axis) - axis.marginPx + 14);
-    }
   });
-  it('is absent from a viewport below its end', () => {
+  it('expires only in the viewport that contains that time', () => {
     const axis = axisOf(trace);
-    expect(leaseSegments(axis, tracksOf(trace).of('lease', 0), yOf(axis, 4) + 1, yOf(axis, 5) - 1)).toEqual([]);
-    expect(leaseSegments(axis, tracksOf(trace).of('lease', 0), yOf(axis, 3), yOf(axis, 4))).toMatchObject([
-      { y1: yOf(axis, 3), begins: false, ends: true, runsOut: true },
-    ]);
-  });
-  it('labels the end of a lease', () => {
-    expect(['', 'token 3', 'lease of node-1'].map(leaseEndLabel)).toEqual([
-      'lease ends',
-      'lease ends · token 3',
-      'lease of node-1 ends',
-    ]);
+    expect(leaseExpiries(axis, tracksOf(trace).of('lease', 0), yOf(axis, 4) + 1, yOf(axis, 5) - 1)).toEqual([]);
+    expect(leaseExpiries(axis, tracksOf(trace).of('lease', 0), yOf(axis, 3), yOf(axis, 4))).toHaveLength(1);
   });
 });
 

@@ -31,14 +31,14 @@ test('shows the roles, terms and vote count of an election', async () => {
     height: 900,
   });
   const { page } = view;
-  await page.locator('.picture .band.seeks').first().waitFor({ state: 'attached' });
+  await page.locator('.picture .strip-block.seeks').first().waitFor({ state: 'attached' });
   const roles = (): Promise<string[]> => page.locator('.head:not([hidden]) .role').allInnerTexts();
   await goTo(view, 14);
   expect(await roles()).toEqual(['follower · term 0', 'follower · term 0', 'candidate · term 1', 'follower · term 0']);
   await goTo(view, 116);
   expect(await roles()).toContain('leader · term 2');
-  expect(await page.locator('.picture .band.leads').count()).toBe(1);
-  expect(await page.locator('.picture .band.leads.term-1').count()).toBe(1);
+  expect(await page.locator('.picture .strip-block.leads').count()).toBe(1);
+  expect(await page.locator('.picture .strip-block.leads.term-1').count()).toBe(1);
   // The ticks show a quorum of three out of four.
   expect(await page.locator('.picture .tick.granted.reached').count()).toBeGreaterThan(0);
   await view.screenshot('election-high-contrast-light-1600');
@@ -53,7 +53,7 @@ test('shows the elected leader at the last event', async () => {
   await page.locator('.picture .mark').first().waitFor({ state: 'attached' });
   await page.keyboard.press('End');
   await expect.poll(() => page.locator('.head .role').allInnerTexts()).toContain('leader · term 1');
-  await expect.poll(() => page.locator('.picture .band.leads').count()).toBe(1);
+  await expect.poll(() => page.locator('.picture .strip-block.leads').count()).toBe(1);
   await view.close();
 });
 
@@ -61,11 +61,11 @@ test('shows a lease that expires during a pause of its holder', async () => {
   const view = await stage.open({ trace: runOf('lease-pause'), theme: 'light', width: 1300, height: 900 });
   const { page } = view;
   await goTo(view, 50);
-  await page.locator('.picture .lease').first().waitFor({ state: 'attached' });
-  await expect.poll(() => page.locator('.picture .label.lease').allTextContents()).toContain('lease ends · token 1');
-  const end = page.locator('.picture .label.lease').filter({ hasText: 'token 1' });
+  await page.locator('.picture .lease-end').first().waitFor({ state: 'attached' });
+  await expect.poll(() => page.locator('.picture .label.lease').allTextContents()).toContain('lease expires');
+  const end = page.locator('.picture .label.lease').first();
   const at = (await end.boundingBox())!;
-  // The lease bar is on the lane, left of the label.
+  // The block is on the lane, left of the label.
   await page.mouse.move(at.x - 18, at.y - 60);
   await page.mouse.move(at.x - 17, at.y - 61);
   await expect
