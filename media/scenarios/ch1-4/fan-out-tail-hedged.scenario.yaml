@@ -8,7 +8,15 @@ params: { hedgeAfter: 40ms }
 expect:
   - holds: every-part-once
   - stat: { name: slowRequests, of: mean, runs: 1000, from: 0, to: 0.023 }
+verdict:
+  at: { kind: return, status: ok }
+  text: The hedged request gets its response first, so the page doesn’t wait for the slow backend.
+  params: { hedgeAfter: 40ms }
+  expect: [ { event: { kind: deliver, type: PartDone, ignored: has that part already, count: 1 } }, { event: { kind: timer, name: slow part, count: 1 } } ]
 notes:
+  - at: { kind: send, type: Part, nth: 101 }
+    see: ch1-4/response-time#hedged-requests
+    text: The part “news” is still missing after 40 ms, so the frontend requests it from a second backend.
   - at: { kind: return }
     see: ch1-4/response-time#hedged-requests
     text: alice receives the page after 90 ms. A page is now slow only if a request and its hedged copy are both slow.

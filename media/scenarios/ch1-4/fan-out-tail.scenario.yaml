@@ -4,7 +4,7 @@ about: A page needs responses from 100 backends, and each is slow for 1% of its 
 topics: [tail latency, percentile, response time, fan-out]
 model: fan-out
 covers: [F1]
-seed: 1
+seed: 53
 nodes: { client: [alice], frontend: [web], backend: 100 }
 workload:
   - { at: 0ms, client: alice, op: search, args: { value: lisbon } }
@@ -13,10 +13,16 @@ story: { without: [Part, PartDone] }
 expect:
   - holds: every-part-once
   - stat: { name: slowRequests, of: mean, runs: 1000, from: 0.573, to: 0.695 }
+verdict:
+  at: { kind: return, status: ok }
+  text: The page waits for all responses, so one slow backend makes the whole page slow.
+  remedy: false
+  params: { hedgeAfter: 0ms }
+  expect: [ { event: { kind: timer, name: slow part, count: 1 } } ]
 notes:
   - at: { kind: send, type: PartDone, nth: 100 }
     see: ch1-4/response-time#tail-latency-amplification
-    text: backend30 responds at last. The other 99 parts arrived about a second earlier.
+    text: The backend “news” responds at last. The other 99 parts arrived about a second earlier.
   - at: { kind: return }
     see: ch1-4/response-time#tail-latency-amplification
     text: The page takes 1.04 seconds, because one of 100 responses was slow.

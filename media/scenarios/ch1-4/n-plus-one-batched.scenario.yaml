@@ -9,6 +9,10 @@ workload:
   - { at: 21ms, client: web, op: read, args: { where: 'order1, order2, order3, order4, order5' } }
 expect:
   - event: { kind: return, node: web, count: 2 }
+verdict:
+  at: { kind: return, nth: 2 }
+  text: One query reads all orders, so the page waits for only two round trips.
+  expect: [ { event: { kind: return, status: ok, count: 2 } } ]
 notes:
   - at: { kind: return, nth: 2 }
     see: ch1-4/response-time#n1-queries

@@ -1,5 +1,5 @@
 faultline: 1
-title: "remote_write: two power failures lose a commit"
+title: "remote_write: a standby power failure loses a commit"
 about: With `synchronous_commit=remote_write`, the standby confirms the write before it flushes the write to disk. The primary crashes and stays down, and the standby restarts after a power failure.
 topics: [synchronous_commit, commit durability]
 model: log-shipping

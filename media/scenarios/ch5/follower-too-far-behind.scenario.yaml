@@ -16,6 +16,10 @@ until: 1s
 expect:
   - event: { kind: deliver, type: TooOld, count: 1 }
   - atEnd: { node: standby, role: needs a new copy }
+verdict:
+  at: { kind: deliver, type: TooOld }
+  text: The primary has deleted the entries that the standby lacks, so the standby needs a new copy.
+  remedy: false
 notes:
   - at: { kind: restart }
     see: ch5/leaders-and-followers#follower-failure-and-catch-up-recovery

@@ -16,6 +16,11 @@ until: 14s
 expect:
   - violated: one-leader
   - violated: acknowledged-survives
+panels:
+  frames:
+    - { at: { kind: violation, name: one-leader }, text: "The monitor has promoted db-2, but db-1 is still a leader." }
+    - { at: { kind: return, node: bob }, text: "Each leader has sold seat 12A." }
+    - { at: { kind: state, node: db-1, role: follower }, text: "The partition has healed. db-1 steps down and discards alice’s booking." }
 notes:
   - at: { kind: timer, name: silence }
     see: ch5/failover#split-brain

@@ -10,6 +10,10 @@ workload:
 expect:
   - event: { kind: send, type: Get, count: 4 }
   - event: { kind: return, name: get, result: what a voice! }
+verdict:
+  at: { kind: return, name: get }
+  text: Any salted key may have the newest value, so a read queries all four.
+  remedy: false
 notes:
   - at: { kind: send, type: Get }
     see: ch6/sharding#hot-keys-and-salting

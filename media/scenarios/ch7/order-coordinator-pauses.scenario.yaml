@@ -10,6 +10,10 @@ until: 500ms
 expect:
   - holds: same-order
   - holds: sum-is-right
+verdict:
+  at: { kind: resume, node: plan }
+  text: Each transaction needs a position from the sequencer, so none can start while the sequencer is paused.
+  remedy: false
 notes:
   - at: { kind: resume }
     see: ch7/distributed-sql#the-sequencer

@@ -13,6 +13,11 @@ until: 1s
 expect:
   - holds: reader-sees-one-state
   - event: { kind: state, node: db, set: { lock: pending }, count: 1 }
+verdict:
+  at: { kind: state, node: db, set: { lock: pending } }
+  text: With a rollback journal, the writer must wait until no reader holds a lock.
+  remedy: false
+  params: { journal: delete }
 notes:
   - at: { kind: state, node: db, set: { lock: pending } }
     see: ch7/files-and-crashes#sqlite-journal-modes

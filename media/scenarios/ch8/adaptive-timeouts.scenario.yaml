@@ -22,6 +22,23 @@ expect:
   - holds: measured-truly
   - event: { kind: timer, name: fixed, count: 4 }
   - event: { kind: timer, name: phi, count: 1 }
+verdict:
+  at: { kind: timer, name: phi }
+  text: Only the φ detector suspects the server after the crash and not before it.
+  expect: [ { event: { kind: crash, node: server, count: 1 } } ]
+panels:
+  chart:
+    node: monitor
+    maxTime: 700ms
+    lines:
+      - { label: round-trip time, field: rttUs }
+      - { label: TCP’s timer, field: rtoUs }
+      - { label: fixed timeout, param: fixed }
+    marks:
+      - { label: "False suspicions: fixed", at: { kind: violation, name: fixed-accurate } }
+      - { label: "False suspicions: TCP", at: { kind: violation, name: tcp-accurate } }
+      - { label: "False suspicions: φ", at: { kind: violation, name: phi-accurate } }
+      - { label: The server crashes, at: { kind: crash } }
 notes:
   - at: { kind: state, name: "rtoUs, rttvarUs, answeredUs, intervalsUs, waiting", nth: 1 }
     see: ch8/timeouts#tcp-retransmission-timeout

@@ -24,10 +24,10 @@ verdict:
   text: More than two thirds of the generals are loyal, so the loyal lieutenants reach the same decision.
   params: { algorithm: oral, order: attack, combine: true }
 notes:
-  - at: { kind: timer, node: lieutenant-1, nth: 1 }
+  - at: { kind: send, node: lieutenant-1, type: Relay, nth: 1 }
     see: ch8/byzantine-faults#message-complexity
-    text: The second round starts. Each lieutenant relays the general’s order to all other lieutenants.
-  - at: { kind: timer, node: lieutenant-1, nth: 2 }
+    text: The second round starts. Each lieutenant relays the general’s order to all other lieutenants. The story shows only the messages of lieutenant-1.
+  - at: { kind: send, node: lieutenant-1, type: Relay, nth: 6 }
     see: ch8/byzantine-faults#message-complexity
     text: The third round starts. Each lieutenant relays the reports of the second round, because lieutenant-6 may have sent conflicting reports.
   - at: { kind: quorum, node: lieutenant-1 }

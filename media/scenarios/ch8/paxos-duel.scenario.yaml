@@ -13,7 +13,7 @@ network:
 workload:
   - { at: 0ms, client: p1, op: propose, args: { value: red } }
   - { at: 35ms, client: p2, op: propose, args: { value: blue } }
-until: 222ms
+until: 121ms
 expect:
   - event: { kind: decide, count: 0 }
   - event: { kind: return, count: 0 }
@@ -22,8 +22,13 @@ panels:
   frames:
     - { at: { kind: quorum, node: p1, nth: 2 }, text: "p1 has a majority for number 1, but the acceptors have already promised 2." }
     - { at: { kind: deliver, type: Accept, from: p2, nth: 1 }, text: "p1 has retried with 3, so the acceptors reject Accept 2 of p2." }
-    - { at: { kind: deliver, type: Accept, from: p1, nth: 4 }, text: "p2 has retried with 4, so the acceptors reject Accept 3 of p1." }
-    - { at: { kind: deliver, type: Accept, from: p2, nth: 4 }, text: "The promises keep rising, and no value is accepted." }
+    - { at: { kind: deliver, type: Prepare, from: p2, nth: 6 }, text: "p2 has retried with 4, so the acceptors will reject Accept 3 of p1." }
+verdict:
+  at: { kind: deliver, type: Accept, from: p2, nth: 1 }
+  text: Each retry makes the acceptors reject the other proposer’s Accept, so no value is chosen.
+  remedy: false
+  params: { backoff: none }
+  expect: [ { event: { kind: deliver, type: Accept, ignored: promised a higher number, count: 6 } } ]
 notes:
   - at: { kind: quorum, node: p1, nth: 2 }
     see: ch8/consensus#livelock-duelling-proposers

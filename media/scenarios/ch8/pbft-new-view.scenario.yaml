@@ -26,6 +26,11 @@ verdict:
   at: { kind: return, node: bob, status: ok }
   text: The new view keeps the prepared request at its sequence number, so the correct replicas execute the same order.
   params: { f: 1 }
+panels:
+  frames:
+    - { at: { kind: decide, nth: 2 }, text: "View 0: only replica-1 and replica-3 have executed alice’s request." }
+    - { at: { kind: decide, node: replica-2, nth: 1 }, text: "View 1 keeps that request at number 1, so replica-2 executes it too." }
+    - { at: { kind: return, node: bob }, text: "bob’s request gets number 2 on every correct replica." }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#byzantine-quorums

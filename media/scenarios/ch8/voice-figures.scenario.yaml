@@ -17,6 +17,15 @@ network:
 until: 10s
 expect:
   - holds: played-in-order
+panels:
+  chart:
+    node: bob
+    lines:
+      - { label: frames played by TCP, field: tcp.played.length }
+      - { label: frames played by UDP, field: udp.played.length }
+    marks:
+      - { label: Lost frames, at: { kind: lose, type: Frame } }
+      - { label: TCP retransmissions, at: { kind: send, type: Retransmit } }
 notes:
   - at: { kind: lose, type: Frame, nth: 1 }
     see: ch8/tcp-and-udp#loss-versus-delay

@@ -214,7 +214,12 @@ function show({ order }: PlainObject): Show {
         say: byClock ? 'Replicate {value}, timestamp {timestamp:time}' : 'Replicate {value} ({version})',
       },
     ],
-    violations: { drops: 'discards', '(stamped ': '(', 'which came before it': 'an earlier write' },
+    violations: {
+      ' drops ': ' discards the later write ',
+      '(stamped ': '(',
+      ') for ': ') and keeps the earlier write ',
+      ', which came before it': '',
+    },
   };
 }
 

@@ -139,8 +139,13 @@ describe('progress (§2.4)', () => {
   const duel = bundledWorld('paxos-duel', model);
   const backoff = bundledWorld('paxos-duel-backoff', model);
 
-  test('the two scenarios differ in one parameter', () => {
-    expect({ ...backoff, title: duel.title, params: { ...backoff.params, backoff: 'none' } }).toEqual(duel);
+  test('the two scenarios differ in one parameter and their length', () => {
+    expect({
+      ...backoff,
+      title: duel.title,
+      untilUs: duel.untilUs,
+      params: { ...backoff.params, backoff: 'none' },
+    }).toEqual(duel);
   });
 
   test(
