@@ -79,7 +79,7 @@ function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<numb
 function drawFanned(frame: Frame, i: number, kind: EventKind, x: number, y: number): void {
   const { slot, slots } = fanPosition(frame, i);
   const maxShown = maxFanSlots(frame);
-  // The card of a reading has the icon.
+  // The glyph of a reading would cover the text of its card.
   if (kind === 'clock' && frame.lanes.strips?.replaced.has(i) === true)
     frame.layers.marks.glyph(keyOf(i, 1), 'mark dot clock', DOT, x, y - frame.base);
   else if (slots <= maxShown || slot < maxShown - 1) drawGlyph(frame, i, kind, x, y);

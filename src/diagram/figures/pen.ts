@@ -27,7 +27,7 @@ const OWNER_COLOURS = 6;
 /** Horizontal space between the edge of a box and its text. */
 const PADDING_PX = 6;
 /** Height of a box that has room for two lines. */
-export const TWO_LINES_PX = 28;
+const TWO_LINES_PX = 28;
 const LOCK_PX = 11;
 export const LOCK = 'M-3.5 -1h7v5.5h-7zM-2.2 -1v-1.6a2.2 2.2 0 0 1 4.4 0v1.6h-1v-1.6a1.2 1.2 0 0 0 -2.4 0v1.6z';
 /** Width of small text relative to regular text. */

@@ -82,7 +82,8 @@ function recordedReadings(scene: Scene, { axis, isWhole, rows }: StripRange): re
   return isWhole && extra.length > MAX_EXTRA_READINGS ? own : [...own, ...extra].sort((a, b) => a.event - b.event);
 }
 
-function recordedCards(scene: Scene, readings: readonly Reading[], hasBars: boolean): readonly CardContent[] {
+/** The cards of a window have no space for bars and an icon. */
+function recordedCards(scene: Scene, readings: readonly Reading[], isWhole: boolean): readonly CardContent[] {
   const { cause, kind, node, t } = scene.columns;
   const intervals = readings.filter(({ bounds }) => bounds !== undefined && bounds.latest > bounds.earliest);
   const isAfterWait = ({ event }: Reading): boolean => kind[cause[event]!] === KIND.timer;
@@ -91,7 +92,7 @@ function recordedCards(scene: Scene, readings: readonly Reading[], hasBars: bool
     const isWrong = bounds !== undefined && isTimed(scene) && violatesBounds(bounds, t[event]!);
     const className = isWrong ? 'chip recorded wrong' : 'chip recorded';
     const items: Item[] = [];
-    if (intervals.includes(reading) && !hasBars) items.push({ text: rangeText(bounds!), className: 'main chip' });
+    if (intervals.includes(reading) && !isWhole) items.push({ text: rangeText(bounds!), className: 'main chip' });
     else if (intervals.includes(reading)) {
       // A reading after a wait follows the one that started the wait. Any other follows the previous request's.
       const before = isAfterWait(reading) ? timerStartOf(scene, cause[event]!) : event;
@@ -109,7 +110,7 @@ function recordedCards(scene: Scene, readings: readonly Reading[], hasBars: bool
         ),
       );
     } else {
-      items.push({ text: readingText(detail), className: 'main chip', icon: 'clock' });
+      items.push({ text: readingText(detail), className: 'main chip', ...(isWhole && { icon: 'clock' }) });
       if (detail.clock !== 'wall') items.push({ text: String(detail.clock), className: 'title' });
     }
     if (isWrong) items.push({ text: 'misses true time', className: 'detail lost' });

@@ -21,14 +21,15 @@ import { windowRange } from './range';
 import { readingCards } from './readings';
 import { rejectionCards, rejectionOf } from './rejections';
 import { statesOf } from './state';
-import type { LaneStrip, Placed } from './strip';
+import type { Card, LaneStrip, Placed } from './strip';
 import { laneFiguresOf, valueChangesOf } from './values';
 
 /** The share of the lane distance that a strip takes: in general, for a vector or hybrid clock, and when zoomed out. */
 const SHARE = 0.42;
-const CLOCK_SHARE = 0.62;
+const MAX_SHARE = 0.62;
 const FAR_SHARE = 0.88;
-const MIN_PX = 44;
+/** A narrow lane gives a larger share, up to the width of a word such as “candidate”. */
+const WORD_PX = 66;
 const MAX_PX = 132;
 /** The kinds of events whose marks are in the middle of a wide lane. */
 const CENTRED: ReadonlySet<number> = new Set([KIND.crash, KIND.restart, KIND.pause, KIND.resume, KIND.violation]);
@@ -65,8 +66,8 @@ function memoized(isTrue: (key: number) => boolean): (key: number) => boolean {
 function stripPxOf({ lanes: { lanePx }, rightward, clocks }: StripOptions, crowded: boolean): number {
   if (rightward && !crowded) return rightwardStripPx(lanePx);
   // When zoomed out, a block must be wider than the density bars to be visible.
-  const share = crowded ? FAR_SHARE : clocks.kind === 'vector' || clocks.kind === 'hybrid' ? CLOCK_SHARE : SHARE;
-  return 2 * Math.round(Math.max(MIN_PX, Math.min(MAX_PX, lanePx * share)) / 2);
+  const share = crowded ? FAR_SHARE : clocks.kind === 'vector' || clocks.kind === 'hybrid' ? MAX_SHARE : SHARE;
+  return 2 * Math.round(Math.max(Math.min(WORD_PX, lanePx * MAX_SHARE), Math.min(MAX_PX, lanePx * share)) / 2);
 }
 
 /** Call after the ticks are drawn, which the texts avoid. `folds` are the events that stand for the window's folds. */
@@ -119,6 +120,11 @@ function around(y: number, halfPx: number): Range {
   return [y - halfPx, y + halfPx];
 }
 
+/** A truncated reading or comparison says less than the label that it would replace. */
+function isComplete({ typeset }: Card): boolean {
+  return typeset.pieces.every((piece) => !('text' in piece && piece.text.endsWith('…')));
+}
+
 /** Texts ignore the arrows, and cover them with a plate. */
 function placeLane({ node, cards, captions }: LaneStrip, x: number, taken: Range[]): readonly Placed[] {
   const placed: Placed[] = [];
@@ -130,7 +136,7 @@ function placeLane({ node, cards, captions }: LaneStrip, x: number, taken: Range
     taken.push([top - 1, top + content.alongPx + 1]);
   };
   // A card may move off the centre as long as its mark stays on its edge.
-  for (const card of cards) place(card, card.at - card.alongPx / 2, card.at + card.alongPx - GAP_PX);
+  for (const card of cards.filter(isComplete)) place(card, card.at - card.alongPx / 2, card.at + card.alongPx - GAP_PX);
   for (const caption of captions) place(caption, caption.from + GAP_PX, caption.to - GAP_PX);
   return placed;
 }
