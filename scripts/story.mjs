@@ -24,7 +24,8 @@ const read = (path) => (existsSync(join(root, path)) ? readFileSync(join(root, p
 const results = [];
 for (const name of readdirSync(join(root, 'media'), { recursive: true })
   .map(String)
-  .filter((each) => each.endsWith('.scenario.yaml'))
+  // The scenarios of a puzzle need the code of a solution.
+  .filter((each) => each.endsWith('.scenario.yaml') && !each.startsWith('puzzles'))
   .sort()) {
   const id = name.replace(/^.*[\\/]/, '').replace('.scenario.yaml', '');
   if (requestedIds.length > 0 && !requestedIds.includes(id)) continue;

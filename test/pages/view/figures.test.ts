@@ -42,7 +42,7 @@ test.each(['dark', 'light', 'high-contrast-light'] as const)(
     await send({ type: 'goTo', event: 1 });
     await expect.poll(lines).toEqual(['r1: x = red (stale)', 'r2: x = blue (stored)']);
     expect(await view.page.locator('.figure text.lost').allTextContents()).toEqual(['red']);
-    await expect.poll(() => view.page.locator('.diagram .figure-text').allTextContents()).toContain('x: blue');
+    await expect.poll(() => view.page.locator('.diagram .strip-text').allTextContents()).toContain('x: blue');
     expect(await view.page.locator('.states').count()).toBe(0);
     expect(await view.axe()).toEqual([]);
     expect(await view.errors()).toEqual([]);
@@ -55,7 +55,7 @@ test('shows a node only its own data, and not that it is stale', async () => {
   await expect.poll(lines).toHaveLength(2);
   await send({ type: 'command', command: 'seeAsNode', node: 'r1' });
   await expect.poll(lines).toEqual(['r1: x = red (stored)']);
-  await expect.poll(() => view.page.locator('.diagram .figure-text:visible').allTextContents()).toEqual(['x: red']);
+  await expect.poll(() => view.page.locator('.diagram .strip-text.main:visible').allTextContents()).toEqual(['x: red']);
 });
 
 test('runs the seeds of a spread, and opens a run from a column', async () => {
