@@ -186,7 +186,6 @@ function requestMarkLabel(
     isLastLane(lanes, scene.columns.node[i]!),
     crowd + 16,
     lane - halfPx - (noted.has(i) ? 34 : 24),
-    halfPx,
   );
   const fullPx = frame.ruler.widthPx(fullText) * bold;
   // Use the left side only if the right side is too narrow.
@@ -278,13 +277,12 @@ function availableWidth(
   last: boolean,
   from: number,
   until: number,
-  halfPx: number,
 ): { readonly right: number; readonly left: number } {
   if (rightward) {
     const maxPx = ACROSS_LANES.has(kind) ? MAX_RIGHTWARD_PX : MAX_RIGHTWARD_LABEL_PX;
     return { right: maxPx, left: maxPx };
   }
-  const lane = lanes.lanePx - 34 - halfPx;
+  const lane = lanes.lanePx - 34;
   if (kind === 'violation') return { right: right - from - EDGE_PX, left: until - left };
   if (kind === 'heal')
     return { right: Math.min(Math.max(lanes.lanePx, 320), Math.max(lanes.widthPx, right) - from - EDGE_PX), left: 0 };

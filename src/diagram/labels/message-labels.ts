@@ -2,6 +2,7 @@
 import { IMPORTANCE } from '../layout/importance';
 import { leftOf, messageLabelCandidates, slantedLabelCandidates } from '../layout/labels';
 import type { LabelBox } from '../layout/labels';
+import { laneHalfPx } from '../layout/lanes';
 import type { MessageLine } from '../layout/messages';
 import {
   MAX_RIGHTWARD_LABEL_PX,
@@ -161,11 +162,15 @@ function requestLabel(frame: Frame, line: MessageLine, { name, suffix }: ArrowTe
   const event = line.end >= 0 ? line.end : line.send;
   const peerSuffix = offScreenPeer(frame, line);
   if (name + peerSuffix === '') return;
+  // A label may extend over the strips, which shorten its arrow.
+  const stripsPx = [line.send, line.end]
+    .filter((each) => each >= 0)
+    .reduce((sum, each) => sum + laneHalfPx(frame.lanes, frame.scene.columns.node[each]!, each), 0);
   const maxPx = frame.rightward
     ? Math.max(MIN_RIGHTWARD_PX, line.y2 - line.y1 - 16)
     : line.self
       ? frame.lanes.lanePx / 2
-      : Math.abs(line.x2 - line.x1) - 16;
+      : Math.abs(line.x2 - line.x1) + stripsPx - 16;
   if (maxPx < 14) return;
   // If not everything fits, drop the value first and then the off-screen peer; the name matters most.
   const fits = (candidate: string): string | undefined =>
