@@ -158,6 +158,15 @@ it.each<[string, string, readonly FaultSpec[]]>([
     'a heartbeat from before its crash does not elect a broker that has lost its log',
     [{ kind: 'delay', type: 'BrokerHeartbeat', from: 'broker-1', to: 'controller', nth: 6, byUs: 2_000_000 }],
   ],
+  [
+    'kafka-clean-election',
+    'a deposed leader is not the current one after its successor crashes',
+    [
+      { kind: 'crash', node: 'broker-1', atUs: 10_000, restartUs: 20_000 },
+      { kind: 'partition', atUs: 500_000, cut: { groups: [['broker-2'], ['shop', 'broker-1', 'controller']] } },
+      { kind: 'delay', type: 'Produce', nth: 1, byUs: 3_000_000 },
+    ],
+  ],
 ])('%s: %s', (id, _, faults) => {
   const { text, files } = bundled.get(id)!;
   const { scenario, goals } = searchOf(text, 1, files);

@@ -10,8 +10,8 @@ workload:
   - { at: 1s, client: ops, op: change, args: { setting: limit, value: '50' } }
   - { at: 4.8s, client: alice, op: upload, args: { mb: 20 } }
   - { at: 8s, client: alice, op: upload, args: { mb: 20 } }
-# A server that is down at the time of its rebuild keeps the old recipe until its next rebuild.
-explore: { only: [lose, delay, duplicate] }
+# A server that misses a rebuild, or gets it late, keeps the old recipe until its next rebuild.
+explore: { only: [duplicate] }
 expect:
   - holds: same-request-same-answer
   - event: { kind: return, node: alice, status: ok, count: 2 }

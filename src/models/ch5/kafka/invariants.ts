@@ -8,8 +8,11 @@ import type { BrokerState, Entry, Operations } from './state';
 
 const stateOf = (node: NodeView): BrokerState => node.state as BrokerState;
 
+/** Returns the running leader of the newest epoch. A crash resets `epoch`, which must not revive a deposed leader. */
 function leaderOf(view: WorldView): NodeView | undefined {
-  const newest = Math.max(...view.byRole('broker').map((node) => stateOf(node).epoch));
+  const newest = Math.max(
+    ...view.byRole('broker').map((node) => Math.max(stateOf(node).epoch, stateOf(node).ledIn ?? 0)),
+  );
   return view
     .byRole('broker')
     .find((node) => node.up && stateOf(node).role === 'leader' && stateOf(node).epoch === newest);
