@@ -163,7 +163,10 @@ export const model: Model = {
       { sends: 'Patch', say: 'Patch {setting} = {value}' },
       { sends: 'Build', say: 'Build with {recipe}' },
     ],
-    violations: { ' were accepted before, and are too large now': ' were accepted before, but are now rejected' },
+    violations: {
+      ' were accepted before, and are too large now': ' were accepted before, but are now rejected',
+      ' has ': ' has drifted from its recipe: ',
+    },
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },
   invariants: [sameResponse, noDrift],
