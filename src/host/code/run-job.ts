@@ -18,6 +18,7 @@ export async function runJob<Name extends JobName>(
   cancellation: Cancellation,
   onProgress: (state: () => JobState<Name>) => void | PromiseLike<unknown> = () => {},
 ): Promise<JobState<Name> | undefined> {
+  if (cancellation.isCancellationRequested) return undefined;
   const pool = workersOf(subject.scenario.world.model);
   if (pool === undefined) {
     const job = startJob(name, subject, input);
