@@ -12,6 +12,8 @@ const AWAIT = 'await this.one(Follower)';
 async function newProtocol(name: string): Promise<{ scenario: vscode.Uri; code: vscode.TextDocument }> {
   const scenario = await commands.executeCommand<vscode.Uri>('faultline.newProtocol', name);
   await stepOf(scenario, (step) => step !== undefined);
+  // A cold worker delivers the run in several slices, and a step command does not wait for later events.
+  await (await extensionApi()).runOf(scenario);
   return { scenario, code: await workspace.openTextDocument(vscode.Uri.joinPath(scenario, `../${name}.ts`)) };
 }
 
