@@ -9,11 +9,14 @@ import { extensionApi, fileWith, inWorkspace, openView, poll, problemsOf, stepOf
 const { commands, workspace } = vscode;
 const AWAIT = 'await this.one(Follower)';
 
+/** The first step in the story of a new protocol. */
+const INVOKE = 4;
+
 async function newProtocol(name: string): Promise<{ scenario: vscode.Uri; code: vscode.TextDocument }> {
   const scenario = await commands.executeCommand<vscode.Uri>('faultline.newProtocol', name);
-  await stepOf(scenario, (step) => step !== undefined);
   // A cold worker delivers the run in several slices, and a step command does not wait for later events.
   await (await extensionApi()).runOf(scenario);
+  await stepOf(scenario, (step) => step === INVOKE);
   return { scenario, code: await workspace.openTextDocument(vscode.Uri.joinPath(scenario, `../${name}.ts`)) };
 }
 
