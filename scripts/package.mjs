@@ -66,7 +66,16 @@ export async function runVsce(target, address) {
     });
   if (address === undefined) {
     writeFileSync(join(root, 'dist/readme.md'), extensionReadme(undefined));
-    return vsce(root, '--allow-missing-repository', '--no-rewrite-relative-links', '--readme-path', 'dist/readme.md');
+    // The scan for secrets takes most of the time. It applies to a package that can be published.
+    const unscanned = ['--allow-package-all-secrets', '--allow-package-env-file'];
+    return vsce(
+      root,
+      '--allow-missing-repository',
+      '--no-rewrite-relative-links',
+      '--readme-path',
+      'dist/readme.md',
+      ...unscanned,
+    );
   }
   const { PackageManager, listFiles } = await import('@vscode/vsce');
   const copy = mkdtempSync(join(tmpdir(), 'faultline-package-'));
