@@ -1,16 +1,17 @@
-/** Checks the SVG export of every bundled scenario: well-formed XML, and no text that overlaps or overflows. */
+/** Checks the SVG export of the bundled scenarios: well-formed XML, and no text that overlaps or overflows. */
 import { expect, it } from 'vitest';
 import { writeSvg } from '../../src/formats/svg/write';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import { bundledFiles, idOf } from '../bundled';
+import { sampleOf } from '../sampling';
 import { textLayoutErrors } from './svg-words';
 import { xmlErrors } from './xml-check';
 
 it('is well-formed and legible in both time directions', { tags: 'slow' }, () => {
   const errors: string[] = [];
-  for (const { path, text, files } of bundledFiles('.scenario.yaml')) {
+  for (const { path, text, files } of sampleOf(bundledFiles('.scenario.yaml'), 60)) {
     const { trace } = runScenario(parseScenario(text, MODELS, files).scenario!);
     for (const timeDirection of ['down', 'right'] as const) {
       const svg = [...writeSvg(trace, { timeDirection })].join('');

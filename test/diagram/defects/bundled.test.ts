@@ -6,6 +6,7 @@ import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles, idOf } from '../../bundled';
+import { IS_SOAK } from '../../sampling';
 import { drawStory } from './drawing';
 import type { Viewport } from './drawing';
 import { defectsOf } from './measure';
@@ -49,11 +50,14 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
     expect(all(kind).length, all(kind).join('\n')).toBeLessThanOrEqual(share * all(of).length);
 
   beforeAll(() => {
-    measured = stories.map(({ id, trace, noted }) => [id, defectsOf(trace, drawStory(trace, noted, layout))]);
+    // Outside a soak run, each story is drawn in the first layout and in one of the others.
+    const index = LAYOUTS.indexOf(layout);
+    const drawn = IS_SOAK || index === 0 ? stories : stories.filter((_, n) => n % (LAYOUTS.length - 1) === index - 1);
+    measured = drawn.map(({ id, trace, noted }) => [id, defectsOf(trace, drawStory(trace, noted, layout))]);
   });
 
   test('at most 0.5 % of the arrows pass through the mark of a third node', () => {
-    expect(all('arrows').length).toBeGreaterThan(2_000);
+    expect(all('arrows').length).toBeGreaterThan(5 * measured.length);
     expectShare('throughMark', 'arrows', 0.005);
   });
 
@@ -62,7 +66,7 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
   });
 
   test('no arrow strikes a text', () => {
-    expect(all('texts').length).toBeGreaterThan(3_000);
+    expect(all('texts').length).toBeGreaterThan(8 * measured.length);
     expect(all('struck')).toEqual([]);
   });
 
