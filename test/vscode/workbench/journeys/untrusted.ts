@@ -53,6 +53,8 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
 
   await addNote(view, 'Written where nothing is trusted.');
   await expect.poll(() => view.locator('fl-note-editor').count()).toBe(0);
+  // A note edits the scenario, and the next note needs the new run.
+  await view.locator('.pinned', { hasText: 'Written where nothing is trusted.' }).first().waitFor();
   await undoInSecondNote(workbench, view);
   await workbench.execute('workbench.action.files.save');
   await expect.poll(() => workbench.readFile(SCENARIO)).toContain('Written where nothing is trusted.');
