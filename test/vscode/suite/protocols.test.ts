@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { assert, assertEqual, smokeTest, test } from './harness';
 import { memoryFiles } from './memory-files';
 import { discardAll, replaceIn, statusWhen, textOf, viewOf } from './protocol-support';
-import { extensionApi, fileWith, inWorkspace, openView, poll, problemsOf, stepOf, until } from './support';
+import { extensionApi, fileWith, inWorkspace, poll, problemsOf, stepOf, until } from './support';
 
 const { commands, workspace } = vscode;
 const AWAIT = 'await this.one(Follower)';
@@ -12,10 +12,14 @@ const AWAIT = 'await this.one(Follower)';
 /** The first step in the story of a new protocol. */
 const INVOKE = 4;
 
+/** Focuses the diagram beside the code. Opening the scenario in the active column would add a second view. */
+async function focusDiagram(scenario: vscode.Uri): Promise<void> {
+  await commands.executeCommand('vscode.open', scenario, vscode.ViewColumn.Two);
+  await poll(() => viewOf(scenario)?.active === true);
+}
+
 async function newProtocol(name: string): Promise<{ scenario: vscode.Uri; code: vscode.TextDocument }> {
   const scenario = await commands.executeCommand<vscode.Uri>('faultline.newProtocol', name);
-  // A cold worker delivers the run in several slices, and a step command does not wait for later events.
-  await (await extensionApi()).runOf(scenario);
   await stepOf(scenario, (step) => step === INVOKE);
   return { scenario, code: await workspace.openTextDocument(vscode.Uri.joinPath(scenario, `../${name}.ts`)) };
 }
@@ -125,7 +129,7 @@ test('runs no code for a file outside the workspace, or from a Markdown preview'
 test('steps, goes to the code, exports, documents and compares a protocol', async () => {
   const api = await extensionApi();
   const { scenario, code } = await newProtocol('stepped');
-  await openView(scenario);
+  await focusDiagram(scenario);
   await commands.executeCommand('faultline.first');
   const first = await stepOf(scenario, (step) => step !== undefined);
   await commands.executeCommand('faultline.forward');
@@ -142,7 +146,7 @@ test('steps, goes to the code, exports, documents and compares a protocol', asyn
     `line ${editor!.selection.start.line}`,
   );
 
-  await openView(scenario);
+  await focusDiagram(scenario);
   await commands.executeCommand('faultline.showProtocol');
   const page = await until(workspace.onDidOpenTextDocument, () =>
     workspace.textDocuments.find(
@@ -164,7 +168,7 @@ test('applies a what-if to the scenario, or to a copy of the failing run, and fi
   const api = await extensionApi();
   const { scenario, code } = await newProtocol('changed');
   const document = await workspace.openTextDocument(scenario);
-  await openView(scenario);
+  await focusDiagram(scenario);
   await commands.executeCommand('faultline.first');
   await commands.executeCommand('faultline.loseMessage');
   assert(document.getText().includes('- lose: { type: write, from: alice'), document.getText());
