@@ -54,8 +54,17 @@ export async function readJoined(document: Uri): Promise<Uint8Array> {
   }
 }
 
-/** Calls `changed` when the document's file changes, a file of its folder or selection, or a pattern file. */
-export function watchDocument(document: Uri, changed: () => void): Disposable {
+/** Identifies the content of a local file. Undefined for a folder, a missing file and other file systems. */
+export async function versionOf(uri: Uri): Promise<string | undefined> {
+  const stat = uri.scheme === 'file' ? await workspace.fs.stat(uri).then(undefined, () => undefined) : undefined;
+  return stat?.type === FileType.File ? `${stat.mtime} ${stat.size}` : undefined;
+}
+
+/**
+ * Calls `changed` when the document's file changes, a file of its folder or selection, or a pattern file. The event for
+ * a file that was written just before it was opened arrives late, and is ignored if `readVersion` is still current.
+ */
+export function watchDocument(document: Uri, readVersion: () => string | undefined, changed: () => void): Disposable {
   const watchers: Disposable[] = [];
   let isDisposed = false;
   const watch = (pattern: RelativePattern): void => {
@@ -65,9 +74,13 @@ export function watchDocument(document: Uri, changed: () => void): Disposable {
   const watchIfFolder = async (uri: Uri): Promise<void> => {
     if ((await isFolder(uri)) && !isDisposed) watch(new RelativePattern(uri, '{*,*/*}'));
   };
+  const reportIfChanged = async (uri: Uri): Promise<void> => {
+    const version = uri === document ? await versionOf(uri) : undefined;
+    if (!isDisposed && (version === undefined || version !== readVersion())) changed();
+  };
   const uris = selectedPaths(document)?.map((path) => fileIn(document, path)) ?? [document];
   for (const uri of uris) {
-    watchers.push(watchFile(uri, changed));
+    watchers.push(watchFile(uri, () => void reportIfChanged(uri)));
     void watchIfFolder(uri);
   }
   const parents = new Map(uris.map((uri) => Uri.joinPath(uri, '..')).map((uri) => [uri.toString(), uri]));
