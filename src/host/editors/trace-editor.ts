@@ -6,7 +6,7 @@ import { Disposable, ProgressLocation, commands, languages, window } from 'vscod
 import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext, Uri } from 'vscode';
 import { DIAGNOSTIC_SOURCE } from '../documents/diagnostics';
 import type { Host } from '../host';
-import { problemReporter, versionOf, watchDocument } from '../recording/joined-logs';
+import { problemReporter, watchDocument } from '../recording/joined-logs';
 import { openLayouts } from '../recording/layouts';
 import { RECORDING_EDITOR, TRACE_EDITOR } from '../open';
 import { openTrace } from '../recording/open-trace';
@@ -46,13 +46,9 @@ export function registerTraceEditors(
 
   const open = (uri: Uri): TraceDocument => {
     const reportProblems = problemReporter(uri, diagnostics);
-    let readVersion: string | undefined;
     const trace = openTrace({
       path: uri.path,
-      async bytes() {
-        readVersion = await versionOf(uri);
-        return contentOf(uri, host.onError, openFile);
-      },
+      bytes: () => contentOf(uri, host.onError, openFile),
       patterns: async () => (await import('../recording/pattern-files')).readPatternFiles(uri),
       layout: () => layouts.of(uri),
       promptLayout: (firstLine) => layouts.prompt(uri, firstLine),
@@ -63,11 +59,7 @@ export function registerTraceEditors(
       onRead: reportProblems,
       onError: host.onError,
     });
-    const watcher = watch(
-      uri,
-      () => readVersion,
-      () => trace.reload(),
-    );
+    const watcher = watch(uri, () => trace.reload());
     const document: TraceDocument = {
       uri,
       trace,
@@ -136,13 +128,13 @@ async function notifyIfLong(
   );
 }
 
-function watch(uri: Uri, readVersion: () => string | undefined, onChange: () => void): Disposable {
+function watch(uri: Uri, onChange: () => void): Disposable {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const debounced = (): void => {
     clearTimeout(timer);
     timer = setTimeout(onChange, DEBOUNCE_MS);
   };
-  return Disposable.from(watchDocument(uri, readVersion, debounced), new Disposable(() => clearTimeout(timer)));
+  return Disposable.from(watchDocument(uri, debounced), new Disposable(() => clearTimeout(timer)));
 }
 
 function nameOf(uri: Uri): string {

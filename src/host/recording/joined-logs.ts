@@ -55,16 +55,25 @@ export async function readJoined(document: Uri): Promise<Uint8Array> {
 }
 
 /** Identifies the content of a local file. Undefined for a folder, a missing file and other file systems. */
-export async function versionOf(uri: Uri): Promise<string | undefined> {
+async function versionOf(uri: Uri): Promise<string | undefined> {
   const stat = uri.scheme === 'file' ? await workspace.fs.stat(uri).then(undefined, () => undefined) : undefined;
   return stat?.type === FileType.File ? `${stat.mtime} ${stat.size}` : undefined;
 }
 
-/**
- * Calls `changed` when the document's file changes, a file of its folder or selection, or a pattern file. The event for
- * a file that was written just before it was opened arrives late, and is ignored if `readVersion` is still current.
- */
-export function watchDocument(document: Uri, readVersion: () => string | undefined, changed: () => void): Disposable {
+/** Like `watchFile`, but ignores the late event of a write that finished before the watch began. */
+function watchContent(uri: Uri, changed: () => void): Disposable {
+  let version = versionOf(uri);
+  const reportIfChanged = async (): Promise<void> => {
+    const previous = version;
+    version = versionOf(uri);
+    const [before, now] = await Promise.all([previous, version]);
+    if (now === undefined || now !== before) changed();
+  };
+  return watchFile(uri, () => void reportIfChanged());
+}
+
+/** Calls `changed` when the document's file changes, a file of its folder or selection, or a pattern file. */
+export function watchDocument(document: Uri, changed: () => void): Disposable {
   const watchers: Disposable[] = [];
   let isDisposed = false;
   const watch = (pattern: RelativePattern): void => {
@@ -74,13 +83,12 @@ export function watchDocument(document: Uri, readVersion: () => string | undefin
   const watchIfFolder = async (uri: Uri): Promise<void> => {
     if ((await isFolder(uri)) && !isDisposed) watch(new RelativePattern(uri, '{*,*/*}'));
   };
-  const reportIfChanged = async (uri: Uri): Promise<void> => {
-    const version = uri === document ? await versionOf(uri) : undefined;
-    if (!isDisposed && (version === undefined || version !== readVersion())) changed();
+  const reportIfOpen = (): void => {
+    if (!isDisposed) changed();
   };
   const uris = selectedPaths(document)?.map((path) => fileIn(document, path)) ?? [document];
   for (const uri of uris) {
-    watchers.push(watchFile(uri, () => void reportIfChanged(uri)));
+    watchers.push(watchContent(uri, reportIfOpen));
     void watchIfFolder(uri);
   }
   const parents = new Map(uris.map((uri) => Uri.joinPath(uri, '..')).map((uri) => [uri.toString(), uri]));
