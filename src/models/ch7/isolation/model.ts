@@ -64,6 +64,16 @@ const to = {
   summary: 'The new value, or an increment such as `+1` or `-30`.',
 } as const;
 
+const ALL_INVARIANTS = [
+  'no-dirty-write',
+  'no-dirty-read',
+  'no-read-skew',
+  'no-lost-update',
+  'no-phantom',
+  'no-write-skew',
+  'serializable',
+];
+
 export const model: Model = {
   id: 'isolation',
   title: 'Isolation levels',
@@ -194,41 +204,17 @@ export const model: Model = {
     {
       param: 'level',
       value: 'ssi',
-      protects: [
-        'no-dirty-write',
-        'no-dirty-read',
-        'no-read-skew',
-        'no-lost-update',
-        'no-phantom',
-        'no-write-skew',
-        'serializable',
-      ],
+      protects: ALL_INVARIANTS,
     },
     {
       param: 'level',
       value: '2pl',
-      protects: [
-        'no-dirty-write',
-        'no-dirty-read',
-        'no-read-skew',
-        'no-lost-update',
-        'no-phantom',
-        'no-write-skew',
-        'serializable',
-      ],
+      protects: ALL_INVARIANTS,
     },
     {
       param: 'level',
       value: 'serial',
-      protects: [
-        'no-dirty-write',
-        'no-dirty-read',
-        'no-read-skew',
-        'no-lost-update',
-        'no-phantom',
-        'no-write-skew',
-        'serializable',
-      ],
+      protects: ALL_INVARIANTS,
     },
   ],
   invariants: [...anomalyInvariants, serializable],
