@@ -1,4 +1,5 @@
 /** Reads the lines of a user's study notes: which of them may name a topic, and under which headings and bullets. */
+import { memoize } from '../../base/memoize';
 import { chaptersNamedIn, chaptersNumberedIn, chaptersOfPath } from './book-chapters';
 
 export interface StudyLine {
@@ -34,6 +35,10 @@ const UNDERLINE = /^ {0,3}(?:={2,}|-{2,})\s*$/;
 const FENCE = /^\s*(?:`{3}|~{3})/;
 const NOT_TEXT = /!\[[^\]]*\]\([^)]*\)|\]\([^)]*\)|<\/?[a-z][^>]*>|<!--.*/g;
 
+// An edit changes few lines, so the results for the others are kept.
+const cachedText = memoize(plainText, MAX_LINES);
+const cachedChapters = memoize(chaptersNamedIn, MAX_LINES);
+
 /** Finds the structure in one pass, without a Markdown parser, because it runs on every edit. */
 export function studyOutline(markdown: string, path = ''): StudyOutline {
   const lines = markdown.split(/\r\n|[\r\n]/, MAX_LINES);
@@ -67,7 +72,7 @@ export function studyOutline(markdown: string, path = ''): StudyOutline {
     const known = read.get(at);
     if (known !== undefined) return known;
     const parent = parentOf[at]! < 0 || maxParents === 0 ? undefined : readLine(parentOf[at]!, maxParents - 1);
-    const text = plainText(lines[at]!.slice(0, MAX_LINE_CHARS));
+    const text = cachedText(lines[at]!.slice(0, MAX_LINE_CHARS));
     const isHeading = depths[at]! < PARAGRAPH_DEPTH;
     const inherited = parent?.chapters ?? fileChapters;
     const own = isHeading ? chaptersOfHeading(text, inherited) : [];
@@ -92,7 +97,8 @@ export function queryLine(query: string): StudyLine {
 
 /** Inside a chapter, a heading such as “Partitioning” names a section. Only a number starts another chapter there. */
 function chaptersOfHeading(text: string, enclosing: readonly number[]): readonly number[] {
-  const named = chaptersNamedIn(text);
+  const named = cachedChapters(text);
+  if (named.length === 0) return named;
   const isSection = enclosing.length > 0 && !enclosing.includes(named[0]!) && chaptersNumberedIn(text).length === 0;
   return isSection ? [] : named;
 }
