@@ -1,7 +1,10 @@
 /** Converts paths to relative coordinates, so that a path can be moved by changing only its start point. */
-import { memoize } from './layout/memoize';
+import { memoize } from '../base/memoize';
 
-const relative = memoize(relativePath);
+/** There are few distinct glyphs, and they are drawn repeatedly. */
+export const MAX_CACHED_PATHS = 2000;
+
+const relative = memoize(relativePath, MAX_CACHED_PATHS);
 /**
  * A single line from the origin, like most messages. These are rarely equal, so caching them would only evict the
  * glyphs.

@@ -4,10 +4,11 @@
  * upright and are only moved. Drawing code can therefore ignore the direction, except for labels, which are horizontal
  * in both layouts.
  */
+import { MAX_CACHED_PATHS } from '../relative-path';
+import { memoize } from '../../base/memoize';
 import { leftOf } from './labels';
 import type { LabelBox, LabelRequest, PlacementRequest } from './labels';
 import type { MessageLine } from './messages';
-import { memoize } from './memoize';
 
 /** Factor by which rows and the time scale are stretched, because labels then lie along the time axis. */
 export const RIGHTWARD_STRETCH = 1.75;
@@ -27,8 +28,10 @@ const LINE_PX = 13;
 const MARK_PX = 6;
 
 /** Mirrors a path at the diagonal. Numbers must be separated by spaces or commas. */
-export const rightwardPath = memoize((d) =>
-  d.replace(/([A-Za-z])([^A-Za-z]*)/g, (_, command: string, list: string) => {
+export const rightwardPath = memoize(mirrorPath, MAX_CACHED_PATHS);
+
+function mirrorPath(d: string): string {
+  return d.replace(/([A-Za-z])([^A-Za-z]*)/g, (_, command: string, list: string) => {
     const other = TRANSPOSED[command];
     if (other !== undefined) return other + list;
     const numbers = list.trim().split(/[\s,]+/);
@@ -49,8 +52,8 @@ export const rightwardPath = memoize((d) =>
       else transposed.push(b, a, angle, large, sweep === '0' ? '1' : '0', y, x);
     }
     return command + transposed.join(' ');
-  }),
-);
+  });
+}
 
 const TRANSPOSED: { readonly [command: string]: string } = { H: 'V', V: 'H', h: 'v', v: 'h' };
 

@@ -2,6 +2,7 @@
  * Derives messages from a structured log. A message is drawn only if the log indicates its direction. Other lines with
  * the same request id are marked as related, without an arrow.
  */
+import { memoize } from '../../base/memoize';
 import { UNKNOWN_TYPE } from '../events/raw-event';
 import type { RawEvent } from '../events/raw-event';
 import type { FieldLine, WriterFields } from './fields';
@@ -9,7 +10,7 @@ import { LOSS, deniesMessage, isChangeOfState, parsePhrases } from './message-pa
 import type { ParsedText, Phrase } from './message-patterns';
 import { createNodeNames } from './node-names';
 import type { NodeNames } from './node-names';
-import { createSharing, memoize } from './sharing';
+import { createSharing } from './sharing';
 
 export interface FieldEvent extends RawEvent {
   readonly record: FieldLine['record'];

@@ -1,11 +1,12 @@
 /** Extracts writer, time, endpoints and other data from a structured log line, using common field names. */
+import { memoize } from '../../base/memoize';
 import { isJsonObject, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { parseClock } from '../shiviz/clock';
 import type { Clock } from '../shiviz/clock';
 import type { FieldRecord } from './field-records';
 import type { LogSource } from './log-lines';
-import { createSharing, memoize } from './sharing';
+import { createSharing } from './sharing';
 
 /** The fields that can name the writer of a line. Lines with the same values share one object. */
 export interface WriterFields {

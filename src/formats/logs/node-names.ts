@@ -5,9 +5,9 @@
  *
  * Add all peers first, then all writers, and then resolve the names.
  */
+import { memoize } from '../../base/memoize';
 import { nodeName } from '../../trace/names';
 import type { LogSource } from './log-lines';
-import { memoize } from './sharing';
 
 export interface NodeNames {
   /** `isSender` is true if the line receives from the peer. */

@@ -1,15 +1,4 @@
-/** Caches that keep the work and the memory per log line small. */
-
-export function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
-  const results = new Map<K, V>();
-  return (key) => {
-    const known = results.get(key);
-    if (known !== undefined || results.has(key)) return known as V;
-    const result = compute(key);
-    results.set(key, result);
-    return result;
-  };
-}
+/** Shares repeated values, to keep the memory per log line small. */
 
 /** Values that repeat, such as names and message types, are few and appear early. */
 const MAX_SHARED = 10_000;

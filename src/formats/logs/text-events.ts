@@ -1,4 +1,5 @@
 /** Converts the lines of a text log to events: messages, and notes on the lane of the node that wrote them. */
+import { memoize } from '../../base/memoize';
 import { UNKNOWN_TYPE } from '../events/raw-event';
 import type { RawEvent } from '../events/raw-event';
 import type { Reporter } from '../io/accounting';
@@ -11,7 +12,6 @@ import { parsePhrases } from './message-patterns';
 import type { Phrase } from './message-patterns';
 import { createNodeNames } from './node-names';
 import type { NodeNames } from './node-names';
-import { memoize } from './sharing';
 import { findWriters, namesIn } from './writers';
 import type { Signature } from './writers';
 

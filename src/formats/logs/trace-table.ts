@@ -1,7 +1,7 @@
 /** Parses a query trace as Cassandra's shell prints it: a table with `activity`, `timestamp` and `source`. */
+import { memoize } from '../../base/memoize';
 import { cleanLine, splitLines } from '../io/line-prefix';
 import type { LogLine, LogSource } from './log-lines';
-import { memoize } from './sharing';
 
 const HEADER = /^ *activity *\|[^\n]*\bsource\b/m;
 

@@ -2,9 +2,9 @@
  * Finds the node that wrote a line of a text log. A line can offer several names: its container or file, a thread, a
  * logger, and the words before its verb. The writer is the name that other lines send to or receive from.
  */
+import { memoize } from '../../base/memoize';
 import type { LogSource } from './log-lines';
 import { NAME } from './message-patterns';
-import { memoize } from './sharing';
 import type { NodeNames } from './node-names';
 
 /** The parts of a message line that can name its writer. Lines with equal parts share one signature. */
