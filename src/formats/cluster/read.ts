@@ -4,6 +4,7 @@
  *
  *     select → scan → node-logs → names, interpret → clocks → leaderships, findings, report → messages → build-trace
  */
+import { isBinary } from '../io/binary';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';
 import { truncateText } from '../../trace/labels/text';
 import { MAX_JOINED_MB } from '../files/joined';
@@ -42,7 +43,7 @@ export const clusterLog: Format = {
       },
       LIMITS,
     ),
-  detect: ({ text, bytes }, best = 0) => (best <= 0.6 && !bytes.includes(0) && hasPatterns(logFiles(text)) ? 0.6 : 0),
+  detect: ({ text, bytes }, best = 0) => (best <= 0.6 && !isBinary(bytes) && hasPatterns(logFiles(text)) ? 0.6 : 0),
 };
 
 /** The formats of a single file that a user's pattern overrides. */

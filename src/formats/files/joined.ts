@@ -2,6 +2,7 @@
  * Joins the logs of several nodes into one text, and splits it again. A line `==> name <==` precedes each file, as in
  * the output of `tail -n +1 *.log`. Everything that opens one file can therefore open a folder.
  */
+import { isBinary, withoutNuls } from '../io/binary';
 import { createDecompressor } from '../io/decompress';
 import { createTextNormalizer } from '../io/normalize';
 import { encodeUtf8 } from '../io/utf8';
@@ -33,8 +34,8 @@ export function joinedPart(path: string, bytes: Uint8Array): Uint8Array[] | stri
   const normalizer = createTextNormalizer();
   const chunks = [...[...decompressor.push(bytes), ...decompressor.end()].map(normalizer.decode), normalizer.end()];
   if (decompressor.error !== undefined) return decompressor.error;
-  const isText = !chunks.some((chunk) => chunk.subarray(0, 2000).includes(0));
-  return [encodeUtf8(headerOf(path)), ...(isText ? chunks : [encodeUtf8(NOT_TEXT)]), encodeUtf8('\n')];
+  const content = chunks.some(isBinary) ? [encodeUtf8(NOT_TEXT)] : chunks.map(withoutNuls);
+  return [encodeUtf8(headerOf(path)), ...content, encodeUtf8('\n')];
 }
 
 /** Splits a joined text into its files. Any other text is one file. */

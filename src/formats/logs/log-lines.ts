@@ -69,7 +69,7 @@ function withinLimits(text: string, isTruncated: boolean, limits: LogLimits, { h
 }
 
 export function logFiles(text: string): LogFile[] {
-  return withSources(splitJoined(text));
+  return withSources(splitJoined(text.replaceAll('\0', '')));
 }
 
 export function withSources(files: readonly JoinedFile[]): LogFile[] {

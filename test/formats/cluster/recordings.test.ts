@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { joinedPart } from '../../../src/formats/files/joined';
 import { writeAll } from '../../../src/formats/format';
 import { formatById } from '../../../src/formats/formats';
 import { storyOptions } from '../../../src/formats/svg/story';
@@ -286,6 +287,17 @@ describe('layouts', () => {
     ]);
     const { lanes, findings } = openLogs(Object.fromEntries(logs) as Logs);
     expect([lanes.length, findings]).toEqual([6, TRUTH['sentinel']!.findings]);
+  });
+
+  it('reads a log with NUL bytes, alone and in a folder', () => {
+    const logs = recording('sentinel');
+    const withNuls = (count: number): string =>
+      '\0'.repeat(count) + logs['redis1.log']!.replace('\n', `\n${'\0'.repeat(500)}`);
+    const parts = Object.entries({ ...logs, 'redis1.log': withNuls(100_000) }).flatMap(
+      ([file, log]) => joinedPart(file, Buffer.from(log)) as Uint8Array[],
+    );
+    expect(openLogs(String(Buffer.concat(parts))).findings).toEqual(TRUTH['sentinel']!.findings);
+    expect(openLogs(withNuls(10)).events).toEqual(openLogs(logs['redis1.log']!).events);
   });
 
   it('separates a server and a sentinel in the folder of one host', () => {

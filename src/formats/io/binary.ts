@@ -1,0 +1,20 @@
+/** Tells binary data from text with NUL bytes, which a power cut or logrotate's `copytruncate` leaves in a log. */
+
+const SAMPLE_BYTES = 2000;
+
+/** Returns true if the first bytes have a NUL and another control character that text does not have. */
+export function isBinary(bytes: Uint8Array): boolean {
+  const start = bytes.findIndex((byte) => byte !== 0);
+  const sample = bytes.subarray(Math.max(0, start - 1), start + SAMPLE_BYTES);
+  return sample.includes(0) && sample.some(isControl);
+}
+
+/** Removes NUL bytes, which changes no line number. */
+export function withoutNuls(bytes: Uint8Array): Uint8Array {
+  return bytes.includes(0) ? bytes.filter((byte) => byte !== 0) : bytes;
+}
+
+/** Excludes NUL, the range from bell to carriage return, and the escape character of terminal colours. */
+function isControl(byte: number): boolean {
+  return (byte > 0 && byte < 0x07) || (byte > 0x0d && byte < 0x20 && byte !== 0x1b);
+}
