@@ -35,6 +35,8 @@ const DATE_TIME = new RegExp(
     String.raw`(?: ?(${Object.keys(ZONES).join('|')}|[+-]\d\d(?::?\d\d)?)\b)?`,
 );
 const TIME_FIELD = /(?:^|[\s{,])"?(?:ts|time|timestamp|@timestamp|t)"? ?[:=] ?"?(\d+(?:\.\d+)?)(?![\d:/-])/i;
+/** The time field of a JSON line. It comes last if the keys are sorted. */
+const JSON_TIME = /"(?:ts|time|timestamp|@timestamp)" ?: ?"[^"]*\d:\d\d:\d\d[^"]*"/;
 /** A leading number: a Unix time, seconds with decimals, or milliseconds since the start. */
 const LEADING_NUMBER = /^\[? *(\d{5,19}(?:\.\d+)?|\d+\.\d{3,})\]?\s/;
 /** A time later in the line is part of its text. */
@@ -45,7 +47,8 @@ const HOUR_US = 3_600_000_000;
 export function createTimeReader(): (line: string) => LineTime | undefined {
   const parse = createMicrosecondParser();
   return (line) => {
-    const prefix = line.slice(0, PREFIX_CHARS);
+    const jsonTime = jsonTimeOf(line);
+    const prefix = jsonTime?.[0] ?? line.slice(0, PREFIX_CHARS);
     const number = LEADING_NUMBER.exec(prefix);
     const dated = DATE_TIME.exec(prefix);
     // A number directly before a time is a process id.
@@ -60,9 +63,15 @@ export function createTimeReader(): (line: string) => LineTime | undefined {
       us: us - offsetOf(zone),
       resolution: powerOfTen(Math.max(0, 6 - fraction.length)),
       zone,
-      end: match.index + whole.length,
+      end: (jsonTime?.index ?? 0) + match.index + whole.length,
     };
   };
+}
+
+/** Finds the time field of a JSON line, unless the line starts with a time under another name. */
+function jsonTimeOf(line: string): RegExpExecArray | null {
+  const field = line[0] === '{' ? JSON_TIME.exec(line) : null;
+  return field === null || DATE_TIME.test(line.slice(0, Math.min(field.index, PREFIX_CHARS))) ? null : field;
 }
 
 /** Reads a Unix time by its length. A smaller number is seconds if it has a decimal point, and else milliseconds. */

@@ -289,6 +289,13 @@ describe('layouts', () => {
     expect([lanes.length, findings]).toEqual([6, TRUTH['sentinel']!.findings]);
   });
 
+  it('finds the time of a JSON line in its last key', () => {
+    const logs = recording('etcd-json');
+    const timeLast = logs['etcd2.log']!.replace(/^\{(.*?"ts":[^,]+),(.*)\}$/gm, '{$2,$1}');
+    const [moved, original] = [openLogs({ ...logs, 'etcd2.log': timeLast }), openLogs(logs)];
+    expect(moved.events.map(({ t }) => t)).toEqual(original.events.map(({ t }) => t));
+  });
+
   it('reads a log with NUL bytes, alone and in a folder', () => {
     const logs = recording('sentinel');
     const withNuls = (count: number): string =>
