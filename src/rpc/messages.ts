@@ -414,6 +414,8 @@ export interface ChangeMade {
   readonly line?: number;
   /** Set if the edit is in no document, so that only *Keep* saves it. */
   readonly inMemory?: true;
+  /** Set if only a note or an expectation was edited, which is no what-if. */
+  readonly isAnnotation?: true;
 }
 
 export interface ViewSettings {

@@ -118,7 +118,7 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
   function template(): TemplateResult {
     const line = lastEdit?.line;
     const edit = lastEdit === undefined ? 'The text was edited' : describeEdit(lastEdit);
-    const outcome = ghost === undefined ? '' : outcomeOf(ghost);
+    const outcome = ghost === undefined || lastEdit?.isAnnotation ? '' : outcomeOf(ghost);
     return html`<div class="banner change">
       ${icon('edit')}<span class="text"
         ><span class="edit" title=${edit}><bdi>${edit}</bdi>${line === undefined ? '.' : html` (<button title="Show the line" @click=${() => send('show')}>line ${line}</button>).`}</span>
@@ -157,6 +157,6 @@ function outcomeOf({ first, outcome }: Ghost): string {
 }
 
 /** Example: `What-if: lose: the first Reply from shop to alice`. */
-function describeEdit({ words }: ChangeMade): string {
-  return `What-if: ${shortString(words, 300).replace(/(^|; )(lose|crash|pause|duplicate): /g, '$1$2 ')}`;
+function describeEdit({ words, isAnnotation }: ChangeMade): string {
+  return `${isAnnotation ? 'Edit' : 'What-if'}: ${shortString(words, 300).replace(/(^|; )(lose|crash|pause|duplicate): /g, '$1$2 ')}`;
 }

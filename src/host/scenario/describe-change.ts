@@ -7,8 +7,6 @@ import type { TextEdit } from '../../scenario/edit/text-edit';
 import { lineStarts, positionAt } from '../../scenario/parse/lines';
 import { expectationText } from '../../scenario/run/expect';
 import { formatDuration } from '../../scenario/schema/units';
-import { formatLocationHeading } from '../../notes/own/location-heading';
-import type { NoteLocation } from '../../notes/own/location-heading';
 import { settingsOf } from './scenario-settings';
 import type { ChangeMade } from '../../rpc/messages';
 
@@ -43,15 +41,12 @@ export function changeMade(before: Draft, after: Draft, edit: TextEdit): ChangeM
           : describeOperation(operation.added[0]!),
       line,
     };
-  return {
-    words:
-      describeRemovedCondition(before, after) ??
-      describeSetting(before, after) ??
-      describeExpectation(before, after) ??
-      describeNote(before, after) ??
-      'a change of the text',
-    line,
-  };
+  const setting = describeRemovedCondition(before, after) ?? describeSetting(before, after);
+  if (setting !== undefined) return { words: setting, line };
+  const annotation = describeExpectation(before, after) ?? describeNote(before, after);
+  return annotation === undefined
+    ? { words: 'a change of the text', line }
+    : { words: annotation, line, isAnnotation: true };
 }
 
 function describeRemovedFaults(before: Draft, after: Draft, first: FaultSpec): string {
@@ -93,20 +88,11 @@ function describeExpectation(before: Draft, after: Draft): string | undefined {
 }
 
 function describeNote(before: Draft, after: Draft): string | undefined {
-  const [old, now] = [before, after].map(({ scenario }) => scenario.notes.map(({ span: _, ...note }) => note)) as [
-    NoteLocation[],
-    NoteLocation[],
-  ];
-  const note = difference(old, now);
-  return note === undefined
-    ? undefined
-    : note.added === undefined
-      ? `remove a note on ${describeLocation(note.removed!)}`
-      : `a note on ${describeLocation(note.added[0]!)}`;
-}
-
-function describeLocation(location: NoteLocation): string {
-  return formatLocationHeading(location).replace(/^(?:At )?(.)/, (_, first: string) => first.toLowerCase());
+  const [old = [], now = []] = [before, after].map(({ scenario }) =>
+    scenario.notes.map(({ span: _, ...note }) => note),
+  );
+  if (difference(old, now) === undefined) return undefined;
+  return `${now.length > old.length ? 'add' : now.length < old.length ? 'delete' : 'change'} a note`;
 }
 
 /** Describes a fault in a short phrase. */
