@@ -26,6 +26,7 @@ export function validNamesAt(kind: KeyKind, path: Path, ancestors: readonly Tree
     if (kind === 'param' && path[0] === 'vary')
       return name !== scalarAt(valueAt(ancestors[1], path[1] === 'rows' ? 'columns' : 'rows'), 'param');
     if (kind !== 'node') return true;
+    if (key === 'node' && path[2] === 'crash') return name === (crashNodeElsewhere(path, ancestors) ?? name);
     if (key === 'client') return canInvoke(scalarAt(map, 'op'), name, scope);
     if (key === 'from')
       return name !== scalarAt(map, 'to') && isValidRoute(scalarAt(map, 'type'), name, undefined, scope);
@@ -44,6 +45,12 @@ export function validNamesAt(kind: KeyKind, path: Path, ancestors: readonly Tree
     : isEndpoint
       ? all.filter((name) => name !== scalarAt(map, key === 'from' ? 'to' : 'from'))
       : all;
+}
+
+/** A crash and the event that it prevents have the same node. Returns the one of the two that is not at `path`. */
+function crashNodeElsewhere(path: Path, ancestors: readonly Tree[]): string | undefined {
+  if (path[3] === 'before') return scalarAt(ancestors.at(-2), 'node');
+  return path[3] === 'node' ? scalarAt(valueAt(ancestors.at(-1), 'before'), 'node') : undefined;
 }
 
 /** Quotes a name if YAML would read it as another type, such as true or null. */

@@ -73,6 +73,12 @@ describe('completion', () => {
     expect(labels(`faultline: 1\ntitle: T\nmodel: log-shipping\n${text}\n`)).toContain(offer);
   });
 
+  test('offers the same node for a crash and for the event that it prevents', () => {
+    expect(labels(`${HEAD}faults: [ { crash: { node: shop, before: { kind: send, node: ¦ } } } ]`)).toEqual(['shop']);
+    expect(labels(`${HEAD}faults: [ { crash: { node: ¦, before: { kind: send, node: shop } } } ]`)).toEqual(['shop']);
+    expect(labels(`${HEAD}faults: [ { crash: { node: shop, after: { kind: send, node: ¦ } } } ]`)).toContain('alice');
+  });
+
   test('offers units for a bare number', () => {
     expect(labels(`${HEAD}params: { timeout: 10¦ }\n`)).toEqual(['10us', '10ms', '10s', '10m']);
   });
