@@ -80,6 +80,12 @@ describe('the chain', () => {
     expect(text).not.toContain('had not responded');
   });
 
+  it('blames the server that crashed, and not a later message to it', () => {
+    const { text } = explain(bundled('commit-in-doubt'));
+    expect(text).toContain('outcome unknown. It waited 1.6 s, but tm had not responded');
+    expect(text).not.toContain('Inquire');
+  });
+
   it('blames no message for a service time', () => {
     const { text } = explain(bundled('reply-lost'));
     expect(text.match(/It waited/g)).toHaveLength(1);

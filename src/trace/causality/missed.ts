@@ -76,14 +76,17 @@ function missedResponse(columns: Columns, request: number, timer: number): Misse
     if (kind[i] === KIND.send) sends.push(i);
   }
   const response = sends.find((send) => node[partner[send]!] === node[timer]);
-  const missed = (response === undefined ? sends : [response]).flatMap((send): Missed[] => {
+  const delivery = partner[request]!;
+  // A server that has crashed with the request cannot respond, whatever is sent to it later.
+  const crash = kind[delivery] === KIND.deliver ? crashAfter(columns, delivery, timer) : timer;
+  const needed = sends.filter((send) => send < crash || node[partner[send]!] !== node[delivery]);
+  const missed = (response === undefined ? needed : [response]).flatMap((send): Missed[] => {
     const fate = fateOf(columns, send, timer);
     if (fate === undefined) return [];
     return [
       send === request || send === response ? { ...fate, role: send === request ? 'request' : 'response' } : fate,
     ];
   });
-  const delivery = partner[request]!;
   if (missed.length > 0 || kind[delivery] !== KIND.deliver) return missed[0];
   // A request that waited in a queue is not the recorded cause of its response, so any later message may be that.
   const later: number[] = [];
@@ -91,6 +94,12 @@ function missedResponse(columns: Columns, request: number, timer: number): Misse
     if (kind[i] === KIND.send && node[i] === node[delivery] && node[partner[i]!] === node[timer]) later.push(i);
   if (later.length > 0) return later.flatMap((send) => fateOf(columns, send, timer) ?? [])[0];
   return { how: 'unanswered', event: delivery };
+}
+
+/** Returns the next crash of the event's node, or `end` if there is none before it. */
+function crashAfter({ kind, node }: Columns, event: number, end: number): number {
+  for (let i = event + 1; i < end; i++) if (kind[i] === KIND.crash && node[i] === node[event]) return i;
+  return end;
 }
 
 /** Returns the next message of the same type on the same link, if it was sent before the timeout but had not arrived. */
