@@ -1,7 +1,4 @@
-/**
- * Benchmarks the linearizability checker on Porcupine's test histories, if they are available. The notes give
- * Porcupine's own times; see docs/performance.md.
- */
+/** Benchmarks the linearizability checker on those of Porcupine's test histories that are available. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { publicData } from '../public-data';
 import { check } from '../../src/check/check';
@@ -22,23 +19,14 @@ export function bench(): Promise<Figure[]> {
   const store = (name: string): History[] => [read(`porcupine-kv/${name}.txt`)];
   const register: CheckOptions = { specification: 'cas-register', maxStates: MAX_STATES };
   const kv: CheckOptions = { specification: 'kv', maxStates: MAX_STATES, initial: '' };
-  const keyValue = [
-    ['c10-bad', ''],
-    ['c50-ok', 'Porcupine: 250'],
-    ['c50-bad', 'Porcupine: 6 to 100'],
-  ].filter(([name]) => publicData(`linearizability/porcupine-kv/${name}.txt`));
+  const keyValue = ['c10-bad', 'c50-ok', 'c50-bad'].filter((name) =>
+    publicData(`linearizability/porcupine-kv/${name}.txt`),
+  );
   return Promise.resolve([
-    measure(
-      `${etcd.length} logs of etcd`,
-      etcd,
-      { ...register, verdictOnly: true },
-      'Porcupine: 700 to 1,000 for 102 logs',
-    ),
-    ...keyValue.flatMap(([name = '', note = '']) => [
-      measure(`${name}, the verdict`, store(name), { ...kv, verdictOnly: true }, note),
-      ...(name.endsWith('bad')
-        ? [measure(`${name}, with what has no place`, store(name), kv, 'Porcupine does not look for it')]
-        : []),
+    measure(`${etcd.length} logs of etcd`, etcd, { ...register, verdictOnly: true }),
+    ...keyValue.flatMap((name) => [
+      measure(`${name}, the verdict`, store(name), { ...kv, verdictOnly: true }),
+      ...(name.endsWith('bad') ? [measure(`${name}, with what has no place`, store(name), kv)] : []),
     ]),
   ]);
 }
@@ -48,7 +36,7 @@ function read(name: string): History {
   return historyOf(open(readFileSync(publicData(`linearizability/${name}`)!)).trace);
 }
 
-function measure(name: string, histories: readonly History[], options: CheckOptions, note: string): Figure {
+function measure(name: string, histories: readonly History[], options: CheckOptions): Figure {
   const times = Array.from({ length: RUNS }, () => {
     const start = process.cpuUsage();
     for (const history of histories)
@@ -56,5 +44,5 @@ function measure(name: string, histories: readonly History[], options: CheckOpti
     const { user, system } = process.cpuUsage(start);
     return (user + system) / 1_000;
   });
-  return { name: `check ${name}`, value: Math.round(median(times) * 10) / 10, unit: 'ms', note };
+  return { name: `check ${name}`, value: Math.round(median(times) * 10) / 10, unit: 'ms' };
 }
