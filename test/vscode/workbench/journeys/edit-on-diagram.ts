@@ -75,7 +75,7 @@ async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void
   await view.locator('.side').getByRole('button', { name: /^More/ }).click();
   await view.locator('fl-state-panel .item[data-path]').first().click({ button: 'right' });
   await chooseMenuItem(workbench.page, 'Expect This Value at the End');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: expect atEnd: /);
+  await expect.poll(() => changeBanner(view)).toMatch(/^Edit: expect atEnd: /);
   await workbench.screenshot('expect-at-end');
 }
 
