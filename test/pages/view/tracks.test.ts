@@ -58,13 +58,22 @@ test('shows the elected leader at the last event', async () => {
 });
 
 test('shows a lease that expires during a pause of its holder', async () => {
-  const view = await stage.open({ trace: runOf('lease-pause'), theme: 'light', width: 1300, height: 900 });
+  const view = await stage.open({
+    trace: runOf('lease-pause'),
+    query: '&track-work',
+    theme: 'light',
+    width: 1300,
+    height: 900,
+  });
   const { page } = view;
   await goTo(view, 50);
   await page.locator('.picture .lease-end').first().waitFor({ state: 'attached' });
   await expect.poll(() => page.locator('.picture .label.lease').allTextContents()).toContain('lease expires');
-  const end = page.locator('.picture .label.lease').first();
-  const at = (await end.boundingBox())!;
+  await page.evaluate(() => window.whenIdle());
+  // The lock service has the same label, and elements are reused in any order. node-1 is the first lane.
+  const ends = await page.locator('.picture .label.lease:visible').all();
+  const boxes = await Promise.all(ends.map(async (end) => (await end.boundingBox())!));
+  const at = boxes.reduce((left, box) => (box.x < left.x ? box : left));
   // The block is on the lane, left of the label.
   await page.mouse.move(at.x - 18, at.y - 60);
   await page.mouse.move(at.x - 17, at.y - 61);
