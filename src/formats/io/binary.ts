@@ -1,9 +1,12 @@
 /** Tells binary data from text with NUL bytes, which a power cut or logrotate's `copytruncate` leaves in a log. */
 
 const SAMPLE_BYTES = 2000;
+/** A tar archive of logs has only text and NUL bytes, so it is detected by its magic string. */
+const TAR = { offset: 257, magic: 'ustar' } as const;
 
-/** Returns true if the first bytes have a NUL and another control character that text does not have. */
+/** Returns true for a tar archive, or if the first bytes have a NUL and a control character that text does not have. */
 export function isBinary(bytes: Uint8Array): boolean {
+  if (String.fromCharCode(...bytes.subarray(TAR.offset, TAR.offset + TAR.magic.length)) === TAR.magic) return true;
   const start = bytes.findIndex((byte) => byte !== 0);
   const sample = bytes.subarray(Math.max(0, start - 1), start + SAMPLE_BYTES);
   return sample.includes(0) && sample.some(isControl);

@@ -307,6 +307,15 @@ describe('layouts', () => {
     expect(openLogs(withNuls(10)).events).toEqual(openLogs(logs['redis1.log']!).events);
   });
 
+  it('does not take a tar archive of a log for another node', () => {
+    const logs = recording('sentinel');
+    const header = `${'redis1.log'.padEnd(257, '\0')}ustar`.padEnd(512, '\0');
+    const parts = Object.entries({ ...logs, 'backup.tar': header + logs['redis1.log']! }).flatMap(
+      ([file, log]) => joinedPart(file, Buffer.from(log)) as Uint8Array[],
+    );
+    expect(openLogs(String(Buffer.concat(parts))).lanes).toEqual(openLogs(logs).lanes);
+  });
+
   it('separates a server and a sentinel in the folder of one host', () => {
     const logs = Object.entries(recording('sentinel')).map(([file, log]) => [file.replace(/(\w+)(\d)/, 'h$2/$1'), log]);
     expect(openLogs(Object.fromEntries(logs) as Logs).findings[1]).toBe('two-leaders h1/redis h3/redis 14.6');
