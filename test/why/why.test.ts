@@ -1,5 +1,6 @@
 /** The answers of `faultline explain` for scenarios, and the experiments behind them. */
 import { describe, expect, it } from 'vitest';
+import { missedBy } from '../../src/trace/causality/missed';
 import { runToEnd } from '../../src/base/job';
 import { runLive } from '../../src/host/scenario/scenario-run';
 import { remediesOf } from '../../src/host/scenario/why-queries';
@@ -84,6 +85,22 @@ describe('the chain', () => {
     const { text } = explain(bundled('commit-in-doubt'));
     expect(text).toContain('outcome unknown. It waited 1.6 s, but tm had not responded');
     expect(text).not.toContain('Inquire');
+  });
+
+  it('blames a message that is lost after the server has restarted', () => {
+    const trace = traceOfSteps([
+      { t: 0, node: 'a', kind: 'send', msg: 1, to: 'b', type: 'Request', body: {} },
+      { t: 0, node: 'a', kind: 'timer-set', timer: 1, name: 'timeout', due: 9 },
+      { t: 1, node: 'b', kind: 'deliver', cause: 0, msg: 1, from: 'a', type: 'Request' },
+      { t: 1, node: 'b', kind: 'send', cause: 2, msg: 2, to: 'c', type: 'Prepare', body: {} },
+      { t: 2, node: 'b', kind: 'crash' },
+      { t: 3, node: 'b', kind: 'restart' },
+      { t: 4, node: 'c', kind: 'deliver', cause: 3, msg: 2, from: 'b', type: 'Prepare' },
+      { t: 4, node: 'c', kind: 'send', cause: 6, msg: 3, to: 'b', type: 'Yes', body: {} },
+      { t: 5, node: 'b', kind: 'lose', cause: 7, msg: 3, from: 'c', type: 'Yes', reason: 'fault' },
+      { t: 9, node: 'a', kind: 'timer', cause: 1, timer: 1, name: 'timeout' },
+    ]);
+    expect(missedBy(trace, 9)).toEqual([{ how: 'lost', event: 8 }]);
   });
 
   it('blames no message for a service time', () => {

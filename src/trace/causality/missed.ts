@@ -77,7 +77,7 @@ function missedResponse(columns: Columns, request: number, timer: number): Misse
   }
   const response = sends.find((send) => node[partner[send]!] === node[timer]);
   const delivery = partner[request]!;
-  // A server that has crashed with the request cannot respond, whatever is sent to it later.
+  // A server that is still down cannot respond, regardless of the messages that were sent to it after its crash.
   const crash = kind[delivery] === KIND.deliver ? crashAfter(columns, delivery, timer) : timer;
   const needed = sends.filter((send) => send < crash || node[partner[send]!] !== node[delivery]);
   const missed = (response === undefined ? needed : [response]).flatMap((send): Missed[] => {
@@ -96,9 +96,13 @@ function missedResponse(columns: Columns, request: number, timer: number): Misse
   return { how: 'unanswered', event: delivery };
 }
 
-/** Returns the next crash of the event's node, or `end` if there is none before it. */
+/** Returns the crash after `event` that leaves its node down at `end`, or `end` if the node is up. */
 function crashAfter({ kind, node }: Columns, event: number, end: number): number {
-  for (let i = event + 1; i < end; i++) if (kind[i] === KIND.crash && node[i] === node[event]) return i;
+  for (let i = end - 1; i > event; i--) {
+    if (node[i] !== node[event]) continue;
+    if (kind[i] === KIND.restart) break;
+    if (kind[i] === KIND.crash) return i;
+  }
   return end;
 }
 
