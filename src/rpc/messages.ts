@@ -414,7 +414,7 @@ export interface ChangeMade {
   readonly line?: number;
   /** Set if the edit is in no document, so that only *Keep* saves it. */
   readonly inMemory?: true;
-  /** Set if only a note or an expectation was edited, which is no what-if. */
+  /** Set if only a note or an expectation was edited, which does not change the run. */
   readonly isAnnotation?: true;
 }
 
