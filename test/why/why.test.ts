@@ -97,7 +97,7 @@ describe('the chain', () => {
       { t: 3, node: 'b', kind: 'restart' },
       { t: 4, node: 'c', kind: 'deliver', cause: 3, msg: 2, from: 'b', type: 'Prepare' },
       { t: 4, node: 'c', kind: 'send', cause: 6, msg: 3, to: 'b', type: 'Yes', body: {} },
-      { t: 5, node: 'b', kind: 'lose', cause: 7, msg: 3, from: 'c', type: 'Yes', reason: 'fault' },
+      { t: 5, node: 'b', kind: 'lose', cause: 7, msg: 3, to: 'b', type: 'Yes', reason: 'dropped' },
       { t: 9, node: 'a', kind: 'timer', cause: 1, timer: 1, name: 'timeout' },
     ]);
     expect(missedBy(trace, 9)).toEqual([{ how: 'lost', event: 8 }]);
