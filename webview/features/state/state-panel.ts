@@ -74,6 +74,7 @@ export class StatePanel extends LitElement {
   #visibilityObserver: IntersectionObserver | undefined;
   /** One-shot observer that measures the element to scroll to. */
   #revealObserver: IntersectionObserver | undefined;
+  #hasPrerenderedTrees = false;
   /** The current node at the last update of the states; initially ''. */
   #lastCurrent = '';
   /** Cached, because looking it up would force a style recalculation at every step. */
@@ -151,6 +152,7 @@ export class StatePanel extends LitElement {
     const observer = (this.#revealObserver = new IntersectionObserver(
       (entries) => {
         observer.disconnect();
+        this.#recheckPrerenderedTrees();
         const rectOf = (element: Element): DOMRectReadOnly | undefined =>
           entries.find(({ target }) => target === element)?.boundingClientRect;
         const viewport = entries[0]?.rootBounds;
@@ -174,8 +176,17 @@ export class StatePanel extends LitElement {
   async #renderTreesAround(index: number): Promise<void> {
     const around = this.nodes.slice(Math.max(0, index - NEIGHBOUR_TREES), index + NEIGHBOUR_TREES).map(({ id }) => id);
     if (this.nodes.length >= MANY_NODES) this.near = new Set([...this.near, ...around]);
+    this.#hasPrerenderedTrees = true;
     await this.updateComplete;
     await Promise.all(Array.from(this.renderRoot.querySelectorAll('fl-value-tree'), (tree) => tree.updateComplete));
+  }
+
+  /** The observer reports only changes, so a prerendered tree that never came into view would not be released. */
+  #recheckPrerenderedTrees(): void {
+    if (!this.#hasPrerenderedTrees) return;
+    this.#hasPrerenderedTrees = false;
+    this.#visibilityObserver?.disconnect();
+    this.#observeVisibility();
   }
 
   #observeVisibility(): void {
