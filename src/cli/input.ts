@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import { asUtf8 } from '../formats/io/utf16';
-import { decodeUtf8 } from '../formats/io/utf8';
+import { decodeUtf8 } from '../base/utf8';
 import { nearest } from '../base/suggest';
 import { bundledPath, bundledScenario, gallery } from './bundled';
 import { fileErrorCause, isFileError } from './file-error';

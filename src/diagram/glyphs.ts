@@ -2,8 +2,10 @@
  * Glyphs of the event marks, each centred on (0, 0) in a box of about 14 pixels. Every kind has its own shape, so that
  * colour is never the only cue.
  */
+import type { Origin } from '../trace/compare/merged';
 import { mapKinds } from '../trace/kinds';
 import type { EventKind } from '../trace/trace';
+import { round } from './round';
 
 /** A path, and the CSS class that determines whether it is filled or outlined. */
 export interface Glyph {
@@ -25,3 +27,18 @@ export const DOT = 'M-3.800 0a3.800 3.800 0 1 0 7.600 0a3.800 3.800 0 1 0 -7.600
 export const MORE = 'M-4 0h0.01M0 0h0.01M4 0h0.01';
 /** A page with a folded corner, for notes pinned to an event. */
 export const BADGE = 'M-6.500 -7H6.500V3.500L3 7H-6.500zM-3.500 -3H3.500M-3.500 0.500H3.500';
+/** Glyph per origin, for the gutter and for text. Origins without a glyph are not highlighted. */
+export const ORIGIN_GLYPHS: { readonly [O in Origin]?: string } = { left: '−', right: '+', changed: '~', moved: '≈' };
+
+/** Returns diagonal hatching for a box at (0, 0). The pattern stays visible in forced-colours mode. */
+export function hatching(width: number, height: number, gap: number): string {
+  let d = '';
+  for (let offset = gap; offset < width + height; offset += gap) {
+    const x1 = Math.min(offset, width);
+    const y1 = offset - x1;
+    const y2 = Math.min(offset, height);
+    const x2 = offset - y2;
+    if (y1 < height) d += `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
+  }
+  return d;
+}

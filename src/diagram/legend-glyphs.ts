@@ -7,8 +7,7 @@ import { oneWayGlyph } from './layout/partitions';
 import { KINDS } from '../trace/kinds';
 import type { GlyphName } from '../trace/labels/used-glyphs';
 import type { EventKind } from '../trace/trace';
-import { hatching } from './draw/lanes';
-import { FAILED, GLYPHS, NOT_REACHED, REFUSED, WRITES_LOST } from './glyphs';
+import { FAILED, GLYPHS, NOT_REACHED, REFUSED, WRITES_LOST, hatching } from './glyphs';
 import { CHECK, TICK_SHAPES } from './quorums/ticks';
 
 export interface LegendShape {

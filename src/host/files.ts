@@ -3,7 +3,7 @@ import { Disposable, FileSystemError, FileType, RelativePattern, Uri, window, wo
 import { pathInside } from './uris';
 import { writeVerified } from './write-file';
 import { decodeFileText } from '../formats/io/normalize';
-import { isUtf8 } from '../formats/io/utf8';
+import { isUtf8 } from '../base/utf8';
 import { detectUtf16 } from '../formats/io/utf16';
 
 /**

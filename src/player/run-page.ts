@@ -1,5 +1,5 @@
 /** Builds the page of one run: its story, notes and questions, the result of *Why*, and the base of its what-ifs. */
-import { explainedOf } from '../explain/result/explained';
+import { explainedOf } from '../trace/explanation/explained';
 import { MODELS } from '../models/registry';
 import { slugOf } from '../notes/anchors';
 import { htmlText } from '../notes/html-text';

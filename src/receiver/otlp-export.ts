@@ -1,6 +1,6 @@
 /** Writes buffered spans and log records as OTLP JSON lines, the format of the Collector's file exporter. */
 import { KINDS, STATUS_ERROR } from '../formats/otlp/json';
-import type { Attributes, Log, Origin, Process, Span } from '../formats/spans/span';
+import type { Attributes, Log, Origin, Process, Span } from '../spans/span';
 import type { Plain } from '../trace/trace';
 import type { ExportedTraces } from './receiving';
 import type { BufferedTrace } from './trace-buffer';

@@ -4,7 +4,7 @@
  */
 import { countText, grouped } from '../base/count';
 import type { MapOptions, Pause } from '../formats/spans/map';
-import { createOrigin } from '../formats/spans/span';
+import { createOrigin } from '../spans/span';
 import type { Batch, IngestResult } from './batch';
 import { BodyTooLargeError } from './decompress';
 import { hasMoreItems } from './item-count';

@@ -2,7 +2,7 @@
 import { parseJson } from '../formats/io/json-values';
 import { otlpLogs, otlpSpans } from '../formats/otlp/json';
 import { logsInProtobuf, spansInProtobuf } from '../formats/otlp/protobuf';
-import type { Log, Origin, Span } from '../formats/spans/span';
+import type { Log, Origin, Span } from '../spans/span';
 import type { Batch } from './batch';
 
 export interface Records {

@@ -2,7 +2,7 @@
  * A bounded buffer of received traces. When it is full, the least recently updated traces are evicted. They are evicted
  * whole, because a partial trace would show responses as missing.
  */
-import type { Log, Span } from '../formats/spans/span';
+import type { Log, Span } from '../spans/span';
 import type { Records } from './records';
 
 export interface BufferedTrace {

@@ -1,9 +1,9 @@
 /** Summarizes the buffered traces, ranks them worst first, and answers the queries of the lists. */
 import { runToEnd } from '../base/job';
-import { analyzeSpans } from '../explain/analysis/analyze';
-import { summarizeTrace, worstFirst } from '../explain/analysis/trace-list';
-import type { Origin, Span } from '../formats/spans/span';
-import { rootOf } from '../formats/spans/trace-groups';
+import { analyzeSpans } from '../explain/analyze';
+import { summarizeTrace, worstFirst } from '../explain/trace-list';
+import type { Origin, Span } from '../spans/span';
+import { rootOf } from '../spans/trace-groups';
 import type { ListQuery, ReceivedTrace, TraceChoices, TracePage, TraceTimes } from './receiving';
 import type { BufferedTrace, TraceBuffer } from './trace-buffer';
 import { createTraceFilter, searchTextOf } from './trace-search';

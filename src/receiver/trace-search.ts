@@ -1,7 +1,7 @@
 /** Searches a received trace by its status, services, span names, attributes, error messages and logs. */
-import type { TraceSummary } from '../explain/result/explanation';
-import { TRACE_STATUSES } from '../explain/result/finding-kinds';
-import type { Attributes, Log, Span } from '../formats/spans/span';
+import type { TraceSummary } from '../trace/explanation/explanation';
+import { TRACE_STATUSES } from '../trace/explanation/finding-kinds';
+import type { Attributes, Log, Span } from '../spans/span';
 
 /** Returns the distinct texts of a trace in lower case, one per line, beginning with its title. An attribute is `name=value`. */
 export function searchTextOf(summary: TraceSummary, spans: readonly Span[], logs: readonly Log[]): string {

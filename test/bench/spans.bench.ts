@@ -3,9 +3,9 @@
  * Reads like the extension host. Uses CPU time, to exclude other load on the machine.
  */
 import { runToEnd } from '../../src/base/job';
-import { explainSpans } from '../../src/explain/analysis/analyze';
-import { linkSpans } from '../../src/formats/spans/link-spans';
-import type { Span } from '../../src/formats/spans/span';
+import { explainSpans } from '../../src/explain/analyze';
+import { linkSpans } from '../../src/spans/link-spans';
+import type { Span } from '../../src/spans/span';
 import { spanWith } from '../../src/formats/vendors/spans';
 import { formatById } from '../../src/formats/formats';
 import { detectReader } from '../../src/host/recording/trace-run';

@@ -1,5 +1,5 @@
 /** Measures the CPU time, after a warm-up, of laying out bundled stories: growing their rows and placing their labels. */
-import { fitStory } from '../../src/diagram/placement/fit';
+import { fitStory } from '../../src/diagram/fit';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';

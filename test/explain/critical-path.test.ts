@@ -1,12 +1,12 @@
 /** Span names, the critical path and the time table, also for incomplete and very large traces. */
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { analyzeSpans } from '../../src/explain/analysis/analyze';
-import { spanName } from '../../src/formats/spans/span-name';
-import { compareWithTypical, listTraces } from '../../src/explain/analysis/trace-list';
+import { analyzeSpans } from '../../src/explain/analyze';
+import { spanName } from '../../src/spans/span-name';
+import { compareWithTypical, listTraces } from '../../src/explain/trace-list';
 import { processOf } from '../../src/formats/otlp/json';
 import { mapSpans } from '../../src/formats/spans/map';
-import type { Attributes, Span } from '../../src/formats/spans/span';
+import type { Attributes, Span } from '../../src/spans/span';
 import { explanationChunk, fetchExplanation, packExplanation } from '../../src/rpc/packed-explanation';
 import { createTraceBuilder } from '../../src/trace/builder';
 import { explain, explainAll, span } from './spans';

@@ -1,6 +1,6 @@
 /** Each clause of the rules for findings. */
 import { describe, expect, it } from 'vitest';
-import type { Span } from '../../src/formats/spans/span';
+import type { Span } from '../../src/spans/span';
 import { explain, span } from './spans';
 import type { SpanOptions } from './spans';
 

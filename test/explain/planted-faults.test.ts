@@ -1,7 +1,7 @@
 /** Checks on random call trees that no finding is false, and that each planted fault is found. */
 import { expect, it } from 'vitest';
-import { explainedOf } from '../../src/explain/result/explained';
-import type { Finding } from '../../src/explain/result/explanation';
+import { explainedOf } from '../../src/trace/explanation/explained';
+import type { Finding } from '../../src/trace/explanation/explanation';
 import { KIND } from '../../src/trace/trace';
 import type { EventDetails } from '../../src/trace/trace';
 import { open } from '../formats/drawn';

@@ -1,11 +1,11 @@
 /** The explanations of traces that users reported, and of a recording of Traefik, Express, PostgreSQL and Valkey. */
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { analyzeSpans } from '../../src/explain/analysis/analyze';
-import { explainedOf } from '../../src/explain/result/explained';
-import { callersOf, focusOn, namesOf } from '../../src/explain/result/focus';
-import { reportLines } from '../../src/explain/result/report';
-import { findingText, traceLabel } from '../../src/explain/result/text';
+import { analyzeSpans } from '../../src/explain/analyze';
+import { explainedOf } from '../../src/trace/explanation/explained';
+import { callersOf, focusOn, namesOf } from '../../src/trace/explanation/focus';
+import { reportLines } from '../../src/trace/explanation/report';
+import { findingText, traceLabel } from '../../src/trace/explanation/text';
 import { mapSpans } from '../../src/formats/spans/map';
 import { createTraceBuilder } from '../../src/trace/builder';
 import type { TraceReader } from '../../src/formats/format';

@@ -1,9 +1,9 @@
 /** Builds spans for tests, and reduces an analysis to the JSON of `faultline explain`. */
 import { runToEnd } from '../../src/base/job';
-import { analyzeSpans } from '../../src/explain/analysis/analyze';
-import { explanationJson } from '../../src/explain/analysis/json';
+import { analyzeSpans } from '../../src/explain/analyze';
+import { explanationJson } from '../../src/explain/json';
 import type { SpanFile, SpanReadOptions } from '../../src/formats/spans/read';
-import type { Process, Span } from '../../src/formats/spans/span';
+import type { Process, Span } from '../../src/spans/span';
 import { fixture, open } from '../formats/drawn';
 
 export type SpanOptions = Partial<Span> & { readonly service?: string; readonly machine?: string };

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { analyzeSpans } from '../../src/explain/analysis/analyze';
+import { analyzeSpans } from '../../src/explain/analyze';
 import { linkedScenarioPaths, pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
-import { formatDuration } from '../../src/explain/result/duration';
-import { FINDING_KINDS } from '../../src/explain/result/finding-kinds';
-import { reportMarkdown } from '../../src/explain/result/report';
-import { parseStack, throwSite } from '../../src/explain/result/stack';
+import { formatDuration } from '../../src/trace/explanation/duration';
+import { FINDING_KINDS } from '../../src/trace/explanation/finding-kinds';
+import { reportMarkdown } from '../../src/trace/explanation/report';
+import { parseStack, throwSite } from '../../src/trace/explanation/stack';
 import { root } from '../bundled';
 import { span } from './spans';
 

@@ -1,8 +1,8 @@
 /** Tests that saving writes every kept record, and that reading the file returns the same records. */
 import { expect, test } from 'vitest';
 import { otlpLogs, otlpSpans } from '../../src/formats/otlp/json';
-import { createOrigin } from '../../src/formats/spans/span';
-import type { Log, Span } from '../../src/formats/spans/span';
+import { createOrigin } from '../../src/spans/span';
+import type { Log, Span } from '../../src/spans/span';
 import { decodeBatch } from '../../src/receiver/records';
 import { fixture, open } from '../formats/drawn';
 import { receivedDiagram } from './diagram';

@@ -7,7 +7,7 @@ import type { RemovedSpot } from '../../src/diagram/draw/ghost';
 import { drawWindow, redrawCones } from '../../src/diagram/draw/window';
 import type { Frame } from '../../src/diagram/frame';
 import { rowCount } from '../../src/diagram/layout/rows';
-import type { FitOptions } from '../../src/diagram/placement/fit';
+import type { FitOptions } from '../../src/diagram/fit';
 import { isShortStory } from '../../src/diagram/placement/short-story';
 import { grouped } from '../../src/base/count';
 import type { FrameQueue } from '../ui/frame-queue';

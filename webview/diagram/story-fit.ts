@@ -1,7 +1,7 @@
 /** Lays out the strips of a short story and grows its rows, once for each change of the story, the lanes or the loaded details. */
 import { heightOf, nearestEvent, yOf } from '../../src/diagram/layout/axis';
-import { fitStory } from '../../src/diagram/placement/fit';
-import type { FitOptions } from '../../src/diagram/placement/fit';
+import { fitStory } from '../../src/diagram/fit';
+import type { FitOptions } from '../../src/diagram/fit';
 import { withStrips } from '../../src/diagram/strips/layout';
 import type { Store } from '../store/store';
 import { DEFAULT_VIEW } from '../store/view-state';

@@ -1,13 +1,13 @@
 /** `faultline explain` for spans: prints the findings and the time table of a trace that was recorded as spans. */
 import { runToEnd } from '../../base/job';
-import { analyzeSpans } from '../../explain/analysis/analyze';
-import { explanationJson } from '../../explain/analysis/json';
-import { compareWithFile, findTrace } from '../../explain/analysis/span-file';
-import { compareWithTypical } from '../../explain/analysis/trace-list';
+import { analyzeSpans } from '../../explain/analyze';
+import { explanationJson } from '../../explain/json';
+import { compareWithFile, findTrace } from '../../formats/spans/span-file';
+import { compareWithTypical } from '../../explain/trace-list';
 import type { SpanFile, SpanReadOptions } from '../../formats/spans/read';
-import { focusOn } from '../../explain/result/focus';
-import { reportLines } from '../../explain/result/report';
-import type { Span } from '../../formats/spans/span';
+import { focusOn } from '../../trace/explanation/focus';
+import { reportLines } from '../../trace/explanation/report';
+import type { Span } from '../../spans/span';
 import type { Args, Option } from '../args';
 import { findInput, isScenario } from '../input';
 import { EXIT, formatLines, printDiagnostic, reportError, reportProblems } from '../io';

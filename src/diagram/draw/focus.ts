@@ -96,7 +96,7 @@ function drawOwnMessage(layer: Layer, frame: OverlayFrame, step: number): void {
   const kind = columns.kind[step]!;
   const partner = columns.partner[step]!;
   if (kind === KIND.send) {
-    const ends = partner < 0 ? [] : [partner, ...columns.spans.further(step)];
+    const ends = partner < 0 ? [] : [partner, ...columns.crossings.further(step)];
     ends.slice(0, MAX_EFFECTS).forEach((end, n) => drawHighlighted(layer, frame, step, end, n));
   } else if (kind === KIND.deliver || kind === KIND.lose) {
     if (partner >= 0) drawHighlighted(layer, frame, partner, step, 0);

@@ -67,7 +67,7 @@ export function drawUnknownFates(frame: Frame): void {
   if (knowledge === undefined) return;
   for (const i of frame.events) {
     if (columns.kind[i] !== KIND.send || !knowledge.knows(i)) continue;
-    const ends = [columns.partner[i]!, ...columns.spans.further(i)];
+    const ends = [columns.partner[i]!, ...columns.crossings.further(i)];
     if (ends.some((end) => end >= 0 && knowledge.knows(end))) continue;
     const to = columns.nodeIndex(String(detailIn(frame, i)?.['to'] ?? ''));
     const x = laneX(lanes, columns.node[i]!);

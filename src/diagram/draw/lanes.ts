@@ -1,15 +1,11 @@
 /** Lane lines. A line remains only where its lane has no strip or block. */
 import { heightOf, yOf } from '../layout/axis';
 import { laneX } from '../layout/lanes';
-import { KIND } from '../../trace/trace';
-import type { SceneColumns } from '../scene';
 import { fogFrom } from '../emphasis';
 import { nodesIn } from '../frame';
 import type { Frame } from '../frame';
 import { positionToY } from '../strips/positions';
 import { round } from '../round';
-
-export type LaneStatus = 'up' | 'paused' | 'crashed';
 
 /** Segments of one lane in one window have consecutive keys. */
 const SEGMENTS = 4096;
@@ -17,18 +13,6 @@ const CAP_PX = 12;
 
 export function drawLanes(frame: Frame): void {
   for (const lane of nodesIn(frame)) drawLane(frame, lane);
-}
-
-/** Returns a node's status after event `step`, based on its crashes and pauses. */
-export function statusAt(columns: SceneColumns, node: number, step: number): LaneStatus {
-  const list = columns.statusOf(node);
-  const last = list.at(list.before(step + 1) - 1);
-  return last < 0 ? 'up' : statusAfter(columns.kind[last]!);
-}
-
-function statusAfter(kind: number): LaneStatus {
-  if (kind === KIND.crash) return 'crashed';
-  return kind === KIND.pause ? 'paused' : 'up';
 }
 
 function drawLane(frame: Frame, lane: number): void {
@@ -71,17 +55,4 @@ function drawSegment({ base, lanes, layers, scene }: Frame, lane: number, k: num
   // An inferred node recorded no events itself and is known only from other nodes' events.
   const className = scene.columns.nodes[lane]?.role === 'inferred' ? 'lane inferred' : 'lane';
   layers.lanes.path(lane * SEGMENTS + k, className, `M0 0V${round(to - from)}`, laneX(lanes, lane), from - base);
-}
-
-/** Returns diagonal hatching for a box at (0, 0). The pattern stays visible in forced-colours mode. */
-export function hatching(width: number, height: number, gap: number): string {
-  let d = '';
-  for (let offset = gap; offset < width + height; offset += gap) {
-    const x1 = Math.min(offset, width);
-    const y1 = offset - x1;
-    const y2 = Math.min(offset, height);
-    const x2 = offset - y2;
-    if (y1 < height) d += `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
-  }
-  return d;
 }

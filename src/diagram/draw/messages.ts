@@ -41,7 +41,7 @@ export function drawMessages(frame: Frame): void {
   const detailOf = (i: number): EventDetail | undefined => detailIn(frame, i) as EventDetail | undefined;
   for (const ref of messagesIn(
     columns,
-    columns.spans,
+    columns.crossings,
     frame.from,
     frame.to,
     frame.printed === undefined ? MAX_CROSSING : MAX_EXPORTED,

@@ -4,15 +4,13 @@
  */
 import { yOf } from '../layout/axis';
 import { ORIGINS } from '../../trace/compare/merged';
-import type { Origin } from '../../trace/compare/merged';
+import { ORIGIN_GLYPHS } from '../glyphs';
 import type { Scene } from '../scene';
 import { PARTS, keyOf } from '../frame';
 import type { Frame, Layers } from '../frame';
 import type { Layer } from '../layer';
 import { round } from '../round';
 
-/** Glyph per origin, for the gutter and for text. Origins without a glyph are not highlighted. */
-export const ORIGIN_GLYPHS: { readonly [O in Origin]?: string } = { left: '−', right: '+', changed: '~', moved: '≈' };
 /** Key parts in the bands layer. */
 const ROW_PART = 29;
 const DIVERGENCE_PART = 31;

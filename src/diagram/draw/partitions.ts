@@ -18,7 +18,7 @@ import type { PartitionGap, PartitionSide } from '../layout/partitions';
 import { markX } from '../mark-positions';
 import { pathAt } from '../relative-path';
 import { round } from '../round';
-import { hatching } from './lanes';
+import { hatching } from '../glyphs';
 
 /** Margin between the shading and the adjacent lanes, for their marks and labels. */
 const CLEAR_PX = 16;

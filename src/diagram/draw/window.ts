@@ -28,7 +28,7 @@ import { drawOrigins, withOrigins } from './origins';
 import { drawPins } from './pins';
 import { drawRegions } from './regions';
 import { drawSameIdLinks } from './same';
-import { drawInstants, drawSpans } from './spans';
+import { drawInstants, drawDurations } from './durations';
 import { crossedSentences, drawBands, drawRemedy, drawRing, drawViolations } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
 import { drawVectorClocks } from '../figures/small';
@@ -224,7 +224,7 @@ function* drawEvents(
 ): Generator<undefined, readonly Misfit[]> {
   drawPins(frame);
   drawFolds(frame, folds);
-  drawSpans(frame);
+  drawDurations(frame);
   if (frame.axis.spacing === 'even' && frame.axis.moments === undefined) drawInstants(frame);
   yield;
   drawVectorClocks(frame);

@@ -12,8 +12,8 @@ import type { ArrowSubject, LabelBox, LabelRequest, PointSubject, Subject } from
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { rightwardRequests } from '../layout/rightward';
 import { SELF_ARC_PX } from '../message-path';
-import { narrowerBlocks, unwrapped } from './blocks';
-import type { Block } from './blocks';
+import { narrowerWraps, unwrapped } from './wrapped-labels';
+import type { WrappedLabels } from './wrapped-labels';
 import { COST, obstaclesOf } from './obstacles';
 import { BREAK_COST, aboveOrBelow, around, besideLane, nextToArrow } from './positions';
 import type { Alignment, Anchor, PositionSink } from './positions';
@@ -34,7 +34,7 @@ export interface Placement {
 }
 
 interface Position {
-  readonly block: Block;
+  readonly block: WrappedLabels;
   readonly shape: Shape;
   readonly alignment: Alignment;
   /** The cost of what the position covers. */
@@ -104,7 +104,7 @@ export function placeStoryLabels(frame: Frame): Placement {
     const full = unwrapped(labels, frame.ruler);
     offerPositions(frame, sink, full, subject);
     if (sink.limit <= BREAK_COST) return best!;
-    const narrower = narrowerBlocks(full, frame.ruler, gapPx);
+    const narrower = narrowerWraps(full, frame.ruler, gapPx);
     for (const block of narrower) offerPositions(frame, sink, block, subject);
     if (best!.covered >= COST.arrow) for (const block of [full, ...narrower]) offerDistant(frame, sink, block, subject);
     return best!;
@@ -155,7 +155,7 @@ function spanOf({ arrows }: ArrowSubject): number {
   return arrows.reduce((sum, { x1, x2 }) => sum + Math.abs(x2 - x1), 0);
 }
 
-function offerPositions(frame: Frame, sink: PositionSink, block: Block, subject: Subject): void {
+function offerPositions(frame: Frame, sink: PositionSink, block: WrappedLabels, subject: Subject): void {
   if (!('arrows' in subject)) return offerAtPoint(frame, sink, block, subject);
   for (const { x1, y1, x2, y2, self, fate } of subject.arrows) {
     if (self) {
@@ -168,12 +168,17 @@ function offerPositions(frame: Frame, sink: PositionSink, block: Block, subject:
 }
 
 /** Offers the last resort: any position near the point, or near the start of the arrows. */
-function offerDistant(frame: Frame, sink: PositionSink, block: Block, subject: Subject): void {
+function offerDistant(frame: Frame, sink: PositionSink, block: WrappedLabels, subject: Subject): void {
   const { x, y } = 'arrows' in subject ? { x: subject.arrows[0]!.x1, y: subject.arrows[0]!.y1 } : subject;
   around(sink, block, onScreen(frame, x, y), COST.distant);
 }
 
-function offerAtPoint(frame: Frame, sink: PositionSink, block: Block, { x, y, node, wide }: PointSubject): void {
+function offerAtPoint(
+  frame: Frame,
+  sink: PositionSink,
+  block: WrappedLabels,
+  { x, y, node, wide }: PointSubject,
+): void {
   const { lanes, rightward } = frame;
   const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
   const gapPx = halfPx > 0 ? halfPx + STRIP_GAP_PX : rightward ? RIGHTWARD_GAP_PX : MARK_GAP_PX;

@@ -1,6 +1,6 @@
 /** Enumerates the positions of a block of text around a point or along an arrow, in screen coordinates. */
 import { LABEL_PX } from '../layout/labels';
-import type { Block } from './blocks';
+import type { WrappedLabels } from './wrapped-labels';
 import type { Shape } from './shapes';
 
 /** How the lines of a block align. */
@@ -11,7 +11,7 @@ export interface PositionSink {
   /** The cost of the best position so far. Positions that cost more need not be offered. */
   readonly limit: number;
   /** `own` is the number of arrows that the position is meant to be next to. */
-  offer(block: Block, shape: Shape, alignment: Alignment, cost: number, own: 0 | 1): void;
+  offer(block: WrappedLabels, shape: Shape, alignment: Alignment, cost: number, own: 0 | 1): void;
 }
 
 export interface Anchor {
@@ -48,7 +48,7 @@ const AROUND_PX = 63;
 const AROUND_STEP_PX = 9;
 const BESIDE_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 
-function level({ widthPx, heightPx }: Block, x: number, y: number): Shape {
+function level({ widthPx, heightPx }: WrappedLabels, x: number, y: number): Shape {
   return { x, y, halfWidth: widthPx / 2, halfHeight: heightPx / 2, cos: 1, sin: 0 };
 }
 
@@ -59,7 +59,7 @@ function shiftCost(shiftPx: number, { staysInRow }: Anchor): number {
 }
 
 /** Offers positions right and left of a point on a vertical lane. */
-export function besideLane(sink: PositionSink, block: Block, anchor: Anchor, baseCost: number): void {
+export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anchor, baseCost: number): void {
   const extraPx = (block.heightPx - block.lines[0]!.heightPx) / 2;
   const shifts = extraPx === 0 ? SHIFTS_PX : [...SHIFTS_PX, -extraPx - 12, extraPx + 12, -extraPx - 20, extraPx + 20];
   for (let slide = 0; slide <= anchor.slidePx && slide * SLIDE_COST < sink.limit; slide += SLIDE_STEP_PX) {
@@ -74,7 +74,7 @@ export function besideLane(sink: PositionSink, block: Block, anchor: Anchor, bas
 }
 
 /** Offers positions below and above a point on a horizontal lane, or around a point between vertical lanes. */
-export function aboveOrBelow(sink: PositionSink, block: Block, anchor: Anchor, baseCost = 0): void {
+export function aboveOrBelow(sink: PositionSink, block: WrappedLabels, anchor: Anchor, baseCost = 0): void {
   const half = block.widthPx / 2;
   const shifts = [
     0,
@@ -102,7 +102,12 @@ export function aboveOrBelow(sink: PositionSink, block: Block, anchor: Anchor, b
 }
 
 /** Offers positions on a grid around a point. */
-export function around(sink: PositionSink, block: Block, { x, y }: Pick<Anchor, 'x' | 'y'>, baseCost: number): void {
+export function around(
+  sink: PositionSink,
+  block: WrappedLabels,
+  { x, y }: Pick<Anchor, 'x' | 'y'>,
+  baseCost: number,
+): void {
   for (let right = 0; right <= AROUND_PX; right += AROUND_STEP_PX) {
     for (let down = -AROUND_PX; down <= AROUND_PX; down += AROUND_STEP_PX) {
       const cost = baseCost + block.breaks * BREAK_COST + 2 * (right + Math.abs(down));
@@ -114,7 +119,7 @@ export function around(sink: PositionSink, block: Block, { x, y }: Pick<Anchor, 
 }
 
 /** Offers positions along an arrow, above and below it, and level positions beside it. */
-export function nextToArrow(sink: PositionSink, block: Block, arrow: Arrow, baseCost: number): void {
+export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arrow, baseCost: number): void {
   const [dx, dy] = [arrow.x2 - arrow.x1, arrow.y2 - arrow.y1];
   const length = Math.sqrt(dx * dx + dy * dy);
   if (length === 0) return;

@@ -5,8 +5,8 @@
 import { ORIGINS } from '../../trace/compare/merged';
 import { KIND } from '../../trace/trace';
 import { clientClass } from '../colours';
-import { ORIGIN_GLYPHS } from '../draw/origins';
-import { statusAt } from '../draw/lanes';
+import { ORIGIN_GLYPHS } from '../glyphs';
+import { statusAt } from '../node-status';
 import { durationText } from '../duration';
 import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';

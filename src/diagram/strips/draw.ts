@@ -1,5 +1,5 @@
 /** Draws the strips, blocks and cards of the lanes, and keeps the labels off them. */
-import { hatching } from '../draw/lanes';
+import { hatching } from '../glyphs';
 import { fogFrom } from '../emphasis';
 import { roundedRect } from '../figures/pen';
 import { STRIP_PART, keyOf, onScreen } from '../frame';

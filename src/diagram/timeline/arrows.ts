@@ -1,7 +1,7 @@
 /** The messages of a timeline as arrows between bars, with an index of the time that they cover. */
-import { SPAN_FLAG, SPAN_ROLE } from '../../explain/result/explanation';
-import type { Explanation } from '../../explain/result/explanation';
-import { isEventInFocus } from '../../explain/result/focus';
+import { SPAN_FLAG, SPAN_ROLE } from '../../trace/explanation/explanation';
+import type { Explanation } from '../../trace/explanation/explanation';
+import { isEventInFocus } from '../../trace/explanation/focus';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { SLICE, barOnLane } from './bars';

@@ -3,9 +3,9 @@
  * the zoom, and it is built once, in slices.
  */
 import { countText, grouped } from '../../base/count';
-import { SPAN_FLAG } from '../../explain/result/explanation';
-import type { Explanation } from '../../explain/result/explanation';
-import { isEventInFocus } from '../../explain/result/focus';
+import { SPAN_FLAG } from '../../trace/explanation/explanation';
+import type { Explanation } from '../../trace/explanation/explanation';
+import { isEventInFocus } from '../../trace/explanation/focus';
 import { hasMessages } from '../../trace/span-story';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';

@@ -8,7 +8,7 @@
  * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
 import { firstWhere } from '../../base/binary-search';
-import { formatDuration } from '../../explain/result/duration';
+import { formatDuration } from '../../trace/explanation/duration';
 import type { ClusterFinding } from '../../trace/cluster/report';
 import { MAJORITY } from './patterns';
 import type { Divergence, Lane, Leadership, LogEvent, Run } from './run';

@@ -1,6 +1,6 @@
 /** Groups the streams of a run into one log per node, in time order. */
 import { addTo } from '../../base/collections';
-import { formatDuration } from '../../explain/result/duration';
+import { formatDuration } from '../../trace/explanation/duration';
 import { segmentsOf } from '../files/joined';
 import type { ReadContext } from '../io/reader';
 import { AMBIGUOUS_ZONES } from '../logs/line-time';

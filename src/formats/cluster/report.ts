@@ -1,6 +1,6 @@
 /** Builds the report of a run, and adds the events that show its findings. */
 import { countText } from '../../base/count';
-import { formatDuration, formatOffset } from '../../explain/result/duration';
+import { formatDuration, formatOffset } from '../../trace/explanation/duration';
 import type { ClusterReport, Leader } from '../../trace/cluster/report';
 import { dateText } from '../jsonl/times';
 import { divergenceFindings, leaderFindings, provenEnd } from './findings';

@@ -5,11 +5,11 @@
 import type { Format } from '../format';
 import { splitLines } from '../io/line-prefix';
 import type { Input, ReadContext } from '../io/reader';
-import { createUtf8Decoder } from '../io/utf8';
+import { createUtf8Decoder } from '../../base/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { resolveParents } from '../responses/parents';
 import { createSpansReader } from '../spans/read';
-import type { Span } from '../spans/span';
+import type { Span } from '../../spans/span';
 import { createScanner } from './scanner';
 import type { Scan } from './scanner';
 

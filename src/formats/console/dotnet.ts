@@ -2,7 +2,7 @@
 import type { Plain } from '../../trace/trace';
 import { kindOf } from '../otlp/json';
 import { idOf } from '../spans/ids';
-import type { Link, Origin, SpanNote } from '../spans/span';
+import type { Link, Origin, SpanNote } from '../../spans/span';
 import { dateOf } from '../vendors/spans';
 import { INCOMPLETE_SPAN, indentOf } from './record';
 import type { OpenRecord, Sink } from './record';

@@ -4,7 +4,7 @@ import { kindOf, otlpSpans } from '../otlp/json';
 import { asJsonObject, isJsonObject, listOf, numberOf, plainOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { idOf } from '../spans/ids';
-import type { Attributes, Link, Span, SpanKind } from '../spans/span';
+import type { Attributes, Link, Span, SpanKind } from '../../spans/span';
 import { dateOf } from '../vendors/spans';
 import { parseInspected } from './inspect';
 import { INCOMPLETE_SPAN, indentOf } from './record';

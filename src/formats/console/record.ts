@@ -1,5 +1,5 @@
 /** The interface between the scanner, which finds the records in console output, and the parsers of the exporters. */
-import type { Attributes, Origin, Process, Span } from '../spans/span';
+import type { Attributes, Origin, Process, Span } from '../../spans/span';
 
 /** A record of several lines that is being read. */
 export interface OpenRecord {

@@ -5,9 +5,9 @@
 import { cleanLine } from '../io/line-prefix';
 import { processOf } from '../otlp/json';
 import { asJsonObject, firstOf } from '../plain';
-import { anyOf } from '../spans/patterns';
-import { createOrigin, isUnnamed } from '../spans/span';
-import type { Attributes, Process, Span } from '../spans/span';
+import { anyOf } from '../../spans/patterns';
+import { createOrigin, isUnnamed } from '../../spans/span';
+import type { Attributes, Process, Span } from '../../spans/span';
 import { COLLECTOR_FRAME, openCollectorResource } from './collector';
 import { openActivity } from './dotnet';
 import { SPAN_MEMBER, jsonOf, openObject, readObject } from './objects';

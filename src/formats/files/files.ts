@@ -10,7 +10,7 @@ import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
 import { createReader, textInput } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { QUICK_BYTES, headOfText } from '../io/sniff';
-import { encodeUtf8 } from '../io/utf8';
+import { encodeUtf8 } from '../../base/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { fieldRecords } from '../logs/field-records';
 import { firstItems, withSources } from '../logs/log-lines';

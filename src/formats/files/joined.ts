@@ -5,7 +5,7 @@
 import { isBinary, withoutNuls } from '../io/binary';
 import { createDecompressor } from '../io/decompress';
 import { createTextNormalizer } from '../io/normalize';
-import { encodeUtf8 } from '../io/utf8';
+import { encodeUtf8 } from '../../base/utf8';
 
 export interface JoinedFile {
   /** The path in the header. Undefined for a text without headers. */

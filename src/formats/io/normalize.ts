@@ -3,7 +3,7 @@
  * first line ends in a lone carriage return, all carriage returns become line feeds.
  */
 import { UTF16_HEAD, createUtf16, detectUtf16 } from './utf16';
-import { decodeUtf8, encodeUtf8, isUtf8, utf8SplitPoint } from './utf8';
+import { decodeUtf8, encodeUtf8, isUtf8, utf8SplitPoint } from '../../base/utf8';
 import { repairUtf8 } from './windows1252';
 
 const EMPTY = new Uint8Array(0);

@@ -1,7 +1,7 @@
 /**
  * Repairs invalid UTF-8. In program output it is nearly always windows-1252, in a whole file or in single log lines.
  */
-import { encodeUtf8 } from './utf8';
+import { encodeUtf8 } from '../../base/utf8';
 
 /**
  * Characters for the bytes 0x80 to 0x9f; unassigned bytes map to control characters. From 0xa0 on, the byte equals the

@@ -7,8 +7,8 @@ import type { JsonReviver } from '../io/json-stream';
 import { isJsonObject, listOf, asJsonObject, plainOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { idOf, traceIdOf } from '../spans/ids';
-import { NO_LINKS, NO_NOTES, isConvertedSpan } from '../spans/span';
-import type { Attributes, Log, Origin, Process, Span, SpanKind } from '../spans/span';
+import { NO_LINKS, NO_NOTES, isConvertedSpan } from '../../spans/span';
+import type { Attributes, Log, Origin, Process, Span, SpanKind } from '../../spans/span';
 import { logOf } from './log';
 
 /** Span kinds by their number in the protocol; 0 is unspecified. */

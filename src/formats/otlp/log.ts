@@ -1,6 +1,6 @@
 /** Converts OpenTelemetry log records to notes on the lane of their process. */
 import type { Plain } from '../../trace/trace';
-import type { Attributes, Log, Process } from '../spans/span';
+import type { Attributes, Log, Process } from '../../spans/span';
 
 /** A log record, independent of its encoding. */
 export interface LogRecord {

@@ -4,8 +4,8 @@
  */
 import { PbfReader } from 'pbf';
 import type { Plain } from '../../trace/trace';
-import { NO_LINKS, NO_NOTES } from '../spans/span';
-import type { MutableSpan, Log, Origin, Process, Span } from '../spans/span';
+import { NO_LINKS, NO_NOTES } from '../../spans/span';
+import type { MutableSpan, Log, Origin, Process, Span } from '../../spans/span';
 import { KINDS, STATUS_ERROR, processOf } from './json';
 import { logOf } from './log';
 import type { LogRecord } from './log';

@@ -1,8 +1,8 @@
 /** Completes spans with what only their parents show: their process, and whether they consume from a queue. */
-import { textOf } from '../spans/attributes';
-import { IP_ADDRESS } from '../spans/lane-names';
-import { isEnqueue } from '../spans/queues';
-import type { MutableSpan, Process, Span } from '../spans/span';
+import { textOf } from '../../spans/attributes';
+import { IP_ADDRESS } from '../../spans/lane-names';
+import { isEnqueue } from '../../spans/queues';
+import type { MutableSpan, Process, Span } from '../../spans/span';
 
 /** Returns whether a span, which is neither a server nor a consumer, ran in the process of its parent. */
 export type InheritsProcess = (span: Span, parent: Span) => boolean;

@@ -9,7 +9,7 @@ import type { ReadContext } from '../io/reader';
 import { withDecoding } from '../io/with-decoding';
 import { createSpansReader } from '../spans/read';
 import type { LogsOf } from '../spans/read';
-import type { Span } from '../spans/span';
+import type { Span } from '../../spans/span';
 import { resolveParents } from './parents';
 import type { InheritsProcess } from './parents';
 import { partialResponseNotes } from './partial';

@@ -2,7 +2,7 @@
 import type { FileHead } from '../format';
 import { asJsonObject, firstOf, isJsonObject, listOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import { anyOf } from '../spans/patterns';
+import { anyOf } from '../../spans/patterns';
 
 export const EMPTY_RESULT = 'the result is empty: it has no spans; check the trace ID and the time range of the query';
 const MAX_MESSAGE_CHARS = 300;

@@ -1,14 +1,14 @@
 /** Creates an unordered row for each event of the spans, messages, logs and pauses, and links it to its cause. */
 import { KIND } from '../../trace/trace';
 import type { PlainObject } from '../../trace/trace';
-import { logText } from './span-error';
-import type { Lanes } from './lanes';
+import { logText } from '../../spans/span-error';
+import type { Lanes } from '../../spans/lanes';
 import type { Messages } from './messages';
 import { createRows } from './rows';
 import type { RowColumns } from './rows';
-import type { Span, SpanNote } from './span';
-import { isPoll } from './span-pairs';
-import type { SpanPairs } from './span-pairs';
+import type { Span, SpanNote } from '../../spans/span';
+import { isPoll } from '../../spans/span-pairs';
+import type { SpanPairs } from '../../spans/span-pairs';
 import { MAX_SPAN_DEPTH } from './span-tree';
 import type { SpanTree } from './span-tree';
 

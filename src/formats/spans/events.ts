@@ -2,21 +2,21 @@
 import type { TraceBuilder } from '../../trace/builder';
 import { KIND } from '../../trace/trace';
 import type { EventDetail } from '../../trace/trace';
-import type { SpanEvents } from '../../explain/analysis/analyze';
-import { indexSpanEvents } from '../../explain/analysis/span-events';
+import type { SpanEvents } from '../../explain/analyze';
+import { indexSpanEvents } from './span-events';
 import { enforceCausalTimes } from './causal-times';
 import type { TimeAdjustments } from './causal-times';
 import { collectRows } from './collect-rows';
 import type { RowOptions } from './collect-rows';
-import type { Lanes } from './lanes';
+import type { Lanes } from '../../spans/lanes';
 import type { Message } from './message';
 import type { Messages } from './messages';
 import { createRowDetails, workName } from './row-details';
 import type { RowDetails } from './row-details';
 import { radixSortRows } from '../../base/radix-sort';
 import type { RowColumns } from './rows';
-import type { Span } from './span';
-import type { SpanPairs } from './span-pairs';
+import type { Span } from '../../spans/span';
+import type { SpanPairs } from '../../spans/span-pairs';
 import { createSpanTree } from './span-tree';
 
 export interface EventOptions extends RowOptions {

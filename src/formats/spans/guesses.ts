@@ -1,9 +1,9 @@
 /** Reports the messages and lanes that the spans do not prove. */
 import { countText } from '../../base/count';
 import type { Message, MessageContext } from './message';
-import { isUnnamed } from './span';
-import type { Span } from './span';
-import type { SpanPairs } from './span-pairs';
+import { isUnnamed } from '../../spans/span';
+import type { Span } from '../../spans/span';
+import type { SpanPairs } from '../../spans/span-pairs';
 
 const UNNAMED_NOTE = 'Processes without a service name share one lane. Set OTEL_SERVICE_NAME, and export the resource.';
 

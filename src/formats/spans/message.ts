@@ -1,10 +1,10 @@
 /** A message derived from spans, its labels, and the state shared by the functions that derive messages. */
-import { spanName } from './span-name';
-import { httpStatus, rpcStatus, textOf } from './attributes';
-import type { CallOutcomes } from './call-outcomes';
-import type { Lanes } from './lanes';
-import type { Span } from './span';
-import type { SpanPairs } from './span-pairs';
+import { spanName } from '../../spans/span-name';
+import { httpStatus, rpcStatus, textOf } from '../../spans/attributes';
+import type { CallOutcomes } from '../../spans/call-outcomes';
+import type { Lanes } from '../../spans/lanes';
+import type { Span } from '../../spans/span';
+import type { SpanPairs } from '../../spans/span-pairs';
 
 export interface Message {
   /** The sender's lane, or -1 if it is unknown. */

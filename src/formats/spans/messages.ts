@@ -2,10 +2,10 @@
  * Derives messages from spans. A fate is claimed only with evidence: a delivery needs both spans or one span with a
  * response, and a failure to send needs an error that proves it. Every other fate is unrecorded.
  */
-import { createAttemptCounter } from './attempts';
+import { createAttemptCounter } from '../../spans/attempts';
 import { guessNotes } from './guesses';
-import { peerOf } from './lanes';
-import type { LinkedSpans } from './link-spans';
+import { peerOf } from '../../spans/lanes';
+import type { LinkedSpans } from '../../spans/link-spans';
 import { requestType } from './message';
 import type { Message, MessageContext } from './message';
 import { addCallMessages, addParentMessages, addQueueMessage } from './paired-messages';

@@ -1,13 +1,13 @@
 /** Messages that have a span at both ends: client and server, producer and consumer, or parent and child. */
-import { textOf } from './attributes';
-import { OUTCOME } from './call-outcomes';
-import { peerOf } from './lanes';
+import { textOf } from '../../spans/attributes';
+import { OUTCOME } from '../../spans/call-outcomes';
+import { peerOf } from '../../spans/lanes';
 import { replyType, requestType } from './message';
 import type { Message, MessageContext } from './message';
-import { receivedResponse } from './outcome';
-import { isEnqueue } from './queues';
-import { errorText } from './span-error';
-import { isPoll } from './span-pairs';
+import { receivedResponse } from '../../spans/outcome';
+import { isEnqueue } from '../../spans/queues';
+import { errorText } from '../../spans/span-error';
+import { isPoll } from '../../spans/span-pairs';
 
 /** The part of a message that says what became of it. */
 type Delivery = Pick<Message, 'sentAt' | 'arrivedAt' | 'fate' | 'detail'>;

@@ -1,9 +1,9 @@
 /** Finds the lane of a peer that has no span for a call: a lane that exists already, or an inferred lane. */
-import { addressOf, hostOf, textOf } from './attributes';
-import { MAX_INSTANCES } from './lane-names';
-import { peerOf } from './lanes';
+import { addressOf, hostOf, textOf } from '../../spans/attributes';
+import { MAX_INSTANCES } from '../../spans/lane-names';
+import { peerOf } from '../../spans/lanes';
 import type { MessageContext } from './message';
-import type { Span } from './span';
+import type { Span } from '../../spans/span';
 
 export interface Peers {
   /** Returns the lane of the peer of a span, or -1 if the span names no peer. */

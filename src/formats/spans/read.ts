@@ -4,16 +4,16 @@
 import { countText, grouped } from '../../base/count';
 import { inRanges } from '../../base/job';
 import type { Problem } from '../../base/problem';
-import { traceLabel } from '../../explain/result/text';
-import { listTraces } from '../../explain/analysis/trace-list';
-import type { ListedTrace } from '../../explain/analysis/trace-list';
+import { traceLabel } from '../../trace/explanation/text';
+import { listTraces } from '../../explain/trace-list';
+import type { ListedTrace } from '../../explain/trace-list';
 import type { ReadOptions, TraceReader } from '../format';
 import type { JsonStream } from '../io/json-stream';
 import { createReader } from '../io/reader';
 import type { Input, ReadContext } from '../io/reader';
 import { mapSpans } from './map';
-import { traceGroupName, groupTraces, rootOf } from './trace-groups';
-import type { Log, Span } from './span';
+import { traceGroupName, groupTraces, rootOf } from '../../spans/trace-groups';
+import type { Log, Span } from '../../spans/span';
 
 const SLICE = 2000;
 /** Maximum number of trace groups listed. */

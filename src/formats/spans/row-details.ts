@@ -1,10 +1,10 @@
 /** Builds the event details of rows on demand. */
 import { KIND } from '../../trace/trace';
 import type { PlainObject } from '../../trace/trace';
-import { errorText, hasFailed } from './span-error';
-import type { Lanes } from './lanes';
+import { errorText, hasFailed } from '../../spans/span-error';
+import type { Lanes } from '../../spans/lanes';
 import type { Messages } from './messages';
-import type { Span } from './span';
+import type { Span } from '../../spans/span';
 import type { SpanTree } from './span-tree';
 
 /** Returns the detail of a row, given its kind and the index of its span, message or note. */

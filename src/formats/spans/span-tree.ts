@@ -1,6 +1,6 @@
 /** Queries over the parent links of spans. Every walk is bounded, because the links in a file may form a cycle. */
-import type { Lanes } from './lanes';
-import type { Span } from './span';
+import type { Lanes } from '../../spans/lanes';
+import type { Span } from '../../spans/span';
 
 export const MAX_SPAN_DEPTH = 1e5;
 /** Maximum number of ancestors that a lookup visits. */

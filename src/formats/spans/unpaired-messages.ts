@@ -1,11 +1,11 @@
 /** Messages that have a span at one end only. The other end is inferred from the attributes of that span. */
-import { OUTCOME } from './call-outcomes';
-import { peerOf } from './lanes';
+import { OUTCOME } from '../../spans/call-outcomes';
+import { peerOf } from '../../spans/lanes';
 import { replyType, requestType } from './message';
 import type { MessageContext } from './message';
 import type { Peers } from './peers';
-import { isEnqueue, isPoolWait } from './queues';
-import { errorText } from './span-error';
+import { isEnqueue, isPoolWait } from '../../spans/queues';
+import { errorText } from '../../spans/span-error';
 
 /** Adds the messages of a span that has no counterpart, or marks the span as a bar. */
 export function addUnpairedMessages(context: MessageContext, i: number, peers: Peers, wrappers: Uint8Array): void {

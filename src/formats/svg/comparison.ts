@@ -3,7 +3,7 @@ import { eventsBetween } from '../../diagram/layout/axis';
 import type { Axis } from '../../diagram/layout/axis';
 import { fitText } from '../../diagram/layout/labels';
 import { eventOfRow, rowsBefore } from '../../diagram/layout/rows';
-import { ORIGIN_GLYPHS } from '../../diagram/draw/origins';
+import { ORIGIN_GLYPHS } from '../../diagram/glyphs';
 import type { Layer } from '../../diagram/layer';
 import { ORIGINS } from '../../trace/compare/merged';
 import type { Origin } from '../../trace/compare/merged';

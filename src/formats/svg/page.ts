@@ -16,7 +16,7 @@ import { MAX_MOMENT_EVENTS, groupMoments } from '../../diagram/layout/moments';
 import { isHidden, rowCount } from '../../diagram/layout/rows';
 import { RIGHTWARD_STRETCH } from '../../diagram/layout/rightward';
 import { lanesOfPart, rowsOfEvents } from '../../diagram/part';
-import { fitStory } from '../../diagram/placement/fit';
+import { fitStory } from '../../diagram/fit';
 import type { Ruler } from '../../diagram/ruler';
 import { sceneOf } from '../../diagram/scene-of';
 import type { SceneOverlays } from '../../diagram/scene-of';

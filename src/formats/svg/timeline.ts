@@ -13,9 +13,9 @@ import { opensCompressed, timeScaleOf } from '../../diagram/timeline/time-scale'
 import type { TimeScale } from '../../diagram/timeline/time-scale';
 import { CRITICAL_PATH_LEGEND, buildTimeline, omittedText, overlapText } from '../../diagram/timeline/timeline';
 import type { Timeline } from '../../diagram/timeline/timeline';
-import { formatDuration } from '../../explain/result/duration';
-import { explainedOf } from '../../explain/result/explained';
-import type { Explanation } from '../../explain/result/explanation';
+import { formatDuration } from '../../trace/explanation/duration';
+import { explainedOf } from '../../trace/explanation/explained';
+import type { Explanation } from '../../trace/explanation/explanation';
 import { describeWithNode } from '../../trace/labels/describe';
 import { oneLine } from '../../trace/labels/text';
 import { omittedBySpanStory } from '../../trace/span-story';

@@ -10,7 +10,7 @@ import { lacksOwnProcess } from '../responses/parents';
 import { readRecords } from '../responses/reader';
 import { EMPTY_RESULT } from '../responses/server-errors';
 import { createSpansReader } from '../spans/read';
-import type { Span } from '../spans/span';
+import type { Span } from '../../spans/span';
 import { dateOf, flatAttributes, itemsUnder, spanWith, spansOfItems, vendorFormat } from './spans';
 import type { VendorContext, VendorFormat } from './spans';
 

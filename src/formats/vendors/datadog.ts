@@ -2,9 +2,9 @@
 import { asJsonObject, firstOf, isJsonObject, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { lacksOwnProcess } from '../responses/parents';
-import { textOf } from '../spans/attributes';
-import { peerOf } from '../spans/lanes';
-import type { Attributes, Origin, Span, SpanKind } from '../spans/span';
+import { textOf } from '../../spans/attributes';
+import { peerOf } from '../../spans/lanes';
+import type { Attributes, Origin, Span, SpanKind } from '../../spans/span';
 import { dateOf, flatAttributes, itemsUnder, secondsOf, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 

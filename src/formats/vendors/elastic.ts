@@ -1,7 +1,7 @@
 /** Reader for Elastic APM transactions and spans, as stored documents or as a search response. */
 import { asJsonObject, isJsonObject, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import type { Span, SpanKind } from '../spans/span';
+import type { Span, SpanKind } from '../../spans/span';
 import { dateOf, flatAttributes, itemsUnder, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 

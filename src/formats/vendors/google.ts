@@ -1,7 +1,7 @@
 /** Reader for Google Cloud Trace v1, whose span ids are 64-bit integers. */
 import { asJsonObject, firstOf, isJsonObject, listOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import type { Process, Span, SpanKind } from '../spans/span';
+import type { Process, Span, SpanKind } from '../../spans/span';
 import { dateOf, flatAttributes, itemsUnder, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 

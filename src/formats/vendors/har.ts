@@ -1,6 +1,6 @@
 /** Reader for HTTP Archive (HAR) files. Bodies are omitted, because they may contain secrets. */
 import type { Format } from '../format';
-import { hostOf } from '../spans/attributes';
+import { hostOf } from '../../spans/attributes';
 import { asJsonObject, firstOf, listOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { withDecoding } from '../io/with-decoding';
@@ -9,9 +9,9 @@ import type { RawEvent } from '../events/raw-event';
 import { createReader, jsonInput, reportJsonErrors } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { requestType } from '../spans/message';
-import { outcomeOf } from '../spans/outcome';
-import { createOrigin } from '../spans/span';
-import type { Origin, Process } from '../spans/span';
+import { outcomeOf } from '../../spans/outcome';
+import { createOrigin } from '../../spans/span';
+import type { Origin, Process } from '../../spans/span';
 import { dateOf, secondsOf, spanWith } from './spans';
 
 const BROWSER = 'browser';

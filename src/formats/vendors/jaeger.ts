@@ -12,8 +12,8 @@ import type { JsonObject } from '../plain';
 import { createResponseReader } from '../responses/reader';
 import type { Records } from '../responses/reader';
 import { idOf, idOfNumber } from '../spans/ids';
-import { NO_LINKS, NO_NOTES, createOrigin, isConvertedSpan } from '../spans/span';
-import type { Attributes, MutableSpan, Origin, Process, Span, SpanKind } from '../spans/span';
+import { NO_LINKS, NO_NOTES, createOrigin, isConvertedSpan } from '../../spans/span';
+import type { Attributes, MutableSpan, Origin, Process, Span, SpanKind } from '../../spans/span';
 import { dateOf } from './spans';
 
 export const jaeger: Format = {

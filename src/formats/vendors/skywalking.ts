@@ -4,7 +4,7 @@
  */
 import { asJsonObject, isJsonObject, listOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import type { Span, SpanKind } from '../spans/span';
+import type { Span, SpanKind } from '../../spans/span';
 import { flatAttributes, itemsUnder, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 

@@ -2,7 +2,7 @@
 import { parseJson } from '../io/json-values';
 import { asJsonObject, firstOf, isJsonObject, listOf, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import type { Attributes, Process, Span } from '../spans/span';
+import type { Attributes, Process, Span } from '../../spans/span';
 import { flatAttributes, itemsUnder, secondsOf, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 

@@ -9,8 +9,8 @@ import { lacksOwnProcess } from '../responses/parents';
 import { createResponseReader } from '../responses/reader';
 import type { Records } from '../responses/reader';
 import { idOf } from '../spans/ids';
-import { NO_LINKS, NO_NOTES, createOrigin, isConvertedSpan } from '../spans/span';
-import type { Attributes, Origin, Process, Span, SpanKind } from '../spans/span';
+import { NO_LINKS, NO_NOTES, createOrigin, isConvertedSpan } from '../../spans/span';
+import type { Attributes, Origin, Process, Span, SpanKind } from '../../spans/span';
 import { itemsUnder } from './spans';
 
 export const zipkin: Format = {

@@ -1,7 +1,7 @@
 /** The result of `faultline_current`: the text that `faultline explain` would print for the open diagram. */
 import { workspace } from 'vscode';
-import { explainedOf } from '../../explain/result/explained';
-import { reportMarkdown } from '../../explain/result/report';
+import { explainedOf } from '../../trace/explanation/explained';
+import { reportMarkdown } from '../../trace/explanation/report';
 import { clusterLogsOf, clusterReportLines } from '../../trace/cluster/report';
 import { stepReport, stepReportLines } from '../../why/step-report';
 import { stepsOf } from '../../why/steps';

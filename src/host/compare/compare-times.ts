@@ -2,12 +2,12 @@
 import { ProgressLocation, QuickPickItemKind, RelativePattern, Uri, window, workspace } from 'vscode';
 import type { CancellationToken, QuickPickItem } from 'vscode';
 import { resultOf } from '../slices';
-import { compareWithFile } from '../../explain/analysis/span-file';
-import { compareTimes } from '../../explain/analysis/trace-list';
-import { explainedOf } from '../../explain/result/explained';
-import type { Explained } from '../../explain/result/explained';
-import type { TimeComparison, TraceSummary } from '../../explain/result/explanation';
-import { traceLabel } from '../../explain/result/text';
+import { compareWithFile } from '../../formats/spans/span-file';
+import { compareTimes } from '../../explain/trace-list';
+import { explainedOf } from '../../trace/explanation/explained';
+import type { Explained } from '../../trace/explanation/explained';
+import type { TimeComparison, TraceSummary } from '../../trace/explanation/explanation';
+import { traceLabel } from '../../trace/explanation/text';
 import type { Host } from '../host';
 import { readSpans } from '../recording/read-spans';
 import { contentOf } from '../recording/trace-content';

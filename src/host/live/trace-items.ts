@@ -1,9 +1,9 @@
 /** The texts of a trace in the lists of received traces and of a server's traces. Independent of VS Code. */
 import { countText } from '../../base/count';
 import type { ReceivedTrace } from '../../receiver/receiving';
-import type { TraceStatus } from '../../explain/result/explanation';
-import { TRACE_STATUSES } from '../../explain/result/finding-kinds';
-import { formatDuration } from '../../explain/result/duration';
+import type { TraceStatus } from '../../trace/explanation/explanation';
+import { TRACE_STATUSES } from '../../trace/explanation/finding-kinds';
+import { formatDuration } from '../../trace/explanation/duration';
 
 /** `failedSpans` is set if only the number of failed spans is known. `spans` is 0 if it is unknown. */
 export type ListedTrace = ReceivedTrace & { readonly failedSpans?: number };

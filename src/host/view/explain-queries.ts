@@ -1,9 +1,9 @@
 /** Handles a view's queries about the analysis of its spans. Independent of VS Code. */
 import type { Requests } from '../../rpc/messages';
 import { explanationChunk, packExplanation } from '../../rpc/packed-explanation';
-import { attachExplained, explainedOf } from '../../explain/result/explained';
-import type { SpanDetail } from '../../explain/result/explained';
-import type { TimeComparison } from '../../explain/result/explanation';
+import { attachExplained, explainedOf } from '../../trace/explanation/explained';
+import type { SpanDetail } from '../../trace/explanation/explained';
+import type { TimeComparison } from '../../trace/explanation/explanation';
 import { truncateText } from '../../trace/labels/text';
 import type { PlainObject } from '../../trace/trace';
 import type { LiveRun } from './feed';

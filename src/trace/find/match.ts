@@ -6,7 +6,7 @@
 import { grown } from '../../base/collections';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventDetail } from '../../kernel/event';
-import { attachExplained, explainedOf } from '../../explain/result/explained';
+import { attachExplained, explainedOf } from '../explanation/explained';
 import { describeWithNode } from '../labels/describe';
 import type { Trace } from '../trace';
 import { fieldMatches, valueMatches } from './fields';

@@ -7,7 +7,7 @@ import type { Layer } from '../../../src/diagram/layer';
 import { heightOf, yOf } from '../../../src/diagram/layout/axis';
 import { fitText } from '../../../src/diagram/layout/labels';
 import { laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
-import { fitStory } from '../../../src/diagram/placement/fit';
+import { fitStory } from '../../../src/diagram/fit';
 import { withStrips } from '../../../src/diagram/strips/layout';
 import { layOutPage } from '../../../src/formats/svg/page';
 import { storyOptions } from '../../../src/formats/svg/story';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
 import { GrowingLog } from '../../../src/kernel/log';
-import { createSpans } from '../../../src/diagram/layout/spans';
+import { createCrossingIndex } from '../../../src/diagram/layout/crossing-index';
 
 /** Builds a log of sends with randomly placed deliveries, and crashes with or without a restart. */
 function randomLog(choices: readonly number[]): GrowingLog {
@@ -41,7 +41,7 @@ describe('spans', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 400 }), fc.nat(400), (choices, at) => {
         const log = randomLog(choices);
-        const spans = createSpans();
+        const spans = createCrossingIndex();
         spans.update(log);
         const from = at % (log.length + 1);
         expect([...spans.crossing(from, 1e9)].sort((a, b) => a - b)).toEqual(crossingBySearch(log, from));
@@ -51,9 +51,9 @@ describe('spans', () => {
 
   it('gives the same result when updated incrementally', () => {
     const choices = Array.from({ length: 3000 }, (_, i) => (i * 7 + (i >> 3)) % 10);
-    const batch = createSpans();
+    const batch = createCrossingIndex();
     batch.update(randomLog(choices));
-    const incremental = createSpans();
+    const incremental = createCrossingIndex();
     for (let n = 0; n <= choices.length; n += 37) {
       const log = randomLog(choices.slice(0, n));
       incremental.update(log);
@@ -70,7 +70,7 @@ describe('spans', () => {
     const log = new GrowingLog();
     for (let i = 0; i < 5000; i++) log.append(i, 0, KIND.send, -1, -1, 'm', {});
     for (let i = 0; i < 5000; i++) log.append(5000 + i, 1, KIND.deliver, i, i, 'm', {});
-    const spans = createSpans();
+    const spans = createCrossingIndex();
     spans.update(log);
     expect(spans.crossing(5000, 3)).toEqual([4999, 4998, 4997]);
     expect(spans.crossing(5001, 1e9)).toHaveLength(4999);
@@ -81,7 +81,7 @@ describe('spans', () => {
     const send = log.append(0, 0, KIND.send, -1, -1, 'm', {});
     log.append(1, 1, KIND.deliver, send, send, 'm', {});
     const copy = log.append(2, 1, KIND.deliver, send, send, 'm', {});
-    const spans = createSpans();
+    const spans = createCrossingIndex();
     spans.update(log);
     expect(spans.further(send)).toEqual([copy]);
     expect(spans.crossing(2, 10)).toEqual([send]);

@@ -21,7 +21,7 @@ import {
 } from '../../../src/diagram/layout/labels';
 import { laneAt, laneX, lanesBetween, layoutLanes } from '../../../src/diagram/layout/lanes';
 import { messageLine, messagesIn } from '../../../src/diagram/layout/messages';
-import { createSpans } from '../../../src/diagram/layout/spans';
+import { createCrossingIndex } from '../../../src/diagram/layout/crossing-index';
 
 const NODES = ['alice', 'shop', 'bank'];
 const nodeIndex = (id: string): number => NODES.indexOf(id);
@@ -126,7 +126,7 @@ describe('messages', () => {
   });
   it('are listed if they start in, end in or cross a range', () => {
     const log = sample();
-    const spans = createSpans();
+    const spans = createCrossingIndex();
     spans.update(log);
     expect(messagesIn(log, spans, 3, 5)).toEqual([
       { send: 0, end: 8 },

@@ -11,9 +11,9 @@ import { opensCompressed, timeScaleOf } from '../../../src/diagram/timeline/time
 import { buildTimeline } from '../../../src/diagram/timeline/timeline';
 import type { Timeline } from '../../../src/diagram/timeline/timeline';
 import { mapSpans } from '../../../src/formats/spans/map';
-import type { Process, Span } from '../../../src/formats/spans/span';
+import type { Process, Span } from '../../../src/spans/span';
 import { createTraceBuilder } from '../../../src/trace/builder';
-import { explainedOf } from '../../../src/explain/result/explained';
+import { explainedOf } from '../../../src/trace/explanation/explained';
 import type { Trace } from '../../../src/trace/trace';
 import { fixture, open } from '../../formats/drawn';
 

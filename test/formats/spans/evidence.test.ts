@@ -1,8 +1,8 @@
 /** Tests the outcomes, lanes and labels that depend on the attributes of one format or convention. */
 import { describe, expect, it } from 'vitest';
 import type { TraceReader } from '../../../src/formats/format';
-import { outcomeOf, receivedResponse } from '../../../src/formats/spans/outcome';
-import type { Attributes, Span } from '../../../src/formats/spans/span';
+import { outcomeOf, receivedResponse } from '../../../src/spans/outcome';
+import type { Attributes, Span } from '../../../src/spans/span';
 import { spanWith } from '../../../src/formats/vendors/spans';
 import { KIND } from '../../../src/trace/trace';
 import type { EventDetails } from '../../../src/trace/trace';

@@ -1,7 +1,7 @@
 /** Tests live tracing: buffering and drawing received spans, and pauses in the debugger. */
 import { expect, test } from 'vitest';
 import { createPauseTracker } from '../../../src/host/live/pauses';
-import type { Log, Span } from '../../../src/formats/spans/span';
+import type { Log, Span } from '../../../src/spans/span';
 import { createTraceBuffer } from '../../../src/receiver/trace-buffer';
 import { sourceOf } from '../../../src/trace/source-location';
 import { KIND } from '../../../src/trace/trace';

@@ -46,7 +46,7 @@ describe('trace ingestion', () => {
     expect(columns.partner[1]).toBe(3);
     expect(columns.partner[5]).toBe(1);
     expect(columns.partner[8]).toBe(11);
-    expect(columns.spans.further(1)).toEqual([5]);
+    expect(columns.crossings.further(1)).toEqual([5]);
   });
 
   test('indexes losses, crashes, duplicates and lost writes as faults, but not ordinary writes', () => {

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countText } from '../../../src/base/count';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { formatDuration } from '../../../src/explain/result/duration';
+import { formatDuration } from '../../../src/trace/explanation/duration';
 import { CLUSTER_LESSONS, isClusterLog, noFindingsText } from '../../../src/trace/cluster/report';
 import type {
   ClusterFinding,

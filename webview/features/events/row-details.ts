@@ -13,7 +13,7 @@ import { eventNumber } from '../../../src/base/count';
 import { oneLine } from '../../../src/trace/labels/text';
 import type { EventDetails } from '../../../src/trace/trace';
 import { KIND } from '../../../src/trace/trace';
-import { statusAt } from '../../../src/diagram/draw/lanes';
+import { statusAt } from '../../../src/diagram/node-status';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { comparisonSideOf } from '../../store/one-run';
 import type { Run } from '../../store/store';
@@ -47,7 +47,7 @@ export function rowAnnotation(run: Run, event: number, isCurrent: boolean, cones
 /** Returns the events whose details a row's annotation needs. Request them together with the row's own. */
 export function endsToFetch({ columns, seenBy }: Run, event: number): readonly number[] {
   if (columns.kind[event] !== KIND.send || columns.partner[event]! < 0) return [];
-  return [columns.partner[event]!, ...columns.spans.further(event)]
+  return [columns.partner[event]!, ...columns.crossings.further(event)]
     .slice(0, MAX_ENDS)
     .filter((end) => seenBy?.knows(end) !== false);
 }
@@ -55,7 +55,7 @@ export function endsToFetch({ columns, seenBy }: Run, event: number): readonly n
 /** Returns the start events of the partitions that are active after `event`. A node's perspective shows none. */
 export function activePartitionsAt({ columns, seenBy }: Run, event: number): readonly number[] {
   if (seenBy !== undefined) return [];
-  return columns.spans.crossing(event + 1, MAX_CROSSING).filter((start) => columns.kind[start] === KIND.partition);
+  return columns.crossings.crossing(event + 1, MAX_CROSSING).filter((start) => columns.kind[start] === KIND.partition);
 }
 
 function describeCausalRelation(run: Run, event: number, cones: Cones | undefined): string {

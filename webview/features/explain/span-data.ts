@@ -1,10 +1,10 @@
 /** Renders the recorded data of a span. All of it is bound as text and never parsed as markup. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatOffset } from '../../../src/explain/result/duration';
-import type { SpanLog } from '../../../src/explain/result/explained';
-import { parseStack } from '../../../src/explain/result/stack';
-import type { StackLine } from '../../../src/explain/result/stack';
+import { formatOffset } from '../../../src/trace/explanation/duration';
+import type { SpanLog } from '../../../src/trace/explanation/explained';
+import { parseStack } from '../../../src/trace/explanation/stack';
+import type { StackLine } from '../../../src/trace/explanation/stack';
 import { plainText } from '../../../src/trace/labels/text';
 import { sourceOf } from '../../../src/trace/source-location';
 import type { SourceLocation } from '../../../src/trace/source-location';

@@ -1,12 +1,12 @@
 /** The selected span: its timing, caller, attributes, inner spans, logs, stack and process. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration, formatOffset } from '../../../src/explain/result/duration';
-import type { SpanDetail } from '../../../src/explain/result/explained';
-import { SPAN_FLAG, SPAN_ROLE } from '../../../src/explain/result/explanation';
-import type { Explanation, SpanTable } from '../../../src/explain/result/explanation';
-import { spanSource, stacksOf } from '../../../src/explain/result/span-source';
-import { qualifiedName, shortName } from '../../../src/explain/result/text';
+import { formatDuration, formatOffset } from '../../../src/trace/explanation/duration';
+import type { SpanDetail } from '../../../src/trace/explanation/explained';
+import { SPAN_FLAG, SPAN_ROLE } from '../../../src/trace/explanation/explanation';
+import type { Explanation, SpanTable } from '../../../src/trace/explanation/explanation';
+import { spanSource, stacksOf } from '../../../src/trace/explanation/span-source';
+import { qualifiedName, shortName } from '../../../src/trace/explanation/text';
 import type { SourceLocation } from '../../../src/trace/source-location';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';

@@ -2,9 +2,9 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countText } from '../../../src/base/count';
-import { formatDuration } from '../../../src/explain/result/duration';
-import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../../../src/explain/result/explanation';
-import { rowSelection } from '../../../src/explain/result/selection';
+import { formatDuration } from '../../../src/trace/explanation/duration';
+import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../../../src/trace/explanation/explanation';
+import { rowSelection } from '../../../src/trace/explanation/selection';
 import {
   NO_DURATION,
   afterHeading,
@@ -14,7 +14,7 @@ import {
   mainRows,
   rowName,
   shareText,
-} from '../../../src/explain/result/text';
+} from '../../../src/trace/explanation/text';
 import type { Store } from '../../store/store';
 import type { Limits } from './limits';
 

@@ -1,10 +1,10 @@
 /** The title of a span trace: the root span, its duration and outcome, and the size of the trace. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration } from '../../../src/explain/result/duration';
-import type { Explanation } from '../../../src/explain/result/explanation';
-import { callersOf, namesOf } from '../../../src/explain/result/focus';
-import { qualifiedName, titleFacts } from '../../../src/explain/result/text';
+import { formatDuration } from '../../../src/trace/explanation/duration';
+import type { Explanation } from '../../../src/trace/explanation/explanation';
+import { callersOf, namesOf } from '../../../src/trace/explanation/focus';
+import { qualifiedName, titleFacts } from '../../../src/trace/explanation/text';
 import type { Store } from '../../store/store';
 import { icon } from '../../ui/icon';
 

@@ -1,13 +1,13 @@
 /** Converts the search responses of Jaeger and Tempo to list entries. Each parser returns undefined for another API. */
-import { summarizeTrace, worstFirst } from '../../../explain/analysis/trace-list';
+import { summarizeTrace, worstFirst } from '../../../explain/trace-list';
 import { createJsonStream } from '../../../formats/io/json-stream';
 import { otlpSpans, resourcesOf } from '../../../formats/otlp/json';
 import { asJsonObject, listOf, numberOf, stringOf } from '../../../formats/plain';
 import type { JsonObject } from '../../../formats/plain';
-import { createOrigin } from '../../../formats/spans/span';
-import type { Span } from '../../../formats/spans/span';
-import { rootOf } from '../../../formats/spans/trace-groups';
-import type { TraceSummary } from '../../../explain/result/explanation';
+import { createOrigin } from '../../../spans/span';
+import type { Span } from '../../../spans/span';
+import { rootOf } from '../../../spans/trace-groups';
+import type { TraceSummary } from '../../../trace/explanation/explanation';
 import { inSlices } from '../../slices';
 
 /** `spans` is 0 if the server does not report it. */

@@ -3,7 +3,7 @@
  * detected from its responses. Independent of VS Code.
  */
 import { spansInProtobuf } from '../../../formats/otlp/protobuf';
-import { createOrigin } from '../../../formats/spans/span';
+import { createOrigin } from '../../../spans/span';
 import { ServerError, get } from './http-get';
 import type { FetchOptions, GetResult, TraceServer } from './http-get';
 import { inJaegerLegacyResponse, inJaegerResponse, inTempoResponse, worstFoundFirst } from './search-results';

@@ -1,0 +1,93 @@
+/** Wraps the labels of one subject into blocks of lines, from the widest block to the narrowest. */
+import type { Label } from '../frame';
+import { INSET_GAP_PX } from '../labels/insets';
+import { LABEL_PX } from '../layout/labels';
+import { BOLD_WIDTH_FACTOR } from '../ruler';
+import type { Ruler } from '../ruler';
+
+interface WrappedLine {
+  readonly label: Label;
+  /** Index among the lines of its label. */
+  readonly line: number;
+  readonly text: string;
+  readonly widthPx: number;
+  readonly heightPx: number;
+}
+
+export interface WrappedLabels {
+  readonly lines: readonly WrappedLine[];
+  readonly widthPx: number;
+  readonly heightPx: number;
+  /** Number of line breaks within labels. */
+  readonly breaks: number;
+}
+
+/** Widths to wrap at, as fractions of the unwrapped width. They give about two, three and four lines. */
+const WRAP_FRACTIONS = [0.62, 0.43, 0.32];
+const MIN_WRAP_PX = 56;
+/** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. */
+const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
+/** The classes that the style sheet makes bold. */
+const BOLD = /\b(?:violation|remedy|quorum|overlap|disjoint|decide|crash|leads|result)\b/;
+
+export function unwrapped(labels: readonly Label[], ruler: Ruler): WrappedLabels {
+  return wrapped(labels, ruler, Infinity);
+}
+
+/** Returns the distinct ways to wrap a block. `gapPx` is the space between two lanes, which is worth fitting. */
+export function narrowerWraps(full: WrappedLabels, ruler: Ruler, gapPx: number): WrappedLabels[] {
+  const labels = full.lines.map(({ label }) => label);
+  const blocks = [full];
+  const limits = [gapPx, ...WRAP_FRACTIONS.map((fraction) => full.widthPx * fraction)];
+  for (const limit of new Set(limits.map((px) => Math.max(MIN_WRAP_PX, px)).sort((a, b) => b - a))) {
+    const last = blocks.at(-1)!;
+    if (limit >= last.widthPx) continue;
+    const block = wrapped(labels, ruler, limit);
+    if (block.widthPx >= last.widthPx) continue;
+    // A narrower block with as many lines is better balanced.
+    if (block.breaks === last.breaks) blocks.pop();
+    blocks.push(block);
+  }
+  return blocks.filter((block) => block !== full);
+}
+
+function wrapped(labels: readonly Label[], ruler: Ruler, maxPx: number): WrappedLabels {
+  const lines = labels.flatMap((label) => linesOf(label, ruler, maxPx));
+  return {
+    lines,
+    widthPx: lines.reduce((max, { widthPx }) => Math.max(max, widthPx), 0),
+    heightPx: lines.reduce((sum, { heightPx }) => sum + heightPx, 0),
+    breaks: lines.length - labels.length,
+  };
+}
+
+function linesOf(label: Label, ruler: Ruler, maxPx: number): WrappedLine[] {
+  const { className, inset } = label;
+  const factor = BOLD.test(className) ? BOLD_WIDTH_FACTOR : 1;
+  const lines: WrappedLine[] = [];
+  const widthOf = (text: string): number => ruler.widthPx(text) * factor;
+  const push = (text: string): void =>
+    void lines.push({ label, line: lines.length, text, widthPx: widthOf(text), heightPx: LABEL_PX });
+  let current = '';
+  for (const word of maxPx === Infinity ? [label.text] : label.text.split(BREAKABLE)) {
+    const longer = current === '' ? word : `${current} ${word}`;
+    if (current !== '' && widthOf(longer) > maxPx) {
+      push(current);
+      current = word;
+    } else current = longer;
+  }
+  if (inset === undefined) {
+    push(current);
+    return lines;
+  }
+  // The inset follows the text, or takes a line of its own. Either way, that line is line 0.
+  if (current !== '' && widthOf(current) + INSET_GAP_PX + inset.widthPx > maxPx) {
+    push(current);
+    current = '';
+  }
+  const widthPx = (current === '' ? 0 : widthOf(current) + INSET_GAP_PX) + inset.widthPx;
+  return [
+    ...lines.map((each) => ({ ...each, line: each.line + 1 })),
+    { label, line: 0, text: current, widthPx, heightPx: Math.max(LABEL_PX, inset.heightPx) },
+  ];
+}

@@ -1,0 +1,109 @@
+/**
+ * Assigns the lanes of spans, pairs the spans, estimates the clock offsets, and decides the outcome of each call. The
+ * events and the analysis both build on this.
+ */
+import { treeOf } from '../trace/explanation/tree';
+import type { Tree } from '../trace/explanation/tree';
+import { callOutcomesOf } from './call-outcomes';
+import type { CallOutcomes } from './call-outcomes';
+import { clockBoundsOf } from './clock-bounds';
+import { estimateClocks } from './clocks';
+import type { ClockBound, ClockEstimate } from './clocks';
+import { lanesOf } from './lanes';
+import type { Lanes } from './lanes';
+import type { Log, Span } from './span';
+import { pairSpans } from './span-pairs';
+import type { SpanPairs } from './span-pairs';
+import { indexSpanIds, rootOf } from './trace-groups';
+import type { SpanIds } from './trace-groups';
+
+export interface LinkOptions {
+  /** True if all spans come from one machine, so there is no clock skew. */
+  readonly oneClock?: boolean;
+  readonly logs?: readonly Log[];
+  /** Uses one lane per service, regardless of its instances or agents. */
+  readonly byService?: boolean;
+}
+
+export interface LinkedSpans {
+  readonly spans: readonly Span[];
+  readonly logs: readonly Log[];
+  readonly ids: SpanIds;
+  readonly lanes: Lanes;
+  readonly pairs: SpanPairs;
+  /** The earliest span without a parent in the file, or -1 if there are no spans. */
+  readonly root: number;
+  readonly tree: Tree;
+  readonly outcomes: CallOutcomes;
+  readonly clocks: ClockEstimate;
+  /** Returns how far a lane's clock is ahead, in nanoseconds. */
+  readonly clockOffset: (lane: number) => number;
+}
+
+/** The JavaScript SDK records span start times in whole milliseconds. */
+export const START_PRECISION_NS = 1e6;
+/** A busy server may end its span this long after its response has arrived. */
+const MAX_END_DELAY_NS = 10e6;
+
+export function* linkSpans(
+  spans: readonly Span[],
+  { oneClock = false, logs = [], byService = false }: LinkOptions,
+): Generator<void, LinkedSpans> {
+  const ids = yield* indexSpanIds(spans);
+  yield;
+  const lanes = yield* lanesOf(
+    spans,
+    (i) => (spans[i]!.parent === undefined ? -1 : ids.first(spans[i]!.trace, spans[i]!.parent!)),
+    logs,
+    byService,
+  );
+  yield;
+  const pairs = yield* pairSpans(spans, ids, lanes);
+  yield;
+  const clocks = clocksOf(oneClock ? [] : yield* clockBoundsOf(spans, lanes, pairs), lanes);
+  const offsets = new Map(clocks.shifted.map(({ lane, offset }) => [lane, offset]));
+  const clockOffset = (lane: number): number => offsets.get(lane) ?? 0;
+  yield;
+  const root = spans.indexOf(rootOf(spans)!);
+  const tree = treeOf(parentsOf(spans, pairs, root));
+  yield;
+  const outcomes = yield* callOutcomesOf(spans, pairs, tree, (span) => clockOffset(lanes.of[span]!));
+  return { spans, logs, ids, lanes, pairs, root, tree, outcomes, clocks, clockOffset };
+}
+
+/** Returns the parent of each span, without cycles. */
+function parentsOf(spans: readonly Span[], pairs: SpanPairs, root: number): Int32Array {
+  const parent = pairs.parents.slice();
+  // In Zipkin's format, a server span has the id and the parent of its client span.
+  pairs.servers.forEach((servers, client) => {
+    for (let n = 0; n < servers.length; n++) parent[servers[n]!] = client;
+  });
+  // A consumer may also start its own trace, and only link to the producer.
+  for (const [consumer, [producer = -1]] of pairs.producers) {
+    const { id, kind, parent: parentId } = spans[consumer]!;
+    if (spans[producer]?.id === id || (kind === 'consumer' && parentId === undefined)) parent[consumer] = producer;
+  }
+  parent[root] = -1;
+  // A walk that reaches a span with its own mark has closed a cycle.
+  const marks = new Int32Array(parent.length).fill(-1);
+  for (let i = 0; i < parent.length; i++) {
+    let at = i;
+    for (; at >= 0 && marks[at]! < 0; at = parent[at]!) marks[at] = i;
+    if (at >= 0 && marks[at] === i) parent[at] = -1;
+  }
+  return parent;
+}
+
+/** Estimates the offsets. A contradiction that the imprecision of spans explains is no evidence of a changed clock. */
+function clocksOf(bounds: readonly ClockBound[], { lanes }: Lanes): ClockEstimate {
+  const machines = lanes.map((lane) => lane.machines);
+  const strict = estimateClocks(bounds, machines, 0);
+  if (strict.inconsistent.length === 0) return strict;
+  const widened = bounds.map((bound) => ({
+    ...bound,
+    min: bound.min - MAX_END_DELAY_NS,
+    max: bound.max + START_PRECISION_NS,
+  }));
+  const tolerant = estimateClocks(widened, machines, 0);
+  return tolerant.inconsistent.length < strict.inconsistent.length ? tolerant : strict;
+}

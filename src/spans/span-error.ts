@@ -1,0 +1,94 @@
+/** Whether a span failed, its error, and the text of its log lines. */
+import { errorLine } from '../trace/explanation/text';
+import type { SpanError } from '../trace/explanation/explanation';
+import type { Plain, PlainObject } from '../trace/trace';
+import { httpCode, httpStatus, rpcStatus, textOf } from './attributes';
+import { CONTENTLESS, GENERIC } from './error-patterns';
+import type { Span, SpanNote } from './span';
+
+/** Event names that readers use if the file has none. */
+const PLACEHOLDER_NAMES: ReadonlySet<string> = new Set(['', 'event', 'log']);
+/** The gRPC statuses that the semantic conventions count as an error on both sides of a call. */
+const RPC_ERROR = /^(?:UNKNOWN|DEADLINE_EXCEEDED|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DATA_LOSS)$/;
+/** The meaning of Envoy's response flags. */
+const PROXY_FLAGS: ReadonlyMap<string, string> = new Map([
+  ['UT', 'upstream request timeout'],
+  ['UF', 'upstream connection failure'],
+  ['UH', 'no healthy upstream'],
+  ['UO', 'upstream overflow'],
+  ['UC', 'upstream connection termination'],
+  ['UR', 'upstream remote reset'],
+  ['NR', 'no route configured'],
+  ['DC', 'downstream connection termination'],
+  ['SI', 'stream idle timeout'],
+]);
+
+/** OpenTracing instrumentation may record the status of a failure without the tag `error`. */
+export function hasFailed({ failed, attributes }: Span): boolean {
+  if (failed || asText(attributes['error.type']) !== undefined) return true;
+  const code = httpCode(attributes);
+  if (code >= 500 && code < 600) return true;
+  const status = rpcStatus(attributes);
+  return status !== undefined && RPC_ERROR.test(status);
+}
+
+/** Returns the error of a failed span. `logs` are the log records that refer to the span. */
+export function spanError(span: Span, logs: readonly SpanNote[] = []): SpanError {
+  const { attributes, notes } = span;
+  const first = (read: (fields: PlainObject) => Plain | undefined): string | undefined =>
+    firstIn(notes, read) ?? asText(read(attributes)) ?? firstIn(logs, read);
+  // OpenTracing logs an error as the event `error`.
+  const logged = notes.find(({ text, fields }) => text === 'error' || fields['event'] === 'error')?.fields ?? {};
+  const errorType = asText(attributes['error.type']);
+  const [thrown, described] = [first((fields) => fields['exception.message']), asText(span.message)];
+  const [specific, other] =
+    thrown === undefined || (described !== undefined && GENERIC.test(thrown))
+      ? [described, thrown]
+      : [thrown, described];
+  const isRedundant =
+    other === undefined || CONTENTLESS.test(other) || other.includes(specific!) || specific!.includes(other);
+  const rpc = rpcStatus(attributes);
+  return {
+    type: first((fields) => fields['exception.type']) ?? asText(logged['error.kind']) ?? errorType,
+    message:
+      specific ??
+      asText(logged['message']) ??
+      asText(logged['error.object']) ??
+      first((fields) => (asText(fields['level'])?.toLowerCase() === 'error' ? fields['error'] : undefined)) ??
+      textOf(attributes, 'error.message') ??
+      proxyMessage(attributes['response_flags']) ??
+      errorType,
+    detail: isRedundant ? undefined : other,
+    status: httpCode(attributes) >= 400 ? httpStatus(attributes) : rpc === 'OK' ? undefined : rpc,
+  };
+}
+
+function proxyMessage(flags: Plain | undefined): string | undefined {
+  if (typeof flags !== 'string') return undefined;
+  const meaning = flags.split(',').flatMap((flag) => PROXY_FLAGS.get(flag) ?? [])[0];
+  return meaning && `${meaning} (response_flags: ${flags})`;
+}
+
+/** Returns the error of a span as one line, such as `KeyError: 'CHF'`. Undefined if it succeeded or gives no reason. */
+export function errorText(span: Span, logs?: readonly SpanNote[]): string | undefined {
+  return hasFailed(span) ? errorLine(spanError(span, logs)) : undefined;
+}
+
+/** Returns the text of a span event or log record. If its name is generic, the text comes from its fields. */
+export function logText({ text, fields }: SpanNote): string {
+  if (text === 'exception')
+    return errorLine({ type: asText(fields['exception.type']), message: asText(fields['exception.message']) }) ?? text;
+  return PLACEHOLDER_NAMES.has(text) ? (asText(fields['event']) ?? asText(fields['message']) ?? text) : text;
+}
+
+function firstIn(notes: readonly SpanNote[], read: (fields: PlainObject) => Plain | undefined): string | undefined {
+  for (const { fields } of notes) {
+    const text = asText(read(fields));
+    if (text !== undefined) return text;
+  }
+  return undefined;
+}
+
+function asText(value: Plain | undefined): string | undefined {
+  return typeof value === 'number' ? String(value) : typeof value === 'string' && value !== '' ? value : undefined;
+}

@@ -1,0 +1,49 @@
+/** Associates a trace with the analysis of the spans that it was built from. */
+import type { PlainObject, Trace } from '../trace';
+import type { Explanation, TraceSummary } from './explanation';
+
+export interface Explained {
+  readonly explanation: Explanation;
+  /** Returns the recorded data of a span. */
+  detail(span: number): SpanDetail;
+  /** The traces of the same file, worst first. */
+  readonly others?: readonly OtherTrace[];
+}
+
+interface OtherTrace {
+  readonly summary: TraceSummary;
+  analyze(): Generator<void, Explanation>;
+}
+
+export interface SpanDetail {
+  readonly id: string;
+  /** The name as recorded. */
+  readonly name: string;
+  /** The error type and message of a failed span, as one line. */
+  readonly error?: string | undefined;
+  readonly attributes: PlainObject;
+  /** The span's events and log records, in time order. */
+  readonly logs: readonly SpanLog[];
+  /** The number of logs that were not sent to the view. */
+  readonly omittedLogs?: number;
+  /** The attributes of the process. */
+  readonly process: PlainObject;
+}
+
+export interface SpanLog {
+  /** Microseconds on the time axis of the trace. Absent if the time was not recorded. */
+  readonly us?: number | undefined;
+  readonly text: string;
+  readonly fields: PlainObject;
+}
+
+const attached = new WeakMap<Trace, Explained>();
+
+/** Returns the analysis of a trace. Undefined if the trace has no spans, or is still being read. */
+export function explainedOf(trace: Trace): Explained | undefined {
+  return attached.get(trace);
+}
+
+export function attachExplained(trace: Trace, explained: Explained): void {
+  attached.set(trace, explained);
+}

@@ -1,0 +1,92 @@
+/** An explanation as a report in plain text or Markdown. */
+import { countText } from '../../base/count';
+import { oneLine } from '../labels/text';
+import { formatDuration } from './duration';
+import type { Explanation, TimeRow } from './explanation';
+import { callersOf, namesOf } from './focus';
+import {
+  NO_DURATION,
+  NO_FINDINGS,
+  afterHeading,
+  comparedText,
+  comparisonTitle,
+  findingText,
+  mainDifferences,
+  mainRows,
+  missingText,
+  qualifiedName,
+  rowName,
+  shareText,
+  titleFacts,
+} from './text';
+
+interface Section {
+  readonly heading: string;
+  readonly items: readonly string[];
+}
+
+const MAX_FINDINGS = 50;
+
+export function reportLines(explanation: Explanation): string[] {
+  return [
+    titleOf(explanation),
+    ...factsOf(explanation),
+    ...sectionsOf(explanation).flatMap(({ heading, items }) => ['', heading, ...items.map((item) => `  ${item}`)]),
+  ];
+}
+
+/** Returns the report as Markdown. Text from the trace is escaped, so that it is never rendered as markup. */
+export function reportMarkdown(explanation: Explanation): string {
+  const sections = sectionsOf(explanation).map(
+    ({ heading, items }) => `**${escape(heading)}**\n\n${items.map((item) => `- ${escape(item)}`).join('\n')}`,
+  );
+  return `${[`### ${escape(titleOf(explanation))}`, ...factsOf(explanation).map(escape), ...sections].join('\n\n')}\n`;
+}
+
+function titleOf({ summary }: Explanation): string {
+  return `${qualifiedName(summary)}: ${formatDuration(summary.us)}${summary.failed ? ', failed' : ''}`;
+}
+
+function factsOf(explanation: Explanation): string[] {
+  const facts = [`Trace ${explanation.summary.trace}`, ...titleFacts(explanation)].join(' · ');
+  const callers = callersOf(explanation).map((span) => qualifiedName(namesOf(explanation.spans, span)));
+  const missing = missingText(explanation);
+  return [
+    facts,
+    ...(callers.length === 0 ? [] : [`Inside ${callers.join(' › ')}`]),
+    ...(missing === undefined ? [] : [missing]),
+  ];
+}
+
+function timeItems(time: readonly TimeRow[], totalUs: number): string[] {
+  const { rows, others, othersUs } = mainRows(time, totalUs);
+  const amount = (us: number): string => `${formatDuration(us)} (${shareText(us, totalUs)})`;
+  const items = rows.map((row) => `${row.service} ${rowName(row)}: ${amount(row.us)}`);
+  return others === 0 ? items : [...items, `${countText(others, 'other')}: ${amount(othersUs)}`];
+}
+
+function sectionsOf(explanation: Explanation): Section[] {
+  const { summary, findings, time, after, comparison } = explanation;
+  const texts = findings.slice(0, MAX_FINDINGS).map(findingText);
+  if (findings.length > MAX_FINDINGS) texts.push(`… and ${countText(findings.length - MAX_FINDINGS, 'more finding')}`);
+  const sections = [
+    { heading: 'Findings', items: texts.length > 0 ? texts : [NO_FINDINGS] },
+    { heading: 'Where the time went', items: time.length > 0 ? timeItems(time, summary.us) : [NO_DURATION] },
+  ];
+  if (after !== undefined)
+    sections.push({ heading: afterHeading(explanation), items: timeItems(after.time, after.us) });
+  if (comparison === undefined) return sections;
+  const differences = mainDifferences(comparison, summary.us).map(
+    (row) => `${row.service} ${rowName(row)}: ${comparedText(row.us, row.otherUs, comparison)}`,
+  );
+  const total = `Total: ${comparedText(summary.us, comparison.other.us, comparison)}`;
+  return [...sections, { heading: `Compared with ${comparisonTitle(comparison)}`, items: [total, ...differences] }];
+}
+
+/** Escapes inline markup, HTML, autolinks, mentions, and the markers that would start a block. */
+function escape(text: string): string {
+  return oneLine(text)
+    .trim()
+    .replace(/[\\`*_[\]<>&|~$#@!]|:(?=\/\/)|(?<=www)\./gi, '\\$&')
+    .replace(/^[-+=]|(?<=^\d+)[.)]/, '\\$&');
+}

@@ -1,0 +1,229 @@
+/** The wording of an explanation, shared by the view, the command line and the Markdown export. */
+import { countText, grouped } from '../../base/count';
+import { truncateText } from '../labels/text';
+import { formatDuration } from './duration';
+import type {
+  ComparedTimeRow,
+  DuplicateFinding,
+  Explanation,
+  FailureFinding,
+  Finding,
+  LateFinding,
+  RowKind,
+  SpanError,
+  TimeComparison,
+  TimeRow,
+  TraceSummary,
+} from './explanation';
+import { SPAN_ROLE } from './explanation';
+import { FINDING_KINDS, TRACE_STATUSES } from './finding-kinds';
+
+/** A finding as a sentence around the name of its spans. */
+export interface FindingPhrase {
+  readonly before: string;
+  readonly subject: string;
+  readonly after: string;
+  /** The consequence that the reader must not miss. It follows `after`. */
+  readonly warning?: string;
+}
+
+/** The rows of a time table that are shown, and the sum of the others. */
+export interface MainRows {
+  readonly rows: readonly TimeRow[];
+  readonly others: number;
+  readonly othersUs: number;
+}
+
+const PLURALS = Object.values(FINDING_KINDS).map(({ plural }) => plural);
+export const NO_FINDINGS = `No findings: no ${PLURALS.slice(0, -1).join(', ')} or ${PLURALS.at(-1)}.`;
+export const NO_DURATION = 'The root span has no duration.';
+const MAX_NAME_CHARS = 120;
+const MAX_LABEL_NAME_CHARS = 60;
+const MAX_MESSAGE_CHARS = 300;
+/** Rows with a smaller share of the root's duration are summed. */
+const MIN_SHARE = 0.05;
+const MAX_COMPARED_ROWS = 5;
+const TWICE = 'the work may have been done twice.';
+
+/** Returns the entry of a trace in a list: `storefront POST /checkout · 547 ms · late response · 37 spans`. */
+export function traceLabel(summary: TraceSummary): string {
+  const { us, spans, status } = summary;
+  const trouble = status === undefined ? [] : [TRACE_STATUSES[status].text];
+  return [
+    truncateText(qualifiedName(summary), MAX_LABEL_NAME_CHARS),
+    formatDuration(us),
+    ...trouble,
+    spanCount(spans),
+  ].join(' · ');
+}
+
+export function qualifiedName({ service, name }: { readonly service: string; readonly name: string }): string {
+  return `${service} ${shortName(name)}`.trim();
+}
+
+export function shortName(name: string): string {
+  return truncateText(name, MAX_NAME_CHARS);
+}
+
+/** Returns the facts that follow the root's name and duration in a title. */
+export function titleFacts({ summary, services, status, after }: Explanation): string[] {
+  return [
+    spanCount(summary.spans),
+    countText(services, 'service'),
+    ...(status === undefined ? [] : [`status ${status}`]),
+    ...(after === undefined ? [] : [`work continues until ${formatDuration(after.untilUs)}`]),
+  ];
+}
+
+/** Says which spans are missing, and what follows for the explanation. Undefined for a complete trace. */
+export function missingText({ summary, missingSpans }: Explanation): string | undefined {
+  if (summary.rootMissing === true) return 'The root span is missing, so the outcome of the request is unknown.';
+  if (missingSpans === 0) return undefined;
+  const [subject, owner] = missingSpans === 1 ? ['1 span is', 'Its'] : [`${grouped(missingSpans)} spans are`, 'Their'];
+  return `${subject} missing. ${owner} children are placed by their times, which is a guess.`;
+}
+
+export function afterHeading({ spans, root }: Explanation): string {
+  return spans.role[root] === SPAN_ROLE.server ? 'After the response' : 'After the span ended';
+}
+
+/** Returns an error as one line. It omits a type that is a bare code or that the message repeats. */
+export function errorLine(error: SpanError): string | undefined {
+  const { type, message, detail, status } = error;
+  if (hasOnlyStatus(error)) return `status ${status}`;
+  const isTypeShown = type !== undefined && !message?.includes(type) && !/^\d+$/.test(type);
+  const line = message === undefined ? type : isTypeShown ? `${type}: ${message}` : message;
+  return detail === undefined ? line : `${line} · ${detail}`;
+}
+
+function hasOnlyStatus({ type, message, status }: SpanError): boolean {
+  return status !== undefined && (message ?? status) === status && (type ?? status) === status;
+}
+
+export function findingPhrase(finding: Finding): FindingPhrase {
+  const { service, name, caller = service, callee, spans } = finding;
+  const duration = formatDuration(finding.us);
+  const times = `${grouped(spans.length)} times`;
+  const target = qualifiedName({ service: callee ?? '', name });
+  switch (finding.kind) {
+    case 'failure':
+      return failurePhrase(finding, target);
+    case 'late':
+      return latePhrase(finding);
+    case 'duplicate':
+      return duplicatePhrase(finding);
+    case 'retry': {
+      const error = errorLine(finding.error);
+      const outcome = finding.ok ? 'The last attempt succeeded.' : 'No attempt got a successful response.';
+      const first = error === undefined ? '' : ` First error: ${hasOnlyStatus(finding.error) ? error : quote(error)}.`;
+      return {
+        before: `${caller} tried `,
+        subject: target,
+        after: ` ${times}, which added ${duration}. ${outcome}${first}`,
+      };
+    }
+    case 'repeated':
+      return {
+        before: `${caller} calls `,
+        subject: target,
+        after: ` ${times}, ${finding.atOnce > 1 ? `at most ${finding.atOnce} concurrently` : 'sequentially'}: ${duration}.`,
+      };
+    case 'pool':
+      return {
+        before: `${service} waited ${duration} for ${spans.length > 1 ? 'connections' : 'a connection'} from its pool, in `,
+        subject: shortName(name),
+        after: spans.length > 1 ? ` (${grouped(spans.length)} waits).` : '.',
+      };
+  }
+}
+
+function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {
+  const { service, caller, spans, status, timedOut, otherNames, propagatedTo } = finding;
+  const count = spans.length > 1 ? ` ${grouped(spans.length)} times` : '';
+  const verb = timedOut ? `timed out${count || ` after ${formatDuration(finding.us)}`}` : `failed${count}`;
+  const error = hasOnlyStatus(finding) ? undefined : errorLine(finding);
+  const withStatus = status !== undefined && (timedOut || error === undefined) ? ` with status ${status}` : '';
+  const others = otherNames === 0 ? '' : ` and ${countText(otherNames, 'other operation')}`;
+  const after = `${others} ${verb}${withStatus}${error === undefined ? '' : `: ${quote(error)}`}.`;
+  const phrase =
+    caller === service
+      ? { before: `The call from ${service} to `, subject: target }
+      : { before: '', subject: qualifiedName(finding) };
+  if (propagatedTo !== undefined)
+    return { ...phrase, after: `${after} `, warning: `The failure propagated to ${propagatedTo}.` };
+  return { ...phrase, after: finding.requestSucceeded ? `${after} The request did not fail.` : after };
+}
+
+function latePhrase({ service, name, us, caller, status, write, twice }: LateFinding): FindingPhrase {
+  const phrase = { before: `${service} finished `, subject: shortName(name) };
+  const late = ` ${formatDuration(us)} after ${caller} had given up${status === undefined ? '' : ` with status ${status}`}.`;
+  const written = write && `${quote(shortName(write.name))} completed after that.`;
+  if (!twice)
+    return written === undefined ? { ...phrase, after: late } : { ...phrase, after: `${late} `, warning: written };
+  const other = `Another attempt also succeeded${(write?.spans.length ?? 0) > 1 ? ' and ran it too' : ''}, so `;
+  return { ...phrase, after: [late, ...(written === undefined ? [] : [written]), other].join(' '), warning: TWICE };
+}
+
+function duplicatePhrase({ service, name, spans, messageId, write }: DuplicateFinding): FindingPhrase {
+  const times = spans.length === 2 ? 'twice' : `${grouped(spans.length)} times`;
+  const runs = spans.length === 2 ? 'Both runs' : 'All runs';
+  const request = messageId === undefined ? 'one request' : `the message ${quote(messageId)}`;
+  const evidence = write === undefined ? 'succeeded' : `completed ${quote(shortName(write.name))}`;
+  return {
+    before: `${service} ran `,
+    subject: shortName(name),
+    after: ` ${times} for ${request}. ${runs} ${evidence}, so `,
+    warning: TWICE,
+  };
+}
+
+export function findingText(finding: Finding): string {
+  const { before, subject, after, warning = '' } = findingPhrase(finding);
+  return `${before}${subject}${after}${warning}`;
+}
+
+/** Returns the rows with at least `MIN_SHARE` of the total; at least the first one. */
+export function mainRows(time: readonly TimeRow[], totalUs: number): MainRows {
+  const cut = time.findIndex(({ us }, n) => n > 0 && us < totalUs * MIN_SHARE);
+  const rows = cut < 0 ? time : time.slice(0, cut);
+  const othersUs = time.slice(rows.length).reduce((sum, { us }) => sum + us, 0);
+  return { rows, others: time.length - rows.length, othersUs };
+}
+
+/** Returns the description of a row that follows its service. */
+export function rowName({ name, transitTo, wait }: RowKind & { readonly name: string }): string {
+  const shown = shortName(name);
+  if (wait !== undefined)
+    return `${{ queue: 'in the queue before', gap: 'no span recorded before', pool: 'waiting for a connection in' }[wait]} ${shown}`;
+  return transitTo === undefined ? shown : `on the way to and from ${transitTo} (${shown})`;
+}
+
+export function shareText(us: number, totalUs: number): string {
+  return `${totalUs > 0 ? Math.round((100 * us) / totalUs) : 0}%`;
+}
+
+/** Returns the rows that differ by at least `MIN_SHARE` of the longer trace; at least the first one. */
+export function mainDifferences({ time, other }: TimeComparison, totalUs: number): readonly ComparedTimeRow[] {
+  const minUs = Math.max(totalUs, other.us) * MIN_SHARE;
+  return time.slice(0, MAX_COMPARED_ROWS).filter(({ us, otherUs }, n) => n === 0 || Math.abs(us - otherUs) >= minUs);
+}
+
+/** Names the other trace of a comparison. */
+export function comparisonTitle({ other, medianOf }: TimeComparison): string {
+  const id = other.trace.slice(0, 8);
+  return medianOf === undefined ? `trace ${id}` : `the median of ${grouped(medianOf)} similar traces (${id})`;
+}
+
+/** Formats a duration next to the other trace's: `1.42 s, usually 291 ms`. */
+export function comparedText(us: number, otherUs: number, { medianOf }: TimeComparison): string {
+  const text = (time: number): string => (time === 0 ? 'none' : formatDuration(time));
+  return `${text(us)}, ${medianOf === undefined ? 'against' : 'usually'} ${text(otherUs)}`;
+}
+
+function spanCount(count: number): string {
+  return `${grouped(count)} ${count === 1 ? 'span' : 'spans'}`;
+}
+
+function quote(text: string): string {
+  return `“${truncateText(text, MAX_MESSAGE_CHARS)}”`;
+}
