@@ -16,18 +16,12 @@ const BACKSLASH = 0x5c;
 const CLOSE_BRACKET = 0x5d;
 const OPEN_BRACE = 0x7b;
 const CLOSE_BRACE = 0x7d;
-/** Event descriptions are truncated, so a match beyond this offset or depth may not appear in the description. */
-const MAX_MATCH_OFFSET = 1000;
-const MAX_MATCH_DEPTH = 6;
 
 /** Case-insensitive search of the line that starts at `from`. Returns 1 if found, -1 if absent, and 0 if undecided. */
 export function lineContainsWord(bytes: Uint8Array, from: number, word: SearchWord): -1 | 0 | 1 {
   const at = find(bytes, from, word);
-  if (at < 0) return at === UNDECIDED ? 0 : -1;
-  if (at - from > MAX_MATCH_OFFSET) return 0;
-  let depth = 0;
-  for (let k = from; k < at; k++) if (bytes[k] === OPEN_BRACE || bytes[k] === OPEN_BRACKET) depth++;
-  return depth > MAX_MATCH_DEPTH ? 0 : 1;
+  if (at === UNDECIDED) return 0;
+  return at === NOT_FOUND ? -1 : 1;
 }
 
 const values: (string | number | boolean | null)[] = [];

@@ -7,12 +7,14 @@ import { grown } from '../../base/collections';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventDetail } from '../../kernel/event';
 import { attachExplained, explainedOf } from '../explanation/explained';
+import { KINDS } from '../kinds';
+import { eventCaption } from '../labels/caption';
 import { describeWithNode } from '../labels/describe';
+import { displayedDetail } from '../labels/violation';
 import type { Trace } from '../trace';
 import { fieldMatches, valueMatches } from './fields';
 import { matchesNumber, matchesGlob } from './query';
-import { isInEverySentence, templateWordsOf } from './sentences';
-import { isFormatWord, mayContainWord, nameWord, textWord } from './words';
+import { containsText, isFormatWord, isOnlyInData, nameWord, wordOf } from './words';
 import type { Comparison, Pattern, Query } from './query';
 import { traitTest } from './traits';
 
@@ -29,6 +31,10 @@ export interface QueryMatcher {
 
 /** Maximum length of each value in the event description that a text search matches against. */
 const VALUE_CHARS = 2_000;
+/** Max length of a trace in which a text search formats each event. Formatting takes about 20 µs per event. */
+const MAX_DESCRIBED_EVENTS = 50_000;
+/** Fields that pair events or hold an absolute time. Their numbers are not displayed. */
+const BOOKKEEPING_FIELDS: ReadonlySet<string> = new Set(['msg', 'timer', 'op', 'due']);
 
 /**
  * Creates a matcher. Call `prepare` again after the trace has grown. `origins` holds each event's origin in a
@@ -256,20 +262,41 @@ function sendOf({ kind, partner }: Trace, i: number): number {
 }
 
 /**
- * Matches free text in three stages. Node names and labels come first, because most searches are for names. Next, the
- * kind decides if all its sentences contain the text. Otherwise the event is prefiltered by a word that can only come
- * from its own data.
+ * Matches free text against an event's kind and names, then against its caption and its sentence. In a long trace, the
+ * event's data replaces those two.
  */
 function textTest(trace: Trace, text: string): (i: number) => boolean {
+  const inKind = EVENT_KINDS.map((kind) => kind.includes(text) || KINDS[kind].title.toLowerCase().includes(text));
   const inNode = nodeFilter(trace, (name) => name.includes(text));
   const inLabel = labelFilter(trace, (label) => label.includes(text));
-  const described = (i: number): boolean => describeWithNode(trace, i, VALUE_CHARS).toLowerCase().includes(text);
-  const tests = EVENT_KINDS.map((kind) => {
-    if (kind.includes(text) || isInEverySentence(kind, text)) return () => true;
-    const prefilter = textWord(text, templateWordsOf(kind));
-    return prefilter === undefined ? described : wordTest(trace, prefilter, described);
-  });
-  return (i) => inNode(trace.node[i]!) || inLabel(trace.label[i]!) || tests[trace.kind[i]!]!(i);
+  const inData = dataTest(trace, text);
+  return (i) => {
+    if (inKind[trace.kind[i]!] || inNode(trace.node[i]!) || inLabel(trace.label[i]!)) return true;
+    if (trace.length <= MAX_DESCRIBED_EVENTS) return isInDescription(trace, i, text);
+    const send = sendOf(trace, i);
+    return inData(i) || (send >= 0 && (inNode(trace.node[send]!) || inData(send)));
+  };
+}
+
+function isInDescription(trace: Trace, i: number, text: string): boolean {
+  return (
+    describeWithNode(trace, i, VALUE_CHARS).toLowerCase().includes(text) ||
+    eventCaption(trace, i).toLowerCase().includes(text)
+  );
+}
+
+/** Matches text against the values of an event's fields. The raw line decides if it can, which avoids parsing. */
+function dataTest(trace: Trace, text: string): (i: number) => boolean {
+  const word = wordOf(text);
+  const isRawMatchSufficient = isOnlyInData(text);
+  return (i) => {
+    const inLine = trace.raw?.contains(i, word) ?? 0;
+    if (inLine < 0) return false;
+    if (inLine > 0 && isRawMatchSufficient) return true;
+    const detail = displayedDetail(trace, i) as { readonly [name: string]: unknown };
+    for (const name in detail) if (!BOOKKEEPING_FIELDS.has(name) && containsText(detail[name], text)) return true;
+    return false;
+  };
 }
 
 /** Returns whether a span's log line has the text in a field. Its description shows only its message. */
@@ -279,31 +306,6 @@ function isInLogFields(trace: Trace, i: number, text: string): boolean {
   return Object.entries(log)
     .flat()
     .some((part) => typeof part === 'string' && part.toLowerCase().includes(text));
-}
-
-/** Builds the description only if the word occurs in the event, in its send, or in the name of either node. */
-function wordTest(
-  trace: Trace,
-  { text, word, all }: NonNullable<ReturnType<typeof textWord>>,
-  described: (i: number) => boolean,
-): (i: number) => boolean {
-  const { raw } = trace;
-  const isInNode = nodeFilter(trace, (name) => name.includes(text));
-  const contains =
-    raw === undefined
-      ? (i: number) => (mayContainWord(trace.detail(i), text) ? 0 : -1)
-      : (i: number) => raw.contains(i, word);
-  return (i) => {
-    const inEvent = contains(i);
-    if (inEvent > 0 && all !== undefined && raw!.contains(i, all) > 0) return true;
-    if (inEvent >= 0 || isInNode(trace.node[i]!)) return described(i);
-    const send = sendOf(trace, i);
-    if (send < 0) return false;
-    const inSend = contains(send);
-    // The description of a loss does not include the body.
-    if (inSend > 0 && all !== undefined && trace.kind[i] === KIND.deliver && raw!.contains(send, all) > 0) return true;
-    return (inSend >= 0 || isInNode(trace.node[send]!)) && described(i);
-  };
 }
 
 /**

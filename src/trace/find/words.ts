@@ -1,6 +1,6 @@
 /**
  * Prefilters for searches in long recordings, so that most events need not be parsed. A prefilter is a text that a
- * matching line must contain: a field name, or a word of the search that is in none of the templates for that kind.
+ * matching line must contain: a field name, or the text of the search.
  */
 import type { SearchWord } from '../trace';
 
@@ -8,8 +8,6 @@ import type { SearchWord } from '../trace';
 const FORMAT_TEXT =
   'i t node kind cause msg to type body from reason timer name due set role true false null send deliver lose timer-set timer-cancel state dropped partition receiver-down queue-full in-flight sender-down';
 const FORMAT_WORDS: ReadonlySet<string> = new Set(FORMAT_TEXT.split(' '));
-/** Shorter words match too many lines to be useful. */
-const MIN_CHARS = 3;
 
 /** Returns the longest name of the path as a quoted JSON key, or undefined if JSON might escape it. */
 export function nameWord(path: readonly string[]): SearchWord | undefined {
@@ -23,40 +21,24 @@ export function isFormatWord(name: string): boolean {
   return FORMAT_WORDS.has(name);
 }
 
-/**
- * Returns the prefilter for a lower-case search text, or undefined if it has no suitable word. `word` is necessary: if
- * the description contains the text, the line contains `word`. `all` is sufficient: if the line contains it, so does
- * the description. `templateWords` are the fixed words of the kind's sentences.
- */
-export function textWord(
-  text: string,
-  templateWords: string,
-): { readonly text: string; readonly word: SearchWord; readonly all: SearchWord | undefined } | undefined {
-  const words = (text.match(/[a-z]+/g) ?? []).filter(
-    (word) => word.length >= MIN_CHARS && !templateWords.includes(word),
-  );
-  if (words.length === 0) return undefined;
+/** Returns whether a lower-case text cannot come from the keys, punctuation, ids or times of a line. */
+export function isOnlyInData(text: string): boolean {
   // A line has no spaces between its fields, so a text with a space can only match inside a string.
-  const isInsideValue = /^[a-z][a-z0-9 ]*$/.test(text) && (text.includes(' ') || !FORMAT_TEXT.includes(text));
-  const longest = words.reduce((best, word) => (word.length > best.length ? word : best));
-  return { text: longest, word: wordOf(longest), all: isInsideValue ? wordOf(text) : undefined };
+  return /^[a-z][a-z0-9 ]*$/.test(text) && (text.includes(' ') || !FORMAT_TEXT.includes(text));
 }
 
-/** Returns whether the description of a value may contain a lower-case word, in a key or in a value. */
-export function mayContainWord(value: unknown, word: string): boolean {
-  if (typeof value === 'string') return value.toLowerCase().includes(word) || ESCAPED.test(value);
-  if (value === null || typeof value !== 'object') return String(value).toLowerCase().includes(word);
-  if (Array.isArray(value)) return value.some((item) => mayContainWord(item, word));
+/** Returns whether a value contains a lower-case text, in a key or in a value at any depth. */
+export function containsText(value: unknown, text: string): boolean {
+  if (value === null || typeof value !== 'object') return String(value).toLowerCase().includes(text);
+  if (Array.isArray(value)) return value.some((item) => containsText(item, text));
   for (const name in value)
-    if (mayContainWord(name, word) || mayContainWord((value as { readonly [name: string]: unknown })[name], word))
+    if (containsText(name, text) || containsText((value as { readonly [name: string]: unknown })[name], text))
       return true;
   return false;
 }
 
-/** Characters that are displayed as escapes, which adds letters to the description. */
-const ESCAPED = /[\p{C}\u2028\u2029]/u;
-
-function wordOf(ascii: string): SearchWord {
-  const bytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
-  return { lower: bytes(ascii), upper: bytes(ascii.toUpperCase()) };
+/** Encodes a text for a raw search. Only ASCII must be exact, because a line with other characters is parsed. */
+export function wordOf(text: string): SearchWord {
+  const bytes = (each: string): Uint8Array => Uint8Array.from(each, (char) => Math.min(char.charCodeAt(0), 0xff));
+  return { lower: bytes(text), upper: bytes(text.toUpperCase()) };
 }
