@@ -31,7 +31,7 @@ export interface QueryMatcher {
 
 /** Maximum length of each value in the event description that a text search matches against. */
 const VALUE_CHARS = 2_000;
-/** Max length of a trace in which a text search formats each event. Formatting takes about 20 µs per event. */
+/** Max length of a trace in which a text search formats each event. Formatting takes 20 to 50 µs per event. */
 const MAX_DESCRIBED_EVENTS = 50_000;
 /** Fields that pair events or hold an absolute time. Their numbers are not displayed. */
 const BOOKKEEPING_FIELDS: ReadonlySet<string> = new Set(['msg', 'timer', 'op', 'due']);
