@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { clockErrorAt } from '../../src/diagram/clock-error';
 import { durationText } from '../../src/diagram/duration';
+import type { Scene } from '../../src/diagram/scene';
 import { withStrips } from '../../src/diagram/strips/layout';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
@@ -43,6 +44,17 @@ function laneOf(trace: Trace, name: string, lanes = storyWindow(trace, [], VIEWP
   };
 }
 
+/** Like `laneOf`, in a changed scene. The story also has the `noted` events. */
+function laneWith(trace: Trace, name: string, change: Partial<Scene>, noted: readonly number[] = []) {
+  const window = storyWindow(trace, noted, VIEWPORT);
+  return laneOf(trace, name, withStrips({ ...window, scene: { ...window.scene, ...change } }));
+}
+
+/** The perspective of a node at the end of a trace. */
+function seenBy(name: string, { length }: Trace): Partial<Scene> {
+  return { seenBy: { name, event: length - 1, knows: () => true, last: () => length - 1 } };
+}
+
 describe('a strip', () => {
   test('has the colour of the client that wrote its value, also on a replica', () => {
     const trace = bundled('two-centres-last-write');
@@ -58,6 +70,17 @@ describe('a strip', () => {
       'strip safe client-0',
       'strip safe client-1',
     ]);
+  });
+
+  test('has no client’s colour for siblings', () => {
+    const { segments } = laneOf(bundled('two-centres-siblings'), 'east');
+    expect(segments.map((name) => name.includes('client'))).toEqual([false, true, false]);
+  });
+
+  test('does not show the messages in flight in the perspective of a node', () => {
+    const trace = bundled('queue-for-one');
+    const { id } = trace.header.nodes.find(({ role }) => role === 'switch')!;
+    expect([laneOf(trace, id).boxes.length > 0, laneWith(trace, id, seenBy(id, trace)).boxes]).toEqual([true, []]);
   });
 
   test('shows speculative values as hollow boxes', () => {
@@ -85,6 +108,26 @@ describe('a block', () => {
     expect(laneOf(recorded(steps), 'a').captions).toEqual(['leader', 'paused 70 s', 'leader', 'down 500 ms']);
   });
 
+  test('has no duration if another period interrupts it', () => {
+    const [whole, interrupted] = [[], steps.slice(3, 5)].map((pause) => {
+      const trace = recorded(
+        [
+          steps[0]!,
+          { t: 2_000, node: 'a', kind: 'state', cause: 0, set: { lock: 'x' } },
+          ...pause,
+          { t: 80_002_000, node: 'a', kind: 'state', cause: 0, set: { lock: null } },
+        ],
+        {
+          nodes: [{ id: 'a', role: 'server' }],
+          show: { tracks: { span: { server: [{ while: 'lock', word: 'locks' }] } } },
+        },
+      );
+      return laneWith(trace, 'a', {}, [1, trace.length - 1]).captions.join();
+    });
+    expect(whole).toContain(durationText(80_000_000));
+    expect(interrupted).not.toContain(durationText(80_000_000));
+  });
+
   test('shows a lower bound if the run ends first', () => {
     const trace = recorded([...steps.slice(0, 4), { t: 3_000_000, node: 'b', kind: 'note', text: 'ends' }]);
     expect(laneOf(trace, 'a').captions).toEqual(['leader', 'paused ≥ 2 s']);
@@ -101,11 +144,13 @@ describe('a block', () => {
 
   test('does not reveal a fault in the perspective of a node', () => {
     const trace = recorded(steps);
-    const window = storyWindow(trace, [], VIEWPORT);
-    const seenBy = { name: 'a', event: 6, knows: () => true, last: () => 6 };
-    expect(laneOf(trace, 'a', withStrips({ ...window, scene: { ...window.scene, seenBy } })).captions).toEqual([
-      'leader',
-    ]);
+    expect(laneWith(trace, 'a', seenBy('a', trace)).captions).toEqual(['leader']);
+  });
+
+  test('has no duration in a comparison', () => {
+    const trace = recorded(steps);
+    const { captions } = laneWith(trace, 'a', { info: { header: trace.header, comparison: { first: 0 } } });
+    expect(captions).toEqual(laneOf(recorded(steps, { timed: false }), 'a').captions);
   });
 
   test('covers a lease with its renewals, a timeout and an in-doubt period', () => {
@@ -122,6 +167,39 @@ describe('a block', () => {
     [10_800_000_000, '3 h'],
   ])('of %i µs lasts %s', (us, text) => {
     expect(durationText(us)).toBe(text);
+  });
+});
+
+describe('the block of a timer', () => {
+  const timer = { node: 'a', timer: 1, name: 'timeout' } as const;
+  /** Returns a trace in which a timer of 100 ms fires after these steps. */
+  const waiting = (between: readonly Step[] = [], id = 1): Trace =>
+    recorded([
+      { t: 1_000, node: 'a', kind: 'note', text: 'waits' },
+      { ...timer, t: 1_000, kind: 'timer-set', cause: 0, due: 101_000 },
+      ...between,
+      { ...timer, timer: id, t: 101_000, kind: 'timer' },
+    ]);
+  const textOf = (trace: Trace, change = {}): string =>
+    laneWith(trace, 'a', change, [trace.length - 1]).captions.join();
+
+  test('is omitted in the perspective of a node, and if another block overlaps it', () => {
+    const trace = waiting();
+    const paused = waiting([
+      { t: 40_000, node: 'a', kind: 'pause' },
+      { t: 50_000, node: 'a', kind: 'resume' },
+    ]);
+    const texts = [textOf(trace), textOf(trace, seenBy('a', trace)), textOf(paused)];
+    expect(texts.map((text) => text.includes('timeout'))).toEqual([true, false, false]);
+  });
+
+  test('continues if the timer is set again for the same time', () => {
+    const setAgain: Step[] = [
+      { t: 40_000, node: 'a', kind: 'note', text: 'still waits' },
+      { ...timer, t: 40_000, kind: 'timer-cancel', cause: 2 },
+      { ...timer, timer: 2, t: 40_000, kind: 'timer-set', cause: 2, due: 101_000 },
+    ];
+    expect(textOf(waiting(setAgain, 2))).toContain(durationText(100_000));
   });
 });
 
@@ -196,5 +274,22 @@ describe('a window', () => {
     const parts = [0, 300, 600, 900, 1_200].flatMap((top) => textsOf(recordWindow(trace, { top, heightPx: 400 })));
     expect(all.filter((text) => /client-1 .*eggs/.test(text))).toHaveLength(2);
     expect(new Set(parts)).toEqual(new Set(all));
+  });
+
+  test('colours a value without a client by the whole run', () => {
+    const writes = Array.from({ length: 40 }, (_, k): Step => ({
+      t: k * 1_000,
+      node: 'a',
+      kind: 'state',
+      set: { x: `v${k}` },
+    }));
+    const trace = recorded(writes, { show: { figures: [{ is: 'cells', title: 'x', fields: ['x'] }] } });
+    const colours = (top: number, heightPx: number): string[] =>
+      recordWindow(trace, { top, heightPx })
+        .find('strip-text')
+        .map(({ className, content }) => `${className} ${content}`);
+    const parts = [300, 400, 500].flatMap((top) => colours(top, 200));
+    expect(parts.join()).toContain('owner');
+    expect(colours(0, 2_000)).toEqual(expect.arrayContaining(parts));
   });
 });

@@ -64,6 +64,17 @@ describe('a failure', () => {
     expect(brief(span('r', 0, 100), ...propagated)).toEqual(['failure t']);
   });
 
+  it('is fatal rather than a concurrent call that it cancelled', () => {
+    const cancelled = call('r/a', 1, 20, { ...url('/a'), ...FAILED, message: 'context canceled' });
+    const refused = call('r/b', 1, 21, { ...url('/b'), ...FAILED, message: 'out of stock' });
+    expect(brief(span('r', 0, 30, FAILED), cancelled, refused)[0]).toBe('fatal b');
+  });
+
+  it('is not fatal in one of several steps whose root span is missing', () => {
+    const steps = [span('missing/a', 0, 90, FAILED), span('missing/b', 91, 100)];
+    expect(brief(...steps)).toEqual(['failure a']);
+  });
+
   it('is not fatal if a retry succeeded, and hides later inner spans of the fatal service', () => {
     expect(
       brief(
@@ -92,6 +103,12 @@ describe('a late response', () => {
     expect(
       [late(timeout, 11), late(timeout, 12, FAILED), late(timeout, undefined), late(answered, 12), late({}, 12)].flat(),
     ).toEqual([]);
+  });
+
+  it('is not proven by a Node.js span that ends at the disconnect', () => {
+    const process = { service: 'api', machine: undefined, attributes: { 'telemetry.sdk.language': 'nodejs' } };
+    const options = { process, attributes: { 'http.response.status_code': 200 } };
+    expect([late(timeout, 15, options).length, late(timeout, 90, options).length]).toEqual([0, 1]);
   });
 
   it('says “twice” only if the server of another attempt succeeded', () => {
@@ -136,6 +153,23 @@ describe('a retry', () => {
     expect(brief(root, call('r/a', 0, 10, failed('/x')), call('r/b', 11, 20, url('/y')))).toEqual(['failure a']);
   });
 
+  it('needs requests with bodies of one size', () => {
+    const sized = (size: number): SpanOptions => url('/x', { 'http.request.body.size': size });
+    const withSecond = (size: number): string[] =>
+      brief(root, call('r/a', 0, 10, { ...sized(80), ...FAILED }), call('r/b', 11, 20, sized(size)));
+    expect([withSecond(80), withSecond(95)]).toEqual([['retry a,b'], ['failure a']]);
+  });
+
+  it('goes to another host only if it says that it is resent', () => {
+    const toOtherHost = (more = {}): string[] =>
+      brief(
+        root,
+        call('r/a', 0, 10, failed('/x')),
+        call('r/b', 11, 20, { attributes: { 'url.full': 'http://other/x', ...more } }),
+      );
+    expect([toOtherHost(), toOtherHost({ 'http.request.resend_count': 1 })]).toEqual([['failure a'], ['retry a,b']]);
+  });
+
   it('keeps concurrent chains apart', () =>
     expect(
       brief(
@@ -163,6 +197,12 @@ describe('repeated calls', () => {
   it('are five or more that cover 50 ms or 20% of the trace', () => {
     expect([kinds(1000, series(5, 10)), kinds(25, series(5, 1))]).toEqual([['repeated'], ['repeated']]);
     expect([kinds(1000, series(4, 100)), kinds(1000, series(5, 9.9)), kinds(26, series(5, 1))].flat()).toEqual([]);
+  });
+
+  it('are compared with the duration of their job if it outlasts the request', () => {
+    const inJob = (ms: number): string[] =>
+      kinds(25, [span('r/j', 0, ms, { kind: 'consumer' }), ...series(5, 2, 2, 'j')]);
+    expect([inJob(20), inJob(1000)]).toEqual([['repeated'], []]);
   });
 
   it('run at most half at once, ignoring overlaps under 1 ms', () => {
@@ -228,6 +268,9 @@ describe('no claim without evidence', () => {
   it('sees no retry after an error that the same request would get again', () => {
     const rejected = query('r/a', 0, 'INSERT INTO t VALUES ($1)', { ...FAILED, message: 'duplicate key value' });
     expect(brief(root, rejected, query('r/b', 5, 'INSERT INTO t VALUES ($1)'))).toEqual(['failure a']);
+    const after = (status: string): string[] =>
+      brief(root, call('r/a', 0, 10, { ...FAILED, attributes: { 'rpc.status_code': status } }), call('r/b', 11, 20));
+    expect([after('INVALID_ARGUMENT'), after('UNAVAILABLE')]).toEqual([['failure a'], ['retry a,b']]);
   });
 
   it('follows a linked consumer after the response, but not another request', () => {

@@ -1,8 +1,11 @@
 /** Tests the pages that an input becomes, their steps, and the messages for what cannot be shown. */
 import { describe, expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
 import { buildDeck } from '../../src/player/build-deck';
+import { handoutOf } from '../../src/player/handout';
 import { linkWorker } from '../../src/player/link-worker';
 import { openRun } from '../../src/player/open-run';
+import { runPage } from '../../src/player/run-page';
 import { runWhatIf } from '../../src/player/what-if';
 import { KIND } from '../../src/trace/trace';
 import { stepsOf } from '../../src/why/steps';
@@ -86,6 +89,28 @@ describe('what-ifs', { tags: 'slow' }, () => {
     ]);
   });
 
+  test('a note moves with its event', async () => {
+    const run = await runOf('reply-lost');
+    const { trace } = openRun(run, PHONE_PX);
+    const note = { event: trace.kind.indexOf(KIND.timer), html: 'The timeout' };
+    const gesture = { do: 'pause', node: 'shop', atUs: 1_000, forUs: 1_000 } as const;
+    const response = runWhatIf({ scenario: run.whatIf!.scenario, gesture, notes: [note] });
+    if ('refusal' in response) throw new Error(response.refusal);
+    const event = openRun(response.run, PHONE_PX).trace.kind.indexOf(KIND.timer);
+    expect(event).toBeGreaterThan(note.event);
+    expect(response.run.notes).toEqual([{ ...note, event }]);
+  });
+
+  test('are not offered for a model that the player lacks', async () => {
+    const loaded = await memoryEnvironment({ 'p.scenario.yaml': PLAIN }).loadRun('p.scenario.yaml');
+    const { scenario } = loaded.draft!;
+    const world = { ...scenario.world, model: { ...scenario.world.model } };
+    const own = { ...loaded, draft: { ...loaded.draft!, scenario: { ...scenario, world } } };
+    const hasWhatIf = (run: typeof loaded): boolean =>
+      runToEnd(runPage(run, { name: 'p', hasWhatIfs: true })).run!.whatIf !== undefined;
+    expect([hasWhatIf(loaded), hasWhatIf(own)]).toEqual([true, false]);
+  });
+
   test('a run beyond the budget is refused', () => {
     const scenario = 'faultline: 1\ntitle: Long\nmodel: raft\nuntil: 1000s\n';
     expect(runWhatIf({ scenario, gesture: { do: 'set-seed', value: 2 }, notes: [] })).toEqual({
@@ -126,6 +151,22 @@ describe('Markdown', { tags: 'slow' }, () => {
       '<p>The loss</p>',
     ]);
     expect(open.captionOf(open.stepOfNote(caption!))).toBe('“Reply charged” from shop to alice is lost');
+  });
+
+  test('a part of a run has no Why, and no question about events outside it', async () => {
+    const { deck } = await deckOf({
+      'a.md': `${block(`scenario: ${LOST}`)}\n\n${block(`scenario: ${LOST}\nto: lose:1`)}`,
+    });
+    expect(deck.pages.map(({ run }) => [run!.why !== undefined, run!.questions.length])).toEqual([
+      [true, 1],
+      [false, 0],
+    ]);
+  });
+
+  test('a link after a block of the same run adds no second diagram', async () => {
+    const markdown = `${block('scenario: p.scenario.yaml')}\n\n[Open](p.scenario.yaml)`;
+    const { deck } = await deckOf({ 'a.md': markdown, 'p.scenario.yaml': PLAIN });
+    expect(deck.pages.filter(({ run }) => run !== undefined)).toHaveLength(1);
   });
 
   test('a prediction attaches to its run, and a question folds its answer', async () => {
@@ -170,6 +211,16 @@ describe('files', { tags: 'slow' }, () => {
     const files = { 'club/10-b.scenario.yaml': PLAIN, 'club/2-a.scenario.yaml': PLAIN, 'club/2-a.notes.md': '# Notes' };
     const { deck } = await deckOf(files, 'club');
     expect([deck.title, ...deck.pages.map(({ id }) => id)]).toEqual(['club', '2-a', '10-b']);
+  });
+
+  test('a handout lists the notes in the order of their events', async () => {
+    const { deck } = await deckOf({}, pathOf('reply-lost'));
+    const page = deck.pages[0]!;
+    const reversed = { ...page, run: { ...page.run!, notes: page.run!.notes.toReversed() } };
+    const html = runToEnd(handoutOf({ ...deck, pages: [reversed] }));
+    const places = page.run!.notes.map((note) => html.indexOf(note.html));
+    expect(places).not.toContain(-1);
+    expect(places).toEqual(places.toSorted((a, b) => a - b));
   });
 
   test('a long story says what it omits, and a longer trace is refused', async () => {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { missedBy } from '../../src/trace/causality/missed';
 import { runToEnd } from '../../src/base/job';
+import { goalForInvariant } from '../../src/explore/goal';
 import { runLive } from '../../src/host/scenario/scenario-run';
 import { remediesOf } from '../../src/host/scenario/why-queries';
 import type { LiveRun } from '../../src/host/view/feed';
@@ -9,11 +10,14 @@ import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
-import { createLab } from '../../src/why/experiment';
-import { withSetting } from '../../src/why/parameters';
-import { violationEvents } from '../../src/why/property';
+import { causalPast } from '../../src/why/causal-past';
+import { createLab, verdictOf } from '../../src/why/experiment';
+import { checkLuck } from '../../src/why/luck';
+import { remedyCandidates, reversals, withSetting } from '../../src/why/parameters';
+import { firstViolation, violationEvents } from '../../src/why/property';
 import { reportOf, whyLines } from '../../src/why/report';
 import { stepsOf } from '../../src/why/steps';
+import { suspectsOf } from '../../src/why/suspects';
 import { answerWhy } from '../../src/why/why';
 import { bundledFiles, idOf } from '../bundled';
 import { traceOfSteps } from '../trace/traces';
@@ -110,6 +114,47 @@ describe('the chain', () => {
   });
 });
 
+describe('the faults in the causal past', () => {
+  const send: Step = { t: 1, node: 'a', kind: 'send', msg: 1, to: 'b', type: 'M', body: {} };
+  const loss = { t: 5, node: 'b', kind: 'lose', cause: 0, msg: 1, to: 'b', type: 'M' } as const;
+  /** Returns the indices of the crashes and partitions that explain the last step. */
+  const faultsOf = (...steps: Step[]): number[] =>
+    [...causalPast(traceOfSteps(steps, ['a', 'b', 'c']), [steps.length - 1], 'faults').events.keys()].filter((event) =>
+      ['crash', 'partition'].includes(steps[event]!.kind),
+    );
+
+  it.each([
+    ['sender-down', [1]],
+    ['receiver-down', [2]],
+    ['dropped', []],
+  ] as const)('of a loss with the reason %s are %j', (reason, faults) => {
+    const crashes = ['a', 'b'].map((node): Step => ({ t: 2, node, kind: 'crash' }));
+    expect(faultsOf(send, ...crashes, { ...loss, reason })).toEqual(faults);
+  });
+
+  it('have only the partition that separates the ends of a lost message', () => {
+    const isolate = (node: string): Step => ({
+      t: 2,
+      node,
+      kind: 'partition',
+      groups: [[node], ['a', 'b', 'c'].filter((each) => each !== node)],
+    });
+    expect(faultsOf(send, isolate('b'), isolate('c'), { ...loss, reason: 'partition' })).toEqual([1]);
+  });
+
+  it('have the crash of a silent node only if it is still down at the timeout', () => {
+    const watch: Step[] = [
+      send,
+      { t: 2, node: 'b', kind: 'deliver', cause: 0, msg: 1, from: 'a', type: 'M' },
+      { t: 2, node: 'b', kind: 'timer-set', cause: 1, timer: 1, name: 'timeout', due: 9 },
+      { t: 3, node: 'a', kind: 'crash' },
+    ];
+    const timeout: Step = { t: 9, node: 'b', kind: 'timer', cause: 2, timer: 1, name: 'timeout' };
+    expect(faultsOf(...watch, timeout)).toEqual([3]);
+    expect(faultsOf(...watch, { t: 4, node: 'a', kind: 'restart', cause: 3 }, timeout)).toEqual([]);
+  });
+});
+
 describe('causes', () => {
   it('separates the needed faults from the others', () => {
     const { text } = explain(
@@ -139,6 +184,29 @@ describe('causes', () => {
     );
   });
 
+  it('suspects a link only if it is slower than the network', () => {
+    const suspectsWith = (latency: string): number => {
+      const scenario = shop(`network: { latency: 10ms, links: [{ from: shop, to: alice, latency: ${latency} }] }`);
+      return suspectsOf(scenario.world, runScenario(scenario).trace).length;
+    };
+    expect(['5ms', '50ms'].map(suspectsWith)).toEqual([0, 1]);
+  });
+
+  it('takes no verdict from a run that stops at a limit, or that skips the invariant', () => {
+    const scenario = bundled('reply-lost');
+    const { trace } = runScenario(scenario);
+    const lab = createLab(scenario, trace);
+    const world = { ...scenario.world, faults: [] };
+    const trial = runToEnd(lab.run(world))!;
+    const violation = firstViolation(scenario, trace)!;
+    const trials = [
+      trial,
+      runToEnd(lab.run({ ...world, limits: { ...world.limits, events: 5 } })),
+      { ...trial, unchecked: new Map([[violation.id, 'skipped']]) },
+    ];
+    expect(trials.map((each) => verdictOf(each, violation))).toEqual(['holds', 'unknown', 'unknown']);
+  });
+
   it('skips the experiments for a long run', { tags: 'slow' }, () => {
     const repeated = '{ at: 0ms, client: alice, op: charge, args: { amount: 1 }, repeat: { count: 400, every: 1ms } }';
     const faults = Array.from({ length: 200 }, (_, k) => `{ lose: { type: Reply, nth: ${k + 1} } }`).join(', ');
@@ -159,6 +227,34 @@ describe('remedies', () => {
   it('omits a lucky change of timing, and the setup', { tags: 'slow' }, () => {
     expect(settings('raft-figure-8-three')).toEqual(['onlyCurrentTerm: true']);
     expect(settings('generals-three-lieutenant-lies')).toEqual(['algorithm: signed']);
+  });
+
+  it('are checked against a lost message if the network is lossy', () => {
+    const scenario = shop('params: { retries: 1 }\nnetwork: { links: [{ from: shop, to: alice, loss: 0.0001 }] }');
+    const { failure } = runToEnd(checkLuck(scenario, [goalForInvariant(scenario, 'charged-at-most-once')!], 20));
+    expect(failure?.faults).toMatchObject([{ kind: 'lose' }]);
+  });
+
+  it('are the design choices that protect the violated invariant', () => {
+    const { world } = bundled('reply-lost');
+    const countFor = (invariant: string): number => remedyCandidates(world, invariant).length;
+    expect([countFor('charged-at-most-once') > 0, countFor('ledger-non-negative')]).toEqual([true, 0]);
+  });
+
+  it('are tried only with values in the range of a parameter', () => {
+    const { world } = shop('params: { retries: 0 }');
+    const designChoices = [{ param: 'retries', value: 0, protects: [] }];
+    const values = reversals({ ...world, model: { ...world.model, designChoices } }).map(({ value }) => value);
+    expect(values).toEqual([1]);
+  });
+
+  it('are checked against other power cuts than that of the scenario', () => {
+    const scenario = bundled('sqlite-journal-crash');
+    const keep = [1, 2, 3, 4, 5, 6, 7, 8];
+    const faults = scenario.world.faults.map((each) => (each.kind === 'disk' ? { ...each, atUs: 1, keep } : each));
+    const lossless = { ...scenario, world: { ...scenario.world, faults } };
+    const { failure } = runToEnd(checkLuck(lossless, [goalForInvariant(lossless, 'committed-survives')!], 200));
+    expect(failure?.faults).toMatchObject([{ kind: 'power-cut' }]);
   });
 
   it('offers no change as a remedy that breaks another invariant', () => {

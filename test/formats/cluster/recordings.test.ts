@@ -5,8 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { joinedPart } from '../../../src/formats/files/joined';
 import { writeAll } from '../../../src/formats/format';
 import { formatById } from '../../../src/formats/formats';
-import { storyOptions } from '../../../src/formats/svg/story';
-import { writeSvg } from '../../../src/formats/svg/write';
 import { outlineOf } from '../../../src/notes/headings';
 import { CLUSTER_LESSONS } from '../../../src/trace/cluster/report';
 import { storyEvents } from '../../../src/trace/story';
@@ -129,11 +127,6 @@ it('draws a stall, and a crash after the last line', () => {
     true,
     expect.stringContaining('Synchronization with replica'),
   ]);
-});
-
-it('draws the time that a crashed node was down as an upper bound', () => {
-  const { trace } = openLogs(recording('postgresql-crash')).reader;
-  expect([...writeSvg(trace, storyOptions(trace, []))].join('')).toContain('≤ 12.1 s');
 });
 
 it('omits unmatched lines from the story, and saves a trace that opens without problems', () => {

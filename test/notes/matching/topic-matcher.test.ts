@@ -102,6 +102,7 @@ test.each([
   ['- A **long timeout** means a long wait until a node is declared dead', 'timeout-long'],
   ['# Chapter 8\n- Last write wins', 'last-write-loses'],
   ['# Chapter 5\n- Quorum', 'quorum-overlaps'],
+  ['# Chapter 9\n- Leader election', 'raft-election'],
   ['# Chapter 8: Transactions', 'list-in-place'],
   ['# Chapter 9. The Trouble with Distributed Systems', 'reply-lost'],
   ['# Ch. 8 – second evening', 'reply-lost'],
@@ -133,6 +134,7 @@ test.each([
     'Term',
     'How to vote',
     'Summary',
+    'Signatures',
     'Chapter 80',
     'Chapter 8.2',
     '8',
@@ -149,6 +151,25 @@ test.each([
   ['Глава 7', 'Из-за очереди время ожидания сильно растёт.'],
 ])('an everyday Russian phrase is no link: %s, %s', (chapter, line) => {
   expect(offersOf(`# ${chapter}\n\n${line}`)).toEqual([]);
+});
+
+test.each([
+  ['an abbreviation needs capitals', '## SAN', '## San'],
+  ['a typo needs a phrase or a long word', '## Hinted handof', '## Leese'],
+  ['short words need their order', '## Time out', '## Out of time'],
+  [
+    'only a title completes a name',
+    '- Leader\n  - Election',
+    '- Each group of servers uses one leader and several other nodes for daily work\n  - Election',
+  ],
+])('%s', (_, linked, unlinked) => {
+  expect([offersOf(linked).length > 0, offersOf(unlinked)]).toEqual([true, []]);
+});
+
+test('ignores a name inside a longer name', () => {
+  const snapshotOnly = 'isolation-read-skew-prevented';
+  expect(offersOf('## Snapshot isolation')).toContain(snapshotOnly);
+  expect(offersOf('## Serializable snapshot isolation')).not.toContain(snapshotOnly);
 });
 
 test('allows at most two other words inside a name', () => {
