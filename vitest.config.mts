@@ -1,5 +1,5 @@
 // Three kinds of tests: `unit` needs nothing but Node, `pages` a Chromium and a built webview, `workbench` the VS Code
-// server with the packaged extension. `npm test` runs them in that order; the last two get what they need through
+// server with the packaged extension. The last two get what they need through
 // environment variables that scripts/test.mjs sets.
 import { defineConfig } from 'vitest/config';
 import type { Plugin } from 'vitest/config';

@@ -1,6 +1,7 @@
-// Runs every test, one step after the other. A failed step does not stop later ones, unless they need its output.
-//   npm test                          all steps; loops over seeds and properties run at a tenth
-//   npm run test:soak                 all steps at full counts, with a new seed (or with FAULTLINE_SEED)
+// Runs the test steps in sequence. A failed step does not stop later ones, unless they need its output.
+//   npm test                          the steps that need no VS Code, with samples of scenarios and random cases
+//   npm test -- --full                all steps, all scenarios and more random cases
+//   npm run test:soak                 --full with ten times the random cases and a new seed (or FAULTLINE_SEED)
 //   npm test -- --only unit,pages     only these steps
 //   npm test -- --host desktop        the extension-host suite in a desktop VS Code
 import { spawn } from 'node:child_process';
@@ -9,13 +10,20 @@ import { join } from 'node:path';
 import { ensureDependencies } from './ensure-dependencies.mjs';
 import { defaultHost, hasServer } from './platform.mjs';
 import { fail, root, say } from './shell.mjs';
-import { failure, merge, success } from './test/counts.mjs';
-import { reportAndExit, runScript, runSteps } from './test/steps.mjs';
+import { failure, merge } from './test/counts.mjs';
+import { reportAndExit, runNode, runScript, runSteps } from './test/steps.mjs';
 import { runVitest } from './test/vitest.mjs';
 import { ensureChromium } from './vscode/ensure-chromium.mjs';
 import { runSuite } from './vscode/suite.mjs';
 
+const VSCODE_STEPS = ['suite', 'workbench'];
+const MISSING_DATA =
+  'Not tested without FAULTLINE_TEST_DATA: the histories of Knossos, Elle and Jepsen, and the large logs of ShiViz.';
+
 const host = optionValue('--host') ?? defaultHost(process);
+const isSoak = process.argv.includes('--soak');
+const isFull = isSoak || process.argv.includes('--full');
+if (isFull) process.env.FAULTLINE_FULL = '1';
 
 const steps = {
   format: () => runScript('format', 'scripts/format.mjs', '--check'),
@@ -28,7 +36,7 @@ const steps = {
   types: () => runScript('types', 'scripts/typecheck.mjs'),
   lint: () => runScript('lint', 'scripts/lint.mjs'),
   unit: () => runVitest('unit'),
-  package: async () => ((await ensurePackage()) ? merge(success(), await runVitest('package')) : failure('package')),
+  package: () => withPackage('package', () => runVitest('package')),
   pages: () => withPackage('pages', () => runInChromium('pages')),
   suite: () => withPackage('suite', () => runSuite({ host })),
   workbench: () => withPackage('workbench', () => runInChromium('workbench')),
@@ -41,14 +49,13 @@ const downloadScripts = {
   workbench: ['ensure-vscode-server.mjs', 'ensure-chromium.mjs'],
 };
 
-const possible = Object.keys(steps).filter((name) => name !== 'workbench' || hasServer(process));
-const only = optionValue('--only')?.split(',') ?? possible;
-if (!hasServer(process)) say('The step “workbench” is skipped, because it needs the VS Code server.');
+const only = optionValue('--only')?.split(',') ?? defaultSteps();
 const unknown = only.filter((name) => !Object.hasOwn(steps, name));
 if (unknown.length > 0) fail(`No such step: ${unknown.join(', ')}. There are: ${Object.keys(steps).join(', ')}.`);
 
-const soakNote = process.argv.includes('--soak') ? enableSoak() : undefined;
+const soakNote = isSoak ? enableSoak() : undefined;
 if (soakNote) say(soakNote);
+if (only.includes('unit') && !process.env.FAULTLINE_TEST_DATA) say(MISSING_DATA);
 
 // Downloads start first, so that they overlap with installing packages and with the first steps.
 const neededScripts = new Set(only.flatMap((name) => downloadScripts[name] ?? []));
@@ -57,6 +64,14 @@ ensureDependencies();
 
 let packaging;
 reportAndExit(await runSteps(Object.entries(steps).filter(([name]) => only.includes(name))), soakNote);
+
+function defaultSteps() {
+  const names = Object.keys(steps);
+  if (!isFull) return names.filter((name) => !VSCODE_STEPS.includes(name));
+  if (hasServer(process)) return names;
+  say('The step “workbench” does not run here, because it needs the VS Code server.');
+  return names.filter((name) => name !== 'workbench');
+}
 
 /** Sets the environment that every step inherits, and returns the line that says how to repeat the run. */
 function enableSoak() {
@@ -78,16 +93,11 @@ function download(script) {
   });
 }
 
-/** Builds the VSIX once per run. Resolves to false if that failed. */
-function ensurePackage() {
-  packaging ??= import('./package.mjs').then(({ packageVsix }) => packageVsix({ tests: true }));
-  return packaging;
-}
-
-/** Runs a step when the package and the step's downloads are ready. */
+/** Runs a step when the VSIX and the step's downloads are ready. The first such step builds the VSIX. */
 async function withPackage(name, step) {
-  if (!(await ensurePackage())) return failure(`${name}: not run, there is no package`);
-  const downloaded = await Promise.all(downloadScripts[name].map((script) => downloads.get(script)));
+  packaging ??= runNode(['scripts/package.mjs', '--tests']);
+  if ((await packaging) !== 0) return failure(`${name}: not run, there is no package`);
+  const downloaded = await Promise.all((downloadScripts[name] ?? []).map((script) => downloads.get(script)));
   return downloaded.every(Boolean) ? step() : failure(`${name}: not run, a download failed; see above`);
 }
 

@@ -40,6 +40,26 @@ export function idOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1).replace('.scenario.yaml', '');
 }
 
+const FLAGSHIPS: ReadonlySet<string> = new Set([
+  'reply-lost',
+  'last-write-loses',
+  'lease-pause',
+  'lease-pause-fenced',
+  'raft-election',
+  'raft-figure-8',
+  'paxos-duel',
+  'quorum-overlaps',
+  'isolation-write-skew',
+  'commit-in-doubt',
+  'kafka-isr-shrinks-and-grows',
+  'rebalance-ring',
+]);
+
+/** Returns whether a sample of the diagrams must include this scenario. */
+export function isFlagship({ path }: BundledFile): boolean {
+  return FLAGSHIPS.has(idOf(path));
+}
+
 let gallery: Gallery | undefined;
 
 /** Builds the index of the bundled content, as the build does, once per worker. */

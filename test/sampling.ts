@@ -1,9 +1,11 @@
 /**
- * Sample sizes of the randomized tests. A test states its full count; `npm run test:soak` uses that count, and
- * `npm test` a tenth of it. Titles and comments name the full count.
+ * Sample sizes of the randomized tests. A test states its soak count. `npm test -- --full` uses a tenth of it, and
+ * `npm test` a fortieth. Titles and comments name the soak count.
  */
 
 export const IS_SOAK = process.env['FAULTLINE_SOAK'] === '1';
+/** True with `--full`, and in a soak run. */
+export const IS_FULL = IS_SOAK || process.env['FAULTLINE_FULL'] === '1';
 
 /**
  * The seed of this run: new in each soak run, otherwise 0. It selects the cases of fast-check, of `freshSeeds` and of
@@ -13,21 +15,22 @@ export const RUN_SEED = Number(process.env['FAULTLINE_SEED'] ?? 0);
 if (!Number.isSafeInteger(RUN_SEED) || RUN_SEED < 0) throw new Error('FAULTLINE_SEED must be a whole number.');
 
 /**
- * Returns the count to use in this run. Outside a soak run it is a tenth of `fullCount`, but at least `minCount`. Raise
- * `minCount` if the test needs more cases to see a rare event; lower it if each case is expensive.
+ * Returns the count to use in this run, which is at least `minCount`. Raise `minCount` if the test needs more cases to
+ * see a rare event; lower it if each case is expensive.
  */
-export function scaled(fullCount: number, minCount = 20): number {
-  return IS_SOAK ? fullCount : Math.min(fullCount, Math.max(minCount, Math.ceil(fullCount / 10)));
+export function scaled(soakCount: number, minCount = 20): number {
+  if (IS_SOAK) return soakCount;
+  return Math.min(soakCount, Math.max(minCount, Math.ceil(soakCount / (IS_FULL ? 10 : 40))));
 }
 
 /** Returns the seeds 0, 1, 2, … They are the same in every run, so a test may assert statistics over them. */
-export function seeds(fullCount: number, minCount?: number): readonly number[] {
-  return Array.from({ length: scaled(fullCount, minCount) }, (_, seed) => seed);
+export function seeds(soakCount: number, minCount?: number): readonly number[] {
+  return Array.from({ length: scaled(soakCount, minCount) }, (_, seed) => seed);
 }
 
 /** Returns consecutive seeds that start at `RUN_SEED`. Use them only for a property that holds for every seed. */
-export function freshSeeds(fullCount: number, minCount?: number): readonly number[] {
-  return seeds(fullCount, minCount).map((seed) => RUN_SEED + seed);
+export function freshSeeds(soakCount: number, minCount?: number): readonly number[] {
+  return seeds(soakCount, minCount).map((seed) => RUN_SEED + seed);
 }
 
 /** Returns evenly spaced items, `scaled(items.length)` of them: all items in a soak run. */
@@ -40,12 +43,17 @@ export function sampleOf<T>(items: readonly T[], minCount?: number): readonly T[
   );
 }
 
+/** Returns every fourth item, and all items with `--full`. `isKept` selects items that every run includes. */
+export function quarterOf<T>(items: readonly T[], isKept?: (item: T) => boolean): readonly T[] {
+  return IS_FULL ? items : items.filter((item, i) => i % 4 === 0 || isKept?.(item));
+}
+
 /** Returns the share of matching items, from 0 to 1. With no items it is NaN, which fails every comparison. */
 export function shareOf<T>(items: readonly T[], matches: (item: T) => unknown): number {
   return items.filter(matches).length / items.length;
 }
 
-/** Widens a tolerance that suits `fullCount` samples for `count` samples: the standard error grows with 1 / √count. */
-export function scaledTolerance(tolerance: number, fullCount: number, count: number): number {
-  return tolerance * Math.sqrt(fullCount / count);
+/** Widens a tolerance that suits `soakCount` samples for `count` samples: the standard error grows with 1 / √count. */
+export function scaledTolerance(tolerance: number, soakCount: number, count: number): number {
+  return tolerance * Math.sqrt(soakCount / count);
 }

@@ -31,5 +31,5 @@ export function merge(...all) {
 
 /** @param {Counts} counts */
 export function formatCounts({ passed, failed, skipped = 0 }) {
-  return `${passed} passed, ${failed} failed, ${skipped} skipped`;
+  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
 }

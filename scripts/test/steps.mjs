@@ -3,11 +3,12 @@ import { spawn } from 'node:child_process';
 import { root, say } from '../shell.mjs';
 import { failure, formatCounts, merge, success } from './counts.mjs';
 
-/** Runs each `[name, step]`. A step returns its counts; one that throws counts as one failure. */
+/** Runs each `[name, step]` and prints its row. A step returns its counts; one that throws counts as one failure. */
 export async function runSteps(steps) {
   const results = [];
   for (const [name, step] of steps) {
-    say(`── ${name}`);
+    // On a terminal, the name shows which step is running until its row overwrites it.
+    if (process.stdout.isTTY) process.stdout.write(`${name}\r`);
     const startMs = performance.now();
     let counts;
     try {
@@ -17,20 +18,17 @@ export async function runSteps(steps) {
       counts = failure(`${name}: ${error.message}`);
     }
     const durationMs = performance.now() - startMs;
-    say(`── ${name}: ${formatSeconds(durationMs)}`);
-    results.push({ name, durationMs, counts });
+    say(`${formatRow(name, durationMs)}   ${formatCounts(counts)}`);
+    results.push({ durationMs, counts });
   }
   return results;
 }
 
-/** Prints the table of steps, the failures, an optional note and, as the last line, the totals. */
+/** Prints the total time, the failures, an optional note and, as the last line, the total counts. */
 export function reportAndExit(results, note) {
   const total = merge(...results.map(({ counts }) => counts));
-  const row = (name, durationMs) => `${name.padEnd(10)}${formatSeconds(durationMs).padStart(9)}`;
   const totalMs = results.reduce((sum, { durationMs }) => sum + durationMs, 0);
-  say('');
-  for (const { name, durationMs, counts } of results) say(`${row(name, durationMs)}   ${formatCounts(counts)}`);
-  say(row('total', totalMs));
+  say(formatRow('total', totalMs));
   if (total.failures.length > 0) say(`\nFailed:\n${total.failures.map((line) => `  ${line}`).join('\n')}`);
   if (note) say(`\n${note}`);
   // Exits explicitly, because a leaked browser handle would keep the process alive; but only after a pipe has drained.
@@ -42,14 +40,20 @@ export async function runScript(name, ...args) {
   return (await runNode(args)) === 0 ? success() : failure(name);
 }
 
-/** Runs Node with this terminal's output, and resolves to the exit status. */
+/** Runs Node and resolves to the exit status. Its output is printed only if it fails. */
 export function runNode(args, env = {}) {
   return new Promise((resolve, reject) => {
-    const options = { cwd: root, stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, ...env } };
-    spawn(process.execPath, args, options).once('error', reject).once('close', resolve);
+    const options = { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } };
+    const child = spawn(process.execPath, args, options);
+    const chunks = [];
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => chunks.push(chunk));
+    child.once('error', reject).once('close', (status) => {
+      if (status !== 0) process.stdout.write(Buffer.concat(chunks));
+      resolve(status);
+    });
   });
 }
 
-function formatSeconds(ms) {
-  return `${(ms / 1000).toFixed(1)} s`;
+function formatRow(name, durationMs) {
+  return `${name.padEnd(10)}${(durationMs / 1000).toFixed(1).padStart(7)} s`;
 }

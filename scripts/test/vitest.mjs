@@ -13,7 +13,7 @@ export async function runVitest(project, { args = [], env = {}, allowEmpty = fal
   const report = join(cacheDir, `vitest-${project}.json`);
   mkdirSync(cacheDir, { recursive: true });
   rmSync(report, { force: true });
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const reporters = ['--reporter=minimal', '--reporter=json', `--outputFile.json=${report}`];
   const command = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--project', project, ...reporters, ...args];
   const status = await runNode(command, { NO_COLOR: '1', ...env });
   if (!existsSync(report)) return failure(`${project}: vitest exited with status ${status} and wrote no report`);

@@ -4,30 +4,26 @@ import { say } from '../shell.mjs';
 /**
  * @typedef {object} Result the result of one run of the suite
  * @property {number} passed
- * @property {number} skipped
  * @property {string[]} failures one line for each failed test, or for a run that failed as a whole
  * @property {Record<string, number>} notes measurements, keyed by `host.name`
  */
 
-const SYMBOLS = { ok: '✓', 'not ok': '✗', note: '·' };
-
 /** Creates a parser for the output of one run. `host` is `node`, `web` or `desktop`. */
 export function createResultParser(host) {
   /** @type {Result} */
-  const result = { passed: 0, skipped: 0, failures: [], notes: {} };
+  const result = { passed: 0, failures: [], notes: {} };
   let ended = false;
   return {
     read(text, { quiet = false } = {}) {
-      const match = /\[suite\] (ok|not ok|skip|end|note) ([\s\S]*)/.exec(text);
+      const match = /\[suite\] (ok|not ok|end|note) ([\s\S]*)/.exec(text);
       if (!match) return;
       const [, status, rest] = match;
       const [name, reason] = rest.split('\n');
       if (status === 'end') ended = true;
       else if (status === 'ok') result.passed += 1;
-      else if (status === 'skip') result.skipped += 1;
       else if (status === 'note') result.notes[`${host}.${rest.split('=')[0]}`] = Number(rest.split('=')[1]);
       else result.failures.push(`${host}: ${name}${reason ? ` (${reason})` : ''}`);
-      if (!quiet && status in SYMBOLS) say(`  ${SYMBOLS[status]} ${rest.trimEnd().replaceAll('\n', '\n    ')}`);
+      if (!quiet && status === 'not ok') say(`  ✗ ${host}: ${rest.trimEnd().replaceAll('\n', '\n    ')}`);
     },
     result(exitCode) {
       if (!ended) result.failures.push(`${host}: the suite did not run to its end (exit code ${exitCode})`);
@@ -44,7 +40,6 @@ export function sumResults(results) {
   const failures = results.flatMap((result) => result.failures);
   return {
     passed: results.reduce((sum, { passed }) => sum + passed, 0),
-    skipped: results.reduce((sum, { skipped }) => sum + skipped, 0),
     failed: failures.length,
     failures,
     notes: Object.assign({}, ...results.map(({ notes }) => notes)),

@@ -80,7 +80,6 @@ async function runOnServer({ home, extension, tests }, kinds) {
     // The server uses the Node host whenever the manifest has `main`.
     const forWeb = { ...manifest, main: undefined, smokeTestsOnly: !process.env.FAULTLINE_SOAK };
     writeFileSync(join(extension, 'package.json'), JSON.stringify(kind === 'web' ? forWeb : manifest));
-    say(`Extension-host suite, ${kind === 'web' ? 'web-worker' : 'Node'} host of the VS Code server`);
     const context = await browser.newContext({
       ...coarseScreen.context,
       extraHTTPHeaders: { 'accept-encoding': 'identity' },
@@ -138,7 +137,6 @@ async function runInPage(page, server, { extension, tests, workspace }, onLine) 
 }
 
 async function runOnDesktop({ home, extension, tests }) {
-  say('Extension-host suite, desktop VS Code');
   const { runTests } = await import('@vscode/test-electron');
   const parser = createResultParser('desktop');
   // test-electron writes the suite's output to this process; intercept it to parse the results.
@@ -177,7 +175,7 @@ if (import.meta.url === pathToFileURL(process.argv[1]).href) {
   ensureDependencies();
   const valueOf = (flag) => (process.argv.includes(flag) ? process.argv[process.argv.indexOf(flag) + 1] : undefined);
   if (!(await packageVsix({ tests: true }))) fail('No package, no suite.');
-  const { passed, failed, skipped } = await runSuite({ host: valueOf('--host'), kinds: valueOf('--kind')?.split(',') });
-  say(`${passed} passed, ${failed} failed, ${skipped} skipped`);
+  const { passed, failed } = await runSuite({ host: valueOf('--host'), kinds: valueOf('--kind')?.split(',') });
+  say(`${passed} passed, ${failed} failed`);
   if (failed > 0) process.exitCode = 1;
 }

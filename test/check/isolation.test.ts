@@ -92,14 +92,15 @@ describe('rw-register', () => {
 });
 
 const ELLE_HISTORY = publicData('linearizability/elle/si-without-g-single.edn');
-test.skipIf(!ELLE_HISTORY)('reports only G2 for a history that is snapshot-isolated but not serializable', () => {
-  const text = readFileSync(ELLE_HISTORY!, 'utf8');
-  const lines = [...text.matchAll(/:type :ok.*:value (\[.*\])\}/g)].map(([, value]) =>
-    value!
-      .replaceAll(':', '')
-      .replaceAll('nil', '[]')
-      .replace(/(?<=[\w\]]) (?=[\w[])/g, ','),
-  );
-  expect(lines.length).toBe(4);
-  expect(idsOf(checkTransactions('list-append', ...lines))).toEqual(['G2']);
-});
+if (ELLE_HISTORY !== undefined)
+  test('reports only G2 for a history that is snapshot-isolated but not serializable', () => {
+    const text = readFileSync(ELLE_HISTORY, 'utf8');
+    const lines = [...text.matchAll(/:type :ok.*:value (\[.*\])\}/g)].map(([, value]) =>
+      value!
+        .replaceAll(':', '')
+        .replaceAll('nil', '[]')
+        .replace(/(?<=[\w\]]) (?=[\w[])/g, ','),
+    );
+    expect(lines.length).toBe(4);
+    expect(idsOf(checkTransactions('list-append', ...lines))).toEqual(['G2']);
+  });

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../bundled';
 import { buildProgram } from './program';
 import type { Program, Result } from './program';
+import { fullTest } from '../full-test';
 
 let program: Program;
 const faultline = (...args: readonly string[]): Promise<Result> => program.faultline(...args);
@@ -93,7 +94,7 @@ describe('terminal control characters', { tags: 'slow' }, () => {
 });
 
 describe('bulk load', { tags: 'slow' }, () => {
-  it('rejects JSON output for a run that would take gigabytes, and still writes the other runs', async () => {
+  fullTest('rejects JSON output for a run that would take gigabytes, and still writes the other runs', async () => {
     const writes = '[ { at: 0ms, client: alice, op: charge, repeat: { count: 25000, every: 1ms } } ]';
     const bulk = file(
       'bulk.scenario.yaml',

@@ -108,10 +108,11 @@ describe('a protocol in a file', { tags: 'slow' }, () => {
     expect([status, err]).toEqual([2, `${join(outside, 'ledger.ts')}:2:11: error: SyntaxError: Unexpected token\n`]);
   });
 
-  test.skipIf(process.platform === 'win32')('cannot be a link out of the folder', async () => {
-    symlinkSync(join(outside, 'ledger.ts'), join(program.folder, 'ledger.ts'));
-    writeFileSync(join(program.folder, 'link.scenario.yaml'), scenario(''));
-    const { status, err } = await program.faultline('run', 'link.scenario.yaml');
-    expect([status, err]).toEqual([2, 'link.scenario.yaml:3:8: error: there is no file "./ledger.ts"\n']);
-  });
+  if (process.platform !== 'win32')
+    test('cannot be a link out of the folder', async () => {
+      symlinkSync(join(outside, 'ledger.ts'), join(program.folder, 'ledger.ts'));
+      writeFileSync(join(program.folder, 'link.scenario.yaml'), scenario(''));
+      const { status, err } = await program.faultline('run', 'link.scenario.yaml');
+      expect([status, err]).toEqual([2, 'link.scenario.yaml:3:8: error: there is no file "./ledger.ts"\n']);
+    });
 });

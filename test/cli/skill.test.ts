@@ -7,6 +7,7 @@ import { parseMarkdown } from '../../src/notes/markdown';
 import { root } from '../bundled';
 import { buildProgram } from './program';
 import type { Program } from './program';
+import { fullTest } from '../full-test';
 
 const SKILL = readFileSync(join(root, 'media/skills/faultline/SKILL.md'), 'utf8');
 const MAX_BYTES = 8_192;
@@ -17,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => program.remove());
 
-test('every command of the skill works, in its order, and prints at most 8 KB', { tags: 'slow' }, async () => {
+fullTest('every command of the skill works, in its order, and prints at most 8 KB', async () => {
   expect(SKILL.split('\n').length).toBeLessThan(150);
   const trace = gunzipSync(readFileSync(join(root, 'test/fixtures/recorded/checkout-timeout.otlp.jsonl.gz')));
   writeFileSync(join(program.folder, 'checkout.otlp.json'), trace);

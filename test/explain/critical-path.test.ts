@@ -10,6 +10,7 @@ import type { Attributes, Span } from '../../src/spans/span';
 import { explanationChunk, fetchExplanation, packExplanation } from '../../src/rpc/packed-explanation';
 import { createTraceBuilder } from '../../src/trace/builder';
 import { explain, explainAll, span } from './spans';
+import { fullTest } from '../full-test';
 
 const pathOf = (...spans: Span[]): string =>
   explain(...spans)
@@ -109,7 +110,7 @@ describe('the critical path', () => {
     expect(explain(span('r', undefined, undefined))).toMatchObject({ ms: 0, time: [], path: [], findings: [] });
   });
 
-  it('walks 100,000 nested spans in slices, and reaches the view in chunks', { tags: ['slow'] }, async () => {
+  fullTest('walks 100,000 nested spans in slices, and reaches the view in chunks', async () => {
     const count = 100_000;
     const spans = Array.from({ length: count }, (_, n) =>
       span(n === 0 ? '0' : `${n - 1}/${n}`, n, 2 * count - n, { name: 'nested', failed: true }),

@@ -15,6 +15,7 @@ import { exploredCase } from '../../src/test-runner/explored-case';
 import { filesOf, IMPORTS, scenarioOf } from '../own/protocols';
 import { IS_SOAK, scaled } from '../sampling';
 import { knownBug, PROTOCOLS } from './known-bugs';
+import { fullTest } from '../full-test';
 
 const DRIVER = { nowMs: () => 0, sleep: () => Promise.resolve(), isStopped: () => false, onProgress: () => {} };
 const slow = { tags: 'slow', timeout: 600_000 };
@@ -103,7 +104,7 @@ test('replaces several faults with one', slow, async () => {
   expect((await shrink(scenario, found, DRIVER)).faults).toHaveLength(1);
 });
 
-test('finds a stale read in Raft, which needs a partition that the clients do not see', slow, async () => {
+fullTest('finds a stale read in Raft, which needs a partition that the clients do not see', async () => {
   const source = knownBug('raft-local-read');
   const found = search(source.scenario, 2_000).found!;
   expect(found.goal!.id).toBe('register');
@@ -112,9 +113,10 @@ test('finds a stale read in Raft, which needs a partition that the clients do no
   expect(counterexampleText(source, shrunk, found.goal!)).toContain('notLinearizable: register');
 });
 
-test.runIf(IS_SOAK).each(PROTOCOLS)('finds nothing in the correct %s', slow, (name) => {
-  expect(search(knownBug(name).scenario, scaled(3_000)).found).toBeUndefined();
-});
+if (IS_SOAK)
+  test.each(PROTOCOLS)('finds nothing in the correct %s', slow, (name) => {
+    expect(search(knownBug(name).scenario, scaled(3_000)).found).toBeUndefined();
+  });
 
 test('a search that stops after all single faults is not a passed test', slow, async () => {
   const text = `faultline: 1\ntitle: Test\nmodel: request-reply\nparams: { idempotencyKey: true }

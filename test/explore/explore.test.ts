@@ -25,7 +25,8 @@ import type { Scenario } from '../../src/scenario/scenario';
 import { standaloneText } from '../../src/scenario/parse/standalone';
 import { eventLine } from '../../src/trace/lines';
 import { bundledFiles, idOf } from '../bundled';
-import { IS_SOAK } from '../sampling';
+import { IS_SOAK, quarterOf } from '../sampling';
+import { fullTest } from '../full-test';
 
 const bundled = new Map(bundledFiles('.scenario.yaml').map((file) => [idOf(file.path), file]));
 const texts = new Map([...bundled].map(([id, { text }]) => [id, text]));
@@ -106,20 +107,22 @@ const WITH_EXPLORE_BOUNDS = [...texts].flatMap(([id, text]) =>
   text.includes('\nexplore:') && !text.includes('- violated:') && (IS_SOAK || !LARGE.includes(id)) ? [id] : [],
 );
 
-it.each([
-  'user-name-once',
-  'lock-one-owner',
-  'lease-pause-fenced',
-  'paxos-stable-storage',
-  'raft-failover',
-  'reads-sticky',
-  'isolation-write-skew-locks',
-  // These inherit their bounds.
-  'cache-lease',
-  'commit-one-no',
-  'convergence-window',
-  ...WITH_EXPLORE_BOUNDS,
-])('%s tolerates every single fault', { tags: 'slow' }, (id) => {
+it.each(
+  quarterOf([
+    'user-name-once',
+    'lock-one-owner',
+    'lease-pause-fenced',
+    'paxos-stable-storage',
+    'raft-failover',
+    'reads-sticky',
+    'isolation-write-skew-locks',
+    // These inherit their bounds.
+    'cache-lease',
+    'commit-one-no',
+    'convergence-window',
+    ...WITH_EXPLORE_BOUNDS,
+  ]),
+)('%s tolerates every single fault', { tags: 'slow' }, (id) => {
   const { text, files } = bundled.get(id)!;
   const { exploring } = explore(searchOf(text, 1, files), 20_000);
   expect(exploring.found?.faults).toBeUndefined();
@@ -188,7 +191,7 @@ test('does not report an end-of-run invariant as violated when the run is cut sh
   ]).toEqual([undefined, goal.id]);
 });
 
-test('flattening a scenario that extends others preserves its world', { tags: 'slow' }, () => {
+fullTest('flattening a scenario that extends others preserves its world', () => {
   for (const [id, { text, files }] of [...bundled].filter(([, file]) => file.text.includes('\nextend:'))) {
     expect(parseScenario(standaloneText(text, files)!, MODELS).scenario?.world, id).toEqual(
       parseScenario(text, MODELS, files).scenario!.world,
@@ -323,7 +326,7 @@ describe('search bounds and progress', () => {
     );
   });
 
-  test('falls back to random search at the memory limit and reports it', { tags: 'slow' }, () => {
+  fullTest('falls back to random search at the memory limit and reports it', () => {
     const { scenario, goals } = searchOf(charge('holds: charged-at-most-once'));
     const exploring = startExploring(scenario, goals, boundsOf(scenario), 10);
     expect(exploring.advance(2_000)).toBe(false);

@@ -9,6 +9,7 @@ import { parseScenario } from '../../src/scenario/parse/parse';
 import { bundledFiles, idOf } from '../bundled';
 import { twoPhaseCommit } from './two-phase-commit';
 import type { Manager } from './two-phase-commit';
+import { fullTest } from '../full-test';
 
 function searchAll(protocol: Protocol, redeliver = true, maxStates = 100_000): InterleavingJob {
   const orders = startInterleavingSearch(protocol, { redeliver, maxStates });
@@ -113,7 +114,7 @@ describe('transfer between two individually atomic keys', () => {
     expect(transfer('record').found?.description).toContain('bob finds 180');
   });
 
-  test('reading twice is safe in every interleaving', { tags: 'slow' }, () => {
+  fullTest('reading twice is safe in every interleaving', () => {
     expect(transfer('twice')).toMatchObject({ complete: true, found: undefined });
   });
 });

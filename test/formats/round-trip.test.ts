@@ -14,14 +14,14 @@ import type { Trace } from '../../src/trace/trace';
 import { bundledFiles, idOf } from '../bundled';
 import type { BundledFile } from '../bundled';
 import { xmlErrors } from './xml-check';
-import { sampleOf } from '../sampling';
+import { quarterOf, sampleOf } from '../sampling';
 
-const BUNDLED = bundledFiles('.scenario.yaml');
+const BUNDLED = quarterOf(bundledFiles('.scenario.yaml'));
 /**
  * Scenarios that are also exported as SVG, at a step and in two spacings. svg-bundled.test.ts exports all scenarios
  * with the default options.
  */
-const DRAWN = sampleOf(BUNDLED);
+const DRAWN = sampleOf(BUNDLED, 5);
 
 function runOf({ text, files }: BundledFile): Trace | undefined {
   const { scenario } = parseScenario(text, MODELS, files);

@@ -402,19 +402,21 @@ function findLog(file: string): URL | string | undefined {
 describe('real logs', () => {
   for (const [file, options, facts, timed] of REAL) {
     const url = findLog(file);
+    if (url === undefined) continue;
     const title = options.execution === undefined ? file : `${file}, execution ${options.execution}`;
-    it.skipIf(!url)(`${title}${url ? '' : ' (skipped: file not found)'}`, { tags: 'slow' }, () => {
-      const reader = read(readFileSync(url!), options);
+    it(title, { tags: 'slow' }, () => {
+      const reader = read(readFileSync(url), options);
       expect(reader.problems).toEqual([]);
       expect(reader.facts).toMatchObject(facts);
       expect(reader.trace.header.timed !== false).toBe(timed);
-      checkAgainstClocks(reader, readFileSync(url!, 'utf8'), options.execution ?? 1);
+      checkAgainstClocks(reader, readFileSync(url, 'utf8'), options.execution ?? 1);
     });
   }
   for (const file of ['shiviz/RpcClientServer.json', 'shiviz/motifs.json']) {
     const url = findLog(file);
-    it.skipIf(!url)(`rejects ${file}, which is not a log${url ? '' : ' (skipped: file not found)'}`, () => {
-      const reader = read(readFileSync(url!));
+    if (url === undefined) continue;
+    it(`rejects ${file}, which is not a log`, () => {
+      const reader = read(readFileSync(url));
       expect(reader.trace.length).toBe(0);
       expect(reader.problems.map(({ code }) => code)).toEqual(['layout']);
     });

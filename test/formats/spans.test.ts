@@ -4,6 +4,7 @@ import { detectFormat, formatById } from '../../src/formats/formats';
 import { KIND } from '../../src/trace/trace';
 import type { EventDetails } from '../../src/trace/trace';
 import { fixture, lanes, messages, open } from './drawn';
+import { quarterOf } from '../sampling';
 
 const spans = (name: string): Uint8Array => fixture(`spans/${name}`);
 
@@ -141,7 +142,7 @@ describe('traces with spans', () => {
     ]);
   });
 
-  it.each(['skew.otlp.pb', 'skew.framed.pb'])(
+  it.each(quarterOf(['skew.framed.pb', 'skew.otlp.pb']))(
     'reads the complete spans of %s and reports truncation at any offset',
     { tags: 'slow' },
     (name) => {

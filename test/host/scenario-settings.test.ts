@@ -7,6 +7,7 @@ import type { Draft } from '../../src/scenario/edit/draft';
 import { editScenario } from '../../src/scenario/edit/edit-scenario';
 import { applyEdit, inverseOf } from '../../src/scenario/edit/text-edit';
 import { bundledFiles, idOf } from '../bundled';
+import { quarterOf } from '../sampling';
 
 const HEAD = ['faultline: 1', 'title: t', 'model: request-reply'];
 
@@ -115,7 +116,7 @@ describe('every setting of every bundled scenario', () => {
   it('can be changed and reset, and each edit can be undone byte for byte', { tags: 'slow' }, () => {
     let editCount = 0;
     const tried = new Set<string>();
-    for (const [n, { path, text }] of bundled.entries()) {
+    for (const [n, { path, text }] of quarterOf([...bundled.entries()])) {
       const first = parseDraft(text, path);
       const common = allSettings(first).filter(({ id }) => !id.startsWith('param.'));
       // Each edit parses the text twice, so test each model parameter only once, and one common setting per scenario.
@@ -159,7 +160,7 @@ describe('every setting of every bundled scenario', () => {
         }
       }
     }
-    expect(editCount).toBeGreaterThan(bundled.length);
+    expect(editCount).toBeGreaterThan(quarterOf(bundled).length);
   });
 });
 

@@ -10,7 +10,7 @@ import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { bundledWorld } from './bundled-world';
 import { runToEnd } from './run';
-import { scaled } from '../sampling';
+import { quarterOf, scaled } from '../sampling';
 
 const UNTIL_US = 2_000_000;
 
@@ -184,46 +184,44 @@ test('rejects an Object.prototype property name as a key but accepts it as a val
 });
 
 /** This test would time out if each write copied all earlier ones. */
-test.each([
-  ['request-reply', 'alice', 'charge', { amount: { kind: 'uniform', min: 1, max: 1, whole: true } }],
-  ['log-shipping', 'alice', 'write', { value: { kind: 'sequence', from: 1, step: 1, text: true } }],
-  ['quorum-store', 'alice', 'put', { key: { kind: 'uniform', min: 1, max: 1000, whole: true, text: true } }],
-  ['sharding', 'router', 'put', { key: { kind: 'sequence', from: 1, step: 1, text: true } }],
-] as const)(
-  '%s executes 10,000 operations without mutating earlier states',
-  { tags: 'slow' },
-  (id, client, op, draws) => {
-    const model = MODELS.find((each) => each.id === id)!;
-    const every = { kind: 'constant', us: 1000 } as const;
-    const world = createWorld({
-      title: id,
-      model,
-      params: defaults(model.params),
-      seed: 1,
-      nodes: nodesOf(model),
-      clocks: {},
-      faults: [],
-      untilUs: 3_600_000_000,
-      network: { latency: { kind: 'constant', us: 1000 }, loss: 0, duplicate: 0, links: [] },
-      workload: [
-        {
-          atUs: 0,
-          client,
-          op,
-          args: defaults(model.operations[op]!.args),
-          draws,
-          repeat: { count: 10_000, every, whenDone: 4 },
-        },
-      ],
-      limits: { ...DEFAULT_LIMITS, events: 10_000_000 },
-    });
-    const { operations } = worldView(world);
-    const early = serializedEvents(world, 2_000, 2_200);
-    while (operations.length < 10_000 || operations.some(({ status }) => status === undefined)) runSlice(world, 1_000);
-    expect(operations.filter(({ status }) => status !== 'ok' && status !== 'fail')).toEqual([]);
-    expect(serializedEvents(world, 2_000, 2_200)).toEqual(early);
-  },
-);
+test.each(
+  quarterOf([
+    ['request-reply', 'alice', 'charge', { amount: { kind: 'uniform', min: 1, max: 1, whole: true } }],
+    ['log-shipping', 'alice', 'write', { value: { kind: 'sequence', from: 1, step: 1, text: true } }],
+    ['quorum-store', 'alice', 'put', { key: { kind: 'uniform', min: 1, max: 1000, whole: true, text: true } }],
+    ['sharding', 'router', 'put', { key: { kind: 'sequence', from: 1, step: 1, text: true } }],
+  ] as const),
+)('%s executes 10,000 operations without mutating earlier states', { tags: 'slow' }, (id, client, op, draws) => {
+  const model = MODELS.find((each) => each.id === id)!;
+  const every = { kind: 'constant', us: 1000 } as const;
+  const world = createWorld({
+    title: id,
+    model,
+    params: defaults(model.params),
+    seed: 1,
+    nodes: nodesOf(model),
+    clocks: {},
+    faults: [],
+    untilUs: 3_600_000_000,
+    network: { latency: { kind: 'constant', us: 1000 }, loss: 0, duplicate: 0, links: [] },
+    workload: [
+      {
+        atUs: 0,
+        client,
+        op,
+        args: defaults(model.operations[op]!.args),
+        draws,
+        repeat: { count: 10_000, every, whenDone: 4 },
+      },
+    ],
+    limits: { ...DEFAULT_LIMITS, events: 10_000_000 },
+  });
+  const { operations } = worldView(world);
+  const early = serializedEvents(world, 2_000, 2_200);
+  while (operations.length < 10_000 || operations.some(({ status }) => status === undefined)) runSlice(world, 1_000);
+  expect(operations.filter(({ status }) => status !== 'ok' && status !== 'fail')).toEqual([]);
+  expect(serializedEvents(world, 2_000, 2_200)).toEqual(early);
+});
 
 /** Returns the details of the events in [from, to) as JSON, running the world that far if necessary. */
 function serializedEvents(world: World, from: number, to: number): readonly string[] {

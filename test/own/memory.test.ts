@@ -8,6 +8,7 @@ import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { scaled } from '../sampling';
 import { createTestEngine, IMPORTS, scenarioOf } from './protocols';
+import { fullTest } from '../full-test';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -27,7 +28,7 @@ async function usedBytes(): Promise<number> {
   return heapUsed + external;
 }
 
-test('frees old sandboxes, so that memory stays flat over many edits', { tags: 'slow' }, async () => {
+fullTest('frees old sandboxes, so that memory stays flat over many edits', async () => {
   const engine = createTestEngine();
   const sandboxes: WeakRef<Sandbox>[] = [];
   const loader = createProtocolLoader(() => ({

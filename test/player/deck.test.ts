@@ -10,6 +10,7 @@ import { runWhatIf } from '../../src/player/what-if';
 import { KIND } from '../../src/trace/trace';
 import { stepsOf } from '../../src/why/steps';
 import { memoryEnvironment } from './environment';
+import { fullTest } from '../full-test';
 
 const LOST = 'faultline:/scenarios/ch8/reply-lost.scenario.yaml';
 const PLAIN = 'faultline: 1\ntitle: Plain\nmodel: request-reply\n';
@@ -56,7 +57,7 @@ describe('steps', { tags: 'slow' }, () => {
     expect(pictures.findIndex(({ under, over }) => /class="[^"]*\blost\b/.test(under + over))).toBe(3);
   });
 
-  test('of many nodes, only those of the story get a lane', async () => {
+  fullTest('of many nodes, only those of the story get a lane', async () => {
     const open = openRun(await runOf('fan-out-tail'), PHONE_PX);
     expect(open.laneXs.length).toBeLessThanOrEqual(5);
     expect(open.lanesRemark).toBe(`Not drawn: ${102 - open.laneXs.length} other nodes.`);
@@ -223,7 +224,7 @@ describe('files', { tags: 'slow' }, () => {
     expect(places).toEqual(places.toSorted((a, b) => a - b));
   });
 
-  test('a long story says what it omits, and a longer trace is refused', async () => {
+  fullTest('a long story says what it omits, and a longer trace is refused', async () => {
     expect((await deckOf({ 'a.trace.jsonl': notesTrace(2_500) })).warnings).toEqual([
       'Page “Long”: The diagram shows only the first 2,000 of 2,500 events.',
       'Page “Long”: The file contains the whole trace, including attribute values that the diagram does not show.',

@@ -1,7 +1,7 @@
 /** Tests that the judge of each puzzle rejects wrong answers and accepts correct ones. */
 import { describe, expect, it, test } from 'vitest';
 import { PUZZLES } from '../../src/puzzles/catalogue';
-import { IS_SOAK } from '../sampling';
+import { IS_FULL, IS_SOAK, quarterOf } from '../sampling';
 import { cart } from './answers/cart';
 import { commit } from './answers/commit';
 import { election } from './answers/election';
@@ -19,7 +19,7 @@ const ANSWERS = [list, transfer, photos, payment, timeline, cart, register, shar
 /** Every wrong answer fails within this number of schedules. */
 const MAX_SCHEDULES_TO_FAIL = 5_000;
 /** Outside a soak run, a correct answer is judged for this number of schedules. */
-const SCHEDULES_FOR_SOLUTION = 100;
+const SCHEDULES_FOR_SOLUTION = IS_FULL ? 100 : 25;
 const SCHEDULES_FOR_OTHERS = 30;
 const slow = { tags: 'slow', timeout: 600_000 };
 
@@ -33,19 +33,18 @@ test('every puzzle has at least five wrong answers and a second correct one', ()
 describe.each(ANSWERS)('$id', ({ id, starter, wrong, correct }) => {
   const puzzle = puzzleById(id);
 
-  it.each([['is the starter', [bundledText(puzzle, puzzle.starter), starter]] as const, ...Object.entries(wrong)])(
-    'rejects an answer that %s',
-    slow,
-    (_, [code, problem]) => {
-      const { kind, text } = verdictOf(submissionOf(puzzle, code), MAX_SCHEDULES_TO_FAIL);
-      expect(text).toMatch(problem);
-      expect(kind).toBe('failed');
-    },
-  );
+  it.each([
+    ['is the starter', [bundledText(puzzle, puzzle.starter), starter]] as const,
+    ...quarterOf(Object.entries(wrong)),
+  ])('rejects an answer that %s', slow, (_, [code, problem]) => {
+    const { kind, text } = verdictOf(submissionOf(puzzle, code), MAX_SCHEDULES_TO_FAIL);
+    expect(text).toMatch(problem);
+    expect(kind).toBe('failed');
+  });
 
   it.each([
     ['the bundled solution', bundledText(puzzle, puzzle.solution), SCHEDULES_FOR_SOLUTION] as const,
-    ...Object.entries(correct).map(([name, code]) => [name, code, SCHEDULES_FOR_OTHERS] as const),
+    ...(IS_FULL ? Object.entries(correct) : []).map(([name, code]) => [name, code, SCHEDULES_FOR_OTHERS] as const),
   ])('accepts %s', slow, (_, code, schedules) => {
     const { text } = verdictOf(submissionOf(puzzle, code), IS_SOAK ? Infinity : schedules);
     expect(text).toMatch(IS_SOAK ? /^Solved: .*every single fault/ : /^Solved: |^No failure so far/);

@@ -15,6 +15,7 @@ import { parseScenario } from '../../src/scenario/parse/parse';
 import { hashOf, runScenario } from '../../src/scenario/run/run';
 import { root } from '../bundled';
 import { bundledText, puzzleById, submissionOf, verdictOf } from './judging';
+import { fullTest } from '../full-test';
 
 const list = puzzleById('list');
 const [starter, solution, model] = [list.starter, list.solution, list.model].map((name) => bundledText(list, name)) as [
@@ -83,7 +84,7 @@ test('the puzzles, starters, solutions and classes with their own API names type
   }
 });
 
-test('the random schedules delay no message beyond the read with which a rule checks progress', slow, () => {
+fullTest('the random schedules delay no message beyond the read with which a rule checks progress', () => {
   const timeline = puzzleById('timeline');
   expect(verdictOf(submissionOf(timeline, bundledText(timeline, timeline.solution))).text).toMatch(/^Solved/);
 });

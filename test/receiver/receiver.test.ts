@@ -15,6 +15,7 @@ import type { Receiver } from '../../src/receiver/receiver';
 import { KIND } from '../../src/trace/trace';
 import { receivedDiagram } from './diagram';
 import { startServices } from './sample';
+import { fullTest } from '../full-test';
 
 const GRPC_TRACES = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
 
@@ -123,7 +124,7 @@ test('decompresses gzip and applies the size limit to the decompressed body', as
   expect((await send(port, { headers: { 'content-encoding': 'gzip' }, body: 'no gzip' })).status).toBe(400);
 });
 
-test('rejects more than 64 MiB regardless of the compressed size', { tags: 'slow' }, async () => {
+fullTest('rejects more than 64 MiB regardless of the compressed size', async () => {
   const started = await startReceiver({ port: 0, ingest: () => ({}) });
   open.push(started);
   const post = async (mib: number): Promise<number> =>

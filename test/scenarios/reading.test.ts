@@ -18,6 +18,7 @@ import { createStoryReader, storyEvents } from '../../src/trace/story';
 import { deliveryOf, kindOf, labelOf, nodeOf } from '../../src/trace/trace';
 import type { EventDetails, Trace } from '../../src/trace/trace';
 import { bundledFiles, idOf } from '../bundled';
+import { quarterOf } from '../sampling';
 
 /** Number of rows that fit a 1280 × 800 window. A long wait counts as up to three rows. */
 const ROWS_PER_WINDOW = 22;
@@ -37,7 +38,7 @@ function hiddenEvents(trace: Trace, noted: readonly number[] = []): Uint8Array {
 }
 
 beforeAll(() => {
-  for (const { path, text, files } of bundledFiles('.scenario.yaml')) {
+  for (const { path, text, files } of quarterOf(bundledFiles('.scenario.yaml'))) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario(scenario);
     const noted = scenario.notes.map((note) => pinNote(note, trace).event);

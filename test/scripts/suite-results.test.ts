@@ -7,12 +7,11 @@ function parse(host: string, exitCode: number, ...lines: string[]) {
   return parser.result(exitCode);
 }
 
-test('adds up passed, skipped and failed tests of all hosts, and keeps the reason of a failure', () => {
+test('adds up passed and failed tests of all hosts, and keeps the reason of a failure', () => {
   const node = parse('node', 1, 'ok a', 'not ok b\nwrong\nat here', 'end 1');
-  const web = parse('web', 0, 'note activationMs=3', 'ok a', 'skip b', 'end 0');
+  const web = parse('web', 0, 'note activationMs=3', 'ok a', 'end 0');
   expect(sumResults([node, web])).toEqual({
     passed: 2,
-    skipped: 1,
     failed: 1,
     failures: ['node: b (wrong)'],
     notes: { 'web.activationMs': 3 },

@@ -21,7 +21,7 @@ import { findRemedies, findSafeguards } from '../../src/why/remedies';
 import { stepsOf } from '../../src/why/steps';
 import { answerWhy } from '../../src/why/why';
 import { bundledFiles, bundledGallery, idOf } from '../bundled';
-import { IS_SOAK, shareOf } from '../sampling';
+import { IS_SOAK, quarterOf, shareOf } from '../sampling';
 
 function open(text: string, files?: Draft['files']): Draft {
   const opened = openDraft(text, MODELS, files);
@@ -42,7 +42,7 @@ const BUNDLED = bundledFiles('.scenario.yaml').map(({ path, text, files }) => ({
 
 test('each cause, remedy and safeguard is confirmed by a run of the edited text', { tags: 'slow' }, () => {
   const explained: boolean[] = [];
-  for (const { id, draft } of BUNDLED) {
+  for (const { id, draft } of quarterOf(BUNDLED)) {
     const { scenario } = draft;
     const { trace } = runScenario({ ...scenario, expect: [] });
     let standalone: Draft | undefined;
@@ -82,7 +82,7 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
 });
 
 test('each design choice protects its invariants in a search', { tags: 'slow' }, () => {
-  const unconfirmed = MODELS.flatMap((model) => {
+  const unconfirmed = quarterOf(MODELS).flatMap((model) => {
     const scenarios = BUNDLED.map(({ draft }) => draft.scenario).filter(({ world }) => world.model === model);
     return (model.designChoices ?? []).flatMap(({ param, value, protects, assumes }) =>
       protects.flatMap((invariant) => {

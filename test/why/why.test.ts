@@ -23,6 +23,7 @@ import { bundledFiles, idOf } from '../bundled';
 import { traceOfSteps } from '../trace/traces';
 import type { Step } from '../trace/traces';
 import { IMPORTS, scenarioOf } from '../own/protocols';
+import { fullTest } from '../full-test';
 
 function bundled(id: string): Scenario {
   const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
@@ -207,7 +208,7 @@ describe('causes', () => {
     expect(trials.map((each) => verdictOf(each, violation))).toEqual(['holds', 'unknown', 'unknown']);
   });
 
-  it('skips the experiments for a long run', { tags: 'slow' }, () => {
+  fullTest('skips the experiments for a long run', () => {
     const repeated = '{ at: 0ms, client: alice, op: charge, args: { amount: 1 }, repeat: { count: 400, every: 1ms } }';
     const faults = Array.from({ length: 200 }, (_, k) => `{ lose: { type: Reply, nth: ${k + 1} } }`).join(', ');
     const { text } = explain(

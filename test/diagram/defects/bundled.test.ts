@@ -5,8 +5,8 @@ import { pinNote } from '../../../src/notes/own/pins';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import type { Trace } from '../../../src/trace/trace';
-import { bundledFiles, idOf } from '../../bundled';
-import { IS_SOAK } from '../../sampling';
+import { bundledFiles, idOf, isFlagship } from '../../bundled';
+import { IS_SOAK, quarterOf } from '../../sampling';
 import { drawStory } from './drawing';
 import type { Viewport } from './drawing';
 import { defectsOf } from './measure';
@@ -15,7 +15,7 @@ import type { Defects } from './measure';
 const stories: { readonly id: string; readonly trace: Trace; readonly noted: readonly number[] }[] = [];
 
 beforeAll(() => {
-  for (const { path, text, files } of bundledFiles('.scenario.yaml')) {
+  for (const { path, text, files } of quarterOf(bundledFiles('.scenario.yaml'), isFlagship)) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario(scenario);
     const noted = scenario.notes.map((note) => pinNote(note, trace).event).filter((event) => event >= 0);

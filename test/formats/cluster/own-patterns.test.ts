@@ -10,6 +10,7 @@ import { parsePatterns } from '../../../src/log-patterns/parse';
 import { root } from '../../bundled';
 import { arrows } from '../drawn';
 import { openLogs, recording, summary } from './clusters';
+import { fullTest } from '../../full-test';
 
 /** The first example of the documentation. */
 const RAFT = /```yaml\n([^`]+)```/.exec(readFileSync(join(root, 'docs', 'logs.md'), 'utf8'))![1]!;
@@ -91,7 +92,7 @@ it('adds a user’s rules to a bundled pattern', () => {
   ]);
 });
 
-it('bounds the work of an expression that backtracks, and names one that is too slow', () => {
+fullTest('bounds the work of an expression that backtracks, and names one that is too slow', () => {
   const logs = { 'n1.log': `10:00:00 ${'a'.repeat(15_000)}\n`.repeat(25), 'n2.log': '10:00:00 aab' };
   const { report, reader } = openLogs(
     logs,

@@ -5,15 +5,16 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { launchersFor } from '../../../src/host/assistants/launchers';
 
-test.skipIf(process.platform === 'win32')('the shell launcher passes arguments through any path', () => {
-  const folder = mkdtempSync(join(tmpdir(), "anna's $HOME "));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const cli = join(folder, 'cli.js');
-  writeFileSync(cli, 'console.log(process.env.ELECTRON_RUN_AS_NODE, process.argv.slice(2).join("|"))');
-  const [launcher] = launchersFor('darwin', { node: process.execPath, cli }, {});
-  writeFileSync(join(folder, launcher!.name), launcher!.text, { mode: 0o755 });
-  expect(execFileSync(join(folder, 'faultline'), ['write skew', '*'], { encoding: 'utf8' })).toBe('1 write skew|*\n');
-});
+if (process.platform !== 'win32')
+  test('the shell launcher passes arguments through any path', () => {
+    const folder = mkdtempSync(join(tmpdir(), "anna's $HOME "));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const cli = join(folder, 'cli.js');
+    writeFileSync(cli, 'console.log(process.env.ELECTRON_RUN_AS_NODE, process.argv.slice(2).join("|"))');
+    const [launcher] = launchersFor('darwin', { node: process.execPath, cli }, {});
+    writeFileSync(join(folder, launcher!.name), launcher!.text, { mode: 0o755 });
+    expect(execFileSync(join(folder, 'faultline'), ['write skew', '*'], { encoding: 'utf8' })).toBe('1 write skew|*\n');
+  });
 
 test('the batch file takes a Cyrillic user name from the environment', () => {
   const paths = {

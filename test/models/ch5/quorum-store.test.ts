@@ -59,7 +59,7 @@ describe('probability that a read sees the latest write with r = w = 1 (Bailis e
   /** Returns, for each run, how many milliseconds too early the read was, or 0 if it saw the write. */
   function stalenessMs(id: string, runs: number): readonly number[] {
     const world = bundledWorld(id, model);
-    // The default tenth of the runs would be too few for the 99.9th percentile.
+    // The default sample would be too few for the 99.9th percentile.
     return seeds(runs, runs / 3).map(
       (seed) => statsOf(model, runToEnd({ ...world, seed }, { freeze: false }))['tooEarlyUs']! / 1000,
     );
@@ -72,11 +72,13 @@ describe('probability that a read sees the latest write with r = w = 1 (Bailis e
 
   // The latency distributions are fitted, which alone accounts for errors of 1.5 percentage points and 15%. The rest of
   // the tolerance is sampling error: the 99.9th percentile depends on only a few runs.
-  test.each([
-    ['ssd', 97.4, 1.85],
-    ['disk', 43.9, 45.5],
-    ['yammer', 89.3, 1364],
-  ])(
+  test.each(
+    quarterOf([
+      ['ssd', 97.4, 1.85],
+      ['disk', 43.9, 45.5],
+      ['yammer', 89.3, 1364],
+    ]),
+  )(
     '%s: %f of 100 reads are fresh immediately, and 999 of 1,000 after %f ms',
     { tags: 'slow' },
     (name, percent, afterMs) => {

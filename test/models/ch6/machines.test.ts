@@ -6,6 +6,7 @@ import { hashOf } from '../../../src/models/parts/hash';
 import { statsOf } from '../bundled-world';
 import { pick, runToEnd, SEEDS } from '../run';
 import { seeds, shareOf } from '../../sampling';
+import { fullTest } from '../../full-test';
 
 const defaults = Object.fromEntries(Object.entries(model.params).map(([name, spec]) => [name, spec.default]));
 type Architecture = 'shared-memory' | 'shared-disk' | 'shared-nothing';
@@ -152,9 +153,8 @@ test.each<[Architecture, number]>([
 });
 
 // With this few requests a mean can be off by 25%, which still separates the two results clearly.
-test(
+fullTest(
   'at 80% load the mean wait is 0.746 service times with one queue for four CPUs, and 4 with a queue per CPU',
-  { tags: 'slow' },
   () => {
     const meanWait = (architecture: Architecture, count: number): number => {
       const workload = gets({ count, every: { kind: 'exponential', meanUs: 1_250 } });

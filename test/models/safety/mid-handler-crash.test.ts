@@ -29,7 +29,7 @@ const regressions = scenarios.filter(({ path }) => ['order-by-arrival', 'voice-o
 test('no bundled scenario throws if a node crashes inside a handler', { tags: 'slow' }, () => {
   const errors = new Map<string, string>();
   let runs = 0;
-  for (const { path, text, files } of new Set([...regressions, ...sampleOf(scenarios)])) {
+  for (const { path, text, files } of new Set([...regressions, ...sampleOf(scenarios, 10)])) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario(scenario);
     if (trace.length > MAX_EVENTS) continue;
@@ -47,5 +47,5 @@ test('no bundled scenario throws if a node crashes inside a handler', { tags: 's
       }
   }
   expect([...errors]).toEqual([]);
-  expect(runs).toBeGreaterThan(500);
+  expect(runs).toBeGreaterThan(scaled(5_000));
 });

@@ -8,7 +8,7 @@ import { freshSeeds, IS_SOAK } from '../../sampling';
 import { withHazards } from './hazards';
 import { PROMISES } from './promises';
 
-/** `freshSeeds` takes a tenth outside a soak run, so `npm test` runs a twentieth of the seeds. */
+/** Outside a soak run, the test takes half of the usual sample, because it covers many models. */
 const SHARE = IS_SOAK ? 1 : 0.5;
 
 test.for(PROMISES)('$model is safe in an asynchronous network', { tags: 'slow' }, (promised) => {

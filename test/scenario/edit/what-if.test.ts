@@ -6,8 +6,9 @@ import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import { describeOutcomeChange } from '../../../src/trace/compare/outcome';
 import { bundledFiles, idOf } from '../../bundled';
+import { quarterOf } from '../../sampling';
 
-const files = bundledFiles('.scenario.yaml');
+const files = quarterOf(bundledFiles('.scenario.yaml'));
 
 test('the what-if copy of every bundled scenario has the same setup, and only the chapter page of its notes', () => {
   for (const { path, text, files: extended } of files) {

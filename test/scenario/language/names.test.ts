@@ -16,6 +16,7 @@ import {
 import { outlineOf } from '../../../src/scenario/language/outline';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { bundledFiles } from '../../bundled';
+import { quarterOf } from '../../sampling';
 
 const scenarios = bundledFiles('.scenario.yaml');
 const library = buildGallery([...scenarios, ...bundledFiles('.md')]);
@@ -171,7 +172,8 @@ describe('outline', () => {
         check(children, span);
       }
     };
-    for (const { text: each } of scenarios) check(outlineOf(analyzeText(each, MODELS)), { start: 0, end: each.length });
+    for (const { text: each } of quarterOf(scenarios))
+      check(outlineOf(analyzeText(each, MODELS)), { start: 0, end: each.length });
     for (let end = 0; end < text.length; end += 3) {
       const part = analyzeText(text.slice(0, end), MODELS, library);
       check(outlineOf(part), { start: 0, end });

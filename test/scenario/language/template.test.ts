@@ -10,6 +10,7 @@ import { newScenarioText } from '../../../src/scenario/language/template';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { advance, startRun } from '../../../src/scenario/run/run';
 import { outlineOf as headingsOf } from '../../../src/notes/headings';
+import { quarterOf } from '../../sampling';
 
 describe('scenario template', () => {
   test.each(MODELS)('for $id parses without problems and runs', (model) => {
@@ -22,23 +23,27 @@ describe('scenario template', () => {
     for (const { id } of model.invariants) expect(text).toContain(`# - holds: ${id} #`);
   });
 
-  test.each(MODELS)('for $id stays valid when any one commented-out item is enabled', { tags: 'slow' }, (model) => {
-    const text = newScenarioText(model, MODELS);
-    const commented = text.split('\n').flatMap((line, i) => (/^ {2}# - \w+: /.test(line) ? [i] : []));
-    expect(commented.length).toBeGreaterThan(8);
-    for (const lineIndex of commented) {
-      const lines = text.split('\n');
-      lines[lineIndex] = lines[lineIndex]!.replace('# ', '');
-      const { problems } = parseScenario(lines.join('\n'), MODELS);
-      const isNote = lines[lineIndex]!.includes('- at:');
-      expect(
-        problems.filter(
-          ({ severity, message }) => severity === 'error' && !(isNote && message.includes('a note needs')),
-        ),
-        lines[lineIndex],
-      ).toEqual([]);
-    }
-  });
+  test.each(quarterOf(MODELS))(
+    'for $id stays valid when any one commented-out item is enabled',
+    { tags: 'slow' },
+    (model) => {
+      const text = newScenarioText(model, MODELS);
+      const commented = text.split('\n').flatMap((line, i) => (/^ {2}# - \w+: /.test(line) ? [i] : []));
+      expect(commented.length).toBeGreaterThan(8);
+      for (const lineIndex of commented) {
+        const lines = text.split('\n');
+        lines[lineIndex] = lines[lineIndex]!.replace('# ', '');
+        const { problems } = parseScenario(lines.join('\n'), MODELS);
+        const isNote = lines[lineIndex]!.includes('- at:');
+        expect(
+          problems.filter(
+            ({ severity, message }) => severity === 'error' && !(isNote && message.includes('a note needs')),
+          ),
+          lines[lineIndex],
+        ).toEqual([]);
+      }
+    },
+  );
 });
 
 describe('model page', () => {

@@ -44,11 +44,8 @@ export async function run(): Promise<void> {
     smokeTestsOnly?: boolean;
   };
   let failed = 0;
-  for (const { name, body, isSmoke } of tests) {
-    if (smokeTestsOnly && !isSmoke) {
-      console.log(`[suite] skip ${name}`);
-      continue;
-    }
+  const selected = tests.filter(({ isSmoke }) => isSmoke || !smokeTestsOnly);
+  for (const { name, body } of selected) {
     const startMs = Date.now();
     try {
       await withTimeout(body);
@@ -60,7 +57,7 @@ export async function run(): Promise<void> {
     }
   }
   console.log(`[suite] end ${failed} failed`);
-  if (failed > 0) throw new Error(`${failed} of ${tests.length} failed`);
+  if (failed > 0) throw new Error(`${failed} of ${selected.length} failed`);
 }
 
 /** Throws unless `condition` holds. */
