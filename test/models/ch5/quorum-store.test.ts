@@ -5,7 +5,7 @@ import { model } from '../../../src/models/ch5/quorum-store/model';
 import { bundledWorld, statsOf } from '../bundled-world';
 import { pick, runToEnd, SEEDS } from '../run';
 import type { Run } from '../run';
-import { scaled, scaledTolerance, seeds, shareOf } from '../../sampling';
+import { quarterOf, scaled, scaledTolerance, seeds, shareOf } from '../../sampling';
 
 const defaults = Object.fromEntries(Object.entries(model.params).map(([name, spec]) => [name, spec.default]));
 const REPLICAS = ['replica-1', 'replica-2', 'replica-3'];
