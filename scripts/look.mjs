@@ -1,8 +1,8 @@
 // Packages the extension, opens each file in a real VS Code and takes a screenshot.
 //   node scripts/look.mjs media/scenarios/ch8/reply-lost.scenario.yaml
-//   node scripts/look.mjs FILE... --theme light,dark --size 1280x800,420x800 --keys End,w --to FOLDER
+//   node scripts/look.mjs FILE... --theme light,dark --size 1280x720,420x800 --keys End,w --to FOLDER
 // Themes: dark, light, hc-dark, hc-light. The keys are sent to the diagram in order. Screenshots are written to
-// .cache/looks unless --to is given.
+// .cache/looks unless --to is given. The side bar is open, as on a reader's laptop, except in a narrow window.
 import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -20,13 +20,14 @@ const THEMES = {
   'hc-dark': 'Default High Contrast',
   'hc-light': 'Default High Contrast Light',
 };
+const MIN_WIDTH_WITH_SIDE_BAR = 1000;
 const DIAGRAM_CONTENT = '.picture .mark, .picture .density, .picture .fold, .picture .span-bar';
 
 const { values, positionals: files } = parseArgs({
   allowPositionals: true,
   options: {
     theme: { type: 'string', default: 'dark' },
-    size: { type: 'string', default: '1280x800' },
+    size: { type: 'string', default: '1280x720' },
     keys: { type: 'string', default: '' },
     to: { type: 'string', default: join(cacheDir, 'looks') },
     packed: { type: 'boolean', default: false },
@@ -79,9 +80,6 @@ const EDITOR_ASSOCIATIONS = Object.fromEntries(
 const settings = (theme) => ({
   'workbench.editorAssociations': EDITOR_ASSOCIATIONS,
   'workbench.colorTheme': THEMES[theme],
-  'workbench.layoutControl.enabled': false,
-  'window.commandCenter': false,
-  'workbench.activityBar.location': 'hidden',
 });
 const server = await startServer({ folder, home, vsix, settings: settings(themes[0]) });
 const browser = await chromium.launch({ executablePath: ensureChromium(), args: chromiumArgs });
@@ -92,7 +90,7 @@ try {
       const page = await (await browser.newContext({ viewport: { width, height }, reducedMotion: 'reduce' })).newPage();
       await page.goto(server.url);
       await page.locator('.monaco-workbench .part.statusbar').waitFor({ timeout: 120_000 });
-      await page.keyboard.press('Control+B');
+      if (width < MIN_WIDTH_WITH_SIDE_BAR) await page.keyboard.press('Control+B');
       for (const name of fileNames)
         await capture(page, name, `${name.replace(/\.(scenario\.yaml|trace\.jsonl|\w+)$/, '')}-${theme}-${width}`);
       await page.context().close();
