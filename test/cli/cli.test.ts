@@ -93,26 +93,18 @@ describe('terminal control characters', { tags: 'slow' }, () => {
   });
 });
 
-describe('bulk load', { tags: 'slow' }, () => {
-  fullTest('rejects JSON output for a run that would take gigabytes, and still writes the other runs', async () => {
-    const writes = '[ { at: 0ms, client: alice, op: charge, repeat: { count: 25000, every: 1ms } } ]';
-    const bulk = file(
-      'bulk.scenario.yaml',
-      scenario('until: 1h', 'limits: { events: 1000000 }').replace(/\[.*\]/, writes),
-    );
-    const { status, out, err } = await faultline(
-      'run',
-      bulk,
-      file('one.scenario.yaml', scenario()),
-      '--format',
-      'json',
-    );
-    expect(status).toBe(2);
-    expect(err).toMatch(
-      /^faultline: error: the run of bulk\.scenario\.yaml is too long for --format json: .* 250 million entries\. Lower .*\n$/,
-    );
-    expect(JSON.parse(out)).toMatchObject([null, { header: { title: 'One charge' } }]);
-  });
+fullTest('rejects JSON output for a run that would take gigabytes, and still writes the other runs', async () => {
+  const writes = '[ { at: 0ms, client: alice, op: charge, repeat: { count: 25000, every: 1ms } } ]';
+  const bulk = file(
+    'bulk.scenario.yaml',
+    scenario('until: 1h', 'limits: { events: 1000000 }').replace(/\[.*\]/, writes),
+  );
+  const { status, out, err } = await faultline('run', bulk, file('one.scenario.yaml', scenario()), '--format', 'json');
+  expect(status).toBe(2);
+  expect(err).toMatch(
+    /^faultline: error: the run of bulk\.scenario\.yaml is too long for --format json: .* 250 million entries\. Lower .*\n$/,
+  );
+  expect(JSON.parse(out)).toMatchObject([null, { header: { title: 'One charge' } }]);
 });
 
 describe('a file that is not a scenario', { tags: 'slow' }, () => {

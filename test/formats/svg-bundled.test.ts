@@ -5,13 +5,13 @@ import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import { bundledFiles, idOf } from '../bundled';
-import { sampleOf } from '../sampling';
+import { IS_FULL, sampleOf } from '../sampling';
 import { textLayoutErrors } from './svg-words';
 import { xmlErrors } from './xml-check';
 
 it('is well-formed and legible in both time directions', { tags: 'slow' }, () => {
   const errors: string[] = [];
-  for (const { path, text, files } of sampleOf(bundledFiles('.scenario.yaml'), 60)) {
+  for (const { path, text, files } of sampleOf(bundledFiles('.scenario.yaml'), IS_FULL ? 60 : 15)) {
     const { trace } = runScenario(parseScenario(text, MODELS, files).scenario!);
     for (const timeDirection of ['down', 'right'] as const) {
       const svg = [...writeSvg(trace, { timeDirection })].join('');

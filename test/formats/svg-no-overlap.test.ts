@@ -10,6 +10,7 @@ import { runScenario } from '../../src/scenario/run/run';
 import { KIND } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { root } from '../bundled';
+import { quarterOf } from '../sampling';
 import { sceneOf } from '../pages/scenes';
 import { textLayoutErrors, textBoxesOf } from './svg-words';
 
@@ -50,7 +51,7 @@ function variantsOf(trace: Trace): readonly SvgOptions[] {
 test.each([
   ['everything', () => sceneOf('everything').trace],
   ['very many', () => sceneOf('many:5000:9').trace],
-  ...['lease-pause', 'partition-one-way', 'pbft-new-view', 'commit-wait'].map(
+  ...quarterOf(['lease-pause', 'partition-one-way', 'pbft-new-view', 'commit-wait']).map(
     (id) => [id, () => scenario(id)] as const,
   ),
 ] as const)('%s', { tags: 'slow' }, (_name, make) => {

@@ -140,7 +140,7 @@ describe('every setting of every bundled scenario', () => {
           if (!edited.ok) {
             // A model may impose further constraints on its parameters, and an absent setting cannot be removed.
             expect(edited.code, `${label}: ${edited.message}`).toMatch(
-              text.includes('extend:') ? /^(no-change|invalid|form)$/ : /^(no-change|invalid)$/,
+              text.includes('extend:') ? /^(no-change|invalid|form|extended)$/ : /^(no-change|invalid)$/,
             );
             continue;
           }

@@ -38,7 +38,9 @@ function hiddenEvents(trace: Trace, noted: readonly number[] = []): Uint8Array {
 }
 
 beforeAll(() => {
-  for (const { path, text, files } of quarterOf(bundledFiles('.scenario.yaml'))) {
+  for (const { path, text, files } of quarterOf(bundledFiles('.scenario.yaml'), (file) =>
+    PREDICTIONS.has(idOf(file.path)),
+  )) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario(scenario);
     const noted = scenario.notes.map((note) => pinNote(note, trace).event);

@@ -6,7 +6,7 @@ import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles, idOf, isFlagship } from '../../bundled';
-import { IS_SOAK, quarterOf } from '../../sampling';
+import { IS_FULL, IS_SOAK, quarterOf } from '../../sampling';
 import { drawStory } from './drawing';
 import type { Viewport } from './drawing';
 import { defectsOf } from './measure';
@@ -71,8 +71,10 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
   });
 
   test('few texts lie on a lane or bar, and those have a plate', () => {
-    expectShare('onLane', 'texts', layout.onLanes);
-    expectShare('onStrip', 'texts', layout.onStrips);
+    // The limits hold for all scenarios. A sample has a larger share of the flagships, which are dense.
+    const allowance = IS_FULL ? 1 : 2;
+    expectShare('onLane', 'texts', allowance * layout.onLanes);
+    expectShare('onStrip', 'texts', allowance * layout.onStrips);
     expect(all('onLaneWithoutPlate')).toEqual([]);
   });
 

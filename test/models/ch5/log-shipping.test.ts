@@ -203,6 +203,8 @@ describe('the primary crashes at a random time and a standby is promoted, over 1
   });
 
   test('asynchronous: many runs lose acknowledged writes', () => {
-    expect(shareOf(SEEDS, (seed) => !hasCompleteStandby(runWithRandomFaults(seed, 0)))).toBeGreaterThan(0.1);
+    expect(shareOf(seeds(1_000, 100), (seed) => !hasCompleteStandby(runWithRandomFaults(seed, 0)))).toBeGreaterThan(
+      0.1,
+    );
   });
 });

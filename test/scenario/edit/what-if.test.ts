@@ -8,10 +8,10 @@ import { describeOutcomeChange } from '../../../src/trace/compare/outcome';
 import { bundledFiles, idOf } from '../../bundled';
 import { quarterOf } from '../../sampling';
 
-const files = quarterOf(bundledFiles('.scenario.yaml'));
+const files = bundledFiles('.scenario.yaml');
 
 test('the what-if copy of every bundled scenario has the same setup, and only the chapter page of its notes', () => {
-  for (const { path, text, files: extended } of files) {
+  for (const { path, text, files: extended } of quarterOf(files)) {
     const opened = openDraft(text, MODELS, extended);
     if (!opened.ok) throw new Error(`${path}: ${opened.message}`);
     const copy = withChapterPage(whatIfText(opened.draft, idOf(path)), opened.draft);

@@ -32,7 +32,7 @@ function downtimes(minMs: number, maxMs: number, trials = 1_000, limitMs = 20_00
     heartbeatInterval: (minMs * 1_000) / 2,
     ...overrides,
   };
-  return seeds(trials)
+  return seeds(trials, Math.max(20, trials / 10))
     .map((seed) => {
       const world = createWorld({ ...scenario, seed, params, untilUs: CRASH_US + limitMs * 1_000 });
       const { nodes } = worldView(world);

@@ -136,7 +136,7 @@ describe('figure 8: a leader does not commit entries of earlier terms by countin
 
   test('over 1,000 seeds, committed entries are lost without the rule and never with it', () => {
     expect(
-      countViolations(scaled(1_000), seeded(withoutRule))['state-machine-safety']! / scaled(1_000),
+      countViolations(scaled(1_000, 100), seeded(withoutRule))['state-machine-safety']! / scaled(1_000, 100),
     ).toBeGreaterThan(0.01);
     expect(countViolations(scaled(1_000), seeded(withRule))).toEqual({});
   });
