@@ -103,6 +103,7 @@ function buildFile(
     withoutSections(standalone, [
       'title',
       'about',
+      'verdict',
       'faults',
       'also',
       'expect',

@@ -114,14 +114,22 @@ export interface ScenarioNote {
   readonly span: Span;
 }
 
-/** The sentence that a remedy earns at its decisive event, and the conditions under which it is true. */
+/** The kinds of expectation that name a failure of the run. */
+export const FAILURE_KINDS: readonly Expectation['kind'][] = [
+  'violated',
+  'notLinearizable',
+  'notSession',
+  'notIsolation',
+];
+
+/** The scenario's sentence about its failure or its remedy. */
 export interface ScenarioVerdict {
-  readonly at: EventRule;
+  /** Default: the event of the first failure in `expect`. */
+  readonly at: EventRule | undefined;
   readonly text: string;
-  /** False if the sentence states a cost or a limit instead. */
-  readonly isRemedy: boolean;
-  /** The parameter values that the sentence assumes. */
-  readonly params: PlainObject;
+  readonly isFailure: boolean;
+  /** The run that the sentence was written for. A copy of the scenario with another setup does not show it. */
+  readonly setup: Omit<WorldSpec, 'model'>;
   readonly expect: readonly Expectation[];
 }
 
@@ -165,7 +173,7 @@ export interface Scenario {
   /** The clients of each user that has more than one. */
   readonly sessions?: Sessions;
   readonly notes: readonly ScenarioNote[];
-  readonly verdict?: ScenarioVerdict;
+  readonly verdict?: ScenarioVerdict | undefined;
   readonly panels?: PanelsSpec;
   /** The faults that *Find a Failure* may use. */
   readonly explore?: Exploration;

@@ -2,12 +2,12 @@
 import type { PanelsData } from './panels';
 import type { Trace } from './trace';
 
-/** The event at which a remedy takes effect, and the sentence that says so. */
+/** The scenario's own sentence about this run, and the event at which the failure occurs or the remedy takes effect. */
 export interface Decisive {
   readonly event: number;
   readonly verdict: string;
-  /** Set if the sentence states a cost or a limit instead. */
-  readonly isCost?: true;
+  /** Whether the sentence states a failure or a cost (red), rather than a remedy (green). */
+  readonly isFailure: boolean;
 }
 
 export interface Lesson {
@@ -21,7 +21,7 @@ export function attachLesson(trace: Trace, lesson: Lesson): void {
   lessons.set(trace, lesson);
 }
 
-/** Returns undefined unless the trace is a finished run that supports the verdict of its scenario. */
+/** Returns undefined unless the trace is the finished run that the verdict of its scenario was written for. */
 export function decisiveOf(trace: Trace): Decisive | undefined {
   return lessons.get(trace)?.decisive();
 }

@@ -13,8 +13,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: fail }
   text: The isolated replica can’t reach a majority, so it rejects bob’s read instead of returning a stale value.
-  params: { mode: refuse }
-  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: return, node: alice }
     see: ch1-4/consistent-or-available#choosing-consistency

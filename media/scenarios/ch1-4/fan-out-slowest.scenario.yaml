@@ -18,7 +18,6 @@ verdict:
   at: { kind: return, status: ok }
   text: The page waits for all responses, so one slow backend makes the whole page slow.
   remedy: false
-  params: { hedgeAfter: 0ms }
 notes:
   - at: { kind: deliver, type: PartDone, nth: 3 }
     see: ch1-4/response-time#fan-out

@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, status: ok }
   text: The hedged request gets its response first, so the page doesn’t wait for the slow backend.
-  params: { hedgeAfter: 40ms }
-  expect: [ { event: { kind: deliver, type: PartDone, ignored: has that part already, count: 1 } }, { event: { kind: timer, name: slow part, count: 1 } } ]
 notes:
   - at: { kind: send, type: Part, nth: 101 }
     see: ch1-4/response-time#hedged-requests

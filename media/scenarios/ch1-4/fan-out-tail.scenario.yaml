@@ -17,8 +17,6 @@ verdict:
   at: { kind: return, status: ok }
   text: The page waits for all responses, so one slow backend makes the whole page slow.
   remedy: false
-  params: { hedgeAfter: 0ms }
-  expect: [ { event: { kind: timer, name: slow part, count: 1 } } ]
 notes:
   - at: { kind: send, type: PartDone, nth: 100 }
     see: ch1-4/response-time#tail-latency-amplification

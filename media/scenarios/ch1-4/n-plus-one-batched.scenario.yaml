@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: return, nth: 2 }
   text: One query reads all orders, so the page waits for only two round trips.
-  expect: [ { event: { kind: return, status: ok, count: 2 } } ]
 notes:
   - at: { kind: return, nth: 2 }
     see: ch1-4/response-time#n1-queries

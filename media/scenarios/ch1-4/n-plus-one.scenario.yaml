@@ -21,7 +21,6 @@ verdict:
   at: { kind: return, nth: 6 }
   text: Each order needs its own query, so the page waits for six round trips.
   remedy: false
-  expect: [ { event: { kind: return, status: ok, count: 6 } } ]
 notes:
   - at: { kind: return, nth: 1 }
     see: ch1-4/response-time#n1-queries

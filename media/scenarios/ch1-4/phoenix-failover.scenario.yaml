@@ -18,7 +18,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: ok, nth: 2 }
   text: Both servers are built from the same recipe, so the standby accepts the same upload after the crash.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: deliver, type: Build }
     see: ch1-4/snowflake-servers#phoenix-servers

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Store, nth: 2 }
   text: The old version writes back the field that it doesn’t know, so the photo survives.
-  params: { keepUnknown: true }
 notes:
   - at: { kind: deliver, type: Store, nth: 2 }
     see: ch1-4/old-and-new-code#forward-compatibility

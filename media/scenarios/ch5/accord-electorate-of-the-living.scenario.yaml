@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: decide }
   text: The crashed replica is not in the electorate, so the write commits in one round trip.
-  params: { electorate: 2 }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: decide }
     see: ch5/accord#the-fast-quorum-and-the-electorate

@@ -8,8 +8,6 @@ params: { electorate: 2 }
 verdict:
   at: { kind: decide }
   text: Only the nearby replicas vote on the fast path, so the commit doesn’t wait for sydney.
-  params: { electorate: 2 }
-  expect: [{ event: { kind: send, type: Accept, count: 0 } }]
 notes:
   - at: { kind: decide }
     see: ch5/accord#the-fast-quorum-and-the-electorate

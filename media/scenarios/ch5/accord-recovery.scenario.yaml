@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: return, node: paris, status: ok }
   text: paris recovers the write of the crashed coordinator, so its own write can execute.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: Recover }
     see: ch5/accord#recovery-after-a-coordinator-crash

@@ -19,8 +19,6 @@ expect:
 verdict:
   at: { kind: decide }
   text: The fast quorum is unavailable after the crash, but a majority commits the write on the slow path.
-  params: { fastPath: true }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: Accept }
     see: ch5/accord#the-fast-quorum-and-the-electorate

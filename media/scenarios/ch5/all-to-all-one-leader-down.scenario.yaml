@@ -13,8 +13,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Update, to: west }
   text: The write goes directly to the west, so the crash of the south doesn’t block replication.
-  params: { topology: all-to-all }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: deliver, type: Update, to: west }
     see: ch5/several-leaders#replication-topologies

@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: deliver, node: replica-3, type: Entries }
   text: Anti-entropy copies the write that replica-3 missed while it was down, although no client reads the key.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: Entries }
     see: ch5/quorums#read-repair-and-anti-entropy

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: send, type: Wait }
   text: Only the holder of the lease queries the database. The other web servers wait and then read the cache.
-  params: { lease: true }
 notes:
   - at: { kind: send, type: Select }
     see: ch5/caches-in-two-regions#thundering-herd

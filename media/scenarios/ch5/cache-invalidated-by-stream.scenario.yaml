@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: return, node: web-west, nth: 2 }
   text: The cache is invalidated after its database has applied the write, so the stale page doesn’t stay cached.
-  params: { invalidate: by-stream }
 notes:
   - at: { kind: deliver, type: Replicate }
     see: ch5/caches-in-two-regions#invalidation-and-replication-lag

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Fill, ignored: lease void }
   text: The invalidation has revoked the lease, so the cache rejects the stale fill.
-  params: { lease: true }
 notes:
   - at: { kind: deliver, type: Delete, node: cache-west }
     see: ch5/caches-in-two-regions#leases

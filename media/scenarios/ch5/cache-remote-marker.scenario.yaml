@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: send, type: Select }
   text: The marker sends the read to the leader, so the author sees the new value.
-  params: { marker: true }
 notes:
   - at: { kind: send, type: Mark }
     see: ch5/caches-in-two-regions#remote-markers

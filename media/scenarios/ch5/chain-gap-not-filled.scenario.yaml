@@ -17,8 +17,6 @@ verdict:
   at: { kind: deliver, type: Forward, to: tail }
   text: The head doesn’t resend the lost update, so the tail can’t apply any later write.
   remedy: false
-  params: { resend: false }
-  expect: [ { event: { kind: crash, node: middle, count: 1 } } ]
 notes:
   - at: { kind: deliver, type: Forward, to: tail }
     see: ch5/chain-replication#failover-in-a-chain

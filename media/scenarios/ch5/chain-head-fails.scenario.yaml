@@ -15,8 +15,6 @@ expect:
 verdict:
   at: { kind: return, name: write, status: ok }
   text: The crashed head had not acknowledged the write, so alice retries it at the new head and nothing is lost.
-  params: { answers: tail }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: BecomeHead }
     see: ch5/chain-replication#failover-in-a-chain

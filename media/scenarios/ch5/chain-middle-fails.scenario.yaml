@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: return, name: write, status: ok }
   text: The head has kept the unacknowledged update, so it resends the update after the middle server crashes.
-  params: { resend: true, answers: tail }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: NewPredecessor }
     see: ch5/chain-replication#failover-in-a-chain

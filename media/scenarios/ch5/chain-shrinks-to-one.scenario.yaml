@@ -18,8 +18,6 @@ expect:
 verdict:
   at: { kind: return, name: read, result: tea }
   text: Every server of the chain stores each acknowledged write, so the write survives two crashes.
-  params: { answers: tail }
-  expect: [{ event: { kind: crash, count: 2 } }]
 notes:
   - at: { kind: state, node: middle, role: alone }
     see: ch5/chain-replication#failover-in-a-chain

@@ -15,8 +15,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: tea }
   text: The predecessor has every write of the crashed tail, so it becomes the tail without data loss.
-  params: { answers: tail }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: BecomeTail }
     see: ch5/chain-replication#failover-in-a-chain

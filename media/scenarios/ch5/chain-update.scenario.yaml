@@ -17,7 +17,6 @@ expect:
 verdict:
   at: { kind: return, name: read, status: ok }
   text: The tail acknowledges a write only after all servers have it, so a read at the tail sees every acknowledged write.
-  params: { answers: tail }
 notes:
   - at: { kind: return, name: write }
     see: ch5/chain-replication#head-and-tail

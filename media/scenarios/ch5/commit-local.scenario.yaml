@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The primary flushed its log before the acknowledgement, so the write survives the power failure.
-  params: { commit: local }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#commit-durability

@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The standby flushed the write before the acknowledgement, so the write survives the crash of the primary.
-  params: { commit: 'on' }
-  expect: [{ event: { kind: crash, count: 2 } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#commit-durability

@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: read, status: ok }
   text: The standby applied the write before the acknowledgement, so alice’s read on the standby sees it.
-  params: { commit: remote_apply }
 notes:
   - at: { kind: return, name: read }
     see: ch5/leaders-and-followers#commit-durability

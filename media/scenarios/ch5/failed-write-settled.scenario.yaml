@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: send, type: Repair }
   text: Read repair copies the partial write to the other replicas, so later reads return the same value.
-  params: { repair: true }
 notes:
   - at: { kind: send, type: Repair }
     see: ch5/quorums#partial-writes

@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: ok }
   text: The monitor promotes a follower after the crash, so alice’s write succeeds without an operator.
-  params: { recovery: automatic }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, node: alice }
     see: ch5/failover#automatic-and-manual-failover

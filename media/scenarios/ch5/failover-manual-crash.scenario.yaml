@@ -22,8 +22,6 @@ verdict:
   at: { kind: return, node: alice }
   text: The failover waits for the operator, so the write waits too.
   remedy: false
-  params: { recovery: manual }
-  expect: [ { event: { kind: crash, node: db-1, count: 1 } }, { event: { kind: deliver, type: Promote } } ]
 notes:
   - at: { kind: deliver, type: Alarm }
     see: ch5/failover#automatic-and-manual-failover

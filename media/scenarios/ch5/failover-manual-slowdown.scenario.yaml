@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: resume }
   text: The leader resumes before the operator acts, so there is no needless failover and no write is lost.
-  params: { recovery: manual }
-  expect: [{ event: { kind: send, type: Promote, count: 0 } }]
 notes:
   - at: { kind: deliver, type: Alarm }
     see: ch5/failover#automatic-and-manual-failover

@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Wal, nth: 2 }
   text: The restarted standby reports its log position, so the primary sends only the missing entry.
-  params: { keep: 1000 }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch5/leaders-and-followers#follower-failure-and-catch-up-recovery

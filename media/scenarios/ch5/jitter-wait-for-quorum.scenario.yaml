@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: A write waits only for the two fastest replicas, so one paused replica doesn’t delay it.
-  params: { w: 2 }
-  expect: [{ event: { kind: pause } }]
 notes:
   - at: { kind: return, nth: 2 }
     see: ch5/quorums#slow-replicas-and-tail-latency

@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: decide }
   text: Every in-sync replica stored the record before the acknowledgement, so it survives the crash of the leader.
-  params: { acks: all }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: decide }
     see: ch5/kafka#acks-and-the-high-watermark

@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: state, node: controller, set: { leader: '' }, nth: 2 }
   text: The controller elects no out-of-sync replica. The partition is unavailable, but no committed record is lost.
-  params: { unclean: false }
 notes:
   - at: { kind: return }
     see: ch5/kafka#unclean-leader-election

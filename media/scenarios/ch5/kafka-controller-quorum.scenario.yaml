@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: A majority of the controllers survives the crash, so the leader is replaced and writes continue.
-  expect: [{ event: { kind: crash, count: 2 } }]
 notes:
   - at: { kind: return }
     see: ch5/kafka#the-controller-quorum-kraft

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: state, role: leader, nth: 2 }
   text: The controller elects an eligible replica, which has every committed record, so the record survives.
-  params: { eligible: true, acks: all }
 notes:
   - at: { kind: restart }
     see: ch5/kafka#the-last-replica-standing

@@ -23,7 +23,6 @@ expect:
 verdict:
   at: { kind: return, node: kitchen, result: tea }
   text: The consumer reads only up to the high watermark, so it gets the record only after the commit.
-  params: { acks: all }
 notes:
   - at: { kind: return, node: kitchen, nth: 1 }
     see: ch5/kafka#acks-and-the-high-watermark

@@ -19,8 +19,6 @@ expect:
 verdict:
   at: { kind: decide }
   text: The lagging follower is removed from the ISR, so the write commits without it.
-  params: { acks: all }
-  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: deliver, type: Produce }
     see: ch5/kafka#in-sync-replicas

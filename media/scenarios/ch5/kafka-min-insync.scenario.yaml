@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: send, type: NotEnoughReplicas }
   text: The ISR is too small, so the leader rejects the write instead of acknowledging a single copy.
-  params: { minInsync: 2 }
 notes:
   - at: { kind: send, type: NotEnoughReplicas }
     see: ch5/kafka#unclean-leader-election

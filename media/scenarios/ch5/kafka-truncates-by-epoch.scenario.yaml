@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: send, type: OffsetForLeaderEpoch }
   text: The restarted follower truncates nothing until the leader has responded, so it keeps the committed record.
-  params: { truncateBy: epoch, acks: all }
-  expect: [{ event: { kind: restart } }, { event: { kind: crash } }]
 notes:
   - at: { kind: send, type: OffsetForLeaderEpoch }
     see: ch5/kafka#log-truncation-and-leader-epochs

@@ -17,8 +17,6 @@ expect:
 verdict:
   at: { kind: return, node: laptop, nth: 3 }
   text: The edit is concurrent with the deletion, so the server restores the note and the edit is not lost.
-  params: { merge: three-way }
-  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: return, node: laptop, nth: 3 }
     see: ch5/offline-clients#deletions-and-tombstones

@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: state, node: server, set: { conflicts: [trip] } }
   text: The server detects that the edits are concurrent and keeps both versions, so no edit is lost.
-  params: { merge: keep-both }
 notes:
   - at: { kind: state, node: server, set: { conflicts: [trip] } }
     see: ch5/offline-clients#conflict-detection-and-three-way-merge

@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: return, node: phone, nth: 2 }
   text: The server compares each edit with its base version, so it applies both edits without a conflict.
-  params: { merge: three-way }
-  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: return, node: phone, nth: 2 }
     see: ch5/offline-clients#conflict-detection-and-three-way-merge

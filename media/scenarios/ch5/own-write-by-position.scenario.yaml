@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: get, status: ok }
   text: The follower responds only after it has reached the log position of the write, so alice sees her post.
-  params: { readFrom: position, behind: wait }
 notes:
   - at: { kind: send, type: Read }
     see: ch5/replication-lag#reading-your-own-writes

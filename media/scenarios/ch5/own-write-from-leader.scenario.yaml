@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: return, name: get, status: ok }
   text: alice reads from the leader after her write, so she sees her own post.
-  params: { readFrom: leader-after-write }
 notes:
   - at: { kind: send, type: Read }
     see: ch5/replication-lag#reading-your-own-writes

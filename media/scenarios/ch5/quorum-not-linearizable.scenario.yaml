@@ -28,7 +28,6 @@ verdict:
   at: { kind: return, node: bob, nth: 2 }
   text: bob’s second read returns an older value than his first, although w + r > n.
   remedy: false
-  params: { n: 3, r: 2, w: 2 }
 notes:
   - at: { kind: return, node: bob, nth: 1 }
     see: ch5/quorums#limitations-of-quorums

@@ -21,7 +21,6 @@ expect:
 verdict:
   at: { kind: quorum, node: bob, have: 2, reached: true }
   text: bob reads the latest write, because the read quorum and the write quorum share a replica.
-  params: { n: 3, r: 2, w: 2 }
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#read-and-write-quorums

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, result: [pasta, sushi] }
   text: The version vectors show that the writes are concurrent, so both values are kept as siblings.
-  params: { versions: vector }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/quorums#concurrent-writes

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok, nth: 2 }
   text: A follower responds only after it has reached the position that bob has seen, so his reads never go back in time.
-  params: { readFrom: position, behind: wait }
 notes:
   - at: { kind: return, node: bob, nth: 2 }
     see: ch5/replication-lag#monotonic-reads

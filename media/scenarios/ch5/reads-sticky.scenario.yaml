@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok, nth: 2 }
   text: bob reads from the same follower each time, so his reads never go back in time.
-  params: { readFrom: sticky }
 notes:
   - at: { kind: send, type: Read, nth: 2 }
     see: ch5/replication-lag#monotonic-reads

@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: write, status: ok }
   text: One standby is enough to confirm the write, so the crash of the other standby blocks nothing.
-  params: { waitFor: 1, commit: 'on' }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

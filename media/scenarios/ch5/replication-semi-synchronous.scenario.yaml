@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The promoted standby had confirmed the write, so the write survives the crash of the primary.
-  params: { waitFor: 1, commit: 'on' }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

@@ -19,8 +19,6 @@ verdict:
   at: { kind: return, name: write }
   text: The commit waits for both standbys, so one crashed standby blocks the write.
   remedy: false
-  params: { waitFor: 2 }
-  expect: [ { event: { kind: crash, node: standby-2, count: 1 } }, { event: { kind: crash, count: 1 } } ]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

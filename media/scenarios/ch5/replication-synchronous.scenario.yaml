@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: Both standbys stored the write before the acknowledgement, so it survives the crash of the primary.
-  params: { waitFor: 2, commit: 'on' }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

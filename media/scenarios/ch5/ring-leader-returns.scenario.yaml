@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: deliver, type: State, from: south, to: west }
   text: The restarted leader fetches the missed write and forwards it, so the write reaches the west.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: deliver, type: State, from: south, to: west }
     see: ch5/several-leaders#replication-topologies

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: get, result: 2 }
   text: Each leader increments only its own entry, so both concurrent increments count.
-  params: { merge: counter }
 notes:
   - at: { kind: return, name: get }
     see: ch5/several-leaders#crdts

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: get, result: [milk, eggs] }
   text: The two additions commute, so the merged cart has both items.
-  params: { merge: set }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/several-leaders#crdts

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: get, result: [[milk], [eggs]] }
   text: The version vectors show that the writes are concurrent, so both carts are kept and no write is lost.
-  params: { merge: siblings }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/several-leaders#write-conflicts

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Update, from: east, to: west }
   text: The west applies the update only after the insert that it depends on, so the update is not lost.
-  params: { causal: true }
 notes:
   - at: { kind: deliver, type: Update, from: east, to: west }
     see: ch5/several-leaders#replication-topologies

@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: send, type: Locked, nth: 2 }
   text: The second machine reads the block only after the first has released the lock, so both updates survive.
-  params: { locking: true }
 notes:
   - at: { kind: send, type: Locked, nth: 2 }
     see: ch6/machines#locking-on-a-shared-disk

@@ -13,8 +13,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: machine-2 reads the same disk, so the data stays available after the crash.
-  params: { architecture: shared-disk }
-  expect: [{ event: { kind: timer, name: timeout } }, { event: { kind: crash } }]
 notes:
   - at: { kind: timer, name: timeout }
     see: ch6/machines#single-points-of-failure

@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: add, status: ok }
   text: The request ID migrates with the key, so node-2 recognizes the retry and doesn’t apply it again.
-  params: { ids: true }
-  expect: [{ event: { kind: lose } }]
 notes:
   - at: { kind: deliver, type: Keys }
     see: ch6/request-routing#deduplication-during-a-migration

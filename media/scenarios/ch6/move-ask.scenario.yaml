@@ -15,7 +15,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Ask }
   text: node-1 redirects only the request for the key that has moved, so the slot stays available during the migration.
-  params: { slots: 1 }
 notes:
   - at: { kind: send, type: Ask }
     see: ch6/request-routing#slot-migration

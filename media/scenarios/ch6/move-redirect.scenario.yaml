@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Moved }
   text: node-1 holds the write until the key has moved and then redirects it, so the write is not lost.
-  params: { handover: redirect }
 notes:
   - at: { kind: deliver, type: Add }
     see: ch6/request-routing#slot-migration

@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Keys, nth: 3 }
   text: Only whole partitions move, and only to the new node, so most keys stay where they are.
-  params: { strategy: partitions }
 notes:
   - at: { kind: deliver, type: Keys }
     see: ch6/rebalancing#fixed-partitions

@@ -17,7 +17,6 @@ panels:
 verdict:
   at: { kind: deliver, type: Keys, nth: 2 }
   text: Keys move only to the new node, so most keys stay where they are.
-  params: { strategy: ring, virtualNodes: 2 }
 notes:
   - at: { kind: deliver, type: Keys }
     see: ch6/rebalancing#consistent-hashing

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Keys, nth: 3 }
   text: Each node owns many short segments, so the new node takes keys from every old node and the load stays even.
-  params: { virtualNodes: 100, strategy: ring }
 notes:
   - at: { kind: deliver, type: Keys, nth: 3 }
     see: ch6/rebalancing#consistent-hashing

@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Abort, node: partition-1 }
   text: The speculative response was withheld, so no client sees a result that depends on the aborted transfer.
-  params: { scheme: speculative }
 notes:
   - at: { kind: deliver, type: Abort, node: partition-1 }
     see: ch6/serial-partitions#speculation

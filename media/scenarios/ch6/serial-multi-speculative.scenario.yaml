@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: send, type: Done, from: partition-1 }
   text: The deposit runs speculatively while the transfer is undecided, so the partition isn’t idle.
-  params: { scheme: speculative }
 notes:
   - at: { kind: send, type: Done, from: partition-1 }
     see: ch6/serial-partitions#speculation

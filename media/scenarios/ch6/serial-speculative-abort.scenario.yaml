@@ -15,7 +15,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Abort, node: partition-1 }
   text: The transfer aborts, so the partition rolls back the speculative deposit and runs it again.
-  params: { scheme: speculative }
 notes:
   - at: { kind: deliver, type: Abort }
     see: ch6/serial-partitions#speculation

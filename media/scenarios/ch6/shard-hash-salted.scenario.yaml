@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Put, nth: 4 }
   text: The salt turns the hot key into four keys, so its writes are spread over the shards.
-  params: { salt: 4 }
 notes:
   - at: { kind: deliver, type: Put, nth: 4 }
     see: ch6/sharding#hot-keys-and-salting

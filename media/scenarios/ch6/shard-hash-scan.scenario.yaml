@@ -22,7 +22,6 @@ verdict:
   at: { kind: return }
   text: The hash spreads adjacent keys over the shards, so a range scan queries every shard.
   remedy: false
-  params: { by: hash }
 notes:
   - at: { kind: send, type: Scan }
     see: ch6/sharding#range-scans

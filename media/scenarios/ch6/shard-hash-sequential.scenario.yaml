@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Put, nth: 4 }
   text: The hash spreads consecutive keys over the shards, so no shard is a hot spot.
-  params: { by: hash }
 notes:
   - at: { kind: deliver, type: Put, nth: 4 }
     see: ch6/sharding#hot-spots

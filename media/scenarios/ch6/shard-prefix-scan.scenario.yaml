@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: send, type: Scan }
   text: Only the sensor name is hashed, so the scan of one sensor queries only one shard.
-  params: { by: prefix }
 notes:
   - at: { kind: send, type: Scan }
     see: ch6/sharding#range-scans

@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: send, type: Scan }
   text: Adjacent keys are in the same range, so the scan queries only one shard.
-  params: { by: range }
 notes:
   - at: { kind: send, type: Scan }
     see: ch6/sharding#range-scans

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: state, set: { state: committed }, nth: 3 }
   text: One participant knows the decision, so the others commit without the crashed coordinator.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: crash }
     see: ch7/atomic-commit#cooperative-termination

@@ -15,7 +15,6 @@ expect:
 verdict:
   at: { kind: state, set: { state: aborted }, nth: 3 }
   text: The restarted coordinator finds no commit record, so the participants abort and release their locks.
-  expect: [{ event: { kind: restart } }, { event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch7/atomic-commit#in-doubt-transactions

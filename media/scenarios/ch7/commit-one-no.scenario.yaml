@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: decide }
   text: One participant votes no, so the transaction aborts on all participants.
-  params: { refuse: b }
-  expect: [{ event: { kind: deliver, type: 'No' } }]
 notes:
   - at: { kind: send, type: 'No' }
     see: ch7/atomic-commit#prepare-and-commit

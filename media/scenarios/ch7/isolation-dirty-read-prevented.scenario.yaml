@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: return, node: bob }
   text: bob reads only committed values, so he never sees the price that alice rolls back.
-  params: { level: read-committed, schedule: workload }
 notes:
   - at: { kind: return, node: bob }
     see: ch7/isolation#dirty-reads

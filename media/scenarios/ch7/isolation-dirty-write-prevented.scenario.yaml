@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Wait }
   text: bob waits for alice’s row lock, so he can’t overwrite her uncommitted write.
-  params: { level: read-committed, schedule: workload }
 notes:
   - at: { kind: deliver, type: Wait }
     see: ch7/isolation#dirty-writes

@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: send, type: Aborted, to: bob }
   text: The row has changed since bob’s snapshot, so the database aborts his transaction and no update is lost.
-  params: { level: snapshot, schedule: workload }
 notes:
   - at: { kind: deliver, type: Aborted }
     see: ch7/isolation#lost-updates

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, nth: 2 }
   text: Both searches read the same snapshot, so alice doesn’t see the row that bob inserts between them.
-  params: { level: snapshot, schedule: workload }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch7/isolation#phantoms

@@ -10,7 +10,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, nth: 2 }
   text: alice reads both accounts from the same snapshot, so her total is correct.
-  params: { level: snapshot, schedule: workload }
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch7/isolation#read-skew

@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: send, type: Aborted }
   text: The shared locks make the updates deadlock, so the database aborts one and a doctor stays on call.
-  params: { level: 2pl, schedule: workload }
 notes:
   - at: { kind: deliver, type: Wait }
     see: ch7/isolation#serializability

@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: send, type: Aborted, to: ben }
   text: Each doctor has changed a row that the other has read, so the database aborts ben and he stays on call.
-  params: { level: ssi, schedule: workload }
 notes:
   - at: { kind: deliver, type: Aborted }
     see: ch7/isolation#serializability

@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The journal has the old lines, so recovery rolls back the partial update and the list is consistent.
-  params: { method: journal, syncFirst: true, syncName: true }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync journal }
     see: ch7/files-and-crashes#rollback-journal

@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The log has the new lines, so recovery completes the update and the list is consistent.
-  params: { method: log, syncFirst: true, syncList: true }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync log }
     see: ch7/files-and-crashes#write-ahead-log

@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: The new file is synced before the atomic rename, so the complete new list survives the power failure.
-  params: { method: new-file }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: rename list.new }
     see: ch7/files-and-crashes#atomic-rename

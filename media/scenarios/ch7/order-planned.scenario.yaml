@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: All shards execute the transactions in the planned order, so the result is serializable without two-phase commit.
-  params: { order: planned }
 notes:
   - at: { kind: send, type: Step }
     see: ch7/distributed-sql#deterministic-transactions

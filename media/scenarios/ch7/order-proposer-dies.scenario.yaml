@@ -15,7 +15,6 @@ expect:
 verdict:
   at: { kind: state, node: oslo, set: { done: [1, 2] } }
   text: The shards have the planned transaction, so they execute it although its client has crashed.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: crash }
     see: ch7/distributed-sql#deterministic-transactions

@@ -12,8 +12,6 @@ expect:
 verdict:
   at: { kind: return, name: count }
   text: The copy is durable before the original is deleted, so no photo is lost in the power failure.
-  params: { syncOutput: true }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync output/ }
     see: ch7/files-and-crashes#directory-sync

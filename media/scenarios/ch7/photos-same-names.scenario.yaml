@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, name: count, result: 3 }
   text: The retry after the power failure uses the same file name, so exactly one copy exists.
-  params: { method: part-and-rename, names: same }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch7/files-and-crashes#idempotent-recovery

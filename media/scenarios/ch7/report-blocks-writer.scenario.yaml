@@ -13,7 +13,6 @@ verdict:
   at: { kind: deliver, type: Wait }
   text: The shared locks keep the sum correct, but they block bob’s transfer until the report commits.
   remedy: false
-  params: { level: 2pl }
 notes:
   - at: { kind: deliver, type: Wait }
     see: ch7/isolation#long-running-reads

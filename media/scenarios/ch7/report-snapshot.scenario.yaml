@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, result: 400 }
   text: The report reads a snapshot, so its sum is correct and it blocks no writer.
-  params: { level: snapshot }
 notes:
   - at: { kind: return, node: alice }
     see: ch7/isolation#long-running-reads

@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: fail }
   text: The payment is refused, so the coordinator compensates the bookings in reverse order.
-  expect: [{ event: { kind: deliver, type: Refused } }]
 notes:
   - at: { kind: deliver, type: Refused }
     see: ch7/sagas#compensating-transactions

@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: ok }
   text: The restarted coordinator resumes from its log, so the saga completes.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch7/sagas#saga-log-and-recovery

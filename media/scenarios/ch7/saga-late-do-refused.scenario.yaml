@@ -10,8 +10,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Do, to: hotel }
   text: The hotel has stored the compensation, so it refuses the late request and no booking remains.
-  params: { idempotent: true }
-  expect: [{ event: { kind: deliver, type: Compensate, to: hotel } }]
 notes:
   - at: { kind: deliver, type: Compensate, to: hotel }
     see: ch7/sagas#delayed-requests

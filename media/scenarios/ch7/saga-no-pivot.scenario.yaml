@@ -11,7 +11,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: fail }
   text: The saga has not passed its pivot, so the coordinator compensates the completed steps.
-  params: { pivot: tickets }
 notes:
   - at: { kind: deliver, type: Compensate, to: card }
     see: ch7/sagas#pivot-transaction

@@ -16,8 +16,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: ok }
   text: The saga has passed its pivot, so the coordinator retries the last step until it succeeds.
-  params: { pivot: card, retries: 1 }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: deliver, type: Done, from: card }
     see: ch7/sagas#pivot-transaction

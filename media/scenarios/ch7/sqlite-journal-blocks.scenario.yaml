@@ -17,7 +17,6 @@ verdict:
   at: { kind: state, node: db, set: { lock: pending } }
   text: With a rollback journal, the writer must wait until no reader holds a lock.
   remedy: false
-  params: { journal: delete }
 notes:
   - at: { kind: state, node: db, set: { lock: pending } }
     see: ch7/files-and-crashes#sqlite-journal-modes

@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: coffee }
   text: Recovery restores the old pages from the hot journal, so the partial commit doesn’t corrupt the database.
-  params: { journal: delete }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch7/files-and-crashes#sqlite-durability

@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: tea }
   text: The deletion of the journal is synced before the acknowledgement, so the commit survives the power failure.
-  params: { synchronous: extra, journal: delete }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart }
     see: ch7/files-and-crashes#sqlite-durability

@@ -10,8 +10,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: tea }
   text: The write-ahead log is synced before the acknowledgement, so the commit survives the power failure.
-  params: { synchronous: full }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, name: sync db-wal }
     see: ch7/files-and-crashes#sqlite-durability

@@ -12,7 +12,6 @@ expect:
 verdict:
   at: { kind: return, node: anna }
   text: anna appends to the log while bob reads his snapshot, so neither blocks the other.
-  params: { journal: wal }
 notes:
   - at: { kind: return, node: anna }
     see: ch7/files-and-crashes#sqlite-journal-modes

@@ -21,7 +21,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: alice crashed before the commit point, so her transfer has no effect and bob’s total is correct.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: crash }
     see: ch7/transfer#intent-resolution

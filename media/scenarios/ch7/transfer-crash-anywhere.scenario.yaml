@@ -21,7 +21,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: A single write is the commit point, so bob sees the whole transfer or none of it.
-  params: { read: twice, write: intents }
 notes:
   - at: { kind: state, node: store, name: records, nth: 2 }
     see: ch7/transfer#intent-resolution

@@ -9,7 +9,6 @@ faults:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: alice crashed after the commit point, so bob completes her transfer and his total is correct.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: crash }
     see: ch7/transfer#intent-resolution

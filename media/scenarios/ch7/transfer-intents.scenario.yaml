@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: bob repeats his reads until no version changes, so his total is correct.
-  params: { read: twice, write: intents }
 notes:
   - at: { kind: return, node: bob }
     see: ch7/transfer#consistent-reads

@@ -14,8 +14,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: fail }
   text: The node with the skewed clock has shut down, so bob gets an error instead of a stale result.
-  params: { enforce: true }
-  expect: [{ event: { kind: state, node: berlin, set: { stopped: true } } }]
 notes:
   - at: { kind: state, node: berlin, set: { stopped: true } }
     see: ch7/distributed-sql#maximum-clock-offset

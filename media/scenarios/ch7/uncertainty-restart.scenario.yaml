@@ -11,8 +11,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: The post is within the uncertainty interval, so the read restarts at a later timestamp and sees it.
-  params: { restart: true }
-  expect: [{ event: { kind: send, type: Uncertain } }]
 notes:
   - at: { kind: send, type: Uncertain }
     see: ch7/distributed-sql#uncertainty-interval

@@ -14,7 +14,6 @@ expect:
 verdict:
   at: { kind: return, name: read, status: ok }
   text: Both keys commit at one timestamp, so bob’s read sees both writes or neither.
-  params: { restart: true }
 notes:
   - at: { kind: send, type: Finish }
     see: ch7/distributed-sql#write-intents

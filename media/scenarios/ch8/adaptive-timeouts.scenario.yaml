@@ -25,7 +25,6 @@ expect:
 verdict:
   at: { kind: timer, name: phi }
   text: Only the φ detector suspects the server after the crash and not before it.
-  expect: [ { event: { kind: crash, node: server, count: 1 } } ]
 panels:
   chart:
     node: monitor

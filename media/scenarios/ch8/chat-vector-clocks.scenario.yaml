@@ -24,7 +24,6 @@ expect:
 verdict:
   at: { kind: state, node: bob, nth: 5 }
   text: Neither vector includes the other, so the two posts are recognized as concurrent.
-  params: { clock: vector }
 notes:
   - at: { kind: send, node: bob, nth: 1 }
     see: ch8/logical-clocks#vector-clocks

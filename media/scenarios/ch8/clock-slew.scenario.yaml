@@ -29,7 +29,6 @@ expect:
 verdict:
   at: { kind: return, nth: 3 }
   text: NTP slows the clock down instead of stepping it back, so no measured duration is negative.
-  params: { clock: wall }
 notes:
   - at: { kind: clock-set, nth: 1 }
     see: ch8/clocks#slewing

@@ -26,8 +26,6 @@ expect:
 verdict:
   at: { kind: return, nth: 2 }
   text: The monotonic clock doesn’t jump with the time-of-day clock, so the measured duration is correct.
-  params: { clock: monotonic }
-  expect: [{ event: { kind: clock-set } }]
 notes:
   - at: { kind: clock, nth: 1 }
     see: ch8/clocks#measuring-elapsed-time

@@ -24,7 +24,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: Each shard waits out its clock uncertainty, so a write that starts after an acknowledgement gets a later timestamp.
-  params: { commitWait: true }
 notes:
   - at: { kind: timer-set, node: berlin, name: commit wait, nth: 1 }
     see: ch8/clock-intervals#commit-wait

@@ -24,7 +24,6 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: ok, nth: 2 }
   text: The request carries a duration, so the shop never compares readings of two different clocks.
-  params: { deadline: remaining }
 notes:
   - at: { kind: deliver, node: shop, nth: 1 }
     see: ch8/clocks#deadline-propagation

@@ -28,7 +28,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 4 }
   text: web-1 must pass several checks in a row to return, so only its first crash loses a request.
-  expect: [{ event: { kind: crash, count: 3 } }]
 notes:
   - at: { kind: lose, type: Get }
     see: ch8/timeouts#flapping

@@ -23,7 +23,6 @@ expect:
 verdict:
   at: { kind: deliver, node: lieutenant-1, ignored: forged }
   text: The signature doesn’t match, so lieutenant-1 ignores the forged order and obeys the general.
-  params: { algorithm: signed, order: attack }
 notes:
   - at: { kind: send, node: lieutenant-2, type: Signed }
     see: ch8/byzantine-faults#signatures

@@ -19,7 +19,6 @@ expect:
 verdict:
   at: { kind: decide, value: retreat, nth: 3 }
   text: The lieutenants relay the orders to each other, so they vote on the same values and reach the same decision.
-  params: { algorithm: oral, order: attack }
 notes:
   - at: { kind: timer, node: lieutenant-3, nth: 1 }
     see: ch8/byzantine-faults#the-oral-messages-algorithm

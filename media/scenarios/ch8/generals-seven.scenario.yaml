@@ -22,7 +22,6 @@ expect:
 verdict:
   at: { kind: decide, nth: 5 }
   text: More than two thirds of the generals are loyal, so the loyal lieutenants reach the same decision.
-  params: { algorithm: oral, order: attack, combine: true }
 notes:
   - at: { kind: send, node: lieutenant-1, type: Relay, nth: 1 }
     see: ch8/byzantine-faults#message-complexity

@@ -21,7 +21,6 @@ expect:
 verdict:
   at: { kind: decide, value: retreat, nth: 2 }
   text: The signatures prove that the general sent conflicting orders, so both lieutenants choose the same default.
-  params: { algorithm: signed, order: attack }
 notes:
   - at: { kind: send, node: lieutenant-1, type: Signed }
     see: ch8/byzantine-faults#signatures

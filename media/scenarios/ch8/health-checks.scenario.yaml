@@ -31,7 +31,6 @@ expect:
 verdict:
   at: { kind: state, name: "rotation, streak, round, unanswered" }
   text: The health checks fail, so the load balancer stops sending requests to the crashed server.
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: lose, type: Get, nth: 1 }
     see: ch8/timeouts#health-checks

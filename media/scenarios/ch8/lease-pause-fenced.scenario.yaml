@@ -13,7 +13,6 @@ expect:
 verdict:
   at: { kind: deliver, node: storage, ignored: fenced }
   text: The storage has seen a higher token, so it rejects the write of the former leader.
-  params: { fencing: true }
 notes:
   - at: { kind: deliver, node: node-2, type: Granted }
     see: ch8/process-pauses#fencing-tokens

@@ -26,7 +26,6 @@ expect:
 verdict:
   at: { kind: return, name: acquire, status: fail }
   text: Any two majorities share a node, so only one client gets the lock.
-  params: { decide: quorum }
 notes:
   - at: { kind: send, node: node-1, type: Prepare }
     see: ch8/majority#compare-and-set-through-a-quorum

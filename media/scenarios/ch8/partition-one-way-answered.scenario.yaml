@@ -19,8 +19,6 @@ expect:
 verdict:
   at: { kind: state, role: reaches none, nth: 2 }
   text: A response needs both directions of the link, so both nodes detect the one-way partition.
-  params: { evidence: answered }
-  expect: [{ event: { kind: partition } }]
 notes:
   - at: { kind: deliver, node: berlin, type: Ping, nth: 2 }
     see: ch8/partitions-and-delays#round-trip-checks

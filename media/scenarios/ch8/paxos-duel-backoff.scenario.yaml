@@ -22,7 +22,6 @@ expect:
 verdict:
   at: { kind: decide }
   text: The random backoff lets one proposer complete both phases, so a value is chosen.
-  params: { backoff: random }
 notes:
   - at: { kind: timer-set, name: retry, nth: 1 }
     see: ch8/consensus#livelock-duelling-proposers

@@ -27,8 +27,6 @@ verdict:
   at: { kind: deliver, type: Accept, from: p2, nth: 1 }
   text: Each retry makes the acceptors reject the other proposer’s Accept, so no value is chosen.
   remedy: false
-  params: { backoff: none }
-  expect: [ { event: { kind: deliver, type: Accept, ignored: promised a higher number, count: 6 } } ]
 notes:
   - at: { kind: quorum, node: p1, nth: 2 }
     see: ch8/consensus#livelock-duelling-proposers

@@ -24,8 +24,6 @@ expect:
 verdict:
   at: { kind: send, node: p2, type: Accept }
   text: The restarted acceptor reads “red” from its disk, so p2 must propose “red” too.
-  params: { storage: synced }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: restart, node: a1 }
     see: ch8/consensus#stable-storage

@@ -28,8 +28,6 @@ expect:
 verdict:
   at: { kind: send, node: p2, type: Accept }
   text: The restarted acceptor reads “red” from its disk, so p2 must propose “red” too.
-  params: { storage: synced }
-  expect: [{ event: { kind: crash, count: 3 } }]
 notes:
   - at: { kind: disk, node: a2, nth: 2 }
     see: ch8/consensus#stable-storage

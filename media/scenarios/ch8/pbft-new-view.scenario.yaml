@@ -25,7 +25,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: The new view keeps the prepared request at its sequence number, so the correct replicas execute the same order.
-  params: { f: 1 }
 panels:
   frames:
     - { at: { kind: decide, nth: 2 }, text: "View 0: only replica-1 and replica-3 have executed alice’s request." }

@@ -22,8 +22,6 @@ expect:
 verdict:
   at: { kind: return, status: ok }
   text: Three of four replicas form a quorum, so the request commits without the crashed replica.
-  params: { f: 1 }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: send, type: PrePrepare }
     see: ch8/byzantine-faults#pbft

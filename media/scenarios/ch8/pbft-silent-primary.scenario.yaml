@@ -23,7 +23,6 @@ expect:
 verdict:
   at: { kind: return, status: ok }
   text: The backups replace the silent primary, so the request commits in the next view.
-  params: { f: 1 }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#view-changes

@@ -21,7 +21,6 @@ expect:
 verdict:
   at: { kind: state, role: primary, node: replica-1 }
   text: A quorum of replicas votes for the next view, so replica-1 replaces the silent primary.
-  params: { f: 1 }
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#view-changes

@@ -25,8 +25,6 @@ verdict:
   at: { kind: state, node: s1, role: follower }
   text: The isolated server returns with a higher term, so the leader steps down although it has not failed.
   remedy: false
-  params: { preVote: false }
-  expect: [ { event: { kind: crash, count: 0 } }, { event: { kind: pause, count: 0 } }, { event: { kind: heal, count: 1 } } ]
 notes:
   - at: { kind: state, node: s3, role: candidate }
     see: ch8/consensus#pre-vote

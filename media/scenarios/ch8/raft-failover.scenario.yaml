@@ -23,8 +23,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: Only a server with every committed entry can win an election, so the write survives the crash of the leader.
-  params: { start: leader }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: return, nth: 1 }
     see: ch8/consensus#log-replication-and-failover

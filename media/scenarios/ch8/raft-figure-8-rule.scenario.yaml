@@ -37,7 +37,6 @@ expect:
 verdict:
   at: { kind: state, node: s5, role: leader, nth: 2 }
   text: s1 did not commit the entry of an earlier term, so no acknowledged write is lost when s5 becomes the leader.
-  params: { start: leader, onlyCurrentTerm: true }
 notes:
   - at: { kind: deliver, node: s2, type: AppendEntries, nth: 1 }
     see: ch8/consensus#the-commit-rule-figure-8

@@ -36,7 +36,6 @@ expect:
 verdict:
   at: { kind: state, node: s3, role: leader, nth: 2 }
   text: s1 did not commit the entry of an earlier term, so no acknowledged write is lost when s3 becomes the leader.
-  params: { start: leader, onlyCurrentTerm: true }
 notes:
   - at: { kind: crash, node: s1, nth: 1 }
     see: ch8/consensus#figure-8-with-three-servers

@@ -25,7 +25,6 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: s3 gets no majority in its pre-vote and starts no new term, so the leader continues.
-  params: { start: leader, preVote: true }
 notes:
   - at: { kind: state, node: s3, role: pre-candidate }
     see: ch8/consensus#pre-vote

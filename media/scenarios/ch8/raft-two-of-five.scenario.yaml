@@ -23,8 +23,6 @@ expect:
 verdict:
   at: { kind: return, status: ok }
   text: Three of five servers are a majority, so they elect a leader and commit the write after two crashes.
-  params: { start: leader }
-  expect: [{ event: { kind: crash, count: 2 } }]
 notes:
   - at: { kind: crash, node: s2 }
     see: ch8/consensus#majority-quorums

@@ -25,7 +25,6 @@ verdict:
   at: { kind: timer, name: election, nth: 4 }
   text: A majority of four servers is three, so the two remaining servers can’t elect a leader.
   remedy: false
-  expect: [ { event: { kind: crash, count: 2 } }, { event: { kind: restart, count: 0 } } ]
 notes:
   - at: { kind: crash, node: s2 }
     see: ch8/consensus#majority-quorums

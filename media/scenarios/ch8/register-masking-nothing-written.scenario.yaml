@@ -22,8 +22,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: bob accepts a value only if two replicas report it, so he ignores the invented value.
-  params: { rule: masking, f: 1, storage: synced }
-  expect: [{ event: { kind: note, node: replica-5 } }]
 notes:
   - at: { kind: send, node: replica-5, type: Answer }
     see: ch8/system-models#guarantees-in-each-model

@@ -24,8 +24,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: The read quorum and the write quorum overlap, so bob reads alice’s write although a replica has crashed.
-  params: { rule: majority, storage: synced }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: quorum, node: alice, nth: 2 }
     see: ch8/system-models#node-failure-models

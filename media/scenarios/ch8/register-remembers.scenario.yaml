@@ -28,8 +28,6 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: The restarted replica recovers the value from its disk, so bob reads alice’s write.
-  params: { rule: majority, storage: synced }
-  expect: [{ event: { kind: crash } }]
 notes:
   - at: { kind: disk, node: replica-2, nth: 2 }
     see: ch8/system-models#node-failure-models

@@ -15,7 +15,6 @@ expect:
 verdict:
   at: { kind: deliver, node: shop, ignored: already seen }
   text: The shop recognizes the idempotency key of the retry, so alice is charged only once.
-  params: { idempotencyKey: true }
 notes:
   - at: { kind: send, type: Charge, nth: 1 }
     see: ch8/unreliable-networks#idempotency-keys

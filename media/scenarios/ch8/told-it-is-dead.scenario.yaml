@@ -22,7 +22,6 @@ expect:
 verdict:
   at: { kind: state, node: node-1, role: stepped down }
   text: node-1 accepts the decision of the majority and steps down, although it is still running.
-  params: { trust: itself }
 notes:
   - at: { kind: lose, type: Heartbeat, nth: 1 }
     see: ch8/majority#stale-leader

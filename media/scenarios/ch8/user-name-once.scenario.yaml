@@ -28,7 +28,6 @@ expect:
 verdict:
   at: { kind: return, node: leo, name: create, status: fail }
   text: A registration needs a majority, so the username is given to only one client.
-  params: { decide: quorum }
 notes:
   - at: { kind: quorum, node: dublin, nth: 2 }
     see: ch8/majority#compare-and-set-through-a-quorum

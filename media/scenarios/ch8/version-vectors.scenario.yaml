@@ -26,7 +26,6 @@ expect:
 verdict:
   at: { kind: deliver, type: Replicate, node: node-3, nth: 4 }
   text: Version vectors detect concurrent writes without clocks, so both writes are kept.
-  params: { order: version-vector }
 notes:
   - at: { kind: send, type: Replicate, from: node-2, nth: 1 }
     see: ch8/ordering-events#version-vectors

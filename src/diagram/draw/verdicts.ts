@@ -68,7 +68,7 @@ export function drawRemedy(frame: Frame, view: View): PlacedLabels {
   const decisive = decisiveIn(frame);
   if (decisive === undefined) return [];
   const event = hasBands(frame) ? eventAboveBand(frame, decisive.event) : decisive.event;
-  const text = decisive.isCost === true ? decisive.verdict : `✓ ${decisive.verdict}`;
+  const text = decisive.isFailure ? decisive.verdict : `✓ ${decisive.verdict}`;
   const label = { key: keyOf(event, VERDICT_PART), className: `label ${classOf(frame, 'remedy')}`, text, event };
   if (!hasBands(frame)) {
     requestStripe(frame, label);
@@ -87,7 +87,7 @@ function decisiveIn({ events, scene: { decisive, seenBy } }: Frame): Decisive | 
 }
 
 function classOf({ scene }: Frame, name: string): string {
-  return scene.decisive?.isCost === true && !name.includes('violation') ? `${name} cost` : name;
+  return scene.decisive?.isFailure === true && !name.includes('violation') ? `${name} cost` : name;
 }
 
 function isInLastRow({ axis: { moments } }: Frame, event: number): boolean {

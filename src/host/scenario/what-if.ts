@@ -18,7 +18,14 @@ import { runLive } from './scenario-run';
 /** Runs an edit of a failing run. Its ghost is the `original` failing run. */
 export async function runEditedFailure({ scenario, text }: Draft, original: LiveRun): Promise<LiveRun> {
   const { title, about } = original.info;
-  const described = { ...scenario, title, ...(about === undefined ? {} : { about }), notes: [], expect: [] };
+  const described = {
+    ...scenario,
+    title,
+    ...(about === undefined ? {} : { about }),
+    notes: [],
+    expect: [],
+    verdict: undefined,
+  };
   const { run } = (await runLive(described, { readOnly: false, bundled: false, isFailingRun: true }, NEVER, () => {}))!;
   run.scenario = described;
   run.code = { ...run.code!, scenarioText: text };

@@ -1,5 +1,5 @@
 /** The text of a what-if: a self-contained copy of a scenario, without the claims that hold only for the original run. */
-import { standaloneText, standaloneVerdict, withoutSections } from '../parse/standalone';
+import { standaloneText, withoutSections } from '../parse/standalone';
 import type { Draft } from './draft';
 import type { Gesture } from './gesture';
 
@@ -20,7 +20,7 @@ export function whatIfText(draft: Draft, name: string, keepsExpectations = false
   const text = selfContainedText(draft);
   const rest = withoutSections(text, [...ABOUT_THE_ORIGINAL, ...(keepsExpectations ? [] : ['expect'])]);
   if (rest === undefined) return text;
-  return `faultline: 1\ntitle: ${JSON.stringify(`What-if copy of ${name}`)}\n${rest}${standaloneVerdict(text)}`;
+  return `faultline: 1\ntitle: ${JSON.stringify(`What-if copy of ${name}`)}\n${rest}`;
 }
 
 /** Adds a note that refers to the original's chapter page. A section describes the topic, so it holds for any run. */

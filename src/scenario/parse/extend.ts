@@ -47,9 +47,23 @@ export const MERGED_SECTIONS: ReadonlySet<string> = new Set(['params', 'network'
 /** Keys that a variant does not inherit if it has one of the listed keys, because they describe the other run. */
 const INVALIDATED_BY: ReadonlyMap<string, readonly string[]> = new Map([
   ['about', ['title']],
-  ['verdict', ['title', 'expect', 'model']],
   ['panels', ['title', 'expect', 'model']],
 ]);
+
+/** A variant inherits `verdict` only if it has no other keys than these, also under `also`: they keep the run. */
+const KEEPS_VERDICT = [
+  'faultline',
+  'extend',
+  'about',
+  'topics',
+  'covers',
+  'notes',
+  'story',
+  'panels',
+  'explore',
+  'vary',
+  'compare',
+];
 
 /** Lists that `also` can append to. */
 export const APPENDABLE_SECTIONS: ReadonlySet<string> = new Set(['workload', 'faults', 'expect', 'notes']);
@@ -175,8 +189,7 @@ function mergeRoots(base: MapTree, override: MapTree): MapTree {
   const entries: Entry[] = base.entries.flatMap((entry) => {
     if (entry.key === 'extend' || entry.key === 'faultline') return [];
     const own = entryAt(override, entry.key);
-    if (own === undefined)
-      return INVALIDATED_BY.get(entry.key)?.some((key) => entryAt(override, key) !== undefined) === true ? [] : [entry];
+    if (own === undefined) return isInherited(entry.key, override) ? [entry] : [];
     const isMerged = MERGED_SECTIONS.has(entry.key) && own.value.kind === 'map' && entry.value.kind === 'map';
     return [isMerged ? { ...own, value: mergeEntries(entry.value as MapTree, own.value as MapTree) } : own];
   });
@@ -185,6 +198,14 @@ function mergeRoots(base: MapTree, override: MapTree): MapTree {
     span: override.span,
     entries: [...entries, ...override.entries.filter(({ key }) => !entries.some((entry) => entry.key === key))],
   };
+}
+
+function isInherited(key: string, { entries }: MapTree): boolean {
+  const own = entries.flatMap((entry) =>
+    entry.key === 'also' && entry.value.kind === 'map' ? entry.value.entries : entry,
+  );
+  if (key === 'verdict') return own.every((entry) => KEEPS_VERDICT.includes(entry.key));
+  return !entries.some((entry) => INVALIDATED_BY.get(key)?.includes(entry.key));
 }
 
 /** Appends the items under `also` to their lists. Invalid entries stay under `also`, where validation rejects them. */

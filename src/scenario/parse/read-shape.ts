@@ -156,6 +156,7 @@ function readRecord(
   let unknownCount = 0;
   let usable = true;
   for (const entry of tree.entries) {
+    if (shape.ignored?.includes(entry.key) === true) continue;
     const field = Object.hasOwn(shape.fields, entry.key) ? shape.fields[entry.key]! : undefined;
     if (field === undefined) {
       // Skip suggestions beyond the problem limit, and list the valid keys only once.

@@ -57,9 +57,10 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     untilUs: value.until ?? DEFAULT_UNTIL_US,
     limits: { ...DEFAULT_LIMITS, ...limits },
   };
-  const expectationsOf = (items: NonNullable<ScenarioValue['expect']>, parent: Tree): Expectation[] =>
-    items.map((item, i) => expectationOf(item, value.sessions, model, spanOf(parent, 'expect', i)));
-  const expect = expectationsOf(value.expect ?? [], root);
+  const expect = (value.expect ?? []).map((item, i) =>
+    expectationOf(item, value.sessions, model, spanOf(root, 'expect', i)),
+  );
+  const { model: _model, ...setup } = world;
   const { verdict } = value;
   return {
     title: value.title,
@@ -72,11 +73,11 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     expect,
     ...(verdict && {
       verdict: {
-        at: { ...verdict.at } as EventRule,
+        at: verdict.at && ({ ...verdict.at } as EventRule),
         text: oneLine(verdict.text),
-        isRemedy: verdict.remedy !== false,
-        params: { ...verdict.params },
-        expect: [...expect, ...expectationsOf(verdict.expect ?? [], valueAt(root, 'verdict')!)],
+        isFailure: verdict.remedy === false || verdict.at === undefined,
+        setup,
+        expect,
       },
     }),
     ...(value.panels && { panels: panelsOf(value.panels, { nodes, regions: value.regions ?? {} }) }),

@@ -2,7 +2,7 @@
 import { mergeLayers } from './extend';
 import type { Files } from './extend';
 import { SILENT } from './report';
-import { readYaml, valueAt } from './yaml-tree';
+import { readYaml } from './yaml-tree';
 import type { Tree } from './yaml-tree';
 
 /** Writes one line per top-level key or list item, without comments. Returns undefined if a file cannot be read. */
@@ -29,22 +29,6 @@ export function withoutSections(text: string, keys: readonly string[]): string |
     if (!keys.includes(key)) kept += text.slice(starts[i], starts[i + 1] ?? text.length).replace(/\n*$/, '\n');
   });
   return kept;
-}
-
-/** Returns the `verdict` section with a copy of the expectations that it depends on, or '' if there is none. */
-export function standaloneVerdict(text: string): string {
-  const { root } = readYaml(text, SILENT);
-  const merged = root && mergeLayers(root, undefined, SILENT).root;
-  const verdict = valueAt(merged, 'verdict');
-  if (verdict?.kind !== 'map') return '';
-  const conditions = [merged, verdict].flatMap((parent) => {
-    const list = valueAt(parent, 'expect');
-    return list?.kind === 'list' ? list.items.map((item) => `    - ${flowText(item)}`) : [];
-  });
-  const lines = verdict.entries.flatMap(({ key, value }) =>
-    key === 'expect' ? [] : `  ${quoted(key)}: ${flowText(value)}`,
-  );
-  return ['verdict:', ...lines, ...(conditions.length === 0 ? [] : ['  expect:', ...conditions]), ''].join('\n');
 }
 
 function flowText(tree: Tree): string {

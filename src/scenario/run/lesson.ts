@@ -7,7 +7,7 @@ import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
 import { readRuns } from '../panels/runs';
 import type { Scenario } from '../scenario';
-import { findDecisive, meetsAll } from './verdict';
+import { findDecisive, resultsIfMet } from './verdict';
 
 /** Panels index the whole run in one piece, so a longer run has none. */
 const MAX_PANEL_EVENTS = 50_000;
@@ -20,7 +20,8 @@ export function createLesson({ verdict, panels, expect }: Scenario, world: World
 
   function readPanels(): PanelsData | undefined {
     if (panels === undefined || trace.length > MAX_PANEL_EVENTS) return undefined;
-    if (panels.is === 'frames') return readFrames(panels.frames, trace, meetsAll(expect, world, trace));
+    if (panels.is === 'frames')
+      return readFrames(panels.frames, trace, resultsIfMet(expect, world, trace) !== undefined);
     return panels.is === 'runs' ? readRuns(panels, world.spec, trace) : readChart(panels, world.spec, trace);
   }
 

@@ -1,46 +1,53 @@
-/** Decides whether a finished run supports the verdict of its scenario. */
+/** Decides whether a finished run is the one that the verdict of its scenario describes. */
 import { deepEqual } from '../../base/plain';
+import type { Plain } from '../../base/plain';
 import { KIND } from '../../kernel/event';
 import type { World } from '../../kernel/world';
 import type { Decisive } from '../../trace/lesson';
 import { find } from '../../trace/match';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
+import { FAILURE_KINDS } from '../scenario';
 import type { Expectation, ScenarioVerdict } from '../scenario';
 import { startJudging } from './expect';
+import type { Verdict } from './expect';
 import { uncheckedInvariants } from './unchecked';
-import type { Unchecked } from './unchecked';
 
 /** The budget of one expectation, about 0.2 s. An expectation that needs more does not support a verdict. */
 const MAX_SLICES = 100;
 const STEPS_PER_SLICE = 2_000;
 
 export function findDecisive(
-  { at, text, isRemedy, params, expect }: ScenarioVerdict,
+  { at, text, isFailure, setup, expect }: ScenarioVerdict,
   world: World,
   trace: Trace,
 ): Decisive | undefined {
   if (world.over?.reason === 'limit' || world.over?.error !== undefined) return undefined;
-  if (Object.entries(params).some(([name, value]) => !deepEqual(world.spec.params[name]!, value))) return undefined;
-  const event = find(trace, at);
-  if (event < 0 || hasUnexpectedViolation(trace, expect)) return undefined;
-  return meetsAll(expect, world, trace) ? { event, verdict: text, ...(!isRemedy && { isCost: true }) } : undefined;
+  const { model: _model, ...actual } = world.spec;
+  if (!deepEqual(actual as unknown as Plain, setup as unknown as Plain)) return undefined;
+  const results = hasUnexpectedViolation(trace, expect) ? undefined : resultsIfMet(expect, world, trace);
+  if (results === undefined) return undefined;
+  const expectedFailure = results[expect.findIndex(({ kind }) => FAILURE_KINDS.includes(kind))];
+  const event = at === undefined ? (expectedFailure?.event ?? -1) : find(trace, at);
+  return event < 0 ? undefined : { event, verdict: text, isFailure };
 }
 
-export function meetsAll(expect: readonly Expectation[], world: World, trace: Trace): boolean {
+/** Returns the result of each expectation, or undefined unless the run meets them all. */
+export function resultsIfMet(expect: readonly Expectation[], world: World, trace: Trace): Verdict[] | undefined {
   const unchecked = uncheckedInvariants(world);
-  return expect.every((expectation) => isMet(expectation, trace, unchecked));
+  const results: Verdict[] = [];
+  for (const expectation of expect) {
+    const job = startJudging(expectation, trace, unchecked);
+    for (let slice = 0; slice < MAX_SLICES; slice++) if (job.advance(STEPS_PER_SLICE)) break;
+    if (job.verdict?.ok !== true) return undefined;
+    results.push(job.verdict);
+  }
+  return results;
 }
 
 function hasUnexpectedViolation(trace: Trace, expect: readonly Expectation[]): boolean {
   const expected = new Set(expect.flatMap((each) => (each.kind === 'violated' ? [each.invariant] : [])));
   for (let i = 0; i < trace.length; i++)
     if (trace.kind[i] === KIND.violation && !expected.has(labelOf(trace, i))) return true;
-  return false;
-}
-
-function isMet(expectation: Expectation, trace: Trace, unchecked: Unchecked): boolean {
-  const job = startJudging(expectation, trace, unchecked);
-  for (let slice = 0; slice < MAX_SLICES; slice++) if (job.advance(STEPS_PER_SLICE)) return job.verdict!.ok;
   return false;
 }

@@ -105,6 +105,7 @@ function recordSchema(shape: RecordData, models: readonly Model[]): Json {
       !required && canBeEmpty(fieldShape) && typeof rest['type'] === 'string' ? { type: [rest['type'], 'null'] } : {};
     properties[key] = { description: summary + detail, ...rest, ...nullable };
   }
+  for (const key of shape.ignored ?? []) properties[key] = { description: 'Has no effect.', doNotSuggest: true };
   const required = Object.entries(shape.fields)
     .filter(([, field]) => field.required)
     .map(([key]) => key);

@@ -14,6 +14,7 @@ import { MAX_NODES, MAX_UNTIL_US } from '../../kernel/api/spec';
 import { clocks, disks, latency, network, anyTime } from './network';
 import { faults } from './faults';
 import { CODE_PATH_PATTERN, EXTEND_PATH_PATTERN } from '../parse/extend';
+import { FAILURE_KINDS } from '../scenario';
 import { exploration } from './explore';
 import {
   MAX_ABOUT_CHARS,
@@ -254,19 +255,15 @@ const expectations = list(expectation, 'an expectation', 0, MAX_EXPECTATIONS);
 const notes = list(note, 'a note', 0, MAX_NOTES);
 
 const MAX_VERDICT_CHARS = 200;
-const verdict = record('"verdict"', {
-  at: required(eventRule, 'The decisive event, at which the remedy takes effect.'),
-  text: required(text(MAX_VERDICT_CHARS), 'What the remedy achieved and why, in one sentence.'),
-  remedy: optional(
-    boolean,
-    'Set to false if the sentence states a cost or a limit. It is then blue, without a check mark.',
-  ),
-  params: optional(params, 'The parameter values that the sentence assumes. With other values, it is not shown.'),
-  expect: optional(
-    expectations,
-    'What the run must show for the sentence to be true, besides "expect" of the scenario.',
-  ),
-});
+const verdict = record(
+  '"verdict"',
+  {
+    text: required(text(MAX_VERDICT_CHARS), 'The cause and its effect, in one sentence.'),
+    at: optional(eventRule, 'The decisive event. Without it, the sentence describes the first violation in "expect".'),
+    remedy: optional(boolean, 'Set to false if the event "at" is a failure or a cost. The sentence is then red.'),
+  },
+  { ignored: ['params', 'expect'] },
+);
 
 export const scenario = record(
   'a scenario',
@@ -328,7 +325,10 @@ export const scenario = record(
     expect: optional(expectations, 'What the run must show. Faultline checks it after each run.'),
     explore: optional(exploration, 'The faults that *Find a Failure* may use.'),
     notes: optional(notes, 'Notes pinned to events.'),
-    verdict: display(verdict, 'A sentence at the decisive event. It is shown only if the run meets the expectations.'),
+    verdict: display(
+      verdict,
+      'One sentence about the failure or the remedy. Only this run shows it, if it meets the expectations.',
+    ),
     panels: display(panels, 'A picture above the diagram: key frames of a figure, runs side by side, or a chart.'),
     story: optional(
       record('"story"', {
@@ -355,11 +355,17 @@ export const scenario = record(
 export type ScenarioValue = ValueOf<typeof scenario>;
 
 function checkScenario(
-  value: { readonly vary?: VaryValue; readonly faults?: readonly { readonly crash?: object }[] },
+  value: {
+    readonly vary?: VaryValue;
+    readonly faults?: readonly { readonly crash?: object }[];
+    readonly verdict?: ValueOf<typeof verdict>;
+    readonly expect?: ValueOf<typeof expectations>;
+  },
   context: CheckContext,
 ): void {
   checkRegions(value, context);
   checkSessions(value, context);
+  checkVerdict(value, context);
   const { vary: table } = value;
   const expected = context.tree('expect');
   for (const item of expected?.kind === 'list' ? expected.items : []) {
@@ -380,6 +386,12 @@ function checkScenario(
       'missing-key',
       '"keep" is about what survives a crash: let the rows have one, `{ crash: NODE }`, or the faults',
     );
+}
+
+function checkVerdict(value: Parameters<typeof checkScenario>[0], context: CheckContext): void {
+  if (value.verdict === undefined || value.verdict.at !== undefined) return;
+  if (value.verdict.remedy === true || !value.expect?.some((item) => FAILURE_KINDS.some((kind) => kind in item)))
+    context.warn('verdict', 'missing-key', '"verdict" needs the key "at", unless it describes a violation in "expect"');
 }
 
 /** Checks that each listed node is a client and belongs to at most one user. */

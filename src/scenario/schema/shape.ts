@@ -63,6 +63,8 @@ export interface RecordData {
   /** Exactly one of these keys must be present. */
   readonly exactlyOne?: readonly string[];
   readonly atLeastOne?: readonly string[];
+  /** Keys of earlier releases, which are accepted and have no effect. */
+  readonly ignored?: readonly string[];
   /** Cross-field validation. Fields that failed to parse are absent from `value`. */
   readonly check?: (value: never, context: CheckContext) => void;
 }
@@ -163,6 +165,7 @@ export function record<F extends Fields>(
   rules: {
     readonly exactlyOne?: readonly (keyof F & string)[];
     readonly atLeastOne?: readonly (keyof F & string)[];
+    readonly ignored?: readonly string[];
     readonly check?: (value: Partial<RecordOf<F>>, context: CheckContext) => void;
   } = {},
 ): Shape<RecordOf<F>> & RecordData {

@@ -19,6 +19,7 @@ test('the what-if copy of every bundled scenario has the same setup, and only th
     expect(problems, path).toEqual([]);
     const pages = opened.draft.scenario.notes.flatMap(({ see }) => (see === undefined ? [] : [{ see }])).slice(0, 1);
     expect([scenario!.expect, scenario!.notes.map(({ span: _, ...note }) => note)], path).toEqual([[], pages]);
+    expect(scenario!.verdict, path).toBeUndefined();
     const { model, ...world } = opened.draft.scenario.world;
     expect({ ...scenario!.world, model: scenario!.world.model.id }, path).toEqual({
       ...world,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MODELS } from '../../../src/models/registry';
+import { override } from '../../../src/scenario/parse/overrides';
 import { parseScenario } from '../../../src/scenario/parse/parse';
-import { standaloneVerdict, withoutSections } from '../../../src/scenario/parse/standalone';
 import { hashOf, runScenario, startRun } from '../../../src/scenario/run/run';
 import { decisiveOf } from '../../../src/trace/lesson';
 import { storyEvents } from '../../../src/trace/story';
@@ -19,8 +19,11 @@ expect: [{ event: { kind: return, status: ok } }]
 const TEXT = `${RUN}verdict:
   at: { kind: deliver, node: shop, nth: 2 }
   text: alice is charged once.
-  params: { retries: 1 }
 `;
+const FAILING = RUN.replace('idempotencyKey: true', 'idempotencyKey: false').replace(
+  'expect: [',
+  'expect: [{ violated: charged-at-most-once }, ',
+);
 
 const run = (text: string) => runScenario(parseScenario(text, MODELS).scenario!);
 const verdictOf = (text: string) => decisiveOf(run(text).trace)?.verdict;
@@ -34,11 +37,29 @@ describe('the verdict of a scenario', () => {
     expect(hashOf(outcome)).toBe(hashOf(run(RUN)));
   });
 
-  test('states a cost if it is not about a remedy', () => {
-    expect([TEXT, `${TEXT}  remedy: false\n`].map((text) => decisiveOf(run(text).trace)!.isCost)).toEqual([
-      undefined,
+  test('is a remedy at its event, unless it says otherwise', () => {
+    expect([TEXT, `${TEXT}  remedy: false\n`].map((text) => decisiveOf(run(text).trace)!.isFailure)).toEqual([
+      false,
       true,
     ]);
+  });
+
+  test('without an event is a failure at the expected violation', () => {
+    const { trace } = run(`${FAILING}verdict: { text: alice pays twice. }\n`);
+    const { event, ...sentence } = decisiveOf(trace)!;
+    expect(sentence).toEqual({ verdict: 'alice pays twice.', isFailure: true });
+    expect(eventAt(trace, event)).toMatchObject({ kind: 'violation' });
+  });
+
+  test('without an event is reported if the scenario expects no violation', () => {
+    const { problems } = parseScenario(`${RUN}verdict: { text: alice pays twice. }\n`, MODELS);
+    expect(problems).toMatchObject([{ severity: 'warning', code: 'missing-key', line: 9 }]);
+  });
+
+  test('accepts the former keys "params" and "expect"', () => {
+    const stored = `${TEXT}  params: { retries: 1 }\n  expect: [{ event: { kind: lose } }]\n`;
+    expect(parseScenario(stored, MODELS).problems).toEqual([]);
+    expect([verdictOf(stored), hashOf(run(stored))]).toEqual([verdictOf(TEXT), hashOf(run(RUN))]);
   });
 
   test('is undefined before the run has finished', () => {
@@ -49,19 +70,17 @@ describe('the verdict of a scenario', () => {
     ['an invariant is violated', 'idempotencyKey: true', 'idempotencyKey: false'],
     ['the event does not occur', '{ lose: { from: shop, nth: 1 } }', ''],
     ['an expectation is not met', 'from: shop, nth: 1', 'from: shop'],
-    ['an assumed parameter has changed', '100ms, retries: 1', '100ms, retries: 2'],
   ])('disappears if %s', (_, from, to) => {
     expect(verdictOf(TEXT.replace(from, to))).toBeUndefined();
   });
 
-  test('survives a change that leaves the remedy intact', () => {
-    expect(verdictOf(TEXT.replace('timeout: 100ms', 'timeout: 150ms'))).toBeDefined();
-  });
-
-  test('keeps its conditions in a copy without the expectations', () => {
-    const copy = withoutSections(TEXT, ['expect', 'verdict'])! + standaloneVerdict(TEXT);
-    expect(verdictOf(copy)).toBeDefined();
-    expect(verdictOf(copy.replace('from: shop, nth: 1', 'from: shop'))).toBeUndefined();
+  test.each([
+    [{ seed: '2' }, false],
+    [{ set: ['timeout=150ms'] }, false],
+    [{ seed: '1', set: ['timeout=100ms'] }, true],
+  ])('with the options %j is shown: %s', (options, isShown) => {
+    const { scenario } = override(parseScenario(TEXT, MODELS).scenario!, options);
+    expect(decisiveOf(runScenario(scenario!).trace) !== undefined).toBe(isShown);
   });
 
   test('puts its event into the story', () => {
@@ -69,18 +88,18 @@ describe('the verdict of a scenario', () => {
     expect(storyEvents(trace)).toContain(decisiveOf(trace)!.event);
   });
 
-  test('is not inherited by a variant with its own title', () => {
+  test('is inherited only by a variant with the same run and title', () => {
     const files = { at: 'variant.scenario.yaml', read: () => TEXT };
     const variant = (more: string) =>
       parseScenario(`faultline: 1\nextend: base.scenario.yaml\n${more}`, MODELS, files).scenario!.verdict;
-    expect(variant('seed: 2')).toBeDefined();
-    expect(variant('title: Other')).toBeUndefined();
+    expect(variant('also: { notes: [{ text: A note. }] }')).toBeDefined();
+    for (const change of ['title: Other', 'seed: 2', 'also: { faults: [{ lose: { from: alice, nth: 1 } }] }'])
+      expect(variant(change), change).toBeUndefined();
   });
 
   test.each([
     ['node: shop, nth', 'node: shoop, nth', 10],
     ['  text:', '  txet:', 11],
-    ['{ retries: 1 }', '[]', 12],
   ])('with a mistake (%s → %s) is reported at its line, and the scenario runs', (from, to, line) => {
     const { scenario, problems } = parseScenario(TEXT.replace(from, to), MODELS);
     expect(problems).toMatchObject([{ severity: 'warning', line }]);
