@@ -12,6 +12,8 @@ until: 3s
 expect:
   - atEnd: { node: stable, state: { version: new } }
   - violated: few-see-errors
+verdict:
+  text: The canary is judged on only five requests, so the bug is released to all users.
 notes:
   - at: { kind: deliver, type: Report }
     see: ch1-4/old-and-new-code#canary-releases

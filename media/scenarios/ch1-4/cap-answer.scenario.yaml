@@ -17,6 +17,10 @@ expect:
   - notLinearizable: register
   - violated: no-stale-read
   - holds: replicas-agree-at-end
+verdict:
+  at: { kind: violation }
+  text: The isolated replica responds with its local value, so bob misses alice’s write.
+  remedy: false
 notes:
   - at: { kind: lose, type: Gossip }
     see: ch1-4/consistent-or-available#choosing-availability

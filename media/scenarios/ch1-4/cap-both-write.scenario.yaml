@@ -18,6 +18,10 @@ expect:
   - notLinearizable: register
   - violated: no-stale-read
   - holds: replicas-agree-at-end
+verdict:
+  at: { kind: violation }
+  text: Both sides accept a write during the partition, so alice’s later write is overwritten.
+  remedy: false
 notes:
   - at: { kind: deliver, type: Gossip, from: right, to: left }
     see: ch1-4/consistent-or-available#write-conflicts

@@ -12,6 +12,8 @@ also:
 expect:
   - violated: no-stale-read
   - event: { kind: return, node: bob, status: fail, count: 1 }
+verdict:
+  text: The partition separates bob’s follower from the leader, so his read is stale and his write fails.
 notes:
   - at: { kind: violation }
     see: ch1-4/consistent-or-available#neither-consistent-nor-available

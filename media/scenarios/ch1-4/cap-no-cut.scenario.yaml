@@ -12,6 +12,8 @@ until: 2s
 expect:
   - violated: no-stale-read
   - holds: replicas-agree-at-end
+verdict:
+  text: bob’s replica responds without asking the others, so his read is fast but stale.
 notes:
   - at: { kind: violation }
     see: ch1-4/consistent-or-available#consistency-and-latency

@@ -14,6 +14,10 @@ until: 5s
 expect:
   - holds: no-drift
   - event: { kind: return, node: alice, status: fail, count: 1 }
+verdict:
+  at: { kind: violation }
+  text: The rebuild removes the manual change, so blue rejects an upload that it accepted before.
+  remedy: false
 notes:
   - at: { kind: timer, node: blue, name: build }
     see: ch1-4/snowflake-servers#phoenix-servers

@@ -13,6 +13,8 @@ workload:
 until: 300ms
 expect:
   - violated: no-field-lost
+verdict:
+  text: The old version writes back only the fields that it knows, so the photo is lost.
 notes:
   - at: { kind: deliver, type: Record, to: stable }
     see: ch1-4/old-and-new-code#forward-compatibility

@@ -16,6 +16,8 @@ until: 10s
 expect:
   - violated: same-request-same-answer
   - violated: no-drift
+verdict:
+  text: Only blue has the manual change, so green rejects the same upload after the failover.
 notes:
   - at: { kind: deliver, type: Patch }
     see: ch1-4/snowflake-servers#configuration-drift

@@ -14,6 +14,10 @@ faults:
 expect:
   - event: { kind: return, status: ok, count: 0 }
   - atEnd: { node: paris, state: { waitsFor: [berlin 1] } }
+verdict:
+  at: { kind: decide, node: paris }
+  text: No node recovers the write of the crashed coordinator, so the next write waits for it.
+  remedy: false
 notes:
   - at: { kind: decide }
     see: ch5/accord#recovery-after-a-coordinator-crash

@@ -18,6 +18,10 @@ until: 1s
 expect:
   - event: { kind: send, type: Accept, count: 0 }
   - linearizable: kv
+verdict:
+  at: { kind: decide }
+  text: The fast path needs all three replicas, so the commit waits 300 ms for sydney.
+  remedy: false
 notes:
   - at: { kind: decide }
     see: ch5/accord#the-fast-quorum-and-the-electorate

@@ -22,6 +22,8 @@ expect:
   - violated: cause-before-effect
   - notSession: writes-follow-reads
   - holds: leaders-converge
+verdict:
+  text: The answer reaches the west before the question, so clara sees an effect before its cause.
 notes:
   - at: { kind: return, node: bob, nth: 1 }
     see: ch5/several-leaders#consistent-prefix-reads

@@ -16,6 +16,8 @@ workload:
 until: 100ms
 expect:
   - violated: one-database-read
+verdict:
+  text: All three web servers miss the cache, so each sends the same query to the database.
 notes:
   - at: { kind: violation }
     see: ch5/caches-in-two-regions#thundering-herd

@@ -20,6 +20,8 @@ workload:
 until: 1s
 expect:
   - violated: cache-catches-up
+verdict:
+  text: The invalidation arrives before the write, so a read refills the cache with the stale page.
 notes:
   - at: { kind: deliver, type: Delete, node: cache-west }
     see: ch5/caches-in-two-regions#invalidation-and-replication-lag

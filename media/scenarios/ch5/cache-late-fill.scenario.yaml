@@ -14,6 +14,8 @@ faults:
 explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - violated: cache-catches-up
+verdict:
+  text: The paused web server fills the cache after the invalidation, so the stale page stays cached.
 notes:
   - at: { kind: deliver, type: Delete, node: cache-west }
     see: ch5/caches-in-two-regions#leases

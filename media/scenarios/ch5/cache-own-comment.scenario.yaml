@@ -20,6 +20,8 @@ until: 1s
 expect:
   - violated: reads-own-write
   - holds: cache-catches-up
+verdict:
+  text: The read goes to the lagging database in the west, so the author misses their own comment.
 notes:
   - at: { kind: violation }
     see: ch5/caches-in-two-regions#remote-markers

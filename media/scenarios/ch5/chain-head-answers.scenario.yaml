@@ -14,6 +14,8 @@ until: 1.5s
 expect:
   - violated: acknowledged-survives
   - notLinearizable: register
+verdict:
+  text: The head acknowledges the write before it forwards the write, so its crash loses the write.
 notes:
   - at: { kind: return, name: write }
     see: ch5/chain-replication#failover-in-a-chain

@@ -12,6 +12,10 @@ faults:
 until: 500ms
 expect:
   - linearizable: register
+verdict:
+  at: { kind: return, name: write }
+  text: A write passes through every server, so one slow server delays it to 292 ms.
+  remedy: false
 notes:
   - at: { kind: return, name: write }
     see: ch5/chain-replication#head-and-tail

@@ -15,6 +15,8 @@ faults:
 until: 4s
 expect:
   - notLinearizable: register
+verdict:
+  text: The old tail doesn’t know that it was removed, so it serves a stale read to bob.
 notes:
   - at: { kind: return, node: alice }
     see: ch5/chain-replication#the-fail-stop-assumption

@@ -17,6 +17,8 @@ until: 1s
 expect:
   - violated: acknowledged-survives
   - event: { kind: return, name: read, result: null, count: 1 }
+verdict:
+  text: The primary acknowledges the write before the flush, so a power failure loses it.
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#commit-durability

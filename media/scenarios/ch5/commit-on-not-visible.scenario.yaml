@@ -14,6 +14,8 @@ until: 1s
 expect:
   - violated: visible-after-ok
   - holds: acknowledged-survives
+verdict:
+  text: The standby has flushed the write but not applied it, so alice’s read is stale.
 notes:
   - at: { kind: return, name: read }
     see: ch5/leaders-and-followers#commit-durability

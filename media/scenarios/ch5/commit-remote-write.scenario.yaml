@@ -19,6 +19,8 @@ until: 1s
 expect:
   - violated: acknowledged-survives
   - event: { kind: return, name: read, result: null, count: 1 }
+verdict:
+  text: The standby confirms the write before it flushes the write, so two failures lose it.
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#commit-durability

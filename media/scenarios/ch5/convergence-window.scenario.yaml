@@ -14,6 +14,10 @@ network:
 expect:
   - holds: replicas-converge
   - stat: { name: convergenceUs, of: mean, runs: 10000, from: 35.7ms, to: 37.6ms }
+verdict:
+  at: { kind: deliver, type: Replicate, nth: 3 }
+  text: Each follower has its own delay, so the replicas differ until the slowest has the write.
+  remedy: false
 notes:
   - at: { kind: deliver, type: Replicate, nth: 3 }
     see: ch5/replication-lag#eventual-consistency

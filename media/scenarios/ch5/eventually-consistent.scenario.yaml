@@ -20,6 +20,9 @@ until: 1s
 explore: { only: [delay, duplicate, crash, pause], nodes: [follower-1, follower-2, follower-3] }
 expect:
   - holds: replicas-converge
+verdict:
+  at: { kind: deliver, type: Replicate, nth: 3 }
+  text: No further write follows, so the replicas converge when the last follower has the post.
 notes:
   - at: { kind: deliver, type: Write }
     see: ch5/replication-lag#eventual-consistency

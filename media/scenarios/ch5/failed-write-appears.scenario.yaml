@@ -18,6 +18,10 @@ expect:
   - event: { kind: return, node: alice, status: unknown, count: 1 }
   - event: { kind: return, node: bob, result: sushi, count: 1 }
   - violated: replicas-converge
+verdict:
+  at: { kind: return, node: bob }
+  text: The write that timed out is not rolled back on replica-1, so bob reads it later.
+  remedy: false
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#partial-writes

@@ -15,6 +15,10 @@ until: 12s
 expect:
   - violated: one-leader
   - violated: acknowledged-survives
+verdict:
+  at: { kind: violation, name: acknowledged-survives }
+  text: The pause outlasts the timeout, so a needless failover loses an acknowledged write.
+  remedy: false
 notes:
   - at: { kind: pause }
     see: ch5/failover#automatic-and-manual-failover

@@ -11,6 +11,10 @@ explore: { only: [delay, duplicate, pause] }
 expect:
   - holds: replicas-converge
   - event: { kind: deliver, type: HandOff, node: replica-1, count: 1 }
+  - event: { kind: violation, name: fresh-read }
+verdict:
+  at: { kind: deliver, type: HandOff, node: replica-1 }
+  text: The fallback replica hands the write off after the partition, so the replicas converge.
 notes:
   - at: { kind: deliver, type: HandOff }
     see: ch5/quorums#sloppy-quorums-and-hinted-handoff

@@ -17,6 +17,8 @@ until: 10m
 expect:
   - violated: answered-in-time
   - holds: replicas-converge
+verdict:
+  text: The write waits for all three replicas, so one paused replica delays it to 631 ms.
 notes:
   - at: { kind: violation }
     see: ch5/quorums#slow-replicas-and-tail-latency

@@ -15,6 +15,8 @@ until: 6s
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - violated: acknowledged-survives
+verdict:
+  text: The leader crashes before the follower has the record, so an acknowledged record is lost.
 notes:
   - at: { kind: return }
     see: ch5/kafka#acks-and-the-high-watermark

@@ -17,6 +17,8 @@ until: 8045ms
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - violated: committed-survives
+verdict:
+  text: The only in-sync replica loses its log and is elected again, so a committed record is lost.
 notes:
   - at: { kind: return }
     see: ch5/kafka#the-last-replica-standing

@@ -8,6 +8,11 @@ params: { truncateBy: epoch }
 until: 6065ms
 expect:
   - holds: same-offset-same-record
+  - event: { kind: violation, name: acknowledged-survives }
+  - event: { kind: violation, name: committed-survives }
+verdict:
+  at: { kind: deliver, type: EpochEnd, node: broker-2 }
+  text: The leader epochs differ, so broker-2 truncates “tea” and the logs match again.
 notes:
   - at: { kind: deliver, type: EpochEnd }
     see: ch5/kafka#log-truncation-and-leader-epochs

@@ -17,6 +17,8 @@ faults:
 until: 6045ms
 expect:
   - violated: same-offset-same-record
+verdict:
+  text: Both logs have the same length, so broker-2 doesn’t detect that they differ at offset 0.
 notes:
   - at: { kind: restart, node: broker-1 }
     see: ch5/kafka#log-truncation-and-leader-epochs

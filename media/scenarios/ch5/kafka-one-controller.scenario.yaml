@@ -17,6 +17,10 @@ until: 10s
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - atEnd: { node: broker-2, state: { role: follower } }
+verdict:
+  at: { kind: lose, type: Produce }
+  text: The only controller is down, so no new leader is elected and the second write is blocked.
+  remedy: false
 notes:
   - at: { kind: return }
     see: ch5/kafka#the-controller-quorum-kraft

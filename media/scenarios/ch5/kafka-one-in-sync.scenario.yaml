@@ -13,6 +13,8 @@ until: 11s
 expect:
   - event: { kind: return, status: ok, count: 2 }
   - violated: acknowledged-survives
+verdict:
+  text: Only the leader has stored the two records, so an unclean election loses both.
 notes:
   - at: { kind: return, nth: 2 }
     see: ch5/kafka#unclean-leader-election

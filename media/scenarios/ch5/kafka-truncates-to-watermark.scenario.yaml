@@ -16,6 +16,8 @@ until: 7s
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - violated: acknowledged-survives
+verdict:
+  text: broker-2 truncates its log to a stale high watermark, so a committed record is lost.
 notes:
   - at: { kind: return }
     see: ch5/kafka#log-truncation-and-leader-epochs

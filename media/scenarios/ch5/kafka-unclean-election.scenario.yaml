@@ -16,6 +16,8 @@ until: 10s
 expect:
   - event: { kind: return, status: ok, count: 1 }
   - violated: acknowledged-survives
+verdict:
+  text: The controller elects an out-of-sync replica, so an acknowledged record is lost.
 notes:
   - at: { kind: return }
     see: ch5/kafka#unclean-leader-election

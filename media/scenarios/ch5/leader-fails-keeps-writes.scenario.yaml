@@ -16,6 +16,10 @@ until: 15s
 expect:
   - violated: acknowledged-survives
   - violated: logs-agree
+verdict:
+  at: { kind: violation, name: logs-agree }
+  text: db-1 rejoins without truncating its log, so entry 1 differs on the two databases.
+  remedy: false
 notes:
   - at: { kind: crash }
     see: ch5/failover#leader-failure

@@ -9,6 +9,8 @@ workload:
   - { at: 9s, client: alice, op: insert, args: { value: bread } }
 expect:
   - violated: key-used-once
+verdict:
+  text: The new leader never received the row “honey”, so it assigns the same key to “bread”.
 notes:
   - at: { kind: return, nth: 1 }
     see: ch5/failover#reused-primary-keys

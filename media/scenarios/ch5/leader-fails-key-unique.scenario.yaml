@@ -8,6 +8,11 @@ params: { numbers: by-epoch }
 expect:
   - holds: key-used-once
   - event: { kind: return, node: alice, status: ok, count: 2 }
+  - event: { kind: violation, name: acknowledged-survives }
+  - event: { kind: violation, name: one-leader }
+verdict:
+  at: { kind: return, node: alice, status: ok, nth: 2 }
+  text: Each key includes the leader’s epoch, so the new leader can’t reuse the key of the lost row.
 notes:
   - at: { kind: return, nth: 1 }
     see: ch5/failover#reused-primary-keys

@@ -9,6 +9,8 @@ expect:
   - violated: acknowledged-survives
   - holds: logs-agree
   - event: { kind: state, node: db-1, role: follower }
+verdict:
+  text: db-1 crashes before it replicates “honey”, so the failover loses an acknowledged write.
 notes:
   - at: { kind: timer, name: silence }
     see: ch5/failover#leader-failure

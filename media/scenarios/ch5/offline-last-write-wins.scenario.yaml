@@ -20,6 +20,8 @@ until: 80s
 expect:
   - violated: no-edit-lost
   - holds: devices-agree
+verdict:
+  text: The laptop’s clock is ahead, so its older edit replaces the phone’s newer edit.
 notes:
   - at: { kind: partition }
     see: ch5/offline-clients#last-write-wins

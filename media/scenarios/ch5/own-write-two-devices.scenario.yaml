@@ -18,6 +18,10 @@ workload:
 until: 500ms
 expect:
   - notSession: read-your-writes
+verdict:
+  at: { kind: violation }
+  text: Only the phone knows the position of the post, so the laptop reads from a lagging follower.
+  remedy: false
 notes:
   - at: { kind: send, type: Read }
     see: ch5/replication-lag#cross-device-read-after-write-consistency

@@ -19,6 +19,10 @@ until: 500ms
 expect:
   - notSession: read-your-writes
   - holds: replicas-converge
+verdict:
+  at: { kind: violation }
+  text: alice reads from a lagging follower, so she doesn’t see her own post.
+  remedy: false
 notes:
   - at: { kind: return, name: put }
     see: ch5/replication-lag#reading-your-own-writes

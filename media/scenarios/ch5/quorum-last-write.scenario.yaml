@@ -15,6 +15,8 @@ until: 1s
 expect:
   - violated: no-write-vanishes
   - holds: replicas-converge
+verdict:
+  text: The replicas keep only the higher timestamp, so the acknowledged write “pasta” is lost.
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/quorums#concurrent-writes

@@ -15,6 +15,8 @@ until: 1s
 expect:
   - violated: fresh-read
   - holds: replicas-converge
+verdict:
+  text: The read quorum and the write quorum share no replica, so bob misses alice’s write.
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#read-and-write-quorums

@@ -19,6 +19,10 @@ workload:
 until: 500ms
 expect:
   - notSession: monotonic-reads
+verdict:
+  at: { kind: violation }
+  text: bob’s second read goes to a lagging follower, so the comment that he has seen disappears.
+  remedy: false
 notes:
   - at: { kind: return, node: bob, nth: 1 }
     see: ch5/replication-lag#monotonic-reads

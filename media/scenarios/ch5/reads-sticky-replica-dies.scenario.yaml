@@ -10,6 +10,10 @@ also:
     - crash: { node: follower-2, at: 80ms }
 expect:
   - notSession: monotonic-reads
+verdict:
+  at: { kind: violation }
+  text: bob’s follower crashes and the next follower is lagging, so the comment disappears.
+  remedy: false
 notes:
   - at: { kind: crash }
     see: ch5/replication-lag#monotonic-reads

@@ -15,6 +15,8 @@ until: 2s
 expect:
   - violated: replicas-converge
   - holds: acknowledged-survives
+verdict:
+  text: replica-3 misses the write and nothing repairs it, so it stays stale after its restart.
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#read-repair-and-anti-entropy

@@ -24,6 +24,8 @@ expect:
   - event: { kind: return, name: write, status: ok, count: 1 }
   - violated: acknowledged-survives
   - event: { kind: return, name: read, result: null, count: 1 }
+verdict:
+  text: The primary crashes before a standby has the write, so an acknowledged write is lost.
 notes:
   - at: { kind: return, name: write }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

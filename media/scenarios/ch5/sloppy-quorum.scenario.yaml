@@ -17,6 +17,8 @@ expect:
   - event: { kind: return, node: alice, status: ok, count: 1 }
   - violated: fresh-read
   - violated: replicas-converge
+verdict:
+  text: The write quorum includes a fallback replica, so bob’s read quorum doesn’t overlap it.
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#sloppy-quorums-and-hinted-handoff

@@ -21,6 +21,10 @@ panels:
     - { at: { kind: violation, name: one-leader }, text: "The monitor has promoted db-2, but db-1 is still a leader." }
     - { at: { kind: return, node: bob }, text: "Each leader has sold seat 12A." }
     - { at: { kind: state, node: db-1, role: follower }, text: "The partition has healed. db-1 steps down and discards alice’s booking." }
+verdict:
+  at: { kind: return, node: bob }
+  text: db-2 is promoted while db-1 is still running, so two leaders sell the same seat.
+  remedy: false
 notes:
   - at: { kind: timer, name: silence }
     see: ch5/failover#split-brain

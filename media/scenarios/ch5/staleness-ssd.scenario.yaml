@@ -17,6 +17,10 @@ until: 60s
 expect:
   - rate: { holds: fresh-read, runs: 20000, from: 0.959, to: 0.989 }
   - stat: { name: tooEarlyUs, of: p999, runs: 20000, from: 1.5ms, to: 2.3ms }
+verdict:
+  at: { kind: violation }
+  text: bob’s read reaches a replica before alice’s write does, so the read is stale.
+  remedy: false
 notes:
   - at: { kind: return, node: bob }
     see: ch5/quorums#probability-of-stale-reads

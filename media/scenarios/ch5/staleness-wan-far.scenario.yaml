@@ -7,6 +7,10 @@ covers: [R14]
 regions: { east: [alice, replica-1], west: [bob, replica-2], south: [replica-3] }
 expect:
   - rate: { holds: fresh-read, runs: 20000, from: 0, to: 0.005 }
+verdict:
+  at: { kind: violation }
+  text: bob’s local replica responds before the write reaches his region, so his read is stale.
+  remedy: false
 notes:
   - at: { kind: return, node: bob }
     see: ch5/quorums#probability-of-stale-reads

@@ -22,6 +22,9 @@ workload:
 until: 60s
 expect:
   - rate: { holds: fresh-read, runs: 20000, from: 0.995, to: 1 }
+verdict:
+  at: { kind: return, node: bob }
+  text: The same local replica responds first to alice and to bob, so his read is fresh.
 notes:
   - at: { kind: return, node: bob }
     see: ch5/quorums#probability-of-stale-reads

@@ -12,6 +12,10 @@ network:
 expect:
   - rate: { holds: fresh-read, runs: 20000, from: 0.878, to: 0.908 }
   - stat: { name: tooEarlyUs, of: p999, runs: 20000, from: 1.1s, to: 1.7s }
+verdict:
+  at: { kind: violation }
+  text: bob’s read reaches a replica before alice’s write does, so the read is stale.
+  remedy: false
 notes:
   - at: { kind: return, node: bob }
     see: ch5/quorums#probability-of-stale-reads

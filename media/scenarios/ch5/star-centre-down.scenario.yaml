@@ -14,6 +14,8 @@ faults:
 until: 1s
 expect:
   - violated: leaders-converge
+verdict:
+  text: All replication passes through the crashed hub, so the west never gets the write.
 notes:
   - at: { kind: lose, type: Update }
     see: ch5/several-leaders#replication-topologies

@@ -8,6 +8,10 @@ params: { sloppy: false }
 expect:
   - event: { kind: return, node: alice, status: unknown, count: 1 }
   - holds: fresh-read
+verdict:
+  at: { kind: return, node: alice }
+  text: alice reaches only one of the two home replicas, so her write times out.
+  remedy: false
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#sloppy-quorums-and-hinted-handoff

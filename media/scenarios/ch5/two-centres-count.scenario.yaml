@@ -20,6 +20,10 @@ expect:
   - violated: no-write-vanishes
   - violated: every-write-counts
   - event: { kind: return, name: get, result: 1, count: 1 }
+verdict:
+  at: { kind: violation, name: every-write-counts }
+  text: Each leader writes the value 1 and only one write is kept, so two likes count as one.
+  remedy: false
 notes:
   - at: { kind: return, name: get }
     see: ch5/several-leaders#crdts

@@ -20,6 +20,8 @@ expect:
   - violated: no-write-vanishes
   - violated: every-write-counts
   - holds: leaders-converge
+verdict:
+  text: The leaders keep only the cart with the later timestamp, so alice’s milk is lost.
 notes:
   - at: { kind: return, node: alice, nth: 1 }
     see: ch5/several-leaders#write-conflicts

@@ -18,6 +18,8 @@ until: 500ms
 expect:
   - violated: cause-before-effect
   - holds: leaders-converge
+verdict:
+  text: The link from the east is slow, so the west receives the update before the insert.
 notes:
   - at: { kind: deliver, type: Update, from: south, to: west }
     see: ch5/several-leaders#replication-topologies

@@ -14,6 +14,10 @@ until: 1s
 expect:
   - violated: one-writer-per-block
   - violated: no-change-lost
+verdict:
+  at: { kind: violation, name: no-change-lost }
+  text: machine-2 writes back a stale copy of the block, so the update of machine-1 is lost.
+  remedy: false
 notes:
   - at: { kind: deliver, type: Block, nth: 2 }
     see: ch6/machines#locking-on-a-shared-disk

@@ -10,6 +10,8 @@ expect:
   - violated: nobody-waits
   - holds: every-request-answered
   - event: { kind: violation, node: disk, count: 1 }
+verdict:
+  text: Both machines use the same disk, so the second read waits for the first.
 notes:
   - at: { kind: violation }
     see: ch6/machines#bottlenecks-and-throughput

@@ -16,6 +16,8 @@ until: 1s
 expect:
   - violated: every-request-answered
   - event: { kind: return, status: unknown, count: 2 }
+verdict:
+  text: The only machine crashes, so both reads time out.
 notes:
   - at: { kind: crash }
     see: ch6/machines#single-points-of-failure

@@ -14,6 +14,8 @@ until: 1s
 expect:
   - violated: nobody-waits
   - holds: every-request-answered
+verdict:
+  text: Both CPUs use the same disk, so the second read waits for the first.
 notes:
   - at: { kind: violation }
     see: ch6/machines#bottlenecks-and-throughput

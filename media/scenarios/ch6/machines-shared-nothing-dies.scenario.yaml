@@ -9,6 +9,8 @@ nodes: { client: [web, app], machine: [machine-1, machine-2] }
 expect:
   - violated: every-request-answered
   - event: { kind: return, status: unknown, count: 1 }
+verdict:
+  text: Only the crashed machine stores the key “ben”, so the read of that key times out.
 notes:
   - at: { kind: return, status: ok }
     see: ch6/machines#single-points-of-failure

@@ -14,6 +14,8 @@ faults:
 until: 500ms
 expect:
   - violated: served-once
+verdict:
+  text: node-2 has no record of the first attempt, so it applies alice’s retry a second time.
 notes:
   - at: { kind: lose }
     see: ch6/request-routing#deduplication-during-a-migration

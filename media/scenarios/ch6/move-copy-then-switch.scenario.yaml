@@ -13,6 +13,8 @@ workload:
 until: 500ms
 expect:
   - violated: nothing-lost
+verdict:
+  text: node-1 accepts a write after it has sent the copy, so the migration loses that write.
 notes:
   - at: { kind: deliver, type: Add }
     see: ch6/request-routing#slot-migration

@@ -11,6 +11,8 @@ workload:
 until: 1s
 expect:
   - violated: moves-little
+verdict:
+  text: A key’s node depends on the number of nodes, so adding one node moves 75% of the keys.
 notes:
   - at: { kind: send, type: Keys }
     see: ch6/rebalancing#hash-mod-n

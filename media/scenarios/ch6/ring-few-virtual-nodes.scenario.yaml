@@ -11,6 +11,8 @@ workload:
 until: 1s
 expect:
   - violated: even-load
+verdict:
+  text: Each node has only one position on the ring, so node-1 stores almost twice its share.
 notes:
   - at: { kind: deliver, type: Keys }
     see: ch6/rebalancing#consistent-hashing

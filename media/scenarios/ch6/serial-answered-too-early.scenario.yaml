@@ -13,6 +13,8 @@ until: 1s
 expect:
   - violated: serializable
   - holds: no-half-transfer
+verdict:
+  text: partition-1 acknowledges a speculative payment, so an abort rolls back an acknowledged write.
 notes:
   - at: { kind: send, type: Done, from: partition-1 }
     see: ch6/serial-partitions#speculation

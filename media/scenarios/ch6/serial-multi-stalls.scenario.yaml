@@ -14,6 +14,8 @@ expect:
   - violated: never-idle
   - holds: no-half-transfer
   - holds: no-deadlock
+verdict:
+  text: partition-1 waits for the coordinator’s decision, so a queued deposit can’t start.
 notes:
   - at: { kind: violation }
     see: ch6/serial-partitions#multi-partition-transactions

@@ -18,6 +18,8 @@ workload:
 until: 1s
 expect:
   - violated: no-deadlock
+verdict:
+  text: Each partition starts a different transfer first, so the two transfers deadlock.
 notes:
   - at: { kind: violation, name: no-deadlock }
     see: ch6/serial-partitions#deadlocks-and-global-ordering

@@ -10,6 +10,10 @@ explore: { only: [delay, pause] }
 expect:
   - holds: no-deadlock
   - holds: no-half-transfer
+  - event: { kind: violation, name: never-idle }
+verdict:
+  at: { kind: return, nth: 2 }
+  text: Both partitions execute the transfers in the same order, so they don’t deadlock.
 notes:
   - at: { kind: send, type: Fragment }
     see: ch6/serial-partitions#deadlocks-and-global-ordering

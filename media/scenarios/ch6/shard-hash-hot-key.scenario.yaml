@@ -14,6 +14,8 @@ workload:
 until: 1s
 expect:
   - violated: no-hot-shard
+verdict:
+  text: All writes have the same key, so they queue at one shard while three shards are idle.
 notes:
   - at: { kind: deliver, type: Put, nth: 2 }
     see: ch6/sharding#hot-keys-and-salting

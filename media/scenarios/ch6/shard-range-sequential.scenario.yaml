@@ -16,6 +16,8 @@ expect:
   - violated: no-hot-shard
   - atEnd: { node: shard-2, state: { served: 4 } }
   - atEnd: { node: shard-3, state: { served: 0 } }
+verdict:
+  text: Consecutive keys are in the same range, so all writes queue at one shard.
 notes:
   - at: { kind: deliver, type: Put, nth: 2 }
     see: ch6/sharding#hot-spots

@@ -9,6 +9,10 @@ expect:
   - violated: no-hot-shard
   - holds: key-in-one-shard
   - event: { kind: send, type: Split, count: 1 }
+verdict:
+  at: { kind: deliver, type: Split }
+  text: All new keys are in the upper half of the range, so the split only moves the hot spot.
+  remedy: false
 notes:
   - at: { kind: send, type: Split }
     see: ch6/sharding#hot-spots

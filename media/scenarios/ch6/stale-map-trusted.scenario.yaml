@@ -13,6 +13,8 @@ until: 500ms
 expect:
   - violated: nothing-lost
   - violated: key-has-one-home
+verdict:
+  text: node-1 accepts a write for a key that has moved, so the owner never gets the write.
 notes:
   - at: { kind: send, type: Add }
     see: ch6/request-routing#stale-partition-maps

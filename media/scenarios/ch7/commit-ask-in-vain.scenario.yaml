@@ -7,6 +7,8 @@ params: { ask: true }
 expect:
   - holds: all-agree
   - violated: no-lock-for-ever
+verdict:
+  text: No participant knows the decision, so all three stay in doubt and keep their locks.
 notes:
   - at: { kind: crash }
     see: ch7/atomic-commit#cooperative-termination

@@ -7,6 +7,8 @@ faults:
   - lie: { node: b, behaviour: heuristic-abort }
 expect:
   - violated: all-agree
+verdict:
+  text: An operator aborts the prepared transaction on b, so it commits on only two of three databases.
 notes:
   - at: { kind: violation }
     see: ch7/atomic-commit#heuristic-decisions

@@ -12,6 +12,8 @@ expect:
   - holds: all-agree
   - violated: no-lock-for-ever
   - event: { kind: return, name: read, status: ok, count: 0 }
+verdict:
+  text: The coordinator crashed before it decided, so a, b and c keep their locks and alice’s read waits.
 notes:
   - at: { kind: crash }
     see: ch7/atomic-commit#in-doubt-transactions

@@ -16,6 +16,8 @@ workload:
 until: 300ms
 expect:
   - violated: no-dirty-read
+verdict:
+  text: bob reads alice’s uncommitted write, so he sees a price that she then rolls back.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#dirty-reads

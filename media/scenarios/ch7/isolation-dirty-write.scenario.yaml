@@ -17,6 +17,8 @@ workload:
 until: 400ms
 expect:
   - violated: no-dirty-write
+verdict:
+  text: The uncommitted writes overwrite each other, so bob gets the car and alice gets the invoice.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#dirty-writes

@@ -17,6 +17,8 @@ workload:
 until: 300ms
 expect:
   - violated: no-lost-update
+verdict:
+  text: Both transactions read 42 and write 43, so one of the two increments is lost.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#lost-updates

@@ -16,6 +16,8 @@ workload:
 until: 300ms
 expect:
   - violated: no-phantom
+verdict:
+  text: bob inserts a row between alice’s two searches, so the same search gives two results.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#phantoms

@@ -17,6 +17,8 @@ workload:
 until: 300ms
 expect:
   - violated: no-read-skew
+verdict:
+  text: bob’s transfer commits between alice’s two reads, so her total is 180 instead of 150.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#read-skew

@@ -14,6 +14,8 @@ until: 1s
 expect:
   - violated: no-write-skew
   - somewhere: { violated: no-dirty-write }
+verdict:
+  text: Each transaction updates a row that the other has read, so no serial order explains both.
 notes:
   - at: { kind: violation }
     see: ch7/isolation

@@ -18,6 +18,8 @@ until: 300ms
 expect:
   - violated: no-write-skew
   - violated: serializable
+verdict:
+  text: Each doctor sees the other on call and updates a different row, so no doctor stays on call.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#write-skew

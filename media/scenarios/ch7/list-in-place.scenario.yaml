@@ -20,6 +20,8 @@ expect:
   - violated: sum-is-right
   - event: { kind: return, name: read, result: 'apples 100, courgette 150, broccoli 400, sum 700', count: 1 }
   - somewhere: { violated: list-is-whole }
+verdict:
+  text: Only one of the two writes reaches the disk, so the list has the new item and the old sum.
 notes:
   - at: { kind: crash }
     see: ch7/files-and-crashes#in-place-updates

@@ -9,6 +9,8 @@ expect:
   - event: { kind: return, name: read, result: 'apples 100, pumpkin 200, broccoli 400, sum 700', count: 1 }
   - everywhere: list-is-whole
   - somewhere: { violated: saved-stays-saved }
+verdict:
+  text: The directory is not synced, so a power failure undoes the rename of an acknowledged save.
 notes:
   - at: { kind: crash }
     see: ch7/files-and-crashes#atomic-rename

@@ -8,6 +8,8 @@ expect:
   - violated: list-is-whole
   - event: { kind: return, name: read, result: nothing, count: 1 }
   - somewhere: { violated: list-is-whole }
+verdict:
+  text: The rename is durable before the contents are, so a power failure leaves an empty file.
 notes:
   - at: { kind: crash }
     see: ch7/files-and-crashes#atomic-rename

@@ -17,6 +17,10 @@ until: 200ms
 expect:
   - violated: same-order
   - violated: sum-is-right
+verdict:
+  at: { kind: violation, name: sum-is-right }
+  text: The shards execute the transactions in different orders, so the total is 250 instead of 200.
+  remedy: false
 notes:
   - at: { kind: violation }
     see: ch7/distributed-sql#deterministic-transactions

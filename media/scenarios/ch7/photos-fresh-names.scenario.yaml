@@ -11,6 +11,8 @@ expect:
   - violated: one-copy-each
   - event: { kind: return, name: count, result: 6, count: 1 }
   - somewhere: { violated: one-copy-each }
+verdict:
+  text: Each copy gets a new name, so recovery doesn’t recognize the first copy and makes a second.
 notes:
   - at: { kind: restart }
     see: ch7/files-and-crashes#idempotent-recovery

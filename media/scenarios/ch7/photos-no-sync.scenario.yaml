@@ -19,6 +19,8 @@ expect:
   - violated: no-photo-lost
   - event: { kind: return, name: count, result: 0, count: 1 }
   - somewhere: { violated: no-photo-lost }
+verdict:
+  text: The original is deleted before the copy is synced, so a power failure loses both.
 notes:
   - at: { kind: disk, name: delete input/p1 }
     see: ch7/files-and-crashes#directory-sync

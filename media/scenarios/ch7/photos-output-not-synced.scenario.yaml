@@ -8,6 +8,8 @@ expect:
   - violated: no-photo-lost
   - event: { kind: return, name: count, result: 0, count: 1 }
   - somewhere: { violated: no-photo-lost }
+verdict:
+  text: The directory of the copy is not synced, so a power failure loses the only copy.
 notes:
   - at: { kind: crash }
     see: ch7/files-and-crashes#directory-sync

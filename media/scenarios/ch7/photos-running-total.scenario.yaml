@@ -12,6 +12,8 @@ expect:
   - event: { kind: return, name: count, result: 6, count: 1 }
   - everywhere: no-photo-lost
   - somewhere: { violated: birds-counted-once }
+verdict:
+  text: Recovery processes the photo again, so its three birds are added to the total twice.
 notes:
   - at: { kind: restart }
     see: ch7/files-and-crashes#idempotent-recovery

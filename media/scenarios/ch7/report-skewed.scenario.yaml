@@ -17,6 +17,8 @@ until: 100ms
 expect:
   - violated: no-read-skew
   - event: { kind: return, node: alice, result: 430 }
+verdict:
+  text: bob’s transfer commits while the report is running, so the report counts the 30 twice.
 notes:
   - at: { kind: violation }
     see: ch7/isolation#long-running-reads

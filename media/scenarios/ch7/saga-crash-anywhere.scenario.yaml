@@ -9,6 +9,9 @@ vary:
 expect:
   - everywhere: all-or-compensated
   - everywhere: booked-once
+verdict:
+  at: { kind: return, node: alice }
+  text: The coordinator logs each completed step, so it can resume the saga after a crash.
 notes:
   - at: { kind: deliver, type: Done }
     see: ch7/sagas#saga-log-and-recovery

@@ -9,6 +9,8 @@ faults:
   - delay: { type: Do, to: hotel, by: 200ms }
 expect:
   - violated: all-or-compensated
+verdict:
+  text: The request arrives after its compensation, so a room stays booked for an aborted saga.
 notes:
   - at: { kind: timer, name: ask again }
     see: ch7/sagas#delayed-requests

@@ -7,6 +7,8 @@ covers: [T5]
 params: { idempotent: false }
 expect:
   - violated: booked-once
+verdict:
+  text: The hotel has no idempotency key to detect the retry, so it books a second room.
 notes:
   - at: { kind: violation }
     see: ch7/sagas#saga-log-and-recovery

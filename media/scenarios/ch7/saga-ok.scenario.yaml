@@ -12,6 +12,9 @@ until: 500ms
 expect:
   - holds: all-or-compensated
   - event: { kind: return, node: alice, status: ok }
+verdict:
+  at: { kind: return, node: alice }
+  text: All three services commit their steps, so the trip is booked without a compensation.
 notes:
   - at: { kind: deliver, type: Done }
     see: ch7/sagas#local-transactions

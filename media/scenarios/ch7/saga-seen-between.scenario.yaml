@@ -12,6 +12,8 @@ workload:
 expect:
   - violated: refused-for-good
   - holds: all-or-compensated
+verdict:
+  text: bob sees a booking that alice’s saga later cancels, so neither client gets the seat.
 notes:
   - at: { kind: violation }
     see: ch7/sagas#lack-of-isolation

@@ -15,6 +15,10 @@ until: 300ms
 expect:
   - holds: reader-sees-one-state
   - atEnd: { node: db, state: { log: 3, copied: 1 } }
+verdict:
+  at: { kind: return, node: anna, nth: 3 }
+  text: bob’s open read needs an old version, so the checkpoint can’t complete and the WAL grows.
+  remedy: false
 notes:
   - at: { kind: state, node: db, set: { copied: 1 } }
     see: ch7/files-and-crashes#wal-checkpoints

@@ -17,6 +17,8 @@ expect:
   - violated: committed-survives
   - event: { kind: return, node: bob, result: coffee, count: 1 }
   - everywhere: never-corrupt
+verdict:
+  text: The commit doesn’t sync the log, so a power failure loses an acknowledged write.
 notes:
   - at: { kind: crash }
     see: ch7/files-and-crashes#sqlite-durability

@@ -12,6 +12,8 @@ faults:
 expect:
   - violated: transfer-all-or-nothing
   - violated: sum-is-constant
+verdict:
+  text: alice crashes between the debit and the credit, so 30 are lost permanently.
 notes:
   - at: { kind: crash }
     see: ch7/transfer#atomicity

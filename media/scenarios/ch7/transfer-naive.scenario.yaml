@@ -17,6 +17,8 @@ until: 600ms
 expect:
   - violated: sum-is-constant
   - holds: transfer-all-or-nothing
+verdict:
+  text: bob reads between alice’s two writes, so his total is 120 instead of 150.
 notes:
   - at: { kind: deliver, type: Put }
     see: ch7/transfer#writes-without-isolation

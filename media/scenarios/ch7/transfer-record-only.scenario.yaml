@@ -18,6 +18,8 @@ expect:
   - violated: sum-is-constant
   - holds: transfer-all-or-nothing
   - holds: no-intent-left
+verdict:
+  text: The transfer commits between bob’s two reads, so his total is 180 instead of 150.
 notes:
   - at: { kind: state, node: store, name: records, nth: 2 }
     see: ch7/transfer#intents-and-the-transaction-record

@@ -11,6 +11,8 @@ workload:
 expect:
   - holds: transfer-all-or-nothing
   - violated: sum-is-constant
+verdict:
+  text: The log doesn’t hide the incomplete transfer, so bob’s total is 120 instead of 150.
 notes:
   - at: { kind: restart }
     see: ch7/transfer#atomicity

@@ -7,6 +7,8 @@ covers: [T8]
 clocks: { berlin: { offset: -80ms } }
 expect:
   - violated: no-stale-read
+verdict:
+  text: berlin’s clock exceeds the maximum offset, so bob’s read misses a completed write.
 notes:
   - at: { kind: send, type: Value }
     see: ch7/distributed-sql#maximum-clock-offset

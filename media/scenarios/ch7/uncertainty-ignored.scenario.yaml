@@ -17,6 +17,8 @@ until: 300ms
 expect:
   - violated: no-stale-read
   - holds: one-moment
+verdict:
+  text: berlin’s clock is behind, so bob’s read gets an earlier timestamp and misses alice’s post.
 notes:
   - at: { kind: send, type: Get }
     see: ch7/distributed-sql#clock-skew-and-stale-reads

@@ -11,6 +11,10 @@ workload:
 expect:
   - holds: no-stale-read
   - event: { kind: send, type: Uncertain, count: 1 }
+verdict:
+  at: { kind: deliver, type: Uncertain }
+  text: alice’s later write is in the uncertainty interval, so bob’s read restarts unnecessarily.
+  remedy: false
 notes:
   - at: { kind: send, type: Uncertain }
     see: ch7/distributed-sql#uncertainty-interval

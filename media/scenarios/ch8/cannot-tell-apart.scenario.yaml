@@ -28,6 +28,10 @@ panels:
     others:
       - { title: The shop is down, faults: [{ crash: { node: shop, at: 5ms, restart: 80ms } }] }
       - { title: The reply is lost, faults: [{ lose: { type: Reply, nth: 1 } }] }
+verdict:
+  at: { kind: timer, name: timeout }
+  text: All three faults cause the same timeout, so alice can’t tell whether she was charged.
+  remedy: false
 notes:
   - see: ch8/unreliable-networks#indistinguishable-failures
   - at: { kind: timer, name: timeout }

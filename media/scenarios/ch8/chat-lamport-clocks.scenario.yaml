@@ -21,6 +21,8 @@ until: 100ms
 expect:
   - holds: cause-first
   - violated: order-means-cause
+verdict:
+  text: Lamport timestamps order all posts, so they don’t show that two posts are concurrent.
 notes:
   - at: { kind: send, node: alice, nth: 1 }
     see: ch8/logical-clocks#lamport-clocks

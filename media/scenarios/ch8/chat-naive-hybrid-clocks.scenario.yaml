@@ -24,6 +24,8 @@ until: 60ms
 expect:
   - holds: cause-first
   - violated: near-true-time
+verdict:
+  text: Each event adds a tick of 10 ms, so the timestamps run ahead of the true time.
 notes:
   - at: { kind: return, nth: 1 }
     see: ch8/logical-clocks#hybrid-logical-clocks

@@ -22,6 +22,8 @@ expect:
   - violated: cause-first
   - violated: order-means-cause
   - holds: near-true-time
+verdict:
+  text: alice’s clock is 30 ms ahead, so bob’s reply is displayed before her question.
 notes:
   - at: { kind: clock, node: alice }
     see: ch8/logical-clocks#wall-clocks-and-causality

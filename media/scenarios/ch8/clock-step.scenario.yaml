@@ -23,6 +23,8 @@ expect:
   - violated: elapsed-not-negative
   - violated: elapsed-accurate
   - event: { kind: return, status: ok, count: 3 }
+verdict:
+  text: NTP steps the clock back between the two readings, so alice measures −70 ms.
 notes:
   - at: { kind: clock, nth: 1 }
     see: ch8/clocks#measuring-elapsed-time

@@ -22,6 +22,8 @@ expect:
   - violated: refused-only-if-expired
   - event: { kind: return, status: ok, count: 2 }
   - event: { kind: return, node: alice, status: fail, count: 1 }
+verdict:
+  text: The shop compares readings of two monotonic clocks, so it rejects a new request as expired.
 notes:
   - at: { kind: clock, node: shop, nth: 1 }
     see: ch8/clocks#deadline-propagation

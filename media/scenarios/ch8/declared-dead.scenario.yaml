@@ -20,6 +20,8 @@ expect:
   - notLinearizable: register
   - event: { kind: return, name: write, status: ok, count: 2 }
   - event: { kind: state, node: node-1, role: stepped down, count: 1 }
+verdict:
+  text: node-1 doesn’t know that it was replaced, so it acknowledges a write that is then lost.
 notes:
   - at: { kind: lose, type: Heartbeat, nth: 1 }
     see: ch8/majority#stale-leader

@@ -34,6 +34,10 @@ panels:
       - { label: "False suspicions: TCP", at: { kind: violation, name: tcp-accurate } }
       - { label: "False suspicions: φ", at: { kind: violation, name: phi-accurate } }
       - { label: The server crashes, at: { kind: crash } }
+verdict:
+  at: { kind: violation, name: fixed-accurate }
+  text: The server becomes slow, so all three detectors suspect it although it is running.
+  remedy: false
 notes:
   - at: { kind: deliver, type: Pong, nth: 7 }
     see: ch8/timeouts#adaptive-timeouts

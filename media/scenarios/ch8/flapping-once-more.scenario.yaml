@@ -21,6 +21,10 @@ until: 2.2s
 expect:
   - event: { kind: lose, type: Get, reason: receiver-down, count: 2 }
   - holds: dead-leaves-rotation
+verdict:
+  at: { kind: lose, type: Get, nth: 2 }
+  text: One health check returns web-1 to the rotation, so its next crash loses another request.
+  remedy: false
 notes:
   - at: { kind: lose, type: Get, nth: 1 }
     see: ch8/timeouts#flapping

@@ -24,6 +24,10 @@ until: 3.4s
 expect:
   - event: { kind: lose, type: Get, reason: receiver-down, count: 3 }
   - holds: dead-leaves-rotation
+verdict:
+  at: { kind: lose, type: Get, nth: 3 }
+  text: One health check returns web-1 to the rotation, so each of its crashes loses a request.
+  remedy: false
 notes:
   - at: { kind: state, name: "rotation, unanswered", nth: 1 }
     see: ch8/timeouts#flapping

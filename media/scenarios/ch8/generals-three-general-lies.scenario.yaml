@@ -18,6 +18,10 @@ expect:
   - holds: ic1
   - holds: ic2
   - event: { kind: decide, value: retreat, count: 2 }
+verdict:
+  at: { kind: decide, node: lieutenant-1 }
+  text: lieutenant-1 receives one “attack” and one “retreat”, so it can’t identify the traitor.
+  remedy: false
 notes:
   - at: { kind: send, node: general, nth: 2 }
     see: ch8/byzantine-faults#the-byzantine-generals-problem

@@ -23,6 +23,10 @@ expect:
   - event: { kind: violation, name: servers-agree, count: 1 }
   - holds: stamps-rise
   - event: { kind: return, status: ok, count: 3 }
+verdict:
+  at: { kind: violation }
+  text: One server smears the leap second and one steps, so their clocks differ by half a second.
+  remedy: false
 notes:
   - at: { kind: clock-set, node: smearing, nth: 1 }
     see: ch8/clocks#leap-smearing

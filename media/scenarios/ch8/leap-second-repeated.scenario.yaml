@@ -23,6 +23,8 @@ expect:
   - violated: stamps-rise
   - event: { kind: clock-set, count: 1 }
   - event: { kind: return, status: ok, count: 5 }
+verdict:
+  text: The clock repeats the last second of the day, so a later order gets an earlier timestamp.
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch8/clocks#leap-seconds

@@ -27,6 +27,10 @@ expect:
   - event: { kind: violation, name: servers-agree, count: 4 }
   - holds: stamps-rise
   - event: { kind: return, status: ok, count: 6 }
+verdict:
+  at: { kind: violation, nth: 2 }
+  text: One server smears the leap second and one steps, so their clocks differ by up to half a second.
+  remedy: false
 notes:
   - at: { kind: clock-set, node: smearing, nth: 1 }
     see: ch8/clocks#leap-smearing

@@ -21,6 +21,8 @@ until: 18s
 expect:
   - violated: no-old-writer
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  text: node-1’s lease expires during its pause, so its late write overwrites the new leader’s value.
 notes:
   - at: { kind: pause }
     see: ch8/process-pauses#leases

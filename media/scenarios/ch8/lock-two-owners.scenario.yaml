@@ -22,6 +22,8 @@ expect:
   - violated: one-owner
   - notLinearizable: lock
   - event: { kind: return, name: acquire, status: ok, count: 2 }
+verdict:
+  text: Each node checks only its own table, so alice and bob both get the lock.
 notes:
   - at: { kind: timer-set, node: node-1, name: act }
     see: ch8/majority#check-then-act

@@ -19,6 +19,8 @@ workload:
 until: 50ms
 expect:
   - violated: external-consistency
+verdict:
+  text: berlin acknowledges without commit wait, so bob’s later write gets an earlier timestamp.
 notes:
   - at: { kind: clock, node: berlin, nth: 1 }
     see: ch8/clock-intervals#clock-uncertainty

@@ -16,6 +16,8 @@ until: 4.9s
 expect:
   - violated: agree-on-the-link
   - event: { kind: state, role: reaches none, count: 1 }
+verdict:
+  text: Only messages to tokyo are lost, so tokyo detects the fault and berlin doesn’t.
 notes:
   - at: { kind: partition }
     see: ch8/partitions-and-delays#asymmetric-partition

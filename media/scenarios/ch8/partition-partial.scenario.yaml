@@ -16,6 +16,10 @@ until: 2.5s
 expect:
   - holds: agree-on-the-link
   - event: { kind: state, role: reaches some, count: 2 }
+verdict:
+  at: { kind: state, role: reaches some, nth: 2 }
+  text: Only one link fails, so berlin and tokyo suspect each other while paris reaches both.
+  remedy: false
 notes:
   - at: { kind: partition }
     see: ch8/partitions-and-delays#partial-partition

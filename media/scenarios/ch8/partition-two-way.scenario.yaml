@@ -17,6 +17,10 @@ expect:
   - holds: agree-on-the-link
   - event: { kind: lose, reason: partition, count: 6 }
   - event: { kind: state, role: reaches none, count: 2 }
+verdict:
+  at: { kind: state, role: reaches none, nth: 2 }
+  text: The partition stops all pings, so each node marks the other as unreachable although both run.
+  remedy: false
 notes:
   - at: { kind: partition }
     see: ch8/partitions-and-delays#complete-partition

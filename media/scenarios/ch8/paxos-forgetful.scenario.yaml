@@ -24,6 +24,8 @@ expect:
   - event: { kind: decide, count: 2 }
   - event: { kind: return, node: p1, status: ok }
   - event: { kind: return, node: p2, status: ok }
+verdict:
+  text: a2 loses its accepted value in a restart, so a second majority chooses another value.
 notes:
   - at: { kind: decide, nth: 1 }
     see: ch8/consensus#paxos-in-two-phases

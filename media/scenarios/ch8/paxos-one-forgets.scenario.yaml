@@ -21,6 +21,8 @@ expect:
   - violated: agreement
   - event: { kind: decide, count: 2 }
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  text: The acceptor loses its accepted value in a restart, so two values are chosen.
 notes:
   - at: { kind: decide, nth: 1 }
     see: ch8/consensus#paxos-in-two-phases

@@ -17,6 +17,8 @@ faults:
 until: 90ms
 expect:
   - violated: agreement
+verdict:
+  text: The quorums overlap only in the Byzantine primary, so two replicas commit different requests.
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#byzantine-quorums

@@ -19,6 +19,8 @@ until: 70ms
 expect:
   - violated: agreement
   - event: { kind: decide, count: 2 }
+verdict:
+  text: The quorums overlap only in Byzantine replicas, so two replicas commit different requests.
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#byzantine-quorums

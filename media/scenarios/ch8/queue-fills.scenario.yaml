@@ -24,6 +24,10 @@ expect:
   - event: { kind: lose, reason: queue-full, count: 1 }
   - event: { kind: return, status: ok, count: 6 }
   - holds: given-up-only-if-lost
+verdict:
+  at: { kind: lose, reason: queue-full }
+  text: Requests arrive faster than the link sends them, so the queue fills and one is dropped.
+  remedy: false
 notes:
   - at: { kind: return, node: alice, nth: 1 }
     see: ch8/partitions-and-delays#network-congestion-and-queueing

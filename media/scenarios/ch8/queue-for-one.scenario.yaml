@@ -20,6 +20,10 @@ expect:
   - event: { kind: lose, reason: queue-full, count: 1 }
   - event: { kind: return, status: ok, count: 2 }
   - holds: given-up-only-if-lost
+verdict:
+  at: { kind: lose, reason: queue-full }
+  text: bob’s request fills the queue, so the switch drops carol’s request.
+  remedy: false
 notes:
   - at: { kind: lose, reason: queue-full }
     see: ch8/partitions-and-delays#network-congestion-and-queueing

@@ -19,6 +19,8 @@ expect:
   - event: { kind: lose, count: 0 }
   - event: { kind: deliver, node: alice, ignored: no longer waiting, count: 1 }
   - violated: charged-at-most-once
+verdict:
+  text: alice’s request waits in the queue until she retries, so the shop charges her twice.
 notes:
   - at: { kind: deliver, type: Charge, from: alice, nth: 1 }
     see: ch8/unreliable-networks#queueing-delay

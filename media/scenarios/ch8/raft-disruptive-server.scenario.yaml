@@ -22,6 +22,10 @@ expect:
   - event: { kind: state, role: leader, count: 2 }
   - event: { kind: state, node: s1, role: follower }
   - holds: election-safety
+verdict:
+  at: { kind: state, node: s1, role: follower }
+  text: s3 returns with a higher term, so the healthy leader steps down and a write waits.
+  remedy: false
 notes:
   - at: { kind: state, node: s3, role: candidate }
     see: ch8/consensus#pre-vote

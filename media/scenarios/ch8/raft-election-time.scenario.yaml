@@ -22,6 +22,10 @@ faults:
 until: 3s
 expect:
   - holds: election-safety
+verdict:
+  at: { kind: state, node: s4, role: leader }
+  text: The election timeouts are almost equal, so votes split and a new leader takes 313 ms.
+  remedy: false
 notes:
   - at: { kind: crash }
     see: ch8/consensus#election-timeout

@@ -31,6 +31,8 @@ expect:
   - event: { kind: return, node: alice, status: ok, count: 1 }
   - violated: leader-completeness
   - holds: election-safety
+verdict:
+  text: s1 commits an entry of an earlier term by counting replicas, so s3 is elected without it.
 notes:
   - at: { kind: crash, node: s1, nth: 1 }
     see: ch8/consensus#figure-8-with-three-servers

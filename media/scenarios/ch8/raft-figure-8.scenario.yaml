@@ -42,6 +42,10 @@ panels:
     - { at: { kind: return, node: alice }, text: s1 leads term 3 and commits the entry of term 1. }
     - { at: { kind: violation, name: leader-completeness }, text: "s5 wins term 4, because its last entry has a later term." }
     - { at: { kind: violation, name: state-machine-safety }, text: s5 overwrites the committed entry. }
+verdict:
+  at: { kind: violation, name: state-machine-safety }
+  text: s1 commits an entry of an earlier term by counting replicas, so s5 can still overwrite it.
+  remedy: false
 notes:
   - at: { kind: deliver, node: s2, type: AppendEntries, nth: 1 }
     see: ch8/consensus#the-commit-rule-figure-8

@@ -20,6 +20,10 @@ expect:
   - violated: state-machine-safety
   - event: { kind: state, role: leader, count: 2 }
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  at: { kind: violation, name: state-machine-safety }
+  text: Two quorums of two servers don’t overlap, so two leaders commit different entries.
+  remedy: false
 notes:
   - at: { kind: state, role: leader, nth: 1 }
     see: ch8/consensus#majority-quorums

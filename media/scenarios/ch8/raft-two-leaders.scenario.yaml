@@ -16,6 +16,8 @@ until: 260ms
 expect:
   - violated: election-safety
   - event: { kind: state, role: leader, count: 2 }
+verdict:
+  text: Two quorums of two servers don’t overlap, so each half elects a leader in the same term.
 notes:
   - at: { kind: state, role: leader, nth: 1 }
     see: ch8/consensus#majority-quorums

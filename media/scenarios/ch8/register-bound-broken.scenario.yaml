@@ -19,6 +19,8 @@ expect:
   - violated: no-stale-read
   - holds: operations-finish
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  text: Each client treats a slow replica as crashed, so bob reads a replica that lacks the write.
 notes:
   - at: { kind: timer, node: alice, nth: 1 }
     see: ch8/system-models#timing-models

@@ -22,6 +22,8 @@ expect:
   - violated: no-stale-read
   - violated: atomic
   - holds: operations-finish
+verdict:
+  text: replica-2 loses the acknowledged write in a restart, so bob’s majority read misses it.
 notes:
   - at: { kind: return, node: alice }
     see: ch8/system-models#node-failure-models

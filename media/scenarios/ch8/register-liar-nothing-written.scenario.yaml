@@ -18,6 +18,8 @@ until: 100ms
 expect:
   - violated: no-invented-value
   - violated: atomic
+verdict:
+  text: bob trusts the highest tag, so he reads a value that the Byzantine replica has invented.
 notes:
   - at: { kind: send, node: replica-3, type: Answer }
     see: ch8/system-models#node-failure-models

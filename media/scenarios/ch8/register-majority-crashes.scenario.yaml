@@ -20,6 +20,8 @@ expect:
   - holds: atomic
   - violated: operations-finish
   - event: { kind: return, status: ok, count: 1 }
+verdict:
+  text: Two of three replicas are down, so bob’s read never gets a majority and never returns.
 notes:
   - at: { kind: quorum, node: bob, nth: 1 }
     see: ch8/system-models#safety-and-liveness

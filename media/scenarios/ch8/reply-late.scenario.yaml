@@ -20,6 +20,8 @@ expect:
   - event: { kind: deliver, node: alice, count: 2 }
   - event: { kind: deliver, node: alice, ignored: no longer waiting, count: 1 }
   - violated: charged-at-most-once
+verdict:
+  text: The reply is delayed beyond the timeout, so alice retries and is charged twice.
 notes:
   - at: { kind: timer, name: timeout }
     see: ch8/unreliable-networks#late-reply

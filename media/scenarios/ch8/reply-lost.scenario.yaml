@@ -20,6 +20,8 @@ expect:
   - event: { kind: return, status: ok, count: 1 }
   - violated: charged-at-most-once
   - holds: ledger-non-negative
+verdict:
+  text: The reply is lost and alice retries, so the shop charges her twice.
 notes:
   - at: { kind: lose, type: Reply, nth: 1 }
     see: ch8/unreliable-networks#lost-reply

@@ -17,6 +17,8 @@ until: 5.5s
 expect:
   - violated: measured-truly
   - event: { kind: send, type: Ping, count: 10 }
+verdict:
+  text: The monitor measures from the retransmission, so its timeout stays too short.
 notes:
   - at: { kind: send, type: Ping, nth: 4 }
     see: ch8/timeouts#tcp-retransmission-timeout

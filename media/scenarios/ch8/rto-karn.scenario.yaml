@@ -17,6 +17,10 @@ until: 5.5s
 expect:
   - holds: measured-truly
   - event: { kind: send, type: Ping, count: 8 }
+  - event: { kind: violation, name: tcp-accurate }
+verdict:
+  at: { kind: deliver, type: Pong, nth: 7 }
+  text: The monitor measures only pings that it sent once, so its timeout adapts to the slow server.
 notes:
   - at: { kind: deliver, type: Pong, nth: 3 }
     see: ch8/timeouts#tcp-retransmission-timeout

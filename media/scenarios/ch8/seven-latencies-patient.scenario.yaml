@@ -26,6 +26,8 @@ expect:
   - holds: given-up-only-if-lost
   - violated: noticed-within-patience
   - event: { kind: return, status: ok, count: 7 }
+verdict:
+  text: The timeout is long enough for every response, so alice waits 3 seconds for a lost request.
 notes:
   - at: { kind: lose, type: Request }
     see: ch8/partitions-and-delays#unbounded-delays

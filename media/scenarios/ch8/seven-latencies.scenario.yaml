@@ -27,6 +27,8 @@ expect:
   - violated: given-up-only-if-lost
   - holds: noticed-within-patience
   - event: { kind: return, status: unknown, count: 3 }
+verdict:
+  text: The delay has no upper bound, so alice times out on a request that is only slow.
 notes:
   - at: { kind: return, status: unknown, nth: 1 }
     see: ch8/partitions-and-delays#unbounded-delays

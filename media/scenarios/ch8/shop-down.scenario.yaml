@@ -19,6 +19,9 @@ expect:
   - event: { kind: lose, reason: receiver-down, count: 1 }
   - event: { kind: return, status: ok, count: 1 }
   - holds: charged-at-most-once
+verdict:
+  at: { kind: return, status: ok }
+  text: The crashed shop never processed the first request, so the retry charges alice only once.
 notes:
   - at: { kind: crash }
     see: ch8/unreliable-networks#node-crash

@@ -18,6 +18,8 @@ until: 1s
 expect:
   - event: { kind: return, status: unknown, count: 1 }
   - violated: charged-at-most-once
+verdict:
+  text: The shop resumes and processes both attempts, so alice is charged twice after her timeout.
 notes:
   - at: { kind: pause }
     see: ch8/unreliable-networks#paused-node

@@ -24,6 +24,8 @@ expect:
   - violated: some-node-left
   - event: { kind: crash, count: 0 }
   - event: { kind: lose, count: 0 }
+verdict:
+  text: Each failover overloads the next node, so the dispatcher suspects all three running nodes.
 notes:
   - at: { kind: state, node: dispatcher, name: "suspected, jobs", nth: 1 }
     see: ch8/timeouts#cascading-failure

@@ -26,6 +26,10 @@ expect:
   - holds: some-node-left
   - event: { kind: return, status: fail, count: 2 }
   - event: { kind: state, node: dispatcher, name: "suspected, jobs", count: 1 }
+  - event: { kind: violation, name: strong-accuracy }
+verdict:
+  at: { kind: return, status: fail, nth: 2 }
+  text: node-2 rejects the reassigned job, so its heartbeat is on time and no cascade starts.
 notes:
   - at: { kind: send, type: Refused, from: node-1 }
     see: ch8/timeouts#cascading-failure

@@ -22,6 +22,10 @@ expect:
   - holds: strong-accuracy
   - holds: sent-once
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  at: { kind: state, node: dispatcher, name: "suspected, jobs" }
+  text: The timeout is long, so the dispatcher needs 3.1 seconds to detect the crash of node-2.
+  remedy: false
 notes:
   - at: { kind: deliver, type: Heartbeat, from: node-1, nth: 2 }
     see: ch8/timeouts#heartbeats-and-false-suspicions

@@ -23,6 +23,10 @@ expect:
   - violated: sent-once
   - holds: some-node-left
   - event: { kind: return, status: ok, count: 2 }
+verdict:
+  at: { kind: violation, name: sent-once }
+  text: The dispatcher suspects a node that is only slow, so ann gets the same e-mail twice.
+  remedy: false
 notes:
   - at: { kind: timer-set, node: node-1, name: send e-mail 1 }
     see: ch8/timeouts#heartbeats-and-false-suspicions

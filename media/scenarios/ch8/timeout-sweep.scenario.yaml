@@ -19,6 +19,10 @@ until: 16s
 expect:
   - event: { kind: crash, count: 1 }
   - event: { kind: timer, name: timeout node-3 }
+verdict:
+  at: { kind: timer, name: timeout node-3 }
+  text: The dispatcher must wait for its timeout, so it detects the crash only after 1.6 seconds.
+  remedy: false
 notes:
   - at: { kind: deliver, type: Heartbeat, from: node-3, nth: 9 }
     see: ch8/timeouts#detection-time

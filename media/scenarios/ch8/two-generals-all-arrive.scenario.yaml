@@ -14,6 +14,10 @@ expect:
   - holds: never-alone
   - event: { kind: deliver, count: 6 }
   - event: { kind: decide, value: attack, count: 2 }
+verdict:
+  at: { kind: decide, node: Ben }
+  text: No message confirms the last one, so Ben attacks without knowing that Ada will attack.
+  remedy: false
 notes:
   - at: { kind: send, nth: 6 }
     see: ch8/two-generals#the-impossibility-proof

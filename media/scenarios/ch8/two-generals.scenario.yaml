@@ -16,6 +16,8 @@ until: 11h
 expect:
   - violated: never-alone
   - event: { kind: deliver, count: 5 }
+verdict:
+  text: The last acknowledgement is lost, so Ben attacks alone.
 notes:
   - at: { kind: deliver, nth: 1 }
     see: ch8/two-generals#common-knowledge

@@ -24,6 +24,8 @@ until: 4s
 expect:
   - violated: one-owner
   - notLinearizable: kv
+verdict:
+  text: Each data centre checks only its own table, so mia and leo both register the same name.
 notes:
   - at: { kind: lose, type: Replicate, nth: 1 }
     see: ch8/majority#check-then-act

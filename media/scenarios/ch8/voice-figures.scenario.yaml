@@ -26,6 +26,10 @@ panels:
     marks:
       - { label: Lost frames, at: { kind: lose, type: Frame } }
       - { label: TCP retransmissions, at: { kind: send, type: Retransmit } }
+verdict:
+  at: { kind: violation, name: steady-delay }
+  text: TCP waits for the retransmission of a lost frame, so it adds delay where UDP leaves a gap.
+  remedy: false
 notes:
   - at: { kind: lose, type: Frame, nth: 1 }
     see: ch8/tcp-and-udp#loss-versus-delay

@@ -20,6 +20,8 @@ expect:
   - holds: nothing-lost
   - violated: steady-delay
   - event: { kind: send, type: Retransmit, count: 1 }
+verdict:
+  text: TCP delivers frames in order, so one lost frame delays all later audio by 80 ms.
 notes:
   - at: { kind: lose, type: Ack }
     see: ch8/tcp-and-udp#acknowledgements-and-retransmission

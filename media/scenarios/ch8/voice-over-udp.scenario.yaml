@@ -18,6 +18,8 @@ expect:
   - holds: steady-delay
   - violated: nothing-lost
   - event: { kind: send, type: Retransmit, count: 0 }
+verdict:
+  text: UDP doesn’t retransmit the lost frame, so the audio has a gap but no extra delay.
 notes:
   - at: { kind: lose, type: Frame }
     see: ch8/tcp-and-udp#playout-delay

@@ -25,7 +25,8 @@ export function findDecisive(
   if (world.over?.reason === 'limit' || world.over?.error !== undefined) return undefined;
   const { model: _model, ...actual } = world.spec;
   if (!deepEqual(actual as unknown as Plain, setup as unknown as Plain)) return undefined;
-  const results = hasUnexpectedViolation(trace, expect) ? undefined : resultsIfMet(expect, world, trace);
+  if (!isFailure && hasUnexpectedViolation(trace, expect)) return undefined;
+  const results = resultsIfMet(expect, world, trace);
   if (results === undefined) return undefined;
   const expectedFailure = results[expect.findIndex(({ kind }) => FAILURE_KINDS.includes(kind))];
   const event = at === undefined ? (expectedFailure?.event ?? -1) : find(trace, at);
@@ -46,7 +47,12 @@ export function resultsIfMet(expect: readonly Expectation[], world: World, trace
 }
 
 function hasUnexpectedViolation(trace: Trace, expect: readonly Expectation[]): boolean {
-  const expected = new Set(expect.flatMap((each) => (each.kind === 'violated' ? [each.invariant] : [])));
+  const expected = new Set(
+    expect.flatMap((each) => {
+      if (each.kind === 'event') return each.rule.kind === 'violation' ? [each.rule.name] : [];
+      return each.kind === 'violated' ? [each.invariant] : [];
+    }),
+  );
   for (let i = 0; i < trace.length; i++)
     if (trace.kind[i] === KIND.violation && !expected.has(labelOf(trace, i))) return true;
   return false;

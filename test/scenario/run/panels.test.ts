@@ -77,13 +77,11 @@ test('a figure is hidden only if it stays empty', () => {
   expect(firstFigure('raft-two-of-five')).toBeDefined();
 });
 
-test('every bundled run supports its verdict and has its panels', { tags: 'slow' }, () => {
-  const lessons = bundledFiles('.scenario.yaml').filter(({ text }) => /^(?:verdict|panels):/m.test(text));
-  expect(lessons.length).toBeGreaterThan(150);
-  for (const { path, text, files } of lessons) {
+test('every bundled run has a verdict, and its panels', { tags: 'slow' }, () => {
+  for (const { path, text, files } of bundledFiles('.scenario.yaml')) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario({ ...scenario, expect: [] });
-    expect(decisiveOf(trace) !== undefined, path).toBe(/^verdict:/m.test(text));
+    expect(decisiveOf(trace), path).toBeDefined();
     expect(panelsOf(trace) !== undefined, path).toBe(/^panels:/m.test(text));
   }
 });

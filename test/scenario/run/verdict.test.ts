@@ -56,6 +56,15 @@ describe('the verdict of a scenario', () => {
     expect(problems).toMatchObject([{ severity: 'warning', code: 'missing-key', line: 9 }]);
   });
 
+  test('is shown beside a violation only if the scenario expects it, or the verdict is a failure', () => {
+    const violating = TEXT.replace('idempotencyKey: true', 'idempotencyKey: false');
+    const expecting = (item: string) => violating.replace('expect: [', `expect: [${item}, `);
+    expect(verdictOf(violating)).toBeUndefined();
+    expect(verdictOf(`${violating}  remedy: false\n`)).toBeDefined();
+    expect(verdictOf(expecting('{ violated: charged-at-most-once }'))).toBeDefined();
+    expect(verdictOf(expecting('{ event: { kind: violation, name: charged-at-most-once } }'))).toBeDefined();
+  });
+
   test('accepts the former keys "params" and "expect"', () => {
     const stored = `${TEXT}  params: { retries: 1 }\n  expect: [{ event: { kind: lose } }]\n`;
     expect(parseScenario(stored, MODELS).problems).toEqual([]);
@@ -67,7 +76,6 @@ describe('the verdict of a scenario', () => {
   });
 
   test.each([
-    ['an invariant is violated', 'idempotencyKey: true', 'idempotencyKey: false'],
     ['the event does not occur', '{ lose: { from: shop, nth: 1 } }', ''],
     ['an expectation is not met', 'from: shop, nth: 1', 'from: shop'],
   ])('disappears if %s', (_, from, to) => {
