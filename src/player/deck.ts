@@ -36,6 +36,8 @@ export interface Page {
 export interface Run {
   /** The trace in the native format. */
   readonly jsonl: string;
+  /** True if `events` is not the story, so that each node keeps its lane. */
+  readonly everything?: boolean;
   /** The visible events. There is at least one. */
   readonly events: readonly number[];
   readonly folds: readonly (SvgFold & { readonly caption: string })[];

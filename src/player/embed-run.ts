@@ -52,7 +52,16 @@ export function embedRun(
   });
   const counts = `${grouped(events.length)} of ${grouped(all.length)}`;
   return {
-    run: { jsonl, events, folds, decisive: decisiveOf(trace), panels: panelsOf(trace), notes: [], questions: [] },
+    run: {
+      jsonl,
+      events,
+      folds,
+      everything: !isStory,
+      decisive: decisiveOf(trace),
+      panels: panelsOf(trace),
+      notes: [],
+      questions: [],
+    },
     omissions: events.length < all.length ? [`The diagram shows only the first ${counts} events.`] : [],
   };
 }

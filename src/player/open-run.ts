@@ -26,9 +26,11 @@ export interface OpenRun extends SteppedPicture {
   panels(widthPx: number): FigureBlock | undefined;
 }
 
-export function openRun(run: Run, widthPx: number): OpenRun {
+/** The lanes must not reveal the answer to `question`. */
+export function openRun(run: Run, widthPx: number, question?: Question): OpenRun {
   const trace = traceOf(run);
-  const picture = layOutSteps(trace, run.events, run.folds, widthPx);
+  const part = { events: run.events, folds: run.folds, laneOwners: run.everything === true ? [] : undefined };
+  const picture = layOutSteps(trace, part, widthPx, question && question.lastShown + 1);
   const { scene, steps, stepOf, omittedLanes } = picture;
   const source = captionSourceOf(trace);
   const spreads = new Map(run.spreads);

@@ -5,6 +5,7 @@
  * buffers; message bodies and states are sent only on request. Runs are numbered, and responses for an older run are
  * dropped.
  */
+import type { Likeness } from '../diagram/layout/equal-nodes';
 import type { Change } from '../trace/compare/compare';
 import type { FieldDifference } from '../trace/compare/content';
 import type { ComparedSide } from '../trace/compare/of-side';
@@ -445,8 +446,11 @@ export interface Requests {
       readonly words?: { readonly [index: number]: string } | undefined;
     };
   };
-  /** One byte per event, set to 1 if the story omits it. Undefined if no event is omitted. */
-  story: { readonly args: { readonly run: number }; readonly result: Uint8Array | undefined };
+  /** `omitted` has one byte per event, set to 1 if the story omits it. Undefined if no event is omitted. */
+  story: {
+    readonly args: { readonly run: number };
+    readonly result: { readonly omitted: Uint8Array; readonly likeness: readonly Likeness[] } | undefined;
+  };
   /** The encoded analysis of the run's spans from byte `from` on. Undefined if the run has none. */
   explanation: {
     readonly args: { readonly run: number; readonly from: number };

@@ -2,6 +2,7 @@
 
 import type { ClockMode } from '../trace/clocks/labels';
 import type { Fold } from '../diagram/layout/folds';
+import type { LaneOwners } from '../diagram/layout/shared-lanes';
 import type { EventBits } from './event-bits';
 
 export interface PictureFold extends Fold {
@@ -33,6 +34,7 @@ export interface PictureScene {
   /** Names of nodes whose lanes come first, and of those whose lanes are hidden. */
   readonly laneOrder: readonly string[];
   readonly hiddenLanes: readonly string[];
+  readonly laneOwners?: LaneOwners;
   /** The node whose perspective is shown, and the last of its own events that it knows (-1 for none). */
   readonly seenAs?: { readonly node: string; readonly event: number };
   /** The clock values shown next to the events. */

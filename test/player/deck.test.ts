@@ -57,10 +57,12 @@ describe('steps', { tags: 'slow' }, () => {
     expect(pictures.findIndex(({ under, over }) => /class="[^"]*\blost\b/.test(under + over))).toBe(3);
   });
 
-  fullTest('of many nodes, only those of the story get a lane', async () => {
-    const open = openRun(await runOf('fan-out-tail'), PHONE_PX);
-    expect(open.laneXs.length).toBeLessThanOrEqual(5);
-    expect(open.lanesRemark).toBe(`Not drawn: ${102 - open.laneXs.length} other nodes.`);
+  fullTest('equal nodes share a lane, which does not reveal the answer to a question', async () => {
+    const run = await runOf('fan-out-tail');
+    expect(openRun(run, PHONE_PX, run.questions[0]).heads([])).toContain('>100 nodes<');
+    const open = openRun(run, PHONE_PX);
+    expect(open.heads([])).toMatch(/>news<.*>99 others</);
+    expect(open.lanesRemark).toBe('');
   });
 });
 

@@ -1,6 +1,7 @@
 /**
  * Reorders lanes by dragging their heads, or with Ctrl+Shift+arrow (Cmd on macOS) on a focused head. Left and right (up
- * and down when time runs rightward) move the focus between heads. Other keys go to the diagram.
+ * and down when time runs rightward) move the focus between heads, and Enter expands or collapses a shared lane. Other
+ * keys go to the diagram.
  */
 import { firstWhere } from '../../src/base/binary-search';
 import type { LaneActions } from '../store/lane-actions';
@@ -75,6 +76,7 @@ export function listenToHeads(strip: HTMLElement, { lanes, nameAt, focus, action
   strip.addEventListener('click', (event) => {
     const name = headOf(event)?.dataset['node'];
     if (event.shiftKey && name !== undefined) emit(strip, 'compare-clock', { node: name });
+    else if (name !== undefined && (event.target as Element).matches('.toggle')) toggle(name);
   });
   strip.addEventListener('pointercancel', endDrag);
   strip.addEventListener('keydown', (event) => {
@@ -99,6 +101,8 @@ export function listenToHeads(strip: HTMLElement, { lanes, nameAt, focus, action
     } else if (delta !== 0 && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
       const next = nameAt(indexOf(name) + delta);
       if (next !== undefined) focus(next);
+    } else if (event.key === 'Enter') {
+      if (!toggle(name)) return;
     } else if (event.key === 'Delete' || shortcutKey(event) === 'h') {
       if (event.ctrlKey || event.metaKey) return;
       const index = indexOf(name);
@@ -108,6 +112,12 @@ export function listenToHeads(strip: HTMLElement, { lanes, nameAt, focus, action
     } else return;
     event.preventDefault();
   });
+
+  function toggle(name: string): boolean {
+    const owner = actions.toggleShared(name);
+    if (owner !== undefined) focus(owner);
+    return owner !== undefined;
+  }
 
   function acrossOf(event: PointerEvent): number {
     return lanes().rightward ? event.clientY : event.clientX;

@@ -38,7 +38,8 @@ export class Player {
   readonly answers = new Map<Question, number>();
   readonly deck: Deck;
   readonly #onChange: () => void;
-  #opened = new WeakMap<Run, OpenRun>();
+  /** The layouts, by their run or by the open question for which they were made. */
+  #opened = new WeakMap<Run | Question, OpenRun>();
 
   constructor(deck: Deck, onChange: () => void) {
     this.deck = deck;
@@ -146,8 +147,10 @@ export class Player {
   }
 
   #layOut(run: Run): OpenRun {
-    const open = this.#opened.get(run) ?? openRun(run, Math.floor(this.screen.stagePx / this.screen.scale));
-    this.#opened.set(run, open);
+    const question = run.questions.find((each) => !this.answers.has(each));
+    const widthPx = Math.floor(this.screen.stagePx / this.screen.scale);
+    const open = this.#opened.get(question ?? run) ?? openRun(run, widthPx, question);
+    this.#opened.set(question ?? run, open);
     return open;
   }
 }

@@ -95,6 +95,7 @@ export function createCausal(store: Store): Causal {
       knowledge = knowledgeWalk = undefined;
       knowledgeKey = '';
       update();
+      store.setQuestionFrom(from);
       notifyListeners();
     },
     onChange: (listener) => void listeners.push(listener),

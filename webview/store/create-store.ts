@@ -89,6 +89,7 @@ export function createStore(options: StoreOptions): Store {
       return hidden.filterBytes;
     },
     showAll: hidden.showAll,
+    setQuestionFrom: hidden.setQuestionFrom,
     announce,
     refuse(reason) {
       refused = true;

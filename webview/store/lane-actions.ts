@@ -2,6 +2,7 @@
 import { addTraffic, crossings, minimizeCrossings, emptyTraffic } from '../../src/diagram/layout/min-crossings';
 import { orderedNodes } from '../../src/diagram/layout/lane-order';
 import type { Traffic } from '../../src/diagram/layout/min-crossings';
+import { listText } from '../../src/trace/labels/wording';
 import type { ViewColumns } from './columns';
 import type { Store } from './store';
 
@@ -9,6 +10,12 @@ export interface LaneActions {
   /** Hides the lane of a node, by default the node of the current event. */
   hide(name?: string): void;
   showAll(): void;
+  /** Gives each node of a shared lane its own lane, or merges those lanes again. Returns the name of their owner. */
+  toggleShared(name: string): string | undefined;
+  /** Returns the names of the nodes that share a lane with this one unless it is expanded, or none. */
+  equalTo(name: string): readonly string[];
+  /** Returns the names of the lanes that the user has hidden. */
+  hiddenNames(): readonly string[];
   /** Moves a lane one position left (-1) or right (1), by default the lane of the current event. */
   move(by: -1 | 1, name?: string): void;
   /** Moves a lane to a 0-based index among the visible lanes. */
@@ -26,10 +33,11 @@ export function createLaneActions(store: Store): LaneActions {
   return {
     hide(name = currentName()) {
       const shown = shownNames();
-      if (name === undefined || !shown.includes(name)) return;
+      const names = namesInLaneOf(name);
+      if (names.length === 0) return;
       if (shown.length === 1) return store.announce('The last lane can’t be hidden');
-      store.setView({ hiddenLanes: [...store.view.hiddenLanes, name] });
-      store.announce(`The lane of ${name} is hidden`);
+      store.setView({ hiddenLanes: [...store.view.hiddenLanes, ...names] });
+      store.announce(`The lane of ${listText(names)} is hidden`);
     },
     showAll() {
       const { hiddenLanes } = store.view;
@@ -42,10 +50,20 @@ export function createLaneActions(store: Store): LaneActions {
       );
     },
     move(by, name = currentName()) {
-      if (name === undefined) return;
-      const index = shownNames().indexOf(name);
-      if (index >= 0) moveTo(name, index + by);
+      const [owner] = namesInLaneOf(name);
+      if (owner !== undefined) moveTo(owner, shownNames().indexOf(owner) + by);
     },
+    toggleShared(name) {
+      const names = equalTo(name);
+      if (names.length === 0) return undefined;
+      const others = store.view.expandedLanes.filter((each) => !names.includes(each));
+      const isShared = namesInLaneOf(name).length > 1;
+      store.setView({ expandedLanes: isShared ? [...others, ...names] : others });
+      store.announce(`${listText(names)} ${isShared ? 'have their own lanes' : 'share one lane'}`);
+      return namesInLaneOf(name)[0];
+    },
+    equalTo,
+    hiddenNames: () => store.view.hiddenLanes.filter((name) => (store.run?.columns.nodeIndex(name) ?? -1) >= 0),
     moveTo,
     minimizeCrossings() {
       const { run } = store;
@@ -70,10 +88,17 @@ export function createLaneActions(store: Store): LaneActions {
     },
   };
 
+  function equalTo(name: string): readonly string[] {
+    const { run, visible } = store;
+    const { collapsed } = visible.storyLanes;
+    const owner = collapsed[run?.columns.nodeIndex(name) ?? -1] ?? -1;
+    const names = collapsed.flatMap((each, node) => (each === owner ? [run!.columns.nodes[node]!.id] : []));
+    return owner < 0 || names.length < 2 ? [] : names;
+  }
+
   function orderBy(columns: ViewColumns, traffic: Traffic): void {
     const all = orderedNodes(columns.nodes, store.view.laneOrder, columns.defaultLanes);
-    const hidden = new Set(store.view.hiddenLanes);
-    const shown = all.filter((node) => !hidden.has(columns.nodes[node]!.id));
+    const shown = shownNames().map((name) => columns.nodeIndex(name));
     const better = minimizeCrossings(shown, traffic);
     if (better === shown) return store.announce('The lanes are already in the best order');
     const [before, after] = [crossings(shown, traffic), crossings(better, traffic)];
@@ -110,13 +135,18 @@ export function createLaneActions(store: Store): LaneActions {
     return run === undefined || run.columns.length === 0 ? undefined : run.columns.nodes[run.columns.node[step]!]?.id;
   }
 
-  /** Returns the names of the visible lanes, from left to right. */
+  /** Returns the name of each visible lane's owner, from left to right. */
   function shownNames(): string[] {
-    const columns = store.run?.columns;
-    if (columns === undefined) return [];
-    const hidden = new Set(store.view.hiddenLanes);
-    return orderedNodes(columns.nodes, store.view.laneOrder, columns.defaultLanes)
-      .map((node) => columns.nodes[node]!.id)
-      .filter((id) => !hidden.has(id));
+    const { nodes = [] } = store.run?.columns ?? {};
+    const { lanes } = store.visible;
+    return Array.from({ length: lanes?.count ?? nodes.length }, (_, k) => nodes[lanes?.nodesAt(k)[0] ?? k]!.id);
+  }
+
+  /** Returns the names of all nodes on a node's lane, its owner first, or none if it has no lane. */
+  function namesInLaneOf(name = ''): string[] {
+    const { run, visible } = store;
+    const node = run?.columns.nodeIndex(name) ?? -1;
+    const nodes = node < 0 ? [] : (visible.lanes?.nodesAt(visible.lanes.indexOf(node)) ?? [node]);
+    return nodes.map((each) => run!.columns.nodes[each]!.id);
   }
 }

@@ -123,7 +123,8 @@ export function createRunReceiver(
 
   async function loadStory(target: Run): Promise<void> {
     try {
-      target.omitted = await options.fetchStory?.(target.number);
+      const story = await options.fetchStory?.(target.number);
+      [target.omitted, target.likeness] = [story?.omitted, story?.likeness];
     } catch {
       // The host serves only the latest run.
     }

@@ -9,7 +9,6 @@ nodes: { client: [alice], frontend: [web], backend: 100 }
 workload:
   - { at: 0ms, client: alice, op: search, args: { value: lisbon } }
 until: 1.5s
-story: { without: [Part, PartDone] }
 expect:
   - holds: every-part-once
   - stat: { name: slowRequests, of: mean, runs: 1000, from: 0.573, to: 0.695 }

@@ -12,6 +12,7 @@ import {
 } from '../layout/fate-glyphs';
 import { messageLine, messagesIn } from '../layout/messages';
 import type { MessageLine } from '../layout/messages';
+import { isDrawnByOwner } from '../layout/shared-lanes';
 import { KIND } from '../../trace/trace';
 import type { EventDetail } from '../../trace/trace';
 import { queuedBehind, isIgnored } from '../fate';
@@ -47,6 +48,7 @@ export function drawMessages(frame: Frame): void {
     frame.printed === undefined ? MAX_CROSSING : MAX_EXPORTED,
     frame.axis.rows,
   )) {
+    if (isDrawnByOwner(frame.lanes, columns, ref.send) || isDrawnByOwner(frame.lanes, columns, ref.end)) continue;
     // The first message of a fold is represented by the fold's box, like the others.
     if (ref.send >= 0 && frame.axis.foldOf?.(ref.send) !== undefined && frame.axis.foldOf(ref.end) !== undefined)
       continue;

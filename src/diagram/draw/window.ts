@@ -6,6 +6,7 @@ import type { LabelRequest, MarkExtent } from '../layout/labels';
 import { lanesBetween } from '../layout/lanes';
 import type { Lanes } from '../layout/lanes';
 import { RIGHTWARD_GAP_PX, rightwardRequests } from '../layout/rightward';
+import { isDrawnByOwner } from '../layout/shared-lanes';
 import { isTimed } from '../scene';
 import type { Hits } from '../scene';
 import type { Scene } from '../scene';
@@ -114,7 +115,7 @@ export function* drawInSlices(
     : options;
   const { knowledge } = options.causal;
   const { from, to } = eventsBetween(axis, top, bottom);
-  const visible = crowded ? [] : visibleIn(axis, from, to);
+  const visible = crowded ? [] : visibleIn(axis, from, to).filter((i) => !isDrawnByOwner(lanes, scene.columns, i));
   const { events, folds } = separateFolds(axis, withFoldAbove(axis, from, visible));
   const { from: laneFrom, to: laneTo } = lanesBetween(lanes, left, left + widthPx);
   const bare: Frame = {

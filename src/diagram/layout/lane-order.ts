@@ -4,6 +4,7 @@
  */
 import type { TraceHeader } from '../../trace/trace';
 import type { LaneOrder } from './lanes';
+import type { LaneOwners } from './shared-lanes';
 
 /** Returns the names of the lanes that come first until the user moves one: by region, or as the scenario suggests. */
 export function defaultLanes({ regions, show }: Pick<TraceHeader, 'regions' | 'show'>): readonly string[] {
@@ -11,32 +12,36 @@ export function defaultLanes({ regions, show }: Pick<TraceHeader, 'regions' | 's
 }
 
 /**
- * Orders the lanes: those in `first`, then the rest in trace order, without those in `hidden`. Returns undefined if the
- * result is the trace order with nothing hidden.
+ * Orders the lanes: those in `first`, then the rest in trace order, without those in `hidden`. A shared lane has the
+ * position of its owner. Returns undefined if each node has a lane, in trace order.
  */
 export function laneOrder(
   nodes: readonly { readonly id: string }[],
   first: readonly string[],
   hidden: readonly string[],
   byDefault: readonly string[] = [],
+  owners: LaneOwners = [],
 ): LaneOrder | undefined {
-  if (first.length === 0 && hidden.length === 0 && byDefault.length === 0) return undefined;
+  if (first.length + hidden.length + byDefault.length + owners.length === 0) return undefined;
   const all = orderedNodes(nodes, first, byDefault);
   const hiddenIds = new Set(hidden);
   const indices = new Int32Array(nodes.length);
   const before = new Int32Array(nodes.length);
-  const shown: number[] = [];
+  const shown: number[][] = [];
   let moved = false;
   all.forEach((node, k) => {
     if (node !== k) moved = true;
     before[node] = shown.length;
-    indices[node] = hiddenIds.has(nodes[node]!.id) ? -1 : shown.push(node) - 1;
+    indices[node] = hiddenIds.has(nodes[node]!.id) || (owners[node] ?? node) !== node ? -1 : shown.push([node]) - 1;
+  });
+  owners.forEach((owner, node) => {
+    if (owner >= 0 && owner !== node) shown[(indices[node] = indices[owner]!)]?.push(node);
   });
   if (!moved && shown.length === nodes.length) return undefined;
   return {
     count: shown.length,
     indexOf: (node) => indices[node] ?? -1,
-    nodeAt: (index) => shown[index] ?? -1,
+    nodesAt: (index) => shown[index] ?? [],
     lanesBefore: (node) => before[node] ?? shown.length,
   };
 }

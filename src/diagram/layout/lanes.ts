@@ -18,14 +18,14 @@ export interface Lanes {
   readonly halfPx?: ((node: number, event?: number) => number) | undefined;
 }
 
-/** A user-defined order of the visible lanes. */
+/** The visible lanes in order, and their nodes. */
 export interface LaneOrder {
   /** Number of visible lanes. */
   readonly count: number;
   /** Returns the index of a node's lane from the left, or -1 if it is hidden. */
   indexOf(node: number): number;
-  /** Returns the node at a lane index, or -1. */
-  nodeAt(index: number): number;
+  /** Returns the nodes that share a lane, its owner first. Empty if there is no such lane. */
+  nodesAt(index: number): readonly number[];
   /** Returns the number of visible lanes left of a node's lane, whether or not that lane is hidden. */
   lanesBefore(node: number): number;
 }
@@ -67,14 +67,14 @@ export function laneX(lanes: Lanes, node: number): number {
 }
 
 /** Returns half the width of a lane in the row of an event or, without one, at its widest. */
-export function laneHalfPx({ halfPx }: Lanes, node: number, event?: number): number {
-  return halfPx?.(node, event) ?? 0;
+export function laneHalfPx(lanes: Lanes, node: number, event?: number): number {
+  return lanes.halfPx?.(ownerOf(lanes, node), event) ?? 0;
 }
 
 /** Returns the edge of a node's lane that faces another node, in the row of an event. Arrows start and end there. */
 export function laneEdgeX(lanes: Lanes, node: number, facing: number, event: number): number {
   const x = laneX(lanes, node);
-  return lanes.halfPx === undefined ? x : x + lanes.halfPx(node, event) * (laneX(lanes, facing) < x ? -1 : 1);
+  return lanes.halfPx === undefined ? x : x + laneHalfPx(lanes, node, event) * (laneX(lanes, facing) < x ? -1 : 1);
 }
 
 /** The node whose lane is at x, or -1 when x lies left of the first or right of the last. */
@@ -83,9 +83,19 @@ export function laneAt(lanes: Lanes, x: number): number {
   return index >= 0 && index < lanes.count ? nodeAt(lanes, index) : -1;
 }
 
-/** Returns the node at a lane index. */
+/** Returns the node whose events a lane draws, or -1. */
 export function nodeAt({ order }: Lanes, index: number): number {
-  return order === undefined ? index : order.nodeAt(index);
+  return order === undefined ? index : (order.nodesAt(index)[0] ?? -1);
+}
+
+/** Returns all nodes of a lane, its owner first. */
+export function nodesAt({ order }: Lanes, index: number): readonly number[] {
+  return order === undefined ? [index] : order.nodesAt(index);
+}
+
+/** Returns the node whose events are drawn on a node's lane. It is another node only on a shared lane. */
+export function ownerOf({ order }: Lanes, node: number): number {
+  return order?.nodesAt(order.indexOf(node))[0] ?? node;
 }
 
 /** Returns the index of a node's lane from the left, or -1 if it is hidden. */

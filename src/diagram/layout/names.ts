@@ -38,9 +38,13 @@ export function findDistinctParts(names: readonly string[]): readonly DistinctPa
  * Returns the name, or `…` and its tail if the distinguishing part lies beyond `maxPx`. The caller truncates the end.
  */
 export function shortName(name: string, { at, from }: DistinctPart, maxPx: number, fontPx: number): string {
-  return from === 0 || textWidthPx(name, fontPx) <= maxPx || textWidthPx(`${name.slice(0, at + 1)}…`, fontPx) <= maxPx
-    ? name
-    : `…${name.slice(from)}`;
+  const fits = (text: string): boolean => textWidthPx(text, fontPx) <= maxPx;
+  if (from === 0 || fits(name) || fits(`${name.slice(0, at + 1)}…`)) return name;
+  const tail = `…${name.slice(from)}`;
+  // A number alone is no name, so it keeps as much of the start as fits.
+  let start = /\p{L}/u.test(tail) ? 0 : Math.min(from, MAX_CONTEXT);
+  while (start > 1 && !fits(name.slice(0, start) + tail)) start--;
+  return name.slice(0, start) + tail;
 }
 
 function sharedPrefixLength(a: string, b: string): number {

@@ -1,5 +1,5 @@
 /** Layout of a network partition: the gaps between adjacent lanes that cannot communicate. */
-import { laneX, laneIndexOf } from './lanes';
+import { laneX, laneIndexOf, ownerOf } from './lanes';
 import type { Lanes } from './lanes';
 
 /** A gap between two lanes. `direction` is the blocked direction: 0 both, 1 rightward, -1 leftward. */
@@ -22,18 +22,23 @@ export interface PartitionSide {
   readonly group: number;
 }
 
+/** Returns the node names on each side of a partition. */
+export function partitionGroups(partition: PartitionFields | undefined): unknown[][] {
+  const groups: unknown[] = Array.isArray(partition?.groups) ? partition.groups : [partition?.from, partition?.to];
+  return groups.map((names) => (Array.isArray(names) ? (names as unknown[]) : []));
+}
+
 /** Returns the named lanes from left to right. The other lanes reach both sides. */
 export function partitionSides(
   lanes: Lanes,
   partition: PartitionFields | undefined,
   nodeIndex: (id: string) => number,
 ): PartitionSide[] {
-  const groups: unknown[] = Array.isArray(partition?.groups) ? partition.groups : [partition?.from, partition?.to];
   const groupOf = new Map<number, number>();
-  groups.forEach((names, group) => {
-    for (const name of Array.isArray(names) ? names : []) {
+  partitionGroups(partition).forEach((names, group) => {
+    for (const name of names) {
       const node = nodeIndex(String(name));
-      if (node >= 0 && laneIndexOf(lanes, node) >= 0) groupOf.set(node, group);
+      if (node >= 0 && laneIndexOf(lanes, node) >= 0) groupOf.set(ownerOf(lanes, node), group);
     }
   });
   return [...groupOf].map(([node, group]) => ({ x: laneX(lanes, node), group })).sort((a, b) => a.x - b.x);

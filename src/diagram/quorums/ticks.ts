@@ -8,8 +8,9 @@ import type { Frame } from '../frame';
 import { momentsOf, yOf } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
 import { laneLabelBox } from '../layout/labels';
-import { laneIndexOf, laneX } from '../layout/lanes';
+import { laneX } from '../layout/lanes';
 import { isHidden } from '../layout/rows';
+import { lanesWithin } from '../layout/shared-lanes';
 import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 
@@ -142,11 +143,10 @@ function drawOverlap(frame: Frame, event: number, { overlap }: QuorumRow, bottom
     requestLabel(frame, event, 0.2, 'overlap', text, shared[0]!, isJoined ? (top + bottom) / 2 : bottom - r);
 }
 
-/** Returns the nodes with these names whose lanes the user has not hidden. */
+/** Returns the visible lanes that have only nodes with these names. */
 function nodesOf({ lanes, scene }: Frame, names: readonly string[]): number[] {
-  return names
-    .map((name) => scene.columns.nodeIndex(name))
-    .filter((node) => node >= 0 && laneIndexOf(lanes, node) >= 0);
+  const nodes = names.map((name) => scene.columns.nodeIndex(name)).filter((node) => node >= 0);
+  return lanesWithin(lanes, nodes);
 }
 
 function requestLabel(

@@ -52,7 +52,7 @@ export function layOutLanes(
   maxSparePx = MAX_SPARE_PX,
 ): LaneLayout {
   const { firstRow } = timeline.rows;
-  const visible = Array.from({ length: order?.count ?? firstRow.length - 1 }, (_, k) => order?.nodeAt(k) ?? k);
+  const visible = Array.from({ length: order?.count ?? firstRow.length - 1 }, (_, k) => order?.nodesAt(k)[0] ?? k);
   const nodes = visible.filter((node) => timeline.focusLanes?.has(node) ?? true);
   const levels = bracketLevels(timeline);
   const rowCount = (node: number): number => Math.max(1, firstRow[node + 1]! - firstRow[node]!);

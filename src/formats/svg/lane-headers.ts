@@ -3,7 +3,7 @@ import { regionOf } from '../../diagram/draw/regions';
 import { fitText } from '../../diagram/layout/labels';
 import { laneX, nodeAt } from '../../diagram/layout/lanes';
 import type { Lanes } from '../../diagram/layout/lanes';
-import { shortName, findDistinctParts } from '../../diagram/layout/names';
+import { laneHead } from '../../diagram/lane-names';
 import type { TraceHeader } from '../../trace/trace';
 import { px, xmlText } from './xml';
 
@@ -25,19 +25,18 @@ export function* drawLaneHeaders(
 ): Generator<string> {
   const { nodes } = header;
   const width = rightward ? RIGHTWARD_PX : Math.min(MAX_PX, lanes.lanePx - 16);
-  const distinctParts = findDistinctParts(nodes.map(({ id }) => id));
   for (let index = 0; index < lanes.count; index++) {
     const node = nodeAt(lanes, index);
-    const { id, role } = nodes[node]!;
+    const { lines, role } = laneHead(header, lanes, index, width - 8, NAME_PX);
     const [x, bottom] = rightward ? [edge - width / 2 - 6, top + laneX(lanes, node) + 22] : [laneX(lanes, node), edge];
-    const subtitle = [regionOf(header, id), clockOf(node) || (role === id ? '' : role)].filter(Boolean).join(' · ');
-    const hasSubtitle = subtitle !== '';
+    const subtitle = [regionOf(header, nodes[node]!.id), clockOf(node) || role].filter(Boolean).join(' · ');
+    const [name, second = subtitle] = lines;
+    const text = (className: string, content: string, y: number, fontPx: number): string =>
+      `<text class="${className}" x="${px(x)}" y="${px(y)}">${xmlText(fitText(content, width - 8, fontPx))}</text>`;
     yield (
       `<rect class="page-box" x="${px(x - width / 2)}" y="${px(bottom - 40)}" width="${px(width)}" height="36" rx="5"/>` +
-      `<text class="page-name" x="${px(x)}" y="${px(bottom - (hasSubtitle ? 24 : 18))}">${xmlText(fitText(shortName(id, distinctParts[node]!, width - 8, NAME_PX), width - 8, NAME_PX))}</text>` +
-      (hasSubtitle
-        ? `<text class="page-role" x="${px(x)}" y="${px(bottom - 10)}">${xmlText(fitText(subtitle, width - 8, ROLE_PX))}</text>`
-        : '') +
+      text('page-name', name!, bottom - (second === '' ? 18 : 24), NAME_PX) +
+      (second === '' ? '' : text(lines.length > 1 ? 'page-name' : 'page-role', second, bottom - 10, ROLE_PX)) +
       '\n'
     );
   }

@@ -8,6 +8,7 @@ import { countText } from '../../base/count';
 import { formatTime } from '../../base/time';
 import { heightOf, momentsOf, readableScale, yOf } from '../../diagram/layout/axis';
 import type { Axis } from '../../diagram/layout/axis';
+import { compareNodes } from '../../diagram/layout/equal-nodes';
 import { createGaps } from '../../diagram/layout/gaps';
 import { fitText, textWidthPx } from '../../diagram/layout/labels';
 import { layoutLanes, laneIndexOf } from '../../diagram/layout/lanes';
@@ -15,6 +16,8 @@ import type { Lanes } from '../../diagram/layout/lanes';
 import { MAX_MOMENT_EVENTS, groupMoments } from '../../diagram/layout/moments';
 import { isHidden, rowCount } from '../../diagram/layout/rows';
 import { RIGHTWARD_STRETCH } from '../../diagram/layout/rightward';
+import { laneOwners } from '../../diagram/layout/shared-lanes';
+import type { LaneOwners } from '../../diagram/layout/shared-lanes';
 import { lanesOfPart, rowsOfEvents } from '../../diagram/part';
 import { fitStory } from '../../diagram/fit';
 import type { Ruler } from '../../diagram/ruler';
@@ -266,9 +269,20 @@ function axisOf(
   };
 }
 
+/** Under a question, `hiddenFrom` is its first hidden event. */
+export function ownersOf(trace: Trace, options: SvgOptions, hiddenFrom?: number): LaneOwners {
+  const { story, events = [], folds = [], notes = [] } = options;
+  if (options.laneOwners !== undefined || story !== true) return options.laneOwners ?? [];
+  // A fold stands for events on lanes that `events` may not have.
+  const all = new Set(Array.from(events));
+  for (const { from, to } of folds) for (let i = from; i < to && all.size <= MAX_MOMENT_EVENTS; i++) all.add(i);
+  const noted = notes.map(({ event }) => event);
+  return laneOwners(compareNodes(trace, Int32Array.from(all).sort(), noted), hiddenFrom);
+}
+
 function lanesOf(trace: Trace, options: SvgOptions): Lanes {
   const nodes = Math.min(trace.header.nodes.length, MAX_SVG_NODES);
-  const order = lanesOfPart(trace, options, MAX_SVG_NODES);
+  const order = lanesOfPart(trace, { ...options, laneOwners: ownersOf(trace, options) }, MAX_SVG_NODES);
   if (options.timeDirection === 'right') {
     return layoutLanes(
       nodes,
@@ -322,8 +336,8 @@ function summary(
       : eventsText(length, from, to, rowCount(rows, length)),
   ];
   if (crowded) facts[1] += ', counted along each lane: the wider, the more';
-  if (lanes.order !== undefined && lanes.count < header.nodes.length)
-    facts[0] = `${lanes.count} of ${header.nodes.length} nodes`;
+  const drawn = header.nodes.filter((_, node) => laneIndexOf(lanes, node) >= 0).length;
+  if (drawn < header.nodes.length) facts[0] = `${drawn} of ${header.nodes.length} nodes`;
   else if (header.nodes.length > MAX_SVG_NODES) facts[0] = `first ${MAX_SVG_NODES} of ${header.nodes.length} nodes`;
   if (header.timed !== false && to > from) facts.push(`${formatTime(t[from]!)} to ${formatTime(t[to - 1]!)}`);
   if (header.model !== undefined) facts.push(`model ${header.model}`);

@@ -3,15 +3,16 @@ import { runToEnd } from '../../base/job';
 import { formatTime } from '../../base/time';
 import { momentsOf, yOf } from '../../diagram/layout/axis';
 import { fitText } from '../../diagram/layout/labels';
-import { laneX, nodeAt } from '../../diagram/layout/lanes';
+import { laneIndexOf, laneX, nodeAt } from '../../diagram/layout/lanes';
 import type { LaneOptions, Lanes } from '../../diagram/layout/lanes';
+import { laneHead } from '../../diagram/lane-names';
 import { rowTimes } from '../../diagram/row-times';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/ruler';
 import type { Scene } from '../../diagram/scene';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
-import type { SvgFold } from './options';
-import { FONT_PX, layOutPage, timesPx } from './page';
+import type { SvgOptions } from './options';
+import { FONT_PX, layOutPage, ownersOf, timesPx } from './page';
 import { recordWindow } from './recording';
 import type { Recording, VeiledPicture } from './recording';
 import { px, xmlText } from './xml';
@@ -23,8 +24,6 @@ const TIMED_SCREEN_PX = 440;
 const MIN_LANE_PX = 68;
 const PANNED_LANE_PX = 110;
 const MAX_LANE_PX = 320;
-/** With more lanes, those without a part in the story are omitted. */
-const MAX_LANES = 12;
 /** The distances below a row that its marks reach, and that a message is drawn when it has just left. */
 const ROW_REACH_PX = 17;
 const SEND_REACH_PX = 34;
@@ -62,16 +61,18 @@ export interface SteppedPicture {
   heads(actingXs: readonly number[]): string;
 }
 
-/** `events` must not be empty. */
+/** `events` must not be empty. Under a question, `hiddenFrom` is its first hidden event. */
 export function layOutSteps(
   trace: Trace,
-  events: readonly number[],
-  folds: readonly SvgFold[],
+  part: Pick<SvgOptions, 'folds' | 'laneOwners'> & { readonly events: readonly number[] },
   availablePx: number,
+  hiddenFrom?: number,
 ): SteppedPicture {
-  const hiddenLanes = idleLanes(trace, events);
-  const screen = fitLanes(trace.header.nodes.length - hiddenLanes.length, timesPx(trace, events), availablePx);
-  const page = runToEnd(layOutPage(trace, { story: true, events, folds, hiddenLanes, pagePx: availablePx, screen }));
+  const { events } = part;
+  const laneOwners = ownersOf(trace, { ...part, story: true }, hiddenFrom);
+  const count = trace.header.nodes.filter((_, node) => (laneOwners[node] ?? node) === node).length;
+  const screen = fitLanes(count, timesPx(trace, events), availablePx);
+  const page = runToEnd(layOutPage(trace, { ...part, story: true, laneOwners, pagePx: availablePx, screen }));
   const { axis, lanes, scene, top } = page.window;
   const recording = recordWindow(page.window, screen.gutterPx > 0);
   const moments = momentsOf(axis);
@@ -93,7 +94,7 @@ export function layOutSteps(
     heightPx: page.diagramHeight,
     lanePx: lanes.lanePx,
     laneXs: Array.from({ length: lanes.count }, (_, index) => laneX(lanes, nodeAt(lanes, index))),
-    omittedLanes: trace.header.nodes.length - lanes.count,
+    omittedLanes: trace.header.nodes.filter((_, node) => laneIndexOf(lanes, node) < 0).length,
     steps,
     stepOf: (event) =>
       shownIn.get(event) ??
@@ -124,12 +125,6 @@ function fitLanes(count: number, timePx: number, availablePx: number): LaneOptio
   return { gutterPx, minLanePx: fits ? MIN_LANE_PX : PANNED_LANE_PX, maxLanePx: MAX_LANE_PX };
 }
 
-function idleLanes({ header: { nodes }, node, partner }: Trace, events: readonly number[]): string[] {
-  if (nodes.length <= MAX_LANES) return [];
-  const active = new Set(events.flatMap((event) => [node[event], node[partner[event]!]]));
-  return nodes.flatMap(({ id }, index) => (active.has(index) ? [] : [id]));
-}
-
 /** The veil begins below the labels and the verdict of a row. */
 function veilYOf(trace: Trace, recording: Recording, events: readonly number[], y: number, nextY: number): number {
   const sends = events.some((event) => trace.kind[event] === KIND.send);
@@ -144,12 +139,15 @@ function veilYOf(trace: Trace, recording: Recording, events: readonly number[], 
 function drawHeads({ header }: Trace, lanes: Lanes, actingXs: readonly number[]): string {
   const { count, lanePx } = lanes;
   return Array.from({ length: count }, (_, index) => {
-    const { id, role = id } = header.nodes[nodeAt(lanes, index)]!;
+    const { lines, role } = laneHead(header, lanes, index, lanePx - 2, FONT_PX * BOLD_WIDTH_FACTOR);
     const x = laneX(lanes, nodeAt(lanes, index));
     const text = (className: string, content: string, y: number, maxPx: number): string =>
       `<text class="${className}" x="${px(x)}" y="${y}">${xmlText(fitText(content, maxPx, FONT_PX))}</text>`;
-    const name = text('head-name', id, role === id ? 22 : 15, lanePx / BOLD_WIDTH_FACTOR);
+    const [name, second = role] = lines;
+    const texts =
+      text('head-name', name!, second === '' ? 22 : 15, lanePx / BOLD_WIDTH_FACTOR) +
+      (second === '' ? '' : text(lines.length > 1 ? 'head-name' : 'head-role', second, 28, lanePx));
     const rule = `<path d="M${px(x - lanePx / 2)} ${HEADS_PX - 1}h${lanePx}"/>`;
-    return `<g class="head${actingXs.includes(x) ? ' acting' : ''}">${name}${role === id ? '' : text('head-role', role, 28, lanePx)}${rule}</g>`;
+    return `<g class="head${actingXs.includes(x) ? ' acting' : ''}">${texts}${rule}</g>`;
   }).join('');
 }

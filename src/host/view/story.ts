@@ -1,4 +1,6 @@
 /** Provides a view with its run's story and with the protocol's descriptions of events. Independent of VS Code. */
+import { compareNodes } from '../../diagram/layout/equal-nodes';
+import { MAX_MOMENT_EVENTS } from '../../diagram/layout/moments';
 import type { Requests } from '../../rpc/messages';
 import { phraseTextOf } from '../../trace/labels/phrases';
 import { statesOf } from '../../trace/state/state-index';
@@ -10,14 +12,19 @@ import type { LiveRun } from './feed';
 const STEPS_PER_SLICE = 5_000;
 
 /**
- * Returns one byte per event, 1 if the story omits it, or undefined if it omits none. Requested when the run has
+ * Returns the omitted events and the equal nodes, or undefined if the story omits no event. Requested when the run has
  * finished, and again when its notes change.
  */
 export async function storyOf(run: LiveRun): Promise<Requests['story']['result']> {
   const noted = run.notes.map(({ event }) => event);
   const hidden = run.compared === undefined ? await readStory(run.trace, noted) : await readBoth(run.compared);
   // An empty story would leave nothing to step through.
-  return hidden.includes(1) && hidden.includes(0) ? hidden : undefined;
+  if (!hidden.includes(1) || !hidden.includes(0)) return undefined;
+  const events: number[] = [];
+  for (let i = hidden.indexOf(0); i >= 0 && events.length <= MAX_MOMENT_EVENTS; i = hidden.indexOf(0, i + 1))
+    events.push(i);
+  // A comparison keeps all lanes, because nodes that are equal in one run may differ in the other.
+  return { omitted: hidden, likeness: run.compared === undefined ? compareNodes(run.trace, events, noted) : [] };
 }
 
 /** Returns one byte per event, 1 if the story omits it. `noted` events are always included. */

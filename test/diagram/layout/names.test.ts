@@ -38,3 +38,7 @@ test('keeps a name that fits or that has a distinct prefix', () => {
   // One name is a prefix of the other, so it ends before they differ.
   expect(shortNames(['averyveryverylongname', 'averyveryverylongname2'], 100)).toEqual(['…longname', '…longname2']);
 });
+
+test('a name is never shortened to its number', () => {
+  for (const name of shortNames(['lieutenant-1', 'lieutenant-2'], 60)) expect(name).toMatch(/^lie\w*…\d$/);
+});

@@ -37,7 +37,9 @@ function storeWith(rows = ROWS): Store {
 const lanes = (store: Store): string => {
   const { lanes: order } = store.visible;
   const { nodes } = store.run!.columns;
-  return (order === undefined ? nodes : Array.from({ length: order.count }, (_, index) => nodes[order.nodeAt(index)]!))
+  return (
+    order === undefined ? nodes : Array.from({ length: order.count }, (_, index) => nodes[order.nodesAt(index)[0]!]!)
+  )
     .map(({ id }) => id)
     .join('');
 };

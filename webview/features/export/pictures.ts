@@ -123,6 +123,7 @@ function sceneOf(
     dark: /\bvscode-dark\b|\bvscode-high-contrast\b(?!-light)/.test(document.body.className),
     laneOrder: view.laneOrder,
     hiddenLanes: view.hiddenLanes,
+    laneOwners: visible.storyLanes.owners,
     folds: [...folds.values()],
     parts,
   };

@@ -8,13 +8,22 @@ import type { Store } from '../store';
 import type { StoreState } from '../store-state';
 import { PROVISIONAL_STORY, endOfRow, gapAround, positionInStory, storyFrom, shouldShowStory } from './story';
 import type { Gap, Story } from './story';
+import { ALL_LANES, LANE_INPUTS, storyLanes } from './story-lanes';
 import type { ViewState } from '../view-state';
 import { createVisible } from './visible';
 import type { VisibilityRules, Visible } from './visible';
 
 export interface VisibilityController extends Pick<
   Store,
-  'showsStory' | 'rowInStory' | 'endOf' | 'filtered' | 'filterBytes' | 'setHidden' | 'toggleFold' | 'showAll'
+  | 'showsStory'
+  | 'rowInStory'
+  | 'endOf'
+  | 'filtered'
+  | 'filterBytes'
+  | 'setHidden'
+  | 'toggleFold'
+  | 'showAll'
+  | 'setQuestionFrom'
 > {
   readonly visible: Visible;
   /** Resets the filter and the folds for a new run. */
@@ -48,6 +57,7 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
   /** The story, if it is shown, and its open gap. */
   let story: Story | undefined;
   let gap: Gap | undefined;
+  let questionFrom: number | undefined;
 
   return {
     visible,
@@ -95,8 +105,12 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
       state.notify('view');
       state.announce('All events are shown');
     },
+    setQuestionFrom(event) {
+      questionFrom = event;
+      recompute();
+    },
     startRun() {
-      filter = undefined;
+      filter = questionFrom = undefined;
       unfolded = new Set();
       revealing = -1;
       rebuildStory();
@@ -125,9 +139,8 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
         rebuildStory();
       if (
         story !== previousStory ||
-        view.hiddenLanes !== previous.hiddenLanes ||
-        view.laneOrder !== previous.laneOrder ||
-        view.folds !== previous.folds
+        view.folds !== previous.folds ||
+        LANE_INPUTS.some((key) => view[key] !== previous[key])
       )
         recompute();
     },
@@ -170,6 +183,7 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
       ...(filter === undefined ? { story, gap } : {}),
       lanes: view.hiddenLanes,
       order: view.laneOrder,
+      storyLanes: run && story && filter === undefined ? storyLanes(run, view, gap, questionFrom) : ALL_LANES,
       folds,
       unfolded,
     };

@@ -17,6 +17,8 @@ import { KIND } from '../../../src/trace/trace';
 import type { ViewColumns } from '../columns';
 import { STORY_KINDS } from '../../../src/trace/story';
 import type { Gap, Story } from './story';
+import { ALL_LANES } from './story-lanes';
+import type { StoryLanes } from './story-lanes';
 import type { FoldChoice } from '../view-state';
 
 export type HiddenReason = 'lane' | 'filter' | 'fold' | 'story';
@@ -30,6 +32,7 @@ export interface Visible {
   readonly steps: Moments | undefined;
   /** Undefined while all lanes are visible and in the order of the trace. */
   readonly lanes: LaneOrder | undefined;
+  readonly storyLanes: StoryLanes;
   /** Changes whenever something is hidden or revealed, but not when the trace only grows. */
   readonly version: number;
   /** Returns why an event is hidden, or undefined if it is visible. */
@@ -55,6 +58,7 @@ export interface VisibilityRules {
   /** Names of the hidden lanes, and of the lanes that come first. */
   readonly lanes: readonly string[];
   readonly order: readonly string[];
+  readonly storyLanes?: StoryLanes;
   /** Whether to fold repeated exchanges. `auto` folds them in long traces. */
   readonly folds: FoldChoice;
   /** First events of the folds that the user has expanded. */
@@ -121,6 +125,9 @@ export function createVisible(): GrowingVisible {
     },
     get lanes() {
       return lanes;
+    },
+    get storyLanes() {
+      return current.rules.storyLanes ?? ALL_LANES;
     },
     get version() {
       return version;
@@ -245,10 +252,8 @@ export function createVisible(): GrowingVisible {
 
   function updateLaneOrder(): void {
     nodes = columns?.nodes.length ?? 0;
-    lanes =
-      columns === undefined
-        ? undefined
-        : laneOrder(columns.nodes, current.rules.order, current.rules.lanes, columns.defaultLanes);
+    const { order, lanes: hidden, storyLanes } = current.rules;
+    lanes = columns && laneOrder(columns.nodes, order, hidden, columns.defaultLanes, storyLanes?.owners);
   }
 
   function commit(rowSet: RowSet): void {

@@ -138,8 +138,6 @@ export const model: Model = {
       { timer: 'hedge', say: 'sends a hedged request', story: true },
       { sends: 'Request', say: 'search “{value}”' },
       { sends: 'Response', say: 'page, {slowest} was last' },
-      { sends: 'Part', say: 'Part {part}' },
-      { sends: 'PartDone', say: '{part}' },
     ],
   },
   invariants: [everyPartOnce, asSlowAsTheSlowest],

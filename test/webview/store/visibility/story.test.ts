@@ -33,7 +33,7 @@ async function openStore(
     view: { ...DEFAULT_VIEW, ...view },
     fetchDetails: () => Promise.resolve({ details: [] }),
     fetchTracks: () => new Promise(() => undefined),
-    fetchStory: () => Promise.resolve(omitted),
+    fetchStory: () => Promise.resolve({ omitted, likeness: [] }),
   });
   const trace = traceOfRows(ROWS);
   const run = new Promise<void>((resolve) => store.on('grew', resolve));

@@ -1,0 +1,159 @@
+/** Which nodes of a story share a lane or have none, and what the drawing then claims. */
+import { describe, expect, test } from 'vitest';
+import { runToEnd } from '../../../src/base/job';
+import { laneHead } from '../../../src/diagram/lane-names';
+import { compareNodes } from '../../../src/diagram/layout/equal-nodes';
+import { laneOrder } from '../../../src/diagram/layout/lane-order';
+import { layoutLanes } from '../../../src/diagram/layout/lanes';
+import { laneOwners } from '../../../src/diagram/layout/shared-lanes';
+import { sceneOf } from '../../../src/diagram/scene-of';
+import { TRACKS } from '../../../src/diagram/tracks/all';
+import { storyOptions } from '../../../src/formats/svg/story';
+import { writeSvg } from '../../../src/formats/svg/write';
+import { MODELS } from '../../../src/models/registry';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
+import { storyEvents } from '../../../src/trace/story';
+import { KIND } from '../../../src/trace/trace';
+import type { Trace } from '../../../src/trace/trace';
+import { bundledFiles, idOf } from '../../bundled';
+import { quarterOf } from '../../sampling';
+
+const SCENARIOS = bundledFiles('.scenario.yaml');
+
+function run(text: string, files?: Parameters<typeof parseScenario>[2]): Trace {
+  const { scenario, problems } = parseScenario(text, MODELS, files);
+  expect(problems).toEqual([]);
+  return runScenario(scenario!).trace;
+}
+
+function bundled(id: string): Trace {
+  const { text, files } = SCENARIOS.find(({ path }) => idOf(path) === id)!;
+  return run(text, files);
+}
+
+/** One proposal to three acceptors. It ends before the learner has a part. */
+function paxos(faults = '', acceptors = 'a1, a2, a3'): Trace {
+  return run(`faultline: 1
+title: T
+model: paxos
+nodes: { proposer: [p1], acceptor: [${acceptors}], learner: [l1] }
+params: { syncTime: 30ms }
+network: { latency: 10ms }
+workload: [{ at: 0ms, client: p1, op: propose, args: { value: red } }]
+faults: [${faults}]
+until: 55ms`);
+}
+
+/** Returns the names of each lane's nodes. */
+function lanesOf(trace: Trace, { hiddenFrom = Infinity, noted = [] as number[] } = {}): string[] {
+  const owners = laneOwners(compareNodes(trace, storyEvents(trace, noted), noted), hiddenFrom);
+  const namesOf = (owner: number): string[] =>
+    trace.header.nodes.flatMap(({ id }, k) => (owners[k] === owner ? id : []));
+  return [...new Set(owners)].filter((owner) => owner >= 0).map((owner) => namesOf(owner).join(' '));
+}
+
+function eventOf({ kind, node, header }: Trace, wanted: number, name: string): number {
+  return kind.findIndex((each, i) => each === wanted && header.nodes[node[i]!]!.id === name);
+}
+
+describe('the lanes of a story', () => {
+  test('equal nodes share a lane, and an idle node has none', () => {
+    expect(lanesOf(paxos())).toEqual(['p1', 'a1 a2 a3']);
+    expect(lanesOf(bundled('paxos-duel'))).toEqual(['p1', 'p2', 'a1 a2 a3']);
+    expect(lanesOf(bundled('fan-out-tail')).map((names) => names.split(' ').length)).toEqual([1, 1, 1, 99]);
+  });
+
+  test('nodes that differ keep their lanes', () => {
+    const trace = bundled('quorum-overlaps');
+    expect(lanesOf(trace)).toHaveLength(trace.header.nodes.length);
+  });
+
+  test.each([
+    ['a crash', '{ crash: { node: a2, at: 52ms } }'],
+    ['a lost request', '{ drop: { to: a2, type: Prepare } }'],
+    ['a lost response', '{ drop: { from: a2, type: Promise } }'],
+    ['a late response', '{ delay: { from: a2, type: Promise, by: 2ms } }'],
+    ['a partition without a loss', '{ partition: { groups: [[a2], [l1]], at: 52ms } }'],
+  ])('%s separates one node', (_, fault) => {
+    expect(lanesOf(paxos(fault, 'a1, a2, a3, a4')).slice(0, 3)).toEqual(['p1', 'a1 a3 a4', 'a2']);
+  });
+
+  test('two equal nodes keep their lanes in a narrow story', () => {
+    expect(lanesOf(paxos('{ crash: { node: a2, at: 52ms } }'))).toEqual(['p1', 'a1', 'a2', 'a3']);
+  });
+
+  test('a replica that receives nothing keeps its lane', () => {
+    expect(lanesOf(bundled('strict-quorum')).join(' ')).toContain('replica-3');
+  });
+
+  test('under a question, lanes do not depend on the hidden events', () => {
+    const trace = paxos('{ crash: { node: a2, at: 52ms } }');
+    const crash = eventOf(trace, KIND.crash, 'a2');
+    expect(lanesOf(trace, { hiddenFrom: crash })).toEqual(['p1', 'a1 a2 a3', 'l1']);
+    expect(lanesOf(paxos(), { hiddenFrom: crash })).toEqual(['p1', 'a1 a2 a3', 'l1']);
+    expect(lanesOf(trace, { hiddenFrom: crash + 1 })).toContain('a2');
+  });
+
+  test('an event with a note is drawn itself', () => {
+    const trace = paxos('', 'a1, a2, a3, a4');
+    const noted = ['a1', 'a3'].map((name) => eventOf(trace, KIND.deliver, name));
+    expect(lanesOf(trace, { noted })).toEqual(['p1', 'a1 a2 a4', 'a3']);
+  });
+
+  test('the nodes of a shared lane have the same strips and blocks', () => {
+    let compared = 0;
+    for (const { path, text, files } of quarterOf(SCENARIOS, ({ path: each }) => /shard-|paxos-duel/.test(each))) {
+      const trace = run(text, files);
+      const owners = laneOwners(compareNodes(trace, storyEvents(trace)));
+      if (owners.every((owner, node) => owner < 0 || owner === node)) continue;
+      const { tracks } = runToEnd(sceneOf(trace));
+      const changesOf = (node: number): unknown[] =>
+        TRACKS.map(({ id }) => tracks.of(id, node)).map((changes) =>
+          Array.from({ length: changes.length }, (_, k) => [trace.t[changes.event(k)], changes.text(k)]),
+        );
+      for (const [node, owner] of owners.entries()) {
+        if (owner < 0 || owner === node) continue;
+        expect(changesOf(node), path).toEqual(changesOf(owner));
+        compared++;
+      }
+    }
+    expect(compared).toBeGreaterThan(3);
+  });
+});
+
+describe('the picture of a shared lane', () => {
+  const svgOf = (trace: Trace, options = {}): string =>
+    [...writeSvg(trace, { ...storyOptions(trace, []), ...options })].join('');
+  const count = (svg: string, className: string): number => svg.split(`class="${className}`).length - 1;
+
+  test('has one arrow for the messages of all its nodes', () => {
+    const svg = svgOf(paxos());
+    expect(svg).toContain('>a1, a2, a3<');
+    expect(count(svg, 'message delivered')).toBe(2);
+    expect(count(svgOf(paxos(), { laneOwners: [] }), 'message delivered')).toBe(5);
+  });
+
+  test('has a tick only if all its nodes were counted', () => {
+    expect(svgOf(paxos())).toContain('2 of 3');
+    expect(count(svgOf(paxos()), 'tick ')).toBe(0);
+    expect(count(svgOf(bundled('commit-all-yes')), 'tick granted')).toBe(1);
+  });
+});
+
+test.each([
+  [['replica-1'], 'replica', 80, ['replica-1'], ''],
+  [['a1'], 'acceptor', 80, ['a1'], 'acceptor'],
+  [['lieutenant-1'], 'general', 80, ['lieutenant-1'], 'general'],
+  [['payment-service-1'], '', 80, ['payment-', 'service-1'], ''],
+  [['a1', 'a2', 'a3'], 'acceptor', 80, ['a1, a2, a3'], 'acceptor'],
+  [['replica-1', 'replica-2', 'replica-3'], 'replica', 110, ['replica-1, 2, 3'], ''],
+  [['n1', 'n2', 'n3', 'n4', 'n5'], 'backend', 80, ['5 nodes'], 'backend'],
+])('the head of %j', (names, role, maxPx, lines, subtitle) => {
+  const nodes = names.map((id) => ({ id, role }));
+  const order = laneOrder(nodes, [], [], [], Array<number>(names.length).fill(0));
+  expect(laneHead({ nodes }, layoutLanes(nodes.length, 0, undefined, order), 0, maxPx, 12)).toEqual({
+    lines,
+    role: subtitle,
+  });
+});

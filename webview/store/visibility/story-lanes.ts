@@ -1,0 +1,41 @@
+/** The lanes of a story in the view. A node leaves a shared lane if the view shows something that is only true of it. */
+import { laneOwners } from '../../../src/diagram/layout/shared-lanes';
+import type { LaneOwners } from '../../../src/diagram/layout/shared-lanes';
+import type { Run } from '../store';
+import type { ViewState } from '../view-state';
+import type { Gap } from './story';
+
+/** The parts of the view state on which the lanes depend. */
+export const LANE_INPUTS = ['hiddenLanes', 'laneOrder', 'expandedLanes', 'pins', 'skew', 'cones', 'clocks'] as const;
+
+export interface StoryLanes {
+  readonly owners: LaneOwners;
+  /** The owners if the user had expanded no lane. */
+  readonly collapsed: LaneOwners;
+}
+
+export const ALL_LANES: StoryLanes = { owners: [], collapsed: [] };
+
+/** `hiddenFrom` is the first event that an open question hides. */
+export function storyLanes(run: Run, view: ViewState, gap: Gap | undefined, hiddenFrom?: number): StoryLanes {
+  const { likeness = [], columns, ghost } = run;
+  // One node cannot know what the others do, and cones and clocks differ between equal nodes.
+  if (likeness.length === 0 || view.seeAs !== '' || view.cones || !['recorded', 'none'].includes(view.clocks))
+    return ALL_LANES;
+  const names = [...view.hiddenLanes, ...view.skew, ...view.pins.map(({ node }) => node)];
+  const apart = new Set(names.map((name) => columns.nodeIndex(name)));
+  for (let event = gap?.from ?? 0; event < (gap?.to ?? 0); event++) apart.add(columns.node[event]!);
+  // Nodes that the last edit has changed in different ways were not equal before it.
+  const changes = new Map<number, number>();
+  for (const node of ghost?.ghost.past.node ?? []) changes.set(node, (changes.get(node) ?? 0) + 1);
+  const isApart = (node: number, owner: number): boolean => apart.has(node) || changes.get(node) !== changes.get(owner);
+  const expanded = new Set(view.expandedLanes.map((name) => columns.nodeIndex(name)));
+  return {
+    owners: laneOwners(
+      likeness,
+      hiddenFrom,
+      (node, owner) => isApart(node, owner) || (owner >= 0 && expanded.has(node)),
+    ),
+    collapsed: laneOwners(likeness, hiddenFrom, isApart),
+  };
+}
