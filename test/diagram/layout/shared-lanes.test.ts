@@ -71,8 +71,8 @@ describe('the lanes of a story', () => {
 
   test.each([
     ['a crash', '{ crash: { node: a2, at: 52ms } }'],
-    ['a lost request', '{ drop: { to: a2, type: Prepare } }'],
-    ['a lost response', '{ drop: { from: a2, type: Promise } }'],
+    ['a lost request', '{ lose: { to: a2, type: Prepare } }'],
+    ['a lost response', '{ lose: { from: a2, type: Promise } }'],
     ['a late response', '{ delay: { from: a2, type: Promise, by: 2ms } }'],
     ['a partition without a loss', '{ partition: { groups: [[a2], [l1]], at: 52ms } }'],
   ])('%s separates one node', (_, fault) => {
@@ -125,7 +125,8 @@ describe('the lanes of a story', () => {
 describe('the picture of a shared lane', () => {
   const svgOf = (trace: Trace, options = {}): string =>
     [...writeSvg(trace, { ...storyOptions(trace, []), ...options })].join('');
-  const count = (svg: string, className: string): number => svg.split(`class="${className}`).length - 1;
+  const count = (svg: string, className: string): number =>
+    [...svg.matchAll(new RegExp(`<g class="${className}.*?</g>`, 'gs'))].join().split('<path').length - 1;
 
   test('has one arrow for the messages of all its nodes', () => {
     const svg = svgOf(paxos());
