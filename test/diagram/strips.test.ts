@@ -59,7 +59,7 @@ describe('a strip', () => {
   test('has the colour of the client that wrote its value, also on a replica', () => {
     const trace = bundled('two-centres-last-write');
     expect(laneOf(trace, 'east')).toMatchObject({
-      captions: ['cart no\u00a0value', 'milk', 'eggs'],
+      captions: ['cart', 'milk', 'eggs'],
       segments: ['strip safe neutral', 'strip safe client-0', 'strip safe client-1'],
     });
     expect(laneOf(trace, 'alice').segments).toEqual([]);
@@ -105,7 +105,7 @@ describe('a block', () => {
   ];
 
   test('has a name and a duration, and a pause interrupts a role', () => {
-    expect(laneOf(recorded(steps), 'a').captions).toEqual(['leader', 'paused 70 s', 'leader', 'down 500 ms']);
+    expect(laneOf(recorded(steps), 'a').captions).toEqual(['leader', 'paused 70 s', 'leader', 'crashed 500 ms']);
   });
 
   test('has no duration if another period interrupts it', () => {
@@ -135,11 +135,11 @@ describe('a block', () => {
 
   test('shows an upper bound if the time of a crash is an estimate', () => {
     const estimated = steps.map((step) => (step.kind === 'crash' ? { ...step, untimed: true as const } : step));
-    expect(laneOf(recorded(estimated), 'a').captions.at(-1)).toBe('down ≤ 1.5 s');
+    expect(laneOf(recorded(estimated), 'a').captions.at(-1)).toBe('crashed ≤ 1.5 s');
   });
 
   test('has no duration in a trace without times', () => {
-    expect(laneOf(recorded(steps, { timed: false }), 'a').captions).toEqual(['leader', 'paused', 'leader', 'down']);
+    expect(laneOf(recorded(steps, { timed: false }), 'a').captions).toEqual(['leader', 'paused', 'leader', 'crashed']);
   });
 
   test('does not reveal a fault in the perspective of a node', () => {
@@ -156,7 +156,7 @@ describe('a block', () => {
   test('covers a lease with its renewals, a timeout and an in-doubt period', () => {
     expect(laneOf(bundled('lease-pause'), 'locks').captions).toEqual(['lease of node-1 10 s', 'lease of node-2']);
     expect(laneOf(bundled('reply-lost'), 'alice').captions).toEqual(['timeout 100 ms']);
-    expect(laneOf(bundled('commit-all-yes'), 'a').captions).toContain('in doubt 25 ms locks x');
+    expect(laneOf(bundled('commit-all-yes'), 'a').captions).toContain('in doubt locks x 25 ms');
   });
 
   test.each([
@@ -209,7 +209,7 @@ describe('a clock', () => {
     const { scene } = storyWindow(trace, [], VIEWPORT);
     const headOf = (name: string): string => clockErrorAt(scene, scene.columns.nodeIndex(name), 0).text;
     expect(['node-1', 'node-2', 'alice'].map(headOf)).toEqual(['clock 20 ms ahead', 'clock correct', '']);
-    expect(laneOf(trace, 'node-2').cards).toEqual(['12 ms', 'discards 2 12 < 22 ms']);
+    expect(laneOf(trace, 'node-2').cards).toEqual(['clock 12 ms', 'discards 2: 12 < 22 ms']);
   });
 
   test('is correct again after it is stepped back', () => {
@@ -235,12 +235,12 @@ describe('a clock', () => {
 
 describe('a rejection', () => {
   test('shows its comparison, and only if the message is rejected', () => {
-    expect(laneOf(bundled('lease-pause-fenced'), 'storage').cards).toEqual(['rejects 1 < 2']);
+    expect(laneOf(bundled('lease-pause-fenced'), 'storage').cards).toEqual(['rejects: 1 < 2']);
     expect(laneOf(bundled('lease-pause'), 'storage').cards).toEqual([]);
   });
 
   test.each([
-    ['old term', 1, ['rejects term 1 < 2']],
+    ['old term', 1, ['rejects: term 1 < 2']],
     ['old term', 2, []],
     ['duplicate', 1, []],
   ])('for “%s” of a message of term %i needs no declaration', (ignored, term, cards) => {
@@ -264,7 +264,7 @@ describe('a window', () => {
     const size = rightward ? { widthPx: 6_000, heightPx: 600 } : { widthPx: 1_100, heightPx: 4_000 };
     const { find } = recordWindow(bundled('lease-pause-fenced'), { ...size, rightward });
     expect(find('strip-text').map(({ content }) => content)).toEqual(
-      expect.arrayContaining(['paused', '16 s', '10 s', 'b', 'token 2', 'rejects', '1 < 2']),
+      expect.arrayContaining(['paused', '16 s', '10 s', 'b', 'token 2', 'rejects: 1 < 2']),
     );
   });
 

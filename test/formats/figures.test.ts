@@ -65,7 +65,7 @@ it('exports the small forms on the lane, and the large form at the marked step',
     sets(1, 's1', { log: ['<tea>'], commit: 0 }),
     sets(2, 's1', { log: ['<tea>', 'milk'], commit: 1 }),
   ]);
-  const onLane = ['pending &lt;tea&gt;', 'safe pale &lt;tea&gt;', 'pending milk'];
+  const onLane = ['pending &lt;tea&gt;', 'safe &lt;tea&gt;', 'pending milk'];
   expect(new Set(textsOf(storySvg(trace, { figures: undefined })))).toEqual(new Set(onLane));
   expect(textsOf(storySvg(trace)).slice(3)).toEqual(['safe &lt;tea&gt;', 'pending milk']);
   expect(textsOf(storySvg(trace, { step: 0 })).slice(3)).toEqual(['pending &lt;tea&gt;']);

@@ -4,7 +4,7 @@ import type { BoxesData, BoxesRowData } from '../../trace/figures/data';
 import { boxWidthPx, drawBox, drawHeading, headingsPx, roundedRect, smallPx } from './pen';
 import type { Pen } from './pen';
 
-const BOX_PX = 28;
+const BOX_PX = 30;
 const ROW_GAP_PX = 8;
 const GAP_PX = 4;
 const NUMBERS_PX = 15;

@@ -4,8 +4,8 @@ import type { Box } from '../../trace/figures/data';
 import { figuresOf } from '../../trace/figures/figure-index';
 import type { ChangeSource, Changes } from '../../trace/state/track-changes';
 
-/** Maximum number of boxes in a change. Its texts are those of the boxes, the note of the first box, and the key. */
-const MAX_BOXES = 6;
+/** Maximum number of boxes in a change. Its texts are the key, and the text and the note of each box. */
+const MAX_BOXES = 5;
 /** The values of a change start with its figure, its part, and 1 if it is on an arrow. One follows for each box. */
 const HEAD_VALUES = 3;
 /** The value of a box combines its colour with its style: a look, with or without a lock. */
@@ -25,7 +25,7 @@ export const readSmallFigures: ChangeSource['read'] = (trace, emit) => {
   return (event) => {
     for (const { figure, part, key = '', place, boxes } of index.changesAt(event)) {
       const { values, texts } = encode(boxes);
-      emit(event, [figure, part, place === 'arrow' ? 1 : 0, ...values], [...texts, boxes[0]?.note ?? '', key]);
+      emit(event, [figure, part, place === 'arrow' ? 1 : 0, ...values], [key, ...texts]);
     }
   };
 };
@@ -34,7 +34,7 @@ export function smallFigureAt(changes: Changes, k: number): SmallFigure {
   return {
     figure: changes.value(k),
     part: changes.value(k, 1),
-    key: changes.text(k, MAX_BOXES + 1),
+    key: changes.text(k),
     isOnArrow: changes.value(k, 2) === 1,
     boxes: Array.from({ length: MAX_BOXES }, (_, n) => decode(changes, k, n) ?? []).flat(),
   };
@@ -44,21 +44,21 @@ function encode(boxes: readonly Box[]): { values: number[]; texts: string[] } {
   const values: number[] = [];
   const texts: string[] = [];
   for (let n = 0; n < MAX_BOXES; n++) {
-    const { text = '', look = 'pending', colour = 0, lock } = boxes[n] ?? {};
+    const { text = '', note = '', look = 'pending', colour = 0, lock } = boxes[n] ?? {};
     values.push(LOOKS.indexOf(look) + (lock === undefined ? 0 : LOOKS.length) + STYLES * colour);
-    texts.push(text);
+    texts.push(text, note);
   }
   return { values, texts };
 }
 
 function decode(changes: Changes, k: number, n: number): Box | undefined {
-  const text = changes.text(k, n);
+  const text = changes.text(k, 1 + 2 * n);
   if (text === '') return undefined;
   const value = changes.value(k, HEAD_VALUES + n);
   const [style, colour] = [value % STYLES, Math.floor(value / STYLES)];
   return {
     text,
-    note: (n === 0 && changes.text(k, MAX_BOXES)) || undefined,
+    note: changes.text(k, 2 + 2 * n) || undefined,
     look: LOOKS[style % LOOKS.length]!,
     colour: colour === 0 ? undefined : colour,
     lock: style >= LOOKS.length ? '' : undefined,

@@ -87,19 +87,16 @@ function boxesIn(data: FigureData): readonly Box[] {
   return isStale ? [{ text: '', look: 'lost' }] : [];
 }
 
-/** Explains the looks and colours in use. A table always has a line for it, so that its height is stable. */
+/** Explains the looks in use. A table always has a line for it, so that its height is stable. */
 function drawLegend(pen: Pen, data: FigureData, top: number, widthPx: number): number {
   const boxes = boxesIn(data);
   const looks = new Set<Look>(boxes.map(({ look }) => look));
-  const colours = data.is === 'boxes' ? (data.colours ?? []) : [];
-  const swatch = (look: Look, colour?: number) => (x: number, y: number) =>
-    pen.shape(boxClass(pen, look, colour), SWATCH_PATH, x + 1, y - 9.5);
+  const swatch = (look: Look) => (x: number, y: number) => pen.shape(boxClass(pen, look), SWATCH_PATH, x + 1, y - 9.5);
   const holders = [...new Set(boxes.flatMap(({ lock }) => lock?.split(', ') ?? []))].join(', ');
   const isMixed = looks.has('pending') || looks.has('lost');
   const entries = [
-    ...colours.map(({ colour, label }) => ({ label, draw: swatch('safe', colour) })),
     ...(['safe', 'pending', 'lost'] as const)
-      .filter((look) => isMixed && looks.has(look) && (look !== 'safe' || colours.length === 0))
+      .filter((look) => isMixed && looks.has(look))
       .map((look) => ({ label: data.words[look], draw: swatch(look) })),
     ...(holders === ''
       ? []

@@ -1,7 +1,7 @@
 /** The drawing primitives of figures. The small and the large forms share them, so that a box looks the same in both. */
 import { decodeColour } from '../../trace/figures/data';
 import type { Box, Heading, Look } from '../../trace/figures/data';
-import { clientClass, termClass } from '../colours';
+import { clientClass } from '../colours';
 import type { Anchor } from '../layer';
 import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
@@ -40,7 +40,7 @@ export function hueClass({ scene }: Pick<Pen, 'scene'>, colour: number | undefin
   const { kind, number } = decodeColour(colour);
   // A node that is not known as a client has no colour of its own.
   if (kind === 'client') return clientClass(scene, number) || `owner-${(number + 3) % OWNER_COLOURS}`;
-  return kind === 'term' ? termClass(number) : `owner-${number % OWNER_COLOURS}`;
+  return `owner-${number % OWNER_COLOURS}`;
 }
 
 export function roundedRect(width: number, height: number, radius = 3): string {
@@ -51,7 +51,7 @@ export function roundedRect(width: number, height: number, radius = 3): string {
 }
 
 export function boxClass(pen: Pick<Pen, 'scene'>, look: Look, colour?: number): string {
-  return `figure-box ${look}${look === 'lost' ? '' : ` ${hueClass(pen, colour)}`}`;
+  return `figure-box ${look}${look === 'lost' && colour === undefined ? '' : ` ${hueClass(pen, colour)}`}`;
 }
 
 /** Returns the width that a box needs for its whole text. */

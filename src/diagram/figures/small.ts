@@ -52,11 +52,11 @@ export const smallFigures: Track = {
   describe({ info }, changes, k, { event }) {
     const parts: string[] = [];
     for (let at = k; at >= 0 && changes.event(at) === event; at--) {
-      const { figure, boxes, isOnArrow } = smallFigureAt(changes, at);
+      const { figure, key, boxes, isOnArrow } = smallFigureAt(changes, at);
       const declared = figuresIn(info.header)[figure];
       if (declared === undefined || isOnArrow || boxes.length === 0 || (declared.is === 'boxes' && declared.link))
         continue;
-      parts.unshift(`${declared.title}: ${describeBoxes(boxes, { words: wordsOf(declared) })}`);
+      parts.unshift(`${declared.title}: ${key && `${key}: `}${describeBoxes(boxes, { words: wordsOf(declared) })}`);
     }
     return parts.join('; ');
   },

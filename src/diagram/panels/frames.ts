@@ -70,16 +70,16 @@ function isLogs(figure: FigureData): figure is BoxesData {
 }
 
 /** Draws short logs compactly: the name of each node, its entries, and its role unless it follows. */
-function drawLogs(pen: Pen, { rows, colours = [] }: BoxesData, slots: number, widthPx: number): number {
+function drawLogs(pen: Pen, { rows }: BoxesData, slots: number, widthPx: number): number {
   const namePx =
     Math.min(widthPx / 4, Math.max(...rows.map(({ name }) => pen.ruler.widthPx(name))) * BOLD_WIDTH_FACTOR) + 6;
   const statusPx = smallPx(pen, 'leader') + 5;
   const slotPx = Math.min(130, (widthPx - namePx - statusPx) / slots);
-  // The colour of a box is also named, if there is room.
+  // A box names its term. If there is no room for both, the term replaces its text.
   const named = (box: Box): Box => {
-    const label = colours.find(({ colour }) => colour === box.colour)?.label;
-    const text = `${box.text} · ${label}`;
-    return label !== undefined && pen.ruler.widthPx(text) * BOLD_WIDTH_FACTOR + 10 <= slotPx ? { ...box, text } : box;
+    if (box.note === undefined) return box;
+    const text = `${box.text}, ${box.note}`;
+    return { ...box, text: pen.ruler.widthPx(text) * BOLD_WIDTH_FACTOR + 10 <= slotPx ? text : box.note };
   };
   rows.forEach(({ name, detail = '', down = false, boxes }, row) => {
     const y = row * ROW_PX;

@@ -1,13 +1,14 @@
 /**
- * Finds the blocks of a lane: the periods in which its node is down or paused, waits, has a role, holds a lease or
+ * Finds the blocks of a lane: the periods in which its node is down, paused or slow, waits, has a role, holds a lease or
  * runs a timer that fires. Blocks never overlap: a more important period interrupts a less important one.
  */
 import { ORIGINS } from '../../trace/compare/merged';
 import { KIND } from '../../trace/trace';
-import { clientClass } from '../colours';
+import type { EventDetails } from '../../trace/trace';
 import { ORIGIN_GLYPHS } from '../glyphs';
 import { statusAt } from '../node-status';
 import { durationText } from '../duration';
+import { markText } from '../labels/mark-text';
 import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';
 import type { Scene } from '../scene';
@@ -18,15 +19,14 @@ import type { StripRange } from './range';
 import type { Item, Period, Position } from './strip';
 
 /** The kinds of periods, from the most to the least important. */
-const RANKS: readonly Period['kind'][] = ['down', 'paused', 'waits', 'role', 'lease', 'holds', 'timer'];
+const RANKS: readonly Period['kind'][] = ['down', 'paused', 'waits', 'slow', 'role', 'lease', 'holds', 'timer'];
 
 /** A period, or the part of it that no other period covers. */
 export interface Block {
   readonly event: number;
   readonly from: Position;
   readonly to: Position;
-  readonly className: string;
-  readonly isHatched: boolean;
+  readonly kind: Period['kind'];
   readonly items: readonly Item[];
   /** The track that the block starts a period of, or '' if it is a fault or continues a period. */
   readonly track: string;
@@ -61,8 +61,7 @@ export function blocksOf(scene: Scene, range: StripRange, node: number): readonl
           endEvent: period.to,
           from: start,
           to: other.from,
-          className: `strip-block ${period.style}`,
-          isHatched: period.kind === 'paused' || period.kind === 'waits',
+          kind: period.kind,
           items: itemsOf(scene, range, period, isFirst && isLast),
           track: isFirst ? track : '',
           replaced: isFirst ? replacedBy(scene, range, period, from) : [],
@@ -86,8 +85,8 @@ export function hasBlocks({ columns, tracks }: Scene, node: number): boolean {
 export function hasBlockAt(scene: Scene, axis: Axis, event: number): boolean {
   const node = scene.columns.node[event]!;
   if (showsFaults(scene) && statusAt(scene.columns, node, event) !== 'up') return true;
-  return TRACKS.some(({ id, periodAt }) => {
-    if (periodAt === undefined) return false;
+  return TRACKS.some(({ id, periodAt, hidden }) => {
+    if (periodAt === undefined || (hidden === true && !showsFaults(scene))) return false;
     const changes = scene.tracks.of(id, node);
     const k = changes.at(event);
     const period = k < 0 ? undefined : periodAt(scene, axis, changes, k);
@@ -103,8 +102,11 @@ function endPosition(range: StripRange, { to, untilUs }: Period): Position {
 
 /** Only a block that is the whole period shows its duration. */
 function itemsOf(scene: Scene, range: StripRange, period: Period, isWhole: boolean): readonly Item[] {
-  const { kind, to, lines, style } = period;
-  const items: Item[] = lines.map((text, k) => ({ text, className: `${k === 0 ? 'main' : 'detail'} ${style}` }));
+  const { kind, to, lines } = period;
+  const items: Item[] = lines.map((text, k) => ({
+    text,
+    className: k > 0 ? 'detail' : kind === 'down' ? 'main lost' : 'main',
+  }));
   // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
   const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
   const text =
@@ -112,9 +114,7 @@ function itemsOf(scene: Scene, range: StripRange, period: Period, isWhole: boole
   if (text === '') return items;
   // The last step reveals the end of a period that outlasts the story.
   const event = range.isWhole ? Math.min(to < 0 ? Infinity : to, range.lastEvent) : to;
-  // The duration of a span belongs to its first line.
-  const at = kind === 'waits' || kind === 'holds' ? 1 : items.length;
-  return items.toSpliced(at, 0, { text, className: `duration ${style}`, event });
+  return [...items, { text, className: 'duration', event }];
 }
 
 /** Returns a duration, a bound, or '' if the trace proves neither. */
@@ -134,9 +134,11 @@ function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
 
 function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {
   const { kind, to, lines, replaces } = period;
-  const { description } = scene.details;
+  const { description, get } = scene.details;
   const isSaid = (event: number): boolean => lines.includes(description(event) ?? '');
-  const ends = kind === 'paused' || kind === 'timer' ? [period.from, to] : [];
+  // A restart that another node causes keeps its label.
+  const isCaused = kind === 'down' && to >= 0 && (get(to) as EventDetails['restart'] | undefined)?.by !== undefined;
+  const ends = ['down', 'paused', 'slow', 'timer'].includes(kind) ? [period.from, isCaused ? -1 : to] : [];
   return [
     ...(replaces === undefined ? [] : [replaces]),
     ...(from === start ? [] : eventsAtMark(axis, period.from).filter(isSaid)),
@@ -163,15 +165,16 @@ function faultPeriods(scene: Scene, range: StripRange, node: number): readonly P
     const kind = columns.kind[from] === KIND.crash ? 'down' : columns.kind[from] === KIND.pause ? 'paused' : undefined;
     if (kind === undefined) return [];
     // In a comparison, a glyph names the run that has the fault.
-    const name = `${ORIGIN_GLYPHS[ORIGINS[columns.origins.of(from)]!] ?? ''} ${kind}`.trim();
-    return [{ kind, from, to, lines: [name], style: kind, hasDuration: true }];
+    const glyph = ORIGIN_GLYPHS[ORIGINS[columns.origins.of(from)]!] ?? '';
+    const name = markText(kind === 'down' ? 'crash' : 'pause', '', { ...scene.details.get(from) });
+    return [{ kind, from, to, lines: [`${glyph} ${name}`.trim()], hasDuration: true }];
   });
 }
 
 function trackPeriods(scene: Scene, range: StripRange, node: number): readonly { period: Period; track: string }[] {
-  return TRACKS.flatMap(({ id, periodAt }) => {
+  return TRACKS.flatMap(({ id, periodAt, hidden }) => {
     const changes = scene.tracks.of(id, node);
-    if (periodAt === undefined) return [];
+    if (periodAt === undefined || (hidden === true && !showsFaults(scene))) return [];
     const periods = range.indicesOf(changes).flatMap((k) => periodAt(scene, range.axis, changes, k) ?? []);
     return periods.filter(({ from }, k) => from !== periods[k - 1]?.from).map((period) => ({ period, track: id }));
   });
@@ -189,9 +192,9 @@ function timerPeriods(scene: Scene, { isWhole, rows }: StripRange, node: number)
   return rows
     .flatMap(({ events }) => events.filter(isTimer))
     .map((to) => {
-      const [name, phrase = ''] = [labels[label[to]!] ?? '', scene.details.description(to)];
-      const line = /timeout$/.test(phrase) ? phrase : NAMES_A_DURATION.test(name) ? name : `${name} timer`;
-      const style = `timing ${clientClass(scene, node) || 'neutral'}`;
-      return { kind: 'timer', from: timerStartOf(scene, to), to, lines: [line], style, hasDuration: true };
+      const name = labels[label[to]!] ?? '';
+      // The phrase of a timer names it where it fires.
+      const line = NAMES_A_DURATION.test(name) ? name : scene.details.description(to) ? 'timer' : `${name} timer`;
+      return { kind: 'timer', from: timerStartOf(scene, to), to, lines: [line], hasDuration: true };
     });
 }

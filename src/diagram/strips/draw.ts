@@ -11,7 +11,7 @@ import type { Extent } from '../layout/occupied';
 import { round } from '../round';
 import { placeStrips } from './place';
 import { positionToY } from './positions';
-import type { Caption, Placed } from './strip';
+import type { Placed, Position } from './strip';
 
 const HATCH_PX = 9;
 /** Distance between a strip and the labels. */
@@ -44,16 +44,20 @@ export function drawStrips(frame: Frame): readonly Placed[] {
   const placed = lanes.strips?.placed ?? placeStrips(frame);
   for (const { node, segments } of lanes.strips?.lanes ?? []) {
     const knownY = frame.knowledge === undefined ? Infinity : fogFrom(frame, node);
-    for (const { from, to, className, isHatched, x, widthPx } of segments) {
+    for (const { from, to, className, isBlock, isHatched, x, widthPx } of segments) {
       // Clip by whole periods of the hatching, so that it stays fixed on scrolling.
       const clippedPx = HATCH_PX * Math.floor(Math.max(0, frame.top - OVERSCAN_PX - yOf(from)) / HATCH_PX);
       const top = yOf(from) + clippedPx - base;
       const heightPx = round(Math.min(knownY, yOf(to), frame.bottom + OVERSCAN_PX) - base - top - 1);
       if (heightPx <= 0) continue;
       const [left, innerPx] = [laneX(lanes, node) + x - widthPx / 2, widthPx - (x === 0 ? 0 : 1)];
-      layers.lanes.path(--key, className, roundedRect(innerPx, heightPx, 2.5), left, top);
+      const outline = roundedRect(innerPx, heightPx, 2.5);
+      // A block is transparent, so it needs a plate where no strip hides the bars of operations.
+      if (isBlock && !segments.some((each) => !each.isBlock && each.from <= from && from < each.to))
+        layers.lanes.path(--key, 'strip-plate', outline, left, top);
+      (isBlock ? layers.bars : layers.lanes).path(--key, className, outline, left, top);
       if (isHatched === true)
-        layers.lanes.path(--key, `hatch ${className}`, hatching(innerPx, heightPx, HATCH_PX), left, top);
+        layers.bars.path(--key, `hatch ${className}`, hatching(innerPx, heightPx, HATCH_PX), left, top);
       obstacles.push({
         left: left - CLEAR_PX,
         right: left + widthPx + CLEAR_PX,
@@ -73,15 +77,15 @@ export function drawStrips(frame: Frame): readonly Placed[] {
 export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: PlacedLabels): void {
   const { layers, whole } = frame;
   const nextKey = createKeys();
-  const lines = frame.obstacles.filter(({ coverable, isOfStrip }) => coverable === true && isOfStrip !== true);
+  const yOf = positionToY(frame);
   const labelled = whole || texts.length === 0 ? [] : labels.map(([, box]) => extentOf(box, LABEL_PX));
   for (const text of texts) {
-    const { content, node } = text;
+    const { content } = text;
     const { event, typeset, acrossPx, alongPx } = content;
     const extent = extentOfText(frame, text);
     const [from, to] = [onScreen(frame, extent.left, extent.top), onScreen(frame, extent.right, extent.bottom)];
     const bounds = { left: from.x, right: to.x, top: from.y, bottom: to.y };
-    if (labelled.some((label) => overlap(label, bounds, 0))) continue;
+    if (labelled.some((label) => overlap(label, bounds))) continue;
     // A card is above the strips and below its marks.
     if ('at' in content)
       layers.lines.path(nextKey(event), content.className, roundedRect(acrossPx, alongPx), extent.left, extent.top);
@@ -95,13 +99,11 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
       const glyph = onScreen(frame, ...at);
       layers.labels.glyph(nextKey(event), piece.className, piece.d, glyph.x, glyph.y);
     }
-    // An arrow in a window, or a line along the lane such as the outline of a quorum overlap, runs behind the text.
-    if (!whole || lines.some((line) => overlap(line, extent, 2))) {
-      const className = `strip-plate ${'at' in content ? '' : backgroundOf(frame, node, content).replace(/^\S+ /, '')}`;
-      const [insideX, insideY] = 'at' in content ? [4, 2] : [0, 1];
-      const d = roundedRect(acrossPx - 2 * insideX, alongPx - 2 * insideY);
-      layers.chips.path(nextKey(event), className, d, extent.left + insideX, extent.top + insideY);
-    }
+    // Arrows and hatching run behind the text.
+    const className = `strip-plate ${'at' in content ? '' : tintAt(frame, yOf, text)}`;
+    const [insideX, insideY] = 'at' in content ? [3, 2] : [0, 0];
+    const d = roundedRect(acrossPx - 2 * insideX, alongPx - 2 * insideY);
+    layers.chips.path(nextKey(event), className, d, extent.left + insideX, extent.top + insideY);
     const padPx = Math.max(0, (to.y - from.y) / 2 - 6);
     const box = { x, y: middle + 4, anchor: 'middle', widthPx: to.x - from.x, padPx } as const;
     if (frame.printed === undefined) frame.labelBounds.push({ ...bounds, box });
@@ -112,15 +114,12 @@ function extentOfText({ base }: Frame, { content: { acrossPx, alongPx }, x, top 
   return { left: x - acrossPx / 2, right: x + acrossPx / 2, top: top - base, bottom: top - base + alongPx };
 }
 
-/** `marginPx` is the overlap in y that does not count. */
-function overlap(a: Extent, b: Extent, marginPx: number): boolean {
-  return a.left < b.right && a.right > b.left && a.top < b.bottom - marginPx && a.bottom > b.top + marginPx;
+function overlap(a: Extent, b: Extent): boolean {
+  return a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
 }
 
-/** Returns the classes of the segment in which a caption stands. */
-function backgroundOf({ lanes }: Frame, node: number, { from, x }: Caption): string {
+/** Returns the classes of the look and colour of the strip on which a text stands, or ''. */
+function tintAt({ lanes }: Frame, yOf: (at: Position) => number, { node, content, top }: Placed): string {
   const { segments } = lanes.strips!.lanes.find((strip) => strip.node === node)!;
-  return (
-    segments.find((each) => each.from <= from && from < each.to && (each.x === x || each.x === 0))?.className ?? ''
-  );
+  return segments.find(({ from, to, x }) => x === content.x && yOf(from) <= top && top < yOf(to))?.style ?? '';
 }

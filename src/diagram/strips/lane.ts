@@ -3,10 +3,12 @@ import { KIND } from '../../trace/trace';
 import type { Ruler } from '../ruler';
 import type { Scene } from '../scene';
 import type { Block } from './blocks';
+import { freeRanges } from './place';
+import type { Range } from './place';
 import type { StripRange } from './range';
 import type { CardContent } from './readings';
 import type { StripState } from './state';
-import type { Caption, Card, Item, LaneStrip, Position, Segment, Strips, Text } from './strip';
+import type { Caption, Card, Item, LaneStrip, Segment, Strips, Text } from './strip';
 import { LINE_PX, typeset, typesetInColumns } from './typeset';
 
 export interface LaneContent {
@@ -24,8 +26,19 @@ interface LaneOptions {
 }
 
 /** Space between the edges of a strip and its text, on both sides together. */
-export const PAD_PX = 8;
-const CARD_PAD_PX = 3;
+export const PAD_PX = 6;
+const CARD_PAD_PX = 2;
+/** A block is dashed while its node is down, hatched while it waits, and otherwise an outline. */
+const LOOKS: { readonly [K in Block['kind']]: string } = {
+  down: 'down',
+  paused: 'waits',
+  waits: 'waits',
+  slow: 'waits',
+  timer: 'waits',
+  role: 'role',
+  lease: 'role',
+  holds: 'role',
+};
 /** With rightward time, a strip has two lines from this lane distance on, and one line below it. */
 const TWO_LINES_LANE_PX = 96;
 
@@ -33,43 +46,47 @@ export function rightwardStripPx(lanePx: number): number {
   return (lanePx >= TWO_LINES_LANE_PX ? 2 : 1) * LINE_PX + PAD_PX;
 }
 
-export function blockAt(blocks: readonly Block[], at: Position): Block | undefined {
-  return blocks.find(({ from, to }) => from <= at && at < to);
-}
-
 export function stripOf(options: LaneOptions, range: StripRange, content: LaneContent, widthPx: number): LaneStrip {
   const { node, blocks, cards, strips } = content;
   const { end, isWhole } = range;
-  const segments: Segment[] = blocks.map((block) => ({ ...block, isBlock: true, x: 0, widthPx }));
+  const segments: Segment[] = [];
   const captions: Caption[] = [];
-  const addCaption = (caption: Omit<Caption, keyof Text>, items: readonly Item[], stripPx: number): void => {
+  const addCaption = (caption: Omit<Caption, keyof Text>, items: readonly Item[], x: number, px: number): void => {
     // Rows grow only in a short story.
-    if (items.length === 0 || (!isWhole && caption.to - caption.from < LINE_PX)) return;
-    captions.push({ ...caption, ...textOf(options, items, stripPx) });
+    if (items.length === 0 || caption.to - caption.from <= (isWhole ? 0 : LINE_PX)) return;
+    captions.push({ ...caption, ...textOf(options, items, px), x });
   };
-  const starts = strips.flatMap((states) => states.map(({ at }) => at));
-  for (const { event, from, to, items, className, track, replaced } of blocks) {
-    const next = Math.min(to, ...starts.filter((at) => at > from));
-    const isCentred = isWhole && to < end && !starts.some((at) => at >= from && at < to) && !className.includes('role');
-    addCaption({ event, from, to: next, x: 0, isCentred, track, replaced }, items, widthPx);
-  }
+  for (const { event, from, to, kind, items, track, replaced } of blocks)
+    addCaption({ event, from, to, isOfPeriod: kind !== 'role', track, replaced }, items, 0, widthPx);
+  // A strip shows through every block, except while its node is down.
+  const down = blocks.filter(({ kind }) => kind === 'down').map(({ from, to }): Range => [from, to]);
   strips.forEach((states, index) => {
     const stripPx = widthPx / strips.length;
     const x = (index + 0.5) * stripPx - widthPx / 2;
-    states.forEach(({ event, at, style, items, boxed }, k) => {
+    states.forEach(({ event, at, style, items }, k) => {
       const until = states[k + 1]?.at ?? end;
       const className = `strip ${style}`;
-      for (const [from, to] of outside(blocks, at, until)) {
+      for (const [from, to] of freeRanges(at, until, down)) {
         const last = segments.at(-1);
         if (last?.className === className && last.to === from && last.x === x && style.endsWith('neutral'))
           segments[segments.length - 1] = { ...last, to };
-        else segments.push({ from, to, className, x, widthPx: stripPx });
+        else segments.push({ from, to, className, style, x, widthPx: stripPx });
       }
-      const block = blockAt(blocks, at);
-      const to = Math.min(until, block?.to ?? blocks.find(({ from }) => from > at)?.from ?? end);
-      addCaption({ event, from: at, to, x, track: '', replaced: [] }, block === undefined ? items : boxed, stripPx);
+      addCaption({ event, from: at, to: until, isOfPeriod: false, track: '', replaced: [] }, items, x, stripPx);
     });
   });
+  for (const { from, to, kind } of blocks) {
+    const look = LOOKS[kind];
+    segments.push({
+      from,
+      to,
+      className: `strip-block ${look}`,
+      isBlock: true,
+      isHatched: look === 'waits',
+      x: 0,
+      widthPx,
+    });
+  }
   return {
     node,
     widthPx,
@@ -92,7 +109,7 @@ export function stripsOf(lanes: readonly LaneStrip[], texts: readonly (Caption |
 function textOf({ ruler, rightward }: LaneOptions, items: readonly Item[], stripPx: number): Text {
   const text = rightward ? typesetInColumns(items, ruler, stripPx - 2) : typeset(items, ruler, stripPx - PAD_PX);
   const [acrossPx, alongPx] = rightward ? [text.heightPx, text.widthPx + PAD_PX] : [text.widthPx, text.heightPx];
-  return { typeset: text, acrossPx, alongPx };
+  return { typeset: text, x: 0, acrossPx, alongPx };
 }
 
 function cardOf(options: LaneOptions, range: StripRange, content: CardContent, widthPx: number): Card {
@@ -108,15 +125,4 @@ function cardOf(options: LaneOptions, range: StripRange, content: CardContent, w
       ? [event]
       : [];
   return { ...text, event, className, at, acrossPx: widthPx, alongPx, replaced };
-}
-
-/** Returns the parts of a range that no block covers. */
-function outside(blocks: readonly Block[], from: Position, to: Position): readonly (readonly [Position, Position])[] {
-  const parts: [Position, Position][] = [];
-  let start = from;
-  for (const block of [...blocks, { from: to, to }]) {
-    if (Math.min(block.from, to) > start) parts.push([start, Math.min(block.from, to)]);
-    start = Math.max(start, block.to);
-  }
-  return parts;
 }

@@ -11,7 +11,7 @@ import { isShortStory } from '../placement/short-story';
 import type { Ruler } from '../ruler';
 import type { Scene } from '../scene';
 import { blocksOf } from './blocks';
-import { PAD_PX, blockAt, rightwardStripPx, stripOf, stripsOf } from './lane';
+import { PAD_PX, rightwardStripPx, stripOf, stripsOf } from './lane';
 import type { LaneContent } from './lane';
 import { eventsAt, positionOf } from './positions';
 import { storyRange } from './range';
@@ -39,7 +39,7 @@ const MIN_PX = 44;
 const MAX_PX = 230;
 /** The share of the lane distance that a strip may take: in general, to fit one long word, and for several keys. */
 const SHARE = 0.48;
-const MAX_SHARE = 0.68;
+const MAX_SHARE = 0.74;
 const KEYS_SHARE = 0.8;
 const MAX_KEYS = 3;
 
@@ -100,18 +100,17 @@ function layOutRole(
   cards: readonly CardContent[],
 ): { readonly contents: readonly LaneContent[]; readonly widthPx: number } {
   const blocks = nodes.map((node) => blocksOf(scene, range, node));
-  const hasRoles = blocks.flat().some(({ track }) => track === 'role');
-  const role = roleStateOf(
-    nodes.flatMap((node) => values.get(node) ?? []),
-    hasRoles,
-  );
+  const role = roleStateOf(nodes.flatMap((node) => values.get(node) ?? []));
+  // A list that stays empty needs no strip.
+  const hasStrip = (node: number): boolean =>
+    role?.figures.some(({ is }) => is !== 'boxes') || (values.get(node) ?? []).some(({ boxes }) => boxes.length > 0);
   const contentsOf = (keys: readonly (string | undefined)[]): LaneContent[] =>
     nodes.map((node, k) => ({
       node,
       blocks: blocks[k]!,
       cards: cards.filter(({ event }) => scene.columns.node[event] === node),
       strips:
-        role === undefined
+        role === undefined || !hasStrip(node)
           ? []
           : keys.map((key) => statesOf(role, values.get(node) ?? [], startOf(scene, range, node), key)),
     }));
@@ -119,12 +118,10 @@ function layOutRole(
   if (rightward) return { contents: contentsOf([undefined]), widthPx: rightwardStripPx(lanePx) };
   const sizeOf = (items: readonly Item[], softPx: number, hardPx: number): number => {
     const { fullPx, minPx } = widthsOf(items, ruler);
-    return Math.ceil(Math.max(MIN_PX, Math.min(fullPx + PAD_PX + 4, softPx), Math.min(minPx + PAD_PX, hardPx)));
+    return Math.ceil(Math.max(MIN_PX, Math.min(fullPx + PAD_PX + 6, softPx), Math.min(minPx + PAD_PX, hardPx)));
   };
   const stateItems = (contents: readonly LaneContent[]): Item[] =>
-    contents.flatMap(({ strips, blocks: own }) =>
-      strips.flat().flatMap(({ at, items, boxed }) => (blockAt(own, at) === undefined ? items : boxed)),
-    );
+    contents.flatMap(({ strips }) => strips.flat().flatMap(({ items }) => items));
   const otherItems = nodes.flatMap((node, k) =>
     [...blocks[k]!, ...cards.filter(({ event }) => scene.columns.node[event] === node)].flatMap(({ items }) => items),
   );

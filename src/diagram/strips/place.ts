@@ -1,183 +1,147 @@
 /**
- * Places the captions and cards of a short story along their lanes, clear of the arrows that cross them, and moves rows
- * apart where they do not fit.
+ * Places the texts of a lane. A card is centred on its event, and a value or a role stands directly below it. The text
+ * of any other block describes its whole period, so it takes free space inside the block.
+ *
+ * In a short story, rows grow until these texts fit. In a window, a text that does not fit is omitted.
  */
 import type { Frame } from '../frame';
 import type { Axis } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { moveRows, rowYs, withRowYs } from '../placement/row-space';
-import { yOfPosition } from './positions';
-import type { Caption, Card, LaneStrip, Placed } from './strip';
-
-/** A y that moves with a row. */
-interface RowY {
-  readonly row: number;
-  readonly px: number;
-}
-
-/** An arrow, or a rectangle as a line through its middle with a thickness. */
-interface Hindrance {
-  readonly x1: number;
-  readonly x2: number;
-  readonly y1: RowY;
-  readonly y2: RowY;
-  readonly halfPx: number;
-  readonly isArrow: boolean;
-}
+import { START, positionOf, yOfPosition } from './positions';
+import type { Caption, Card, LaneStrip, Placed, Position } from './strip';
 
 export type Range = readonly [top: number, bottom: number];
 
-export const GAP_PX = 2.5;
-const ARROW_HALF_PX = 1.5;
-export const MARK_HALF_PX = 8;
-/** Rows move in steps of at least this, and a row gains at most `MAX_GROWTH_PX`. */
-const STEP_PX = 5;
-const MAX_GROWTH_PX = 130;
-const MAX_RIGHTWARD_GROWTH_PX = 260;
-const MAX_ROUNDS = 40;
-
-export function placeStrips(frame: Frame): readonly Placed[] {
-  const ys = rowYs(frame.axis);
-  return lanesOf(frame).flatMap((lane) => placeLane(frame.axis, ys, lane));
+/** A position at which a lane has an edge, a sign or texts, and the space that they take before and after it. */
+interface Stop {
+  readonly at: Position;
+  abovePx: number;
+  belowPx: number;
+  readonly texts: { readonly content: Caption | Card; readonly offsetPx: number }[];
 }
 
-/** Returns an axis on which the strips of `drawn` fit, or the same axis. `drawn` may have other row positions. */
-export function fitStrips(axis: Axis, drawn: Frame): Axis {
-  const lanes = lanesOf(drawn);
-  const ys = rowYs(axis);
-  const grown = ys.map(() => 0);
-  const maxPx = drawn.rightward ? MAX_RIGHTWARD_GROWTH_PX : MAX_GROWTH_PX;
-  for (let round = 0; round < MAX_ROUNDS; round++) {
-    const needs = new Map<number, number>();
-    for (const { lacks } of lanes.flatMap((lane) => placeLane(axis, ys, lane)))
-      if (lacks !== undefined && grown[lacks.row]! < maxPx)
-        needs.set(lacks.row, Math.max(needs.get(lacks.row) ?? 0, lacks.px));
-    if (needs.size === 0) break;
-    for (const [row, px] of needs) {
-      moveRows(ys, row, px);
-      grown[row]! += px;
-    }
-  }
-  return grown.some((px) => px > 0) ? withRowYs(axis, ys) : axis;
-}
-
-interface Lane {
-  readonly strip: LaneStrip;
+interface LaneSpace {
   readonly x: number;
-  readonly hindrances: readonly Hindrance[];
+  readonly yOf: (at: Position) => number;
+  /** The positions of the ticks and marks in the middle of the lane. */
+  readonly signs: readonly Position[];
+  /** The ranges that no text may cover. */
+  readonly taken?: readonly Range[];
+  /** The ranges in which arrows cross the lane. With them, a block's text is centred between them if it can be. */
+  readonly arrows?: readonly Range[];
 }
 
-function lanesOf(frame: Frame): readonly Lane[] {
-  const { axis, base, lanes, obstacles, spots, strokes } = frame;
-  if (lanes.strips === undefined) return [];
+const GAP_PX = 2;
+const SIGN_HALF_PX = 8;
+/** The rounding error of a row's position. */
+const TOLERANCE_PX = 0.05;
+
+/** Returns the texts of a short story. */
+export function placeStrips(frame: Frame): readonly Placed[] {
+  const { axis, lanes, strokes } = frame;
   const ys = rowYs(axis);
-  const rowYOf = (y: number): RowY => {
-    const row = ys.reduce((best, each, k) => (Math.abs(each - y) < Math.abs(ys[best]! - y) ? k : best), 0);
-    return { row, px: y - ys[row]! };
-  };
-  const area = (x1: number, x2: number, y: number, halfPx: number): Hindrance => {
-    const at = rowYOf(y);
-    return { x1, x2, y1: at, y2: at, halfPx, isArrow: false };
-  };
-  const all: Hindrance[] = [
-    ...strokes.map(({ x1, x2, y1, y2 }) => ({
-      x1,
-      x2,
-      y1: rowYOf(y1),
-      y2: rowYOf(y2),
-      halfPx: ARROW_HALF_PX,
-      isArrow: true,
-    })),
-    ...spots.map(({ x, y }) => area(x - MARK_HALF_PX + 4, x + MARK_HALF_PX - 4, y, MARK_HALF_PX)),
-    ...obstacles
-      .filter(({ coverable, isOfStrip }) => coverable !== true && isOfStrip !== true)
-      .map(({ left, right, top, bottom }) => area(left, right, base + (top + bottom) / 2, (bottom - top) / 2)),
-  ];
-  return lanes.strips.lanes.map((strip) => {
+  return (lanes.strips?.lanes ?? []).flatMap((strip) => {
     const x = laneX(lanes, strip.node);
-    const halfPx = strip.widthPx / 2 - 1;
-    const hindrances = all.filter(({ x1, x2 }) => Math.min(x1, x2) < x + halfPx && Math.max(x1, x2) > x - halfPx);
-    return { strip, x, hindrances };
+    const arrows = strokes.flatMap(({ x1, y1, x2, y2 }): Range[] => {
+      const left = Math.max(Math.min(x1, x2), x - strip.widthPx / 2 + GAP_PX);
+      const right = Math.min(Math.max(x1, x2), x + strip.widthPx / 2 - GAP_PX);
+      const [a, b] = [left, right].map((each) => y1 + ((y2 - y1) * (each - x1)) / (x2 - x1));
+      return left < right ? [[Math.min(a!, b!), Math.max(a!, b!)]] : [];
+    });
+    return placeLane(strip, { x, yOf: (at) => yOfPosition(axis, ys, at), signs: signsOf(frame, x), arrows });
   });
 }
 
-function placeLane(axis: Axis, ys: readonly number[], { strip, x, hindrances }: Lane): readonly Placed[] {
+/** Returns an axis on which the texts of `drawn` fit, or the same axis. `drawn` may have other row positions. */
+export function fitStrips(axis: Axis, drawn: Frame): Axis {
+  const ys = rowYs(axis);
+  const end = ys.at(-1);
+  const slackPx = ([a, b]: readonly [Stop, Stop]): number =>
+    yOfPosition(axis, ys, b.at) - b.abovePx - yOfPosition(axis, ys, a.at) - a.belowPx;
+  const widen = (gap: readonly [Stop, Stop], px: number): void => {
+    const row = Math.ceil(gap[1].at);
+    const share = gap[1].at - Math.max(gap[0].at, row - 1);
+    if (slackPx(gap) < px - TOLERANCE_PX) moveRows(ys, row, (px - slackPx(gap)) / share);
+  };
+  const lanes = (drawn.lanes.strips?.lanes ?? []).map((strip) => {
+    const stops = stopsOf(strip, [START, ys.length - 1], signsOf(drawn, laneX(drawn.lanes, strip.node)));
+    return { strip, gaps: stops.slice(1).map((stop, k) => [stops[k]!, stop] as const) };
+  });
+  // Short gaps come first, because their growth also serves the longer ones.
+  for (const gap of lanes.flatMap(({ gaps }) => gaps).sort(([a, b], [c, d]) => b.at - a.at - (d.at - c.at)))
+    if (gap[0].texts.length + gap[1].texts.length > 0) widen(gap, GAP_PX);
+  for (const { strip, gaps } of lanes) {
+    for (const { from, to, alongPx } of strip.captions.filter(({ isOfPeriod }) => isOfPeriod)) {
+      const inside = gaps.filter(([a, b]) => a.at >= from && b.at <= to);
+      widen(inside.sort((a, b) => slackPx(b) - slackPx(a))[0]!, alongPx + 2 * GAP_PX);
+    }
+  }
+  return ys.at(-1) === end ? axis : withRowYs(axis, ys);
+}
+
+function signsOf({ axis, spots }: Frame, x: number): readonly Position[] {
+  return spots.filter((spot) => spot.x === x).map(({ event }) => positionOf(axis, event));
+}
+
+export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows }: LaneSpace): readonly Placed[] {
   const placed: Placed[] = [];
-  const { node } = strip;
-  const last = ys.length - 1;
-  for (const card of strip.cards) placed.push(placeCard(card));
-  for (const caption of strip.captions) placed.push(placeCaption(caption));
+  const { node, captions } = strip;
+  const stops = stopsOf(strip, [], signs);
+  const fixed = [...taken, ...signs.map((at): Range => [yOf(at) - SIGN_HALF_PX, yOf(at) + SIGN_HALF_PX])];
+  const edges = stops.map(({ at }): Range => [yOf(at), yOf(at)]);
+  const takenFor = (content: Caption | Card): Range[] => [
+    ...fixed,
+    ...('at' in content ? [] : edges),
+    ...placed
+      .filter((other) => shareColumn(other.content, content))
+      .map((other): Range => [other.top, other.top + other.content.alongPx]),
+  ];
+  const texts = stops.flatMap((stop) =>
+    stop.texts.map(({ content, offsetPx }) => ({ content, top: yOf(stop.at) + offsetPx })),
+  );
+  for (const { content, top } of texts.sort((a, b) => Number('at' in b.content) - Number('at' in a.content)))
+    if (takenFor(content).every(([from, to]) => to <= top || from >= top + content.alongPx))
+      placed.push({ content, node, x: x + content.x, top });
+  for (const content of captions.filter(({ isOfPeriod }) => isOfPeriod)) {
+    const freeOf = (more: readonly Range[]): Range[] =>
+      freeRanges(yOf(content.from), yOf(content.to), [...takenFor(content), ...more]).filter(
+        ([from, to]) => to - from >= content.alongPx + 2 * GAP_PX - 2 * TOLERANCE_PX,
+      );
+    const range = freeOf(arrows ?? [])[0] ?? freeOf([]).at(-1);
+    if (range === undefined) continue;
+    const top = arrows === undefined ? range[0] + GAP_PX : (range[0] + range[1] - content.alongPx) / 2;
+    placed.push({ content, node, x, top });
+  }
   return placed;
-
-  function placeCard(card: Card): Placed {
-    const { at: row, alongPx: heightPx, acrossPx: widthPx } = card;
-    const previous = placed.at(-1);
-    const below = previous === undefined ? -Infinity : previous.top + previous.content.alongPx + GAP_PX;
-    const isStacked = (previous?.content as Card | undefined)?.at === row;
-    const top = isStacked ? below : ys[row]! - heightPx / 2;
-    const bottom = top + heightPx;
-    const lacking = (at: number, px: number): Placed => ({ content: card, node, x, top, lacks: { row: at, px } });
-    const above = Math.max(below, yOfPosition(axis, ys, row - 1) + (row === 0 ? 0 : MARK_HALF_PX + GAP_PX));
-    if (top < above - 0.01) return lacking(row, above - top);
-    const limit = yOfPosition(axis, ys, row + 1) - (row + 1 === last ? 0 : MARK_HALF_PX + GAP_PX);
-    if (bottom > limit + 0.01) return lacking(row + 1, bottom - limit);
-    for (const hindrance of hindrances) {
-      if (!hindrance.isArrow && hindrance.y1.row === row) continue;
-      const range = rangeOf(hindrance, x, widthPx - 4);
-      if (range === undefined || range[1] <= top || range[0] >= bottom) continue;
-      // Space above the row moves the card below a hindrance, unless that starts in the row too.
-      const isAbove = hindrance.y1.row < row && (hindrance.y2.row <= row || range[0] + range[1] < top + bottom);
-      return lacking(isAbove ? row : row + 1, STEP_PX);
-    }
-    return { content: card, node, x, top };
-  }
-
-  function placeCaption(caption: Caption): Placed {
-    const { from, to, acrossPx: widthPx, alongPx: heightPx } = caption;
-    const centre = x + caption.x;
-    const [start, end] = [yOfPosition(axis, ys, from) + GAP_PX, yOfPosition(axis, ys, to) - GAP_PX];
-    const texts = placed
-      .filter((other) => Math.abs(other.x - centre) < (other.content.acrossPx + widthPx) / 2)
-      .map(({ top, content }): Range => [top - 1, top + content.alongPx + 1]);
-    // A caption follows the earlier captions of its position.
-    const first = Math.max(start, ...placed.filter((other) => isBefore(other, caption)).map(({ top }) => top));
-    const taken = [...texts];
-    for (const hindrance of hindrances) {
-      const range = rangeOf(hindrance, centre, widthPx + 2);
-      if (range !== undefined) taken.push(range);
-    }
-    const free = freeRanges(first, end, taken);
-    const largest = free.reduce((best, each) => (each[1] - each[0] > best[1] - best[0] ? each : best), [start, start]);
-    const lackingPx = heightPx - (largest[1] - largest[0]);
-    if (lackingPx > 0.01) {
-      const top = freeRanges(first, Infinity, texts).find(([a, b]) => b - a >= heightPx)![0];
-      const row = Math.min(last, Math.floor(from) + 1);
-      return { content: caption, node, x: centre, top, lacks: { row, px: Math.max(STEP_PX, lackingPx) } };
-    }
-    if (caption.isCentred === true)
-      return { content: caption, node, x: centre, top: (largest[0] + largest[1] - heightPx) / 2 };
-    const top = free.find(([a, b]) => b - a >= heightPx - 0.01)![0];
-    // A value that stands beyond the next row would seem to belong to that row.
-    const row = Math.ceil(from) + 1;
-    const isLate = from >= 0 && row < last && top > ys[row]! - heightPx / 2;
-    return { content: caption, node, x: centre, top, lacks: isLate ? { row, px: STEP_PX } : undefined };
-  }
-
-  /** Returns the range that a hindrance takes of a column, if any. */
-  function rangeOf({ x1, x2, y1, y2, halfPx }: Hindrance, centre: number, widthPx: number): Range | undefined {
-    const left = Math.max(Math.min(x1, x2), centre - widthPx / 2);
-    const right = Math.min(Math.max(x1, x2), centre + widthPx / 2);
-    if (left >= right) return undefined;
-    const [from, to] = [ys[y1.row]! + y1.px, ys[y2.row]! + y2.px];
-    const [a, b] = [from + ((to - from) * (left - x1)) / (x2 - x1), from + ((to - from) * (right - x1)) / (x2 - x1)];
-    return [Math.min(a, b) - halfPx, Math.max(a, b) + halfPx];
-  }
 }
 
-function isBefore({ content }: Placed, caption: Caption): boolean {
-  return 'from' in content && content.from === caption.from && (content.x === caption.x || content.x === 0);
+/** Returns the stops of a lane in order, with the texts of each stacked below its sign. */
+function stopsOf({ cards, captions }: LaneStrip, ends: readonly Position[], signs: readonly Position[]): Stop[] {
+  const stops = new Map<Position, Stop>();
+  const add = (at: Position, px: number): void => void stops.set(at, { at, abovePx: px, belowPx: px, texts: [] });
+  for (const at of [...ends, ...cards.map((card) => card.at), ...captions.flatMap(({ from, to }) => [from, to])])
+    add(at, 0);
+  for (const at of signs) add(at, SIGN_HALF_PX);
+  for (const content of [...cards, ...captions.filter(({ isOfPeriod }) => !isOfPeriod)]) {
+    const stop = stops.get('at' in content ? content.at : content.from)!;
+    const bottoms = stop.texts.flatMap((other) =>
+      shareColumn(other.content, content) ? other.offsetPx + other.content.alongPx : [],
+    );
+    const abovePx = Math.max(signs.includes(stop.at) ? SIGN_HALF_PX : 0, ...bottoms);
+    const offsetPx = 'at' in content && abovePx === 0 ? -content.alongPx / 2 : abovePx + GAP_PX;
+    stop.texts.push({ content, offsetPx });
+    stop.abovePx = Math.max(stop.abovePx, -offsetPx);
+    stop.belowPx = Math.max(stop.belowPx, offsetPx + content.alongPx);
+  }
+  return [...stops.values()].sort((a, b) => a.at - b.at);
 }
 
+function shareColumn(a: Caption | Card, b: Caption | Card): boolean {
+  return Math.abs(a.x - b.x) < (a.acrossPx + b.acrossPx) / 2;
+}
+
+/** Returns the parts of a range that are not taken. */
 export function freeRanges(from: number, to: number, taken: readonly Range[]): readonly Range[] {
   const free: Range[] = [];
   let start = from;

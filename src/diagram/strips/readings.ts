@@ -82,7 +82,7 @@ function recordedReadings(scene: Scene, { axis, isWhole, rows }: StripRange): re
   return isWhole && extra.length > MAX_EXTRA_READINGS ? own : [...own, ...extra].sort((a, b) => a.event - b.event);
 }
 
-/** The cards of a window have no space for bars and an icon. */
+/** The cards of a window have no space for bars. */
 function recordedCards(scene: Scene, readings: readonly Reading[], isWhole: boolean): readonly CardContent[] {
   const { cause, kind, node, t } = scene.columns;
   const intervals = readings.filter(({ bounds }) => bounds !== undefined && bounds.latest > bounds.earliest);
@@ -110,8 +110,11 @@ function recordedCards(scene: Scene, readings: readonly Reading[], isWhole: bool
         ),
       );
     } else {
-      items.push({ text: readingText(detail), className: 'main chip', ...(isWhole && { icon: 'clock' }) });
-      if (detail.clock !== 'wall') items.push({ text: String(detail.clock), className: 'title' });
+      const name = detail.clock === 'wall' ? 'clock' : String(detail.clock);
+      items.push({
+        text: isWhole || detail.clock !== 'wall' ? `${name} ${readingText(detail)}` : readingText(detail),
+        className: 'main chip',
+      });
     }
     if (isWrong) items.push({ text: 'misses true time', className: 'detail lost' });
     return { event, className, items };
@@ -134,7 +137,7 @@ function intervalItems(now: ReadingBounds, earlier: ReadingBounds | undefined, a
   }));
   const overlaps = earlier !== undefined && now.earliest <= earlier.latest && earlier.earliest <= now.latest;
   return [
-    { text: rangeText(now), className: 'main chip', icon: 'clock' },
+    { text: rangeText(now), className: 'main chip' },
     { intervals: bars },
     ...(earlier === undefined ? [] : [{ text: overlaps ? 'overlap' : 'no overlap', className: 'detail chip' }]),
   ];

@@ -1,4 +1,4 @@
-/** The cards of rejected messages and values, with the comparison that rejected them: “rejects, 1 < 2”. */
+/** The cards of rejected messages and values, with the comparison that rejected them: “rejects: 1 < 2”. */
 import { isRecord } from '../../base/plain';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
@@ -16,12 +16,8 @@ export function rejectionCards(scene: Scene, { rows }: StripRange): readonly Car
       const node = scene.columns.node[event]!;
       const rejection = rejectionOf(scene, event);
       if (rejection === undefined || cards.has(node)) continue;
-      const style = rejection.isLoss ? 'lost' : 'rejects';
-      const items = [
-        { text: rejection.verb, className: `main ${style}` },
-        { text: rejection.comparison, className: `detail ${style}` },
-      ];
-      cards.set(node, { event, className: `strip-card ${style}`, items });
+      const items = [{ text: `${rejection.verb}: ${rejection.comparison}`, className: 'main lost' }];
+      cards.set(node, { event, className: 'strip-card rejects', items });
     }
     return [...cards.values()];
   });
@@ -43,5 +39,5 @@ function staleRoundAt(scene: Scene, event: number): Rejection | undefined {
   const k = roles.at(event);
   const [sent, own] = [isRecord(body) ? body[word] : undefined, k < 0 ? NaN : parseFloat(roles.text(k, 1))];
   if (typeof sent !== 'number' || !(sent < own)) return undefined;
-  return { verb: 'rejects', comparison: `${word} ${comparisonText(sent, own, false)}`, isLoss: false };
+  return { verb: 'rejects', comparison: `${word} ${comparisonText(sent, own, false)}` };
 }

@@ -12,15 +12,13 @@ export type Position = number;
 
 /** A period of one node. */
 export interface Period {
-  readonly kind: 'down' | 'paused' | 'waits' | 'role' | 'lease' | 'holds' | 'timer';
+  readonly kind: 'down' | 'paused' | 'waits' | 'slow' | 'role' | 'lease' | 'holds' | 'timer';
   readonly from: number;
   /** The event that ends it or, with `untilUs`, the first event after its end. -1 if it outlasts the run. */
   readonly to: number;
   readonly untilUs?: number | undefined;
   /** The name, and further lines. */
   readonly lines: readonly string[];
-  /** The classes of its style and colour. */
-  readonly style: string;
   readonly hasDuration: boolean;
   /** The event whose label the name replaces. */
   readonly replaces?: number | undefined;
@@ -43,15 +41,10 @@ export type Item =
   | {
       readonly text: string;
       readonly className: string;
-      readonly icon?: 'clock' | 'lock';
       /** The event that reveals the text, if it is later than the caption's, such as the end of a duration. */
       readonly event?: number;
     }
-  | {
-      readonly boxes: readonly HuedBox[];
-      /** Set if the oldest boxes may be omitted. */
-      readonly isList?: boolean;
-    }
+  | { readonly boxes: readonly HuedBox[] }
   | { readonly intervals: readonly IntervalBar[] };
 
 /** A text or a shape, relative to the top centre of its caption. */
@@ -71,6 +64,8 @@ export interface Segment {
   readonly from: Position;
   readonly to: Position;
   readonly className: string;
+  /** The classes of a strip's look and colour. A block has none. */
+  readonly style?: string;
   readonly isBlock?: true;
   readonly isHatched?: boolean | undefined;
   /** The offset of its centre from the lane. */
@@ -81,18 +76,19 @@ export interface Segment {
 /** A typeset text, and its size across its lane and along the time axis. */
 export interface Text {
   readonly typeset: Typeset;
+  /** The offset of its centre from the lane. */
+  readonly x: number;
   readonly acrossPx: number;
   readonly alongPx: number;
 }
 
-/** Text in a segment. It stands as close to `from` as the arrows allow, and ends before `to`. */
+/** Text in a segment. It stands directly below `from`, and ends before `to`. */
 export interface Caption extends Text {
   readonly event: number;
   readonly from: Position;
   readonly to: Position;
-  readonly x: number;
-  /** Set if it should stand in the middle of the free space instead. */
-  readonly isCentred?: boolean | undefined;
+  /** True if it describes the whole period rather than its start, and so may stand anywhere before `to`. */
+  readonly isOfPeriod: boolean;
   /** The track whose change it names, or ''. */
   readonly track: string;
   /** The events whose labels it replaces. */
@@ -113,8 +109,6 @@ export interface Placed {
   readonly node: number;
   readonly x: number;
   readonly top: number;
-  /** If it does not fit: the row that needs more space above it, and how much at least. */
-  readonly lacks?: { readonly row: number; readonly px: number } | undefined;
 }
 
 export interface LaneStrip {

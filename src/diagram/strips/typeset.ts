@@ -1,5 +1,5 @@
 /** Wraps the items of a caption or a card to the width of its lane. */
-import { LOCK, roundedRect } from '../figures/pen';
+import { roundedRect } from '../figures/pen';
 import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import type { Ruler } from '../ruler';
@@ -8,13 +8,9 @@ import type { HuedBox, IntervalBar, Item, Piece, Typeset } from './strip';
 export const LINE_PX = 13;
 const BASELINE_PX = 10;
 const MAX_LINES = 4;
-const ICON_PX = 13;
-const ICONS = { clock: 'M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0zM0 -2.6V0H2.2', lock: LOCK };
 /** Space between a box and its text, on both sides together, and between two boxes. */
 const BOX_PAD_PX = 7;
 const BOX_GAP_PX = 2;
-/** A list with more lines of boxes omits its oldest boxes. */
-const MAX_BOX_LINES = 3;
 const BAR_PX = 8;
 const MIN_BARS_PX = 64;
 /** The widths at which a column wraps. It takes the first at which its item is not too tall. */
@@ -22,8 +18,6 @@ const COLUMN_WIDTHS_PX = [96, 150, 240, 600];
 const COLUMN_GAP_PX = 6;
 /** A space, except before a unit of time. */
 const UNIT_SAFE = / (?![mµ]?s\b)/;
-/** Width of the smaller, regular font for words that would not fit otherwise, relative to the normal font. */
-const TIGHT_FACTOR = 0.91;
 /** A space, except within “term 2” or “10 ms”. */
 const BREAKABLE = / (?!\d{1,3}$|[mµ]?s\b|[=<>–] )/;
 
@@ -35,11 +29,11 @@ export function widthsOf(items: readonly Item[], ruler: Ruler): { readonly fullP
     for (const word of text.split(UNIT_SAFE)) minPx = Math.max(minPx, ruler.widthPx(word) * factor + padPx);
   };
   for (const item of items) {
-    if ('text' in item) add(item.text, factorOf(item.className), item.icon === undefined ? 0 : ICON_PX);
+    if ('text' in item) add(item.text, factorOf(item.className), 0);
     else if ('intervals' in item) fullPx = Math.max(fullPx, MIN_BARS_PX);
     else {
-      for (const box of item.boxes) add(box.text, boxFactor(box), padOf(box));
-      const widths = item.boxes.map((box) => ruler.widthPx(box.text) * boxFactor(box) + padOf(box) + BOX_GAP_PX);
+      for (const box of item.boxes) add(boxText(box), boxFactor(box), padOf(box));
+      const widths = item.boxes.map((box) => ruler.widthPx(boxText(box)) * boxFactor(box) + padOf(box) + BOX_GAP_PX);
       fullPx = Math.max(
         fullPx,
         widths.reduce((sum, px) => sum + px, 0),
@@ -55,21 +49,17 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
   for (const item of items) {
     if ('text' in item) addText(item);
     else if ('intervals' in item) item.intervals.forEach(addInterval);
-    else addBoxes(item.boxes, item.isList === true);
+    else addBoxes(item.boxes);
   }
   return { pieces, widthPx, heightPx: y };
 
-  function addText({ text, className, icon, event }: Extract<Item, { text: string }>): void {
-    const iconPx = icon === undefined ? 0 : ICON_PX;
-    const isTight = isTooWide(ruler, text, (maxPx - iconPx) / factorOf(className));
-    const factor = isTight ? TIGHT_FACTOR : factorOf(className);
-    const classes = `strip-text ${className}${isTight ? ' tight' : ''}`;
-    for (const [k, line] of wrap(ruler, text, (maxPx - iconPx) / factor).entries()) {
-      const [linePx, indentPx] = [ruler.widthPx(line) * factor, k === 0 ? iconPx : 0];
-      if (indentPx > 0)
-        pieces.push({ className: `strip-icon ${icon}-icon`, d: ICONS[icon!], x: -linePx / 2 - 2, y: y + 6 });
-      pieces.push({ className: classes, text: line, event, x: indentPx / 2, y: y + BASELINE_PX });
-      widthPx = Math.max(widthPx, linePx + indentPx);
+  function addText({ text, className, event }: Extract<Item, { text: string }>): void {
+    const isTight = isTooWide(ruler, text, maxPx / factorOf(className));
+    const factor = isTight ? 1 : factorOf(className);
+    for (const line of wrap(ruler, text, maxPx / factor)) {
+      const classes = `strip-text ${className}${isTight ? ' tight' : ''}`;
+      pieces.push({ className: classes, text: line, event, x: 0, y: y + BASELINE_PX });
+      widthPx = Math.max(widthPx, ruler.widthPx(line) * factor);
       y += LINE_PX;
     }
   }
@@ -82,22 +72,20 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
     y += BAR_PX;
   }
 
-  function addBoxes(boxes: readonly HuedBox[], isList: boolean): void {
-    for (const line of flowed(boxes, ruler, maxPx, isList ? MAX_BOX_LINES : Infinity)) {
+  function addBoxes(boxes: readonly HuedBox[]): void {
+    for (const line of flowed(boxes, ruler, maxPx)) {
       const linePx = line.reduce((sum, { px }) => sum + px + BOX_GAP_PX, -BOX_GAP_PX);
       const isPlain = line.every(({ box }) => box.look === 'plain');
       const heightPx = Math.max(...line.map(({ lines }) => lines.length)) * 12 + (isPlain ? 0 : 4);
       let x = -linePx / 2;
       for (const { box, lines, px, isTight } of line) {
         const { look, hue } = box;
-        // A value without a writer is pale, so that it does not outweigh the messages.
-        const style = look === 'safe' && hue === 'neutral' ? `${look} pale` : look;
-        const className = `figure-box ${style}${look === 'lost' ? '' : ` ${hue}`}`;
+        const className = `figure-box ${look}${look === 'lost' ? '' : ` ${hue}`}`;
         if (look !== 'plain') pieces.push({ className, d: roundedRect(px, heightPx), x, y: y + 1 });
         const top = y + 1 + (heightPx - 12 * lines.length) / 2;
         for (const [k, text] of lines.entries())
           pieces.push({
-            className: `figure-text ${style}${isTight ? ' tight' : ''}`,
+            className: `figure-text ${look}${isTight ? ' tight' : ''}`,
             text,
             x: x + px / 2,
             y: top + 12 * k + 9.8,
@@ -140,22 +128,18 @@ interface SizedBox {
   readonly box: HuedBox;
   readonly lines: readonly string[];
   readonly px: number;
+  /** True if a word is too wide for bold text. */
   readonly isTight: boolean;
 }
 
-/** Breaks boxes into lines. If there are too many, an ellipsis replaces the oldest boxes. */
-function flowed(
-  boxes: readonly HuedBox[],
-  ruler: Ruler,
-  maxPx: number,
-  maxLines: number,
-): readonly (readonly SizedBox[])[] {
+/** Breaks boxes into lines. */
+function flowed(boxes: readonly HuedBox[], ruler: Ruler, maxPx: number): readonly (readonly SizedBox[])[] {
   const lines: SizedBox[][] = [];
   let freePx = 0;
   for (const box of boxes) {
-    const text = box.note === undefined ? box.text : `${box.text} · ${box.note}`;
+    const text = boxText(box);
     const isTight = isTooWide(ruler, text, (maxPx - padOf(box)) / boxFactor(box));
-    const [factor, padPx] = isTight ? [TIGHT_FACTOR, padOf(box) / 2] : [boxFactor(box), padOf(box)];
+    const [factor, padPx] = isTight ? [1, padOf(box) / 2] : [boxFactor(box), padOf(box)];
     const texts = wrap(ruler, text, (maxPx - padPx) / factor);
     const px = Math.max(...texts.map((line) => ruler.widthPx(line))) * factor + padPx;
     if (px > freePx || lines.length === 0) {
@@ -165,17 +149,20 @@ function flowed(
     lines.at(-1)!.push({ box, lines: texts, px, isTight });
     freePx -= px + BOX_GAP_PX;
   }
-  const first = boxes.findIndex(({ look }) => look !== 'plain');
-  const textLines = lines.reduce((sum, line) => sum + Math.max(...line.map((each) => each.lines.length)), 0);
-  if (textLines <= maxLines || boxes.filter(({ look }) => look !== 'plain').length < 3) return lines;
-  if (boxes[first]!.look === 'lost') return lines;
-  const ellipsis: HuedBox[] = boxes[first - 1]?.text === '…' ? [] : [{ text: '…', look: 'plain', hue: '' }];
-  return flowed([...boxes.slice(0, first), ...ellipsis, ...boxes.slice(first + 1)], ruler, maxPx, maxLines);
+  return lines;
 }
 
+function boxText({ text, note }: HuedBox): string {
+  return note === undefined ? text : `${text}, ${note}`;
+}
+
+/** Breaks a text between words. Of two clauses, the second starts on a new line. */
 function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {
   // The lane's width was computed from the same texts, so allow for rounding.
   const maxPx = limitPx + 0.01;
+  const clauses = text.split(/(?<=[:,]) /);
+  if (clauses.length === 2 && ruler.widthPx(text) > maxPx)
+    return clauses.flatMap((clause) => wrap(ruler, clause, limitPx));
   const words = text.split(BREAKABLE).flatMap((word) => (ruler.widthPx(word) > maxPx ? word.split(' ') : word));
   const lines: string[] = [];
   for (const word of words) {

@@ -30,7 +30,7 @@ const MAX_SHOWN = 5;
 /** A window colours values by their writers only if the run has at most this many changes and nodes. */
 const MAX_COLOURED = 600;
 /** The colours of the successive values of a single field that no client wrote. Clients have other colours. */
-const VALUE_HUES = ['owner-2', 'owner-5', 'owner-0'];
+const VALUE_HUES = ['owner-3', 'owner-4', 'owner-5'];
 
 interface Found extends SmallFigure {
   readonly event: number;
@@ -50,9 +50,17 @@ export function valueChangesOf(
   const found = nodes.flatMap((node) => changesOn(scene, range, node)).sort((a, b) => a.event - b.event);
   if (found.length === 0) return byNode;
   const hueOf = range.isWhole ? createHues(scene) : huesOfRun(scene);
+  // The entries of a short story name their term only if there are several.
+  const entries = found.flatMap(({ figure, boxes }) => (figures[figure]!.is === 'boxes' ? boxes : []));
+  const hasOneTerm = range.isWhole && new Set(entries.flatMap(({ note }) => note ?? [])).size === 1;
   for (const change of found) {
     const { event, at, key } = change;
-    const boxes = change.boxes.map((box) => ({ ...box, hue: hueOf(change, box) }));
+    const hasNotes = !hasOneTerm || figures[change.figure]!.is !== 'boxes';
+    const boxes = change.boxes.map((box) => ({
+      ...box,
+      note: hasNotes ? box.note : undefined,
+      hue: hueOf(change, box),
+    }));
     addTo(byNode, scene.columns.node[event]!, { event, at, figure: figures[change.figure]!, key, boxes });
   }
   return byNode;
@@ -106,10 +114,8 @@ function createHues(scene: Scene): HueOf {
   return ({ event, figure, key }, { text, note, look, colour }) => {
     if (colour !== undefined) return hueClass({ scene }, colour);
     if (look === 'plain' || figures[figure]!.is === 'bars') return 'neutral';
-    // Siblings have several writers.
-    if (text.includes(' | ')) return VALUE_HUES[0]!;
     // A pending value has no version yet.
-    const value = `${figure} ${key !== '' && text.startsWith(`${key}: `) ? text.slice(key.length + 2) : text} ${key}`;
+    const value = `${figure} ${text} ${key}`;
     let hue = hues.get(`${value} ${note}`) ?? (look === 'safe' ? hues.get(`${value} undefined`) : undefined);
     if (hue !== undefined && (hue !== 'neutral' || figures[figure]!.is === 'cells')) return hue;
     const writer = isInitial(scene, event) ? 'neutral' : operationClass(scene, event);

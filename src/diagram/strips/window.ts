@@ -3,7 +3,6 @@
  * a text that does not fit is omitted, and its event keeps its label. Widths and positions do not depend on the scroll
  * position.
  */
-import { addTo } from '../../base/collections';
 import { KIND } from '../../trace/trace';
 import type { Frame } from '../frame';
 import { nodesIn } from '../frame';
@@ -15,13 +14,13 @@ import { blocksOf, hasBlockAt, hasBlocks } from './blocks';
 import { PAD_PX, rightwardStripPx, stripOf, stripsOf } from './lane';
 import { startOf } from './layout';
 import type { StripOptions } from './layout';
-import { GAP_PX, MARK_HALF_PX, freeRanges } from './place';
+import { placeLane } from './place';
 import type { Range } from './place';
 import { windowRange } from './range';
 import { readingCards } from './readings';
 import { rejectionCards, rejectionOf } from './rejections';
 import { statesOf } from './state';
-import type { Card, LaneStrip, Placed } from './strip';
+import type { Card } from './strip';
 import { laneFiguresOf, valueChangesOf } from './values';
 
 /** The share of the lane distance that a strip takes: in general, for a vector or hybrid clock, and when zoomed out. */
@@ -31,8 +30,6 @@ const FAR_SHARE = 0.88;
 /** A narrow lane gives a larger share, up to the width of a word such as “candidate”. */
 const WORD_PX = 66;
 const MAX_PX = 132;
-/** The kinds of events whose marks are in the middle of a wide lane. */
-const CENTRED: ReadonlySet<number> = new Set([KIND.crash, KIND.restart, KIND.pause, KIND.resume, KIND.violation]);
 
 /** Returns lanes that know where they are wide, also outside the window, where the other end of an arrow may be. */
 export function withWindowWidths(options: StripOptions, crowded: boolean): Lanes {
@@ -83,8 +80,7 @@ export function withWindowStrips(frame: Frame, folds: readonly number[]): Lanes 
   ];
   const lanes = nodes.map((node) => {
     const figures = crowded ? [] : laneFiguresOf(scene, node);
-    const isTinted = scene.tracks.of('role', node).length === 0 || figures[0]?.is !== 'boxes';
-    const role = { figures, keys: [], declaresKeys: false, isTinted };
+    const role = { figures, keys: [], declaresKeys: false };
     const blocks = blocksOf(scene, range, node);
     const content = {
       node,
@@ -94,49 +90,19 @@ export function withWindowStrips(frame: Frame, folds: readonly number[]): Lanes 
     };
     return stripOf(frame, range, content, widthPx);
   });
-  const signs = signsOf(frame);
-  const acrossLanes = folds.map((event): Range => around(yOf(axis, event), axis.rowPx / 2));
+  const taken = folds.map((event): Range => [yOf(axis, event) - axis.rowPx / 2, yOf(axis, event) + axis.rowPx / 2]);
   // An export cannot be scrolled to the rest of a text.
-  if (frame.printed !== undefined) acrossLanes.push([-Infinity, frame.top]);
+  if (frame.printed !== undefined) taken.push([-Infinity, frame.top]);
   const placed = lanes.flatMap((strip) => {
     const x = laneX(frame.lanes, strip.node);
-    return placeLane(strip, x, [...acrossLanes, ...(signs.get(x) ?? [])]);
+    const signs = frame.spots.filter((spot) => spot.x === x).map(({ y }) => y);
+    return placeLane({ ...strip, cards: strip.cards.filter(isComplete) }, { x, yOf: (y) => y, signs, taken });
   });
   const texts = placed.map(({ content }) => content);
   return { ...frame.lanes, strips: { ...stripsOf(lanes, texts), placed } };
 }
 
-/** Returns the ranges that ticks and marks take in the middle of each lane, by its x. */
-function signsOf({ axis, events, lanes, scene: { columns }, spots }: Frame): ReadonlyMap<number, readonly Range[]> {
-  const signs = new Map<number, Range[]>();
-  for (const { x, y } of spots) addTo(signs, x, around(y, MARK_HALF_PX));
-  for (const event of events)
-    if (CENTRED.has(columns.kind[event]!))
-      addTo(signs, laneX(lanes, columns.node[event]!), around(yOf(axis, event), MARK_HALF_PX));
-  return signs;
-}
-
-function around(y: number, halfPx: number): Range {
-  return [y - halfPx, y + halfPx];
-}
-
 /** A truncated reading or comparison says less than the label that it would replace. */
 function isComplete({ typeset }: Card): boolean {
   return typeset.pieces.every((piece) => !('text' in piece && piece.text.endsWith('…')));
-}
-
-/** Texts ignore the arrows, and cover them with a plate. */
-function placeLane({ node, cards, captions }: LaneStrip, x: number, taken: Range[]): readonly Placed[] {
-  const placed: Placed[] = [];
-  const place = (content: Placed['content'], from: number, to: number): void => {
-    const near = taken.filter(([a, b]) => b > from && a < to);
-    const top = freeRanges(from, to, near).find(([a, b]) => b - a >= content.alongPx - 0.01)?.[0];
-    if (top === undefined) return;
-    placed.push({ content, node, x, top });
-    taken.push([top - 1, top + content.alongPx + 1]);
-  };
-  // A card may move off the centre as long as its mark stays on its edge.
-  for (const card of cards.filter(isComplete)) place(card, card.at - card.alongPx / 2, card.at + card.alongPx - GAP_PX);
-  for (const caption of captions) place(caption, caption.from + GAP_PX, caption.to - GAP_PX);
-  return placed;
 }

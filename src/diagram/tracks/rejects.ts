@@ -5,7 +5,7 @@
  *
  * A rule selects a delivery by the reason for which it is `ignored`, a response by the type that the node `sends`, or a
  * change of a state `field`. `value` is a path in the request's body or, with `field`, in the state. `against` is a
- * path in the state. `unit: 'us'` formats both as times, and `look: 'lost'` marks the loss of data.
+ * path in the state. `unit: 'us'` formats both as times.
  */
 import { formatTime } from '../../base/time';
 import { bodyOf, stateValues } from '../../trace/figures/reader';
@@ -21,7 +21,6 @@ import type { Track } from './track';
 export interface Rejection {
   readonly verb: string;
   readonly comparison: string;
-  readonly isLoss: boolean;
 }
 
 export const rejects: Track = {
@@ -42,7 +41,7 @@ export const rejects: Track = {
 export function rejectionAt(changes: Changes, event: number): Rejection | undefined {
   const k = changes.at(event);
   if (k < 0 || changes.event(k) !== event) return undefined;
-  return { verb: changes.text(k), comparison: changes.text(k, 1), isLoss: changes.value(k) === 1 };
+  return { verb: changes.text(k), comparison: changes.text(k, 1) };
 }
 
 export function comparisonText(value: number, against: number, isTime: boolean): string {
@@ -65,7 +64,7 @@ function read(trace: Trace, emit: EmitChange): (i: number, detail: () => EventDe
       const against = valueAtPath(String(rule['against']), state);
       const verb = fillTemplate(typeof rule['say'] === 'string' ? rule['say'] : 'rejects', state);
       if (typeof value !== 'number' || typeof against !== 'number' || verb === undefined) continue;
-      return emit(i, rule['look'] === 'lost' ? 1 : 0, [verb, comparisonText(value, against, rule['unit'] === 'us')]);
+      return emit(i, 0, [verb, comparisonText(value, against, rule['unit'] === 'us')]);
     }
   };
 

@@ -1,5 +1,5 @@
 /**
- * A node's role and round: a block on its lane, in the colour of the round, or a label where no block names a change.
+ * A node's role and round: an outline on its lane, or a label where no block names a change.
  * Followers have no block. A model names the relevant state fields in `show: { bands: … }`; roles set by `ctx.become`
  * need no configuration. A change's texts are the role and the round.
  */
@@ -9,7 +9,7 @@ import { fieldOf, maySetFields, textOf } from '../../trace/state/state-fields';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { BandLook, BandShow, EventDetail, EventDetails, Trace, TraceHeader } from '../../trace/trace';
-import { clientClass, termClass } from '../colours';
+import { roundedRect } from '../figures/pen';
 import { markAt } from '../labels/calls';
 import { detailIn, maxLabelPx } from '../frame';
 import type { Frame } from '../frame';
@@ -37,14 +37,8 @@ export const role: Track = {
   isFor: () => true,
   kinds: ['state', 'crash'],
   legend: {
-    description:
-      'A role: leader (in the color of its term), candidate, Byzantine or another phase. Followers have no block.',
-    shapes: ['leads term-0', 'seeks term-1', 'lies', 'works'].map((style, k) => ({
-      className: `strip-block ${style}`,
-      d: 'M-4 -9h8v18h-8z',
-      x: -21 + k * 14,
-      y: 0,
-    })),
+    description: 'A role, such as leader or candidate. Followers have no block.',
+    shapes: [{ className: 'strip-block role', d: roundedRect(20, 22), x: -10, y: -11 }],
   },
   read,
   draw,
@@ -156,13 +150,11 @@ function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period
   const said = eventsAtMark(axis, from).find((event) => setsRole(event) && details.description(event));
   const phrase = said === undefined ? '' : details.description(said)!;
   const isName = phrase !== '' && phrase.length <= MAX_NAME_CHARS && phrase.includes(inRound);
-  const client = look === 'leads' && inRound === '' ? clientClass(scene, lane) : '';
   return {
     kind: 'role',
     from,
     to: k + 1 < changes.length ? changes.event(k + 1) : -1,
     lines: isName ? phrase.split(', ') : [name, ...(inRound === '' ? [] : [`${roundWord(scene, lane)} ${inRound}`])],
-    style: `role ${client === '' ? styleOf(scene, changes, k) : `${look} ${client}`}`,
     hasDuration: false,
     replaces: isName ? said : undefined,
   };
@@ -173,13 +165,6 @@ function lookOf({ info, columns }: Scene, changes: Changes, k: number): BandLook
   const name = k < 0 ? '' : changes.text(k);
   if (name === '') return 'rests';
   return bandLookOf(name, bandShow(info.header, columns.nodes[columns.node[changes.event(k)]!]?.role)) ?? 'works';
-}
-
-/** Returns the classes of a block and its label: the look and, for a leader or candidate, the colour of its round. */
-function styleOf(scene: Scene, changes: Changes, k: number): string {
-  const look = lookOf(scene, changes, k);
-  if (look !== 'leads' && look !== 'seeks') return look;
-  return `${look} ${termClass(Number(/\d+/.exec(changes.text(k, 1))?.[0] ?? 1))}`;
 }
 
 /** Returns the first of the changes at the position of change `k`. Only the last of them is drawn. */
@@ -204,7 +189,7 @@ export function roleClassAt(frame: Frame, event: number): string | undefined {
   if (!(own >= 0 && changes.event(own) === event) && detailIn(frame, event)?.['role'] === undefined) return undefined;
   const k = changes.at(markAt(frame, event).at(-1)!);
   return k >= 0 && yOf(frame.axis, changes.event(k)) === yOf(frame.axis, event) && changesBand(frame, changes, k)
-    ? `role ${styleOf(scene, changes, k)}`
+    ? 'role'
     : undefined;
 }
 
@@ -236,5 +221,5 @@ function requestRoleLabel({ frame, lane, changes, laneX: x, requestLabel }: Trac
   const text = frame.ruler.fit(fullText, maxLabelPx(frame, 34 + halfPx));
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
   const candidates = [-1, 1].map((side) => laneLabelBox(x + side * (halfPx + 4), y1 - frame.base, widthPx, side > 0));
-  requestLabel(k, `role ${styleOf(frame.scene, changes, k)}`, text, candidates, { fullText });
+  requestLabel(k, 'role', text, candidates, { fullText });
 }

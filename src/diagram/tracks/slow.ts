@@ -1,17 +1,12 @@
-/** Draws a slow node's lane as a wave. The value is the slowdown factor. No node in the run can observe it directly. */
+/** A block while a node is slow. The value is the slowdown factor. No node in the run can observe it directly. */
 import type { EmitChange } from '../../trace/state/track-changes';
 import { slowFactorOf } from '../../trace/legacy-facts';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { EventDetail, EventDetails, Trace } from '../../trace/trace';
-import { laneHalfPx } from '../layout/lanes';
-import { trackSegments } from '../layout/pieces';
-import { round } from '../round';
+import { roundedRect } from '../figures/pen';
 import { isTimed } from '../scene';
 import type { Track } from './track';
-
-const WAVE_PX = 10;
-const AMPLITUDE_PX = 5;
 
 export const slow: Track = {
   id: 'slow',
@@ -21,15 +16,13 @@ export const slow: Track = {
   kinds: ['note'],
   legend: {
     description: 'The node is slow. Work and messages take longer.',
-    shapes: [{ className: 'slow', d: wave(22), x: 0, y: -11 }],
+    shapes: [{ className: 'strip-block waits', d: roundedRect(20, 22), x: -10, y: -11 }],
   },
   read,
-  draw({ frame: { axis, bottom, lanes, top }, lane, changes, laneX, path }) {
-    const waves = trackSegments(axis, changes, top, bottom).map(({ y1, y2 }) =>
-      wave(y2 - y1).replace('M0 0', `M0 ${round(y1 - top)}`),
-    );
-    const halfPx = laneHalfPx(lanes, lane, changes.event(0));
-    path('slow', waves.join(''), laneX - (halfPx === 0 ? 0 : halfPx + AMPLITUDE_PX), 'bands');
+  periodAt(_scene, _axis, changes, k) {
+    if (changes.value(k) === -Infinity) return undefined;
+    const to = k + 1 < changes.length ? changes.event(k + 1) : -1;
+    return { kind: 'slow', from: changes.event(k), to, lines: [`${changes.text(k)}× slower`], hasDuration: true };
   },
   describe(scene, changes, k, { event }) {
     if (changes.value(k) === -Infinity) return changes.event(k) === event ? 'no longer slow' : '';
@@ -38,14 +31,6 @@ export const slow: Track = {
     return `slow, everything takes ${times} times as long${isTimed(scene) ? ` since ${formatTime(scene.columns.t[changes.event(k)]!)}` : ''}`;
   },
 };
-
-/** Returns a wave that runs `heightPx` down from (0, 0). */
-function wave(heightPx: number): string {
-  let d = 'M0 0';
-  for (let y = 0, side = 1; y + WAVE_PX <= heightPx; y += WAVE_PX, side = -side)
-    d += `q${AMPLITUDE_PX * side} ${WAVE_PX / 2} 0 ${WAVE_PX}`;
-  return d;
-}
 
 function read(trace: Trace, emit: EmitChange): (i: number, detail: () => EventDetail) => void {
   return (i, detail) => {

@@ -52,7 +52,7 @@ export interface BoxesFigure extends FigureBase, BoxesRow {
   readonly link?: true;
   /** The text of a box, from its entry. `{value}` is a scalar entry itself, and `{key}` its key in a map. */
   readonly say?: Template;
-  /** The field of an entry that selects its colour, such as `term`. */
+  /** A numeric field of an entry, such as `term`. Each box names it, and it selects the colour in the large form. */
   readonly colour?: string;
   /** The number of the first position. Default: 1. */
   readonly first?: number;

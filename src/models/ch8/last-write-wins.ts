@@ -197,7 +197,6 @@ function show({ order }: PlainObject): Show {
               value: 'dropped.last.write.timestamp',
               against: 'dropped.last.kept.timestamp',
               unit: 'us',
-              look: 'lost',
             },
           ],
         },

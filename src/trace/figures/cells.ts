@@ -14,11 +14,13 @@ import type { Box } from './data';
 import { stripKeysOf } from './declared';
 import { bodyOf, hasRole, plain, setsAny, stateValues } from './reader';
 import type { Emit, FigureReader } from './reader';
-import { fillFrom, isList, member, textOf } from './values';
+import { fillFrom, hasSiblings, isList, member, textOf } from './values';
 import type { Values } from './values';
 
 /** Maximum number of keys that one event shows on the lane. */
 const LANE_KEYS = 4;
+/** Siblings have several writers, so their colour is that of no client. */
+const SIBLINGS_COLOUR = colourCode('owner', 3);
 
 /** Initial values of a field that are not worth a box on the lane. */
 const UNSET: ReadonlySet<string | undefined> = new Set(['–', '0', 'none', 'false']);
@@ -122,8 +124,13 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     const text = textOf(source.say, value, values);
     const before = stored.get(key)?.box;
     const writer = before?.text === text ? undefined : requests.onStored(key, text);
-    const colour =
-      writer !== undefined ? colourCode('client', writer) : before?.text === text ? before.colour : undefined;
+    const colour = hasSiblings(source.say, value)
+      ? SIBLINGS_COLOUR
+      : writer !== undefined
+        ? colourCode('client', writer)
+        : before?.text === text
+          ? before.colour
+          : undefined;
     const box: Box =
       text === '–' ? plain(text) : { text, look: 'safe', colour, note: fillFrom(source.version, value, values) };
     stored.set(key, { box, order: source.order === undefined ? undefined : orderOf(source.order, value, values) });
@@ -215,13 +222,12 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
       const undone: Box[] =
         draft?.isConfirmed && !wasApplied(draft, cell.stored?.text) ? [{ text: draft.text, look: 'lost' }] : [];
       const [first = plain('removed'), ...rest] = [...afterRestart(event, boxes, before), ...undone];
-      const name =
-        key === 'value' || Object.keys(column.source.fields ?? {}).length === 1 ? '' : `${textOf(undefined, key)}: `;
+      const isOnlyKey = key === 'value' || Object.keys(column.source.fields ?? {}).length === 1;
       emit({
         event,
         part: history.indexOf(key),
-        key: textOf(undefined, key),
-        boxes: [{ ...first, text: name + first.text, lock: rest.length > 0 ? undefined : first.lock }, ...rest],
+        key: isOnlyKey ? undefined : textOf(undefined, key),
+        boxes: [{ ...first, lock: rest.length > 0 ? undefined : first.lock }, ...rest],
         isNew,
       });
     }

@@ -4,8 +4,8 @@
 export const LOOKS = ['safe', 'pending', 'lost', 'plain'] as const;
 export type Look = (typeof LOOKS)[number];
 
-/** The meaning of a colour: a term or epoch, the client that wrote a value, or the node that owns it. */
-const COLOUR_KINDS = ['term', 'client', 'owner'] as const;
+/** The meaning of a colour: the client that wrote a value, or its owner, such as a node or a term. */
+const COLOUR_KINDS = ['client', 'owner'] as const;
 type ColourKind = (typeof COLOUR_KINDS)[number];
 
 /** Encodes a colour as a positive integer. */
@@ -40,8 +40,6 @@ export interface FigureHead {
   readonly title: string;
   readonly caption: string;
   readonly words: { readonly [K in Exclude<Look, 'plain'>]: string };
-  /** The names of the colours in use. */
-  readonly colours?: readonly { readonly colour: number; readonly label: string }[];
   /** What does not fit, such as `5 more nodes`. */
   readonly omitted?: string | undefined;
 }
@@ -85,6 +83,8 @@ export interface Segment {
 export interface RangesData extends FigureHead {
   readonly is: 'ranges';
   readonly ring: boolean;
+  /** The owners and their colours. */
+  readonly colours?: readonly { readonly colour: number; readonly label: string }[];
   /** One row for each node that has a map. With `moved`, the rows are the current and the previous map of one node. */
   readonly rows: readonly (Heading & { readonly segments: readonly Segment[] })[];
   /** The fraction of the key space that changed its owner, and its previous owners. */

@@ -12,14 +12,10 @@ export function describeFigure(data: FigureData): readonly string[] {
 }
 
 /** `put 1 (term 1, committed)` */
-export function describeBoxes(
-  boxes: readonly Box[],
-  { words, colours = [] }: Pick<FigureHead, 'words' | 'colours'>,
-): string {
+export function describeBoxes(boxes: readonly Box[], { words }: Pick<FigureHead, 'words'>): string {
   return boxes
-    .map(({ text, look, colour, note, lock }) => {
+    .map(({ text, look, note, lock }) => {
       const facts = [
-        colours.find((each) => each.colour === colour)?.label,
         note,
         look === 'plain' ? '' : words[look],
         lock === undefined ? '' : `locked${lock === '' ? '' : ` by ${lock}`}`,

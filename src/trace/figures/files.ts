@@ -15,12 +15,10 @@ import { hasRole, headOf, headingOf, plain, visibleNodes } from './reader';
 import type { Emit, FigureReader, Viewer } from './reader';
 import { textOf } from './values';
 
-/** Numbers of sectors in the small and in the large form. */
-const LANE_SECTORS = 3;
+/** Numbers of changed sectors or files in the small form, and of boxes in the large form. */
+const LANE_SECTORS = 2;
 const LARGE_BOXES = 24;
 const MAX_FILES = 8;
-/** Max length of a text for which `LANE_SECTORS` boxes usually fit beside a lane. */
-const NARROW_BOX_CHARS = 10;
 
 type File = Omit<FileAt, 'event'>;
 type Operation = EventDetails['disk'];
@@ -111,7 +109,9 @@ export function createFilesReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       if (isSame(old, file) || (file.deleted === true && operation.op === 'rename')) continue;
       const lost = isPowerFailure ? lostSectors(old, file) : [];
       const isNameOnly = operation.op === 'rename' || (operation.op === 'sync' && isSame(old?.sectors, file.sectors));
-      const boxes = isNameOnly ? [nameBox(file)] : laneBoxes(file, old, lost, operation.sector);
+      const boxes = isNameOnly
+        ? [nameBox(file)]
+        : laneBoxes(file, old, lost, Math.max(now.length, disk.parts.size) > 1);
       emitFile(event, disk, file.file, boxes, operation.op !== 'sync');
     }
     for (const { file, deleted } of before) {
@@ -132,24 +132,19 @@ export function createFilesReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       .map((sector) => ({ ...sectorBox(sector), look: 'lost' }));
   }
 
+  /** Returns the sectors that changed, after the name of their file if the disk has several. */
   function laneBoxes(
     { file, deleted, sectors = [] }: File,
     old: File | undefined,
     lost: readonly Box[],
-    written?: number,
+    hasSeveral: boolean,
   ): Box[] {
     if (deleted === true) return [{ text: `${file} deleted`, look: 'pending' }];
-    const to = Math.max(LANE_SECTORS, (written ?? sectors.length - 1) + 1);
-    const shown = sectors.slice(to - LANE_SECTORS, to).map(sectorBox);
-    // A narrow lane keeps only the last of several wide boxes, so the changed sector must come last.
-    if (shown.some(({ text }) => text.length > NARROW_BOX_CHARS)) {
-      const changed = written ?? sectors.map((sector, k) => !isSame(sector, old?.sectors?.[k])).lastIndexOf(true);
-      if (changed >= 0 && changed < sectors.length - 1) {
-        const upToChanged = sectors.slice(Math.max(0, changed + 1 - LANE_SECTORS), changed + 1).map(sectorBox);
-        return [plain(textOf(undefined, file)), ...upToChanged, ...(lost.length === 0 ? [plain('…')] : lost)];
-      }
-    }
-    return [plain(textOf(undefined, file)), ...(shown.length === 0 ? [plain('empty')] : shown), ...lost];
+    const changed = sectors.filter((sector, k) => !isSame(sector, old?.sectors?.[k]));
+    const boxes =
+      lost.length > 0 ? lost : sectors.length === 0 ? [plain('empty')] : changed.slice(-LANE_SECTORS).map(sectorBox);
+    const more = lost.length === 0 && changed.length > LANE_SECTORS ? [plain('…')] : [];
+    return [...(hasSeveral && boxes.length > 0 ? [plain(textOf(undefined, file))] : []), ...more, ...boxes];
   }
 
   function at(step: number, viewer: Viewer): BoxesData | undefined {

@@ -4,13 +4,12 @@ import type { IntList } from '../../base/int-list';
 import { KIND, labelOf } from '../trace';
 import type { BoxesFigure, Trace } from '../trace';
 import type { Box } from './data';
-import { bodyOf, hasRole, headOf, headingOf, nodesOf, plain, visibleNodes } from './reader';
+import { bodyOf, hasRole, headOf, headingOf, nodesOf, visibleNodes } from './reader';
 import type { Emit, FigureReader } from './reader';
 import { NO_VALUES, fillFrom } from './values';
 
 /** Number of a node's latest messages that are examined. */
 const MAX_SENDS = 100;
-const LANE_MESSAGES = 3;
 const LARGE_MESSAGES = 24;
 
 export function createLinkReader(trace: Trace, figure: BoxesFigure, emit: Emit): FigureReader {
@@ -23,11 +22,7 @@ export function createLinkReader(trace: Trace, figure: BoxesFigure, emit: Emit):
       const node = trace.node[event]!;
       if (!isShown(node)) return;
       (sends[node] ??= createIntList()).push(event);
-      const queue = inFlight(node, event);
-      if (queue.length < 2) return;
-      const hidden = queue.length - LANE_MESSAGES;
-      const boxes = queue.slice(-LANE_MESSAGES).map((send) => boxOf(send, event));
-      emit({ event, part: 0, boxes: hidden > 0 ? [plain(`${hidden} more`), ...boxes] : boxes, isNew: false });
+      if (inFlight(node, event).length > 1) emit({ event, part: 0, boxes: [boxOf(event, event)], isNew: false });
     },
     at(step, viewer) {
       if (viewer.node !== undefined) return undefined;

@@ -4,15 +4,15 @@ import { deepEqual, isRecord } from '../../base/plain';
 import { statesOf } from '../state/state-index';
 import { KIND, labelOf } from '../trace';
 import type { BoxesFigure, BoxesRow, Plain, Trace } from '../trace';
-import { colourCode, decodeColour } from './data';
+import { colourCode } from './data';
 import type { Box, BoxesData, BoxesRowData, Look } from './data';
 import { bodyOf, hasRole, headOf, headingOf, nodesOf, plain, setsAny, stateValues, visibleNodes } from './reader';
 import type { Emit, FigureReader, Viewer } from './reader';
 import { isList, member, numberAt, pathsIn, textOf, valueAt } from './values';
 import type { Values } from './values';
 
-/** Numbers of entries in the small and in the large form. */
-const LANE_ENTRIES = 3;
+/** Numbers of changed entries in the small form, and of entries in the large form. */
+const LANE_ENTRIES = 2;
 const LARGE_ENTRIES = 12;
 /** Number of lost entries that are shown. */
 const LOST_ENTRIES = 2;
@@ -40,6 +40,8 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
   const latest = new Map<number, { readonly lists: Lists; readonly t: number; readonly earlier: Lists | undefined }>();
   /** The boxes of recent entries, which are drawn again with each later entry. */
   const recent = new Map<Plain, { [K in Look]?: Box }>();
+  /** The terms of the entries, numbered in order of appearance, which selects their colours in the large form. */
+  const terms = new Map<string, number>();
 
   return {
     kinds: figure.carried === undefined ? [KIND.state] : [KIND.state, KIND.send],
@@ -76,9 +78,10 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     let byLook = recent.get(entry);
     if (byLook === undefined) {
       if (recent.size > MAX_RECENT) recent.clear();
-      const colour = figure.colour === undefined ? undefined : member(entry, figure.colour);
-      const code = typeof colour === 'number' ? colourCode('term', colour) : undefined;
-      recent.set(entry, (byLook = { safe: { text: textOf(figure.say, entry), look: 'safe', colour: code } }));
+      const term = figure.colour === undefined ? undefined : member(entry, figure.colour);
+      const note = typeof term === 'number' ? `${figure.colour} ${term}` : undefined;
+      if (note !== undefined && !terms.has(note)) terms.set(note, terms.size);
+      recent.set(entry, (byLook = { safe: { text: textOf(figure.say, entry), look: 'safe', note } }));
     }
     return (byLook[look] ??= { ...byLook.safe!, look });
   }
@@ -107,24 +110,22 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       (before === undefined ? lists.length > 0 : hasNewEntry(before, lists));
     if (!isNew && (before === undefined || hasSamePositions(before, lists))) return;
     const { name } = rows[part]!;
-    const entries = laneBoxes(lists, before, removed);
-    const boxes = name === undefined ? entries : [plain(name), ...(entries.length > 0 ? entries : [plain('empty')])];
-    emit({ event, part, boxes, isNew });
+    const changed = [...changedBoxes(earlier, lists), ...removed];
+    const moved = lists.marks.find(({ at }, k) => earlier !== undefined && at !== earlier.marks[k]!.at);
+    const boxes = changed.length === 0 && moved !== undefined ? [plain(`${moved.word} ${moved.at}`)] : changed;
+    emit({ event, part, boxes: name === undefined || boxes.length === 0 ? boxes : [plain(name), ...boxes], isNew });
   }
 
-  function laneBoxes(lists: Lists, before: Lists | undefined, removed: readonly Box[]): readonly Box[] {
-    const { length } = lists;
-    if (length + removed.length === 0) return [];
-    const count = Math.max(1, LANE_ENTRIES - removed.length);
-    const hidden = length - count;
-    const moved = lists.marks.find(({ at }, k) => before !== undefined && at !== before.marks[k]!.at);
-    return [
-      ...(hidden > 0 ? [plain('…')] : []),
-      ...boxesOf(lists, hidden, length),
-      ...removed,
-      ...(figure.queue === true && hidden > 0 ? [plain(`${length} in total`)] : []),
-      ...(moved === undefined ? [] : [plain(`${moved.word} ${moved.at}`)]),
-    ];
+  /** Returns the last entries that are new or have become safe. An entry that only moves has not changed. */
+  function changedBoxes(before: Lists | undefined, now: Lists): readonly Box[] {
+    const from = now.length - LARGE_ENTRIES;
+    const old = before === undefined ? [] : boxesOf(before, from, now.length + LARGE_ENTRIES);
+    const changed = boxesOf(now, from, now.length).filter((box) => {
+      const at = old.findIndex((each) => each.text === box.text && each.look === box.look && each.note === box.note);
+      if (at >= 0) old.splice(at, 1);
+      return at < 0;
+    });
+    return changed.slice(-LANE_ENTRIES);
   }
 
   /** Returns the entries that were added to `lost` or, in a log, truncated or overwritten. */
@@ -148,7 +149,7 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     if (carried === undefined) return;
     const entries = entriesAt(carried.list, (name) => member(bodyOf(trace, send), name));
     if (entries.length === 0) return;
-    const boxes = entries.slice(-2).map((entry) => boxOf(entry, 'pending'));
+    const boxes = entries.slice(-2).map((entry) => ({ ...boxOf(entry, 'pending'), note: undefined }));
     emit({
       event: send,
       part: 0,
@@ -190,11 +191,10 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
         ? [main]
         : [main, { name: '', detail: head.words.lost, boxes: lost, length: lists.lost.length }];
     });
-    const codes = new Set(data.flatMap(({ boxes }) => boxes.flatMap(({ colour }) => colour ?? [])));
-    const colours = [...codes]
-      .sort((a, b) => a - b)
-      .map((colour) => ({ colour, label: `${figure.colour} ${decodeColour(colour).number}` }));
-    return { is: 'boxes', ...head, colours, omitted, first: figure.first ?? 1, rows: data };
+    const withColour = (box: Box): Box =>
+      box.note === undefined ? box : { ...box, colour: colourCode('owner', terms.get(box.note)!) };
+    const coloured = data.map((row) => ({ ...row, boxes: row.boxes.map(withColour) }));
+    return { is: 'boxes', ...head, omitted, first: figure.first ?? 1, rows: coloured };
   }
 
   /** Returns a row's boxes, and marks where it contradicts or lacks an entry that is safe on a peer. */

@@ -64,6 +64,12 @@ export function fillFrom(template: Template | undefined, value: Plain, outer: Va
   return siblings.length === 0 ? undefined : siblings.join(' | ');
 }
 
+/** Whether the text of a value lists several concurrent versions. */
+export function hasSiblings(template: Template | undefined, value: Plain): boolean {
+  if (!isList(value) || value.length < 2) return false;
+  return template === undefined ? isRecord(value[0]) : fill(template, (name) => member(value, name)) === undefined;
+}
+
 /** Returns the text of a value: its template if that applies, else its member `value`, else the value itself. */
 export function textOf(template: Template | undefined, value: Plain, outer: Values = NO_VALUES): string {
   const text = fillFrom(template, value, outer);

@@ -99,8 +99,12 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
       .filter((arrow) => is(arrow, 'delivered', 'duplicate'))
       .filter(({ edges }) => walls.some((wall) => edges.some((edge) => intersect(edge, wall.edges[0]!))))
       .map(name),
-    // The number of a note is on an opaque badge.
-    struck: texts.filter((text) => !is(text, 'badge-number') && arrows.some((arrow) => hits(text, arrow))).map(quote),
+    // The number of a note is on an opaque badge, and the text of a strip is on a plate.
+    struck: texts
+      .filter(
+        (text) => !is(text, 'badge-number') && !captions.includes(text) && arrows.some((arrow) => hits(text, arrow)),
+      )
+      .map(quote),
     onLane: onLanes.map(quote),
     onStrip: onStrips.map(quote),
     onLaneWithoutPlate: [...onLanes, ...onStrips]
@@ -128,7 +132,9 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
       })
       .map(quote),
     overlappingStrips: strips
-      .filter((strip) => strips.some((other) => other !== strip && isInside(centreOf(strip), other)))
+      .filter((strip) =>
+        strips.some((other) => other !== strip && other.layer === strip.layer && isInside(centreOf(strip), other)),
+      )
       .map(({ classes, event }) => `#${event} ${classes.join(' ')}`),
     onText: texts.filter((text, k) => texts.slice(k + 1).some((other) => overlap(text, other))).map(quote),
     outside: texts

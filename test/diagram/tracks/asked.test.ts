@@ -57,8 +57,8 @@ describe('spans', () => {
       ]),
       'span',
     );
-    expect(texts).toEqual(['down', 'holds lock on x, y', 'holds lock on x, y · waits for…', 'stalled']);
+    expect(texts).toEqual(['crashed', 'holds lock on x, y', 'holds lock on x, y · waits for…', 'stalled']);
     expect(words).toEqual(['holds lock on x, y', 'holds lock on x, y · waits for z', 'stalled', '']);
-    expect([shapes('strip-block', 'holds'), shapes('strip-block', 'hatch', 'waits')]).toEqual([2, 1]);
+    expect([shapes('strip-block', 'role'), shapes('strip-block', 'hatch', 'waits')]).toEqual([2, 1]);
   });
 });

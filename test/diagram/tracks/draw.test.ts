@@ -36,14 +36,7 @@ const ELECTION: readonly Step[] = [
 describe('roles', () => {
   test('are blocks with names, except for followers, and a line marks the expiry of a lease', () => {
     const { frame, find } = recordWindow(traceWith(ELECTION));
-    const lanesOf = (...style: string[]): number[] =>
-      find('strip-block', ...style).map(({ x }) => laneAt(frame.lanes, x));
-    expect([lanesOf('seeks'), lanesOf('leads', 'term-1'), lanesOf('works'), lanesOf('rests')]).toEqual([
-      [0],
-      [0],
-      [1],
-      [],
-    ]);
+    expect(find('strip-block', 'role').map(({ x }) => laneAt(frame.lanes, x))).toEqual([0, 0, 1]);
     expect(
       find('strip-text')
         .map(({ content }) => content)

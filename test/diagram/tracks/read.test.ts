@@ -49,7 +49,7 @@ function leasesOf(trace: Trace, node: string): string[] {
   } = readChanges(trace);
   return [...(lease?.event ?? [])].flatMap((event, k) =>
     trace.header.nodes[trace.node[event]!]!.id === node
-      ? [`${event} ${lease!.value[2 * k]} ${texts[lease!.text[k]!]}`.trim()]
+      ? [`${event} ${lease!.value[2 * k]} ${texts[lease!.text[2 * k]!]}`.trim()]
       : [],
   );
 }

@@ -34,7 +34,7 @@ describe('a log', () => {
   const trace = traceWith({ show: { figures: [LOG] } }, steps);
 
   it('is drawn on the lane where an entry is appended, committed or overwritten', () => {
-    expect(small(trace)).toEqual({ 2: '(tea)', 3: '[tea]', 5: '(jam)', 6: '[tea] (milk)', 7: '[tea] (jam) <milk>' });
+    expect(small(trace)).toEqual({ 2: '(tea)', 3: '[tea]', 5: '(jam)', 6: '(milk)', 7: '(jam) <milk>' });
   });
 
   it('loses nothing if it is cleared and reloaded at one instant', () => {
@@ -43,7 +43,7 @@ describe('a log', () => {
       sets(2, 's1', { log: [] }),
       sets(2, 's1', { log: [TEA] }),
     ];
-    expect(small(traceWith({ show: { figures: [LOG] } }, restart))[2]).toBe('[tea]');
+    expect(small(traceWith({ show: { figures: [LOG] } }, restart))[2]).toBeUndefined();
   });
 
   it('adds its new entries to the story, but not their commit', () => {
@@ -92,7 +92,7 @@ describe('a log', () => {
       sets(2, 's1', { log: counted, commit: 49_999 }),
     ]);
     reads = 0;
-    expect(small(long)[1]).toBe('… [49998] [49999] (50000)');
+    expect(small(long)[1]).toBe('[49999] (50000)');
     expect(large(long)![0]).toMatch(/^s1: from position 49989: 49989 .* 50000 in total$/);
     expect(reads).toBeLessThan(100);
   });
@@ -105,7 +105,7 @@ it('shows the newest entries of a queue, and does not treat a served entry as lo
     sets(2, 'cpu', { works: ['b'], waits: [] }),
     sets(3, 'cpu', { works: [] }),
   ]);
-  expect(small(trace)).toEqual({ 0: '… (b) (c) (d) 4 in total', 1: '[b]' });
+  expect(small(trace)).toEqual({ 0: '(c) (d)', 1: '[b]' });
 });
 
 it('shows the messages on a link to an observer, but not to a node', () => {
@@ -152,14 +152,14 @@ describe('a disk, in a trace that declares no figure,', () => {
     expect(large(trace, 3)).toEqual(['a: wal (not synced), y (on disk)']);
   });
 
-  it('ends the small form with the changed sector if the boxes are wide', () => {
+  it('has only the changed sector in its small form', () => {
     const trace = traceWith({ files: { a: { list: ['apples 100', 'pumpkin 200', 'broccoli 400'] } } }, [
       disk(1, 'write', 'list', { sector: 1, content: 'courgette 160' }),
       disk(2, 'sync', 'list'),
     ]);
     expect(small(trace)).toEqual({
-      0: 'list [apples 100] (courgette 160) …',
-      1: 'list [apples 100] [courgette 160] …',
+      0: '(courgette 160)',
+      1: '[courgette 160]',
     });
   });
 
@@ -174,9 +174,9 @@ describe('a disk, in a trace that declares no figure,', () => {
       'list (on a): apples (on disk), plums (not synced)',
     ]);
     expect(small(trace)).toEqual({
-      0: 'list [apples] (plums)',
+      0: '(plums)',
       1: 'copy empty',
-      2: 'list [apples] [pears] <plums> <copy>',
+      2: 'list <plums> <copy>',
     });
   });
 });

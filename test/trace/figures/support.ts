@@ -31,7 +31,9 @@ export function small(trace: Trace): { readonly [event: number]: string } {
   const entries = Array.from({ length: trace.length }, (_, event) => {
     const boxes = figuresOf(trace)
       .changesAt(event)
-      .flatMap((change) => change.boxes);
+      .flatMap(({ key, boxes }) =>
+        boxes.map((box, k) => (k === 0 && key ? { ...box, text: `${key}: ${box.text}` } : box)),
+      );
     return [
       event,
       boxes.map(({ text, look }) => `${BRACKETS[look][0] ?? ''}${text}${BRACKETS[look][1] ?? ''}`).join(' '),

@@ -167,7 +167,7 @@ export const model: Model = {
       span: {
         participant: [
           { while: 'state', is: 'prepared', word: 'in doubt', look: 'waits' },
-          { while: 'holds', word: 'locks' },
+          { while: 'state', is: 'prepared', word: 'locks {holds}' },
         ],
       },
     },
