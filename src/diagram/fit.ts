@@ -44,7 +44,7 @@ const NO_SURFACES: Surfaces = {
 
 export type FitOptions = Pick<
   DrawWindowOptions,
-  'scene' | 'axis' | 'lanes' | 'contentWidthPx' | 'viewPx' | 'rightward' | 'ruler' | 'noted' | 'clocks' | 'printed'
+  'scene' | 'axis' | 'lanes' | 'contentWidthPx' | 'rightward' | 'ruler' | 'noted' | 'clocks' | 'printed'
 >;
 
 /**

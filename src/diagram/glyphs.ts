@@ -1,28 +1,16 @@
-/**
- * Glyphs of the event marks, each centred on (0, 0) in a box of about 14 pixels. Every kind has its own shape, so that
- * colour is never the only cue.
- */
+/** The shapes that the diagram and its legend share, each centred on (0, 0). */
 import type { Origin } from '../trace/compare/merged';
-import { mapKinds } from '../trace/kinds';
-import type { EventKind } from '../trace/trace';
 import { round } from './round';
 
-/** A path, and the CSS class that determines whether it is filled or outlined. */
-export interface Glyph {
-  readonly d: string;
-  readonly look: 'solid' | 'line' | 'paper';
-}
-
-export const GLYPHS: { readonly [K in EventKind]: Glyph } = mapKinds(({ glyph }) => glyph);
-
-/** Variants selected by an event's details: a refused vote, and a tally without a quorum. */
-export const REFUSED = 'M-5 -5h10v10h-10zM-2.500 -2.500L2.500 2.500M2.500 -2.500L-2.500 2.500';
-export const NOT_REACHED = 'M-6.500 0a6.500 6.500 0 1 0 13 0a6.500 6.500 0 1 0 -13 0zM-3.200 0H3.200';
-/** Struck-through variants for a failed operation and for lost writes. */
-export const FAILED = `${GLYPHS.return.d}M-3.500 -6L3 6`;
-export const WRITES_LOST = `${GLYPHS.disk.d}M-6 -7L6 7M6 -7L-6 7`;
-/** The mark of everything that a node does in one step of a story. */
+/** An event or, in a story, everything that a node does in one step. */
 export const DOT = 'M-3.800 0a3.800 3.800 0 1 0 7.600 0a3.800 3.800 0 1 0 -7.600 0z';
+/** The point at which a message is lost. */
+export const CROSS = 'M-5.500 -5.500L5.500 5.500M5.500 -5.500L-5.500 5.500';
+/** The end of a message that is still in flight, or whose outcome was not recorded. */
+export const OPEN_END = 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0z';
+/** A violation, or the event that the sentence below the diagram is about. */
+export const RING_PX = 12;
+export const RING = 'M-12 0a12 12 0 1 0 24 0a12 12 0 1 0 -24 0z';
 /** An ellipsis for simultaneous events that do not fit. */
 export const MORE = 'M-4 0h0.01M0 0h0.01M4 0h0.01';
 /** A page with a folded corner, for notes pinned to an event. */
@@ -41,4 +29,12 @@ export function hatching(width: number, height: number, gap: number): string {
     if (y1 < height) d += `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
   }
   return d;
+}
+
+/** Returns an arrowhead with its tip at (0, 0), pointing along (dx, dy). */
+export function arrowHead(dx: number, dy: number, size: number): string {
+  const length = Math.sqrt(dx * dx + dy * dy) || 1;
+  const [ux, uy] = [dx / length, dy / length];
+  const corner = (across: number): string => `${round(-size * ux - across * uy)} ${round(-size * uy + across * ux)}`;
+  return `M0 0L${corner(size * 0.42)}L${corner(-size * 0.42)}z`;
 }

@@ -1,226 +1,120 @@
-/**
- * The legend's entries: each glyph with its description. The shapes come from the same functions and paths that the
- * diagram uses.
- */
-import { LATE, LOSS_GLYPHS, OVERTAKEN, arrowHead, queueStack, glyphOffsetPx } from './layout/fate-glyphs';
-import { oneWayGlyph } from './layout/partitions';
-import { KINDS } from '../trace/kinds';
-import type { GlyphName } from '../trace/labels/used-glyphs';
-import type { EventKind } from '../trace/trace';
-import { FAILED, GLYPHS, NOT_REACHED, REFUSED, WRITES_LOST, hatching } from './glyphs';
+/** The content of the legend: the twelve signs of a story, drawn with the diagram's own shapes, and the keys. */
+import { roundedRect } from './figures/pen';
+import { CROSS, DOT, RING, arrowHead, hatching } from './glyphs';
 import { CHECK, TICK_SHAPES } from './quorums/ticks';
 
+/** A part of a sample, in a box of 60 by 24 pixels centred on (0, 0). */
 export interface LegendShape {
   readonly className: string;
   readonly d: string;
   readonly x: number;
   readonly y: number;
 }
-export interface LegendEntry {
-  readonly glyph: GlyphName;
+export interface LegendSign {
+  readonly name: string;
   readonly description: string;
   readonly shapes: readonly LegendShape[];
 }
 
-/** A sample message from left to right through a box of 60 by 24 pixels centred on (0, 0). */
-const FROM = { x: -26, y: -5 };
-const TO = { x: 24, y: 5 };
-const DX = TO.x - FROM.x;
-const DY = TO.y - FROM.y;
-const LENGTH = Math.sqrt(DX * DX + DY * DY);
+const shape = (className: string, d: string, x = 0, y = 0): LegendShape => ({ className, d, x, y });
+const block = (className: string): LegendShape => shape(className, roundedRect(36, 28), -18, -14);
+const box = (className: string, x: number): LegendShape => shape(className, roundedRect(16, 14), x, -7);
 
-function line(classes: string, fraction = 1): LegendShape {
-  return { className: `message ${classes}`, d: `M0 0L${DX * fraction} ${DY * fraction}`, x: FROM.x, y: FROM.y };
-}
-function head(classes: string, heads = 1, bar = false): LegendShape {
-  return { className: `arrow ${classes}`, d: arrowHead(DX, DY, 9, heads, bar), ...TO };
-}
-function onLine(className: string, d: string, backPx: number): LegendShape {
-  const fraction = 1 - backPx / LENGTH;
-  return { className, d, x: FROM.x + DX * fraction, y: FROM.y + DY * fraction };
-}
-function lost(reason: keyof typeof LOSS_GLYPHS): readonly LegendShape[] {
-  return [
-    line(reason === 'in-flight' ? 'in-flight' : 'lost', 0.6),
-    { className: `mark line lose ${reason}`, d: LOSS_GLYPHS[reason], x: FROM.x + DX * 0.6, y: FROM.y + DY * 0.6 },
-  ];
-}
-function mark(kind: keyof typeof GLYPHS, more = '', d = GLYPHS[kind].d): readonly LegendShape[] {
-  return [{ className: `mark ${GLYPHS[kind].look} ${kind}${more}`, d, x: 0, y: 0 }];
-}
-const bar = (className: string, half: number): LegendShape => ({
-  className,
-  d: `M${-half} -11H${half}V11H${-half}z`,
-  x: 0,
-  y: 0,
-});
-
-/** Returns the entry for an event kind, with the description from `KINDS`. */
-function kind(eventKind: EventKind, shapes = mark(eventKind)): LegendEntry {
-  return { glyph: eventKind, description: KINDS[eventKind].legend, shapes };
-}
-
-/** The entries in display order. */
-export const LEGEND_ENTRIES: readonly LegendEntry[] = [
-  kind('send'),
-  kind('deliver', [line('delivered'), head('delivered')]),
-  { glyph: 'lost-dropped', description: 'Lost: the network dropped it.', shapes: lost('dropped') },
-  { glyph: 'lost-partition', description: 'Lost: the network is partitioned.', shapes: lost('partition') },
-  { glyph: 'lost-receiver-down', description: 'Lost: its receiver was down.', shapes: lost('receiver-down') },
-  { glyph: 'lost-queue-full', description: 'Lost: the queue of the link was full.', shapes: lost('queue-full') },
+export const SIGNS: readonly LegendSign[] = [
   {
-    glyph: 'lost-sender-down',
-    description: 'Lost: its sender crashed before sending it.',
-    shapes: lost('sender-down'),
+    name: 'event',
+    description: 'one dot, with words if needed',
+    shapes: [shape('lane', 'M0 -14V14'), shape('mark dot', DOT)],
   },
-  { glyph: 'lost-not-sent', description: 'Not sent: there was no connection.', shapes: lost('not-sent') },
-  { glyph: 'lost-in-flight', description: 'Still in flight at the end of the trace.', shapes: lost('in-flight') },
   {
-    glyph: 'queued',
-    description: 'A queue: this many messages wait on the same link or at a paused node.',
+    name: 'message',
+    description: 'in the color of its client',
+    shapes: [shape('message client-0', 'M-26 -5L24 5'), shape('arrow client-0', arrowHead(5, 1, 9), 26, 5.4)],
+  },
+  {
+    name: 'lost message',
+    description: 'the word gives the reason',
+    shapes: [shape('message lost', 'M-26 -5L14 3'), shape('mark lose', CROSS, 14, 3)],
+  },
+  {
+    name: 'state',
+    description: 'in the color of its writer',
+    shapes: [shape('strip safe neutral', 'M-18 -14h36v10h-36z'), shape('strip safe client-0', 'M-18 -3h36v17h-36z')],
+  },
+  {
+    name: 'entry',
+    description: 'hollow until safe; red if lost',
+    shapes: [box('figure-box safe client-0', -28), box('figure-box pending client-0', -8), box('figure-box lost', 12)],
+  },
+  { name: 'role or lease', description: 'for as long as the node has it', shapes: [block('strip-block leads')] },
+  {
+    name: 'waiting',
+    description: 'paused, in doubt, or a timeout',
+    shapes: [block('strip-block paused'), shape('hatch strip-block paused', hatching(36, 28, 7), -18, -14)],
+  },
+  { name: 'down', description: 'from the crash to the restart', shapes: [block('strip-block down')] },
+  {
+    name: 'partition',
+    description: 'a wall, or a bracket across lanes',
+    shapes: [shape('lane', 'M-22 -14V14M22 -14V14'), shape('wall', 'M0 -14V14')],
+  },
+  {
+    name: 'votes',
+    description: 'granted, missing, refused',
     shapes: [
-      line('delivered'),
-      head('delivered'),
-      { className: 'mark queue', d: queueStack(3), x: TO.x - 17, y: TO.y - 9 },
+      shape('tick granted', TICK_SHAPES.granted, -20),
+      shape('tick-check', CHECK, -20),
+      shape('tick missing', TICK_SHAPES.missing),
+      shape('tick refused', TICK_SHAPES.refused, 20),
     ],
   },
   {
-    glyph: 'copy',
-    description: 'A duplicate of a message that was already delivered.',
-    shapes: [line('duplicate'), head('duplicate', 2)],
-  },
-  {
-    glyph: 'overtaken',
-    description: 'Overtaken: a later message on the same link arrived first.',
-    shapes: [line('delivered'), head('delivered'), onLine('mark sign overtaken', OVERTAKEN, glyphOffsetPx(0, DX, DY))],
-  },
-  {
-    glyph: 'late',
-    description: 'Late: the response arrived after the timeout.',
-    shapes: [line('delivered'), head('delivered'), onLine('mark sign late', LATE, glyphOffsetPx(0, DX, DY))],
-  },
-  {
-    glyph: 'ignored',
-    description: 'Received but ignored. The reason is next to it.',
-    shapes: [line('delivered ignored'), head('delivered ignored', 1, true)],
-  },
-  {
-    glyph: 'waited',
-    description: 'It arrived while its receiver was paused, and had to wait.',
-    shapes: [{ className: 'waiting', d: 'M0 -11V11', x: 0, y: 0 }],
-  },
-  {
-    glyph: 'open',
-    description: 'The trace does not say whether it arrived.',
+    name: 'card',
+    description: 'a clock reading or a comparison',
     shapes: [
-      line('open', 0.6),
-      { className: 'stub open', d: 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0z', x: FROM.x + DX * 0.6, y: FROM.y + DY * 0.6 },
+      shape('chip recorded', roundedRect(26, 16), -28, -8),
+      shape('strip-card rejects', roundedRect(26, 16), 2, -8),
     ],
   },
   {
-    glyph: 'unsent',
-    description: 'The trace does not say when it was sent.',
-    shapes: [line('unsent'), head('unsent')],
-  },
-  {
-    glyph: 'to-itself',
-    description: 'A message to itself.',
-    shapes: [{ className: 'message delivered', d: 'M0 0C20 0 20 16 0 16', x: -4, y: -8 }],
-  },
-  kind('timer-set'),
-  kind('timer'),
-  kind('timer-cancel'),
-  kind('crash', [bar('strip-block down', 16), ...mark('crash')]),
-  kind('restart'),
-  kind('pause', [
-    bar('strip-block paused', 16),
-    { className: 'hatch strip-block paused', d: hatching(32, 22, 7), x: -16, y: -11 },
-    ...mark('pause'),
-  ]),
-  kind('resume'),
-  kind('partition', [
-    { className: 'cut-band', d: 'M-26 -11H26V11H-26z', x: 0, y: 0 },
-    { className: 'hatch cut-band', d: hatching(52, 22, 11), x: -26, y: -11 },
-    ...mark('partition'),
-  ]),
-  {
-    glyph: 'one-way',
-    description: 'Partitioned in one direction: messages in the direction of the arrow are lost.',
-    shapes: [{ className: 'one-way', d: oneWayGlyph(1), x: 0, y: 0 }],
-  },
-  kind('heal'),
-  kind('clock'),
-  kind('clock-set'),
-  kind('disk'),
-  {
-    glyph: 'writes-lost',
-    description: 'Unsynced writes are lost.',
-    shapes: mark('disk', ' lost', WRITES_LOST),
-  },
-  kind('state'),
-  kind('vote'),
-  { glyph: 'refused', description: 'A refused vote.', shapes: mark('vote', '', REFUSED) },
-  {
-    glyph: 'quorum',
-    description: 'Votes that a node has counted, on the voters’ lanes: granted, refused and missing.',
+    name: 'sentence',
+    description: 'its event: a failure or a remedy',
     shapes: [
-      { className: 'tick granted', d: TICK_SHAPES.granted, x: -20, y: 0 },
-      { className: 'tick-check', d: CHECK, x: -20, y: 0 },
-      { className: 'tick refused', d: TICK_SHAPES.refused, x: 0, y: 0 },
-      { className: 'tick missing', d: TICK_SHAPES.missing, x: 20, y: 0 },
+      shape('decisive failure', RING, -15),
+      shape('mark dot', DOT, -15),
+      shape('decisive remedy', RING, 15),
+      shape('mark dot', DOT, 15),
     ],
   },
-  {
-    glyph: 'no-quorum',
-    description: 'Votes are counted. There is no quorum yet.',
-    shapes: [{ className: 'quorum-line open', d: 'M-26 0H6', x: 0, y: 0 }, ...mark('quorum', '', NOT_REACHED)],
-  },
-  kind('invoke'),
-  kind('return', mark('return', ' ok')),
-  { glyph: 'failed', description: 'The operation failed and had no effect.', shapes: mark('return', ' fail', FAILED) },
-  {
-    glyph: 'unknown',
-    description: 'The outcome is unknown: the operation may have taken effect.',
-    shapes: mark('return', ' unknown'),
-  },
-  kind('decide'),
-  kind('violation'),
-  kind('note'),
-  kind('begin'),
-  kind('end'),
 ];
 
 /** Keyboard shortcuts and their descriptions. Key names are separated by two spaces. */
 export const LEGEND_KEYS: readonly (readonly [keys: string, description: string])[] = [
-  ['←  →  ↑  ↓', 'Previous or next event. With Shift, also events that the story leaves out'],
+  ['←  →  ↑  ↓', 'Step; with Shift, every event'],
   ['Home  End', 'First or last event'],
-  ['Page Up  Page Down', 'A screenful of events'],
+  ['Page Up  Page Down', 'One screen'],
   ['Space', 'Play or pause'],
   ['N  Shift+N', 'Next or previous fault'],
   ['V', 'Next violation'],
-  ['C  E  Shift+E', 'Cause, first effect, next effect of the same cause'],
+  ['C  E  Shift+E', 'Cause, effect, next effect'],
   ['W', 'Why did this happen?'],
-  ['X', 'Everything that influenced this event, or was influenced by it'],
+  ['X', 'Past and future of this event'],
   ['S', 'Only what this node can know'],
-  ['M', 'Set this event as the reference, to compare others with it or to export from it'],
+  ['M', 'Set this event as the reference'],
   ['/  G', 'Search; go to an event or time'],
   ['Q  O', 'Votes; client operations'],
-  ['P', 'In a scenario: parameters, seed and network'],
-  ['D  Shift+D', 'Next or previous difference between two runs, or since the last edit'],
-  ['B  Escape', 'Show or hide the last edit’s changes; dismiss them'],
-  [
-    'Drag',
-    'In a scenario: drag the end of a message or the start of an operation to another time. The context menu also lets you type a time',
-  ],
-  ['Alt+Drag', 'In a scenario: drag along a lane to pause the node, or across lanes to partition the network'],
-  ['L  U', 'In a scenario: lose this message; remove this fault'],
+  ['P', 'Parameters, seed and network'],
+  ['D  Shift+D', 'Next or previous difference'],
+  ['B  Escape', 'Show or dismiss an edit’s changes'],
+  ['Drag', 'Move a delivery or an operation'],
+  ['Alt+Drag', 'Pause a node, or partition lanes'],
+  ['L  U', 'Lose this message; remove this fault'],
   ['A', 'Add a note to this event'],
-  ['T', 'Change the time spacing'],
-  ['R', 'Change the direction of time'],
+  ['T  R', 'Spacing and direction of time'],
   ['F', 'Fold or unfold repeated messages'],
   ['Y', 'Show the story, or everything'],
   ['H  Shift+H', 'Hide this lane; show all lanes'],
   ['K', 'Change the clocks'],
-  ['+  −  0', 'Zoom in, zoom out, reset the zoom or fit a span trace'],
+  ['+  −  0', 'Zoom in, zoom out, reset or fit'],
   ['?', 'This legend'],
 ];

@@ -2,6 +2,8 @@
 import { yOf } from './layout/axis';
 import { markAt } from './labels/calls';
 import { laneEdgeX, laneHalfPx, laneX } from './layout/lanes';
+import { partitionGaps } from './layout/partitions';
+import type { PartitionFields } from './layout/partitions';
 import { isHidden } from './layout/rows';
 import { KIND } from '../trace/trace';
 import type { Frame } from './frame';
@@ -28,9 +30,9 @@ const BOOKKEEPING_KINDS: ReadonlySet<number> = new Set([
   KIND.disk,
   KIND.clock,
 ]);
-const STATUS_KINDS: ReadonlySet<number> = new Set([KIND.crash, KIND.restart, KIND.pause, KIND.resume]);
+export const STATUS_KINDS: ReadonlySet<number> = new Set([KIND.crash, KIND.restart, KIND.pause, KIND.resume]);
 const MAX_FAN_SCAN = 48;
-/** Offset of the marks of network events from the gutter, left of the first lane. */
+/** Offset from the gutter of a network event that separates no visible lanes. */
 const NETWORK_PX = 12;
 
 interface FanPosition {
@@ -57,11 +59,10 @@ export function pointOf(
 /** Returns the x of an event's mark. For a lost message, this is the lane that it did not reach. */
 export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: number): number {
   const kind = frame.scene.columns.kind[event]!;
-  if (kind === KIND.partition || kind === KIND.heal) return frame.lanes.gutterPx + NETWORK_PX;
+  if (kind === KIND.partition || kind === KIND.heal) return networkX(frame, event);
   const { node, partner } = frame.scene.columns;
   const lane = node[event]!;
-  if (laneHalfPx(frame.lanes, lane, event) === 0 || kind === KIND.violation)
-    return laneX(frame.lanes, lane) + fanOffsetPx(frame, event);
+  if (laneHalfPx(frame.lanes, lane, event) === 0) return laneX(frame.lanes, lane) + fanOffsetPx(frame, event);
   // On a widened lane, a mark is on the edge at which its arrows end.
   const message = [event, ...markAt(frame, event)].find(
     (i) => isMessage(frame.scene.columns.kind[i]!) && partner[i]! >= 0,
@@ -71,6 +72,13 @@ export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: num
   return STATUS_KINDS.has(frame.scene.columns.kind[markAt(frame, event)[0]!]!)
     ? laneX(frame.lanes, lane)
     : laneEdgeX(frame.lanes, lane, lane, event) + fanOffsetPx(frame, event);
+}
+
+/** Returns the middle of the first gap between the sides of a partition. */
+function networkX({ lanes, scene: { columns, details } }: Pick<Frame, 'lanes' | 'scene'>, event: number): number {
+  const start = columns.kind[event] === KIND.heal && columns.partner[event]! >= 0 ? columns.partner[event]! : event;
+  const [gap] = partitionGaps(lanes, details.get(start) as PartitionFields | undefined, columns.nodeIndex);
+  return gap === undefined ? lanes.gutterPx + NETWORK_PX : gap.x1 + lanes.lanePx / 2;
 }
 
 /** Returns the offset from the lane of the last mark in this event's fan. */

@@ -15,7 +15,6 @@ import type { ClusterReport, LogPosition } from '../trace/cluster/report';
 import type { ClockMode } from '../trace/clocks/labels';
 import type { Spacing, TimeDirection } from '../diagram/layout/axis-options';
 import type { Vocabulary } from '../trace/find/vocabulary';
-import type { GlyphName } from '../trace/labels/used-glyphs';
 import type { FieldChanges } from '../trace/state/field-changes';
 import type { Decisive } from '../trace/lesson';
 import type { PanelsData } from '../trace/panels';
@@ -520,8 +519,6 @@ export interface Requests {
     };
     readonly result: LedgerPage;
   };
-  /** The glyphs that this run's diagram uses, for the legend. */
-  signs: { readonly args: { readonly run: number }; readonly result: readonly GlyphName[] };
   /** A page of client operations from index `from`, or around `step` if `from` is negative. */
   operations: {
     readonly args: {

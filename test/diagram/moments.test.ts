@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsBetween, growRow, heightOf, nearestEvent, timeAt, yOf, yOfTime } from '../../src/diagram/layout/axis';
+import { growRow, heightOf, timeAt, yOf, yOfTime } from '../../src/diagram/layout/axis';
 import type { Axis } from '../../src/diagram/layout/axis';
 import { groupMoments, mainEventOf, markOf } from '../../src/diagram/layout/moments';
 import { rowsOfEvents } from '../../src/diagram/part';
@@ -48,24 +48,13 @@ describe('moments', () => {
     expect(mainEventOf(trace, markOf(moments, trace, 6))).toBe(8);
   });
 
-  it('starts a row for a message without latency, a second action of a node and a violation', () => {
+  it('starts a row for a message without latency and for a second action of a node', () => {
     expect(rowsOf([send(0, 1, 'a', 'b'), deliver(0, 1, 'a', 'b', 0)])).toEqual([[0], [1]]);
     expect(rowsOf([note(0), note(0)])).toEqual([[0], [1]]);
-    expect(rowsOf([note(0), VIOLATION])).toEqual([[0], [1]]);
   });
 
-  it('puts a violation after the other events of its time, and finds it in any window that has its row', () => {
-    const steps = [note(0), VIOLATION, note(0, 'c'), note(0, 'c'), note(5)];
-    expect(rowsOf(steps)).toEqual([[0, 2], [3], [1], [4]]);
-    const columns = traceOf(steps);
-    const moments = groupMoments(columns, [...steps.keys()]);
-    const axis: Axis = { columns, spacing: 'even', moments, rowPx: 10, usPerPx: 1, marginPx: 0 };
-    expect([...steps.keys()].map((event) => yOf(axis, event))).toEqual([5, 25, 5, 15, 35]);
-    expect([eventsBetween(axis, 0, 10), eventsBetween(axis, 10, 30)]).toEqual([
-      { from: 0, to: 3 },
-      { from: 1, to: 4 },
-    ]);
-    expect([4, 24, 99].map((y) => nearestEvent(axis, y))).toEqual([0, 1, 4]);
+  it('keeps a violation in the row of its cause', () => {
+    expect(rowsOf([note(0), VIOLATION, note(0, 'c'), note(0, 'c'), note(5)])).toEqual([[0, 1, 2], [3], [4]]);
   });
 
   it('never gives two messages the same line', () => {

@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { KIND, LOSE_REASONS } from '../../src/kernel/event';
+import { KIND } from '../../src/kernel/event';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import { createDeliveryIndex, overtaker } from '../../src/trace/delivery';
-import { LOSS_GLYPHS } from '../../src/diagram/layout/fate-glyphs';
 import type { Trace } from '../../src/trace/trace';
 import { bundledFiles } from '../bundled';
 import { randomTrace, traceOfSteps } from './traces';
@@ -103,8 +102,4 @@ it('finds late responses in the scenarios about them, and none for heartbeats', 
   expect(late('reply-late')).toEqual(['Reply']);
   expect(late('timeout-short')).toEqual([]);
   expect(late('raft-failover')).toEqual([]);
-});
-
-it('has a distinct glyph for every loss reason', () => {
-  expect(new Set(Object.values(LOSS_GLYPHS)).size).toBe(LOSE_REASONS.length);
 });

@@ -4,8 +4,6 @@ import { futureFrom, nowLineGaps } from '../../src/diagram/draw/now-line';
 import { drawMarked } from '../../src/diagram/draw/marked';
 import { drawCurrentOrigin } from '../../src/diagram/draw/origins';
 import { drawSkew } from '../../src/diagram/draw/skew';
-import { bandEndAt } from '../../src/diagram/draw/verdicts';
-import { drawWhy } from '../../src/diagram/draw/why';
 import { PARTS, STRIP_PART, TYPE_PART } from '../../src/diagram/frame';
 import type { OverlayFrame } from '../../src/diagram/frame';
 import { yOf } from '../../src/diagram/layout/axis';
@@ -16,7 +14,6 @@ import { timeLabel } from '../../src/diagram/gutter';
 import { isFirstStep } from '../store/steps/step-position';
 import type { Skew } from '../store/skew';
 import { isTimed } from '../store/event-labels';
-import type { Causal } from '../store/causal';
 import type { Run, Store } from '../store/store';
 import type { Camera } from './camera';
 import type { DiagramState } from './diagram-state';
@@ -27,7 +24,6 @@ import type { ViewAxis } from './scale';
 export interface StepDrawingOptions {
   readonly surface: DiagramSurface;
   readonly store: Store;
-  readonly causal: Causal;
   readonly skew: Skew;
   readonly camera: Camera;
   readonly edges: Pick<Edges, 'endStripPx'>;
@@ -39,7 +35,6 @@ export interface StepDrawingOptions {
 export function createStepDrawing({
   surface,
   store,
-  causal,
   skew,
   camera,
   edges,
@@ -54,7 +49,7 @@ export function createStepDrawing({
     // Nothing is dimmed at the first step, so that the whole run is readable before the user starts stepping.
     const atFirst = isFirstStep(store);
     const end = store.endOf(step);
-    const futureY = (drawn && bandEndAt(drawn, yOf(axis, step))) ?? futureFrom(axis, lanes, step);
+    const futureY = futureFrom(axis, lanes, step);
     surface.patches.begin();
     surface.focus.begin();
     surface.nowTime.begin();
@@ -75,7 +70,6 @@ export function createStepDrawing({
       const y = yOf(axis, step) - camera.along;
       drawFocus(surface.focus, context, step);
       drawMarked(surface.focus, context, store.marked);
-      drawWhy(surface.focus, context, causal.why);
       // A node's perspective does not include the clocks of other nodes.
       if (run.seenBy === undefined)
         drawSkew(surface.focus, context, step, ruler, skew.current(), camera.alongPx - y - edges.endStripPx);

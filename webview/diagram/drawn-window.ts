@@ -89,8 +89,12 @@ export function createDrawnWindow({
   let drawnKey = '';
   let drawnRange: readonly [fromPx: number, alongPx: number] = [0, 0];
   let drawnAcross = 0;
-  /** The cones and perspective that dimmed the last drawn range. */
-  let drawnCausal: Pick<Causal, 'cones' | 'knowledge'> = { cones: undefined, knowledge: undefined };
+  /** The cones, perspective and causes that dimmed the last drawn range. */
+  let drawnCausal: Pick<Causal, 'cones' | 'knowledge' | 'why'> = {
+    cones: undefined,
+    knowledge: undefined,
+    why: undefined,
+  };
   /** True if the overscan was truncated because it had too many events. */
   let truncated = false;
   /** True if the drawing is valid but incomplete. */
@@ -122,9 +126,10 @@ export function createDrawnWindow({
   });
   causal.onChange(() => {
     // The cone sizes change at every step, even when the cones are not drawn.
-    if (causal.cones === drawnCausal.cones && causal.knowledge === drawnCausal.knowledge) return;
-    if (causal.knowledge !== drawnCausal.knowledge) state.dirty = true;
-    drawnCausal = { cones: causal.cones, knowledge: causal.knowledge };
+    const { cones, knowledge, why } = causal;
+    if (cones === drawnCausal.cones && knowledge === drawnCausal.knowledge && why === drawnCausal.why) return;
+    if (knowledge !== drawnCausal.knowledge) state.dirty = true;
+    drawnCausal = { cones, knowledge, why };
     conesStale = true;
   });
   find.onChange(() => {
@@ -174,9 +179,8 @@ export function createDrawnWindow({
       (along + alongPx <= drawn.bottom || drawn.bottom >= totalPx);
     if (Math.abs(along - lastAlong) >= 1) direction = along > lastAlong ? 1 : -1;
     lastAlong = along;
-    // A short story is drawn across all lanes. Only the sentence of a verdict follows the viewport.
-    const followsAcross = !whole || drawn?.bands.some(({ top, bottom }) => bottom > along && top < along + alongPx);
-    const isAside = followsAcross === true && across !== drawnAcross;
+    // A short story is drawn across all lanes.
+    const isAside = !whole && across !== drawnAcross;
     const needsRedraw = state.dirty || !inside || isAside || key !== drawnKey || Math.abs(along - base) > REBASE_PX;
     if (needsRedraw) {
       drawRange(run, axis);
@@ -291,7 +295,6 @@ export function createDrawnWindow({
       scene: run,
       lanes,
       contentWidthPx: Math.max(camera.acrossPx, lanes.widthPx + laneSizer.trailPx()),
-      viewPx: camera.acrossPx,
       rightward: camera.rightward,
       ruler,
       noted: noteCounts(run),

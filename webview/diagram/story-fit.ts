@@ -26,7 +26,7 @@ export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSize
   return {
     invalidate,
     update(axis, options) {
-      const key = `${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.viewPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
+      const key = `${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
       if (axis === fitted && key === fittedKey) return false;
       const unfitted = { ...axis, offsets: undefined };
       // A story that would fit the viewport without growing should still fit, unless the user has zoomed.

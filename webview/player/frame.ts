@@ -8,7 +8,7 @@ import type { Page } from '../../src/player/deck';
 import { CONTENTS } from './player';
 import type { Dialog, Player } from './player';
 import { omissionsTemplate, runSide, timelineSide } from './side';
-import { runStage, timelineStage } from './stage';
+import { runStage, sentenceBar, timelineStage } from './stage';
 
 /** The width of the panels in the units of the picture. A phone pans across them. */
 const OVERVIEW_PX = 780;
@@ -56,7 +56,7 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
   const { open, step, screen } = player;
   const { timeline } = page;
   if (open !== undefined)
-    return html`<main class="p-run">${keyed(open, runStage(open, step, screen))}${runSide(player, page, open)}</main>`;
+    return html`<main class="p-run"><div class="p-diagram">${keyed(open, runStage(open, step, screen))}${player.whatIf === undefined && player.openQuestionOf(page) ? nothing : sentenceBar(open, step)}</div>${runSide(player, page, open)}</main>`;
   if (timeline !== undefined)
     return html`<main class="p-spans">${timelineStage(timeline, step, screen)}${timelineSide(page, timeline, step)}</main>`;
   return html`<main class="p-text" tabindex="0"><div>${unsafeHTML(page.html)}${omissionsTemplate(page.omissions)}</div></main>`;

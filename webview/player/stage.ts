@@ -1,7 +1,8 @@
 /** The diagram of one step. The picture is laid out for the screen, and scaled to a legible size. */
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
+import { conclusionOf } from '../../src/diagram/conclusion';
 import { FONT_PX as TIMELINE_FONT_PX } from '../../src/diagram/timeline/frame';
 import { FONT_PX } from '../../src/formats/svg/page';
 import { HEADS_PX } from '../../src/formats/svg/steps';
@@ -32,6 +33,13 @@ export function runStage(open: OpenRun, step: number, { scale }: Screen): Templa
       <g>${unsafeSVG(over)}</g>
     </svg>
   </div>`;
+}
+
+/** The player reveals a run step by step, so the sentence appears with its event. */
+export function sentenceBar(open: OpenRun, step: number): TemplateResult | typeof nothing {
+  const conclusion = conclusionOf(open.scene);
+  if (conclusion === undefined || step < open.stepOf(conclusion.event)) return nothing;
+  return html`<p class="p-sentence ${conclusion.isFailure ? 'failure' : 'remedy'}" role="status">${conclusion.verdict}</p>`;
 }
 
 /** Scrolls to a step. If its lanes do not fit together, the first of them is shown. */

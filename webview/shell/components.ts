@@ -100,7 +100,7 @@ export function createComponents(
   const filterLine = createFilterLine(store, find, findBar.open);
   stage.element.append(findBar.element, createToast(store));
   const split = createSplit(store, stage.element, side.element);
-  const legend = createLegend(store, transport);
+  const legend = createLegend(store);
   const exporter = createImageExporter(
     store,
     transport,

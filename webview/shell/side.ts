@@ -143,7 +143,12 @@ export function createSideArea({
   const pending = createPendingPane(store, transport, changeListener('underWay'));
   const seeds = createSeeds(store, transport, changeListener('seeds'));
   const settings = createSettings(store, transport, changeListener('settings'));
-  const operations = createOperations(store, transport, changeListener('operations'));
+  const operations = createOperations(
+    store,
+    transport,
+    () => !isCollapsed('operations', true),
+    changeListener('operations'),
+  );
   // Listen on the document, because the diagram's note badges emit this event too.
   document.addEventListener('show-note', () => reveal('notes'));
   element.addEventListener('see-as', (event) =>

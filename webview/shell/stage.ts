@@ -2,6 +2,7 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Diagram } from '../diagram/diagram';
+import { createSentenceBar } from '../diagram/sentence-bar';
 import '../features/events/events-list';
 import type { EventsSource } from '../features/events/events-list';
 import type { Causal } from '../store/causal';
@@ -43,6 +44,7 @@ export function createStage({
 
   const sequence = createSequence(store, transport, requestRender);
   const panels = createPanels(store, element, requestRender);
+  const sentence = createSentenceBar(store);
   let source: EventsSource | undefined;
   let sourceRun: Run | undefined;
   let revision = 0;
@@ -59,6 +61,7 @@ export function createStage({
       const shown = store.view.tab === 'diagram';
       const wasConnected = diagram.element.isConnected;
       if (shown && wasConnected) diagram.render();
+      sentence.render();
       render(template(), element);
       if (shown && !wasConnected) diagram.render();
     },
@@ -70,7 +73,7 @@ export function createStage({
         ${viewChoice(store)}
         <div class="tools">${tab === 'diagram' ? html`${panels.toggle()}${timelineTools(store, diagram.zoom)}` : nothing}</div>
       </div>
-      <div id="view-diagram" class="stage-view" ?hidden=${tab !== 'diagram'}>${panels.template()}${diagram.element}</div>
+      <div id="view-diagram" class="stage-view" ?hidden=${tab !== 'diagram'}>${panels.template()}${diagram.element}${sentence.element}</div>
       <div id="view-sequence" class="stage-view" ?hidden=${tab !== 'sequence'}>${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy)}</div>
       <div id="view-events" class="stage-view" ?hidden=${tab !== 'events'}>${events()}</div>`;
   }

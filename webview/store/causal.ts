@@ -6,18 +6,11 @@ import { startCones } from '../../src/trace/causality/cones';
 import type { Cones, ScanJob } from '../../src/trace/causality/cones';
 import { emptyKnowledge, ownEventAt, startKnowledge } from '../../src/trace/causality/knowledge';
 import type { Knowledge } from '../../src/trace/causality/knowledge';
-import type { WhyChain } from '../../src/trace/causality/why';
 import { afterFrame } from './after-frame';
 import { columnsOfOneRun, comparisonSideOf } from './one-run';
 import type { Run, Viewpoint, Store } from './store';
 
-interface CausalExplanation {
-  /** The event being explained. */
-  readonly event: number;
-  readonly chains: readonly WhyChain[];
-}
-
-/** `dim`: concurrent with the current event. `fog`: unknown to the perspective's node. */
+/** `dim`: unrelated to the current event. `fog`: unknown to the perspective's node. */
 type Emphasis = '' | 'dim' | 'fog';
 
 export interface Causal {
@@ -27,11 +20,10 @@ export interface Causal {
   readonly sizes: Cones | undefined;
   /** The knowledge of the perspective's node; undefined when the whole run is shown. */
   readonly knowledge: Knowledge | undefined;
-  /** The active chain of causes. */
-  readonly why: CausalExplanation | undefined;
+  /** The events of the chain of causes that the user asked for. The others are dimmed. */
+  readonly why: ReadonlySet<number> | undefined;
   emphasis(event: number): Emphasis;
-  /** Sets the chain of causes that the diagram highlights. */
-  setWhy(why: CausalExplanation | undefined): void;
+  setWhy(why: ReadonlySet<number> | undefined): void;
   /** Hides the events from `from` on, for a quiz question. Undefined reveals them. */
   hideFrom(from: number | undefined): void;
   /** The first event hidden by `hideFrom`. */
@@ -56,7 +48,7 @@ export function createCausal(store: Store): Causal {
   let knowledge: Knowledge | undefined;
   let knowledgeWalk: ScanJob<Knowledge> | undefined;
   let knowledgeKey = '';
-  let why: CausalExplanation | undefined;
+  let why: ReadonlySet<number> | undefined;
   let hiddenFrom: number | undefined;
   let debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -77,6 +69,7 @@ export function createCausal(store: Store): Causal {
     },
     emphasis(event) {
       if (knowledge !== undefined && !knowledge.knows(event)) return 'fog';
+      if (why !== undefined) return why.has(event) ? '' : 'dim';
       if (!store.view.cones || cones === undefined) return '';
       return cones.past.has(event) || cones.future.has(event) ? '' : 'dim';
     },

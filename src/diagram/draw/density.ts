@@ -3,8 +3,7 @@ import { densityIn, densityShape, landmarksIn } from '../layout/density';
 import { laneX } from '../layout/lanes';
 import { keyOf, nodesIn } from '../frame';
 import type { Frame } from '../frame';
-import { GLYPHS } from '../glyphs';
-import { round } from '../round';
+import { CROSS, RING } from '../glyphs';
 
 export function drawDensity(frame: Frame): void {
   const { axis, scene, lanes, layers, base, top, bottom } = frame;
@@ -22,16 +21,8 @@ export function drawDensity(frame: Frame): void {
   );
   for (const { event, y, violation } of landmarksIn(axis, top, bottom, columns.faults, columns.violations)) {
     const x = laneX(lanes, columns.node[event]!);
-    if (violation) {
-      layers.bands.path(
-        keyOf(event, 6),
-        'violation-stripe',
-        `M0 -2H${round(frame.right - frame.left)}V2H0z`,
-        frame.left,
-        y - base,
-      );
-      layers.marks.glyph(keyOf(event, 1), 'mark paper violation', GLYPHS.violation.d, x, y - base);
-    } else layers.marks.glyph(keyOf(event, 0), 'mark line lose', GLYPHS.lose.d, x, y - base);
+    if (violation) layers.marks.glyph(keyOf(event, 1), 'decisive failure', RING, x, y - base);
+    else layers.marks.glyph(keyOf(event, 0), 'mark lose', CROSS, x, y - base);
     frame.spots.push({ event, x, y });
   }
 }

@@ -76,7 +76,8 @@ function drawDuration(frame: Frame, start: number): void {
     const lane = columns.node[start]!;
     if (!isLaneIn(frame, lane)) return;
     if (kind === 'operation') drawOperation(frame, start, lane, extent(frame, start));
-    else drawTimer(frame, start, lane);
+    // In a story, a block or the label of the timer gives its duration.
+    else if (!frame.whole) drawTimer(frame, start, lane);
   }
 }
 
@@ -106,9 +107,6 @@ function drawTimer(frame: Frame, start: number, lane: number): void {
   const [startX, endX] = [start, end].map((event) => -laneHalfPx(frame.lanes, lane, event));
   const top = begins ? `M${startX} 0H${-out + 3}q-3 0 -3 3` : `M${-out} 0`;
   const bottom = ends ? `V${height - 3}q0 3 3 3H${endX}` : `V${height}`;
-  const x = laneX(frame.lanes, lane) - out;
-  if (frame.whole)
-    frame.obstacles.push({ left: x - 1, right: x + 1, top: y1 - frame.base, bottom: y2 - frame.base, coverable: true });
   const cancelled = frame.scene.columns.kind[end] === KIND['timer-cancel'];
   frame.layers.bars.path(
     keyOf(start, 1),

@@ -3,7 +3,7 @@
  * effects. It is redrawn at every step, so it is kept small.
  */
 import { yOf } from '../layout/axis';
-import { arrowHead } from '../layout/fate-glyphs';
+import { arrowHead } from '../glyphs';
 import { clipAroundLabels, isInLabel } from '../layout/line-gaps';
 import { leftOf } from '../layout/labels';
 import { isHidden } from '../layout/rows';
@@ -18,7 +18,7 @@ import type { Layer } from '../layer';
 import { round } from '../round';
 
 const MAX_EFFECTS = 12;
-const RING = 'M-10 0a10 10 0 1 0 20 0a10 10 0 1 0 -20 0z';
+const RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0z';
 /** Maximum number of events at the current position that get their own veil. */
 const MAX_AHEAD = 200;
 

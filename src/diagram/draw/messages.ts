@@ -1,26 +1,14 @@
 /** Messages: slanted lines from send to delivery, and the outcome of those that were not delivered. */
-import {
-  LATE,
-  MAX_QUEUED,
-  MIN_LINE_PX,
-  LOSS_GLYPHS,
-  OVERTAKEN,
-  arrowHead,
-  lossOf,
-  queueStack,
-  glyphOffsetPx,
-} from '../layout/fate-glyphs';
+import { CROSS, OPEN_END, arrowHead } from '../glyphs';
 import { messageLine, messagesIn } from '../layout/messages';
 import type { MessageLine } from '../layout/messages';
 import { isDrawnByOwner } from '../layout/shared-lanes';
-import { KIND } from '../../trace/trace';
 import type { EventDetail } from '../../trace/trace';
-import { queuedBehind, isIgnored } from '../fate';
 import { detailIn, keyOf } from '../frame';
 import type { Frame } from '../frame';
 import { operationClass } from '../colours';
-import { momentsOf } from '../layout/axis';
-import { markRadiusPx } from './marks';
+import { markX } from '../mark-positions';
+import { TICK_PX, hasTick } from '../quorums/ticks';
 import { round } from '../round';
 import { SELF_ARC_PX, headGap, messagePath } from '../message-path';
 import { requestArrowLabels, requestLossLabel, requestUnknownFateLabel } from '../labels/message-labels';
@@ -30,11 +18,8 @@ const MAX_CROSSING = 300;
 /** Exports allow more, because they can be studied at leisure. */
 const MAX_EXPORTED = 1000;
 const HEAD_PX = 9;
-/** Half the size of a glyph on a line. */
+/** Half the size of the cross of a lost message. */
 const GLYPH_PX = 7.5;
-/** Key parts for the glyphs on a message line, in the marks layer. */
-const GLYPH_PART = 7;
-const QUEUE_PART = 9;
 
 export function drawMessages(frame: Frame): void {
   const { columns } = frame.scene;
@@ -54,8 +39,8 @@ export function drawMessages(frame: Frame): void {
       continue;
     const line = messageLine(frame.axis, frame.lanes, ref, detailOf, columns.nodeIndex);
     if (Math.max(line.x1, line.x2) + SELF_ARC_PX < frame.left || Math.min(line.x1, line.x2) > frame.right) continue;
-    const isSlim = line.end < 0 || momentsOf(frame.axis) === undefined;
-    lines.push(isSlim ? line : { ...line, headGapPx: markRadiusPx(frame, line.end) + 0.5 });
+    const endsAtTick = line.end >= 0 && hasTick(frame, markX(frame, line.end), line.y2);
+    lines.push(endsAtTick ? { ...line, headGapPx: TICK_PX + 0.5 } : line);
   }
   const classes = lines.map((line) => drawMessage(frame, line));
   requestArrowLabels(frame, lines, classes);
@@ -65,11 +50,8 @@ export function drawMessages(frame: Frame): void {
 function drawMessage(frame: Frame, line: MessageLine): string {
   const { layers, base } = frame;
   const event = line.end >= 0 ? line.end : line.send;
-  const detail = line.end >= 0 ? detailIn(frame, line.end) : undefined;
-  // A message that a card shows as rejected keeps its colour.
-  const ignored = detail?.['ignored'] !== undefined && frame.lanes.strips?.replaced.has(line.end) !== true;
   const owner = line.fate === 'lost' || line.send < 0 ? '' : operationClass(frame.scene, line.send);
-  const classes = `${line.fate}${owner === '' ? '' : ` ${owner}`}${ignored ? ' ignored' : ''}`;
+  const classes = `${line.fate}${owner === '' ? '' : ` ${owner}`}`;
   const shown = messagePath(line, frame.top - 60, frame.bottom + 60);
   layers.lines.path(keyOf(event, 0), `message ${classes}`, shown.d, shown.x, shown.y - base);
   if (frame.printed === undefined || frame.whole)
@@ -79,13 +61,12 @@ function drawMessage(frame: Frame, line: MessageLine): string {
 
   const isEndVisible = line.y2 >= frame.top - 20 && line.y2 <= frame.bottom + 20;
   if (isEndVisible) drawEnd(frame, line, event, classes);
-  if (isEndVisible && line.end >= 0) drawQueue(frame, line);
   if (line.handledY !== undefined && line.handledY > line.y2) {
     const from = Math.max(line.y2, frame.top - 60);
     const to = Math.min(line.handledY, frame.bottom + 60);
     layers.lines.path(
       keyOf(event, 2),
-      'waiting',
+      `waiting ${owner}`,
       `M0 0V${round(to - from)}`,
       line.x2 + (line.x1 <= line.x2 ? -10 : 10),
       from - base,
@@ -112,20 +93,14 @@ function drawEnd(frame: Frame, line: MessageLine, event: number, classes: string
   const y = line.y2 - base;
   const dx = line.self ? -1 : line.x2 - line.x1;
   const dy = line.self ? 0.3 : line.y2 - line.y1;
-  if (line.fate === 'lost' || line.fate === 'in-flight') reserveAround(frame, line.x2, line.y2);
-  if (line.fate === 'lost') {
-    const reason = lossOf(line.reason);
-    layers.marks.glyph(keyOf(event, 0), `mark line lose ${reason}`, LOSS_GLYPHS[reason], line.x2, y);
-    requestLossLabel(frame, line, event);
-    return;
-  }
-  if (line.fate === 'in-flight') {
-    layers.marks.glyph(keyOf(event, 0), 'mark line lose in-flight', LOSS_GLYPHS['in-flight'], line.x2, y);
-    requestLossLabel(frame, line, event);
-    return;
+  if (line.fate === 'lost' || line.fate === 'in-flight') {
+    reserveAround(frame, line.x2, line.y2);
+    if (line.fate === 'lost') layers.marks.glyph(keyOf(event, 0), 'mark lose', CROSS, line.x2, y);
+    else layers.marks.glyph(keyOf(event, 0), `stub ${classes}`, OPEN_END, line.x2, y);
+    return requestLossLabel(frame, line, event);
   }
   if (line.fate === 'open') {
-    layers.lines.path(keyOf(event, 1), `stub ${classes}`, 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0z', line.x2, y);
+    layers.lines.path(keyOf(event, 1), `stub ${classes}`, OPEN_END, line.x2, y);
     const isKnown = detailIn(frame, event)?.['fate'] === 'unrecorded';
     if (isKnown || frame.printed !== undefined)
       requestUnknownFateLabel(frame, event, line.x2, y, isKnown ? '?' : 'fate unknown');
@@ -137,39 +112,6 @@ function drawEnd(frame: Frame, line: MessageLine, event: number, classes: string
     requestUnknownFateLabel(frame, event, line.x1 - 12, line.y1 - base - 8, '?');
   const gap = headGap(line);
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
-  const head = arrowHead(dx, dy, HEAD_PX, line.fate === 'duplicate' ? 2 : 1, classes.endsWith(' ignored'));
+  const head = arrowHead(dx, dy, HEAD_PX);
   layers.lines.path(keyOf(event, 1), `arrow ${classes}`, head, line.x2 - (dx / length) * gap, y - (dy / length) * gap);
-  if (line.end >= 0 && line.send >= 0) drawFateGlyphs(frame, line, length);
-}
-
-/** Draws the number of messages still queued when this one is dequeued. */
-function drawQueue(frame: Frame, { end, x1, x2, y2 }: MessageLine): void {
-  const count = queuedBehind(frame.scene, end);
-  if (count <= 0) return;
-  const side = x1 <= x2 ? -1 : 1;
-  frame.layers.marks.path(keyOf(end, QUEUE_PART), 'mark queue', queueStack(count), x2 + side * 17, y2 - 9 - frame.base);
-  const halfPx = 1.5 * Math.min(count, MAX_QUEUED);
-  reserveAround(frame, x2 + side * 17, y2 - 8 - halfPx, 5, halfPx);
-}
-
-/** Draws the glyphs for an overtaken or late delivery on the line, before the arrowhead. */
-function drawFateGlyphs(frame: Frame, { end, x1, y1, x2, y2 }: MessageLine, length: number): void {
-  const { columns } = frame.scene;
-  if (length < MIN_LINE_PX || columns.kind[end] !== KIND.deliver) return;
-  let nth = 0;
-  const drawGlyph = (name: string, d: string): void => {
-    const fraction = 1 - glyphOffsetPx(nth, x2 - x1, y2 - y1) / length;
-    if (fraction <= 0) return;
-    frame.layers.marks.glyph(
-      keyOf(end, GLYPH_PART + nth),
-      `mark sign ${name}`,
-      d,
-      x1 + (x2 - x1) * fraction,
-      y1 + (y2 - y1) * fraction - frame.base,
-    );
-    reserveAround(frame, x1 + (x2 - x1) * fraction, y1 + (y2 - y1) * fraction);
-    nth += 1;
-  };
-  if (columns.fates.isOvertaken(end)) drawGlyph('overtaken', OVERTAKEN);
-  if (columns.fates.lateAfter(columns, end, isIgnored(frame.scene, end)) >= 0) drawGlyph('late', LATE);
 }

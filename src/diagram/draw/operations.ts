@@ -1,17 +1,18 @@
 /**
- * Client operations as bars on their lanes, from invocation to return. An operation with an unknown outcome has a
- * jagged end, because it may take effect at any later time. If a linearization exists, a numbered badge on each bar
- * shows the operation's rank and linearization point. Otherwise the operation that cannot be linearized is marked.
+ * Client operations as bars on their lanes, from invocation to return. If a linearization exists, a numbered badge on
+ * each bar shows the operation's rank and linearization point. Otherwise the operation that cannot be linearized is
+ * marked.
  */
 import { momentsOf, yOf, yOfRow } from '../layout/axis';
 import { rowAbove } from '../placement/clear-marks';
 import type { Axis } from '../layout/axis';
-import { IMPORTANCE, IMPORTANCE_OF } from '../layout/importance';
+import { IMPORTANCE_OF } from '../layout/importance';
 import { laneX } from '../layout/lanes';
 import type { CycleEdge, Placing } from '../scene';
-import { detailIn, isLaneIn, keyOf, requestFixedLabel } from '../frame';
+import { isLaneIn, keyOf, requestFixedLabel } from '../frame';
 import type { Frame } from '../frame';
 import { clientClass } from '../colours';
+import { roundedRect } from '../figures/pen';
 import { round } from '../round';
 
 /** Top and bottom of a bar, and whether its start and its end are drawn. */
@@ -25,7 +26,6 @@ export interface Extent {
 const OPERATION_PX = 8;
 const HALF = OPERATION_PX / 2;
 /** Key parts of an operation's elements. */
-const QUESTION_PART = 23;
 const NUMBER_PART = 25;
 const CROSS_PART = 26;
 const CYCLE_PART = 27;
@@ -34,32 +34,19 @@ const BADGE_PX = 7;
 const CROSS_PX = 12;
 const BEND_PX = 24;
 const DIGIT_PX = 6;
-const TOOTH_PX = 3;
 
-export function drawOperation(frame: Frame, start: number, lane: number, { y1, y2, begins, ends }: Extent): void {
-  const { columns, placings } = frame.scene;
-  const end = columns.partner[start]!;
-  const status = end > start ? detailIn(frame, end)?.['status'] : 'open';
+export function drawOperation(frame: Frame, start: number, lane: number, { y1, y2 }: Extent): void {
+  const { columns, info, placings } = frame.scene;
+  // In a simulated story, the request and the response show the extent of an operation.
+  if (frame.whole && info.header.model !== undefined && placings === undefined) return;
   const x = laneX(frame.lanes, lane) + columns.slotOf(start) * (OPERATION_PX + 3);
-  const height = round(y2 - y1);
-  const r = Math.min(4, height / 2);
-  const open = status === 'open' || status === 'unknown';
-  const top = begins
-    ? `M${-HALF} ${r}a${r} ${r} 0 0 1 ${r} ${-r}H${HALF - r}a${r} ${r} 0 0 1 ${r} ${r}`
-    : `M${-HALF} 0H${HALF}`;
-  // An operation that never returns ends with the lanes; its end is drawn only if that is inside the window.
-  const shown = ends || (end <= start && y2 <= frame.bottom);
-  const bottom = !shown
-    ? `V${height}H${-HALF}`
-    : open
-      ? `V${height}l${-HALF / 2} ${-TOOTH_PX}l${-HALF / 2} ${TOOTH_PX}l${-HALF / 2} ${-TOOTH_PX}l${-HALF / 2} ${TOOTH_PX}`
-      : `V${height - r}a${r} ${r} 0 0 1 ${-r} ${r}H${-HALF + r}a${r} ${r} 0 0 1 ${-r} ${-r}`;
+  const bar = roundedRect(OPERATION_PX, y2 - y1, HALF);
   const owner = clientClass(frame.scene, lane);
   const inCycle = placings?.cycle?.get(start);
   const unplaced = placings?.unplaced === start || placings?.missed === start || inCycle !== undefined;
-  const className = `operation ${typeof status === 'string' && /^(ok|fail|unknown|open)$/.test(status) ? status : ''}${unplaced ? ' unplaced' : ''}${owner && ` ${owner}`}`;
+  const className = `operation${unplaced ? ' unplaced' : ''}${owner && ` ${owner}`}`;
   // Strips and blocks cover the bar.
-  frame.layers.bands.path(keyOf(start, 0), className, `${top}${bottom}z`, x, y1 - frame.base);
+  frame.layers.bands.path(keyOf(start, 0), className, bar, x - HALF, y1 - frame.base);
   if (frame.whole && columns.slotOf(start) > 0)
     frame.obstacles.push({
       left: x - HALF,
@@ -68,18 +55,6 @@ export function drawOperation(frame: Frame, start: number, lane: number, { y1, y
       bottom: y2 - frame.base,
       coverable: true,
     });
-  // In a story, the label of the return says that the outcome is unknown.
-  if (open && shown && !(frame.whole && ends)) {
-    const y = y2 - frame.base;
-    const box = { anchor: 'middle', widthPx: frame.ruler.widthPx('?') } as const;
-    frame.labelRequests.push({
-      label: { key: keyOf(start, QUESTION_PART), className: 'operation-open', text: '?', event: start },
-      priority: IMPORTANCE.return,
-      candidates: [12, 20].map((down) => ({ ...box, x, y: y + down })),
-      rightward: [7, 16].map((right) => ({ ...box, x: y + right, y: x + 4 })),
-      subject: { text: '?', x: laneX(frame.lanes, lane), y, node: lane },
-    });
-  }
   if (inCycle !== undefined) drawInCycle(frame, start, x, y1, y2, inCycle);
   else if (unplaced)
     drawUnplaced(

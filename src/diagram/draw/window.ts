@@ -30,7 +30,7 @@ import { drawPins } from './pins';
 import { drawRegions } from './regions';
 import { drawSameIdLinks } from './same';
 import { drawInstants, drawDurations } from './durations';
-import { crossedSentences, drawBands, drawRemedy, drawRing, drawViolations } from './verdicts';
+import { drawRings } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
 import { drawVectorClocks } from '../figures/small';
 import { onScreen, rightwardBounds } from '../frame';
@@ -54,8 +54,6 @@ const MARK_PX = 5;
 const BADGE_PX = 7;
 /** Labels of this priority or lower are thinned out when events are closer than one line. */
 const ORDINARY_PRIORITY = 5;
-/** In an export with many lanes, a verdict is centred within this width. */
-const MAX_VIEW_PX = 1_600;
 /** Maximum number of detail requests per frame for events outside the window. */
 const MAX_WANTED = 24;
 
@@ -71,8 +69,6 @@ export interface DrawWindowOptions {
   readonly widthPx: number;
   /** Width of the whole diagram across the lanes. */
   readonly contentWidthPx: number;
-  /** Width of the viewport across the lanes, if it may be narrower than the diagram. */
-  readonly viewPx?: number;
   readonly base: number;
   readonly rightward: boolean;
   readonly ruler: Ruler;
@@ -156,7 +152,6 @@ export function* drawInSlices(
     arrowInsets: new Map(),
     spots: [],
     ticks: new Set(),
-    bands: [],
     strokes: [],
     texts: new Map(),
     labelBounds: [],
@@ -213,14 +208,13 @@ export function redrawCones(
   regions.begin();
   drawCones(frame);
   drawFog(frame);
-  drawBands(frame);
   regions.end();
   surfaces.dim((event) => emphasis(event) === 'dim', crowded);
 }
 
 function* drawEvents(
   frame: Frame,
-  { noted, left, viewPx = MAX_VIEW_PX }: DrawWindowOptions,
+  { noted }: DrawWindowOptions,
   folds: readonly ShownFold[],
 ): Generator<undefined, readonly Misfit[]> {
   drawPins(frame);
@@ -236,17 +230,13 @@ function* drawEvents(
   yield;
   drawIntervals(frame);
   drawUnknownFates(frame);
-  const view = { left: left + frame.lanes.gutterPx, right: Math.min(frame.right, left + viewPx) };
-  const violations = drawViolations(frame, view);
-  drawRing(frame);
+  drawRings(frame);
   const stripTexts = drawStrips(frame);
-  const verdicts = [...violations, ...drawRemedy(frame, view)];
-  drawBands(frame);
   removeUnknown(frame);
   const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
   yield;
   drawStripTexts(frame, stripTexts, placed);
-  drawLabels(frame, [...placed, ...verdicts]);
+  drawLabels(frame, placed);
   const { details } = frame.scene;
   requestDetails(frame);
   let requested = 0;
@@ -254,7 +244,7 @@ function* drawEvents(
     if (requested++ >= MAX_WANTED) break;
     details.want(event, event + 1);
   }
-  return [...misfits, ...crossedSentences(frame, verdicts)];
+  return misfits;
 }
 
 function placeWindowLabels(frame: Frame): PlacedLabels {

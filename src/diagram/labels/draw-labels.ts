@@ -19,10 +19,7 @@ export function drawLabels(frame: Frame, placed: PlacedLabels): void {
   let plates = 0;
   for (const [label, box] of placed) {
     if (frame.printed === undefined) frame.labelBounds.push({ ...extentOf(box, LABEL_PX), box });
-    if (box.plate === true) {
-      const className = `plate${/ (?:violation|remedy(?: cost)?)\b/.exec(label.className)?.[0] ?? ''}`;
-      frame.layers.chips.glyph(-++plates, className, platePath(box), 0, 0);
-    }
+    if (box.plate === true) frame.layers.chips.glyph(-++plates, 'plate', platePath(box), 0, 0);
     drawLine(frame, label, box);
     if (frame.printed === undefined && label.key === keyOf(label.event, TEXT_PART)) frame.texts.set(label.event, box);
   }

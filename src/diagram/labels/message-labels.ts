@@ -11,12 +11,13 @@ import {
   rightwardMessageCandidates,
 } from '../layout/rightward';
 import { displayedBody } from '../../trace/labels/displayed-body';
+import { addTo } from '../../base/collections';
 import { KIND } from '../../trace/trace';
 import type { Plain } from '../../trace/trace';
 import { shortString, shortText } from './plain-text';
 import { arrowText, tagsOf } from './arrow-text';
 import type { ArrowText } from './arrow-text';
-import { TYPE_PART, detailIn, keyOf, labelAt } from '../frame';
+import { TYPE_PART, detailIn, keyOf } from '../frame';
 import type { Frame, Label } from '../frame';
 import { laneName } from '../lane-names';
 import { markText } from './mark-text';
@@ -112,29 +113,40 @@ function requestHiddenPeerLabel(frame: Frame, line: MessageLine, event: number, 
   });
 }
 
-/** Requests the labels of all arrows. Equal labels of a broadcast appear once. `classes` has an entry for each line. */
+interface LabelledLine {
+  readonly line: MessageLine;
+  readonly text: ArrowText;
+  readonly className: string;
+}
+
+/** Requests the labels of all arrows. `classes` has an entry for each line. */
 export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], classes: readonly string[]): void {
-  const broadcasts = new Map<string, { readonly line: MessageLine; readonly text: ArrowText; readonly k: number }[]>();
+  const { node } = frame.scene.columns;
+  const groups: LabelledLine[][] = [];
+  const fansOut = new Map<string, LabelledLine[]>();
   lines.forEach((line, k) => {
-    const event = line.end >= 0 ? line.end : line.send;
-    if (line.away !== undefined) return requestHiddenPeerLabel(frame, line, event, classes[k]!);
-    // A node's perspective may contain only some arrows of a broadcast.
-    const isGrouped = frame.whole && frame.knowledge === undefined && line.send >= 0 && line.fate !== 'duplicate';
-    const origin = isGrouped
-      ? `${frame.scene.columns.node[line.send]} ${line.y1} ${labelAt(frame, line.send)}`
-      : `${k}`;
-    broadcasts.set(origin, [...(broadcasts.get(origin) ?? []), { line, text: arrowText(frame, line), k }]);
+    if (line.away !== undefined)
+      return requestHiddenPeerLabel(frame, line, line.end >= 0 ? line.end : line.send, classes[k]!);
+    const text = arrowText(frame, line);
+    const labelled = { line, text, className: `label type ${classes[k]}${text.isResult ? ' result' : ''}` };
+    // A node's perspective may contain only some arrows of a fan.
+    if (!frame.whole || frame.knowledge !== undefined || line.send < 0 || line.fate === 'duplicate')
+      groups.push([labelled]);
+    else addTo(fansOut, `${node[line.send]} ${line.y1} ${text.name}${text.suffix}`, labelled);
   });
-  for (const all of broadcasts.values()) {
-    const isUniform = new Set(all.map(({ text }) => text.name + text.suffix)).size === 1;
-    for (const group of isUniform ? [all] : all.map((each) => [each])) {
-      const delivered = group.filter(({ line }) => line.fate !== 'lost');
-      const { line, text, k } = delivered[0] ?? group[0]!;
-      const arrows = (delivered.length > 0 ? delivered : group).map((each) => each.line);
-      const className = `label type ${classes[k]}${text.isResult ? ' result' : ''}`;
-      if (frame.whole) requestStoryLabel(frame, arrows, text, className);
-      else requestLabel(frame, line, text, className);
-    }
+  // Equal arrows that leave one mark, or else reach one mark, share a label.
+  const fansIn = new Map<string, LabelledLine[]>();
+  for (const fan of fansOut.values()) {
+    const { line, text, className } = fan[0]!;
+    if (fan.length > 1 || line.fate !== 'delivered' || frame.arrowInsets.has(line.send)) groups.push(fan);
+    else addTo(fansIn, `${node[line.end]} ${line.y2} ${className} ${text.name}${text.suffix}`, fan[0]!);
+  }
+  for (const group of [...groups, ...fansIn.values()]) {
+    const delivered = group.filter(({ line }) => line.fate !== 'lost');
+    const { line, text, className } = delivered[0] ?? group[0]!;
+    const arrows = (delivered.length > 0 ? delivered : group).map((each) => each.line);
+    if (frame.whole) requestStoryLabel(frame, arrows, text, className);
+    else requestLabel(frame, line, text, className);
   }
 }
 

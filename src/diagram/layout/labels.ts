@@ -38,8 +38,6 @@ export interface PointSubject {
   readonly y: number;
   /** The node whose lane the point is on, if any. */
   readonly node?: number;
-  /** Set if the label has its row to itself, and may be anywhere in it. */
-  readonly wide?: true;
 }
 
 export interface ArrowSubject {

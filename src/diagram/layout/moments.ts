@@ -3,8 +3,7 @@
  *
  * All that a node does in response to one delivery, timer or call is one mark, and nodes that act at the same time share
  * a row. A new row begins at a new time, at the delivery of a message that was sent in the row, or when a node acts for
- * a second time. A violation comes last among the rows of its time; apart from that, y never decreases with the event
- * index. Moments depend only on the columns, so rows do not move when details are loaded.
+ * a second time. y never decreases with the event index. Moments depend only on the columns, so rows do not move when details are loaded.
  */
 import { firstWhere } from '../../base/binary-search';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
@@ -22,12 +21,12 @@ const MIN_WAIT_ROWS = 1.6;
 const MAX_WAIT_ROWS = 3;
 
 /** Kinds that are drawn across all lanes, and so have a row of their own. */
-const ACROSS_LANES: ReadonlySet<number> = new Set([KIND.violation, KIND.partition, KIND.heal]);
+const ACROSS_LANES: ReadonlySet<number> = new Set([KIND.partition, KIND.heal]);
 /** Kinds that change a node's status, and so never share a mark with its earlier events. */
 const STATUS: ReadonlySet<number> = new Set([KIND.crash, KIND.restart, KIND.pause, KIND.resume, KIND['clock-set']]);
 
 export interface Moment {
-  /** The range of events, including the hidden events of the same instant. `to` is exclusive. May be empty. */
+  /** The range of events, including the hidden events of the same instant. `to` is exclusive. */
   readonly from: number;
   readonly to: number;
   /** The visible events, in order. */
@@ -62,33 +61,19 @@ export function groupMoments(
   events: ArrayLike<number>,
   isAlone: (event: number) => boolean = () => false,
 ): Moments {
-  const groups = groupEvents(columns, withViolationsLast(columns, Array.from(events), isAlone), isAlone);
+  const groups = groupEvents(columns, Array.from(events), isAlone);
   const waits = waitsOf(groups.map((group) => columns.t[group[0]!]!));
-  /** The rows of the violations that come after later events. They have no range of their own. */
-  const deferred = new Map<number, number>();
-  const starts: number[] = [];
-  let previous = -1;
-  for (const [row, group] of groups.entries()) {
-    if (group[0]! < previous) deferred.set(group[0]!, row);
-    else [starts[row], previous] = [startOf(columns, group[0]!, previous), group.at(-1)!];
-  }
-  const all: Moment[] = [];
-  for (const [row, group] of groups.entries()) {
-    const from = (starts[row] ??= all[row - 1]!.to);
-    let next = row + 1;
-    while (next < groups.length && starts[next] === undefined) next++;
-    let to = Math.max(from, group.at(-1)! + 1);
-    while (to < (starts[next] ?? columns.length) && columns.t[to] === columns.t[group[0]!]) to++;
-    all.push({ from, to, events: group, wait: waits[row]! });
-  }
+  const starts = groups.map((group, row) => startOf(columns, group[0]!, groups[row - 1]?.at(-1) ?? -1));
+  const all = groups.map((group, row): Moment => {
+    let to = group.at(-1)! + 1;
+    while (to < (starts[row + 1] ?? columns.length) && columns.t[to] === columns.t[group[0]!]) to++;
+    return { from: starts[row]!, to, events: group, wait: waits[row]! };
+  });
   let offset = -0.5;
   return {
     all,
     offsets: waits.map((wait) => (offset += wait)),
-    rowAt(event) {
-      const started = firstWhere(0, starts.length, (i) => starts[i]! > event);
-      return deferred.get(event) ?? started - 1;
-    },
+    rowAt: (event) => firstWhere(0, starts.length, (i) => starts[i]! > event) - 1,
   };
 }
 
@@ -107,22 +92,6 @@ export function mainEventOf({ kind }: Columns, events: readonly number[]): numbe
     // The role change or the timeout is the news, rather than the messages around it.
     kind[event] === KIND.send || kind[event] === KIND.deliver ? 0 : IMPORTANCE[EVENT_KINDS[kind[event]!]!];
   return events.reduce((best, event) => (rank(event) > rank(best) ? event : best));
-}
-
-/** Moves each violation behind the other events of its time, so that it does not split their row. */
-function withViolationsLast(
-  { t, kind }: Columns,
-  events: readonly number[],
-  isAlone: (event: number) => boolean,
-): number[] {
-  const ordered: number[] = [];
-  const violations: number[] = [];
-  for (const event of events) {
-    if (violations.length > 0 && (t[event] !== t[violations[0]!] || isAlone(event)))
-      ordered.push(...violations.splice(0));
-    (kind[event] === KIND.violation && !isAlone(event) ? violations : ordered).push(event);
-  }
-  return [...ordered, ...violations];
 }
 
 function groupEvents(columns: Columns, events: readonly number[], isAlone: (event: number) => boolean): number[][] {
@@ -149,8 +118,8 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
   return groups;
 
   function conflicts(event: number, handler: number): boolean {
-    // A message that is lost when it is sent must not split its broadcast.
-    if (kind[event] === KIND.lose) return false;
+    // A message that is lost when it is sent must not split its broadcast, nor a violation the row of its cause.
+    if (kind[event] === KIND.lose || kind[event] === KIND.violation) return false;
     const isDelivery = kind[event] === KIND.deliver;
     if (isDelivery && rowOfSend.get(partner[event]!) === groups.length - 1) return true;
     const mark = marks.get(node[event]!);
@@ -163,7 +132,7 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
   }
 
   function add(event: number, handler: number): void {
-    if (kind[event] === KIND.lose) return;
+    if (kind[event] === KIND.lose || kind[event] === KIND.violation) return;
     const mark = marks.get(node[event]!) ?? {
       handler,
       hasActed: false,

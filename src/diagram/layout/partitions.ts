@@ -58,9 +58,6 @@ export function partitionGaps(
   });
 }
 
-/** Two slashes around (0, 0), which interrupt the bracket of a partition. */
-export const BRACKET_BREAK = 'M-8 6L-1 -6M1 6L8 -6';
-
 /** A barred arrow to the right (1) or to the left (-1), around (0, 0). */
 export function oneWayGlyph(direction: 1 | -1): string {
   return `M${-9 * direction} 0H${9 * direction}M${4 * direction} -4.5L${9 * direction} 0L${4 * direction} 4.5M-3 5L3 -5`;

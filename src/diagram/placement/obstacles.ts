@@ -47,7 +47,7 @@ export function obstaclesOf(frame: Frame): Obstacles {
   }
   for (const { event, x, y, note, halfPx } of frame.spots) {
     const kind = frame.scene.columns.kind[event];
-    const half = note !== true && (kind === KIND.send || kind === KIND.deliver) ? DOT_HALF_PX : GLYPH_HALF_PX;
+    const half = note !== true && kind !== KIND.lose ? DOT_HALF_PX : GLYPH_HALF_PX;
     const centre = onScreen(frame, x, y - base);
     all.add(
       {

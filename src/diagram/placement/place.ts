@@ -12,7 +12,7 @@ import type { ArrowSubject, LabelBox, LabelRequest, PointSubject, Subject } from
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { rightwardRequests } from '../layout/rightward';
 import { SELF_ARC_PX } from '../message-path';
-import { narrowerWraps, unwrapped } from './wrapped-labels';
+import { isBold, narrowerWraps, unwrapped } from './wrapped-labels';
 import type { WrappedLabels } from './wrapped-labels';
 import { COST, obstaclesOf } from './obstacles';
 import { BREAK_COST, aboveOrBelow, around, besideLane, nextToArrow } from './positions';
@@ -56,7 +56,6 @@ const NEAR_PX = 5;
 const AMBIGUITY_COST = 12;
 /** How far a node's label may move away from its lane. */
 const SLIDE_PX = 98;
-const MAX_STRIPE_LINES = 4;
 /** Distance from the middle of a line to the y of its box. */
 const BASELINE_PX = 4;
 
@@ -73,7 +72,7 @@ export function placeStoryLabels(frame: Frame): Placement {
 
   for (const request of plain) if (request.priority >= FIXED_PRIORITY) placeAtCandidate(request);
   for (const { subject, labels } of groupByPoint(requests)) {
-    const together = search(labels, subject);
+    const together = search(labels.map(withSeparator), subject);
     if (labels.length === 1 || (together.covered === 0 && !together.isDistant)) commit(together, subject);
     else for (const label of labels) commit(search([label], subject), subject);
   }
@@ -151,6 +150,12 @@ function groupByPoint(requests: readonly LabelRequest<Label>[]): PointGroup[] {
   return [...texts.values()];
 }
 
+/** The wrapped texts of one mark would run together without a separator, unless the next one has another weight. */
+function withSeparator(label: Label, k: number, labels: readonly Label[]): Label {
+  const next = labels[k + 1];
+  return next !== undefined && isBold(next) === isBold(label) ? { ...label, text: `${label.text};` } : label;
+}
+
 function spanOf({ arrows }: ArrowSubject): number {
   return arrows.reduce((sum, { x1, x2 }) => sum + Math.abs(x2 - x1), 0);
 }
@@ -173,12 +178,7 @@ function offerDistant(frame: Frame, sink: PositionSink, block: WrappedLabels, su
   around(sink, block, onScreen(frame, x, y), COST.distant);
 }
 
-function offerAtPoint(
-  frame: Frame,
-  sink: PositionSink,
-  block: WrappedLabels,
-  { x, y, node, wide }: PointSubject,
-): void {
+function offerAtPoint(frame: Frame, sink: PositionSink, block: WrappedLabels, { x, y, node }: PointSubject): void {
   const { lanes, rightward } = frame;
   const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
   const gapPx = halfPx > 0 ? halfPx + STRIP_GAP_PX : rightward ? RIGHTWARD_GAP_PX : MARK_GAP_PX;
@@ -188,15 +188,13 @@ function offerAtPoint(
     y: at.y,
     beforePx: gapPx,
     afterPx: gapPx,
-    slidePx: wide === true ? frame.right - frame.left : node === undefined ? 14 : Math.min(SLIDE_PX, lanes.lanePx / 2),
-    staysInRow: wide === true,
+    slidePx: node === undefined ? 14 : Math.min(SLIDE_PX, lanes.lanePx / 2),
   };
   if (rightward) aboveOrBelow(sink, block, anchor);
-  // A label in a stripe crosses a lane rather than overflowing the stripe.
-  else besideLane(sink, block, anchor, wide === true && block.breaks >= MAX_STRIPE_LINES ? 4 * COST.lane : 0);
+  else besideLane(sink, block, anchor);
   if (node !== undefined) return;
   // A point between the lanes has space on all four sides.
-  if (rightward) besideLane(sink, block, anchor, 0);
+  if (rightward) besideLane(sink, block, anchor);
   else aboveOrBelow(sink, block, { ...anchor, beforePx: RIGHTWARD_GAP_PX, afterPx: RIGHTWARD_GAP_PX }, 6);
 }
 

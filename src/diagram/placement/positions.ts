@@ -22,8 +22,6 @@ export interface Anchor {
   readonly afterPx: number;
   /** How far across the lane the block may move away. */
   readonly slidePx: number;
-  /** True if the block should rather slide than leave the anchor's row. */
-  readonly staysInRow: boolean;
 }
 
 export interface Arrow {
@@ -53,18 +51,18 @@ function level({ widthPx, heightPx }: WrappedLabels, x: number, y: number): Shap
 }
 
 /** A block that moves by more than a line seems to belong to the adjacent row. */
-function shiftCost(shiftPx: number, { staysInRow }: Anchor): number {
+function shiftCost(shiftPx: number): number {
   const px = Math.abs(shiftPx);
-  return staysInRow ? px * 12 : px * 0.6 + Math.max(0, px - LABEL_PX) * 0.9;
+  return px * 0.6 + Math.max(0, px - LABEL_PX) * 0.9;
 }
 
 /** Offers positions right and left of a point on a vertical lane. */
-export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anchor, baseCost: number): void {
+export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anchor): void {
   const extraPx = (block.heightPx - block.lines[0]!.heightPx) / 2;
   const shifts = extraPx === 0 ? SHIFTS_PX : [...SHIFTS_PX, -extraPx - 12, extraPx + 12, -extraPx - 20, extraPx + 20];
   for (let slide = 0; slide <= anchor.slidePx && slide * SLIDE_COST < sink.limit; slide += SLIDE_STEP_PX) {
     for (const shift of shifts) {
-      const cost = baseCost + block.breaks * BREAK_COST + shiftCost(shift, anchor) + slide * SLIDE_COST;
+      const cost = block.breaks * BREAK_COST + shiftCost(shift) + slide * SLIDE_COST;
       if (cost >= sink.limit) continue;
       const [y, reach] = [anchor.y + shift, slide + block.widthPx / 2];
       sink.offer(block, level(block, anchor.x + anchor.afterPx + reach, y), 'start', cost, 0);

@@ -28,7 +28,11 @@ const MIN_WRAP_PX = 56;
 /** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. */
 const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
 /** The classes that the style sheet makes bold. */
-const BOLD = /\b(?:violation|remedy|quorum|overlap|disjoint|decide|crash|leads|result)\b/;
+const BOLD = /\b(?:violation|quorum|overlap|disjoint|decide|crash|leads|result)\b/;
+
+export function isBold({ className }: Label): boolean {
+  return BOLD.test(className);
+}
 
 export function unwrapped(labels: readonly Label[], ruler: Ruler): WrappedLabels {
   return wrapped(labels, ruler, Infinity);
@@ -62,8 +66,8 @@ function wrapped(labels: readonly Label[], ruler: Ruler, maxPx: number): Wrapped
 }
 
 function linesOf(label: Label, ruler: Ruler, maxPx: number): WrappedLine[] {
-  const { className, inset } = label;
-  const factor = BOLD.test(className) ? BOLD_WIDTH_FACTOR : 1;
+  const { inset } = label;
+  const factor = isBold(label) ? BOLD_WIDTH_FACTOR : 1;
   const lines: WrappedLine[] = [];
   const widthOf = (text: string): number => ruler.widthPx(text) * factor;
   const push = (text: string): void =>

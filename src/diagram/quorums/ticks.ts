@@ -3,6 +3,7 @@ import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
 import type { QuorumRow } from '../../trace/quorums/quorum-row';
 import { KIND } from '../../trace/trace';
 import { operationClass } from '../colours';
+import { conclusionOf } from '../conclusion';
 import { isLaneIn, keyOf } from '../frame';
 import type { Frame } from '../frame';
 import { momentsOf, yOf } from '../layout/axis';
@@ -17,7 +18,6 @@ import { BOLD_WIDTH_FACTOR } from '../ruler';
 export const TICK_PX = 8;
 const DISC = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0z';
 export const CHECK = 'M-4 0.3L-1.2 3.2L4.2 -3';
-/** A cross in a circle is the sign of a crash. */
 const SQUARE = 'M-7 -7h14v14h-14z';
 const CROSS = 'M-3.3 -3.3L3.3 3.3M-3.3 3.3L3.3 -3.3';
 export const TICK_SHAPES = {
@@ -33,7 +33,7 @@ const OUTLINE_PX = 13;
 /** Two quorums share one outline if they are at most this far apart. */
 const MAX_JOINED_PX = 330;
 /** Min distance from a row of ticks to the adjacent rows. */
-const CLEARANCE_PX = 38;
+const CLEARANCE_PX = 30;
 /** Ticks need rows of at least this height. */
 const MIN_ROW_PX = 16;
 /** Max number of later rows of a lane that are searched for one of the same round. */
@@ -110,22 +110,25 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   if (right > left) {
     layers.lines.path(keyOf(event, PART) + 0.5, `quorum-line ${look}`, `M0 0H${round(right - left)}`, left, top);
-    frame.obstacles.push({ left, right, top: top - 1, bottom: top + 1, coverable: true });
+    frame.obstacles.push({ left, right, top: top - 1, bottom: top + 1 });
     frame.rowSpaces.push({ event, abovePx: CLEARANCE_PX, belowPx: CLEARANCE_PX });
   }
   if (row.text !== '') requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
   if (row.state === 'reached') drawOverlap(frame, event, row, top);
 }
 
-/** Outlines the nodes that are also in the previous quorum. No single node knows them. */
+/** Outlines the nodes that are also in the previous quorum, if this quorum is where a remedy takes effect. */
 function drawOverlap(frame: Frame, event: number, { overlap }: QuorumRow, bottom: number): void {
   const { axis, scene } = frame;
   if (overlap === undefined || isViewOfNode(frame) || scene.info.comparison !== undefined) return;
   if (isHidden(axis.rows, overlap.event)) return;
-  const { node, nodes } = scene.columns;
+  const { node, nodes, t } = scene.columns;
   const other = nodes[node[overlap.event]!]!.id;
   if (overlap.shared.length === 0)
     return requestLabel(frame, event, 0.2, 'disjoint', `no overlap with ${other}’s quorum`, node[event]!, bottom);
+  const conclusion = conclusionOf(scene);
+  if (conclusion?.isFailure !== false || node[conclusion.event] !== node[event] || t[conclusion.event] !== t[event])
+    return;
   const shared = nodesOf(frame, overlap.shared).filter((each) => isLaneIn(frame, each));
   const earlier = yOf(axis, overlap.event) - frame.base;
   const isJoined = frame.whole && bottom - earlier <= MAX_JOINED_PX;
@@ -136,7 +139,7 @@ function drawOverlap(frame: Frame, event: number, { overlap }: QuorumRow, bottom
     const x = laneX(frame.lanes, each);
     frame.layers.lines.path(keyOf(event, PART) + 0.6 + each * LANE_KEY, 'quorum-overlap', d, x, top);
     frame.obstacles.push({ left: x - r, right: x + r, top: bottom - r, bottom: bottom + r });
-    if (isJoined) frame.obstacles.push({ left: x - r, right: x + r, top: top - r, bottom, coverable: true });
+    if (isJoined) frame.obstacles.push({ left: x - r, right: x + r, top: top - r, bottom });
   }
   const text = isJoined ? 'in both quorums' : `also in ${other}’s quorum`;
   if (shared.length > 0 && frame.whole)

@@ -2,7 +2,7 @@
 import { drawWindow } from '../../diagram/draw/window';
 import type { DrawWindowOptions } from '../../diagram/draw/window';
 import { PARTS, TYPE_PART } from '../../diagram/frame';
-import type { Band, Layers } from '../../diagram/frame';
+import type { Layers } from '../../diagram/frame';
 import type { Layer } from '../../diagram/layer';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
@@ -23,7 +23,6 @@ export interface VeiledPicture {
 }
 
 export interface Recording {
-  readonly bands: readonly Band[];
   /** Returns the baselines of the last lines of an event's labels. */
   labelEnds(event: number): readonly number[];
   /** Without `past`, returns the whole picture. */
@@ -43,7 +42,7 @@ type LayerName = keyof Layers | 'times';
 const NAMES: readonly LayerName[] = [...LAYERS, 'times'];
 const VEILED: ReadonlySet<LayerName> = new Set(['bands', 'lanes', 'bars', 'regions', 'lines']);
 /** The classes that reveal the fate of a message in flight. */
-const FATES = / (?:lost|ignored|fail|unknown)\b/g;
+const FATES = / lost\b/g;
 /** Shapes among the lines that begin above the row of their event. */
 const REACHES_BACK = /quorum|strip|card|decisive/;
 /** The distance from a baseline to the top of its text. */
@@ -60,7 +59,7 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
   const layers = Object.fromEntries(LAYERS.map((name) => [name, layer(name)])) as Record<keyof Layers, Layer>;
   const unused = recorder(() => {});
   const times = hasTimes ? layer('times') : unused;
-  const { frame } = drawWindow({ layers, times, grid: unused, ghosts: unused, changes: unused }, window);
+  drawWindow({ layers, times, grid: unused, ghosts: unused, changes: unused }, window);
 
   const extents = new Map<number, readonly [top: number, bottom: number]>();
   const labelsOf = new Map<number, Set<number>>();
@@ -88,7 +87,6 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
   }
 
   return {
-    bands: frame.bands,
     labelEnds: (event) => [...(labelsOf.get(event) ?? [])].map((label) => extents.get(label)![1]),
     replay(past) {
       const picture = { under: '', over: '' };

@@ -125,13 +125,12 @@ function fitLanes(count: number, timePx: number, availablePx: number): LaneOptio
   return { gutterPx, minLanePx: fits ? MIN_LANE_PX : PANNED_LANE_PX, maxLanePx: MAX_LANE_PX };
 }
 
-/** The veil begins below the labels and the verdict of a row. */
+/** The veil begins below the labels of a row. */
 function veilYOf(trace: Trace, recording: Recording, events: readonly number[], y: number, nextY: number): number {
   const sends = events.some((event) => trace.kind[event] === KIND.send);
   const ends = [
     y + (sends ? Math.min(SEND_REACH_PX, 0.62 * (nextY - y)) : 0),
     ...events.flatMap((event) => recording.labelEnds(event).flatMap((end) => (end < nextY ? [end + DESCENT_PX] : []))),
-    ...recording.bands.flatMap(({ event, bottom }) => (events.includes(event) ? [bottom] : [])),
   ];
   return Math.max(y + ROW_REACH_PX, Math.min(nextY - NEXT_ROW_PX, Math.max(...ends)));
 }

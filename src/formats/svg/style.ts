@@ -17,6 +17,8 @@ const PAGE = `.page { fill: var(--paper); }
 .page-now { fill: var(--yellow); fill-opacity: 0.16; }
 .page-note, .page-number { font-size: 12px; }
 .page-number { font-weight: 600; text-anchor: end; }
+.page-bar { fill: var(--hue); fill-opacity: 0.12; }
+.page-sentence { fill: var(--hue); font-size: 12px; font-weight: 700; text-anchor: middle; }
 .page-figure { font-size: 12px; }
 .page-told { pointer-events: all; }
 .mark.send { pointer-events: none; }

@@ -91,7 +91,7 @@ export function tooltipsOf(
             : '';
         }),
     bands: byEventPart((event, part) => {
-      if (part === 0 || part === 6) return eventText(event);
+      if (part === 0 || part === 3) return eventText(event);
       return part === 29 && compared !== undefined
         ? xmlText(originLabel(compared, ORIGINS[compared.origins[event]!]!))
         : '';

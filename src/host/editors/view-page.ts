@@ -191,7 +191,6 @@ export function openView(
           ).svgOf(shown(scene.run), scene, part, scene.dark ? 'dark' : 'light');
           return svg ?? '';
         },
-        signs: async (args) => (await import('../view/queries')).usedGlyphsOf(shown(args.run)),
         operations: async (args) => (await import('../view/operation-queries')).operationsOf(shown(args.run), args),
         linearize: async (args) => (await import('../view/operation-queries')).linearize(shown(args.run), args),
         fieldChanges: async (args) => (await import('../view/queries')).fieldChangesOf(shown(args.run), args),

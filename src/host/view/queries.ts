@@ -8,7 +8,6 @@ import { createChangeReader, concatChanges } from '../../trace/state/track-chang
 import type { ChangeReader, ChangesChunk } from '../../trace/state/track-changes';
 import { comparedChanges } from '../../trace/compare/changes';
 import { clockChanges } from '../../trace/clocks/wall';
-import { createGlyphScanner } from '../../trace/labels/used-glyphs';
 import { fieldChanges, splitJsonPointer } from '../../trace/state/field-changes';
 import { statesOf } from '../../trace/state/state-index';
 import { comparedStates } from './compare-queries';
@@ -143,13 +142,6 @@ async function readBoth(comparison: RunComparison): Promise<ChangesChunk> {
     read.push(concatChanges(0, chunks));
   }
   return comparedChanges(comparison, read[0]!, read[1]!);
-}
-
-/** Returns the glyphs that the trace uses, for the legend. Scans the trace once, in slices. */
-export async function usedGlyphsOf(run: LiveRun): Promise<Result<'signs'>> {
-  const reader = createGlyphScanner(run.trace);
-  await inSlices(() => reader.advance(EVENTS_PER_SLICE), { isCancellationRequested: false });
-  return [...reader.glyphs];
 }
 
 export function sequenceAround(run: LiveRun, { step }: Args<'sequence'>): Result<'sequence'> {

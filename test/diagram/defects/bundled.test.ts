@@ -65,7 +65,7 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
     expect([...all('severalWalls'), ...all('throughWall')]).toEqual([]);
   });
 
-  test('no arrow strikes a text', () => {
+  test('no arrow, line of votes or ring strikes a text', () => {
     expect(all('texts').length).toBeGreaterThan(8 * measured.length);
     expect(all('struck')).toEqual([]);
   });

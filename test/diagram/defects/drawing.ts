@@ -50,19 +50,7 @@ export interface Drawing {
   readonly stepLines: readonly Edge[];
 }
 
-const BOLD = [
-  'main',
-  'safe',
-  'violation',
-  'remedy',
-  'quorum',
-  'overlap',
-  'disjoint',
-  'decide',
-  'crash',
-  'result',
-  'leads',
-];
+const BOLD = ['main', 'safe', 'violation', 'quorum', 'overlap', 'disjoint', 'decide', 'crash', 'result', 'leads'];
 const [ASCENT_PX, DESCENT_PX] = [8, 2];
 
 /** Returns the input of the renderer, before the rows have grown if the viewport has a size. */

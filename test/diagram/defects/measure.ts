@@ -65,17 +65,15 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
   const words = texts.filter((text) => is(text, 'label') && !text.classes.some((name) => name.includes('figure')));
   const times = allTexts.filter(({ layer }) => layer === 'times');
   const arrows = shapes.filter((shape) => is(shape, 'message'));
-  const marks = shapes.filter((shape) => is(shape, 'mark') && !is(shape, 'sign', 'queue'));
+  const marks = shapes.filter((shape) => is(shape, 'mark'));
   const lanes = shapes.filter((shape) => shape.layer !== 'marks' && is(shape, ...LANES_AND_BARS));
+  const lines = [...arrows, ...shapes.filter((shape) => is(shape, 'quorum-line', 'quorum-overlap', 'decisive'))];
   const plates = shapes.filter((shape) => is(shape, 'plate'));
   const walls = shapes.filter((shape) => is(shape, 'wall'));
   const strips = shapes.filter((shape) => is(shape, 'strip', 'strip-block') && !is(shape, 'hatch'));
   const cards = shapes.filter((shape) => shape.layer === 'lines' && is(shape, 'chip', 'strip-card'));
-  // The band of a verdict is opaque, and lies above the lanes.
-  const bands = shapes.filter((shape) => is(shape, 'verdict-band'));
-  const outsideBands = words.filter((text) => !bands.some((band) => covers(band, text)));
-  const onLanes = outsideBands.filter((text) => lanes.some((lane) => hits(text, lane)));
-  const onStrips = outsideBands.filter((text) => strips.some((strip) => hits(text, strip) || covers(strip, text)));
+  const onLanes = words.filter((text) => lanes.some((lane) => hits(text, lane)));
+  const onStrips = words.filter((text) => strips.some((strip) => hits(text, strip) || covers(strip, text)));
   const captions = texts.filter(
     (text) =>
       is(text, 'strip-text') || (strips.length > 0 && is(text, 'figure-text') && trace.kind[text.event] !== KIND.send),
@@ -101,9 +99,7 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
       .map(name),
     // The number of a note is on an opaque badge, and the text of a strip is on a plate.
     struck: texts
-      .filter(
-        (text) => !is(text, 'badge-number') && !captions.includes(text) && arrows.some((arrow) => hits(text, arrow)),
-      )
+      .filter((text) => !is(text, 'badge-number') && !captions.includes(text) && lines.some((line) => hits(text, line)))
       .map(quote),
     onLane: onLanes.map(quote),
     onStrip: onStrips.map(quote),
@@ -144,10 +140,15 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
       .filter((arrow) => labelOf(arrow) === trace.labels[trace.label[sendOf(arrow)]!])
       .filter((arrow) => !hasInset(arrow) && hasValue(trace, sendOf(arrow)))
       .map(name),
-    // The arrows of a broadcast share a label.
+    // Equal arrows that leave or reach one mark share a label.
     unlabelled: arrows
       .filter(
-        (arrow) => !arrows.some((other) => isSameBroadcast(arrow, other) && (labelOf(other) !== '' || hasInset(other))),
+        (arrow) =>
+          !arrows.some(
+            (other) =>
+              (isSameBroadcast(arrow, other) || endsTogether(arrow, other)) &&
+              (labelOf(other) !== '' || hasInset(other)),
+          ),
       )
       .map(name),
     counts: words.filter(({ text }) => /^\+\d+$/.test(text)).map(quote),
@@ -164,6 +165,10 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
     const isOnStrip = strips.length > 0 && trace.node[sendOf(a)] === trace.node[sendOf(b)];
     const [across, along] = laneXs.length > 0 ? [0, 1] : [1, 0];
     return a.at[along] === b.at[along] && (a.at[across] === b.at[across] || isOnStrip);
+  }
+
+  function endsTogether({ event: a }: DrawnShape, { event: b }: DrawnShape): boolean {
+    return trace.node[a] === trace.node[b] && trace.t[a] === trace.t[b] && trace.label[a] === trace.label[b];
   }
 
   function isPassedBy(arrow: DrawnShape): (mark: DrawnShape) => boolean {

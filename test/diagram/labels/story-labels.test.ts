@@ -122,16 +122,6 @@ describe('a partition', () => {
     return { walls: shapes('wall').length, brackets: shapes('bracket').length };
   }
 
-  test('has a break in its bracket between any two of three sides', () => {
-    const run = script('a', 'b', 'c');
-    run.add({ t: 0, node: 'a', kind: 'partition', groups: [['a'], ['c'], ['b']] });
-    const slashes = run
-      .draw()
-      .shapes('one-way')
-      .flatMap(({ edges }) => edges);
-    expect(slashes).toHaveLength(4);
-  });
-
   test('is a wall if its sides are adjacent', () => {
     expect(partitioned([['a', 'b'], ['c']], 'a', 'b')).toEqual({ walls: 1, brackets: 0 });
   });

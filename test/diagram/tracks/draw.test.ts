@@ -81,7 +81,7 @@ describe('roles', () => {
 });
 
 describe('votes', () => {
-  test('marks and labels a late vote', () => {
+  test('labels a late vote', () => {
     const vote = (t: number, voter: string): Step => ({
       t,
       node: voter,
@@ -101,7 +101,7 @@ describe('votes', () => {
       { widthPx: 1400 },
     );
     drawMarks(frame, new Map());
-    expect(find('mark', 'vote', 'late')).toHaveLength(1);
+    expect(find('mark', 'vote')).toHaveLength(3);
     expect(frame.labelRequests.map(({ label: of }) => of.text)).toEqual([
       'a → a · term 2',
       'b → a · term 2',

@@ -6,11 +6,10 @@ import { layoutLanes } from '../../../src/diagram/layout/lanes';
 import { trackSegments } from '../../../src/diagram/layout/pieces';
 import { CHANGES } from '../../../src/diagram/tracks/all';
 import { createChangeLists, createChangeReader, concatChanges, changeAt } from '../../../src/trace/state/track-changes';
-import { createGlyphScanner } from '../../../src/trace/labels/used-glyphs';
 import { slowFactorOf } from '../../../src/trace/legacy-facts';
 import { traceOf } from '../../../src/trace/trace';
 import type { Trace } from '../../../src/trace/trace';
-import { EVERY_KIND, traceOfSteps } from '../../trace/traces';
+import { traceOfSteps } from '../../trace/traces';
 import type { Step } from '../../trace/traces';
 
 function tracksOf(trace: Trace, chunkSize = Infinity) {
@@ -127,26 +126,6 @@ describe('partition gaps', () => {
     expect(partitionGaps(lanes, undefined, index)).toEqual([]);
     expect(gapsOf({ groups: 'x', from: 3 })).toEqual([]);
   });
-});
-
-it('the legend lists only the glyphs that the trace uses', () => {
-  const trace = traceOfSteps(EVERY_KIND);
-  const reader = createGlyphScanner(trace);
-  while (!reader.advance(3));
-  expect([...reader.glyphs]).toEqual(
-    expect.arrayContaining([
-      'send',
-      'deliver',
-      'copy',
-      'ignored',
-      'waited',
-      'lost-partition',
-      'writes-lost',
-      'partition',
-    ]),
-  );
-  expect([...reader.glyphs]).not.toContain('lost-dropped');
-  expect([...reader.glyphs]).not.toContain('one-way');
 });
 
 it('tracks the length of a bounded queue at each dequeue, from the start of the trace', () => {

@@ -76,13 +76,13 @@ describe('causal view', () => {
     expect(causal.emphasis(8)).toBe('');
   });
 
-  it('keeps the causal chain while stepping and clears it for a new run', () => {
+  it('dims all but the causal chain while stepping, and clears it for a new run', () => {
     const trace = traceOfSteps(LOST_REPLY);
     const { store, causal, changeCount } = setUp(trace);
     const before = changeCount();
-    causal.setWhy({ event: 16, chains: [] });
+    causal.setWhy(new Set([6, 16]));
     store.goTo(4);
-    expect([causal.why?.event, changeCount() > before]).toEqual([16, true]);
+    expect([causal.emphasis(6), causal.emphasis(7), changeCount() > before]).toEqual(['', 'dim', true]);
     show(store, 2, trace);
     expect(causal.why).toBeUndefined();
   });

@@ -65,7 +65,7 @@ function chainTemplate(store: Store, why: Why, { event, sentences, otherCauses, 
       ${current.includes(event) ? 'Why it happened' : `Why step ${grouped(stepPosition(store, event).row)} happened`}
       <button class="close" aria-label="Close Why" title="Close (Escape)" @click=${() => why.dismiss()}>${icon('close')}</button>
     </h3>
-    <ol class="chain">
+    <ol class="chain" @pointermove=${() => why.point(true)} @pointerleave=${() => why.point(false)}>
       ${otherCauses.map((cause) => html`<li class="needed"><span class="step" aria-hidden="true">•</span><p><bdi class="text">${cause.text}.</bdi>${proofTemplate(why, cause)}</p></li>`)}
       ${sentences.map(item)}
     </ol>

@@ -1,8 +1,10 @@
 /**
  * The state of *Why*. At a violation it opens by itself, and closes at the next step. If the user opens it, or follows
- * one of its sentences, it stays until it is dismissed. It is never shown while a question is open.
+ * one of its sentences, it stays until it is dismissed. It is never shown while a question is open. The diagram dims
+ * the other events only while the user has opened it or points to it.
  */
 import type { Experiment, Remedies, WhyAnswer, WhyOverview } from '../../../src/rpc/why';
+import { markOf } from '../../../src/diagram/layout/moments';
 import { KIND } from '../../../src/trace/trace';
 import type { Causal } from '../../store/causal';
 import { eventsOfStep, isLastStep } from '../../store/steps/step-position';
@@ -25,6 +27,8 @@ export interface Why {
   dismiss(): boolean;
   /** Goes to an event of the answer, which stays open. */
   goTo(event: number): void;
+  /** Reports whether the pointer is on the sentences. */
+  point(isPointed: boolean): void;
   apply(experiment: Experiment): void;
   onChange(listener: () => void): void;
 }
@@ -43,6 +47,9 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
   let overview: WhyOverview | undefined;
   let hasRequestedOverview = false;
   let shouldAnnounce = false;
+  let isPointed = false;
+  /** The answer whose causes the diagram shows. */
+  let highlighted: WhyAnswer | undefined;
 
   for (const topic of ['run', 'step', 'view', 'grew', 'annotations', 'progress', 'visible'] as const)
     store.on(topic, update);
@@ -73,6 +80,11 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
     goTo(event) {
       pinned = subject;
       store.goTo(event);
+      highlight();
+    },
+    point(value) {
+      isPointed = value;
+      highlight();
     },
     apply(experiment) {
       if (run !== undefined) transport.send({ type: 'experiment', run: run.number, experiment });
@@ -117,10 +129,11 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
     if (violation !== dismissed) dismissed = undefined;
     subject = pinned ?? (dismissed === undefined ? violation : undefined);
     const next = subject === undefined ? '' : `${run!.number} ${subject} ${run!.seenBy !== undefined}`;
-    if (next === key) return;
+    if (next === key) return highlight();
     key = next;
     answer = remedies = undefined;
-    causal.setWhy(undefined);
+    isPointed = false;
+    highlight();
     notify();
     if (subject !== undefined) request(run!, subject).catch(() => {});
   }
@@ -145,8 +158,23 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
     answer = response;
     if (shouldAnnounce) store.announce(`Why: ${response.sentences.map(({ text }) => text).join('. ') || NO_CAUSE}`);
     shouldAnnounce = false;
-    causal.setWhy({ event: response.event, chains: response.paths });
+    highlight();
     notify();
+  }
+
+  function highlight(): void {
+    const next = pinned !== undefined || isPointed ? answer : undefined;
+    if (next === highlighted) return;
+    highlighted = next;
+    causal.setWhy(next && eventsOf(run!, next));
+  }
+
+  /** Returns the causes, and what else happens at their marks, except for other deliveries. */
+  function eventsOf({ columns }: Run, { event, paths, sentences }: WhyAnswer): ReadonlySet<number> {
+    const { moments } = store.visible;
+    const causes = [event, ...[...sentences, ...paths.flatMap(({ steps }) => steps)].map((each) => each.event)];
+    const beside = moments === undefined ? [] : causes.flatMap((cause) => markOf(moments, columns, cause));
+    return new Set([...causes, ...beside.filter((other) => columns.kind[other] !== KIND.deliver)]);
   }
 
   function requestOverview(current: Run): void {

@@ -1,6 +1,6 @@
 /**
  * Controller of the operations pane. It requests the table only while the pane is open. It requests the consistency
- * check as soon as a specification is set, because the diagram shows the linearization points.
+ * check as soon as a specification is set, because the pane's title shows the result.
  */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
@@ -8,6 +8,7 @@ import type { OperationsPage, ConsistencyResult } from '../../../src/rpc/operati
 import { formatTime } from '../../../src/base/time';
 import './operations-panel';
 import { linearizationMarksOf } from '../../store/placings';
+import type { LinearizationMarks } from '../../store/placings';
 import { sideAt } from '../../store/one-run';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
@@ -25,7 +26,12 @@ const PAGE_SIZE = 50;
 /** Stored specification that means that the user has disabled the check. */
 const NONE = 'none';
 
-export function createOperations(store: Store, transport: Transport, onChange: () => void): OperationsController {
+export function createOperations(
+  store: Store,
+  transport: Transport,
+  isOpen: () => boolean,
+  onChange: () => void,
+): OperationsController {
   let page: OperationsPage | undefined;
   let pageKey = '';
   let from = -1;
@@ -33,6 +39,7 @@ export function createOperations(store: Store, transport: Transport, onChange: (
   /** Key of the current check: run, specification and side. */
   let checkKey = '';
   let found: ConsistencyResult | undefined;
+  let marks: LinearizationMarks | undefined;
   /** Cached results for this run. In a comparison, stepping alternates between the two sides. */
   const resultCache = new Map<string, ConsistencyResult>();
   let searching = false;
@@ -43,6 +50,7 @@ export function createOperations(store: Store, transport: Transport, onChange: (
     resetCheck();
   });
   for (const topic of ['run', 'grew', 'view', 'step'] as const) store.on(topic, runCheck);
+  store.on('view', showMarks);
 
   return {
     template() {
@@ -82,7 +90,7 @@ export function createOperations(store: Store, transport: Transport, onChange: (
 
   function resetCheck(): void {
     checkKey = '';
-    found = undefined;
+    found = marks = undefined;
     searching = false;
   }
 
@@ -96,7 +104,7 @@ export function createOperations(store: Store, transport: Transport, onChange: (
     if (key === checkKey) return;
     resetCheck();
     checkKey = key;
-    store.setLinearizationMarks(undefined);
+    showMarks();
     if (id === '') return onChange();
     const cached = resultCache.get(key);
     if (cached !== undefined) return showResult(cached);
@@ -118,8 +126,14 @@ export function createOperations(store: Store, transport: Transport, onChange: (
   function showResult(response: ConsistencyResult): void {
     found = response;
     searching = false;
-    store.setLinearizationMarks(linearizationMarksOf(response));
+    marks = linearizationMarksOf(response);
+    showMarks();
     onChange();
+  }
+
+  /** The diagram shows the result only if the user has asked for it, by opening the pane or choosing a specification. */
+  function showMarks(): void {
+    store.setLinearizationMarks(isOpen() || store.view.specification !== '' ? marks : undefined);
   }
 
   function currentPageKey(): string {
