@@ -51,12 +51,15 @@ function applyAt(current: unknown, path: Path, change: Change): unknown {
   return entries;
 }
 
-/** Whether two scenarios are equivalent. An empty section equals a missing one. */
+/**
+ * Whether two scenarios are equivalent. An empty section equals a missing one. The verdict is ignored, because a variant
+ * stops inheriting it at its first change.
+ */
 export function isSameScenario(a: ScenarioValue, b: ScenarioValue): boolean {
   return isEquivalentValue(withoutEmpty(a), withoutEmpty(b));
 }
 
-function withoutEmpty(value: ScenarioValue): object {
+function withoutEmpty({ verdict: _verdict, ...value }: ScenarioValue): object {
   const { network, workload } = value;
   const links = network?.links?.length === 0 ? undefined : network?.links;
   return {

@@ -112,7 +112,6 @@ function normalize({
   extend: _extend,
   also: _also,
   about: _about,
-  verdict: _verdict,
   panels: _panels,
   ...value
 }: ScenarioValue): ScenarioValue {
