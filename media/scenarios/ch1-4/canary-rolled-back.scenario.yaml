@@ -1,11 +1,11 @@
 faultline: 1
 title: "Canary release: errors trigger a rollback"
-about: 20% of the users get a new version in which one third of the requests fail. The canary reports too many errors after ten requests, so the release is rolled back.
+about: 20% of the users get a new version in which one request in five fails. The canary reports too many errors after ten requests, so the release is rolled back.
 topics: [canary release]
 model: canary
 covers: [F3]
-params: { bugPer10000: 3333, steps: '20, 100', window: 10, tolerate: 1 }
-seed: 6
+params: { bugPer10000: 2000, steps: '20, 100', window: 10, tolerate: 1 }
+seed: 9
 nodes: { client: [users], router: [edge], server: [canary, stable], store: [db], release: [manager] }
 workload:
   - { at: 0ms, client: manager, op: release }
@@ -22,4 +22,4 @@ verdict:
 notes:
   - at: { kind: deliver, type: Report }
     see: ch1-4/old-and-new-code#canary-releases
-    text: The canary reports 4 errors in 10 requests, so the manager rolls back. 80% of the users never got the new version.
+    text: The canary reports 2 errors in 10 requests. Only 1 is tolerated, so the manager rolls back. 80% of the users never got the new version.

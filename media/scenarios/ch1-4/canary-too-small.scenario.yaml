@@ -5,10 +5,11 @@ about: 10% of the requests fail in the new version, but the canary is evaluated 
 topics: [canary release]
 covers: [F3]
 params: { bugPer10000: 1000, window: 5, tolerate: 0 }
+seed: 57
 workload:
   - { at: 0ms, client: manager, op: release }
-  - { at: 100ms, client: users, op: visit, args: { user: { sequence: { from: 1, step: 1 } } }, repeat: { count: 50, every: 50ms } }
-until: 3s
+  - { at: 100ms, client: users, op: visit, args: { user: { sequence: { from: 1, step: 1 } } }, repeat: { count: 36, every: 50ms } }
+until: 2s
 expect:
   - atEnd: { node: stable, state: { version: new } }
   - violated: few-see-errors

@@ -6,10 +6,10 @@ topics: [stale cache, cache invalidation]
 covers: [R15]
 workload:
   - { at: 0ms, client: web-east, op: put, args: { key: page, value: wow! } }
-  - { at: 197ms, client: web-west, op: get, args: { key: page } }
+  - { at: 196ms, client: web-west, op: get, args: { key: page } }
   - { at: 400ms, client: web-west, op: get, args: { key: page } }
 faults:
-  - pause: { node: web-west, at: 200500us, for: 100ms }
+  - pause: { node: web-west, at: 199500us, for: 100ms }
 # An invalidation is sent only once, so a lost one leaves a stale page even with a lease.
 explore: { only: [delay, duplicate, crash, pause] }
 expect:

@@ -4,6 +4,10 @@ title: "Node fencing fails: the monitor promotes no leader"
 about: A network partition separates the monitor from both the leader and the power switch. The monitor keeps retrying the fencing request, and does not promote db-2.
 topics: [STONITH, split brain]
 covers: [R5]
+nodes: { client: [alice, bob], database: [db-1, db-2], monitor: [monitor], power: [power], operator: [] }
+workload:
+  - { at: 9s, client: alice, op: put, args: { key: 12A, value: alice } }
+  - { at: 9s, client: bob, op: put, args: { key: 12A, value: bob } }
 faults:
   - partition: { at: 5s, groups: [[alice, db-1, power], [bob, db-2, monitor]] }
 until: 11s

@@ -10,10 +10,10 @@ nodes: { producer: [shop], consumer: [], broker: [broker-1, broker-2, broker-3],
 workload:
   - { at: 3s, client: shop, op: enqueue, args: { value: tea } }
 faults:
-  - partition: { at: 2s, until: 9s, groups: [[broker-1], [broker-3]] }
+  - partition: { at: 2s, groups: [[broker-1], [broker-3]] }
 until: 11s
 expect:
-  - event: { kind: deliver, type: AlterPartition, count: 2 }
+  - event: { kind: deliver, type: AlterPartition, count: 1 }
   - event: { kind: return, status: ok, count: 1 }
   - holds: committed-survives
 verdict:
@@ -26,6 +26,3 @@ notes:
   - at: { kind: deliver, type: AlterPartition, nth: 1 }
     see: ch5/kafka#in-sync-replicas
     text: broker-3 has not caught up for more than 3 seconds. The leader asks the controller to remove it from the ISR.
-  - at: { kind: deliver, type: AlterPartition, nth: 2 }
-    see: ch5/kafka#in-sync-replicas
-    text: The network partition has healed and broker-3 has caught up. It rejoins the ISR.

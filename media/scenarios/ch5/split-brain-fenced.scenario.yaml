@@ -5,6 +5,11 @@ about: A network partition separates the leader from the monitor. The monitor po
 topics: [STONITH, split brain]
 covers: [R5]
 params: { fence: true }
+nodes: { client: [bob], database: [db-1, db-2], monitor: [monitor], power: [power], operator: [] }
+workload:
+  - { at: 9s, client: bob, op: put, args: { key: 12A, value: bob } }
+faults:
+  - partition: { at: 5s, groups: [[db-1], [bob, db-2, monitor]] }
 # Replication is asynchronous: any fault that delays the fencing lets the old leader accept a write that is then lost.
 explore: { only: [duplicate] }
 expect:

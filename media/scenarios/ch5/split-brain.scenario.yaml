@@ -6,21 +6,16 @@ model: failover
 covers: [R5]
 params: { fence: false }
 seed: 1
-nodes: { client: [alice, bob], database: [db-1, db-2], monitor: [monitor], power: [power], operator: [] }
+nodes: { client: [alice, bob], database: [db-1, db-2], monitor: [monitor], power: [], operator: [] }
 workload:
-  - { at: 9s, client: alice, op: put, args: { key: 12A, value: alice } }
   - { at: 9s, client: bob, op: put, args: { key: 12A, value: bob } }
+  - { at: 10s, client: alice, op: put, args: { key: 12A, value: alice } }
 faults:
-  - partition: { at: 5s, until: 12s, groups: [[alice, db-1], [bob, db-2, monitor]] }
-until: 14s
+  - partition: { at: 5s, groups: [[alice, db-1], [bob, db-2, monitor]] }
+until: 10.05s
 expect:
   - violated: one-leader
   - violated: acknowledged-survives
-panels:
-  frames:
-    - { at: { kind: violation, name: one-leader }, text: "The monitor has promoted db-2, but db-1 is still a leader." }
-    - { at: { kind: return, node: bob }, text: "Each leader has sold seat 12A." }
-    - { at: { kind: state, node: db-1, role: follower }, text: "The partition has healed. db-1 steps down and discards alice’s booking." }
 verdict:
   at: { kind: return, node: bob }
   text: db-2 is promoted while db-1 is still running, so two leaders sell the same seat.

@@ -1,13 +1,13 @@
 # The clock of node-1 is 20 ms ahead. bob increments alice's value at node-2, but his write gets a lower timestamp.
 faultline: 1
 title: "Last write wins: clock skew discards the later write"
-about: Replicas keep the write with the highest timestamp, and the clock of node-1 is 20 ms ahead. bob’s later write is acknowledged, but every replica discards it.
+about: Replicas keep the write with the highest timestamp, and the clock of node-1 is 20 ms ahead. bob’s later write is acknowledged, but both replicas discard it.
 topics: [last write wins, clock skew, timestamps for ordering events]
 model: last-write-wins
 covers: [U10]
 params: { order: wall-clock }
 seed: 1
-nodes: { client: [alice, bob], replica: [node-1, node-2, node-3] }
+nodes: { client: [alice, bob], replica: [node-1, node-2] }
 network:
   latency: 2ms
 clocks:

@@ -11,13 +11,14 @@ seed: 1
 nodes: { node: [node-1, node-2], lock-service: [locks], storage: [storage] }
 network:
   latency: 5ms
-  links: [ { from: node-2, to: locks, latency: 8ms } ]
+  links: [ { from: node-2, to: locks, latency: 8ms }, { from: locks, to: node-1, latency: 8ms } ]
 workload:
   - { at: 1s, client: node-1, op: write, args: { value: a } }
   - { at: 16s, client: node-2, op: write, args: { value: b } }
 faults:
   - pause: { node: node-1, at: 1.1s, for: 16s }
-until: 18s
+# The run ends before node-1 learns that it has lost the lease.
+until: 17.11s
 expect:
   - violated: no-old-writer
   - event: { kind: return, status: ok, count: 2 }

@@ -18,11 +18,6 @@ expect:
   - event: { kind: decide, count: 0 }
   - event: { kind: return, count: 0 }
   - holds: agreement
-panels:
-  frames:
-    - { at: { kind: quorum, node: p1, nth: 2 }, text: "p1 has a majority for number 1, but the acceptors have already promised 2." }
-    - { at: { kind: deliver, type: Accept, from: p2, nth: 1 }, text: "p1 has retried with 3, so the acceptors reject Accept 2 of p2." }
-    - { at: { kind: deliver, type: Prepare, from: p2, nth: 6 }, text: "p2 has retried with 4, so the acceptors will reject Accept 3 of p1." }
 verdict:
   at: { kind: deliver, type: Accept, from: p2, nth: 1 }
   text: Each retry makes the acceptors reject the other proposer’s Accept, so no value is chosen.

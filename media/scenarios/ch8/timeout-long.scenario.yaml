@@ -1,5 +1,4 @@
 # node-1 is slow for two seconds while it sends an e-mail. Later, node-2 crashes.
-# timeout-short differs in one parameter.
 faultline: 1
 title: "Long timeout: a crash is detected late"
 about: The dispatcher suspects a node after 4 seconds without a heartbeat. It tolerates a slow node, but needs 3.1 seconds to detect a crash.

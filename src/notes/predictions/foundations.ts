@@ -30,7 +30,7 @@ export const FOUNDATIONS: Predictions = {
     title: 'Phoenix server: a change in the recipe, then a failover',
     setup:
       'The operator raises the upload limit from 10 MB to 50 MB in the recipe, from which both servers are regularly rebuilt. Then blue crashes.',
-    ask: 'green was rebuilt again after the failover. What does it do with alice’s upload of 20 MB?',
+    ask: 'green is now the active server. What does it do with alice’s upload of 20 MB?',
     choices: [
       {
         text: 'It accepts the upload, because the rebuild has applied the new limit.',
@@ -77,8 +77,8 @@ export const FOUNDATIONS: Predictions = {
   'canary-rolled-back': {
     title: 'Canary release: a decision after ten requests',
     setup:
-      '20% of the users get a new version in which one third of the requests fail. The manager tolerates one error in ten requests to the canary.',
-    ask: 'The canary reports 4 errors in 10 requests. What does the manager do?',
+      '20% of the users get a new version in which one request in five fails. The manager tolerates one error in ten requests to the canary.',
+    ask: 'The canary reports 2 errors in 10 requests. What does the manager do?',
     choices: [
       {
         text: 'It continues, because most requests of all users succeed.',
@@ -91,7 +91,7 @@ export const FOUNDATIONS: Predictions = {
       {
         text: 'It installs the old version again, because the limit is exceeded.',
         right: true,
-        reason: 'Four errors exceed the limit. 80% of the users never got the faulty version.',
+        reason: 'Two errors exceed the limit. 80% of the users never got the faulty version.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Report' },

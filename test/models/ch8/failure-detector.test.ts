@@ -17,8 +17,10 @@ function outcome(spec: WorldSpec) {
 }
 
 describe('a slow node and a crashed one', () => {
+  const short = withParams(bundledWorld('timeout-long', model), { timeout: 1.5 * S });
+
   test('a short timeout suspects the slow node, and two nodes send the same e-mail', () => {
-    const { stats, violations, log, operations } = outcome(bundledWorld('timeout-short', model));
+    const { stats, violations, log, operations } = outcome(short);
     expect(stats).toMatchObject({ falseSuspicions: 1, emailsSentTwice: 1, detectionTimeUs: 630_000 });
     expect(operations).toEqual([
       ['ok', 'sent by node-2'],
@@ -37,7 +39,7 @@ describe('a slow node and a crashed one', () => {
   });
 
   test('a falsely suspected node is trusted again at its next heartbeat', () => {
-    const { view, log } = outcome(bundledWorld('timeout-short', model));
+    const { view, log } = outcome(short);
     const suspected = view
       .changes('dispatcher', 'suspected')
       .map((event) => (log.detail(event) as EventDetails['state']).set['suspected']);
@@ -45,9 +47,8 @@ describe('a slow node and a crashed one', () => {
   });
 
   test('suspecting a node that crashed is not a false suspicion, even if it has restarted', () => {
-    const spec = bundledWorld('timeout-short', model);
     const { stats, violated } = outcome({
-      ...spec,
+      ...short,
       workload: [],
       faults: [{ kind: 'crash', node: 'node-2', atUs: 3.9 * S, restartUs: 5 * S }],
     });
@@ -216,7 +217,13 @@ describe('heartbeats under load', () => {
 });
 
 test('suspecting a node that has not joined is not a false suspicion', () => {
-  const world = { ...bundledWorld('timeout-short', model), workload: [], faults: [], starts: { 'node-2': 3 * S } };
+  const world = {
+    ...bundledWorld('timeout-short', model),
+    untilUs: 8 * S,
+    workload: [],
+    faults: [],
+    starts: { 'node-2': 3 * S },
+  };
   const { violated, stats, view } = outcome(world);
   expect(view.changes('dispatcher', 'suspected')).toHaveLength(3);
   expect(violated).toEqual([]);
