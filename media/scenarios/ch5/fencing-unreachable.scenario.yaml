@@ -16,7 +16,8 @@ expect:
   - event: { kind: send, type: Promote, count: 0 }
 verdict:
   at: { kind: lose, type: SwitchOff }
-  text: The monitor can’t confirm the fencing, so it promotes no second leader.
+  text: The monitor can’t confirm the fencing, so it promotes no leader and bob can’t write.
+  remedy: false
 notes:
   - at: { kind: lose, type: SwitchOff }
     see: ch5/failover#split-brain

@@ -152,6 +152,7 @@ describe('outline', () => {
       'faults',
       'until',
       'expect',
+      'verdict',
       'notes',
     ]);
     expect(
