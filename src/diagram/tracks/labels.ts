@@ -1,8 +1,9 @@
 /** Describes the tracks in text, for a hover on a lane and for an event in the list. */
+import { listText } from '../../trace/labels/wording';
 import { shortString } from '../labels/plain-text';
 import type { Frame } from '../frame';
 import { eventsBetween, timeAt } from '../layout/axis';
-import { laneAt, laneHalfPx, laneX } from '../layout/lanes';
+import { laneAt, laneHalfPx, laneIndexOf, laneX, nodesAt } from '../layout/lanes';
 import type { Scene } from '../scene';
 import { TRACKS } from './all';
 
@@ -17,7 +18,8 @@ export function describeTracksAt(frame: Frame, x: number, y: number): string {
   if (Math.abs(offset) > Math.max(HIT_PX, laneHalfPx(lanes, lane))) return '';
   const { to } = eventsBetween(axis, -Infinity, y);
   const parts = describeTracks(scene, lane, to - 1, frame.knowledge !== undefined, { us: timeAt(axis, y), event: -1 });
-  return parts.length === 0 ? '' : `${shortString(scene.columns.nodes[lane]?.id ?? '', 60)}: ${parts.join('; ')}`;
+  const names = nodesAt(lanes, laneIndexOf(lanes, lane)).map((node) => scene.columns.nodes[node]?.id ?? '');
+  return parts.length === 0 ? '' : `${shortString(listText(names), 60)}: ${parts.join('; ')}`;
 }
 
 /** Describes the tracks that change at an event or, with `all`, every track's state after it. */

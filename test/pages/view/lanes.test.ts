@@ -2,6 +2,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
 import type { EventDetail, EventKind } from '../../../src/kernel/event';
+import { MODELS } from '../../../src/models/registry';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
 import { createTraceBuilder } from '../../../src/trace/builder';
 import type { Trace } from '../../../src/trace/trace';
 import { sharedStage } from '../harness';
@@ -90,6 +93,47 @@ test('hides, shows and moves lanes with keys and mouse, and keeps them after a r
   await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'resetLanes' }));
   await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'showAllLanes' }));
   await expect.poll(() => heads(view)).toEqual([first, second, third, fourth]);
+  expect(await view.errors()).toEqual([]);
+  await view.close();
+});
+
+test('expands a shared lane and collapses it again, with the same steps', async () => {
+  const text = `faultline: 1
+title: Paxos
+model: paxos
+nodes: { proposer: [p1], acceptor: [a1, a2, a3], learner: [l1] }
+params: { syncTime: 30ms }
+network: { latency: 10ms }
+workload: [{ at: 0ms, client: p1, op: propose, args: { value: red } }]
+until: 55ms`;
+  const trace = runScenario(parseScenario(text, MODELS).scenario!).trace;
+  const view = await stage.open({ trace, query: '&story' });
+  const { page } = view;
+  const [shared, expanded] = [
+    ['p1', 'a1, a2, a3'],
+    ['p1', 'a1', 'a2', 'a3'],
+  ];
+  await expect.poll(() => heads(view)).toEqual(shared);
+  const position = await page.locator('.where').innerText();
+  expect(await page.locator('.hidden-lanes:visible').count()).toBe(0);
+  expect(await view.axe()).toEqual([]);
+
+  await page.getByRole('button', { name: /a1, a2 and a3 do the same/ }).click();
+  await expect.poll(() => heads(view)).toEqual(expanded);
+  await expectAnnouncement(view, /a1, a2 and a3 have their own lanes/);
+  expect(await page.locator('.where').innerText()).toBe(position);
+  await view.screenshot('lanes-expanded');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => heads(view)).toEqual(shared);
+  await expect.poll(() => page.locator('.head:focus').getAttribute('data-node')).toBe('a1');
+
+  await page.keyboard.press('h');
+  await expect.poll(() => page.locator('.hidden-lanes').innerText()).toBe('+3 hidden');
+  await page.click('.hidden-lanes');
+  await expect.poll(() => heads(view)).toEqual(shared);
+  await page.keyboard.press('y');
+  await expect.poll(async () => (await heads(view)).length).toBe(5);
   expect(await view.errors()).toEqual([]);
   await view.close();
 });

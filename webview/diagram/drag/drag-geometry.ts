@@ -1,6 +1,6 @@
 /** Hit testing and coordinate conversion for drags. Viewport coordinates are relative to the scrolling element. */
 import type { Frame } from '../../../src/diagram/frame';
-import { laneAt, laneX, nodeAt, laneIndexOf } from '../../../src/diagram/layout/lanes';
+import { laneAt, laneX, nodeAt, nodesAt, laneIndexOf } from '../../../src/diagram/layout/lanes';
 import { KIND } from '../../../src/trace/trace';
 import type { Run } from '../../store/store';
 import { eventsOfMark } from '../hit';
@@ -60,11 +60,12 @@ export function nearestLane({ lanes }: Frame, x: number): number {
   return nodeAt(lanes, x < laneX(lanes, nodeAt(lanes, 0)) ? 0 : lanes.count - 1);
 }
 
-/** Returns the nodes from the lane of `a` to the lane of `b`, both inclusive. */
+/** Returns the nodes from the lane of `a` to the lane of `b`, both inclusive. Within one lane, returns only `a`. */
 export function nodesBetween({ lanes }: Frame, a: number, b: number): number[] {
   const [from, to] = [laneIndexOf(lanes, a), laneIndexOf(lanes, b)];
   const step = to < from ? -1 : 1;
-  return Array.from({ length: Math.abs(to - from) + 1 }, (_, k) => nodeAt(lanes, from + k * step));
+  if (from === to) return [a];
+  return Array.from({ length: Math.abs(to - from) + 1 }, (_, k) => nodesAt(lanes, from + k * step)).flat();
 }
 
 /** Converts diagram coordinates to viewport coordinates. */

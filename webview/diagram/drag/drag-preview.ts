@@ -2,7 +2,7 @@
 import type { Frame } from '../../../src/diagram/frame';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { yOf } from '../../../src/diagram/layout/axis';
-import { laneX } from '../../../src/diagram/layout/lanes';
+import { laneIndexOf, laneX, nodesAt } from '../../../src/diagram/layout/lanes';
 import { markX } from '../../../src/diagram/mark-positions';
 import type { Drag } from '../../../src/rpc/drag';
 import { KIND } from '../../../src/trace/trace';
@@ -60,13 +60,18 @@ function previewMove(
   const sourceY = yOf(frame.axis, source);
   const start = toViewport(viewport, markX(frame, source), sourceY);
   const end = toViewport(viewport, laneX(frame.lanes, columns.node[event]!), Math.max(y, isDelivery ? sourceY : 0));
+  // An arrow of a shared lane stands for several messages, and the drag moves only one of them.
+  const ends = [source, event].map((each) => columns.node[each]!);
+  const [from, to] = ends.map((node) => shortString(columns.nodes[node]!.id, MAX_NAME_CHARS));
+  const isShared = ends.some((node) => nodesAt(frame.lanes, laneIndexOf(frame.lanes, node)).length > 1);
+  const subject = isShared ? `only ${from} → ${to} ` : '';
   return {
     edit:
       atUs === originalUs || earliestUs === undefined
         ? undefined
         : { what: isDelivery ? 'arrive' : 'operation', event, atUs },
     outline: `M${start.x} ${start.y}L${end.x} ${end.y}M${end.x - 5} ${end.y}a5 5 0 1 0 10 0a5 5 0 1 0 -10 0z`,
-    label: isDelivery ? arrivalDragLabel(atUs, originalUs, minUs) : operationDragLabel(atUs, originalUs),
+    label: isDelivery ? subject + arrivalDragLabel(atUs, originalUs, minUs) : operationDragLabel(atUs, originalUs),
     labelAt: { x: end.x + 12, y: end.y + 4 },
   };
 }
