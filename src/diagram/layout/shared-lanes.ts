@@ -53,3 +53,15 @@ export function lanesWithin(lanes: Lanes, nodes: readonly number[]): number[] {
     return index >= 0 && ownerOf(lanes, node) === node && nodesAt(lanes, index).every((each) => nodes.includes(each));
   });
 }
+
+/** Returns the shared lanes of which only some nodes are among `nodes`, with the number of those. */
+export function lanesPartlyWithin(
+  lanes: Lanes,
+  nodes: readonly number[],
+): { readonly owner: number; readonly count: number; readonly of: number }[] {
+  return [...new Set(nodes.map((node) => laneIndexOf(lanes, node)))].flatMap((index) => {
+    const all = nodesAt(lanes, index);
+    const count = all.filter((node) => nodes.includes(node)).length;
+    return count < all.length ? [{ owner: all[0]!, count, of: all.length }] : [];
+  });
+}

@@ -11,7 +11,7 @@ import { IMPORTANCE } from '../layout/importance';
 import { laneLabelBox } from '../layout/labels';
 import { laneX } from '../layout/lanes';
 import { isHidden } from '../layout/rows';
-import { lanesWithin } from '../layout/shared-lanes';
+import { lanesPartlyWithin, lanesWithin } from '../layout/shared-lanes';
 import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 
@@ -107,13 +107,22 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
       frame.spots.push({ event, x, y, halfPx: TICK_PX + 1 });
       frame.obstacles.push({ left: x - TICK_PX, right: x + TICK_PX, top: top - TICK_PX, bottom: top + TICK_PX });
     }
+  // Next to the ticks of other lanes, a shared lane without one would seem to have no vote.
+  const partly = (names: readonly string[]): ReturnType<typeof lanesPartlyWithin> =>
+    lanesPartlyWithin(lanes, names.map(scene.columns.nodeIndex));
+  for (const { owner, count, of } of xs.length > 1 ? partly(row.granted) : []) {
+    xs.push(laneX(lanes, owner));
+    requestLabel(frame, event, 0.3 + owner * LANE_KEY, 'quorum', `${count} of these ${of}`, owner, top);
+  }
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   if (right > left) {
     layers.lines.path(keyOf(event, PART) + 0.5, `quorum-line ${look}`, `M0 0H${round(right - left)}`, left, top);
     frame.obstacles.push({ left, right, top: top - 1, bottom: top + 1 });
     frame.rowSpaces.push({ event, abovePx: CLEARANCE_PX, belowPx: CLEARANCE_PX });
   }
-  if (row.text !== '') requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
+  // “1 refused” would contradict a lane on which all nodes refuse.
+  if (row.text !== '' && (row.granted.length > 0 || partly(row.refused).length === 0))
+    requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
   if (row.state === 'reached') drawOverlap(frame, event, row, top);
 }
 

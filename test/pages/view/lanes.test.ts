@@ -107,7 +107,7 @@ network: { latency: 10ms }
 workload: [{ at: 0ms, client: p1, op: propose, args: { value: red } }]
 until: 55ms`;
   const trace = runScenario(parseScenario(text, MODELS).scenario!).trace;
-  const view = await stage.open({ trace, query: '&story' });
+  const view = await stage.open({ trace, query: '&story', first: true });
   const { page } = view;
   const [shared, expanded] = [
     ['p1', 'a1, a2, a3'],

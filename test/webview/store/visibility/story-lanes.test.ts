@@ -34,6 +34,9 @@ test('the ghost separates only the nodes that the edit has changed differently',
   expect(ownersOf({}, undefined, [2, 4])).toEqual([0, 1, 2, 1, 4]);
 });
 
-test.each<Partial<ViewState>>([{ seeAs: 'p' }, { cones: true }, { clocks: 'lamport' }])('%j keeps all lanes', (view) => {
-  expect(ownersOf(view)).toEqual([]);
-});
+test.each<Partial<ViewState>>([{ seeAs: 'p' }, { cones: true }, { clocks: 'lamport' }])(
+  '%j keeps all lanes',
+  (view) => {
+    expect(ownersOf(view)).toEqual([]);
+  },
+);
