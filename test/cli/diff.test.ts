@@ -40,7 +40,7 @@ describe('diff', { tags: 'slow' }, () => {
       The first difference: Only in B: alice never gets Reply from shop: dropped on the way (35 ms). In A instead: alice receives Reply from shop {order: 1, status: charged} (40 ms). The last event both runs share before it: shop sends Reply to alice {order: 1, status: charged} (30 ms).
 
       @@ rows 12 to 21 of 21 @@
-         30.000 ms  shop: charge 1: alice pays 10 (sets ledger = [{client: alice, order: 1, amount: 10}])
+         30.000 ms  shop: records charge 1 (sets ledger = [{client: alice, order: 1, amount: 10}])
          30.000 ms  shop sends Reply to alice {order: 1, status: charged}
          30.000 ms  shop sets queue = []
       +  35.000 ms  alice never gets Reply from shop: dropped on the way

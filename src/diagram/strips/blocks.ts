@@ -1,6 +1,6 @@
 /**
  * Finds the blocks of a lane: the periods in which its node is down, paused or slow, waits, has a role, holds a lease or
- * runs a timer that fires. Blocks never overlap: a more important period interrupts a less important one.
+ * waits for a timer that fires. Blocks never overlap: a more important period interrupts a less important one.
  */
 import { ORIGINS } from '../../trace/compare/merged';
 import { KIND } from '../../trace/trace';
@@ -34,7 +34,8 @@ export interface Block {
   readonly replaced: readonly number[];
 }
 
-const NAMES_A_DURATION = /timeout|timer|wait|delay|backoff|deadline|lease/i;
+/** The names of the timers that a node waits for. Any other timer has only a label where it fires. */
+const WAITS = /timeout|timer|wait|delay|backoff|deadline|lease/i;
 
 export function blocksOf(scene: Scene, range: StripRange, node: number): readonly Block[] {
   const periods = [
@@ -187,14 +188,9 @@ function trackPeriods(scene: Scene, range: StripRange, node: number): readonly {
 function timerPeriods(scene: Scene, { isWhole, rows }: StripRange, node: number): readonly Period[] {
   const { kind, label, labels, partner, node: nodes } = scene.columns;
   if (!isWhole || scene.seenBy !== undefined || scene.info.comparison !== undefined) return [];
-  const isTimer = (event: number): boolean =>
-    nodes[event] === node && kind[event] === KIND.timer && partner[event]! >= 0;
+  const nameOf = (event: number): string => labels[label[event]!] ?? '';
   return rows
-    .flatMap(({ events }) => events.filter(isTimer))
-    .map((to) => {
-      const name = labels[label[to]!] ?? '';
-      // The phrase of a timer names it where it fires.
-      const line = NAMES_A_DURATION.test(name) ? name : scene.details.description(to) ? 'timer' : `${name} timer`;
-      return { kind: 'timer', from: timerStartOf(scene, to), to, lines: [line], hasDuration: true };
-    });
+    .flatMap(({ events }) => events.filter((i) => nodes[i] === node && kind[i] === KIND.timer && partner[i]! >= 0))
+    .filter((to) => WAITS.test(nameOf(to)))
+    .map((to) => ({ kind: 'timer', from: timerStartOf(scene, to), to, lines: [nameOf(to)], hasDuration: true }));
 }

@@ -1,5 +1,6 @@
 /** Turns the blocks, states and cards of one lane into its segments and typeset texts. */
 import { KIND } from '../../trace/trace';
+import type { EventDetails } from '../../trace/trace';
 import type { Ruler } from '../ruler';
 import type { Scene } from '../scene';
 import type { Block } from './blocks';
@@ -72,7 +73,19 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
           segments[segments.length - 1] = { ...last, to };
         else segments.push({ from, to, className, style, x, widthPx: stripPx });
       }
-      addCaption({ event, from: at, to: until, isOfPeriod: false, track: '', replaced: [] }, items, x, stripPx);
+      addCaption(
+        {
+          event,
+          from: at,
+          to: until,
+          isOfPeriod: false,
+          track: '',
+          replaced: isWrite(options.scene, event) ? [event] : [],
+        },
+        items,
+        x,
+        stripPx,
+      );
     });
   });
   for (const { from, to, kind } of blocks) {
@@ -94,6 +107,11 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
     captions: captions.sort((a, b) => a.from - b.from),
     cards: cards.toSorted((a, b) => a.event - b.event).map((card) => cardOf(options, range, card, widthPx)),
   };
+}
+
+/** The box of a sector repeats the label of its write. */
+function isWrite({ columns, details }: Scene, event: number): boolean {
+  return columns.kind[event] === KIND.disk && (details.get(event) as EventDetails['disk'] | undefined)?.op === 'write';
 }
 
 /** `texts` are the captions and cards that are drawn. */

@@ -37,8 +37,8 @@ export interface StripOptions {
 
 const MIN_PX = 44;
 const MAX_PX = 230;
-/** The share of the lane distance that a strip may take: in general, to fit one long word, and for several keys. */
-const SHARE = 0.48;
+/** The share of the lane distance that a strip may take: to save a line, to fit one long word, and for several keys. */
+const SHARE = 0.62;
 const MAX_SHARE = 0.74;
 const KEYS_SHARE = 0.8;
 const MAX_KEYS = 3;
@@ -117,8 +117,10 @@ function layOutRole(
   // Keys do not stand side by side in a horizontal lane, which has too few lines.
   if (rightward) return { contents: contentsOf([undefined]), widthPx: rightwardStripPx(lanePx) };
   const sizeOf = (items: readonly Item[], softPx: number, hardPx: number): number => {
-    const { fullPx, minPx } = widthsOf(items, ruler);
-    return Math.ceil(Math.max(MIN_PX, Math.min(fullPx + PAD_PX + 6, softPx), Math.min(minPx + PAD_PX, hardPx)));
+    const needs = items
+      .flatMap((item) => widthsOf(item, ruler))
+      .map((widths) => widths.find((px) => px + PAD_PX <= softPx) ?? widths.at(-1)!);
+    return Math.ceil(Math.max(MIN_PX, Math.min(Math.max(...needs) + PAD_PX + 2, hardPx)));
   };
   const stateItems = (contents: readonly LaneContent[]): Item[] =>
     contents.flatMap(({ strips }) => strips.flat().flatMap(({ items }) => items));
@@ -131,7 +133,7 @@ function layOutRole(
     const { length } = role.keys;
     const maxPx = (lanePx * (role.declaresKeys ? KEYS_SHARE : SHARE)) / length;
     const keyPx = sizeOf(stateItems(contents), Math.min(maxPx, MAX_PX / MAX_KEYS), Infinity);
-    if (keyPx <= maxPx + 1) return { contents, widthPx: Math.max(length * keyPx, sizeOf(otherItems, softPx, hardPx)) };
+    if (keyPx <= maxPx + 3) return { contents, widthPx: Math.max(length * keyPx, sizeOf(otherItems, softPx, hardPx)) };
   }
   const contents = contentsOf([undefined]);
   return { contents, widthPx: sizeOf([...stateItems(contents), ...otherItems], softPx, hardPx) };

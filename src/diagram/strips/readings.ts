@@ -67,7 +67,7 @@ function recordedReadings(scene: Scene, { axis, isWhole, rows }: StripRange): re
   rows.forEach(({ from, to, events }) => {
     const seen = new Set<string>();
     for (let event = from; event < Math.min(to, from + MAX_ROW_EVENTS); event++) {
-      if (kind[event] !== KIND.clock) continue;
+      if (kind[event] !== KIND.clock || scene.details.description(event) === '') continue;
       const isExtra = isHidden(axis.rows, event);
       if (isExtra && (!needsAll || events.every((other) => node[other] !== node[event]))) continue;
       scene.details.want(event, event + 1);

@@ -21,26 +21,17 @@ const UNIT_SAFE = / (?![mµ]?s\b)/;
 /** A space, except within “term 2” or “10 ms”. */
 const BREAKABLE = / (?!\d{1,3}$|[mµ]?s\b|[=<>–] )/;
 
-/** Returns the width that items need without wrapping, and with as much wrapping as possible. */
-export function widthsOf(items: readonly Item[], ruler: Ruler): { readonly fullPx: number; readonly minPx: number } {
-  let [fullPx, minPx] = [0, 0];
-  const add = (text: string, factor: number, padPx: number): void => {
-    fullPx = Math.max(fullPx, ruler.widthPx(text) * factor + padPx);
-    for (const word of text.split(UNIT_SAFE)) minPx = Math.max(minPx, ruler.widthPx(word) * factor + padPx);
-  };
-  for (const item of items) {
-    if ('text' in item) add(item.text, factorOf(item.className), 0);
-    else if ('intervals' in item) fullPx = Math.max(fullPx, MIN_BARS_PX);
-    else {
-      for (const box of item.boxes) add(boxText(box), boxFactor(box), padOf(box));
-      const widths = item.boxes.map((box) => ruler.widthPx(boxText(box)) * boxFactor(box) + padOf(box) + BOX_GAP_PX);
-      fullPx = Math.max(
-        fullPx,
-        widths.reduce((sum, px) => sum + px, 0),
-      );
-    }
-  }
-  return { fullPx, minPx };
+/** Returns the widths that a text needs in one line, with a line for each clause, and with a line for each word. */
+export function widthsOf(item: Item, ruler: Ruler): readonly (readonly number[])[] {
+  const measure = (text: string, factor: number, padPx: number): number[] =>
+    [[text], clausesOf(text), text.split(UNIT_SAFE)].map(
+      (lines) => Math.max(...lines.map((line) => ruler.widthPx(line))) * factor + padPx,
+    );
+  if ('intervals' in item) return [[MIN_BARS_PX, MIN_BARS_PX, 0]];
+  if ('text' in item) return [measure(item.text, factorOf(item.className), 0)];
+  const boxes = item.boxes.map((box) => measure(boxText(box), boxFactor(box), padOf(box)));
+  const linePx = boxes.reduce((sum, [px]) => sum + px! + BOX_GAP_PX, -BOX_GAP_PX);
+  return boxes.map((widths) => [linePx, ...widths.slice(1)]);
 }
 
 export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Typeset {
@@ -160,8 +151,8 @@ function boxText({ text, note }: HuedBox): string {
 function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {
   // The lane's width was computed from the same texts, so allow for rounding.
   const maxPx = limitPx + 0.01;
-  const clauses = text.split(/(?<=[:,]) /);
-  if (clauses.length === 2 && ruler.widthPx(text) > maxPx)
+  const clauses = clausesOf(text);
+  if (clauses.length > 1 && ruler.widthPx(text) > maxPx)
     return clauses.flatMap((clause) => wrap(ruler, clause, limitPx));
   const words = text.split(BREAKABLE).flatMap((word) => (ruler.widthPx(word) > maxPx ? word.split(' ') : word));
   const lines: string[] = [];
@@ -171,6 +162,11 @@ function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {
     else lines[lines.length - 1] = joined;
   }
   return lines.map((line) => (ruler.widthPx(line) > maxPx ? ruler.fit(line, maxPx) : line));
+}
+
+function clausesOf(text: string): readonly string[] {
+  const clauses = text.split(/(?<=[:,]) /);
+  return clauses.length === 2 ? clauses : [text];
 }
 
 function factorOf(className: string): number {

@@ -110,6 +110,8 @@ function huesOfRun(scene: Scene): HueOf {
 function createHues(scene: Scene): HueOf {
   const figures = figuresIn(scene.info.header);
   const hues = new Map<string, string>();
+  /** The values that each cell has had, the current one last. */
+  const histories = new Map<string, string[]>();
   let anonymous = 0;
   return ({ event, figure, key }, { text, note, look, colour }) => {
     if (colour !== undefined) return hueClass({ scene }, colour);
@@ -117,9 +119,17 @@ function createHues(scene: Scene): HueOf {
     // A pending value has no version yet.
     const value = `${figure} ${text} ${key}`;
     let hue = hues.get(`${value} ${note}`) ?? (look === 'safe' ? hues.get(`${value} undefined`) : undefined);
-    if (hue !== undefined && (hue !== 'neutral' || figures[figure]!.is === 'cells')) return hue;
     const writer = isInitial(scene, event) ? 'neutral' : operationClass(scene, event);
-    if (writer !== '' && writer !== 'protocol') hue ??= writer;
+    const isByClient = writer !== '' && writer !== 'protocol';
+    const cell = `${scene.columns.node[event]} ${figure} ${key}`;
+    const history = histories.get(cell) ?? [];
+    if (look === 'safe' && figures[figure]!.is === 'cells' && history.at(-1) !== text) {
+      // A value that returns to its cell has a new writer.
+      if (history.includes(text) && isByClient) hue = undefined;
+      addTo(histories, cell, text);
+    }
+    if (hue !== undefined && (hue !== 'neutral' || figures[figure]!.is === 'cells')) return hue;
+    if (isByClient) hue ??= writer;
     const declared = figures[figure]!;
     const isOnlyValue = declared.is === 'cells' && Object.keys(declared.fields ?? {}).length === 1;
     hue ??= isOnlyValue ? VALUE_HUES[anonymous++ % VALUE_HUES.length]! : 'neutral';

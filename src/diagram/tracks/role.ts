@@ -149,12 +149,13 @@ function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period
     (event === from || (details.get(event) as EventDetails['state'] | undefined)?.role === name);
   const said = eventsAtMark(axis, from).find((event) => setsRole(event) && details.description(event));
   const phrase = said === undefined ? '' : details.description(said)!;
-  const isName = phrase !== '' && phrase.length <= MAX_NAME_CHARS && phrase.includes(inRound);
+  const isName = phrase !== '' && phrase.length <= MAX_NAME_CHARS;
+  const round = inRound === '' || (isName && phrase.includes(inRound)) ? [] : [`${roundWord(scene, lane)} ${inRound}`];
   return {
     kind: 'role',
     from,
     to: k + 1 < changes.length ? changes.event(k + 1) : -1,
-    lines: isName ? phrase.split(', ') : [name, ...(inRound === '' ? [] : [`${roundWord(scene, lane)} ${inRound}`])],
+    lines: [...(isName ? phrase.split(', ') : [name]), ...round],
     hasDuration: false,
     replaces: isName ? said : undefined,
   };

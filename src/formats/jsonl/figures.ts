@@ -104,6 +104,7 @@ const CHECKS: { readonly [K in Figure['is']]: Check } = {
       queue: on,
       marks: listOf(record<Part<BoxesFigure['marks']>>({ field: text, word: text }, ['field', 'word'])),
       completeOn: text,
+      deleted: record<Part<BoxesFigure['deleted']>>({ sends: text, keep: count }, ['sends', 'keep']),
       carried: listOf(record<Part<BoxesFigure['carried']>>({ sends: text, list: text }, ['sends', 'list'])),
     },
     ['title'],

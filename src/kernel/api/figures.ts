@@ -62,6 +62,8 @@ export interface BoxesFigure extends FigureBase, BoxesRow {
   readonly marks?: readonly { readonly field: string; readonly word: string }[];
   /** A node in this role (from `ctx.become`) must have every entry that is safe on another node. */
   readonly completeOn?: string;
+  /** A message with which a node reports that it has deleted its entries, except for the newest `keep`. */
+  readonly deleted?: { readonly sends: string; readonly keep: number };
   /** Messages that carry entries, which are drawn on the arrow: `list` is their path in the body. */
   readonly carried?: readonly { readonly sends: string; readonly list: string }[];
 }

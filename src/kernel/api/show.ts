@@ -11,10 +11,10 @@ import type { Figure } from './figures';
 
 export interface Show {
   /**
-   * For each role: a band along the lane with the node's phase and round. Roles set by `ctx.become` always have bands.
+   * For each role: an outline on the lane with the node's phase and round. Roles set by `ctx.become` always have one.
    */
   readonly bands?: { readonly [role: string]: BandShow };
-  /** For each role: a bar next to the lane while the node believes that it holds a lease. */
+  /** For each role: an outline on the lane while the node believes that it holds a lease. */
   readonly leases?: { readonly [role: string]: LeaseShow };
   /**
    * For each field of message bodies: the word before its value. `{ token: 'token' }` labels `Write` as `Write · token
@@ -70,7 +70,7 @@ export interface Show {
  *
  * Braces interpolate values: from the body for `sends`, from the decision for `decides` (`{value}` if it is not a
  * record), from the event's fields for `event`, and otherwise from the node's state. A path may use `.length`, and
- * `.last` for the last item of a list. `:time` formats microseconds: `{leases.last.untilUs:time}`.
+ * `.last` for the last item of a list or map. `:time` formats microseconds: `{leases.last.untilUs:time}`.
  * `:count` adds thousands separators. `:delta` adds a sign, and has no value for a text that is not a signed integer.
  * With `field`, `{added}` and `{removed}` list the items or keys that the event added to that field or removed from it.
  *
@@ -97,7 +97,7 @@ export interface Phrase {
   readonly where?: PlainObject;
   /** Only nodes of this role of the scenario. */
   readonly role?: string;
-  /** The label: the default label if omitted, and none if empty. */
+  /** The label: the default label if omitted, and none if empty. If empty, a clock reading also has no card. */
   readonly say?: string;
   /**
    * Whether the event belongs to the story. By default, faults, operations, decisions, violations, messages and role
@@ -156,7 +156,7 @@ export interface BandShow {
   readonly looks?: { readonly [name: string]: BandLook };
 }
 
-/** Band styles: leader, candidate, follower or waiting, Byzantine, and any other phase. */
+/** Kinds of roles: leader, candidate, follower or waiting, Byzantine, and any other phase. `rests` has no outline. */
 export type BandLook = 'leads' | 'seeks' | 'rests' | 'lies' | 'works';
 
 export interface LeaseShow {

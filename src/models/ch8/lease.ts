@@ -305,7 +305,7 @@ export const model: Model = {
       { role: 'lock-service', field: 'token', say: 'grants token {token} to {holder}', story: true },
       { role: 'lock-service', field: 'expiresUs', atRestart: true, say: 'waits for one lease period' },
       { role: 'lock-service', field: 'expiresUs', say: 'renews the lease of {holder}' },
-      { role: 'storage', field: 'writes', say: 'accepts the write', story: true },
+      { role: 'storage', field: 'writes', say: '', story: true },
       { becomes: 'leader', say: 'leader, token {token}' },
       { becomes: 'standby', after: 'leader', say: 'no longer the leader' },
       { becomes: 'standby', say: 'standby', story: false },

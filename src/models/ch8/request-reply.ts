@@ -286,7 +286,7 @@ export const model: Model = {
       {
         role: 'server',
         field: 'ledger',
-        say: 'charge {ledger.length}: {ledger.last.client} pays {ledger.last.amount}',
+        say: 'records charge {ledger.length}',
         story: true,
       },
       { timer: 'timeout', say: 'times out', story: true },

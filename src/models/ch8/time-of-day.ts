@@ -203,13 +203,13 @@ export const model: Model = {
     order: { summary: 'Send one order to every server.', role: 'client', args: {} },
   },
   show: {
-    figures: [
-      { is: 'cells', title: 'Latest timestamp', role: 'server', fields: { timestamp: '{latestStamp}' }, lane: false },
-    ],
+    figures: [{ is: 'cells', title: 'Latest timestamp', role: 'server', fields: { timestamp: '{latestStamp}' } }],
     says: [
       { event: 'return', where: { status: 'ok' }, say: 'timestamp {result.shop}' },
       { event: 'return', where: { status: 'ok' }, say: '{result}' },
       { field: 'latestStamp', say: 'timestamps order {journal.0.order}' },
+      // The figure shows each reading as a time of day.
+      { event: 'clock', say: '' },
       { event: 'invoke', story: false },
       { sends: 'Order', say: 'Order {order}' },
       { sends: 'Confirm', say: 'Confirm {stamp}' },

@@ -60,7 +60,8 @@ function fieldsOf(fields: NonNullable<Source['fields']>, values: Values): readon
 function labelledValue(template: Template, values: Values): Plain | undefined {
   const first = pathsIn(template)[0] ?? '';
   const value = valueAtPath(first, values);
-  if (isList(value) && value.length === 0 && typeof template === 'string') return value;
+  if (isList(value) && value.length === 0 && typeof template === 'string')
+    return template.replace(`{${first}}`, 'none');
   return fill(template, values) ?? (values(first.split('.')[0]!) === undefined ? undefined : null);
 }
 

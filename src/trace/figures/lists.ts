@@ -41,12 +41,15 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
   /** The boxes of recent entries, which are drawn again with each later entry. */
   const recent = new Map<Plain, { [K in Look]?: Box }>();
   /** The terms of the entries, numbered in order of appearance, which selects their colours in the large form. */
-  const terms = new Map<string, number>();
+  const terms = new Map<Box['note'], number>();
+  /** The reports of deleted entries, and the number of entries that each covers. */
+  const deletions: { readonly event: number; readonly count: number }[] = [];
 
   return {
-    kinds: figure.carried === undefined ? [KIND.state] : [KIND.state, KIND.send],
+    kinds: (figure.carried ?? figure.deleted) === undefined ? [KIND.state] : [KIND.state, KIND.send],
     read(event) {
-      if (trace.kind[event] === KIND.send) return readCarried(event);
+      if (trace.kind[event] === KIND.send)
+        return labelOf(trace, event) === figure.deleted?.sends ? readDeleted(event) : readCarried(event);
       if (!isShown(trace.node[event]!) || !mayChange(event)) return;
       const values = stateValues(trace, trace.node[event]!, event);
       rows.forEach((row, part) => readRow(event, part, listsOf(row, values)));
@@ -144,8 +147,24 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     return removed;
   }
 
+  function readDeleted(send: number): void {
+    const lists = listsOf(rows[0]!, stateValues(trace, trace.node[send]!, send));
+    const [from, count] = [deletedCount(trace.node[send]!, send), lists.length - figure.deleted!.keep];
+    if (count <= from) return;
+    deletions.push({ event: send, count });
+    const boxes = boxesOf(lists, Math.max(from, count - LOST_ENTRIES), count).map((box): Box => ({
+      ...box,
+      look: 'lost',
+    }));
+    emit({ event: send, part: 0, boxes: [...boxes, plain('deleted')], isNew: false });
+  }
+
+  function deletedCount(node: number, step: number): number {
+    return deletions.findLast(({ event }) => event <= step && trace.node[event] === node)?.count ?? 0;
+  }
+
   function readCarried(send: number): void {
-    const carried = figure.carried!.find(({ sends }) => sends === labelOf(trace, send));
+    const carried = figure.carried?.find(({ sends }) => sends === labelOf(trace, send));
     if (carried === undefined) return;
     const entries = entriesAt(carried.list, (name) => member(bodyOf(trace, send), name));
     if (entries.length === 0) return;
@@ -173,6 +192,7 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       const heading = headingOf(trace, node, step, viewer);
       const peers = viewer.isObserver && typeof row.safe === 'string' ? all.filter((each) => each.row === row) : [];
       const mustBeComplete = statesOf(trace).roleAt(node, step) === figure.completeOn && heading.down !== true;
+      const deleted = deletedCount(node, step);
       const main: BoxesRowData = {
         ...heading,
         ...(row.name === undefined ? {} : { detail: row.name }),
@@ -181,7 +201,9 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
           ? { boxes: boxesOf(lists, 0, LARGE_ENTRIES) }
           : {
               from,
-              boxes: comparedBoxes(lists, from, peers, mustBeComplete),
+              boxes: comparedBoxes(lists, from, peers, mustBeComplete).map((box, k): Box =>
+                from + k < deleted ? { ...box, look: 'lost', note: 'deleted' } : box,
+              ),
               safe: typeof row.safe === 'string' ? lists.safe : undefined,
               marks: lists.marks,
             }),
@@ -192,7 +214,7 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
         : [main, { name: '', detail: head.words.lost, boxes: lost, length: lists.lost.length }];
     });
     const withColour = (box: Box): Box =>
-      box.note === undefined ? box : { ...box, colour: colourCode('owner', terms.get(box.note)!) };
+      terms.has(box.note) ? { ...box, colour: colourCode('owner', terms.get(box.note)!) } : box;
     const coloured = data.map((row) => ({ ...row, boxes: row.boxes.map(withColour) }));
     return { is: 'boxes', ...head, omitted, first: figure.first ?? 1, rows: coloured };
   }

@@ -181,7 +181,8 @@ export function valueAtPath(path: string, values: Values): Plain | undefined {
 function memberOf(value: PlainObject | readonly Plain[], part: string): Plain | undefined {
   if (Object.hasOwn(value, part)) return (value as PlainObject)[part];
   if (part === 'length') return Object.keys(value).length;
-  return part === 'last' && Array.isArray(value) ? (value as readonly Plain[]).at(-1) : undefined;
+  if (part !== 'last') return undefined;
+  return (Array.isArray(value) ? (value as readonly Plain[]) : Object.values(value)).at(-1);
 }
 
 /** Fills in a template. Returns undefined if a placeholder has no value. */

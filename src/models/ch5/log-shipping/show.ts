@@ -4,7 +4,7 @@ import type { Show } from '../../../kernel/api/show';
 import type { Params } from './state';
 
 export function show(params: PlainObject): Show {
-  const { commit, waitFor } = params as Params;
+  const { commit, keep, waitFor } = params as Params;
   const isAsynchronous = commit === 'local' || waitFor === 0;
   return {
     bands: {
@@ -21,6 +21,7 @@ export function show(params: PlainObject): Show {
         safe: 'flushed',
         marks: [{ field: 'applied', word: 'applied' }],
         completeOn: 'primary',
+        deleted: { sends: 'TooOld', keep },
         words: { safe: 'on disk', pending: 'in memory' },
       },
     ],

@@ -7,6 +7,7 @@
  * "Logical Physical Clocks", OPODIS 2014, §3.
  */
 import type { Model } from '../../../kernel/api/model';
+import type { Show } from '../../../kernel/api/show';
 import { client } from './client';
 import { invariants } from './invariants';
 import { node } from './node';
@@ -14,6 +15,10 @@ import { params } from './state';
 import type { NodeState } from './state';
 
 const textArg = (value: string, summary: string) => ({ type: 'text', default: value, maxChars: 100, summary }) as const;
+
+const UNCERTAINTY_INTERVAL = [
+  { while: 'readings', word: 'uncertain: {readings.last.atUs:time} to {readings.last.limitUs:time}' },
+];
 
 export const model: Model = {
   id: 'uncertainty',
@@ -112,12 +117,13 @@ export const model: Model = {
     },
   },
   objects: [],
-  show: {
+  show: ({ restart }): Show => ({
     tracks: {
       span: {
         node: [
           { while: 'stopped', word: 'stopped' },
           { while: 'held', word: 'waits for', look: 'waits' },
+          ...(restart === true ? UNCERTAINTY_INTERVAL : []),
         ],
       },
     },
@@ -129,6 +135,7 @@ export const model: Model = {
         role: 'node',
         map: 'versions',
         say: '{last.value}',
+        version: '{last.atUs:time}',
         pending: { map: 'intents', say: '{value}' },
         words: { safe: 'committed', pending: 'intent' },
       },
@@ -168,7 +175,7 @@ export const model: Model = {
       'were never there together': 'never existed at the same time',
     },
     routine: [{ type: 'Compare' }, { type: 'Compared' }],
-  },
+  }),
   designChoices: [{ param: 'restart', value: true, protects: ['no-stale-read'] }],
   invariants,
   stats: (view) => ({
