@@ -1,7 +1,14 @@
 /** The strips, blocks and cards in the lanes of a story, on bundled scenarios and on small traces. */
 import { describe, expect, test } from 'vitest';
 import { clockErrorAt } from '../../src/diagram/clock-error';
+import { drawWindow } from '../../src/diagram/draw/window';
 import { durationText } from '../../src/diagram/duration';
+import { fitStory } from '../../src/diagram/fit';
+import type { Layer } from '../../src/diagram/layer';
+import type { Axis } from '../../src/diagram/layout/axis';
+import { rowYs } from '../../src/diagram/placement/row-space';
+import { fitStrips, placeStrips } from '../../src/diagram/strips/place';
+import { positionToY } from '../../src/diagram/placement/row-positions';
 import type { Scene } from '../../src/diagram/scene';
 import { withStrips } from '../../src/diagram/strips/layout';
 import { MODELS } from '../../src/models/registry';
@@ -88,8 +95,78 @@ describe('a strip', () => {
     expect(boxes.filter((name) => name.includes('client'))).toEqual(Array(4).fill('figure-box pending client-0'));
   });
 
+  test('takes the colour of the client that writes an earlier value again', () => {
+    const { captions, segments } = laneOf(bundled('leap-second-repeated'), 'shop');
+    expect(captions.slice(1, 4)).toEqual(['23:59:59.600', '23:59:59.300', '23:59:59.600']);
+    expect(segments.slice(2, 5)).toEqual(['client-0', 'client-1', 'client-1'].map((hue) => `strip safe ${hue}`));
+  });
+
+  test('looks the same on a leader and on a follower', () => {
+    const trace = bundled('declared-dead');
+    const [leader, follower] = ['node-2', 'node-3'].map((name) => laneOf(trace, name));
+    expect([leader!.segments.includes('strip-block role'), leader!.boxes]).toEqual([true, []]);
+    expect(leader!.segments.at(-1)).toBe(follower!.segments.at(-1));
+  });
+
+  test('names the term of an entry if the story has several', () => {
+    expect(laneOf(bundled('raft-figure-8-three'), 's3').captions).toContain('put 2, term 2');
+    expect(laneOf(bundled('kafka-isr-shrinks-and-grows'), 'broker-2').captions).toContain('tea');
+  });
+
+  test('shows the ISR, and the entries that a primary has deleted', () => {
+    expect(laneOf(bundled('kafka-clean-election'), 'controller').captions).toEqual([
+      'ISR: broker-1, broker-2',
+      'ISR: broker-1',
+      'ISR: none',
+    ]);
+    expect(laneOf(bundled('follower-too-far-behind'), 'primary').captions.at(-1)).toBe('tea bread deleted');
+  });
+
   test('shows the value that a restart loses', () => {
     expect(laneOf(bundled('register-forgets'), 'replica-2').captions).toContain('“1” is lost');
+  });
+});
+
+describe('a text', () => {
+  const none: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
+  const layers = {
+    bands: none,
+    lanes: none,
+    bars: none,
+    regions: none,
+    lines: none,
+    marks: none,
+    chips: none,
+    labels: none,
+  };
+  const surfaces = { layers, grid: none, times: none, ghosts: none, changes: none };
+
+  test.each(['commit-all-yes', 'commit-in-doubt', 'paxos-duel', 'list-journal', 'commit-wait'])(
+    'of %s is drawn, and a value stands directly below its row or its card',
+    (id) => {
+      const window = storyWindow(bundled(id), [], VIEWPORT);
+      const axis = fitStory(window);
+      const { frame } = drawWindow(surfaces, { ...window, axis });
+      const placed = placeStrips(frame);
+      expect(placed).toHaveLength(
+        window.lanes.strips!.lanes.flatMap(({ captions, cards }) => [...captions, ...cards]).length,
+      );
+      const yOf = positionToY(frame);
+      const offsets = placed.flatMap(({ content, node, top }) => {
+        if ('at' in content || content.isOfPeriod) return [];
+        const above = placed.filter((other) => other.node === node && other.top < top);
+        return [top - Math.max(yOf(content.from), ...above.map((other) => other.top + other.content.alongPx))];
+      });
+      expect(offsets.length).toBeGreaterThan(2);
+      expect(Math.max(...offsets)).toBeLessThanOrEqual(10.01);
+    },
+  );
+
+  test('of one line does not make its row higher, even if arrows cross it', () => {
+    const window = storyWindow(bundled('quorum-overlaps'), [], VIEWPORT);
+    const { frame } = drawWindow(surfaces, window);
+    const distances = (axis: Axis): number[] => rowYs(axis).map((y, row, ys) => Math.round(y - (ys[row - 1] ?? y)));
+    expect(distances(fitStrips(window.axis, frame))).toEqual(distances(window.axis));
   });
 });
 
@@ -119,7 +196,7 @@ describe('a block', () => {
         ],
         {
           nodes: [{ id: 'a', role: 'server' }],
-          show: { tracks: { span: { server: [{ while: 'lock', word: 'locks' }] } } },
+          show: { tracks: { span: { server: [{ while: 'lock', word: 'waits for', look: 'waits' }] } } },
         },
       );
       return laneWith(trace, 'a', {}, [1, trace.length - 1]).captions.join();
@@ -151,6 +228,10 @@ describe('a block', () => {
     const trace = recorded(steps);
     const { captions } = laneWith(trace, 'a', { info: { header: trace.header, comparison: { first: 0 } } });
     expect(captions).toEqual(laneOf(recorded(steps, { timed: false }), 'a').captions);
+  });
+
+  test('shows the uncertainty interval of a read', () => {
+    expect(laneOf(bundled('uncertainty-in-vain'), 'berlin').captions).toContain('uncertain: 105 ms to 155 ms');
   });
 
   test('covers a lease with its renewals, a timeout and an in-doubt period', () => {
@@ -210,6 +291,10 @@ describe('a clock', () => {
     const headOf = (name: string): string => clockErrorAt(scene, scene.columns.nodeIndex(name), 0).text;
     expect(['node-1', 'node-2', 'alice'].map(headOf)).toEqual(['clock 20 ms ahead', 'clock correct', '']);
     expect(laneOf(trace, 'node-2').cards).toEqual(['clock 12 ms', 'discards 2: 12 < 22 ms']);
+  });
+
+  test('has no card if the protocol shows its readings in another form', () => {
+    expect(laneOf(bundled('leap-second-repeated'), 'shop').cards).toEqual([]);
   });
 
   test('is correct again after it is stepped back', () => {

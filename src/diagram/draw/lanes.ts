@@ -4,7 +4,7 @@ import { laneX } from '../layout/lanes';
 import { fogFrom } from '../emphasis';
 import { nodesIn } from '../frame';
 import type { Frame } from '../frame';
-import { positionToY } from '../strips/positions';
+import { positionToY } from '../placement/row-positions';
 import { round } from '../round';
 
 /** Segments of one lane in one window have consecutive keys. */

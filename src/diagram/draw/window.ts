@@ -32,7 +32,7 @@ import { drawSameIdLinks } from './same';
 import { drawInstants, drawDurations } from './durations';
 import { drawRings } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
-import { drawVectorClocks } from '../figures/small';
+import { drawVectorClocks } from '../tracks/figures';
 import { onScreen, rightwardBounds } from '../frame';
 import type { ClockDisplay, Frame, Label, PrintOptions } from '../frame';
 import { drawGutter } from '../gutter';

@@ -2,7 +2,7 @@
  * Lane positions. They are computed rather than stored, so that 60,000 nodes cost no more than two and a renderer can
  * query only the visible lanes.
  */
-import type { Strips } from '../strips/strip';
+import type { Strips } from './strips';
 
 /** Equal-width lanes, indexed from 0 on the left. x grows to the right, in pixels. */
 export interface Lanes {

@@ -13,10 +13,11 @@ import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';
 import type { Scene } from '../scene';
 import { TRACKS } from '../tracks/all';
+import type { Period } from '../tracks/track';
 import { timerStartOf } from './timers';
-import { eventsAtMark } from './positions';
+import { eventsAtMark } from '../placement/row-positions';
 import type { StripRange } from './range';
-import type { Item, Period, Position } from './strip';
+import type { Item, Position } from '../layout/strips';
 
 /** The kinds of periods, from the most to the least important. */
 const RANKS: readonly Period['kind'][] = ['down', 'paused', 'waits', 'slow', 'role', 'lease', 'holds', 'timer'];

@@ -10,8 +10,8 @@ import { laneX } from '../layout/lanes';
 import type { Extent } from '../layout/occupied';
 import { round } from '../round';
 import { placeStrips } from './place';
-import { positionToY } from './positions';
-import type { Placed, Position } from './strip';
+import { positionToY } from '../placement/row-positions';
+import type { Placed, Position } from '../layout/strips';
 
 const HATCH_PX = 9;
 /** Distance between a strip and the labels. */

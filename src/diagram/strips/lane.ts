@@ -9,7 +9,7 @@ import type { Range } from './place';
 import type { StripRange } from './range';
 import type { CardContent } from './readings';
 import type { StripState } from './state';
-import type { Caption, Card, Item, LaneStrip, Segment, Strips, Text } from './strip';
+import type { Caption, Card, Item, LaneStrip, Segment, Strips, Text } from '../layout/strips';
 import { LINE_PX, typeset, typesetInColumns } from './typeset';
 
 export interface LaneContent {

@@ -8,8 +8,8 @@ import type { Frame } from '../frame';
 import type { Axis } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { moveRows, rowYs, withRowYs } from '../placement/row-space';
-import { START, positionOf, yOfPosition } from './positions';
-import type { Caption, Card, LaneStrip, Placed, Position } from './strip';
+import { START, positionOf, yOfPosition } from '../placement/row-positions';
+import type { Caption, Card, LaneStrip, Placed, Position } from '../layout/strips';
 
 export type Range = readonly [top: number, bottom: number];
 

@@ -8,8 +8,8 @@ import type { Axis } from '../layout/axis';
 import type { Moment } from '../layout/moments';
 import { forEachVisibleChange } from '../layout/pieces';
 import type { Changes } from '../../trace/state/track-changes';
-import { OVERHANG_PX, START, positionOf, positionOfTime } from './positions';
-import type { Position } from './strip';
+import { OVERHANG_PX, START, positionOf, positionOfTime } from '../placement/row-positions';
+import type { Position } from '../layout/strips';
 
 export interface StripRange {
   readonly axis: Axis;

@@ -16,7 +16,7 @@ import { isTimed } from '../scene';
 import type { Scene } from '../scene';
 import type { StripRange } from './range';
 import { timerStartOf } from './timers';
-import type { IntervalBar, Item } from './strip';
+import type { IntervalBar, Item } from '../layout/strips';
 
 /** The content of a card. */
 export interface CardContent {

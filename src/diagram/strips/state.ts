@@ -5,7 +5,7 @@
 import { addTo } from '../../base/collections';
 import { stripKeysOf } from '../../trace/figures/declared';
 import type { Figure } from '../../trace/trace';
-import type { HuedBox, Item, Position } from './strip';
+import type { HuedBox, Item, Position } from '../layout/strips';
 import type { ValueChange } from './values';
 
 /** The state of a strip from a position on. */

@@ -3,7 +3,7 @@ import { roundedRect } from '../figures/pen';
 import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import type { Ruler } from '../ruler';
-import type { HuedBox, IntervalBar, Item, Piece, Typeset } from './strip';
+import type { HuedBox, IntervalBar, Item, Piece, Typeset } from '../layout/strips';
 
 export const LINE_PX = 13;
 const BASELINE_PX = 10;

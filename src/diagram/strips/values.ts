@@ -11,9 +11,9 @@ import { smallFigureAt } from '../figures/lane-changes';
 import type { SmallFigure } from '../figures/lane-changes';
 import { hueClass } from '../figures/pen';
 import type { Scene } from '../scene';
-import { eventsAt } from './positions';
+import { eventsAt } from '../placement/row-positions';
 import type { StripRange } from './range';
-import type { HuedBox, Position } from './strip';
+import type { HuedBox, Position } from '../layout/strips';
 
 export interface ValueChange {
   readonly event: number;

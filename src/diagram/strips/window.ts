@@ -20,7 +20,7 @@ import { windowRange } from './range';
 import { readingCards } from './readings';
 import { rejectionCards, rejectionOf } from './rejections';
 import { statesOf } from './state';
-import type { Card } from './strip';
+import type { Card } from '../layout/strips';
 import { laneFiguresOf, valueChangesOf } from './values';
 
 /** The share of the lane distance that a strip takes: in general, for a vector or hybrid clock, and when zoomed out. */

@@ -14,7 +14,6 @@ import { fillTemplate, valueAtPath } from '../../trace/labels/phrases';
 import type { Changes, EmitChange } from '../../trace/state/track-changes';
 import { KIND, labelOf } from '../../trace/trace';
 import type { EventDetail, EventDetails, PlainObject, Trace } from '../../trace/trace';
-import { roundedRect } from '../figures/pen';
 import { trackConfigOf } from './track';
 import type { Track } from './track';
 
@@ -27,10 +26,6 @@ export const rejects: Track = {
   id: 'rejects',
   isFor: (header, role) => trackConfigOf(header, 'rejects', role).length > 0,
   kinds: ['deliver', 'send', 'state'],
-  legend: {
-    description: 'The node rejects a message or discards a value, because of this comparison.',
-    shapes: [{ className: 'strip-card rejects', d: roundedRect(28, 16), x: -14, y: -8 }],
-  },
   read,
   describe(_scene, changes, _k, { event }) {
     const rejection = rejectionAt(changes, event);

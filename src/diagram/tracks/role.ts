@@ -9,7 +9,6 @@ import { fieldOf, maySetFields, textOf } from '../../trace/state/state-fields';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { BandLook, BandShow, EventDetail, EventDetails, Trace, TraceHeader } from '../../trace/trace';
-import { roundedRect } from '../figures/pen';
 import { markAt } from '../labels/calls';
 import { detailIn, maxLabelPx } from '../frame';
 import type { Frame } from '../frame';
@@ -23,9 +22,8 @@ import { isHidden } from '../layout/rows';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
 import { isTimed } from '../scene';
 import type { Scene } from '../scene';
-import { eventsAtMark } from '../strips/positions';
-import type { Period } from '../strips/strip';
-import type { Track, TrackPen } from './track';
+import { eventsAtMark } from '../placement/row-positions';
+import type { Period, Track, TrackPen } from './track';
 
 /** Max number of changes at one position that are searched for a label. */
 const MAX_MERGED = 8;
@@ -36,10 +34,6 @@ export const role: Track = {
   id: 'role',
   isFor: () => true,
   kinds: ['state', 'crash'],
-  legend: {
-    description: 'A role, such as leader or candidate. Followers have no block.',
-    shapes: [{ className: 'strip-block role', d: roundedRect(20, 22), x: -10, y: -11 }],
-  },
   read,
   draw,
   periodAt,

@@ -4,7 +4,6 @@ import { slowFactorOf } from '../../trace/legacy-facts';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { EventDetail, EventDetails, Trace } from '../../trace/trace';
-import { roundedRect } from '../figures/pen';
 import { isTimed } from '../scene';
 import type { Track } from './track';
 
@@ -14,10 +13,6 @@ export const slow: Track = {
   // Only simulated runs record slowdowns; an imported log may consist entirely of notes.
   isFor: ({ model }) => model !== undefined,
   kinds: ['note'],
-  legend: {
-    description: 'The node is slow. Work and messages take longer.',
-    shapes: [{ className: 'strip-block waits', d: roundedRect(20, 22), x: -10, y: -11 }],
-  },
   read,
   periodAt(_scene, _axis, changes, k) {
     if (changes.value(k) === -Infinity) return undefined;

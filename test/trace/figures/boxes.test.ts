@@ -37,6 +37,15 @@ describe('a log', () => {
     expect(small(trace)).toEqual({ 2: '(tea)', 3: '[tea]', 5: '(jam)', 6: '(milk)', 7: '(jam) <milk>' });
   });
 
+  it('shows the entries that its node reports as deleted, from that message on', () => {
+    const trace = traceWith({ show: { figures: [{ ...LOG, deleted: { sends: 'TooOld', keep: 1 } }] } }, [
+      sets(1, 's1', { log: [TEA, JAM], commit: 2 }),
+      { t: 2, node: 's1', kind: 'send', msg: 1, to: 's2', type: 'TooOld', body: {} },
+    ]);
+    expect(small(trace)[1]).toBe('<tea> deleted');
+    expect([0, 1].map((step) => large(trace, step)[0]!.match(/deleted/g)?.length)).toEqual([undefined, 1]);
+  });
+
   it('loses nothing if it is cleared and reloaded at one instant', () => {
     const restart = [
       sets(1, 's1', { log: [TEA], commit: 1 }),

@@ -3,8 +3,8 @@ import { firstWhere } from '../../base/binary-search';
 import type { Frame } from '../frame';
 import { momentsOf } from '../layout/axis';
 import type { Axis } from '../layout/axis';
-import { rowYs } from '../placement/row-space';
-import type { Position } from './strip';
+import { rowYs } from './row-space';
+import type { Position } from '../layout/strips';
 
 export const START: Position = -1;
 /** How far the lanes extend into the margins. */

@@ -10,20 +10,6 @@ import type { Box } from '../../trace/figures/data';
  */
 export type Position = number;
 
-/** A period of one node. */
-export interface Period {
-  readonly kind: 'down' | 'paused' | 'waits' | 'slow' | 'role' | 'lease' | 'holds' | 'timer';
-  readonly from: number;
-  /** The event that ends it or, with `untilUs`, the first event after its end. -1 if it outlasts the run. */
-  readonly to: number;
-  readonly untilUs?: number | undefined;
-  /** The name, and further lines. */
-  readonly lines: readonly string[];
-  readonly hasDuration: boolean;
-  /** The event whose label the name replaces. */
-  readonly replaces?: number | undefined;
-}
-
 /** A box with the class of its colour. */
 export interface HuedBox extends Box {
   readonly hue: string;

@@ -1,5 +1,4 @@
 /** The small forms of figures: their track, which the strips draw, and the boxes on the arrows that carry data. */
-import { LOOKS } from '../../trace/figures/data';
 import type { Box } from '../../trace/figures/data';
 import { figuresIn, wordsOf } from '../../trace/figures/declared';
 import { describeBoxes } from '../../trace/figures/describe';
@@ -13,10 +12,10 @@ import { vectorOn } from '../labels/vector-clocks';
 import type { Slant } from '../layer';
 import { round } from '../round';
 import type { Scene } from '../scene';
-import type { Track } from '../tracks/track';
-import { readSmallFigures, smallFigureAt } from './lane-changes';
-import { boxClass, boxWidthPx, drawBox, roundedRect } from './pen';
-import type { Pen } from './pen';
+import type { Track } from './track';
+import { readSmallFigures, smallFigureAt } from '../figures/lane-changes';
+import { boxClass, boxWidthPx, drawBox } from '../figures/pen';
+import type { Pen } from '../figures/pen';
 
 const HEIGHT_PX = 17;
 const GAP_PX = 2;
@@ -29,15 +28,6 @@ export const smallFigures: Track = {
   id: 'figures',
   isFor: () => true,
   kinds: ['state', 'disk', 'send', 'deliver'],
-  legend: {
-    description: 'Data of the node. A filled box is safe, a hollow box is not safe yet, and a dashed box is lost.',
-    shapes: LOOKS.slice(0, 3).map((look, k) => ({
-      className: `figure-box ${look} neutral`,
-      d: roundedRect(9, 12, 2),
-      x: k * 12 - 16.5,
-      y: -6,
-    })),
-  },
   read: readSmallFigures,
   draw({ frame, lane, changes }) {
     const marks = frame.events.filter((event) => frame.scene.columns.node[event] === lane);
