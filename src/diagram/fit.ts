@@ -1,28 +1,42 @@
-/** Grows the rows of a short story until its arrows avoid the marks of other nodes and its labels fit. */
+/**
+ * Fits a short story into a viewport. Its lanes and rows shrink to a min size, and only then does it scroll. Text keeps
+ * its size.
+ */
 import { drawWindow } from './draw/window';
 import type { DrawWindowOptions, DrawnWindow } from './draw/window';
 import type { Frame, Surfaces } from './frame';
+import { timeLabel } from './gutter';
 import type { Layer } from './layer';
-import { growRow, heightOf } from './layout/axis';
+import { heightOf } from './layout/axis';
 import type { Axis } from './layout/axis';
-import { fitStrips } from './strips/place';
+import { layoutLanes, nodeAt } from './layout/lanes';
+import type { Lanes } from './layout/lanes';
+import { RIGHTWARD_STRETCH } from './layout/rightward';
 import { clearMarks, rowAbove } from './placement/clear-marks';
 import type { Misfit } from './placement/place';
-import { reserveRowSpaces } from './placement/row-space';
+import { reserveRowSpaces, rowYs, withRowYs } from './placement/row-space';
 import { isShortStory } from './placement/short-story';
+import { BOLD_WIDTH_FACTOR } from './ruler';
+import { isTimed } from './scene';
+import { fitStrips } from './strips/place';
 
-const GROWTH = 1.4;
-/** How often rows may grow for a label that covers an arrow or a mark, and for one that covers only a lane. */
-const MAX_PASSES = 4;
-const MAX_MINOR_PASSES = 2;
+/** Range of the distance between two rows, unless their content needs more. */
+export const STORY_ROW_PX = { min: 20, max: 60 };
+/** Range of the lane widths. Only lanes of `ample` width leave extra space after the last one, for its labels. */
+const LANE_PX = { min: 68, ample: 124, max: 360 };
+export const TRAIL_PX = 64;
+/** A name has a larger font than the ruler. */
+export const NAME_SCALE = (13 / 11) * BOLD_WIDTH_FACTOR;
+const NAME_PAD_PX = 12;
+/** The space around the marker of the current time. */
+const TIME_PAD_PX = 22;
+
+/** The rows around a label that covers an arrow or a mark grow by this factor, at most `LABEL_PASSES` times. */
+const GROWTH = 1.5;
+const LABEL_PASSES = 2;
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
-
-/** Limits for shrinking rows: as a fraction of the row height, and in pixels. */
-const MIN_SCALE = 0.4;
-const MIN_SHRUNK_PX = 24;
-/** Rows shrink by this multiple of the excess, because some of them will grow again. */
-const SHRINK_MARGIN = 2;
+const BISECTIONS = 5;
 
 const NOWHERE: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
 const NO_SURFACES: Surfaces = {
@@ -47,101 +61,94 @@ export type FitOptions = Pick<
   'scene' | 'axis' | 'lanes' | 'contentWidthPx' | 'rightward' | 'ruler' | 'noted' | 'clocks' | 'printed'
 >;
 
-/**
- * Returns the axis with grown rows, or the same axis if it is not that of a short story. If the story then exceeds
- * `maxPx`, the other rows shrink.
- */
+/** Spreads the lanes of a downward story over `widthPx`. `markersPx` is additional space in the gutter. */
+export function fitLanes(
+  {
+    scene,
+    axis,
+    lanes,
+    ruler,
+  }: Pick<FitOptions, 'scene' | 'axis' | 'ruler'> & { lanes: Pick<Lanes, 'count' | 'order'> },
+  widthPx: number,
+  markersPx = 0,
+): Lanes {
+  const widest = (texts: readonly string[]): number => Math.max(...texts.map((text) => ruler.widthPx(text)));
+  const times = axis.moments!.all.map(({ events }) => timeLabel(axis, events[0]!, isTimed(scene)));
+  const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
+  const gutterPx = Math.ceil(widest(times) * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
+  const minLanePx = clamp(Math.ceil(widest(names) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, LANE_PX.ample);
+  const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, 0, TRAIL_PX);
+  return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
+}
+
+/** Returns the axis with the rows of a short story spaced for `maxPx`. Any other axis is returned unchanged. */
 export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
-  const { axis, lanes } = options;
-  if (!isShortStory(axis, lanes)) return axis;
-  const grown = growRows(options);
-  const excessPx = heightOf(grown) - maxPx;
-  const minScale = Math.max(MIN_SCALE, MIN_SHRUNK_PX / axis.rowPx);
-  const scale = Math.max(minScale, 1 - (SHRINK_MARGIN * excessPx) / heightOf(axis));
-  if (excessPx <= 0 || minScale >= 1) return grown;
-  for (const each of new Set([scale, minScale])) {
-    const offsets = axis.moments!.offsets.map((offset) => 0.5 + (offset - 0.5) * each);
-    const shrunk = growRows({ ...options, axis: { ...axis, offsets } });
-    if (heightOf(shrunk) <= maxPx) return shrunk;
-    if (each === minScale && heightOf(shrunk) < heightOf(grown)) return shrunk;
+  if (!isShortStory(options.axis, options.lanes)) return options.axis;
+  const { frame } = draw(options, options.axis, false);
+  /** The min distance of a row from the previous one, where labels need it. */
+  const labelGaps = new Map<number, number>();
+  let axis = fitRows(frame, labelGaps, maxPx);
+  for (let pass = 0; pass < LABEL_PASSES; pass++) {
+    const ys = rowYs(axis);
+    const rows = draw(options, axis, true)
+      .misfits.flatMap((misfit) => (misfit.isMinor ? [] : rowsToGrow(axis, misfit)))
+      .filter((row) => row > 0 && row < ys.length);
+    if (rows.length === 0) break;
+    for (const row of rows) labelGaps.set(row, (ys[row]! - ys[row - 1]!) * GROWTH);
+    axis = fitRows(frame, labelGaps, maxPx);
   }
-  return grown;
+  return axis;
 }
 
-function growRows(options: FitOptions): Axis {
-  const draw = (axis: Axis): DrawnWindow =>
-    drawWindow(NO_SURFACES, {
-      ...options,
-      axis,
-      top: 0,
-      bottom: 0,
-      left: 0,
-      base: 0,
-      widthPx: options.contentWidthPx,
-      crowded: false,
-      // Rows must not move when the user steps or searches.
-      causal: { emphasis: () => '', cones: undefined, knowledge: undefined },
-      find: { active: false, filter: false, hits: { length: 0, at: () => -1, before: () => 0 }, isHit: () => false },
-    });
-  const first = draw(options.axis);
-  const cleared = spaceRows(reserveRowSpaces(options.axis, first.frame), first.frame);
-  const start = cleared === options.axis ? first : draw(cleared);
-  const { drawn, growths } = growUntilFit(start, draw);
-  const unsolved = new Set(drawn.misfits.map(({ key }) => key));
-  const useful = growths.filter(({ keys }) => keys.some((key) => !unsolved.has(key)));
-  if (useful.length === growths.length) return settled(drawn, draw);
-  // Undo the growth that did not help any label, unless other labels have come to depend on it.
-  const lean = useful.length === 0 ? start : draw(spaceRows(withGrowths(cleared, useful), start.frame));
-  return settled(majorCount(lean) <= majorCount(drawn) ? lean : drawn, draw);
+function draw(options: FitOptions, axis: Axis, placesLabels: boolean): DrawnWindow {
+  return drawWindow(NO_SURFACES, {
+    ...options,
+    axis,
+    placesLabels,
+    top: 0,
+    bottom: 0,
+    left: 0,
+    base: 0,
+    widthPx: options.contentWidthPx,
+    crowded: false,
+    // Rows must not move when the user steps or searches.
+    causal: { emphasis: () => '', cones: undefined, knowledge: undefined },
+    find: { active: false, filter: false, hits: { length: 0, at: () => -1, before: () => 0 }, isHit: () => false },
+  });
 }
 
-/** A band may need more space once the other rows have grown. That moves the arrows, so the strips are fitted again. */
-function settled({ frame }: DrawnWindow, draw: (axis: Axis) => DrawnWindow): Axis {
-  const axis = fitStrips(reserveRowSpaces(frame.axis, frame), frame);
-  if (axis === frame.axis) return axis;
-  const final = draw(axis).frame;
-  return fitStrips(reserveRowSpaces(axis, final), final);
-}
-
-/** Moves the rows apart for the marks and the strips, which needs no label placement. */
-function spaceRows(axis: Axis, drawn: Frame): Axis {
-  const cleared = clearMarks(fitStrips(axis, drawn), drawn);
-  return fitStrips(cleared, drawn);
-}
-
-function majorCount({ misfits }: DrawnWindow): number {
-  return misfits.filter(({ isMinor }) => !isMinor).length;
-}
-
-/** One growth of a row, and the keys of the labels that asked for it. */
-interface Growth {
-  readonly row: number;
-  readonly keys: readonly number[];
-}
-
-function withGrowths(axis: Axis, growths: readonly Growth[]): Axis {
-  return growths.reduce((grown, { row }) => growRow(grown, row, GROWTH), axis);
-}
-
-function growUntilFit(
-  start: DrawnWindow,
-  draw: (axis: Axis) => DrawnWindow,
-): { readonly drawn: DrawnWindow; readonly growths: readonly Growth[] } {
-  const growths: Growth[] = [];
-  let drawn = start;
-  for (let pass = 0; pass < MAX_PASSES; pass++) {
-    const { axis } = drawn.frame;
-    const keysByRow = new Map<number, number[]>();
-    for (const misfit of drawn.misfits) {
-      if (misfit.isMinor && pass >= MAX_MINOR_PASSES) continue;
-      for (const row of rowsToGrow(axis, misfit)) keysByRow.set(row, [...(keysByRow.get(row) ?? []), misfit.key]);
-    }
-    if (keysByRow.size === 0) break;
-    const added = [...keysByRow].map(([row, keys]) => ({ row, keys }));
-    growths.push(...added);
-    drawn = draw(spaceRows(withGrowths(axis, added), drawn.frame));
+/** Returns the widest spacing that fits `maxPx`, or else the tightest one. */
+function fitRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, maxPx: number): Axis {
+  const widest = spaceRows(frame, labelGaps, 1);
+  if (heightOf(widest) <= maxPx) return widest;
+  let best = spaceRows(frame, labelGaps, 0);
+  let ease = 0;
+  for (let k = 1; k <= BISECTIONS && heightOf(best) < maxPx; k++) {
+    const wider = spaceRows(frame, labelGaps, ease + 2 ** -k);
+    if (heightOf(wider) <= maxPx) [best, ease] = [wider, ease + 2 ** -k];
   }
-  return { drawn, growths };
+  return best;
+}
+
+/** `ease` ranges from 0, where a row gets only the space that it needs, to 1 for the row height and the full waits. */
+function spaceRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, ease: number): Axis {
+  const { axis, rightward } = frame;
+  const minPx = STORY_ROW_PX.min * (rightward ? RIGHTWARD_STRETCH : 1);
+  const gapPx = (rows: number): number => minPx + (rows * axis.rowPx - minPx) * ease;
+  const rowPx = gapPx(1);
+  let y = axis.marginPx - rowPx / 2;
+  const waits = [...axis.moments!.all.map(({ wait }) => wait), 1];
+  const even = withRowYs(
+    { ...axis, rowPx },
+    waits.map((wait, row) => (y += Math.max(gapPx(wait), labelGaps.get(row) ?? 0))),
+  );
+  const ys = rowYs(clearMarks(fitStrips(reserveRowSpaces(even, frame), frame), frame));
+  // The diagram ends half a row before the last entry.
+  return withRowYs(axis, ys.with(-1, ys.at(-1)! + (axis.rowPx - rowPx) / 2));
+}
+
+function clamp(value: number, min: number, max: number): number {
+  return Math.min(max, Math.max(min, value));
 }
 
 /** Returns the rows whose distance from the previous row limits the space for a label. */

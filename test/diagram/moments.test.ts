@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { growRow, heightOf, timeAt, yOf, yOfTime } from '../../src/diagram/layout/axis';
+import { heightOf, timeAt, yOf, yOfTime } from '../../src/diagram/layout/axis';
 import type { Axis } from '../../src/diagram/layout/axis';
 import { groupMoments, mainEventOf, markOf } from '../../src/diagram/layout/moments';
 import { rowsOfEvents } from '../../src/diagram/part';
-import { rowTimes } from '../../src/diagram/row-times';
+import { roundedTime } from '../../src/diagram/row-times';
 import type { Trace } from '../../src/trace/trace';
 import { traceOfSteps } from '../trace/traces';
 
@@ -77,7 +77,7 @@ describe('the axis of a story', () => {
   });
 
   it('grows the space above one row, and still maps between time and position', () => {
-    const grown = growRow(axis, 2, 2);
+    const grown = { ...axis, offsets: moments.offsets.map((offset, row) => (row < 2 ? offset : offset + 1)) };
     expect(ys(grown)).toEqual([5, 15, 15, 25, 35, 45, 75]);
     expect([yOfTime(grown, 15), timeAt(grown, 25)]).toEqual([25, 15]);
   });
@@ -85,12 +85,9 @@ describe('the axis of a story', () => {
   it('keeps only the digits that tell neighbouring rows apart', () => {
     const timesUs = [130_000, 244_247, 254_247, 254_300, 1_035_000];
     const timed = traceOf(timesUs.map((us) => note(us)));
-    expect(rowTimes(groupMoments(timed, [...timesUs.keys()]), timed)).toEqual([
-      '130 ms',
-      '244 ms',
-      '254.25 ms',
-      '254.3 ms',
-      '1.04 s',
+    const story = groupMoments(timed, [...timesUs.keys()]);
+    expect(timesUs.map((_, event) => roundedTime(story, timed, event))).toEqual([
+      130_000, 244_000, 254_250, 254_300, 1_040_000,
     ]);
   });
 });

@@ -13,6 +13,7 @@ import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { model as requestReply } from '../../src/models/ch8/request-reply';
 import type { DocumentInfo, PinnedNote, Verdict } from '../../src/rpc/messages';
+import type { PosedPrediction } from '../../src/rpc/prediction';
 import { readAll } from '../../src/formats/format';
 import { createJsonlReader } from '../../src/formats/jsonl/read';
 import { otlp } from '../../src/formats/otlp/otlp';
@@ -22,6 +23,9 @@ import { compareRuns } from '../../src/trace/compare/compare';
 import type { RunComparison } from '../../src/trace/compare/compare';
 import { startMergedTraceJob } from '../../src/trace/compare/merged';
 import { describeFirstDifference } from '../../src/trace/compare/labels';
+import { attachLesson } from '../../src/trace/lesson';
+import type { Decisive } from '../../src/trace/lesson';
+import type { PanelsData } from '../../src/trace/panels';
 import { find } from '../../src/trace/match';
 import { intervals, lastWriteLoses } from './clock-scenes';
 import { traceOf } from '../../src/trace/trace';
@@ -33,6 +37,7 @@ export interface Scene {
   readonly notes: readonly PinnedNote[];
   readonly verdicts: readonly Verdict[];
   readonly scenario?: Scenario;
+  readonly prediction?: PosedPrediction | undefined;
   readonly compared?: { readonly comparison: RunComparison; readonly origins: Uint8Array };
 }
 
@@ -47,6 +52,8 @@ export function sceneOf(name: string): Scene {
       return everything();
     case 'recorded':
       return recorded();
+    case 'hosted':
+      return hosted();
     case 'spans':
       return spans();
     case 'last-write':
@@ -115,6 +122,21 @@ function compared(left: Scene, right: Scene, leftName: string, rightName: string
 function recorded(of: 'recorded' | 'recordedRight' = 'recorded'): Scene {
   const { trace } = readAll(createJsonlReader(), window[of] ?? '');
   return { trace, info: infoOf(trace.header), notes: [], verdicts: [] };
+}
+
+/** A finished run of the real host, as plain data (bundled-run.ts). */
+export interface HostedRun extends Omit<Scene, 'trace'> {
+  readonly jsonl: string;
+  readonly decisive: Decisive | undefined;
+  readonly panels: PanelsData | undefined;
+}
+
+/** Parses `window.recorded` as the JSON of a `HostedRun`. */
+function hosted(): Scene {
+  const { jsonl, decisive, panels, ...rest } = JSON.parse(window.recorded ?? '') as HostedRun;
+  const { trace } = readAll(createJsonlReader(), jsonl);
+  attachLesson(trace, { decisive: () => decisive, panels: () => panels });
+  return { ...rest, trace };
 }
 
 /** Parses `window.recorded` as spans of OTLP or Jaeger. */

@@ -109,8 +109,6 @@ export function createDrawnWindow({
   let conesStale = false;
   let findVersion = -1;
   let findFilter = false;
-  let fontStale = true;
-  let fontProbePx = 0;
   let cachedNoteCounts: ReadonlyMap<number, number> = new Map();
   let countedNotes: Run['notes'] | undefined;
 
@@ -138,16 +136,11 @@ export function createDrawnWindow({
     findFilter = find.filter;
     state.dirty = true;
   });
-  clocks.onChange(() => {
-    storyFit.invalidate();
-    state.dirty = true;
-    render();
-  });
+  clocks.onChange(redraw);
   new ResizeObserver(() => {
-    // The font arrives after the first frame, and can change with the theme.
-    if (fontProbe.offsetWidth === fontProbePx) return;
-    state.dirty = fontStale = true;
-    render();
+    // The font can arrive late, and can change with the theme.
+    ruler.reset(`${LABEL_FONT_PX}px ${getComputedStyle(fontProbe).fontFamily}`);
+    redraw();
   }).observe(fontProbe);
 
   return {
@@ -157,22 +150,22 @@ export function createDrawnWindow({
     },
   };
 
+  function redraw(): void {
+    storyFit.invalidate();
+    state.dirty = true;
+    render();
+  }
+
   function draw(): void {
     const { run, drawn } = state;
     if (state.axis === undefined || run === undefined || camera.widthPx === 0) return;
-    if (fontStale) {
-      fontStale = false;
-      fontProbePx = fontProbe.offsetWidth;
-      ruler.reset(`${LABEL_FONT_PX}px ${getComputedStyle(fontProbe).fontFamily}`);
-      storyFit.invalidate();
-    }
     const whole = isShortStory(state.axis, state.lanes);
     if (!whole) storyFit.invalidate();
     else if (storyFit.update(state.axis, contentOf(run))) state.dirty = true;
     const { axis, lanes } = state;
     state.drawnAlongPx = camera.alongPx;
     const { along, alongPx, across, widthPx, heightPx, totalPx, rightward } = camera;
-    const key = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
+    const key = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${lanes.gutterPx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
     const inside =
       drawn !== undefined &&
       (along >= drawn.top || drawn.top <= 0) &&

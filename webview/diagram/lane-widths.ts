@@ -1,9 +1,10 @@
 /** Computes the sizes of the lanes, their heads and the gutter. */
+import { NAME_SCALE, TRAIL_PX, fitLanes } from '../../src/diagram/fit';
 import { heightOf } from '../../src/diagram/layout/axis';
 import { layoutLanes } from '../../src/diagram/layout/lanes';
 import type { LaneOptions, Lanes } from '../../src/diagram/layout/lanes';
+import { isShortStory } from '../../src/diagram/placement/short-story';
 import type { Ruler } from '../../src/diagram/ruler';
-import { formatTime } from '../../src/base/time';
 import type { Store } from '../store/store';
 import type { Camera } from './camera';
 import type { DiagramState } from './diagram-state';
@@ -19,37 +20,22 @@ export interface LaneSizer {
   headsPx(): number;
 }
 
-const LANES: LaneOptions = { gutterPx: 92, minLanePx: 124, maxLanePx: 360 };
+const LANES: LaneOptions = { gutterPx: 92, minLanePx: 96, maxLanePx: 360 };
 /** When time runs rightward, a lane needs one line of labels above and one below, and the gutter needs one line. */
 const RIGHTWARD_LANES: LaneOptions = { gutterPx: 30, minLanePx: 60, maxLanePx: 150 };
 /** Extra gutter space for the difference markers. */
 const MARKERS_PX = 12;
 /** Lane space taken by the strip of one pinned field. */
 const STRIP_PX = 8;
-/** Narrower lane width, allowed if all lanes then fit. Scrolling across the lanes forces a full redraw. */
-const TIGHT_LANE_PX = 96;
-/** Space after the last lane, for its labels. */
-const TRAIL_PX = 64;
 const RIGHTWARD_TRAIL_PX = 16;
 /** Size of the heads including their border: the height, and the range of widths when time runs rightward. */
-const HEADS_PX = 43;
+const HEADS_PX = 37;
 const MIN_HEADS_PX = 72;
 const MAX_HEADS_PX = 168;
-/** Padding around the longest name. Names are larger and bolder than labels, by `NAME_SCALE`. */
-const HEAD_PAD_PX = 22;
-const NAME_SCALE = 1.28;
+/** Padding around the longest name. */
+const HEAD_PAD_PX = 18;
 /** Maximum number of names measured. */
 const MAX_NAMES = 64;
-
-/**
- * In a story narrower than this, the gutter shrinks to fit its times and the lanes move closer, so that the labels of
- * the last lane are not truncated.
- */
-const NARROW_PX = 600;
-const MIN_GUTTER_PX = 60;
-const GUTTER_PAD_PX = 34;
-/** Maximum number of times measured. */
-const MAX_TIMES = 200;
 
 /** Placeholder until the first layout. */
 export const NO_LANES: Lanes = layoutLanes(1, 0, LANES);
@@ -65,50 +51,29 @@ interface LaneSizerOptions {
 
 export function createLaneSizer({ element, surface, store, camera, ruler, state }: LaneSizerOptions): LaneSizer {
   let rightwardHeadsPx = 0;
-  let downwardTrailPx = TRAIL_PX;
-  let timeWidthCache: { readonly of: unknown; readonly length: number; readonly widthPx: number } | undefined;
 
   return { fit, trailPx, headsPx };
 
   function fit(axis: ViewAxis): void {
-    const count = store.visible.lanes?.count ?? state.run?.columns.nodes.length ?? 1;
-    const isNarrow = store.showsStory && camera.acrossPx < NARROW_PX;
-    const gutterPx = isNarrow ? narrowGutterPx() : LANES.gutterPx;
-    // Leave as much space after the last lane as between two lanes.
-    downwardTrailPx = isNarrow ? Math.max(TRAIL_PX, (camera.acrossPx - gutterPx) / (count + 1)) : TRAIL_PX;
-    const evenLanePx = (camera.acrossPx - downwardTrailPx - gutterPx) / Math.max(1, count);
-    const options = camera.rightward
-      ? rightwardOptions()
-      : {
-          ...LANES,
-          gutterPx,
-          minLanePx: evenLanePx >= TIGHT_LANE_PX && evenLanePx < LANES.minLanePx ? TIGHT_LANE_PX : LANES.minLanePx,
-        };
     if (camera.rightward) fitHeads();
-    const lanes = layoutLanes(
-      state.run?.columns.nodes.length ?? 1,
-      camera.acrossPx - trailPx(),
-      options,
-      store.visible.lanes,
-    );
     // The strips stay valid until the story is fitted (story-fit.ts) or the window is drawn again.
     const { strips, halfPx } = state.lanes;
-    state.lanes = { ...lanes, strips, halfPx };
+    state.lanes = { ...lanesFor(axis), strips, halfPx };
     surface.resize(camera.widthPx, camera.heightPx, state.lanes.gutterPx, camera.rightward);
     camera.setContent(heightOf(axis), state.lanes.widthPx + trailPx());
   }
 
-  function narrowGutterPx(): number {
-    const { run } = state;
-    if (run === undefined || run.columns.length === 0 || run.info.header.timed === false) return LANES.gutterPx;
-    const { t, length } = run.columns;
-    if (timeWidthCache?.of !== run || timeWidthCache.length !== length) {
-      let widthPx = 0;
-      const stride = Math.ceil(length / MAX_TIMES);
-      for (let i = 0; i < length; i += stride) widthPx = Math.max(widthPx, ruler.widthPx(formatTime(t[i]!)));
-      timeWidthCache = { of: run, length, widthPx };
-    }
-    return Math.round(Math.min(LANES.gutterPx, Math.max(MIN_GUTTER_PX, timeWidthCache.widthPx + GUTTER_PAD_PX)));
+  function lanesFor(axis: ViewAxis): Lanes {
+    const { acrossPx, rightward } = camera;
+    const order = store.visible.lanes;
+    const lanes = { count: order?.count ?? state.run!.columns.nodes.length, order };
+    if (rightward) return layoutLanes(lanes.count, acrossPx - RIGHTWARD_TRAIL_PX, rightwardOptions(), order);
+    if (!isShortStory(axis, lanes)) return layoutLanes(lanes.count, acrossPx - TRAIL_PX, LANES, order);
+    return fitLanes({ scene: state.run!, axis, lanes, ruler }, acrossPx, markersPx());
+  }
+
+  function markersPx(): number {
+    return state.run?.info.comparison !== undefined || state.run?.ghost !== undefined ? MARKERS_PX : 0;
   }
 
   /** Adds space for the strips of pinned fields and for the difference markers. */
@@ -116,9 +81,8 @@ export function createLaneSizer({ element, surface, store, camera, ruler, state 
     const { gutterPx, minLanePx, maxLanePx } = RIGHTWARD_LANES;
     const strips = new Map<string, number>();
     for (const { node } of store.view.pins) strips.set(node, (strips.get(node) ?? 0) + 1);
-    const markersPx = state.run?.info.comparison !== undefined || state.run?.ghost !== undefined ? MARKERS_PX : 0;
     return {
-      gutterPx: gutterPx + markersPx,
+      gutterPx: gutterPx + markersPx(),
       minLanePx: minLanePx + STRIP_PX * Math.max(0, ...strips.values()),
       maxLanePx,
     };
@@ -142,7 +106,8 @@ export function createLaneSizer({ element, surface, store, camera, ruler, state 
   }
 
   function trailPx(): number {
-    return camera.rightward ? RIGHTWARD_TRAIL_PX : downwardTrailPx;
+    if (camera.rightward) return RIGHTWARD_TRAIL_PX;
+    return isShortStory(state.axis!, state.lanes) ? 0 : TRAIL_PX;
   }
 
   function headsPx(): number {

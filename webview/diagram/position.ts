@@ -50,8 +50,6 @@ export interface PositionOptions {
   readonly laneSizer: LaneSizer;
   readonly idle: IdleGaps;
   readonly state: DiagramState;
-  /** Returns the height that the diagram gains when the heading above it collapses. */
-  headingSparePx(): number;
 }
 
 export function createViewportPosition({
@@ -61,7 +59,6 @@ export function createViewportPosition({
   laneSizer,
   idle,
   state,
-  headingSparePx,
 }: PositionOptions): ViewportPosition {
   let shownStep = -1;
   /** Scroll position to restore after a reload. */
@@ -136,16 +133,7 @@ export function createViewportPosition({
   }
 
   function effectiveView(): ViewState {
-    const { steps } = store.visible;
-    // Assume that the heading is expanded, because it collapses only when the diagram is scrolled.
-    return {
-      ...store.view,
-      rowPx: rowPxFor(
-        store.view,
-        steps === undefined ? store.storyPosition?.rows : (steps.offsets.at(-1) ?? 0) + 0.5,
-        camera.alongPx - (camera.rightward ? 0 : headingSparePx()),
-      ),
-    };
+    return { ...store.view, rowPx: rowPxFor(store.view, store.visible.moments, camera.alongPx) };
   }
 
   /** Returns false, and keeps the old layout, while the new axis is not available yet. */

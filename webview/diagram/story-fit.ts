@@ -1,5 +1,5 @@
-/** Lays out the strips of a short story and grows its rows, once for each change of the story, the lanes or the loaded details. */
-import { heightOf, nearestEvent, yOf } from '../../src/diagram/layout/axis';
+/** Lays out the strips of a short story and fits its rows, once for each change of the story, the lanes or the loaded details. */
+import { nearestEvent, yOf } from '../../src/diagram/layout/axis';
 import { fitStory } from '../../src/diagram/fit';
 import type { FitOptions } from '../../src/diagram/fit';
 import { withStrips } from '../../src/diagram/strips/layout';
@@ -26,16 +26,12 @@ export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSize
   return {
     invalidate,
     update(axis, options) {
-      const key = `${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
+      const maxPx = store.view.rowPx === DEFAULT_VIEW.rowPx ? camera.alongPx : Infinity;
+      const key = `${maxPx} ${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
       if (axis === fitted && key === fittedKey) return false;
       const unfitted = { ...axis, offsets: undefined };
-      // A story that would fit the viewport without growing should still fit, unless the user has zoomed.
-      const mustFit = store.view.rowPx === DEFAULT_VIEW.rowPx && heightOf(unfitted) <= camera.alongPx;
       state.lanes = withStrips({ ...options, axis: unfitted });
-      const { offsets } = fitStory(
-        { ...options, lanes: state.lanes, axis: unfitted },
-        mustFit ? camera.alongPx : Infinity,
-      );
+      const { offsets } = fitStory({ ...options, lanes: state.lanes, axis: unfitted }, maxPx);
       [state.axis, fittedKey] = [(fitted = { ...axis, offsets }), key];
       laneSizer.fit(fitted);
       keepPosition(axis, fitted);

@@ -54,30 +54,16 @@ export function createComponents(
   const { transport, store, frames, states, clocks, causal, why, causalActions, laneActions, find, skew, glossary } =
     services;
   const heading = createHeading(store);
-  store.on('memory', () => heading.render());
   const changes: ScenarioEditClient = {
     offers: createUnavailableCommands((run, event, node) => transport.request('cannot', { run, event, node })),
     dragLimit: (run, event) => transport.request('dragLimit', { run, event }),
     drag: (run, drag) => transport.send({ type: 'drag', run, drag }),
   };
   const diagram = createDiagramSwitch(
-    {
-      store,
-      states,
-      clocks,
-      causal,
-      find,
-      skew,
-      glossary,
-      laneActions,
-      changes,
-      frames,
-      headingSparePx: () => heading.sparePx,
-    },
+    { store, states, clocks, causal, find, skew, glossary, laneActions, changes, frames },
     requestRender,
   );
   const announcer = createAnnouncer(store);
-  const toolbar = createToolbar(services, diagram.zoom);
   const banners = createBanners(store, transport, causal);
   const side = createSideArea({
     store,
@@ -93,6 +79,7 @@ export function createComponents(
     requestRender: requestSideRender,
   });
   const stage = createStage({ store, transport, diagram, find, causal, requestRender });
+  const toolbar = createToolbar(services, stage.tools, diagram.zoom);
   const findBar = createFindBar(store, find);
   const changeLine = createChangeLine(store, transport, requestRender);
   const runs = createRuns(store, transport, requestRender);

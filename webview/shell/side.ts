@@ -31,6 +31,8 @@ import { createFigures } from '../features/figures/figures';
 import { createNotes } from '../features/notes/notes';
 import { createPredicting } from '../features/notes/predicting';
 import type { Predicting } from '../features/notes/predicting';
+import { isFirstStep } from '../store/steps/step-position';
+import { description } from './heading';
 import { createPanes } from './panes';
 import type { Part } from '../ui/part';
 import { createClockReadings } from '../features/clocks/clock-readings';
@@ -215,7 +217,8 @@ export function createSideArea({
     const { run } = store;
     if (run === undefined) return nothing;
     // Figures, notes and panes can all give away the answer of a prediction.
-    if (run.seenBy?.reader === true) return html`${predicting.template()}${readingSection(run, false)}`;
+    if (run.seenBy?.reader === true)
+      return html`${description(run)}${predicting.template()}${readingSection(run, false)}`;
     const { comparison } = run.info;
     const node = run.columns.length > 0 ? (run.columns.nodes[run.columns.node[store.step]!]?.id ?? '') : '';
     // Some panes need a global view of a single run, so they are hidden in a perspective and in a comparison.
@@ -250,7 +253,7 @@ export function createSideArea({
       explanation === undefined || run.seenBy !== undefined
         ? nothing
         : contentOf('explanation', () => explanationView.template(run, explanation));
-    return html`${predicting.template()}${figures.element}${explained}${clusterView(run)}${readingSection(run, more && run.notes.length === 0)}
+    return html`${isFirstStep(store) ? description(run) : nothing}${predicting.template()}${figures.element}${explained}${clusterView(run)}${readingSection(run, more && run.notes.length === 0)}
       ${hasCompareRuns ? perspectivePane() : nothing}
       ${notesSection(run, node)}
       <section class="more ${more ? 'open' : ''}">

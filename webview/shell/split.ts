@@ -5,6 +5,7 @@
 import { setHidden } from '../ui/part';
 import type { Part } from '../ui/part';
 import type { Store } from '../store/store';
+import { DEFAULT_VIEW } from '../store/view-state';
 
 /** Below this width in pixels the side area moves below the diagram. */
 const NARROW_PX = 720;
@@ -59,7 +60,7 @@ export function createSplit(
     event.stopPropagation();
     resize(store.view.sideShare + delta);
   });
-  sash.addEventListener('dblclick', () => resize(0.34));
+  sash.addEventListener('dblclick', () => resize(DEFAULT_VIEW.sideShare));
 
   return { element, render };
 

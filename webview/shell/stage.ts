@@ -37,10 +37,12 @@ export function createStage({
   find,
   causal,
   requestRender,
-}: StageOptions): Part & { readonly element: HTMLElement } {
+}: StageOptions): Part & { readonly element: HTMLElement; readonly tools: HTMLElement } {
   const element = document.createElement('section');
   element.className = 'stage';
   element.setAttribute('aria-label', 'Trace');
+  const tools = document.createElement('div');
+  tools.className = 'tools';
 
   const sequence = createSequence(store, transport, requestRender);
   const panels = createPanels(store, element, requestRender);
@@ -56,6 +58,7 @@ export function createStage({
 
   return {
     element,
+    tools,
     render() {
       // Render the diagram first: it scrolls, and that is cheap only while the layout is still clean.
       const shown = store.view.tab === 'diagram';
@@ -63,17 +66,18 @@ export function createStage({
       if (shown && wasConnected) diagram.render();
       sentence.render();
       render(template(), element);
+      render(
+        html`${shown ? html`${timelineTools(store, diagram.zoom)}${panels.toggle()}` : nothing}${viewChoice(store)}`,
+        tools,
+      );
+      element.classList.toggle('shows-figure', shown && panels.showsFigure);
       if (shown && !wasConnected) diagram.render();
     },
   };
 
   function template(): TemplateResult {
     const { tab } = store.view;
-    return html`<div class="stage-bar">
-        ${viewChoice(store)}
-        <div class="tools">${tab === 'diagram' ? html`${panels.toggle()}${timelineTools(store, diagram.zoom)}` : nothing}</div>
-      </div>
-      <div id="view-diagram" class="stage-view" ?hidden=${tab !== 'diagram'}>${panels.template()}${diagram.element}${sentence.element}</div>
+    return html`<div id="view-diagram" class="stage-view" ?hidden=${tab !== 'diagram'}>${panels.template()}${diagram.element}${sentence.element}</div>
       <div id="view-sequence" class="stage-view" ?hidden=${tab !== 'sequence'}>${store.run?.seenBy === undefined ? sequence.template() : hiddenNotice(store.run.seenBy)}</div>
       <div id="view-events" class="stage-view" ?hidden=${tab !== 'events'}>${events()}</div>`;
   }

@@ -1,7 +1,6 @@
-/** The stepping toolbar: buttons, the slider with its fault markers, the step counter and the menu. */
+/** The stepping toolbar: buttons, the slider with its fault markers, the step counter and the menus. */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatTime } from '../../src/base/time';
 import { stepCounter } from '../../src/base/step-counter';
 import { isFirstStep, isLastStep, stepPosition } from '../store/steps/step-position';
 import type { Move } from '../store/steps/step';
@@ -12,10 +11,12 @@ import type { Part } from '../ui/part';
 import type { Services } from './services';
 import { viewMenu } from './view-menu';
 import { isTimed } from '../store/event-labels';
-import { stepSentence } from '../store/steps/step-caption';
+import { stepSentence, timeText } from '../store/steps/step-caption';
 
+/** `tools` are the controls of the current view. */
 export function createToolbar(
   services: Services,
+  tools: HTMLElement,
   zoom: (direction: number) => void,
 ): Part & { readonly element: HTMLElement } {
   const { store, player } = services;
@@ -71,7 +72,7 @@ export function createToolbar(
         <output class="where" aria-hidden="true">${positionLabel(store, count)}</output>
       </div>
       <div class="toolbar-end">
-        ${viewMenu(services, zoom)}
+        ${tools}${viewMenu(services, zoom)}
       </div>
     `;
   }
@@ -101,5 +102,5 @@ function positionLabel(store: Store, count: number): TemplateResult | typeof not
   if (run === undefined || count === 0) return nothing;
   const [current, total] = stepCounter(stepPosition(store), run.complete);
   return html`<span class="index" data-event=${step} data-events=${count}><b>${current}</b>${total}</span
-    >${isTimed(run) ? html`<span class="time">${formatTime(run.columns.t[step]!)}</span>` : nothing}`;
+    >${isTimed(run) ? html`<span class="time">${timeText(store, step)}</span>` : nothing}`;
 }

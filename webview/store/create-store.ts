@@ -25,6 +25,7 @@ export function createStore(options: StoreOptions): Store {
     spanSelection: undefined,
     view: options.view,
     progress: undefined,
+    preloads: [],
     notify,
     announce,
   };
@@ -76,6 +77,7 @@ export function createStore(options: StoreOptions): Store {
       if (topicListeners === undefined) listeners.set(topic, [listener]);
       else topicListeners.push(listener);
     },
+    preload: (load) => void state.preloads.push(load),
     receive,
     goTo: (step) => current.goTo(step),
     goNear: current.goNear,

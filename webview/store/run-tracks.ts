@@ -9,6 +9,8 @@ import type { Columns } from '../../src/trace/trace';
 export interface RunTracks extends Pick<ChangeLists, 'of'> {
   /** Prefetches the changes before event `to`. Ignored while a request is in flight; call it again after `onArrive`. */
   want(to: number): void;
+  /** The same, but resolves when the request has settled. */
+  load(to: number): Promise<void>;
 }
 
 /** Minimum number of events per request, so that scrolling rarely has to wait. */
@@ -22,20 +24,17 @@ export function createRunTracks(
 ): RunTracks {
   const lists = createChangeLists((event) => columns.node[event]!);
   let isLoading = false;
-  return {
-    of: lists.of,
-    want(to) {
-      const from = lists.length;
-      if (isLoading || from >= Math.min(to, columns.length)) return;
-      isLoading = true;
-      fetch(from, Math.min(columns.length, Math.max(to, from + PREFETCH_EVENTS))).then(
-        (chunk) => {
-          isLoading = false;
-          if (lists.ingest(chunk) && chunk.to > from) onArrive();
-        },
-        // The run was replaced, and the new one has its own tracks.
-        () => (isLoading = false),
-      );
-    },
-  };
+  return { of: lists.of, load, want: (to) => void load(to) };
+
+  async function load(to: number): Promise<void> {
+    const from = lists.length;
+    if (isLoading || from >= Math.min(to, columns.length)) return;
+    isLoading = true;
+    // The request fails if the run was replaced.
+    const chunk = await fetch(from, Math.min(columns.length, Math.max(to, from + PREFETCH_EVENTS))).catch(
+      () => undefined,
+    );
+    isLoading = false;
+    if (chunk !== undefined && lists.ingest(chunk) && chunk.to > from) onArrive();
+  }
 }

@@ -21,6 +21,8 @@ type RunMessage = Extract<HostMessage, { readonly type: 'open' | 'columns' | 'co
 
 /** Runs with fewer events arrive almost at once. */
 const SHORT_RUN_EVENTS = 2_000;
+/** The details of this many events fit into their cache. */
+const PRELOADED_EVENTS = 16_000;
 
 /** Returns the handler for the host's messages about runs. */
 export function createRunReceiver(
@@ -60,11 +62,13 @@ export function createRunReceiver(
           show(target);
           return onComplete();
         }
-        void Promise.all([loadStory(target), loadExplanation(target)]).then(() => {
-          if (target !== incoming) return;
-          show(target);
-          onComplete();
-        });
+        void Promise.all([loadStory, loadLabels, loadExplanation, ...state.preloads].map((load) => load(target))).then(
+          () => {
+            if (target !== incoming) return;
+            show(target);
+            onComplete();
+          },
+        );
         return;
       case 'annotations':
         target.notes = message.notes;
@@ -106,12 +110,18 @@ export function createRunReceiver(
     state.notify('grew');
   }
 
-  /** A short run is held back until its story and its analysis are known, so that no rows appear and then vanish. */
+  /** A short run is held back until its story, its labels and its analysis are known, so that it is drawn once. */
   function isHeldBack(target: Run): boolean {
+    const { provisional, hasSpans, kind, bundled } = target.info;
     // The preview of a large file must appear at once.
-    if (target.info.provisional === true && target.info.hasSpans === true) return false;
-    const waitsForStory = options.fetchStory !== undefined && shouldShowStory(target, state.view);
-    return (waitsForStory || target.info.hasSpans === true) && target.columns.length < SHORT_RUN_EVENTS;
+    if (provisional === true && hasSpans === true) return false;
+    const waitsForStory =
+      options.fetchStory !== undefined && (kind === 'scenario' || shouldShowStory(target, state.view));
+    return (waitsForStory || hasSpans === true) && (bundled || target.columns.length < SHORT_RUN_EVENTS);
+  }
+
+  async function loadLabels({ details, tracks }: Run): Promise<void> {
+    await Promise.all([details.load(0, PRELOADED_EVENTS), tracks.load(PRELOADED_EVENTS)]);
   }
 
   async function loadExplanation(target: Run): Promise<void> {

@@ -9,6 +9,7 @@ export interface StoreState {
   spanSelection: Store['spanSelection'];
   view: ViewState;
   progress: Store['progress'];
+  readonly preloads: ((run: Run) => Promise<void>)[];
   notify(topic: Topic): void;
   /** Announces a message to screen readers. */
   announce(text: string): void;

@@ -77,6 +77,8 @@ export interface DrawWindowOptions {
   readonly causal: Pick<CausalView, 'emphasis' | 'cones' | 'knowledge'>;
   readonly find: Pick<Hits, 'active' | 'filter' | 'hits' | 'isHit'>;
   readonly printed?: PrintOptions;
+  /** False to draw only the shapes, which is much faster. */
+  readonly placesLabels?: boolean;
 }
 
 /** The drawn frame, for hit testing, and the hover targets of events that the last edit removed. */
@@ -214,7 +216,7 @@ export function redrawCones(
 
 function* drawEvents(
   frame: Frame,
-  { noted }: DrawWindowOptions,
+  { noted, placesLabels = true }: DrawWindowOptions,
   folds: readonly ShownFold[],
 ): Generator<undefined, readonly Misfit[]> {
   drawPins(frame);
@@ -232,6 +234,7 @@ function* drawEvents(
   drawUnknownFates(frame);
   drawRings(frame);
   const stripTexts = drawStrips(frame);
+  if (!placesLabels) return [];
   removeUnknown(frame);
   const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
   yield;

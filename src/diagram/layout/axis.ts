@@ -26,7 +26,7 @@ export interface Axis {
   readonly rows?: Rows | undefined;
   /** The rows of a story. Absent if each visible event has its own row. */
   readonly moments?: Moments | undefined;
-  /** Replaces `moments.offsets`, if rows have grown to make space for labels. An extra entry ends the last row. */
+  /** Replaces `moments.offsets`, once a short story is fitted. An extra entry ends the last row. */
   readonly offsets?: readonly number[] | undefined;
   /** Returns the fold that contains an event. The fold's first visible event represents it; the others are hidden. */
   readonly foldOf?: ((event: number) => Fold | undefined) | undefined;
@@ -64,14 +64,6 @@ export function momentsOf(axis: Axis): Moments | undefined {
 /** Returns the y of a row with even spacing. */
 export function yOfRow({ moments, offsets, marginPx, rowPx }: Axis, row: number): number {
   return marginPx + (moments === undefined ? row + 0.5 : (offsets ?? moments.offsets)[row]!) * rowPx;
-}
-
-/** Returns an axis on which the distance from the previous row of a story to `row` is multiplied by `factor`. */
-export function growRow(axis: Axis, row: number, factor: number): Axis {
-  const offsets = axis.offsets ?? axis.moments?.offsets;
-  if (offsets?.[row] === undefined) return axis;
-  const growth = (offsets[row] - (offsets[row - 1] ?? -0.5)) * (factor - 1);
-  return { ...axis, offsets: offsets.map((offset, k) => (k < row ? offset : offset + growth)) };
 }
 
 /** Returns the y of a time. With even spacing, interpolates between the adjacent rows. */

@@ -84,7 +84,7 @@ export function laneAt(lanes: Lanes, x: number): number {
 }
 
 /** Returns the node whose events a lane draws, or -1. */
-export function nodeAt({ order }: Lanes, index: number): number {
+export function nodeAt({ order }: Pick<Lanes, 'order'>, index: number): number {
   return order === undefined ? index : (order.nodesAt(index)[0] ?? -1);
 }
 

@@ -6,8 +6,9 @@ import type { FramesData, KeyFrame } from '../../trace/panels';
 import { drawFigureContent } from '../figures/large';
 import { drawBox, roundedRect, smallPx, wrapped } from '../figures/pen';
 import type { Pen } from '../figures/pen';
+import { roundBetween } from '../row-times';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { GAP_PX, LINE_PX, PADDING_PX, letterOf, movedPen, panelWidthPx } from './panel';
+import { GAP_PX, LINE_PX, PADDING_PX, columnCount, letterOf, movedPen, panelWidthPx } from './panel';
 import type { Panel, PanelContext } from './panel';
 
 const MIN_PX = { boxes: 172, cells: 172, ranges: 330, bars: 260, spread: 260 } as const;
@@ -18,8 +19,15 @@ const BOX_PX = 22;
 const ROW_PX = 26;
 const MIN_SLOT_PX = 56;
 
-export function layOutFrames(context: PanelContext, { frames }: FramesData, availablePx: number): Panel[] {
-  const width = panelWidthPx(availablePx, frames.length, MIN_PX[frames[0]!.figure.is], MAX_PX);
+export function layOutFrames(
+  context: PanelContext,
+  { frames }: FramesData,
+  availablePx: number,
+  wraps: boolean,
+): Panel[] {
+  const minPx = MIN_PX[frames[0]!.figure.is];
+  const columns = wraps ? columnCount(availablePx, frames.length, minPx) : frames.length;
+  const width = panelWidthPx(availablePx, columns, minPx, MAX_PX);
   const innerPx = width - 2 * PADDING_PX;
   // All frames have the same slots, so that a box stays in its place.
   const slots = Math.max(
@@ -38,10 +46,10 @@ export function layOutFrames(context: PanelContext, { frames }: FramesData, avai
   const height = Math.ceil(captionTop + Math.max(...captions.map(({ length }) => length)) * LINE_PX + PADDING_PX);
   return frames.map((frame, k) => {
     const { event, us, caption, look, figure } = frame;
-    const time = formatTime(us, 'short');
+    const time = formatTime(roundBetween(us, frames[k - 1]?.us, frames[k + 1]?.us), 'short');
     return {
-      x: k * (width + GAP_PX),
-      y: 0,
+      x: (k % columns) * (width + GAP_PX),
+      y: Math.floor(k / columns) * (height + GAP_PX),
       width,
       height,
       description: [

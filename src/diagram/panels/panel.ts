@@ -36,3 +36,9 @@ export function movedPen(pen: Pen, dx: number, dy: number): Pen {
 export function panelWidthPx(widthPx: number, count: number, minPx: number, maxPx: number): number {
   return Math.floor(Math.max(minPx, Math.min(maxPx, (widthPx + GAP_PX) / count - GAP_PX)));
 }
+
+/** Returns the number of panels per row, so that the rows fit `widthPx` and are about equally full. */
+export function columnCount(widthPx: number, count: number, minPx: number): number {
+  const fitting = Math.max(1, Math.floor((widthPx + GAP_PX) / (minPx + GAP_PX)));
+  return Math.ceil(count / Math.ceil(count / fitting));
+}

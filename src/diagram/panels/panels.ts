@@ -1,4 +1,4 @@
-/** Lays out the main picture of a lesson as one row of panels. */
+/** Lays out the main picture of a lesson as panels. */
 import type { PanelsData } from '../../trace/panels';
 import { layOutChart } from './chart';
 import { layOutFrames } from './frames';
@@ -12,12 +12,13 @@ export interface PanelsLayout {
   readonly heightPx: number;
 }
 
-export function layOutPanels(context: PanelContext, data: PanelsData, widthPx: number): PanelsLayout {
+/** The panels form one row, or with `wraps` as many as they need. */
+export function layOutPanels(context: PanelContext, data: PanelsData, widthPx: number, wraps = false): PanelsLayout {
   const panels =
     data.is === 'frames'
-      ? layOutFrames(context, data, widthPx)
+      ? layOutFrames(context, data, widthPx, wraps)
       : data.is === 'runs'
-        ? layOutRuns(context, data, widthPx)
+        ? layOutRuns(context, data, widthPx, wraps)
         : [layOutChart(context, data, widthPx)];
   return {
     panels,

@@ -4,7 +4,7 @@ import { roundedRect, wrapped } from '../figures/pen';
 import type { Pen } from '../figures/pen';
 import { round } from '../round';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { GAP_PX, LINE_PX, PADDING_PX, letterOf, panelWidthPx } from './panel';
+import { GAP_PX, LINE_PX, PADDING_PX, columnCount, letterOf, panelWidthPx } from './panel';
 import type { Panel, PanelContext } from './panel';
 
 const LANE_PX = { min: 110, max: 200 };
@@ -26,22 +26,24 @@ interface Grid {
   y(row: number): number;
 }
 
-export function layOutRuns(context: PanelContext, data: RunsData, availablePx: number): Panel[] {
+export function layOutRuns(context: PanelContext, data: RunsData, availablePx: number, wraps: boolean): Panel[] {
   const { nodes, rows, runs, conclusion } = data;
   const gaps = Math.max(1, nodes.length - 1);
   const sidesPx = SIDE_PX.left + SIDE_PX.right;
-  const width = panelWidthPx(availablePx, runs.length, sidesPx + gaps * LANE_PX.min, sidesPx + gaps * LANE_PX.max);
+  const minPx = sidesPx + gaps * LANE_PX.min;
+  const columns = wraps ? columnCount(availablePx, runs.length, minPx) : runs.length;
+  const width = panelWidthPx(availablePx, columns, minPx, sidesPx + gaps * LANE_PX.max);
   const grid: Grid = {
     x: (node) => round(SIDE_PX.left + (node * (width - sidesPx)) / gaps),
     y: (row) => HEAD_PX + row * ROW_PX,
   };
   const measuring: Pen = { ...context, shape() {}, text() {} };
   const height = Math.max(grid.y(rows.length) - 2, ...runs.map(({ marks }) => drawMarks(measuring, marks, grid)));
-  const totalPx = runs.length * (width + GAP_PX) - GAP_PX;
+  const totalPx = columns * (width + GAP_PX) - GAP_PX;
   return [
     ...runs.map((run, k): Panel => ({
-      x: k * (width + GAP_PX),
-      y: 0,
+      x: (k % columns) * (width + GAP_PX),
+      y: Math.floor(k / columns) * (height + GAP_PX),
       width,
       height,
       description: [`${letterOf(k)} ${run.title}`, ...describeRun(run, nodes)].join('. '),
@@ -58,7 +60,7 @@ export function layOutRuns(context: PanelContext, data: RunsData, availablePx: n
     })),
     {
       x: 0,
-      y: height + GAP_PX,
+      y: Math.ceil(runs.length / columns) * (height + GAP_PX),
       width: totalPx,
       height: CONCLUSION_PX,
       description: conclusion,

@@ -3,7 +3,7 @@ import { momentsOf } from '../layout/axis';
 import type { Axis } from '../layout/axis';
 import type { Lanes } from '../layout/lanes';
 
-const MAX_ROWS = 120;
+export const MAX_ROWS = 120;
 const MAX_EVENTS = 600;
 /** Max number of lanes with events, and of all lanes. An empty lane costs little. */
 const MAX_ACTIVE_LANES = 48;

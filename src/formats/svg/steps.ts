@@ -6,7 +6,7 @@ import { fitText } from '../../diagram/layout/labels';
 import { laneIndexOf, laneX, nodeAt } from '../../diagram/layout/lanes';
 import type { LaneOptions, Lanes } from '../../diagram/layout/lanes';
 import { laneHead } from '../../diagram/lane-names';
-import { rowTimes } from '../../diagram/row-times';
+import { roundedTime } from '../../diagram/row-times';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/ruler';
 import type { Scene } from '../../diagram/scene';
 import { KIND } from '../../trace/trace';
@@ -76,7 +76,6 @@ export function layOutSteps(
   const { axis, lanes, scene, top } = page.window;
   const recording = recordWindow(page.window, screen.gutterPx > 0);
   const moments = momentsOf(axis);
-  const times = moments && rowTimes(moments, trace);
   const rows = moments?.all ?? events.map((event) => ({ events: [event], to: event + 1 }));
   const ys = rows.map((row) => yOf(axis, row.events[0]!) - top);
   const steps = rows.map((row, k): Step => ({
@@ -85,7 +84,7 @@ export function layOutSteps(
     y: ys[k]!,
     veilY: k === rows.length - 1 ? page.diagramHeight : veilYOf(trace, recording, row.events, ys[k]!, ys[k + 1]!),
     xs: [...new Set(row.events.map((event) => laneX(lanes, trace.node[event]!)))],
-    time: timeText(trace, row.events[0]!, times?.[k]),
+    time: trace.header.timed === false ? '' : formatTime(roundedTime(moments, trace, row.events[0]!)),
   }));
   const shownIn = new Map(steps.flatMap((step, k) => step.events.map((event) => [event, k] as const)));
   return {
@@ -109,12 +108,6 @@ export function layOutSteps(
     },
     heads: (actingXs) => drawHeads(trace, lanes, actingXs),
   };
-}
-
-/** The label of a row omits the unit of zero, which a caption needs. */
-function timeText({ header, t }: Trace, event: number, rowLabel: string | undefined): string {
-  if (header.timed === false) return '';
-  return rowLabel === undefined || t[event] === 0 ? formatTime(t[event]!) : rowLabel;
 }
 
 function fitLanes(count: number, timePx: number, availablePx: number): LaneOptions {

@@ -7,12 +7,12 @@ import type { Layer } from '../../../src/diagram/layer';
 import { heightOf, yOf } from '../../../src/diagram/layout/axis';
 import { fitText } from '../../../src/diagram/layout/labels';
 import { laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
-import { fitStory } from '../../../src/diagram/fit';
+import { fitLanes, fitStory } from '../../../src/diagram/fit';
 import { withStrips } from '../../../src/diagram/strips/layout';
 import { layOutPage } from '../../../src/formats/svg/page';
 import { storyOptions } from '../../../src/formats/svg/story';
 import type { Trace } from '../../../src/trace/trace';
-import { rowPxFor, axisStretch, MARGIN_PX } from '../../../webview/diagram/scale';
+import { rowPxFor, axisStretch, STORY_MARGIN_PX } from '../../../webview/diagram/scale';
 import { DEFAULT_VIEW } from '../../../webview/store/view-state';
 import { measuredPx } from './font';
 import { edgesOf, polylinesOf } from './geometry';
@@ -65,28 +65,22 @@ export function storyWindow(
   while (next.done !== true) next = job.next();
   if (size === undefined) return next.value.window;
   const { printed: _printed, ...window } = next.value.window;
-  const [trailPx, limits] =
-    timeDirection === 'right'
-      ? [16, { gutterPx: 30, minLanePx: 60, maxLanePx: 150 }]
-      : [64, { gutterPx: 92, minLanePx: 96, maxLanePx: 360 }];
-  const tight = layoutLanes(window.lanes.count, size.acrossPx - trailPx, limits, window.lanes.order);
-  // The view uses lanes below 124 px only if all of them then fit.
-  const isTooWide = timeDirection === 'down' && tight.widthPx > size.acrossPx - trailPx;
-  const laidOut = isTooWide ? layoutLanes(tight.count, 0, { ...limits, minLanePx: 124 }, tight.order) : tight;
-  const rows = (window.axis.moments?.offsets.at(-1) ?? 0) + 0.5;
-  const rowPx =
-    rowPxFor({ rowPx: DEFAULT_VIEW.rowPx, timeDirection }, rows, size.alongPx) * axisStretch({ timeDirection });
-  const options = {
-    ...window,
-    lanes: laidOut,
-    axis: { ...window.axis, rowPx, marginPx: MARGIN_PX, offsets: undefined },
-    widthPx: size.acrossPx,
-    contentWidthPx: Math.max(size.acrossPx, laidOut.widthPx + trailPx),
-    ruler: {
-      widthPx: (text: string) => measuredPx(text),
-      fit: (text: string, maxPx: number) => fitText(text, maxPx, 11),
-    },
+  const ruler = {
+    widthPx: (text: string) => measuredPx(text),
+    fit: (text: string, maxPx: number) => fitText(text, maxPx, 11),
   };
+  const rowPx =
+    rowPxFor({ rowPx: DEFAULT_VIEW.rowPx, timeDirection }, window.axis.moments, size.alongPx) *
+    axisStretch({ timeDirection });
+  const axis = { ...window.axis, rowPx, marginPx: STORY_MARGIN_PX, offsets: undefined };
+  const { count, order } = window.lanes;
+  const trailPx = timeDirection === 'right' ? 16 : 0;
+  const lanes =
+    timeDirection === 'right'
+      ? layoutLanes(count, size.acrossPx - trailPx, { gutterPx: 30, minLanePx: 60, maxLanePx: 150 }, order)
+      : fitLanes({ ...window, axis, ruler }, size.acrossPx);
+  const contentWidthPx = Math.max(size.acrossPx, lanes.widthPx + trailPx);
+  const options = { ...window, lanes, axis, widthPx: size.acrossPx, contentWidthPx, ruler };
   return { ...options, lanes: withStrips(options) };
 }
 

@@ -2,11 +2,10 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { formatTime } from '../../../src/base/time';
 import { noteAppliesTo } from '../notes/pinned-notes';
 import type { Run, Store } from '../../store/store';
 import { eventsOfStep } from '../../store/steps/step-position';
-import { currentCaption } from '../../store/steps/step-caption';
+import { currentCaption, timeText } from '../../store/steps/step-caption';
 import { stepLabel } from '../../ui/step-label';
 import { isTimed } from '../../store/event-labels';
 
@@ -15,7 +14,7 @@ const MAX_CHARS = 300;
 export function currentEventSummary(store: Store, run: Run): TemplateResult | typeof nothing {
   const { step } = store;
   if (step >= run.columns.length) return nothing;
-  const timeLabelOf = (event: number): string => (isTimed(run) ? formatTime(run.columns.t[event]!) : stepLabel(event));
+  const timeLabelOf = (event: number): string => (isTimed(run) ? timeText(store, event) : stepLabel(event));
   return html`<p class="what"><span class="at">${timeLabelOf(step)}</span> <strong>${shortString(currentCaption(store, run), MAX_CHARS)}</strong></p>
     ${noteBefore(store, run, timeLabelOf)}`;
 }

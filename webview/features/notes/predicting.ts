@@ -28,6 +28,12 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
   let chosen = -1;
   /** The step to which the answer led, until the user leaves it. */
   let explainedStep: number | undefined;
+  /** A question that has arrived before its run is shown. */
+  const preloaded = new WeakMap<Run, PosedPrediction>();
+  store.preload(async (run) => {
+    const posed = isWanted && (await transport.request('prediction', { run: run.number }).catch(() => undefined));
+    if (posed) preloaded.set(run, posed);
+  });
   for (const topic of ['run', 'progress'] as const) store.on(topic, update);
   store.on('step', () => {
     if (explainedStep === undefined || explainedStep === store.step) return;
@@ -71,6 +77,7 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
     }
     if (subject === undefined || isRequested || !run.complete) return;
     isRequested = true;
+    if (preloaded.has(run)) return ask(run, preloaded.get(run));
     transport.request('prediction', { run: run.number }).then(
       (response) => subject === run && ask(run, response),
       () => {

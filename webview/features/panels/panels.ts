@@ -1,4 +1,7 @@
-/** The panels of a lesson, above the diagram. They follow the current step, and a click goes to a step. */
+/**
+ * The panels of a lesson: above the diagram or, if the two do not fit together, in its place. They follow the current
+ * step, and a click goes to a step.
+ */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
@@ -16,60 +19,91 @@ export interface Panels {
   /** The button that shows or hides the panels. */
   toggle(): TemplateResult | typeof nothing;
   template(): TemplateResult | typeof nothing;
+  /** True while the panels show the figure, which the side area then omits. */
+  readonly showsFigure: boolean;
 }
 
 /** The padding of the element on both sides, as in panels.css. */
-const PADDING_PX = 24;
+const PADDING_PX = { x: 24, y: 16 };
 /** Panels that are too wide shrink down to this scale, and then scroll. */
 const MIN_ZOOM = 0.75;
+/** The height of a typical story: per row, and for its heads, margins and sentence. */
+const STORY_PX = { row: 26, rest: 110 };
+/** The height that is left for a diagram that scrolls even without the panels. */
+const MIN_DIAGRAM_PX = 380;
 /** The dimmed future starts this far after the current stop, so that its marks and labels stay clear. */
 const VEIL_PX = { x: 4, y: 8 };
 
-/** `stage` is the element whose width the panels take. */
+interface Arrangement {
+  readonly layout: PanelsLayout;
+  /** True if the panels replace the diagram. */
+  readonly isAlone: boolean;
+}
+
+/** `stage` is the element that the panels share with the diagram. */
 export function createPanels(store: Store, stage: HTMLElement, requestRender: () => void): Panels {
   const ruler = createRuler();
-  let isOpen = true;
-  let widthPx = 0;
-  let laidOut: { readonly run: Run; readonly widthPx: number; readonly layout: PanelsLayout } | undefined;
+  /** The user's choice. Without one, the panels are open if they fit above the diagram. */
+  let chosen: boolean | undefined;
+  let [widthPx, heightPx] = [0, 0];
+  let cached: (Arrangement & { readonly run: Run }) | undefined;
   new ResizeObserver(([entry]) => {
-    widthPx = Math.floor(entry!.contentRect.width) - PADDING_PX;
+    widthPx = Math.floor(entry!.contentRect.width) - PADDING_PX.x;
+    heightPx = entry!.contentRect.height - PADDING_PX.y;
+    cached = undefined;
     if (shownRun() !== undefined) requestRender();
   }).observe(stage);
 
   return {
-    toggle: () =>
-      shownRun() === undefined
-        ? nothing
-        : html`<button class="panels-toggle" aria-expanded=${isOpen} aria-controls="panels" title=${isOpen ? 'Hide the panels' : 'Show the panels'} aria-label="Panels" @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}<span>Panels</span></button>`,
+    toggle() {
+      const run = shownRun();
+      if (run === undefined) return nothing;
+      const isOpen = isOpenFor(run);
+      const toggle = (): void => {
+        chosen = !isOpen;
+        requestRender();
+      };
+      return html`<button class="panels-toggle" aria-expanded=${isOpen} aria-controls="panels" title=${isOpen ? 'Hide the panels' : 'Show the panels'} aria-label="Panels" @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}<span>Panels</span></button>`;
+    },
     template() {
       const run = shownRun();
-      if (run === undefined || widthPx <= 0) return nothing;
-      const layout = layoutOf(run);
+      if (run === undefined) return nothing;
+      const { layout, isAlone } = arrangementOf(run);
       const end = store.endOf(store.step);
       const current = layout.panels.findLast(({ stops, along }) => along === undefined && isReached(stops[0], end));
-      return html`<section id="panels" class="panels" aria-label="Panels" ?hidden=${!isOpen}>
-        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${Math.max(MIN_ZOOM, Math.min(1, widthPx / layout.widthPx))}`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
+      return html`<section id="panels" class="panels ${isAlone ? 'alone' : ''}" aria-label="Panels" ?hidden=${!isOpenFor(run)}>
+        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${zoomOf(layout)}`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
       </section>`;
+    },
+    get showsFigure() {
+      const run = shownRun();
+      return run?.panels?.is === 'frames' && isOpenFor(run);
     },
   };
 
   /** Panels show the whole run, which neither a node nor a reader under a question may know. */
   function shownRun(): Run | undefined {
     const { run } = store;
-    return run?.panels !== undefined && run.seenBy === undefined ? run : undefined;
+    return run?.panels !== undefined && run.seenBy === undefined && widthPx > 0 ? run : undefined;
   }
 
-  function toggle(): void {
-    isOpen = !isOpen;
-    requestRender();
+  function isOpenFor(run: Run): boolean {
+    return chosen ?? !arrangementOf(run).isAlone;
   }
 
-  function layoutOf(run: Run): PanelsLayout {
-    if (laidOut?.run !== run || laidOut.widthPx !== widthPx) {
-      ruler.reset(`${FIGURE_FONT_PX}px ${getComputedStyle(stage).fontFamily}`);
-      laidOut = { run, widthPx, layout: layOutPanels({ scene: run, ruler }, run.panels!, widthPx) };
-    }
-    return laidOut.layout;
+  function arrangementOf(run: Run): Arrangement {
+    if (cached?.run === run) return cached;
+    ruler.reset(`${FIGURE_FONT_PX}px ${getComputedStyle(stage).fontFamily}`);
+    const layOut = (wraps: boolean): PanelsLayout => layOutPanels({ scene: run, ruler }, run.panels!, widthPx, wraps);
+    const row = layOut(false);
+    const storyPx = (store.storyPosition?.rows ?? Infinity) * STORY_PX.row + STORY_PX.rest;
+    const isAlone = heightPx - row.heightPx * zoomOf(row) < (storyPx <= heightPx ? storyPx : MIN_DIAGRAM_PX);
+    cached = { run, isAlone, layout: isAlone ? layOut(true) : row };
+    return cached;
+  }
+
+  function zoomOf(layout: PanelsLayout): number {
+    return Math.max(MIN_ZOOM, Math.min(1, widthPx / layout.widthPx));
   }
 
   function panelTemplate(run: Run, panel: Panel, end: number, isCurrent: boolean): TemplateResult {

@@ -1,7 +1,8 @@
 /** The caption of the current step, for the side area and for screen readers. */
 import { stepCounter } from '../../../src/base/step-counter';
-import { formatEventTime } from '../../../src/base/time';
+import { formatTime } from '../../../src/base/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
+import { roundedTime } from '../../../src/diagram/row-times';
 import { captionOf, eventRef, isTimed } from '../event-labels';
 import type { Run, Store } from '../store';
 import { eventsOfStep, stepPosition } from './step-position';
@@ -19,6 +20,11 @@ export function currentCaption(store: Store, run: Run): string {
 
 /** Example: `Step 2 of 9, 25 ms: shop receives Charge from alice`. */
 export function stepSentence(store: Store, run: Run): string {
-  const time = isTimed(run) ? `, ${formatEventTime(run.columns.t[store.step]!, true)}` : '';
+  const time = isTimed(run) ? `, ${timeText(store, store.step)}` : '';
   return `${stepCounter(stepPosition(store), run.complete).join('')}${time}: ${currentCaption(store, run)}`;
+}
+
+/** Formats the time of an event, in a story with the precision of its rows. */
+export function timeText({ run, visible }: Store, event: number): string {
+  return formatTime(roundedTime(visible.moments, run!.columns, event));
 }
