@@ -34,6 +34,8 @@ const TIME_PAD_PX = 22;
 /** The rows around a label that covers an arrow or a mark grow by this factor, at most `LABEL_PASSES` times. */
 const GROWTH = 1.5;
 const LABEL_PASSES = 2;
+/** Beyond this many min rows, a label lacks width rather than height. */
+const MAX_LABEL_ROWS = 2.5;
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
 const BISECTIONS = 5;
@@ -87,14 +89,15 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   const { frame } = draw(options, options.axis, false);
   /** The min distance of a row from the previous one, where labels need it. */
   const labelGaps = new Map<number, number>();
+  const maxGapPx = MAX_LABEL_ROWS * minRowPx(frame);
   let axis = fitRows(frame, labelGaps, maxPx);
   for (let pass = 0; pass < LABEL_PASSES; pass++) {
     const ys = rowYs(axis);
     const rows = draw(options, axis, true)
       .misfits.flatMap((misfit) => (misfit.isMinor ? [] : rowsToGrow(axis, misfit)))
-      .filter((row) => row > 0 && row < ys.length);
+      .filter((row) => row > 0 && row < ys.length && ys[row]! - ys[row - 1]! < maxGapPx - 1);
     if (rows.length === 0) break;
-    for (const row of rows) labelGaps.set(row, (ys[row]! - ys[row - 1]!) * GROWTH);
+    for (const row of rows) labelGaps.set(row, Math.min(maxGapPx, (ys[row]! - ys[row - 1]!) * GROWTH));
     axis = fitRows(frame, labelGaps, maxPx);
   }
   return axis;
@@ -132,8 +135,8 @@ function fitRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, maxPx: nu
 
 /** `ease` ranges from 0, where a row gets only the space that it needs, to 1 for the row height and the full waits. */
 function spaceRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, ease: number): Axis {
-  const { axis, rightward } = frame;
-  const minPx = STORY_ROW_PX.min * (rightward ? RIGHTWARD_STRETCH : 1);
+  const { axis } = frame;
+  const minPx = minRowPx(frame);
   const gapPx = (rows: number): number => minPx + (rows * axis.rowPx - minPx) * ease;
   const rowPx = gapPx(1);
   let y = axis.marginPx - rowPx / 2;
@@ -145,6 +148,10 @@ function spaceRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, ease: n
   const ys = rowYs(clearMarks(fitStrips(reserveRowSpaces(even, frame), frame), frame));
   // The diagram ends half a row before the last entry.
   return withRowYs(axis, ys.with(-1, ys.at(-1)! + (axis.rowPx - rowPx) / 2));
+}
+
+function minRowPx({ rightward }: Frame): number {
+  return STORY_ROW_PX.min * (rightward ? RIGHTWARD_STRETCH : 1);
 }
 
 function clamp(value: number, min: number, max: number): number {
