@@ -77,8 +77,10 @@ export function fitLanes(
   const widest = (texts: readonly string[]): number => Math.max(...texts.map((text) => ruler.widthPx(text)));
   const times = axis.moments!.all.map(({ events }) => timeLabel(axis, events[0]!, isTimed(scene)));
   const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
+  // A name wraps after a separator.
+  const words = names.flatMap((name) => name.split(/(?<=[-_./ ])/));
   const gutterPx = Math.ceil(widest(times) * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
-  const minLanePx = clamp(Math.ceil(widest(names) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, LANE_PX.ample);
+  const minLanePx = clamp(Math.ceil(widest(words) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, LANE_PX.ample);
   const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, 0, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
 }
