@@ -11,6 +11,7 @@ test('round-trips through JSON', () => {
     rowPx: 20,
     hiddenLanes: ['b'],
     laneOrder: ['c', 'a'],
+    expandedLanes: ['a1', 'a2'],
     skew: ['a', 'b'],
     folds: 'on',
     show: 'story',
