@@ -474,7 +474,12 @@ describe('convert', { tags: 'slow' }, () => {
     for (const format of ['text', 'mermaid', 'svg']) {
       const converted = await faultline('convert', name, '--to', format);
       const direct = await faultline('run', 'reply-lost', '--format', format);
-      expect([format, converted.status, converted.out]).toEqual([format, 0, direct.out]);
+      // A saved trace has no verdict, so its picture has the checker's sentence.
+      const expected = direct.out.replace(
+        /(?<=page-sentence[^>]*>)The reply[^<]*/,
+        'order 1 of alice is charged 2 times',
+      );
+      expect([format, converted.status, converted.out]).toEqual([format, 0, expected]);
     }
   });
 
