@@ -1,6 +1,6 @@
 /**
- * Colour classes. A message has the colour of the client whose operation caused it, and a leader's band has the colour
- * of its term. The style sheet sets `--hue` for each class.
+ * Colour classes. A message has the colour of the client whose operation caused it, and a log entry has the colour of
+ * the term that wrote it. The style sheet sets `--hue` for each class.
  */
 import { KIND } from '../trace/trace';
 import type { Columns, EventDetails } from '../trace/trace';
@@ -11,7 +11,7 @@ type OperationScene = ColouredScene & Pick<Scene, 'details'>;
 
 const CLIENT_COLOURS = 3;
 const TERM_COLOURS = 4;
-/** Clients are numbered by their first call within this many events. */
+/** A node is a client if it has a call within this many events. */
 const MAX_SCANNED = 20_000;
 /** Max length of a run in which messages are matched by their transaction. */
 const MAX_MATCHED = 2_000;
@@ -100,21 +100,23 @@ function callBehind({ cause, kind, partner }: Columns, event: number): number {
 }
 
 /** The columns grow while a trace loads, so each entry records how far it has scanned. */
-const clientCache = new WeakMap<Columns, { scanned: number; readonly clients: Map<number, number> }>();
+const clientCache = new WeakMap<
+  Columns,
+  { readonly scanned: number; readonly callers: Set<number>; readonly clients: Map<number, number> }
+>();
 
 function clientsOf({ columns, info }: ColouredScene): ReadonlyMap<number, number> {
-  let entry = clientCache.get(columns);
-  if (entry === undefined) {
-    const declared = (info.header.show?.clients ?? [])
-      .map((name) => columns.nodeIndex(name))
-      .filter((node) => node >= 0);
-    entry = { scanned: 0, clients: new Map(declared.map((node, k) => [node, k])) };
-    clientCache.set(columns, entry);
-  }
-  const { clients } = entry;
-  for (const to = Math.min(columns.length, MAX_SCANNED); entry.scanned < to; entry.scanned++) {
-    const node = columns.node[entry.scanned]!;
-    if (columns.kind[entry.scanned] === KIND.invoke && !clients.has(node)) clients.set(node, clients.size);
-  }
+  const entry = clientCache.get(columns) ?? { scanned: -1, callers: new Set<number>(), clients: new Map() };
+  const to = Math.min(columns.length, MAX_SCANNED);
+  if (entry.scanned >= to) return entry.clients;
+  for (let i = Math.max(0, entry.scanned); i < to; i++)
+    if (columns.kind[i] === KIND.invoke) entry.callers.add(columns.node[i]!);
+  // The order of the names does not depend on the run, so a client keeps its colour in a variant.
+  const keyOf = (node: number): string =>
+    `${columns.nodes[node]!.role === 'client' ? 0 : 1} ${columns.nodes[node]!.id}`;
+  const callers = [...entry.callers].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const declared = (info.header.show?.clients ?? []).map((name) => columns.nodeIndex(name)).filter((node) => node >= 0);
+  const clients = new Map([...new Set([...declared, ...callers])].map((node, k) => [node, k]));
+  clientCache.set(columns, { scanned: to, callers: entry.callers, clients });
   return clients;
 }

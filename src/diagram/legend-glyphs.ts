@@ -4,7 +4,7 @@ import { CROSS, DOT, RING, arrowHead, hatching } from './glyphs';
 import { CHECK, TICK_SHAPES } from './quorums/ticks';
 
 /** A part of a sample, in a box of 60 by 24 pixels centred on (0, 0). */
-export interface LegendShape {
+interface LegendShape {
   readonly className: string;
   readonly d: string;
   readonly x: number;
@@ -46,11 +46,11 @@ export const SIGNS: readonly LegendSign[] = [
     description: 'hollow until safe; red if lost',
     shapes: [box('figure-box safe client-0', -28), box('figure-box pending client-0', -8), box('figure-box lost', 12)],
   },
-  { name: 'role or lease', description: 'for as long as the node has it', shapes: [block('strip-block leads')] },
+  { name: 'role or lease', description: 'for as long as the node has it', shapes: [block('strip-block role')] },
   {
     name: 'waiting',
     description: 'paused, in doubt, or a timeout',
-    shapes: [block('strip-block paused'), shape('hatch strip-block paused', hatching(36, 28, 7), -18, -14)],
+    shapes: [block('strip-block waits'), shape('hatch strip-block waits', hatching(36, 28, 7), -18, -14)],
   },
   { name: 'down', description: 'from the crash to the restart', shapes: [block('strip-block down')] },
   {

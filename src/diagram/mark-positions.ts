@@ -64,9 +64,8 @@ export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: num
   const lane = node[event]!;
   if (laneHalfPx(frame.lanes, lane, event) === 0) return laneX(frame.lanes, lane) + fanOffsetPx(frame, event);
   // On a widened lane, a mark is on the edge at which its arrows end.
-  const message = [event, ...markAt(frame, event)].find(
-    (i) => isMessage(frame.scene.columns.kind[i]!) && partner[i]! >= 0,
-  );
+  const hasArrow = (i: number): boolean => isMessage(frame.scene.columns.kind[i]!) && partner[i]! >= 0;
+  const message = hasArrow(event) ? event : markAt(frame, event).find(hasArrow);
   if (message !== undefined) return laneEdgeX(frame.lanes, lane, node[partner[message]!]!, event);
   // A change of status is the edge of a block. Any other mark leaves the middle to the lane's text.
   return STATUS_KINDS.has(frame.scene.columns.kind[markAt(frame, event)[0]!]!)

@@ -85,8 +85,9 @@ function drawFanned(frame: Frame, i: number, kind: EventKind, x: number, y: numb
  */
 function drawShared(frame: Frame, i: number, x: number, y: number): void {
   const { columns } = frame.scene;
+  const isWide = laneHalfPx(frame.lanes, columns.node[i]!, i) > 0;
   const events = markAt(frame, i).filter(
-    (other) => frame.emphasis(other) !== 'fog' && markX(frame, other) === x && !isBlockEdge(frame, other),
+    (other) => frame.emphasis(other) !== 'fog' && (!isWide || markX(frame, other) === x) && !isBlockEdge(frame, other),
   );
   if (events.length === 0 || mainEventOf(columns, events) !== i) return;
   const kind = EVENT_KINDS[columns.kind[i]!]!;
@@ -140,6 +141,16 @@ function requestMarkLabel(
   if (label === '') return;
   const fullText = late ? `${label}, late` : label;
   const lane = laneX(lanes, scene.columns.node[i]!);
+  const className = `label ${kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
+  const request = {
+    label: { key: keyOf(i, TEXT_PART), className, text: fullText, event: i },
+    priority: customLabel === undefined ? IMPORTANCE[kind] : Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]),
+  };
+  if (frame.whole) {
+    const at = kind === 'heal' ? { x } : { x: lane, node: scene.columns.node[i]! };
+    frame.labelRequests.push({ ...request, candidates: [], subject: { text: fullText, y: y - frame.base, ...at } });
+    return;
+  }
   const halfPx = laneHalfPx(lanes, scene.columns.node[i]!, i);
   const crowd = kind === 'heal' ? x : lane + halfPx + fanWidthPx(frame, i);
   const bold = BOLD.has(kind) ? BOLD_WIDTH_FACTOR : 1;
@@ -164,19 +175,7 @@ function requestMarkLabel(
   // Prefer the untruncated text if the neighbouring lanes are empty at this row.
   if (text !== fullText && onRight && !frame.rightward && crowd + 16 + fullPx < frame.right - EDGE_PX)
     candidates.unshift({ ...right, widthPx: fullPx, text: fullText, clear: true });
-  const className = `label ${kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
-  const node = kind === 'heal' ? {} : { node: scene.columns.node[i]! };
-  frame.labelRequests.push({
-    label: { key: keyOf(i, TEXT_PART), className, text, event: i },
-    priority: customLabel === undefined ? IMPORTANCE[kind] : Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]),
-    candidates,
-    subject: {
-      text: fullText,
-      x: kind === 'heal' ? x : lane,
-      y: y - frame.base,
-      ...node,
-    },
-  });
+  frame.labelRequests.push({ label: { ...request.label, text }, priority: request.priority, candidates });
 }
 
 /** Whether a count needs no label, because its ticks show it and its mark has the label of the resulting decision. */

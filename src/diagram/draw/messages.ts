@@ -9,6 +9,7 @@ import type { Frame } from '../frame';
 import { operationClass } from '../colours';
 import { markX } from '../mark-positions';
 import { TICK_PX, hasTick } from '../quorums/ticks';
+import { faultyRoleAt } from '../tracks/role';
 import { round } from '../round';
 import { SELF_ARC_PX, headGap, messagePath } from '../message-path';
 import { requestArrowLabels, requestLossLabel, requestUnknownFateLabel } from '../labels/message-labels';
@@ -50,7 +51,7 @@ export function drawMessages(frame: Frame): void {
 function drawMessage(frame: Frame, line: MessageLine): string {
   const { layers, base } = frame;
   const event = line.end >= 0 ? line.end : line.send;
-  const owner = line.fate === 'lost' || line.send < 0 ? '' : operationClass(frame.scene, line.send);
+  const owner = line.fate === 'lost' || line.send < 0 ? '' : ownerClass(frame, line.send);
   const classes = `${line.fate}${owner === '' ? '' : ` ${owner}`}`;
   const shown = messagePath(line, frame.top - 60, frame.bottom + 60);
   layers.lines.path(keyOf(event, 0), `message ${classes}`, shown.d, shown.x, shown.y - base);
@@ -74,6 +75,11 @@ function drawMessage(frame: Frame, line: MessageLine): string {
     reserveAround(frame, line.x2 + (line.x1 <= line.x2 ? -10 : 10), (from + to) / 2, 2, (to - from) / 2);
   }
   return classes;
+}
+
+/** The trace does not say which messages of a Byzantine node are false, so all of them are marked. */
+function ownerClass({ scene }: Frame, send: number): string {
+  return faultyRoleAt(scene, send) === '' ? operationClass(scene, send) : 'faulty';
 }
 
 /** Keeps the labels of a story off a glyph. */

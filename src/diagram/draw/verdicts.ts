@@ -5,7 +5,8 @@ import { roundedRect } from '../figures/pen';
 import { keyOf } from '../frame';
 import type { Frame } from '../frame';
 import { RING, RING_PX } from '../glyphs';
-import { laneX } from '../layout/lanes';
+import { laneIndexOf, laneX } from '../layout/lanes';
+import { isHidden } from '../layout/rows';
 import { pointOf } from '../mark-positions';
 
 const RING_PART = 5;
@@ -14,10 +15,15 @@ const CARD_RING_PX = 3.5;
 /** Call before the strips are drawn, whose captions avoid the rings. */
 export function drawRings(frame: Frame): void {
   const conclusion = conclusionOf(frame.scene);
-  for (const event of frame.events) {
-    if (event === conclusion?.event) drawRing(frame, event, conclusion.isFailure ? 'failure' : 'remedy');
-    else if (frame.scene.columns.kind[event] === KIND.violation) drawRing(frame, event, 'failure');
-  }
+  for (const event of frame.events)
+    if (frame.scene.columns.kind[event] === KIND.violation && event !== conclusion?.event)
+      drawRing(frame, event, 'failure');
+  if (conclusion === undefined) return;
+  // The event is not among those of the frame if its node shares the lane of another.
+  const { event, isFailure } = conclusion;
+  const isShown = event >= frame.from && event < frame.to && !isHidden(frame.axis.rows, event);
+  if (isShown && laneIndexOf(frame.lanes, frame.scene.columns.node[event]!) >= 0)
+    drawRing(frame, event, isFailure ? 'failure' : 'remedy');
 }
 
 /** Rings an event or, if its mark is on a card, that card. */

@@ -24,6 +24,7 @@ import { markText } from './mark-text';
 import { clippedHorizontally, clipped } from '../message-path';
 import type { Segment } from '../message-path';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
+import { faultyRoleAt } from '../tracks/role';
 
 /** Minimum width at which a truncated message body is still useful. */
 const MIN_BODY_PX = 40;
@@ -127,7 +128,8 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
   lines.forEach((line, k) => {
     if (line.away !== undefined)
       return requestHiddenPeerLabel(frame, line, line.end >= 0 ? line.end : line.send, classes[k]!);
-    const text = arrowText(frame, line);
+    const [plain, faultyRole] = [arrowText(frame, line), faultyRoleAt(frame.scene, line.send)];
+    const text = faultyRole === '' ? plain : { ...plain, suffix: `${plain.suffix} (${faultyRole})` };
     const labelled = { line, text, className: `label type ${classes[k]}${text.isResult ? ' result' : ''}` };
     // A node's perspective may contain only some arrows of a fan.
     if (!frame.whole || frame.knowledge !== undefined || line.send < 0 || line.fate === 'duplicate')

@@ -2,8 +2,6 @@
 import { KIND } from '../../trace/trace';
 import { labelAt } from '../frame';
 import type { Frame } from '../frame';
-import { isHidden } from '../layout/rows';
-import { arrowText } from './arrow-text';
 import { markAt } from './calls';
 
 /** Words that an arrow implies. */
@@ -11,19 +9,20 @@ const IMPLIED = new Set(['the', 'its', 'and', 'to', 'of', 'on', 'from', 'for', '
 /** Words with this many equal first letters count as one, such as “grants” and “Granted”. */
 const STEM_CHARS = 4;
 
+/** Call after the labels of the arrows are requested. */
 export function repeatsArrows(frame: Frame, event: number, label: string): boolean {
-  const stems = stemsOf(label);
+  const { kind, node, nodes } = frame.scene.columns;
+  const mark = markAt(frame, event);
+  const texts: string[] = [];
+  for (const { label: own, subject } of frame.labelRequests) {
+    if (subject === undefined || !('arrows' in subject) || frame.emphasis(own.event) === 'fog') continue;
+    for (const { send, end } of subject.arrows) {
+      const other = mark.includes(send) ? end : mark.includes(end) ? send : -1;
+      if (other >= 0) texts.push(subject.text, nodes[node[other]!]!.id);
+    }
+  }
+  const stems = texts.length === 0 ? [] : stemsOf(label);
   if (stems.length === 0) return false;
-  const { kind, node, nodes, partner } = frame.scene.columns;
-  const texts = markAt(frame, event).flatMap((each) => {
-    const other = partner[each]!;
-    if ((kind[each] !== KIND.send && kind[each] !== KIND.deliver) || other < 0) return [];
-    if (isHidden(frame.axis.rows, other) || frame.emphasis(other) === 'fog') return [];
-    const [send, end] = kind[each] === KIND.send ? [each, other] : [other, each];
-    const { name, suffix } = arrowText(frame, { send, end });
-    return [name, suffix, nodes[node[other]!]!.id];
-  });
-  if (texts.length === 0) return false;
   // The request has named the operation that returns.
   const said = new Set(stemsOf([...texts, kind[event] === KIND.return ? labelAt(frame, event) : ''].join(' ')));
   return stems.every((stem) => said.has(stem));

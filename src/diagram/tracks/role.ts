@@ -162,6 +162,14 @@ function lookOf({ info, columns }: Scene, changes: Changes, k: number): BandLook
   return bandLookOf(name, bandShow(info.header, columns.nodes[columns.node[changes.event(k)]!]?.role)) ?? 'works';
 }
 
+/** Returns the name of the Byzantine role that the node of an event has, or ''. No other node can observe it. */
+export function faultyRoleAt(scene: Scene, event: number): string {
+  if (event < 0 || (scene.seenBy !== undefined && scene.seenBy.reader !== true)) return '';
+  const changes = scene.tracks.of(role.id, scene.columns.node[event]!);
+  const k = changes.at(event);
+  return lookOf(scene, changes, k) === 'lies' ? changes.text(k) : '';
+}
+
 /** Returns the first of the changes at the position of change `k`. Only the last of them is drawn. */
 function firstAtPosition({ axis }: Frame, changes: Changes, k: number): number {
   const y = yOf(axis, changes.event(k));

@@ -7,14 +7,14 @@ import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
 import { readRuns } from '../panels/runs';
 import type { Scenario } from '../scenario';
-import { findDecisive, resultsIfMet } from './verdict';
+import { findDecisive, laterExpectedViolation, resultsIfMet } from './verdict';
 
 /** Panels index the whole run in one piece, so a longer run has none. */
 const MAX_PANEL_EVENTS = 50_000;
 
 export function createLesson({ verdict, panels, expect }: Scenario, world: World, trace: Trace): Lesson {
   return {
-    decisive: onceOver(() => verdict && findDecisive(verdict, world, trace)),
+    decisive: onceOver(() => (verdict && findDecisive(verdict, world, trace)) ?? laterExpectedViolation(expect, trace)),
     panels: onceOver(readPanels),
   };
 

@@ -2,7 +2,9 @@
 import { deepEqual } from '../../base/plain';
 import type { Plain } from '../../base/plain';
 import { KIND } from '../../kernel/event';
+import type { EventDetails } from '../../kernel/event';
 import type { World } from '../../kernel/world';
+import { displayedDetail } from '../../trace/labels/violation';
 import type { Decisive } from '../../trace/lesson';
 import { find } from '../../trace/match';
 import { labelOf } from '../../trace/trace';
@@ -31,6 +33,14 @@ export function findDecisive(
   const expectedFailure = results[expect.findIndex(({ kind }) => FAILURE_KINDS.includes(kind))];
   const event = at === undefined ? (expectedFailure?.event ?? -1) : find(trace, at);
   return event < 0 ? undefined : { event, verdict: text, isFailure };
+}
+
+/** Without a verdict, a diagram concludes with its first violation. Returns the expected one, if that is a later one. */
+export function laterExpectedViolation(expect: readonly Expectation[], trace: Trace): Decisive | undefined {
+  const name = expect.find((each) => each.kind === 'violated')?.invariant;
+  const event = name === undefined ? -1 : find(trace, { kind: 'violation', name });
+  if (event < 0 || event === find(trace, { kind: 'violation' })) return undefined;
+  return { event, verdict: (displayedDetail(trace, event) as EventDetails['violation']).detail, isFailure: true };
 }
 
 /** Returns the result of each expectation, or undefined unless the run meets them all. */
