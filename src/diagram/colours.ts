@@ -1,7 +1,4 @@
-/**
- * Colour classes. A message has the colour of the client whose operation caused it, and a log entry has the colour of
- * the term that wrote it. The style sheet sets `--hue` for each class.
- */
+/** Colour classes. A message has the colour of the client whose operation caused it. The style sheet sets `--hue`. */
 import { KIND } from '../trace/trace';
 import type { Columns, EventDetails } from '../trace/trace';
 import type { Scene } from './scene';
@@ -10,7 +7,6 @@ type ColouredScene = Pick<Scene, 'columns' | 'info'>;
 type OperationScene = ColouredScene & Pick<Scene, 'details'>;
 
 const CLIENT_COLOURS = 3;
-const TERM_COLOURS = 4;
 /** A node is a client if it has a call within this many events. */
 const MAX_SCANNED = 20_000;
 /** Max length of a run in which messages are matched by their transaction. */
@@ -21,10 +17,6 @@ const MAX_CAUSES = 96;
 const MAX_HANDLER_EVENTS = 32;
 /** After an operation has returned, a chain of this many messages still belongs to it, such as its replication. */
 const MAX_MESSAGES_AFTER_RETURN = 3;
-
-export function termClass(term: number): string {
-  return `term-${Number.isFinite(term) ? (Math.abs(Math.trunc(term)) + TERM_COLOURS - 1) % TERM_COLOURS : 0}`;
-}
 
 /** Returns the class of a client, or '' for any other node. */
 export function clientClass(scene: ColouredScene, node: number): string {
