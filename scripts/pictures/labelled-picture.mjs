@@ -15,9 +15,13 @@ const LABELS = [
   { side: 'left', at: '=leader', text: 'A block is a period. This one is a role.' },
   { side: 'left', at: '=paused', text: 'The process is paused, for 16 s.' },
   { side: 'right', at: '=Granted token 2', edge: 'top', text: 'A message. The line leans because it takes time.' },
-  { side: 'right', at: '=Stored', text: 'A strip is the state of a node, in the color of its writer.' },
+  { side: 'right', at: '.strip.safe.client-1', text: 'A strip is the state of a node, in the color of its writer.' },
   { side: 'right', at: '=1 < 2', text: 'The comparison that rejects a message.' },
-  { side: 'right', at: '=✓', text: 'The verdict: green if the remedy works, red for a violation.' },
+  {
+    side: 'right',
+    at: '.page-bar',
+    text: 'The result: green for a remedy, red for a failure. A ring marks its event.',
+  },
 ];
 
 const target = resolve(process.argv[2] ?? join(root, 'media', 'screenshots', 'diagram-labelled.png'));

@@ -68,17 +68,68 @@ describe('a call and its return', () => {
   });
 });
 
-test('a broadcast has one label, and its arrows avoid the marks of the nearer receivers', () => {
+test('a broadcast and its equal responses have one label each, and its arrows avoid the marks of the nearer receivers', () => {
   const { texts, defects } = read(['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'], 'tea').draw();
   expect(texts.filter((text) => text === 'Read x')).toHaveLength(1);
+  expect(texts.filter((text) => text === 'Value tea')).toHaveLength(1);
   expect([defects.throughMark, defects.struck]).toEqual([[], []]);
+});
+
+test.each([
+  ['grants token 1 to a', false],
+  ['grants token 2 to a', true],
+  ['does not grant token 1', true],
+])('“%s” beside the arrow “Granted, token 1” is shown: %s', (text, isShown) => {
+  const run = script('a', 'b');
+  run.deliver(run.send(run.add({ t: 0, node: 'b', kind: 'note', text }), 'a', 'Grant'), 10);
+  expect(run.draw({ says: [{ sends: 'Grant', say: 'Granted, token 1' }] }).texts.includes(text)).toBe(isShown);
+});
+
+test('the texts of one mark are separated', () => {
+  const run = script('a', 'b');
+  const cause = run.add({ t: 0, node: 'a', kind: 'note', text: 'ISR size 0' });
+  run.add({ t: 0, node: 'a', kind: 'note', cause, text: 'no leader' });
+  expect(run.draw().texts).toEqual(['ISR size 0;', 'no leader']);
+});
+
+test('a crash is only a block, and each violation only a ring in the row of its cause', () => {
+  const run = script('a', 'b');
+  const cause = run.add({ t: 0, node: 'a', kind: 'note', text: 'writes' });
+  const violation = { kind: 'violation', cause, detail: 'it is not safe', events: [cause] } as const;
+  run.add({ ...violation, t: 0, node: 'a', invariant: 'safe' });
+  run.add({ t: 5, node: 'b', kind: 'crash' });
+  run.add({ ...violation, t: 9, node: 'a', invariant: 'live', events: [] });
+  const { texts, shapes } = run.draw();
+  expect(texts.filter((text) => /safe|crashed|down/.test(text))).toHaveLength(1);
+  expect(shapes('decisive').map(({ at }) => at)).toEqual(shapes('mark').map(({ at }) => at));
+  expect(shapes('mark')).toHaveLength(2);
+});
+
+test('a message of a Byzantine node is marked from the start of that role', () => {
+  const run = script('a', 'b');
+  run.deliver(run.send(run.add({ t: 0, node: 'a', kind: 'state', set: {}, role: 'general' }), 'b', 'First'), 10);
+  run.deliver(run.send(run.add({ t: 20, node: 'a', kind: 'state', set: {}, role: 'byzantine' }), 'b', 'Second'), 30);
+  const { texts, shapes } = run.draw({ bands: { '': { looks: { byzantine: 'lies' } } } });
+  expect(shapes('message').map(({ classes }) => classes.includes('faulty'))).toEqual([false, true]);
+  expect(texts).toContain('Second (byzantine)');
+});
+
+test('the colour of a client does not depend on the order of the calls', () => {
+  const run = script('alice', 'db', 'bob');
+  for (const [op, node] of ['bob', 'alice'].entries())
+    run.deliver(run.send(run.add({ t: 20 * op, node, kind: 'invoke', op, f: 'get' }), 'db', 'Get'), 20 * op + 10);
+  const arrows = run.draw().shapes('message');
+  expect(arrows.map(({ classes }) => classes.at(-1))).toEqual(['client-1', 'client-0']);
 });
 
 test('a long label wraps instead of being truncated', () => {
   const run = script('a', 'b', 'c', 'd', 'e', 'f');
   const text = 'waits for the lock that another transaction holds on the same row';
   run.add({ t: 0, node: 'c', kind: 'note', text });
-  const { texts, defects } = run.draw();
+  // Idle lanes would be omitted.
+  for (const node of 'abdef') run.add({ t: 0, node, kind: 'note', text: `${node}!` });
+  const { texts: all, defects } = run.draw();
+  const texts = all.filter((each) => !each.endsWith('!'));
   expect(texts.length).toBeGreaterThan(1);
   expect(texts.join(' ')).toBe(text);
   expect(defects.onLane).toEqual([]);
@@ -170,7 +221,7 @@ test('the measurement finds each kind of defect in a faulty drawing', () => {
       shape(0, 'wall', [50, 0], [50, 40], [150, 40]),
       { ...shape(1, 'marks', [98, 18], [102, 22]), classes: ['badge'] },
       shape(1, 'figure-box', [90, 10], [110, 30]),
-      shape(0, 'strip', [95, 0], [105, 40]),
+      shape(0, 'strip-block', [95, 0], [105, 40]),
       shape(1, 'strip-block', [95, 10], [105, 30]),
     ],
     texts: [text(2, 'Write', 'type'), text(1, '+3'), text(1, 'L 1'), text(0, 'x', 'strip-text')],

@@ -51,7 +51,7 @@ test('marks and describes the past and future of an event, also after a reload',
   await view.close();
 });
 
-test('navigates to causes and effects, and lists and draws the causal chain', async () => {
+test('navigates to causes and effects, and lists the causal chain and dims the rest on request', async () => {
   const view = await stage.open({ scene: 'reply-lost' });
   await goTo(view, 12);
   await view.page.keyboard.press('w');
@@ -59,7 +59,8 @@ test('navigates to causes and effects, and lists and draws the causal chain', as
   await expect
     .poll(() => why.innerText())
     .toMatch(/^Why it happened[^]*alice calls charge[^]*sends “Reply.*” to alice/);
-  await expect.poll(async () => (await shapesOf(view.page, '.why.step')).length).toBe(2);
+  const dimmed = (): Promise<number> => view.page.locator('.picture .dim:visible').count();
+  await expect.poll(dimmed).toBeGreaterThan(0);
   const before = await view.step();
   await view.page.keyboard.press('Control+ArrowUp');
   await expect.poll(() => view.step()).toBeLessThan(before);
@@ -71,10 +72,15 @@ test('navigates to causes and effects, and lists and draws the causal chain', as
   await view.page.keyboard.press('Control+Alt+ArrowDown');
   await expect.poll(() => view.step()).toBeGreaterThan(first);
   await view.page.keyboard.press('Escape');
-  await expect.poll(() => view.page.locator('.picture .why:visible').count()).toBe(0);
+  await expect.poll(dimmed).toBe(0);
   // A violation is explained without a key press, and the lost reply is part of its chain.
   await view.page.keyboard.press('v');
   await expect.poll(() => why.innerText()).toMatch(/from shop to alice is lost[^]*the response was lost/);
+  expect(await dimmed()).toBe(0);
+  await why.locator('.chain li').first().hover();
+  await expect.poll(dimmed).toBeGreaterThan(0);
+  await view.page.mouse.move(0, 0);
+  await expect.poll(dimmed).toBe(0);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
   await view.close();

@@ -105,14 +105,14 @@ test('a click on a key frame goes to its step, and later frames are dimmed', asy
   expect(await view.errors()).toEqual([]);
 });
 
-test('a verdict is dimmed before its step, and is announced with the votes', async () => {
+test('a verdict is below the diagram, leads to its event, and is announced with the votes', async () => {
   const { event, verdict } = decisiveOf(await openLesson('quorum-overlaps'))!;
-  await send({ type: 'goTo', event: event - 8 });
-  await expect.poll(() => view.page.locator('.label.remedy.ahead').count()).toBeGreaterThan(0);
-  await view.screenshot('verdict-ahead');
-  await send({ type: 'goTo', event });
+  await view.page.getByRole('button', { name: `Remedy: ${verdict}` }).click();
+  await expect.poll(() => view.step()).toBe(event);
   await expect.poll(() => view.announced()).toContain(`Also in the previous quorum: replica-2. Verdict: ${verdict}`);
-  await view.page.locator('.diagram [tabindex="0"]').first().press('End');
-  await expect.poll(() => view.page.locator('.label.remedy:not(.ahead)').count()).toBeGreaterThan(0);
+  expect(await view.page.locator('.picture .decisive.remedy').count()).toBe(1);
+  // A node's perspective, like a question, does not reveal the outcome.
+  await view.page.locator('.diagram .view').press('s');
+  await expect.poll(() => view.page.locator('.sentence').textContent()).toBe('');
   expect(await view.errors()).toEqual([]);
 });

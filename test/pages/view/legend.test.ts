@@ -9,43 +9,22 @@ beforeAll(async () => {
 });
 afterAll(() => stage?.close());
 
-test('shows the glyphs of this trace in the legend, and restores the focus on close', async () => {
+test('shows the signs of this view in the legend, and restores the focus on close', async () => {
   const view = await stage.open({ scene: 'everything', theme: 'high-contrast', width: 400 });
   const { page } = view;
   await page.locator('.view').focus();
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'What the signs mean' });
   await dialog.waitFor();
-  const listed = (where: string): Promise<string[]> =>
-    page
-      .locator(`.legend ${where} > li`)
-      .evaluateAll((items) => items.map((item) => (item as HTMLElement).dataset['sign']!));
-  await expect.poll(() => listed('.content > ul')).toContain('lost-queue-full');
-  const used = await listed('.content > ul');
-  for (const glyph of [
-    'lost-dropped',
-    'lost-partition',
-    'lost-receiver-down',
-    'lost-in-flight',
-    'copy',
-    'ignored',
-    'waited',
-    'figures',
-    'violation',
-  ])
-    expect(used).toContain(glyph);
-  expect(used).not.toContain('slow');
-  expect(await listed('details > ul')).toContain('slow');
-  // The legend uses the same path as the diagram.
-  const cross = await page.locator('.legend li[data-sign="lost-dropped"] path.lose').getAttribute('d');
-  expect(cross).toBe('M-6 -6L6 6M6 -6L-6 6');
+  const listed = await page.locator('.legend li').evaluateAll((items) => items.map((item) => item.dataset['sign']));
+  expect(listed.slice(11)).toEqual(['sentence', 'operation', 'timer']);
   // All glyphs differ in more than colour. Some are letters.
   const appearances = await page.locator('.legend li').evaluateAll((items) =>
     items.map((item) =>
       [...item.querySelectorAll('path')]
         .map(
           (path) =>
-            `${path.getAttribute('d')} ${path.classList.contains('paper') || path.classList.contains('unknown')} ${getComputedStyle(path).strokeDasharray}`,
+            `${path.getAttribute('d')} ${path.classList.contains('pending')} ${getComputedStyle(path).strokeDasharray}`,
         )
         .concat([...item.querySelectorAll('text')].map(({ textContent }) => textContent))
         .join(' '),
@@ -60,6 +39,16 @@ test('shows the glyphs of this trace in the legend, and restores the focus on cl
   await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'legend' }));
   await dialog.waitFor();
   expect(await view.errors()).toEqual([]);
+  await view.close();
+});
+
+test('the legend of a story fits a laptop without scrolling', async () => {
+  const view = await stage.open({ scene: 'reply-lost', query: '&story', width: 924, height: 595 });
+  await view.show('Story');
+  await view.page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'legend' }));
+  await expect.poll(() => view.page.locator('.legend li').count()).toBe(12);
+  const content = view.page.locator('.legend .content');
+  expect(await content.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0);
   await view.close();
 });
 

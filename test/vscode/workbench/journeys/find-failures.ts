@@ -4,7 +4,7 @@ import { activeTab, chooseMenuItem, quickPickItem } from '../controls';
 import type { Workbench } from '../workbench';
 
 const FOLDER = 'failures';
-const VIOLATION = '.diagram path.mark.violation';
+const VIOLATION = '.diagram path.decisive.failure';
 const FAILING_SCENARIO = `faultline: 1
 title: Tested
 model: request-reply

@@ -100,7 +100,7 @@ async function pauseInDebugger(workbench: Workbench): Promise<void> {
   await resume.click();
   expect(await response).toContain('charged');
   await workbench.execute('faultline.receiveTraces');
-  const view = await workbench.webview('.diagram path.mark.pause');
+  const view = await workbench.webview('.diagram path.strip-block.waits');
   await expect.poll(() => view.locator('.head').allInnerTexts()).toContainEqual(expect.stringContaining('checkout'));
   await workbench.screenshot('live-pause');
 }

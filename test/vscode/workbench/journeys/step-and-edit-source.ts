@@ -27,7 +27,7 @@ async function openFromExplorer(workbench: Workbench): Promise<Frame> {
   const view = await workbench.webview(LOSS);
   expect(await view.locator(LOSS).count()).toBe(1);
   await expectEvent(view, invoke, events);
-  expect(await currentRow(view)).toBe('Step 1 of 9');
+  expect(await currentRow(view)).toBe('Step 1 of 8');
   await workbench.screenshot('scenario');
   return view;
 }
@@ -44,7 +44,7 @@ async function stepWithKeys(workbench: Workbench, view: Frame): Promise<void> {
     await page.keyboard.press(key);
     await expectEvent(view, event, events);
   }
-  await statusBarItem(page, 'Step 4 of 9 · 35 ms').waitFor();
+  await statusBarItem(page, 'Step 4 of 8 · 35 ms').waitFor();
   await expect.poll(() => view.locator('.pinned').innerText()).toContain('but its reply is lost');
   await expect.poll(() => view.locator('fl-notes-panel .page').innerText()).toContain('Lost reply');
   await workbench.screenshot('lost-reply');

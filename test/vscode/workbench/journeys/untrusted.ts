@@ -48,7 +48,7 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await expect.poll(announced).toMatch(/^Why: alice calls/);
   // VS Code binds this key too, but the diagram must get it.
   await page.keyboard.press('Control+ArrowUp');
-  await expect.poll(announced).toMatch(/^Step \d of 9, 130 ms: shop /);
+  await expect.poll(announced).toMatch(/^Step \d of 8, 130 ms: shop /);
   await page.keyboard.press('Escape');
 
   await addNote(view, 'Written where nothing is trusted.');

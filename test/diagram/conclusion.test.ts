@@ -1,0 +1,42 @@
+/** The one sentence below a diagram, in an export. */
+import { expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
+import { conclusionOf } from '../../src/diagram/conclusion';
+import { sceneOf } from '../../src/diagram/scene-of';
+import { writeSvg } from '../../src/formats/svg/write';
+import { MODELS } from '../../src/models/registry';
+import { parseScenario } from '../../src/scenario/parse/parse';
+import { laterExpectedViolation } from '../../src/scenario/run/verdict';
+import { runScenario } from '../../src/scenario/run/run';
+import type { Expectation } from '../../src/scenario/scenario';
+import { bundledFiles } from '../bundled';
+import { traceOfSteps } from '../trace/traces';
+
+const TRACE = traceOfSteps([
+  { t: 0, node: 'a', kind: 'note', text: 'starts' },
+  { t: 1, node: 'a', kind: 'violation', invariant: 'first', detail: 'a < b', events: [0] },
+  { t: 2, node: 'a', kind: 'violation', invariant: 'second', detail: 'b is lost', events: [0] },
+]);
+
+const sentencesIn = (chunks: Iterable<string>): string[] =>
+  [...[...chunks].join('').matchAll(/class="page-sentence (\w+)"[^>]*>([^<]*)/g)].map(
+    ([, look, text]) => `${look}: ${text}`,
+  );
+
+test('is the verdict of the scenario', () => {
+  const { text, files } = bundledFiles('/reply-lost-with-key.scenario.yaml')[0]!;
+  const scenario = parseScenario(text, MODELS, files).scenario!;
+  expect(sentencesIn(writeSvg(runScenario(scenario).trace))).toEqual([`remedy: ${scenario.verdict!.text}`]);
+});
+
+test('is otherwise the expected violation, or the first one', () => {
+  expect(sentencesIn(writeSvg(TRACE))).toEqual(['failure: a &lt; b']);
+  const expected = [{ kind: 'violated', invariant: 'second' }] as Expectation[];
+  expect(laterExpectedViolation(expected, TRACE)).toEqual({ event: 2, verdict: 'b is lost', isFailure: true });
+});
+
+test('is not revealed by an export of the earlier events, or under a question', () => {
+  expect(sentencesIn(writeSvg(TRACE, { events: [0] }))).toEqual([]);
+  const seenBy = { name: 'You', reader: true, event: 0, knows: () => true, last: () => 0 } as const;
+  expect(conclusionOf({ ...runToEnd(sceneOf(TRACE)), seenBy })).toBeUndefined();
+});
