@@ -29,8 +29,16 @@ export interface Likeness {
 /** Nodes are compared in traces up to these sizes. */
 const MAX_EVENTS = 10_000;
 const MAX_NODES = 256;
-/** Fields that only number a message, a timer or a span. */
-const IDS: ReadonlySet<string> = new Set(['msg', 'timer', 'work', 'span']);
+/** If nodes cannot be compared, idle ones cannot share a lane. They then keep theirs only among this many nodes. */
+const MAX_UNCOMPARED_NODES = 12;
+/** Fields that only number a message, a timer, a span or a request of a user's protocol. */
+const IDS: ReadonlySet<string> = new Set(['msg', 'timer', 'work', 'span', '#']);
+/** Kinds that strips, blocks and heads draw even if the event itself is not shown. */
+const LASTING: ReadonlySet<number> = new Set(
+  (['state', 'crash', 'restart', 'pause', 'resume', 'clock-set', 'partition', 'heal', 'note'] as const).map(
+    (kind) => KIND[kind],
+  ),
+);
 
 /** What happened to one node, as maps from a description to its event. */
 interface History {
@@ -50,7 +58,8 @@ export function compareNodes(trace: Trace, events: ArrayLike<number>, noted: rea
   if (events.length === 0 || events.length > MAX_MOMENT_EVENTS || explainedOf(trace) !== undefined) return [];
   const story = new Set(Array.from(events));
   const likeness: Likeness[] = nodes.map((_, like) => ({ like }));
-  if (trace.length <= MAX_EVENTS && nodes.length <= MAX_NODES)
+  const canCompare = trace.length <= MAX_EVENTS && nodes.length <= MAX_NODES;
+  if (canCompare)
     for (const { histories, drawn } of historiesByRole(trace, story)) {
       const notedAt = ({ node }: History): number => Math.min(...noted.filter((event) => trace.node[event] === node));
       const isNoted = (history: History): number => Number(notedAt(history) < Infinity);
@@ -64,7 +73,7 @@ export function compareNodes(trace: Trace, events: ArrayLike<number>, noted: rea
         if (until < Infinity) distinct.push(history);
       }
     }
-  const isNeeded = neededNodes(trace, story);
+  const isNeeded = neededNodes(trace, story, canCompare || nodes.length <= MAX_UNCOMPARED_NODES);
   return likeness.map((each, node) => (isNeeded[node] === true ? each : { ...each, isIdle: true }));
 }
 
@@ -72,16 +81,18 @@ export function compareNodes(trace: Trace, events: ArrayLike<number>, noted: rea
  * A node is needed if the story has an event of it or names it. So are the other nodes of its role, or of a figure
  * that they share, unless they are clients: a replica that receives nothing is missing from a quorum, or is stale.
  */
-function neededNodes(trace: Trace, story: ReadonlySet<number>): boolean[] {
+function neededNodes(trace: Trace, story: ReadonlySet<number>, withPeers: boolean): boolean[] {
   const { nodes, show } = trace.header;
   const names = new Set<unknown>();
   const roles = new Set<string | undefined>();
-  const clientRoles = new Set<string | undefined>([undefined, 'client']);
+  const clientRoles = new Set<string | undefined>(['client']);
   for (const event of story) {
     const { id, role } = nodes[trace.node[event]!]!;
     const detail = trace.detail(event) as PartitionFields & { readonly facts?: { readonly among?: string } };
     names.add(id).add(detail.to).add(detail.from);
-    roles.add(role).add(detail.facts?.among);
+    // Nodes without a role are peers if they vote.
+    if (role !== undefined || trace.kind[event] === KIND.vote || trace.kind[event] === KIND.quorum) roles.add(role);
+    if (detail.facts?.among !== undefined) roles.add(detail.facts.among);
     if (trace.kind[event] === KIND.partition) for (const name of partitionGroups(detail).flat()) names.add(name);
     if (show?.clients?.includes(id) === true) clientRoles.add(role);
   }
@@ -89,7 +100,7 @@ function neededNodes(trace: Trace, story: ReadonlySet<number>): boolean[] {
     const shared = figure.is === 'spread' || figure.lane === false ? [] : listOf(figure.role);
     if (shared.some((role) => roles.has(role))) for (const role of shared) roles.add(role);
   }
-  return nodes.map(({ id, role }) => names.has(id) || (roles.has(role) && !clientRoles.has(role)));
+  return nodes.map(({ id, role }) => names.has(id) || (withPeers && roles.has(role) && !clientRoles.has(role)));
 }
 
 /** Groups the nodes that have the same head. `drawn` has the descriptions that the lane of any of them draws. */
@@ -110,7 +121,7 @@ function historiesByRole(
   const { rowAt } = groupMoments(trace, [...story]);
   const instantOf = (event: number): string => `${trace.t[event]} ${trace.kind[event]} ${trace.label[event]}`;
   const instants = new Set(Array.from(story, instantOf));
-  const eventsOf = eventsByNode(trace, (event) => trace.kind[event] === KIND.state || instants.has(instantOf(event)));
+  const eventsOf = eventsByNode(trace, (event) => LASTING.has(trace.kind[event]!) || instants.has(instantOf(event)));
   return candidates.map((group) => {
     const drawn = new Set<string>();
     const histories = group.map((node): History => {
@@ -119,8 +130,7 @@ function historiesByRole(
         let key = describe(trace, event, node);
         while (history.all.has(key)) key += '+';
         history.all.set(key, event);
-        // Strips and blocks also draw the state changes that the story omits.
-        if (story.has(event) || trace.kind[event] === KIND.state) drawn.add(key);
+        if (story.has(event) || LASTING.has(trace.kind[event]!)) drawn.add(key);
         const { ignored } = trace.detail(event) as { readonly ignored?: string };
         if (story.has(event)) history.shown.set(`${key} ${rowAt(event)} ${ignored}`, event);
       }
@@ -160,10 +170,12 @@ function describe(trace: Trace, event: number, self: number): string {
     return `${event} ${partitionGroups(detail as PartitionFields).map((group) => group.includes(id))}`;
   const isOwn = node[event] === self;
   const withoutSelf = (fields: object): unknown[] =>
-    Object.entries(fields).map(([field, value]) => [field, value === id || value]);
+    Object.entries(fields).flatMap(([field, value]) =>
+      IDS.has(field) ? [] : [field, value === id ? ['self'] : value],
+    );
   const { body = {}, ...rest } = detail as { readonly body?: object };
   // Whether a peer ignores a message is nothing that this node did.
-  const fields = Object.entries(rest).filter(([field]) => !IDS.has(field) && (isOwn || field !== 'ignored'));
+  const fields = Object.entries(rest).filter(([field]) => isOwn || field !== 'ignored');
   return JSON.stringify([
     [t[event], kind[event], label[event], isOwn || node[event]],
     // The start of a message or of a timeout is drawn too.

@@ -17,6 +17,7 @@ import { storyEvents } from '../../../src/trace/story';
 import { KIND } from '../../../src/trace/trace';
 import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles, idOf } from '../../bundled';
+import { IMPORTS, runProtocol } from '../../own/protocols';
 import { quarterOf } from '../../sampling';
 
 const SCENARIOS = bundledFiles('.scenario.yaml');
@@ -95,6 +96,28 @@ describe('the lanes of a story', () => {
     expect(lanesOf(trace, { hiddenFrom: crash + 1 })).toContain('a2');
   });
 
+  test('a part of a story does not merge a node that crashed before it', () => {
+    const trace = paxos('{ crash: { node: a2, at: 1ms } }', 'a1, a2, a3, a4');
+    const a2 = trace.header.nodes.findIndex(({ id }) => id === 'a2');
+    const likeness = compareNodes(trace, [eventOf(trace, KIND.quorum, 'p1')]);
+    expect(likeness[a2]!.until).toBe(eventOf(trace, KIND.crash, 'a2'));
+  });
+
+  test('the replicas of a user’s protocol share a lane, although each request has its own id', () => {
+    const protocol = `${IMPORTS}
+export class Replica extends Node {
+  static names = ['r1', 'r2', 'r3'];
+  value = '';
+  put(value: string) { this.value = value; }
+}
+export class User extends Client {
+  static names = ['alice'];
+  async write() { await Promise.all(this.all(Replica).map((replica) => replica.put('tea'))); }
+}`;
+    const keys = 'network: { latency: 10ms }\nworkload: [{ at: 0ms, client: alice, op: write }]\nuntil: 1s';
+    expect(lanesOf(runProtocol(protocol, keys).trace).sort()).toEqual(['alice', 'r1 r2 r3']);
+  });
+
   test('an event with a note is drawn itself', () => {
     const trace = paxos('', 'a1, a2, a3, a4');
     const noted = ['a1', 'a3'].map((name) => eventOf(trace, KIND.deliver, name));
@@ -146,6 +169,7 @@ describe('the picture of a shared lane', () => {
 
 test.each([
   [['replica-1'], 'replica', 80, ['replica-1'], ''],
+  [['alice'], 'client', 80, ['alice'], ''],
   [['a1'], 'acceptor', 80, ['a1'], 'acceptor'],
   [['lieutenant-1'], 'general', 80, ['lieutenant-1'], 'general'],
   [['payment-service-1'], '', 80, ['payment-', 'service-1'], ''],
