@@ -43,11 +43,11 @@ test('the story omits periodic messages that repeat and change nothing but a fla
   expect(syncs.map((i) => trace.t[i])).toEqual([0, 1_100_000]);
 });
 
-test('the lanes name each field, and a role has its term', () => {
+test('the lanes name each value, and a role has its term', () => {
   const { texts } = drawStory(trace, [], { timeDirection: 'down', size: { acrossPx: 950, alongPx: 660 } });
   const inLanes = texts.filter(({ classes }) => classes.includes('strip-text') || classes.includes('figure-text'));
   expect(inLanes.map(({ text }) => text)).toEqual(
-    expect.arrayContaining(['active', 'term 1', 'log', 'tea', 'next', 'f: 1', 'length']),
+    expect.arrayContaining(['active', 'term 1', 'tea', 'f: 1', 'length']),
   );
 });
 

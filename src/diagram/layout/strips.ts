@@ -95,6 +95,8 @@ export interface Placed {
   readonly node: number;
   readonly x: number;
   readonly top: number;
+  /** False if no arrow crosses it. */
+  readonly mayBeCrossed: boolean;
 }
 
 export interface LaneStrip {

@@ -11,7 +11,7 @@ import type { Extent } from '../layout/occupied';
 import { round } from '../round';
 import { placeStrips } from './place';
 import { positionToY } from '../placement/row-positions';
-import type { Placed, Position } from '../layout/strips';
+import type { Placed, Position, Segment } from '../layout/strips';
 
 const HATCH_PX = 9;
 /** Distance between a strip and the labels. */
@@ -78,6 +78,7 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
   const { layers, whole } = frame;
   const nextKey = createKeys();
   const yOf = positionToY(frame);
+  const lines = frame.obstacles.filter(({ coverable, isOfStrip }) => coverable === true && isOfStrip !== true);
   const labelled = whole || texts.length === 0 ? [] : labels.map(([, box]) => extentOf(box, LABEL_PX));
   for (const text of texts) {
     const { content } = text;
@@ -99,11 +100,14 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
       const glyph = onScreen(frame, ...at);
       layers.labels.glyph(nextKey(event), piece.className, piece.d, glyph.x, glyph.y);
     }
-    // Arrows and hatching run behind the text.
-    const className = `strip-plate ${'at' in content ? '' : tintAt(frame, yOf, text)}`;
-    const [insideX, insideY] = 'at' in content ? [3, 2] : [0, 0];
-    const d = roundedRect(acrossPx - 2 * insideX, alongPx - 2 * insideY);
-    layers.chips.path(nextKey(event), className, d, extent.left + insideX, extent.top + insideY);
+    // Arrows, hatching and lines along the lane run behind the text.
+    const below = segmentsAt(frame, yOf, text);
+    if (text.mayBeCrossed || below.some(({ isHatched }) => isHatched) || lines.some((line) => overlap(line, extent))) {
+      const tint = 'at' in content ? undefined : below.find(({ x, isBlock }) => x === content.x && !isBlock)?.style;
+      const [insideX, insideY] = 'at' in content ? [3, 2] : [0, 0];
+      const d = roundedRect(acrossPx - 2 * insideX, alongPx - 2 * insideY);
+      layers.chips.path(nextKey(event), `strip-plate ${tint ?? ''}`, d, extent.left + insideX, extent.top + insideY);
+    }
     const padPx = Math.max(0, (to.y - from.y) / 2 - 6);
     const box = { x, y: middle + 4, anchor: 'middle', widthPx: to.x - from.x, padPx } as const;
     if (frame.printed === undefined) frame.labelBounds.push({ ...bounds, box });
@@ -118,8 +122,8 @@ function overlap(a: Extent, b: Extent): boolean {
   return a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
 }
 
-/** Returns the classes of the look and colour of the strip on which a text stands, or ''. */
-function tintAt({ lanes }: Frame, yOf: (at: Position) => number, { node, content, top }: Placed): string {
+/** Returns the strips and the block at the top of a text. */
+function segmentsAt({ lanes }: Frame, yOf: (at: Position) => number, { node, top }: Placed): readonly Segment[] {
   const { segments } = lanes.strips!.lanes.find((strip) => strip.node === node)!;
-  return segments.find(({ from, to, x }) => x === content.x && yOf(from) <= top && top < yOf(to))?.style ?? '';
+  return segments.filter(({ from, to }) => yOf(from) <= top && top < yOf(to));
 }

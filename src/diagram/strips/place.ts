@@ -97,12 +97,20 @@ export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows 
       .filter((other) => shareColumn(other.content, content))
       .map((other): Range => [other.top, other.top + other.content.alongPx]),
   ];
-  const texts = stops.flatMap((stop) =>
-    stop.texts.map(({ content, offsetPx }) => ({ content, top: yOf(stop.at) + offsetPx })),
-  );
-  for (const { content, top } of texts.sort((a, b) => Number('at' in b.content) - Number('at' in a.content)))
-    if (takenFor(content).every(([from, to]) => to <= top || from >= top + content.alongPx))
-      placed.push({ content, node, x: x + content.x, top });
+  const put = (content: Caption | Card, top: number): void => {
+    const mayBeCrossed = arrows?.some(([from, to]) => to > top && from < top + content.alongPx) ?? true;
+    placed.push({ content, node, x: x + content.x, top, mayBeCrossed });
+  };
+  const texts = stops.flatMap((stop) => stop.texts.map((text) => ({ ...text, y: yOf(stop.at) })));
+  for (const { content, offsetPx, y } of texts.sort((a, b) => Number('at' in b.content) - Number('at' in a.content))) {
+    // In a window, a card may start at its event instead.
+    const top = ('at' in content ? [y + offsetPx, y - GAP_PX] : [y + offsetPx]).find(
+      (each) =>
+        ('at' in content || each + content.alongPx <= yOf(content.to)) &&
+        takenFor(content).every(([from, to]) => to <= each || from >= each + content.alongPx),
+    );
+    if (top !== undefined) put(content, top);
+  }
   for (const content of captions.filter(({ isOfPeriod }) => isOfPeriod)) {
     const freeOf = (more: readonly Range[]): Range[] =>
       freeRanges(yOf(content.from), yOf(content.to), [...takenFor(content), ...more]).filter(
@@ -110,8 +118,7 @@ export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows 
       );
     const range = freeOf(arrows ?? [])[0] ?? freeOf([]).at(-1);
     if (range === undefined) continue;
-    const top = arrows === undefined ? range[0] + GAP_PX : (range[0] + range[1] - content.alongPx) / 2;
-    placed.push({ content, node, x, top });
+    put(content, arrows === undefined ? range[0] + GAP_PX : (range[0] + range[1] - content.alongPx) / 2);
   }
   return placed;
 }

@@ -222,7 +222,10 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
       const undone: Box[] =
         draft?.isConfirmed && !wasApplied(draft, cell.stored?.text) ? [{ text: draft.text, look: 'lost' }] : [];
       const [first = plain('removed'), ...rest] = [...afterRestart(event, boxes, before), ...undone];
-      const isOnlyKey = key === 'value' || Object.keys(column.source.fields ?? {}).length === 1;
+      const { fields = {}, say } = column.source;
+      // A template words the value of an only field itself.
+      const isOnlyKey =
+        key === 'value' || (Object.keys(fields).length === 1 && (say !== undefined || !Array.isArray(fields)));
       emit({
         event,
         part: history.indexOf(key),

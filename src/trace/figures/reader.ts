@@ -32,7 +32,7 @@ export interface LaneChange {
   readonly boxes: readonly Box[];
   /** True for a new value, which belongs to the story. */
   readonly isNew: boolean;
-  /** The key of a cell, unless the figure has only one key. */
+  /** The key of a cell, unless its value needs no name. */
   readonly key?: string | undefined;
   /** Default: on the lane. */
   readonly place?: 'arrow' | undefined;

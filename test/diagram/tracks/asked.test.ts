@@ -57,7 +57,7 @@ describe('spans', () => {
       ]),
       'span',
     );
-    expect(texts).toEqual(['crashed', 'holds lock on x, y', 'holds lock on x, y · waits for…', 'stalled']);
+    expect(texts).toEqual(['stalled', 'crashed', 'holds lock on x, y', 'holds lock on x, y · waits for…']);
     expect(words).toEqual(['holds lock on x, y', 'holds lock on x, y · waits for z', 'stalled', '']);
     expect([shapes('strip-block', 'role'), shapes('strip-block', 'hatch', 'waits')]).toEqual([2, 1]);
   });

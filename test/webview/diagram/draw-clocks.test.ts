@@ -103,7 +103,7 @@ describe('uncertainty interval', () => {
     ]);
     const others = render(monotonic, { clocks: 'recorded', spacing: 'scale', usPerPx: 100, heightPx: 2000 });
     expect(others.find('interval')).toEqual([]);
-    expect(others.cards).toEqual(['7 ms', '{a: 1}']);
+    expect(others.cards).toEqual(['monotonic 7 ms', 'vector {a: 1}']);
   });
 
   test('does not overlap other intervals on the same lane', () => {
