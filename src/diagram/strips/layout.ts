@@ -41,8 +41,6 @@ const MAX_PX = 230;
 const SHARE = 0.62;
 const MAX_SHARE = 0.74;
 const KEYS_SHARE = 0.8;
-/** The share of its width that a text usually needs in two lines. */
-const TWO_LINES = 0.6;
 const MAX_KEYS = 3;
 
 /** Returns the lanes of a short story with their strips. Other diagrams get theirs with each window (window.ts). */
@@ -121,11 +119,7 @@ function layOutRole(
   const sizeOf = (items: readonly Item[], softPx: number, hardPx: number): number => {
     const needs = items
       .flatMap((item) => widthsOf(item, ruler))
-      .map(
-        (widths) =>
-          widths.find((px) => px + PAD_PX <= softPx) ??
-          Math.max(widths[2]!, Math.min(softPx - PAD_PX, TWO_LINES * widths[0]!)),
-      );
+      .map((widths) => widths.find((px) => px + PAD_PX <= softPx) ?? Math.max(widths.at(-1)!, softPx - PAD_PX));
     return Math.ceil(Math.max(MIN_PX, Math.min(Math.max(...needs) + PAD_PX + 2, hardPx)));
   };
   const stateItems = (contents: readonly LaneContent[]): Item[] =>

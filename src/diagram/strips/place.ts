@@ -34,6 +34,8 @@ interface LaneSpace {
 
 const GAP_PX = 2;
 const SIGN_HALF_PX = 8;
+/** A card of a window starts at most this far below its event, because rows do not grow for a stack. */
+const MAX_STACK_PX = 20;
 /** The rounding error of a row's position. */
 const TOLERANCE_PX = 0.05;
 
@@ -106,7 +108,9 @@ export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows 
     // In a window, a card may start at its event instead.
     const top = ('at' in content ? [y + offsetPx, y - GAP_PX] : [y + offsetPx]).find(
       (each) =>
-        ('at' in content || each + content.alongPx <= yOf(content.to)) &&
+        ('at' in content
+          ? arrows !== undefined || each - y <= MAX_STACK_PX
+          : each + content.alongPx <= yOf(content.to)) &&
         takenFor(content).every(([from, to]) => to <= each || from >= each + content.alongPx),
     );
     if (top !== undefined) put(content, top);

@@ -21,13 +21,13 @@ const UNIT_SAFE = / (?![mµ]?s\b)/;
 /** A space, except within “term 2” or “10 ms”. */
 const BREAKABLE = / (?!\d{1,3}$|[mµ]?s\b|[=<>–] )/;
 
-/** Returns the widths that a text needs in one line, with a line for each clause, and with a line for each word. */
+/** Returns the widths that a text needs in one line, as two clauses, as two even lines, and with a line for each word. */
 export function widthsOf(item: Item, ruler: Ruler): readonly (readonly number[])[] {
   const measure = (text: string, factor: number, padPx: number): number[] =>
-    [[text], clausesOf(text), text.split(UNIT_SAFE)].map(
+    [[text], clausesOf(text), halvesOf(text), text.split(UNIT_SAFE)].map(
       (lines) => Math.max(...lines.map((line) => ruler.widthPx(line))) * factor + padPx,
     );
-  if ('intervals' in item) return [[MIN_BARS_PX, MIN_BARS_PX, 0]];
+  if ('intervals' in item) return [[MIN_BARS_PX, 0]];
   if ('text' in item) return [measure(item.text, factorOf(item.className), 0)];
   const boxes = item.boxes.map((box) => measure(boxText(box), boxFactor(box), padOf(box)));
   const linePx = boxes.reduce((sum, [px]) => sum + px! + BOX_GAP_PX, -BOX_GAP_PX);
@@ -147,7 +147,7 @@ function boxText({ text, note }: HuedBox): string {
   return note === undefined ? text : `${text}, ${note}`;
 }
 
-/** Breaks a text between words. Of two clauses, the second starts on a new line. */
+/** Breaks a text between words. Its last clause starts on a new line. */
 function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {
   // The lane's width was computed from the same texts, so allow for rounding.
   const maxPx = limitPx + 0.01;
@@ -165,8 +165,13 @@ function wrap(ruler: Ruler, text: string, limitPx: number): readonly string[] {
 }
 
 function clausesOf(text: string): readonly string[] {
-  const clauses = text.split(/(?<=[:,]) /);
-  return clauses.length === 2 ? clauses : [text];
+  return text.split(/(?<=[:,]) (?!.*[:,] )/);
+}
+
+function halvesOf(text: string): readonly string[] {
+  const words = text.split(BREAKABLE);
+  const splits = words.map((_, k) => [words.slice(0, k).join(' '), words.slice(k).join(' ')] as const);
+  return splits.sort(([a, b], [c, d]) => Math.max(a.length, b.length) - Math.max(c.length, d.length))[0]!;
 }
 
 function factorOf(className: string): number {

@@ -92,7 +92,7 @@ export function withWindowStrips(frame: Frame, folds: readonly number[]): Lanes 
   });
   const taken = folds.map((event): Range => [yOf(axis, event) - axis.rowPx / 2, yOf(axis, event) + axis.rowPx / 2]);
   // An export cannot be scrolled to the rest of a text.
-  if (frame.printed !== undefined) taken.push([-Infinity, frame.top]);
+  if (frame.printed !== undefined) taken.push([-Infinity, frame.top], [range.end + PAD_PX, Infinity]);
   const placed = lanes.flatMap((strip) => {
     const x = laneX(frame.lanes, strip.node);
     const signs = frame.spots.filter((spot) => spot.x === x).map(({ y }) => y);

@@ -114,9 +114,19 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     if (!isNew && (before === undefined || hasSamePositions(before, lists))) return;
     const { name } = rows[part]!;
     const changed = [...changedBoxes(earlier, lists), ...removed];
-    const moved = lists.marks.find(({ at }, k) => earlier !== undefined && at !== earlier.marks[k]!.at);
-    const boxes = changed.length === 0 && moved !== undefined ? [plain(`${moved.word} ${moved.at}`)] : changed;
+    const boxes = changed.length > 0 || earlier === undefined ? changed : otherChange(earlier, lists);
     emit({ event, part, boxes: name === undefined || boxes.length === 0 ? boxes : [plain(name), ...boxes], isNew });
+  }
+
+  /** Names the entry that has left a queue, or the mark that has moved. */
+  function otherChange(before: Lists, now: Lists): readonly Box[] {
+    const left = figure.queue === true && before.length <= LARGE_ENTRIES ? changedBoxes(now, before).at(-1) : undefined;
+    const moved = now.marks.find(({ at }, k) => at !== before.marks[k]!.at);
+    return left !== undefined
+      ? [plain(`${left.text} removed`)]
+      : moved === undefined
+        ? []
+        : [plain(`${moved.word} ${moved.at}`)];
   }
 
   /** Returns the last entries that are new or have become safe. An entry that only moves has not changed. */

@@ -114,7 +114,7 @@ it('shows the newest entries of a queue, and does not treat a served entry as lo
     sets(2, 'cpu', { works: ['b'], waits: [] }),
     sets(3, 'cpu', { works: [] }),
   ]);
-  expect(small(trace)).toEqual({ 0: '(c) (d)', 1: '[b]' });
+  expect(small(trace)).toEqual({ 0: '(c) (d)', 1: '[b]', 2: 'b removed' });
 });
 
 it('shows the messages on a link to an observer, but not to a node', () => {
