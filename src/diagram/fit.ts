@@ -23,7 +23,9 @@ import { fitStrips } from './strips/place';
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
 /** Range of the lane widths. Only lanes of `ample` width leave extra space after the last one, for its labels. */
-const LANE_PX = { min: 68, ample: 124, max: 360 };
+const LANE_PX = { min: 68, ample: 170, max: 360 };
+/** A longer name is abbreviated. */
+const MAX_NAME_PX = 124;
 export const TRAIL_PX = 64;
 /** A name has a larger font than the ruler. */
 export const NAME_SCALE = (13 / 11) * BOLD_WIDTH_FACTOR;
@@ -80,7 +82,7 @@ export function fitLanes(
   // A name wraps after a separator.
   const words = names.flatMap((name) => name.split(/(?<=[-_./ ])/));
   const gutterPx = Math.ceil(widest(times) * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
-  const minLanePx = clamp(Math.ceil(widest(words) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, LANE_PX.ample);
+  const minLanePx = clamp(Math.ceil(widest(words) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, MAX_NAME_PX);
   const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, 0, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
 }
@@ -94,12 +96,13 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   const maxGapPx = MAX_LABEL_ROWS * minRowPx(frame);
   let axis = fitRows(frame, labelGaps, maxPx);
   for (let pass = 0; pass < LABEL_PASSES; pass++) {
-    const ys = rowYs(axis);
-    const rows = draw(options, axis, true)
-      .misfits.flatMap((misfit) => (misfit.isMinor ? [] : rowsToGrow(axis, misfit)))
-      .filter((row) => row > 0 && row < ys.length && ys[row]! - ys[row - 1]! < maxGapPx - 1);
+    const gaps = rowYs(axis).map((y, row, ys) => y - (ys[row - 1] ?? -Infinity));
+    const canGrow = (row: number): boolean => gaps[row]! < maxGapPx - 1;
+    if (!gaps.some((_, row) => canGrow(row))) break;
+    const { misfits } = draw(options, axis, true);
+    const rows = misfits.flatMap((misfit) => (misfit.isMinor ? [] : rowsToGrow(axis, misfit))).filter(canGrow);
     if (rows.length === 0) break;
-    for (const row of rows) labelGaps.set(row, Math.min(maxGapPx, (ys[row]! - ys[row - 1]!) * GROWTH));
+    for (const row of rows) labelGaps.set(row, Math.min(maxGapPx, gaps[row]! * GROWTH));
     axis = fitRows(frame, labelGaps, maxPx);
   }
   return axis;

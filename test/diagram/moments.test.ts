@@ -72,13 +72,13 @@ describe('the axis of a story', () => {
   const ys = (of: Axis): number[] => Array.from({ length: trace.length }, (_, event) => yOf(of, event));
 
   it('gives a hidden event the row of its instant, and makes a long wait taller', () => {
-    expect(ys(axis)).toEqual([5, 15, 15, 20, 25, 35, 65]);
-    expect(heightOf(axis)).toBe(70);
+    expect(ys(axis)).toEqual([5, 15, 15, 20, 25, 35, 50]);
+    expect(heightOf(axis)).toBe(55);
   });
 
   it('grows the space above one row, and still maps between time and position', () => {
     const grown = { ...axis, offsets: moments.offsets.map((offset, row) => (row < 2 ? offset : offset + 1)) };
-    expect(ys(grown)).toEqual([5, 15, 15, 25, 35, 45, 75]);
+    expect(ys(grown)).toEqual([5, 15, 15, 25, 35, 45, 60]);
     expect([yOfTime(grown, 15), timeAt(grown, 25)]).toEqual([25, 15]);
   });
 

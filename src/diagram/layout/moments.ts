@@ -16,9 +16,8 @@ export const MAX_MOMENT_EVENTS = 5_000;
 const MAX_LABELLED = 3;
 /** A wait is long if it is this many times the median interval between rows. */
 const LONG_WAIT = 20;
-/** Height of the shortest and of the longest long wait, in rows. */
-const MIN_WAIT_ROWS = 1.6;
-const MAX_WAIT_ROWS = 3;
+/** Height of a long wait, in rows. */
+const WAIT_ROWS = 1.5;
 
 /** Kinds that are drawn across all lanes, and so have a row of their own. */
 const ACROSS_LANES: ReadonlySet<number> = new Set([KIND.partition, KIND.heal]);
@@ -178,15 +177,10 @@ function startOf(columns: Columns, first: number, previous: number): number {
   return from;
 }
 
-/** Returns the distance of each row from the previous one, in rows. It grows with the logarithm of a long wait. */
+/** Returns the distance of each row from the previous one, in rows. */
 function waitsOf(timesUs: readonly number[]): number[] {
   const intervals = timesUs.map((us, row) => us - (timesUs[row - 1] ?? us));
   const sorted = intervals.filter((us) => us > 0).sort((a, b) => a - b);
   const longUs = LONG_WAIT * (sorted[(sorted.length - 1) >> 1] ?? Infinity);
-  const count = intervals.filter((us) => us >= longUs).length;
-  // Many waits share the extra space, or they would push the story out of the window.
-  const maxRows = Math.max(MIN_WAIT_ROWS, Math.min(MAX_WAIT_ROWS, 1 + MAX_WAIT_ROWS / count));
-  return intervals.map((us) =>
-    us < longUs ? 1 : Math.min(maxRows, MIN_WAIT_ROWS + Math.round(Math.log2(us / longUs) * 6) / 10),
-  );
+  return intervals.map((us) => (us < longUs ? 1 : WAIT_ROWS));
 }
