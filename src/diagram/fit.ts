@@ -33,7 +33,7 @@ const NAME_PAD_PX = 12;
 /** The space around the marker of the current time. */
 const TIME_PAD_PX = 22;
 
-/** The rows around a label that covers an arrow or a mark grow by this factor, at most `LABEL_PASSES` times. */
+/** The rows around a label without a clear position grow by this factor, at most `LABEL_PASSES` times. */
 const GROWTH = 1.5;
 const LABEL_PASSES = 2;
 /** Beyond this many min rows, a label lacks width rather than height. */
@@ -65,6 +65,9 @@ export type FitOptions = Pick<
   'scene' | 'axis' | 'lanes' | 'contentWidthPx' | 'rightward' | 'ruler' | 'noted' | 'clocks' | 'printed'
 >;
 
+/** The min distance of a row from the previous one, for the rows whose labels need space. */
+type LabelGaps = ReadonlyMap<number, number>;
+
 /** Spreads the lanes of a downward story over `widthPx`. `markersPx` is additional space in the gutter. */
 export function fitLanes(
   {
@@ -91,19 +94,24 @@ export function fitLanes(
 export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   if (!isShortStory(options.axis, options.lanes)) return options.axis;
   const { frame } = draw(options, options.axis, false);
-  /** The min distance of a row from the previous one, where labels need it. */
-  const labelGaps = new Map<number, number>();
   const maxGapPx = MAX_LABEL_ROWS * minRowPx(frame);
+  let labelGaps: LabelGaps = new Map();
   let axis = fitRows(frame, labelGaps, maxPx);
   for (let pass = 0; pass < LABEL_PASSES; pass++) {
     const gaps = rowYs(axis).map((y, row, ys) => y - (ys[row - 1] ?? -Infinity));
     const canGrow = (row: number): boolean => gaps[row]! < maxGapPx - 1;
     if (!gaps.some((_, row) => canGrow(row))) break;
-    const { misfits } = draw(options, axis, true);
-    const rows = misfits.flatMap((misfit) => (misfit.isMinor ? [] : rowsToGrow(axis, misfit))).filter(canGrow);
-    if (rows.length === 0) break;
-    for (const row of rows) labelGaps.set(row, Math.min(maxGapPx, gaps[row]! * GROWTH));
+    const misfits = draw(options, axis, true).misfits.filter((misfit) => rowsToGrow(axis, misfit).some(canGrow));
+    if (misfits.length === 0) break;
+    const grownFor = (labels: readonly Misfit[]): LabelGaps => {
+      const rows = labels.flatMap((misfit) => rowsToGrow(axis, misfit)).filter(canGrow);
+      return new Map([...labelGaps, ...rows.map((row) => [row, Math.min(maxGapPx, gaps[row]! * GROWTH)] as const)]);
+    };
+    // A label that covers only a lane is legible on its plate, so it gets space only if the story still fits.
+    const major = misfits.filter(({ isMinor }) => !isMinor);
+    labelGaps = grownFor(heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx ? misfits : major);
     axis = fitRows(frame, labelGaps, maxPx);
+    if (major.length === 0) break;
   }
   return axis;
 }
@@ -126,7 +134,7 @@ function draw(options: FitOptions, axis: Axis, placesLabels: boolean): DrawnWind
 }
 
 /** Returns the widest spacing that fits `maxPx`, or else the tightest one. */
-function fitRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, maxPx: number): Axis {
+function fitRows(frame: Frame, labelGaps: LabelGaps, maxPx: number): Axis {
   const widest = spaceRows(frame, labelGaps, 1);
   if (heightOf(widest) <= maxPx) return widest;
   let best = spaceRows(frame, labelGaps, 0);
@@ -139,7 +147,7 @@ function fitRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, maxPx: nu
 }
 
 /** `ease` ranges from 0, where a row gets only the space that it needs, to 1 for the row height and the full waits. */
-function spaceRows(frame: Frame, labelGaps: ReadonlyMap<number, number>, ease: number): Axis {
+function spaceRows(frame: Frame, labelGaps: LabelGaps, ease: number): Axis {
   const { axis } = frame;
   const minPx = minRowPx(frame);
   const gapPx = (rows: number): number => minPx + (rows * axis.rowPx - minPx) * ease;
