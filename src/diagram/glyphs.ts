@@ -9,8 +9,8 @@ export const CROSS = 'M-5.500 -5.500L5.500 5.500M5.500 -5.500L-5.500 5.500';
 /** The end of a message that is still in flight, or whose outcome was not recorded. */
 export const OPEN_END = 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0 -4 0z';
 /** A violation, or the event that the sentence below the diagram is about. */
-export const RING_PX = 12;
-export const RING = 'M-12 0a12 12 0 1 0 24 0a12 12 0 1 0 -24 0z';
+export const RING_PX = 11;
+export const RING = 'M-11 0a11 11 0 1 0 22 0a11 11 0 1 0 -22 0z';
 /** An ellipsis for simultaneous events that do not fit. */
 export const MORE = 'M-4 0h0.01M0 0h0.01M4 0h0.01';
 /** A page with a folded corner, for notes pinned to an event. */

@@ -18,7 +18,7 @@ import type { Layer } from '../layer';
 import { round } from '../round';
 
 const MAX_EFFECTS = 12;
-const RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0z';
+const RING = 'M-7.5 0a7.5 7.5 0 1 0 15 0a7.5 7.5 0 1 0 -15 0z';
 /** Maximum number of events at the current position that get their own veil. */
 const MAX_AHEAD = 200;
 

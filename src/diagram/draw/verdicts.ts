@@ -12,7 +12,7 @@ import { pointOf } from '../mark-positions';
 const RING_PART = 5;
 const CARD_RING_PX = 3.5;
 
-/** Call before the strips are drawn, whose captions avoid the rings. */
+/** The rings are in the top layer, because the plates and boxes of a strip would cover them. */
 export function drawRings(frame: Frame): void {
   const conclusion = conclusionOf(frame.scene);
   for (const event of frame.events)
@@ -39,10 +39,10 @@ function drawRing(frame: Frame, event: number, look: string): void {
   if (card !== undefined) {
     const [acrossPx, alongPx] = [card.acrossPx + 2 * CARD_RING_PX, card.alongPx + 2 * CARD_RING_PX];
     const [d, left] = [roundedRect(acrossPx, alongPx, 6), laneX(frame.lanes, node) - acrossPx / 2];
-    frame.layers.lines.path(key, className, d, left, top - alongPx / 2);
+    frame.layers.labels.path(key, className, d, left, top - alongPx / 2);
     frame.obstacles.push({ left, right: left + acrossPx, top: top - alongPx / 2, bottom: top + alongPx / 2 });
     return;
   }
-  frame.layers.lines.glyph(key, className, RING, x, top);
+  frame.layers.labels.glyph(key, className, RING, x, top);
   frame.obstacles.push({ left: x - RING_PX, right: x + RING_PX, top: top - RING_PX, bottom: top + RING_PX });
 }

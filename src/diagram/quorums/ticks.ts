@@ -93,7 +93,7 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
   const { layers, lanes, scene } = frame;
   const y = yOf(frame.axis, event);
   const top = y - frame.base;
-  const look = `${row.state} ${/^client-\d/.exec(operationClass(scene, event))?.[0] ?? ''}`.trim();
+  const look = `${row.state} ${operationClass(scene, event)}`.trim();
   const xs = [laneX(lanes, scene.columns.node[event]!)];
   for (const vote of ['granted', 'refused', 'missing'] as const)
     for (const node of nodesOf(frame, row[vote])) {

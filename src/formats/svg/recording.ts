@@ -44,7 +44,7 @@ const VEILED: ReadonlySet<LayerName> = new Set(['bands', 'lanes', 'bars', 'regio
 /** The classes that reveal the fate of a message in flight. */
 const FATES = / lost\b/g;
 /** Shapes among the lines that begin above the row of their event. */
-const REACHES_BACK = /quorum|strip|card|decisive/;
+const REACHES_BACK = /quorum|strip|card/;
 /** The distance from a baseline to the top of its text. */
 const ASCENT_PX = 8;
 

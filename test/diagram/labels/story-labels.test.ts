@@ -101,7 +101,7 @@ test('a crash is only a block, and each violation only a ring in the row of its 
   run.add({ ...violation, t: 9, node: 'a', invariant: 'live', events: [] });
   const { texts, shapes } = run.draw();
   expect(texts.filter((text) => /safe|crashed|down/.test(text))).toHaveLength(1);
-  expect(shapes('decisive').map(({ at }) => at)).toEqual(shapes('mark').map(({ at }) => at));
+  expect(new Set(shapes('decisive').map(({ at }) => at))).toEqual(new Set(shapes('mark').map(({ at }) => at)));
   expect(shapes('mark')).toHaveLength(2);
 });
 
