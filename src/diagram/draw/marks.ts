@@ -23,7 +23,8 @@ import { positionOf } from '../placement/row-positions';
 import { timerStartOf } from '../strips/timers';
 import { markText } from '../labels/mark-text';
 import { hasTick, isSuperseded } from '../quorums/ticks';
-import { roleClassAt, roundWord } from '../tracks/role';
+import { roundWord } from '../labels/roles';
+import { roleClassAt } from '../tracks/role';
 import { drawBadge, drawLostBadge } from './badges';
 import { STATUS_KINDS, fanWidthPx, isMessage, markX, maxFanSlots, fanPosition } from '../mark-positions';
 

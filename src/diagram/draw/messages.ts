@@ -9,7 +9,7 @@ import type { Frame } from '../frame';
 import { operationClass } from '../colours';
 import { markX } from '../mark-positions';
 import { TICK_PX, hasTick } from '../quorums/ticks';
-import { faultyRoleAt } from '../tracks/role';
+import { faultyRoleAt } from '../labels/roles';
 import { round } from '../round';
 import { SELF_ARC_PX, headGap, messagePath } from '../message-path';
 import { requestArrowLabels, requestLossLabel, requestUnknownFateLabel } from '../labels/message-labels';

@@ -24,7 +24,7 @@ import { markText } from './mark-text';
 import { clippedHorizontally, clipped } from '../message-path';
 import type { Segment } from '../message-path';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { faultyRoleAt } from '../tracks/role';
+import { faultyRoleAt } from './roles';
 
 /** Minimum width at which a truncated message body is still useful. */
 const MIN_BODY_PX = 40;

@@ -5,7 +5,7 @@ import type { EventDetails } from '../../trace/trace';
 import type { Scene } from '../scene';
 import { comparisonText, rejectionAt } from '../tracks/rejects';
 import type { Rejection } from '../tracks/rejects';
-import { roundWord } from '../tracks/role';
+import { roundWord } from '../labels/roles';
 import type { StripRange } from './range';
 import type { CardContent } from './readings';
 

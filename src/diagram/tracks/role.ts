@@ -8,8 +8,9 @@ import type { Changes, EmitChange } from '../../trace/state/track-changes';
 import { fieldOf, maySetFields, textOf } from '../../trace/state/state-fields';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
-import type { BandLook, BandShow, EventDetail, EventDetails, Trace, TraceHeader } from '../../trace/trace';
+import type { BandShow, EventDetail, EventDetails, Trace } from '../../trace/trace';
 import { markAt } from '../labels/calls';
+import { bandShow, lookOf, roundWord } from '../labels/roles';
 import { detailIn, maxLabelPx } from '../frame';
 import type { Frame } from '../frame';
 import { yOf } from '../layout/axis';
@@ -48,15 +49,6 @@ export const role: Track = {
     return `${parts.join(', ')}${isTimed(scene) ? ` since ${formatTime(scene.columns.t[changes.event(k)]!)}` : ''}`;
   },
 };
-
-/** Returns the protocol's term for the rounds of a lane's node. */
-export function roundWord({ info, columns }: Pick<Scene, 'info' | 'columns'>, lane: number): string {
-  return bandShow(info.header, columns.nodes[lane]?.role)?.round?.word ?? 'round';
-}
-
-function bandShow({ show }: TraceHeader, nodeRole = ''): BandShow | undefined {
-  return show?.bands !== undefined && Object.hasOwn(show.bands, nodeRole) ? show.bands[nodeRole] : undefined;
-}
 
 interface Lane {
   readonly show: BandShow | undefined;
@@ -153,21 +145,6 @@ function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period
     hasDuration: false,
     replaces: isName ? said : undefined,
   };
-}
-
-/** Returns the look after change `k`. A node without a role rests. */
-function lookOf({ info, columns }: Scene, changes: Changes, k: number): BandLook {
-  const name = k < 0 ? '' : changes.text(k);
-  if (name === '') return 'rests';
-  return bandLookOf(name, bandShow(info.header, columns.nodes[columns.node[changes.event(k)]!]?.role)) ?? 'works';
-}
-
-/** Returns the name of the Byzantine role that the node of an event has, or ''. No other node can observe it. */
-export function faultyRoleAt(scene: Scene, event: number): string {
-  if (event < 0 || (scene.seenBy !== undefined && scene.seenBy.reader !== true)) return '';
-  const changes = scene.tracks.of(role.id, scene.columns.node[event]!);
-  const k = changes.at(event);
-  return lookOf(scene, changes, k) === 'lies' ? changes.text(k) : '';
 }
 
 /** Returns the first of the changes at the position of change `k`. Only the last of them is drawn. */

@@ -43,7 +43,7 @@ describe('a log', () => {
       { t: 2, node: 's1', kind: 'send', msg: 1, to: 's2', type: 'TooOld', body: {} },
     ]);
     expect(small(trace)[1]).toBe('<tea> deleted');
-    expect([0, 1].map((step) => large(trace, step)[0]!.match(/deleted/g)?.length)).toEqual([undefined, 1]);
+    expect([0, 1].map((step) => large(trace, step)?.[0]?.match(/deleted/g)?.length)).toEqual([undefined, 1]);
   });
 
   it('loses nothing if it is cleared and reloaded at one instant', () => {
