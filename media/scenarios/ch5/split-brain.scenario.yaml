@@ -17,7 +17,7 @@ expect:
   - violated: one-leader
   - violated: acknowledged-survives
 verdict:
-  at: { kind: return, node: bob }
+  at: { kind: violation, name: acknowledged-survives }
   text: db-2 is promoted while db-1 is still running, so two leaders sell the same seat.
   remedy: false
 notes:

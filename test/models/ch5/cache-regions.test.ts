@@ -100,3 +100,8 @@ describe('reads and writes in both regions with random delays and pauses, over 1
     );
   });
 });
+
+test('the stale set of cache-late-fill needs the pause', () => {
+  const world = bundledWorld('cache-late-fill', model);
+  expect([world, { ...world, faults: [] }].map((each) => runToEnd(each).violated)).toEqual([['cache-catches-up'], []]);
+});
