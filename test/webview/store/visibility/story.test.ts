@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { Likeness } from '../../../../src/diagram/layout/equal-nodes';
 import type { DocumentInfo, HostMessage } from '../../../../src/rpc/messages';
+import { createCausal } from '../../../../webview/store/causal';
 import { createStore } from '../../../../webview/store/create-store';
 import type { Store } from '../../../../webview/store/store';
 import { DEFAULT_VIEW } from '../../../../webview/store/view-state';
@@ -27,13 +29,14 @@ async function openStore(
   info: Partial<DocumentInfo> = {},
   omitted = OMITTED,
   reopened = false,
+  likeness: readonly Likeness[] = [],
 ): Promise<Store> {
   const store = createStore({
     reopened,
     view: { ...DEFAULT_VIEW, ...view },
     fetchDetails: () => Promise.resolve({ details: [] }),
     fetchTracks: () => new Promise(() => undefined),
-    fetchStory: () => Promise.resolve({ omitted, likeness: [] }),
+    fetchStory: () => Promise.resolve({ omitted, likeness }),
   });
   const trace = traceOfRows(ROWS);
   const run = new Promise<void>((resolve) => store.on('grew', resolve));
@@ -53,6 +56,17 @@ async function openStore(
 }
 
 describe('story view', () => {
+  test('separates and omits lanes only for the events that a question shows', async () => {
+    const likeness: Likeness[] = [{ like: 0 }, { like: 0, until: 3 }, { like: 0, until: 3, isIdle: true }];
+    const store = await openStore({}, {}, OMITTED, false, likeness);
+    const causal = createCausal(store);
+    expect(store.visible.storyLanes.owners).toEqual([0, 1, -1]);
+    causal.hideFrom(3);
+    expect(store.visible.lanes?.nodesAt(0)).toEqual([0, 1, 2]);
+    causal.hideFrom(undefined);
+    expect(store.visible.lanes?.count).toBe(2);
+  });
+
   test('starts at its first row if the saved event no longer exists', async () => {
     const before = await openStore();
     before.move('last');
