@@ -113,8 +113,9 @@ export function* drawInSlices(
     : options;
   const { knowledge } = options.causal;
   const { from, to } = eventsBetween(axis, top, bottom);
-  const visible = crowded ? [] : visibleIn(axis, from, to).filter((i) => !isDrawnByOwner(lanes, scene.columns, i));
-  const { events, folds } = separateFolds(axis, withFoldAbove(axis, from, visible));
+  const visible = crowded ? [] : visibleIn(axis, from, to);
+  const drawn = visible.filter((event) => !isDrawnByOwner(lanes, scene.columns, event));
+  const { events, folds } = separateFolds(axis, withFoldAbove(axis, from, drawn));
   const { from: laneFrom, to: laneTo } = lanesBetween(lanes, left, left + widthPx);
   const bare: Frame = {
     scene,

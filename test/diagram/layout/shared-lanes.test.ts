@@ -158,6 +158,10 @@ describe('the picture of a shared lane', () => {
     expect(count(svgOf(paxos(), { laneOwners: [] }), 'message delivered')).toBe(5);
   });
 
+  test('has the time of its last row if time runs rightward', () => {
+    expect(svgOf(bundled('register-masking'), { timeDirection: 'right' })).toMatch(/class="time"[^>]*>140 ms</);
+  });
+
   test('has a tick only if all its nodes were counted', () => {
     expect(svgOf(paxos())).toContain('2 of 3');
     expect(count(svgOf(paxos()), 'tick ')).toBe(0);
