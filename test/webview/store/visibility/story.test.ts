@@ -35,7 +35,7 @@ async function openStore(
     reopened,
     view: { ...DEFAULT_VIEW, ...view },
     fetchDetails: () => Promise.resolve({ details: [] }),
-    fetchTracks: () => new Promise(() => undefined),
+    fetchTracks: (_, from) => Promise.resolve({ from, to: from, of: {}, texts: [] }),
     fetchStory: () => Promise.resolve({ omitted, likeness }),
   });
   const trace = traceOfRows(ROWS);
