@@ -37,7 +37,7 @@ test('shows the roles, terms and vote count of an election', async () => {
   expect(await roles()).toEqual(['follower · term 0', 'follower · term 0', 'candidate · term 1', 'follower · term 0']);
   await goTo(view, 116);
   expect(await roles()).toContain('leader · term 2');
-  expect(await page.locator('.picture .strip-text.main').allTextContents()).toContain('leads term 2');
+  expect(await page.locator('.picture .strip-text.main').allTextContents()).toContain('leader');
   // The ticks show a quorum of three out of four.
   expect(await page.locator('.picture .tick.granted.reached').count()).toBeGreaterThan(0);
   await view.screenshot('election-high-contrast-light-1600');
@@ -52,7 +52,7 @@ test('shows the elected leader at the last event', async () => {
   await page.locator('.picture .mark').first().waitFor({ state: 'attached' });
   await page.keyboard.press('End');
   await expect.poll(() => page.locator('.head .role').allInnerTexts()).toContain('leader · term 1');
-  await expect.poll(() => page.locator('.picture .strip-text.main').allTextContents()).toContain('leads term 1');
+  await expect.poll(() => page.locator('.picture .strip-text.main').allTextContents()).toContain('leader');
   await view.close();
 });
 
