@@ -82,7 +82,8 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
 
   await page.getByRole('slider', { name: 'Step' }).fill('6');
   expect(await page.getByRole('group', { name: 'Question' }).innerText()).toContain('What happens next?');
-  expect(await page.getByRole('region', { name: 'Diagram' }).textContent()).not.toContain('2 times');
+  expect(await page.locator('.p-diagram').textContent()).not.toContain('2 times');
+  expect(await page.locator('.p-sentence').count()).toBe(0);
   expect(await axeViolations(page)).toEqual([]);
   expect(await press(page, '2')).toBe('#reply-lost/7');
   expect(await page.getByRole('group', { name: 'Answer' }).innerText()).toContain('Right');
@@ -93,8 +94,11 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   await press(page, 'End');
   expect(await page.getByRole('main').innerText()).toContain('Outcome. No invariant is violated.');
   expect(await axeViolations(page)).toEqual([]);
-  expect(await press(page, 'Escape', 'ArrowLeft')).toBe('#reply-lost/8');
-  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toBe('order 1 of alice is charged 2 times');
+  expect(await press(page, 'Escape', 'ArrowLeft')).toBe('#reply-lost/7');
+  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(
+    /^order 1 of alice is charged 2 times; /,
+  );
+  expect(await page.locator('.p-sentence.failure').isVisible()).toBe(true);
   expect(await press(page, 'End', 'ArrowRight')).toBe('#end/1');
   expect(await page.getByRole('main').innerText()).toBe('<b>Bye</b>');
   expect(await press(page, 'Escape')).toBe('#contents');

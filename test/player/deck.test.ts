@@ -52,7 +52,7 @@ describe('steps', { tags: 'slow' }, () => {
     for (const [k, shown] of labels.slice(0, -1).entries())
       expect(labels[k + 1]).toEqual(expect.arrayContaining(shown));
     const asked = open.stepOfQuestion(open.run.questions[0]!);
-    expect([asked, pictures.findIndex(({ over }) => over.includes('2 times'))]).toEqual([5, 7]);
+    expect([asked, pictures.findIndex(({ over }) => over.includes('decisive failure'))]).toEqual([5, 6]);
     // The reply is sent in step 3 and lost in step 4.
     expect(pictures.findIndex(({ under, over }) => /class="[^"]*\blost\b/.test(under + over))).toBe(3);
   });

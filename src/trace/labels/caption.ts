@@ -40,11 +40,14 @@ export function stepCaption(source: CaptionSource, events: readonly number[]): s
   const { kind, node } = source.columns;
   const byLane = new Map<number, number[]>();
   const losses: number[] = [];
+  // Violations come first, so that a truncated caption still has them.
+  const violations: number[][] = [];
   for (const event of events.slice(0, MAX_EVENTS)) {
     if (kind[event] === KIND.lose) losses.push(event);
+    else if (kind[event] === KIND.violation) violations.push([event]);
     else addTo(byLane, node[event]!, event);
   }
-  const sentences = [...laneSentences(source, [...byLane.values()]), ...lossSentences(source, losses)];
+  const sentences = [...laneSentences(source, [...violations, ...byLane.values()]), ...lossSentences(source, losses)];
   const omitted = sentences.length > MAX_SENTENCES ? '; …' : '';
   return isolateRtl(oneLine(sentences.slice(0, MAX_SENTENCES).join('; ') + omitted).replace(/\.$/, ''));
 }

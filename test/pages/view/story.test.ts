@@ -20,7 +20,7 @@ const press = async (...keys: string[]): Promise<void> => {
 
 test('opens a scenario as its story, and steps by row, or by event with Shift', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
-  await expect.poll(currentRow).toBe('Step 1 of 9');
+  await expect.poll(currentRow).toBe('Step 1 of 8');
   expect(await view.step()).toBe(2);
   await press('ArrowRight');
   await expect.poll(view.step).toBe(7);
@@ -30,12 +30,12 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await press('Shift+ArrowRight');
   await expect.poll(view.step).toBe(8);
   // An expanded gap does not count as a row of the story, and collapses when the user leaves it.
-  expect(await currentRow()).toBe('Step 2 of 9');
+  expect(await currentRow()).toBe('Step 2 of 8');
   await press('ArrowRight');
   await expect.poll(view.step).toBe(9);
   await press('End');
   await expect.poll(view.step).toBe(30);
-  await expect.poll(currentRow).toBe('Step 9 of 9');
+  await expect.poll(currentRow).toBe('Step 8 of 8');
   await expect.poll(() => dimmed.count()).toBe(0);
   await expect.poll(() => view.announced()).toMatch(/: alice receives .* and gets /);
   expect(await view.axe()).toEqual([]);
@@ -44,16 +44,16 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
 
 test('counts the same steps on the slider, and reports them to the host', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
-  await expect.poll(currentRow).toBe('Step 1 of 9');
+  await expect.poll(currentRow).toBe('Step 1 of 8');
   await view.page.locator('.track input').fill('3');
-  await expect.poll(currentRow).toBe('Step 4 of 9');
-  expect(await lastSent('stepped')).toMatchObject({ step: 14, story: { row: 4, rows: 9 } });
+  await expect.poll(currentRow).toBe('Step 4 of 8');
+  expect(await lastSent('stepped')).toMatchObject({ step: 14, story: { row: 4, rows: 8 } });
 });
 
 test('selects the events of a mark in turn, and loses its message', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
   const { page } = view;
-  await expect.poll(currentRow).toBe('Step 1 of 9');
+  await expect.poll(currentRow).toBe('Step 1 of 8');
   await press('l');
   expect(await lastSent('change')).toMatchObject({ what: 'loseMessage', event: 4 });
   const mark = (await page.locator('.picture .ring').boundingBox())!;
@@ -61,7 +61,7 @@ test('selects the events of a mark in turn, and loses its message', async () => 
     await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
     await expect.poll(view.step).toBe(event);
   }
-  expect(await currentRow()).toBe('Step 1 of 9');
+  expect(await currentRow()).toBe('Step 1 of 8');
 });
 
 test('has ten controls on the first diagram, and a usable menu in half a window', async () => {
@@ -75,18 +75,18 @@ test('has ten controls on the first diagram, and a usable menu in half a window'
   await view.screenshot('view-menu');
   expect(await view.axe()).toEqual([]);
   await page.getByRole('button', { name: 'Next violation' }).click();
-  await expect.poll(currentRow).toBe('Step 8 of 9');
+  await expect.poll(currentRow).toBe('Step 7 of 8');
   expect(await page.locator('.view-menu').isVisible()).toBe(false);
 });
 
 test('toggles between story and all events with Y', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
   const { page } = view;
-  await expect.poll(currentRow).toBe('Step 1 of 9');
+  await expect.poll(currentRow).toBe('Step 1 of 8');
   await press('ArrowRight', 'y');
   await expect.poll(currentRow).toBe('Step 8 of 31');
   await press('y');
-  await expect.poll(currentRow).toBe('Step 2 of 9');
+  await expect.poll(currentRow).toBe('Step 2 of 8');
   await view.show('Everything');
   await expect.poll(currentRow).toBe('Step 8 of 31');
   await page.getByRole('button', { name: 'View: Everything' }).click();
