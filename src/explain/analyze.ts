@@ -9,6 +9,8 @@ import { rpcStatus, textOf } from '../spans/attributes';
 import { linkSpans } from '../spans/link-spans';
 import type { LinkOptions, LinkedSpans } from '../spans/link-spans';
 import type { Span, SpanNote } from '../spans/span';
+import { GENERIC } from '../spans/error-patterns';
+import { causesOf } from './failures';
 import { findingsOf } from './findings';
 import { repeatedCallsOf } from './repeated-calls';
 import { retriesOf } from './retries';
@@ -42,6 +44,9 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
   const retries = yield* retriesOf(graph);
   // This renames spans, so it precedes all that uses their names.
   const repeated = yield* repeatedCallsOf(graph, retries);
+  const errors = new Array<SpanError | undefined>(spans.length).fill(undefined);
+  const errorOf = (span: number): SpanError => (errors[span] ??= reportedError(graph, span, logs.get(span)));
+  const cause = yield* causesOf(graph, retries, errorOf);
   const lane = linked.lanes.of;
   const origin = events?.origin ?? start[root]!;
   const skewUs = linked.lanes.lanes.map((_, n) => (events?.asRecorded === true ? linked.clockOffset(n) / 1000 : 0));
@@ -65,9 +70,8 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
   };
   yield;
   const { us, isStep, path, time, after } = yield* timingOf(table, graph, root, true);
-  const errorOf = (span: number): SpanError => spanError(spans[span]!, logs.get(span));
   // One of several steps does not represent the request.
-  const findings = yield* findingsOf(graph, { retries, repeated, hasRoot: !isStep, errorOf });
+  const findings = yield* findingsOf(graph, { retries, cause, repeated, hasRoot: !isStep, errorOf });
   const failed = !isStep && hasFlag(graph, root, SPAN_FLAG.failed);
   const { trace, attributes } = spans[root]!;
   const explanation: Explanation = {
@@ -113,6 +117,18 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
       process: span.process.attributes,
     };
   }
+}
+
+/** Returns the error of a span for a finding. The SDK for Node.js records a gRPC server's message only at its client. */
+function reportedError({ spans, parent, outcomes }: SpanGraph, span: number, logs?: readonly SpanNote[]): SpanError {
+  const error = spanError(spans[span]!, logs);
+  const isResponder = outcomes.callee[parent[span]!] === span && outcomes.of[parent[span]!] === OUTCOME.answered;
+  const { attributes } = spans[isResponder ? parent[span]! : span]!;
+  return {
+    ...error,
+    message: error.message ?? textOf(attributes, 'grpc.error_message'),
+    detail: GENERIC.test(error.detail ?? '') ? undefined : error.detail,
+  };
 }
 
 /** Returns the most severe status of a trace whose root did not fail. */

@@ -1,5 +1,5 @@
 /**
- * Finds the requests and messages that were executed successfully more than once. The attempts of a retry are one
+ * Finds the requests and messages that took effect more than once: they succeeded, or committed the same write. The attempts of a retry are one
  * request, and so are the deliveries of a message. The corresponding calls inside them are again one request each, so a
  * duplicate is found at any number of hops below the retry.
  */
@@ -19,7 +19,7 @@ import { UNSAFE_METHOD } from './writes';
 import type { Writes } from './writes';
 
 export interface Duplicate {
-  /** The successful server or consumer spans, in order of their start. */
+  /** The server or consumer spans, in order of their start. A call stands for a server span that is missing. */
   readonly spans: readonly number[];
   readonly messageId: string | undefined;
   /** A write that each execution has. */
@@ -37,12 +37,9 @@ export function* duplicatesOf(graph: SpanGraph, retries: Retries, writes: Writes
   if (repeats.length === 0) return [];
   const found: (readonly number[])[] = [];
   const isDuplicate = new Uint8Array(order.length);
-  for (const [n, executions] of (yield* executionsByRequest(graph, repeats)).entries()) {
+  for (const [n, executions] of (yield* executionsByRequest(graph, repeats, writes)).entries()) {
     if (n % (SLICE / 4) === 0) yield;
-    const completed = executions.length < 2 ? [] : executions.filter(writes.hasCompleted);
-    // An execution that only reads where another one writes has recognized the duplicate.
-    const hasWrite = completed.some((span) => writes.databaseUse(span) === 'write');
-    const effective = completed.filter((span) => !hasWrite || writes.databaseUse(span) !== 'read');
+    const effective = executions.length < 2 ? [] : effectiveAmong(executions);
     if (effective.length < 2 || !effective.some(matters)) continue;
     found.push(effective.sort((a, b) => start[a]! - start[b]!));
     for (const span of effective) isDuplicate[span] = 1;
@@ -52,23 +49,38 @@ export function* duplicatesOf(graph: SpanGraph, retries: Retries, writes: Writes
   return found.map((executions) => ({
     spans: executions,
     messageId: role[executions[0]!] === SPAN_ROLE.consumer ? messageIdOf(graph, executions[0]!) : undefined,
-    write: writes.describe(executions.map(writes.inside)),
+    write: writes.commonTo(executions),
     isNested: executions.every((span) => isInside[span] === 1),
   }));
+
+  function effectiveAmong(executions: readonly number[]): number[] {
+    // A failed span that only passed the request on is not the duplicate. The server that wrote is.
+    const writers = executions.filter((span) =>
+      writes.inside(span).some((write) => writes.hasCompleted(span) || writes.owner[write] === span),
+    );
+    if (writers.length > 1 && writes.commonTo(writers) !== undefined) return writers;
+    // An execution that only reads where another one writes has recognized the duplicate.
+    const hasWrite = executions.some((span) => writes.databaseUse(span) === 'write');
+    return executions.filter((span) => writes.hasCompleted(span) && (!hasWrite || writes.databaseUse(span) !== 'read'));
+  }
 
   /** A read that is repeated with its caller is harmless. A request without a response is reported with any method. */
   function matters(span: number): boolean {
     return (
       role[span] === SPAN_ROLE.consumer ||
       hasCallerGivenUp(graph, span) ||
-      writes.inside(span) >= 0 ||
+      writes.inside(span).length > 0 ||
       UNSAFE_METHOD.test(textOf(spans[span]!.attributes, 'http.request.method') ?? '')
     );
   }
 }
 
 /** Groups the server and consumer spans by the request that they execute. Each of `repeats` is one request. */
-function* executionsByRequest(graph: SpanGraph, repeats: readonly (readonly number[])[]): Generator<void, number[][]> {
+function* executionsByRequest(
+  graph: SpanGraph,
+  repeats: readonly (readonly number[])[],
+  writes: Writes,
+): Generator<void, number[][]> {
   const { order, parent, scope, role, server } = graph;
   const repeatOf = new Int32Array(order.length).fill(-1);
   for (const [n, repeat] of repeats.entries()) for (const span of repeat) repeatOf[span] = n;
@@ -76,6 +88,9 @@ function* executionsByRequest(graph: SpanGraph, repeats: readonly (readonly numb
   const [request, requestOfRepeat] = [new Int32Array(order.length), new Int32Array(repeats.length)];
   const [ids, counts] = [new Map<string, number>(), new Map<string, number>()];
   const executions = new Map<number, number[]>();
+  /** The request of the server spans that handle each call's request. */
+  const handledAs = new Map<number, number>();
+  const callsWithoutServer: number[] = [];
   let lastId = 0;
   /** The nth call with one key in one attempt corresponds to the nth such call in each other attempt. */
   const correspondingTo = (outer: number, key: string): number => {
@@ -105,7 +120,10 @@ function* executionsByRequest(graph: SpanGraph, repeats: readonly (readonly numb
     else request[i] = correspondingTo(outer, isExecuted ? `${nameKey(graph, i)}` : requestKey(graph, i));
     if (repeat >= 0) requestOfRepeat[repeat] = request[i]!;
     if (isExecuted) addTo(executions, request[i]!, i);
+    if (isExecuted && isInside && server[outer] === i) handledAs.set(request[outer]!, request[i]!);
+    if (writes.lacksServer(i)) callsWithoutServer.push(i);
   }
+  for (const call of callsWithoutServer) addTo(executions, handledAs.get(request[call]!) ?? request[call]!, call);
   return [...executions.values()];
 }
 

@@ -17,25 +17,36 @@ export interface FailureGroup {
   readonly fatal: boolean;
 }
 
-/** Returns the groups, and sets the flag `failureOrigin` in the graph. Without `hasRoot`, no failure is fatal. */
-export function* failuresOf(
+/** Returns the failed descendant that made each span fail, or -1. It sets the flag `waitedForFailure` in the graph. */
+export function* causesOf(
   graph: SpanGraph,
   { chains, chainOf }: Retries,
-  hasRoot: boolean,
-  readError: (span: number) => SpanError,
-): Generator<void, FailureGroup[]> {
-  const { root, service, name, role, flags, start, end } = graph;
-  const failed = spansWith(graph, SPAN_FLAG.failed);
-  if (failed.length === 0) return [];
-  const errors = new Array<SpanError | undefined>(flags.length).fill(undefined);
-  const errorOf = (span: number): SpanError => (errors[span] ??= readError(span));
+  errorOf: (span: number) => SpanError,
+): Generator<void, Int32Array> {
+  const { parent, flags } = graph;
   const isFinal = (span: number): boolean =>
     chainOf[span]! < 0 || !hasFlag(graph, chains[chainOf[span]!]!.at(-1)!, SPAN_FLAG.succeeded);
   const cause = new Int32Array(flags.length).fill(-1);
-  for (const [n, span] of failed.entries()) {
+  for (const [n, span] of spansWith(graph, SPAN_FLAG.failed).entries()) {
     if (n % (SLICE / 4) === 0) yield;
     cause[span] = causeOf(graph, span, isFinal, errorOf);
+    for (let at = cause[span]; at >= 0 && at !== span; at = parent[at]!)
+      flags[parent[at]!]! |= SPAN_FLAG.waitedForFailure;
   }
+  return cause;
+}
+
+/** Returns the groups, and sets the flag `failureOrigin` in the graph. Without `hasRoot`, no failure is fatal. */
+export function* failuresOf(
+  graph: SpanGraph,
+  { chainOf }: Retries,
+  cause: Int32Array,
+  hasRoot: boolean,
+  errorOf: (span: number) => SpanError,
+): Generator<void, FailureGroup[]> {
+  const { root, parent, service, name, role, flags, start, end } = graph;
+  const failed = spansWith(graph, SPAN_FLAG.failed);
+  if (failed.length === 0) return [];
   let fatal = hasRoot && hasFlag(graph, root, SPAN_FLAG.failed) ? root : -1;
   while (fatal >= 0 && cause[fatal]! >= 0) fatal = cause[fatal]!;
 
@@ -62,6 +73,14 @@ export function* failuresOf(
     end[span]! > end[fatal]! &&
     end[span]! <= end[root]!;
 
+  /** The finding of a retry has the error of its calls. A server span counts if it adds nothing to that. */
+  const isAttempt = (span: number): boolean => {
+    const call = parent[span]!;
+    if (role[span] !== SPAN_ROLE.server || !(chainOf[call]! >= 0) || cause[call] !== span) return chainOf[span]! >= 0;
+    const { message, status } = errorOf(span);
+    return message === undefined || message === status || errorOf(call).message?.includes(message) === true;
+  };
+
   const failures: FailureGroup[] = [];
   let count = 0;
   for (const [key, group] of byMessage) {
@@ -69,7 +88,7 @@ export function* failuresOf(
     const isFatal = key === fatalKey;
     const own = isFatal ? group : group.filter((span) => !isConsequence(span));
     const spans = own.some(isCall) ? own.filter(isCall) : own;
-    if (!isFatal && spans.every((span) => chainOf[span]! >= 0)) continue;
+    if (!isFatal && spans.every(isAttempt)) continue;
     failures.push({
       spans: spans.length === 1 ? spans : yield* sortSpans(spans, (span) => start[span]!),
       fatal: isFatal,

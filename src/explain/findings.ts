@@ -4,23 +4,28 @@ import type { Finding, SpanError } from '../trace/explanation/explanation';
 import { rankOf } from '../trace/explanation/finding-kinds';
 import { qualifiedName } from '../trace/explanation/text';
 import { httpCode, httpStatus } from '../spans/attributes';
+import { OUTCOME } from '../spans/call-outcomes';
 import { peerOf } from '../spans/lanes';
 import { hasTimedOut } from './causes';
 import { duplicatesOf } from './duplicates';
 import type { Duplicate } from './duplicates';
 import { failuresOf } from './failures';
 import { lateServersOf } from './late-responses';
+import { partialWritesOf } from './partial-writes';
 import { poolWaitsOf } from './repeated-calls';
 import type { RepeatedCalls } from './repeated-calls';
+import { isProvenRetry, retryGroupsOf } from './retries';
 import type { Retries } from './retries';
-import { hasFlag } from './span-graph';
+import { hasFlag, isExecution } from './span-graph';
 import type { SpanGraph } from './span-graph';
-import { createWrites } from './writes';
+import { writesOf } from './writes';
 
 const SLICE = 2_000;
 
 export interface FindingInput {
   readonly retries: Retries;
+  /** The failed descendant that made each span fail, or -1. */
+  readonly cause: Int32Array;
   readonly repeated: readonly RepeatedCalls[];
   /** False if the root of the graph does not represent the request. */
   readonly hasRoot: boolean;
@@ -40,7 +45,7 @@ export function* findingsOf(graph: SpanGraph, input: FindingInput): Generator<vo
 /** Yields findings, and nothing at the end of a slice. */
 type Findings = Generator<Finding | void, void>;
 
-function* failureFindings(graph: SpanGraph, { retries, hasRoot, errorOf }: FindingInput): Findings {
+function* failureFindings(graph: SpanGraph, { retries, cause, hasRoot, errorOf }: FindingInput): Findings {
   const { root, role, texts, service, name } = graph;
   const isRootMissing = hasFlag(graph, root, SPAN_FLAG.orphan);
   const rootName = isRootMissing
@@ -48,7 +53,7 @@ function* failureFindings(graph: SpanGraph, { retries, hasRoot, errorOf }: Findi
     : 'the root span';
   const hasRootSucceeded = !isRootMissing && hasFlag(graph, root, SPAN_FLAG.succeeded);
   const hasResponse = role[root] === SPAN_ROLE.server || role[root] === SPAN_ROLE.client;
-  for (const { spans, fatal } of yield* failuresOf(graph, retries, hasRoot, errorOf)) {
+  for (const { spans, fatal } of yield* failuresOf(graph, retries, cause, hasRoot, errorOf)) {
     const { type, message, detail, status } = errorOf(spans[0]!);
     yield Object.assign(base(graph, 'failure', spans, totalNs(graph, spans)), {
       type,
@@ -67,49 +72,72 @@ function* failureFindings(graph: SpanGraph, { retries, hasRoot, errorOf }: Findi
 }
 
 function* executionFindings(graph: SpanGraph, { retries }: FindingInput): Findings {
-  const { spans, texts, service, parent, end, outcomes } = graph;
-  const writes = createWrites(graph);
+  const { spans, root, texts, service, name, parent, end, outcomes } = graph;
+  const writes = yield* writesOf(graph);
   const late = yield* lateServersOf(graph, writes);
   const duplicates = yield* duplicatesOf(graph, retries, writes);
   const duplicateOf = new Map<number, Duplicate>();
   for (const duplicate of duplicates) for (const span of duplicate.spans) duplicateOf.set(span, duplicate);
   for (const span of late) {
     const [caller, lastSpan, duplicate] = [parent[span]!, outcomes.lastWork(span), duplicateOf.get(span)];
-    const own = writes.inside(span);
+    const write = duplicate?.write ?? writes.commonTo([span]);
+    const own = write?.spans[write === duplicate?.write ? duplicate.spans.indexOf(span) : 0];
     const { attributes } = spans[caller]!;
     yield Object.assign(base(graph, 'late', [span], end[lastSpan]! - end[caller]!), {
       caller: texts[service[caller]!]!,
       lastSpan,
       status: httpCode(attributes) >= 400 ? httpStatus(attributes) : undefined,
-      write: own >= 0 && end[own]! > end[caller]! ? (duplicate?.write ?? writes.describe([own])) : undefined,
+      isDisconnected: outcomes.of[caller] === OUTCOME.broken,
+      write,
+      isWriteLate: own !== undefined && end[own]! > end[caller]!,
       twice: duplicate !== undefined,
     });
   }
   for (const { spans: executions, messageId, write, isNested } of duplicates) {
     if (isNested || executions.some((span) => hasFlag(graph, span, SPAN_FLAG.late))) continue;
-    yield Object.assign(base(graph, 'duplicate', executions, totalNs(graph, executions.slice(1))), {
+    const named = executions.find((span) => isExecution(graph, span)) ?? write!.spans[0]!;
+    yield Object.assign(base(graph, 'duplicate', executions, totalNs(graph, executions.slice(1)), named), {
       messageId,
       write,
+    });
+  }
+  const isReported = (span: number): boolean => duplicateOf.has(span) || hasFlag(graph, span, SPAN_FLAG.late);
+  for (const { spans: written, request } of yield* partialWritesOf(graph, retries, writes, isReported)) {
+    const { caller, callee } = partiesOf(graph, request);
+    const target = qualifiedName({ service: callee ?? texts[service[request]!]!, name: texts[name[request]!]! });
+    yield Object.assign(base(graph, 'write', written, totalNs(graph, written)), {
+      names: [...new Set(written.map((write) => texts[name[write]!]!))],
+      request: request === root && !hasFlag(graph, root, SPAN_FLAG.orphan) ? undefined : { caller, target },
     });
   }
 }
 
 function* callFindings(graph: SpanGraph, { retries, repeated, errorOf }: FindingInput): Findings {
-  for (const attempts of retries.chains) {
+  for (const { attempts, nested } of retryGroupsOf(graph, retries)) {
     const [first, last] = [attempts[0]!, attempts.at(-1)!];
-    const fields = { ok: hasFlag(graph, last, SPAN_FLAG.succeeded), error: errorOf(first) };
-    yield Object.assign(base(graph, 'retry', attempts, graph.start[last]! - graph.start[first]!), fields);
+    yield Object.assign(base(graph, 'retry', attempts, graph.start[last]! - graph.start[first]!), {
+      ok: hasFlag(graph, last, SPAN_FLAG.succeeded),
+      isProven: isProvenRetry(graph, attempts),
+      error: errorOf(first),
+      nested: nested.map((chains) => ({ ...base(graph, 'retry', chains.flat(), 0), chains })),
+    });
   }
   for (const { spans, coveredNs, atOnce } of repeated)
     yield Object.assign(base(graph, 'repeated', spans, coveredNs), { atOnce });
   for (const { spans, coveredNs } of yield* poolWaitsOf(graph)) yield base(graph, 'pool', spans, coveredNs);
 }
 
-function base<K extends Finding['kind']>(graph: SpanGraph, kind: K, spans: readonly number[], ns: number) {
+/** Returns the common fields of a finding, with the service and the name of the span `named`. */
+function base<K extends Finding['kind']>(
+  graph: SpanGraph,
+  kind: K,
+  spans: readonly number[],
+  ns: number,
+  named = spans[0]!,
+) {
   const { texts, service, name } = graph;
-  const first = spans[0]!;
-  const { caller, callee } = partiesOf(graph, first);
-  return { kind, service: texts[service[first]!]!, name: texts[name[first]!]!, spans, us: ns / 1000, caller, callee };
+  const { caller, callee } = partiesOf(graph, named);
+  return { kind, service: texts[service[named]!]!, name: texts[name[named]!]!, spans, us: ns / 1000, caller, callee };
 }
 
 function totalNs({ start, end }: SpanGraph, spans: readonly number[]): number {

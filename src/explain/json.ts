@@ -65,8 +65,12 @@ function fieldsOfKind(finding: Finding, spans: readonly Span[]): object {
       return { twice: finding.twice, write: writeJson(finding.write) };
     case 'duplicate':
       return { twice: true, messageId: finding.messageId, write: writeJson(finding.write) };
-    case 'retry':
-      return { ok: finding.ok, ...errorJson(finding.error) };
+    case 'write':
+      return { write: writeJson(finding) };
+    case 'retry': {
+      const nested = finding.nested.map(({ service, name, spans: all }) => ({ service, name, count: all.length }));
+      return { ok: finding.ok, ...errorJson(finding.error), nested: nested.length > 0 ? nested : undefined };
+    }
     case 'repeated':
       return { atOnce: finding.atOnce };
     case 'pool':

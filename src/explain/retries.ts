@@ -10,7 +10,7 @@ import { httpName, pathOf, queryOf, urlPath } from '../spans/span-name';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/explanation/explanation';
 import { sortSpans } from '../trace/explanation/sort-spans';
 import { isMiss } from './causes';
-import { TOLERANCE_NS, hasFlag } from './span-graph';
+import { TOLERANCE_NS, hasFlag, nameKey } from './span-graph';
 import type { SpanGraph } from './span-graph';
 
 export interface Retries {
@@ -56,6 +56,47 @@ export function* retriesOf(graph: SpanGraph): Generator<void, Retries> {
     }
   }
   return { chains, chainOf };
+}
+
+export interface RetryGroup {
+  readonly attempts: readonly number[];
+  /** The retries that recur inside the attempts, outermost first. Each entry has the chains of one call. */
+  readonly nested: (readonly number[])[][];
+}
+
+/** Joins each retry with the retries that recur inside its attempts, which multiply the load. */
+export function retryGroupsOf(graph: SpanGraph, { chains, chainOf }: Retries): RetryGroup[] {
+  if (chains.length === 0) return [];
+  const { order, parent } = graph;
+  /** Chains are alike if they have one name and lie inside alike chains. `outer` is such a set, or -1. */
+  const sets: { readonly outer: number; readonly chains: (readonly number[])[] }[] = [];
+  const setIds = new Map<string, number>();
+  const setOf = new Int32Array(order.length);
+  for (const i of order) {
+    const outer = (setOf[i] = setOf[parent[i]!] ?? -1);
+    const chain = chains[chainOf[i]!];
+    if (chain === undefined) continue;
+    const key = outer < 0 ? `${chainOf[i]}` : `${outer} ${nameKey(graph, chain[0]!)}`;
+    if (!setIds.has(key)) setIds.set(key, sets.push({ outer, chains: [] }) - 1);
+    setOf[i] = setIds.get(key)!;
+    if (chain[0] === i) sets[setOf[i]!]!.chains.push(chain);
+  }
+  const groups: RetryGroup[] = [];
+  const groupOf: (RetryGroup | undefined)[] = [];
+  for (const [n, { outer, chains: alike }] of sets.entries()) {
+    groupOf[n] = alike.length > 1 ? groupOf[outer] : undefined;
+    if (groupOf[n] !== undefined) groupOf[n].nested.push(alike);
+    else for (const attempts of alike) groups.push((groupOf[n] = { attempts, nested: [] }));
+  }
+  return groups;
+}
+
+/** Returns false if the calls may differ in their bodies, which spans do not record. */
+export function isProvenRetry(graph: SpanGraph, [first, second]: readonly number[]): boolean {
+  const { spans, outcomes } = graph;
+  const isInsideSdk = !hasFlag(graph, first!, SPAN_FLAG.call);
+  const method = textOf(spans[first!]!.attributes, 'http.request.method') ?? '';
+  return !HAS_BODY.test(method) || isInsideSdk || resendCount(spans[second!]!) > 0 || outcomes.isForwarded(first!);
 }
 
 /** Returns a key that is equal for calls that may be one request. It omits the host, which a retry may change. */

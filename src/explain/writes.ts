@@ -1,20 +1,35 @@
-/** Finds the writes inside server and consumer spans, and decides whether those spans completed their work. */
+/**
+ * Finds the committed writes of each server and consumer span. A write is committed if it succeeded and no span shows
+ * that its transaction was rolled back, failed to commit, or was still open when its handler failed.
+ */
+import { addTo } from '../base/collections';
+import { SLICE } from '../base/job';
 import { attribute, textOf } from '../spans/attributes';
 import { isEnqueue } from '../spans/queues';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/explanation/explanation';
 import type { Write } from '../trace/explanation/explanation';
-import { calleeOf, hasFlag, isExecution } from './span-graph';
+import { treeOf } from '../trace/explanation/tree';
+import type { Tree } from '../trace/explanation/tree';
+import { TOLERANCE_NS, calleeOf, hasFlag, isExecution, spansWith } from './span-graph';
 import type { SpanGraph } from './span-graph';
 
 export interface Writes {
-  /** Returns the most significant write among the descendants of a span, or -1. Of equal ones, it is the last. */
-  inside(span: number): number;
+  /** The spans, with the work of a missing server span under the failed call during which it ran. */
+  readonly tree: Tree;
+  /** The nearest execution above each span, or -1. */
+  readonly owner: Int32Array;
+  /** The committed writes to a database or a queue, in order of their end. */
+  readonly stored: readonly number[];
+  /** Returns whether a call stands for its missing server span. */
+  lacksServer(call: number): boolean;
+  /** Returns the committed writes below a span, most significant first. Of equal ones, the last is first. */
+  inside(span: number): readonly number[];
   /** Returns whether a span wrote to a database, only read from one, or neither. */
   databaseUse(span: number): 'write' | 'read' | undefined;
   /** Returns whether a server or consumer span succeeded, including the work that continued after a disconnect. */
   hasCompleted(span: number): boolean;
-  /** Returns undefined unless all spans are writes with one name. */
-  describe(spans: readonly number[]): Write | undefined;
+  /** Returns the most significant write that all these executions have, or undefined. */
+  commonTo(executions: readonly number[]): Write | undefined;
 }
 
 /** The significance of a write. */
@@ -22,81 +37,160 @@ const RANK = { none: 0, request: 1, message: 2, keyValue: 3, statement: 4 } as c
 const STATEMENT =
   /^(?:\/\*.*?\*\/ ?)?(?:insert|update|delete|merge|upsert|replace|findAndModify|(?:Put|Update|Delete)Item)/i;
 const KEY_VALUE = /^(?:[hm]?set(?:ex|nx)?|h?(?:incr|decr)(?:by)?|[lr]push|[szx]add|append|h?del)\b/i;
-const ROLLBACK = /^rollback\b/i;
+const BEGIN = /^(?:begin|start transaction)\b/i;
+const COMMIT = /^commit/i;
+const ROLLBACK = /^(?:rollback|abortTransaction)\b/i;
 export const UNSAFE_METHOD = /^(?:POST|PUT|PATCH|DELETE)$/i;
+/** Limits on the work for a file with an extreme shape: the callers of one write, and pairs of a call and an orphan. */
+const MAX_CALLERS = 100;
+const MAX_PAIRS = 1e6;
 
-interface Index {
-  readonly write: Int32Array;
-  readonly rank: Uint8Array;
-  readonly hasQuery: Uint8Array;
-}
-
-export function createWrites(graph: SpanGraph): Writes {
-  const { texts, name, outcomes } = graph;
-  let index: Index | undefined;
-  const indexed = (): Index => (index ??= indexWrites(graph));
+export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
+  const { texts, name, role, end, outcomes } = graph;
+  const { tree, callsWithoutServer } = withMissingServers(graph);
+  const { order, parent } = tree;
+  const owner = new Int32Array(order.length).fill(-1);
+  const rank = new Uint8Array(order.length);
+  const writesAndQueries = new Map<number, number[]>();
+  for (let n = 0; n < order.length; n++) {
+    if (n % SLICE === SLICE - 1) yield;
+    const i = order[n]!;
+    const up = parent[i]!;
+    // A consumer does not work for the request that sent its message.
+    if (up < 0 || role[i] === SPAN_ROLE.consumer) continue;
+    owner[i] = isExecution(graph, up) || callsWithoutServer.has(up) ? up : owner[up]!;
+    rank[i] = rankOf(graph, i);
+    if (owner[i]! >= 0 && (rank[i] !== RANK.none || isQuery(graph, i))) addTo(writesAndQueries, owner[i]!, i);
+  }
+  const below = new Map<number, number[]>();
+  const readers = new Set<number>();
+  const stored: number[] = [];
+  const forCallers = (execution: number, visit: (caller: number) => void): void => {
+    for (let at = execution, n = 0; at >= 0 && n < MAX_CALLERS; at = owner[at]!, n++) visit(at);
+  };
+  for (const [execution, spans] of writesAndQueries) {
+    yield;
+    if (spans.some((span) => isQuery(graph, span))) forCallers(execution, (caller) => readers.add(caller));
+    for (const write of committedAmong(graph, execution, spans, rank)) {
+      forCallers(execution, (caller) => addTo(below, caller, write));
+      if (rank[write] !== RANK.request) stored.push(write);
+    }
+  }
+  const inside = (span: number): readonly number[] =>
+    below.get(span)?.sort((a, b) => rank[b]! - rank[a]! || end[b]! - end[a]!) ?? [];
   return {
-    inside: (span) => indexed().write[span]!,
+    tree,
+    owner,
+    stored: stored.sort((a, b) => end[a]! - end[b]!),
+    lacksServer: (call) => callsWithoutServer.has(call),
+    inside,
     databaseUse: (span) =>
-      indexed().rank[span]! >= RANK.keyValue ? 'write' : indexed().hasQuery[span] === 1 ? 'read' : undefined,
+      below.get(span)?.some((write) => rank[write]! >= RANK.keyValue)
+        ? 'write'
+        : readers.has(span)
+          ? 'read'
+          : undefined,
     hasCompleted(span) {
       if (!hasFlag(graph, span, SPAN_FLAG.succeeded)) return false;
       const last = outcomes.lastWork(span);
       return last === span || (hasFlag(graph, last, SPAN_FLAG.succeeded) && !ROLLBACK.test(texts[name[last]!]!));
     },
-    describe(writes) {
-      const first = writes[0]!;
-      if (writes.some((write) => write < 0 || name[write] !== name[first])) return undefined;
-      const isRequest = rankOf(graph, first) === RANK.request;
-      const peer = calleeOf(graph, first);
-      return { spans: writes, name: `${isRequest && peer !== undefined ? `${peer} ` : ''}${texts[name[first]!]}` };
+    commonTo(executions) {
+      const byName = executions.map(
+        (span) =>
+          new Map(
+            inside(span)
+              .toReversed()
+              .map((write) => [name[write]!, write]),
+          ),
+      );
+      const first = inside(executions[0]!).find((write) => byName.every((writes) => writes.has(name[write]!)));
+      if (first === undefined) return undefined;
+      const peer = rank[first] === RANK.request ? calleeOf(graph, first) : undefined;
+      return {
+        spans: byName.map((writes) => writes.get(name[first]!)!),
+        name: `${peer === undefined ? '' : `${peer} `}${texts[name[first]!]}`,
+      };
     },
   };
 }
 
-function indexWrites(graph: SpanGraph): Index {
-  const { order, parent, role, texts, name, end } = graph;
-  const write = new Int32Array(order.length).fill(-1);
-  const rank = new Uint8Array(order.length);
-  const hasQuery = new Uint8Array(order.length);
-  /** The end of the last rollback inside each span, without those of the servers that it calls. */
-  const rolledBack = new Float64Array(order.length).fill(-Infinity);
-  const offer = (to: number, span: number, spanRank: number): void => {
-    if (spanRank < rank[to]! || spanRank === RANK.none) return;
-    if (spanRank === rank[to] && end[span]! <= end[write[to]!]!) return;
-    write[to] = span;
-    rank[to] = spanRank;
+/** Returns the writes of one execution that its transactions did not undo. */
+function committedAmong(graph: SpanGraph, execution: number, spans: number[], rank: Uint8Array): number[] {
+  const committed: number[] = [];
+  /** The statements since the last end of a transaction. */
+  let pending: number[] = [];
+  /** The number of pending statements before the BEGIN, if there was one. */
+  let beforeBegin: number | undefined;
+  const endTransaction = (count: number): void => {
+    for (const write of pending.slice(0, count)) committed.push(write);
+    [pending, beforeBegin] = [[], undefined];
   };
-  for (let n = order.length - 1; n >= 0; n--) {
-    const i = order[n]!;
-    const up = parent[i]!;
-    if (isExecution(graph, i) && rank[i] === RANK.statement && rolledBack[i]! > end[write[i]!]!) {
-      write[i] = -1;
-      rank[i] = RANK.none;
-    }
-    // A consumer does not work for the request that sent its message.
-    if (up < 0 || role[i] === SPAN_ROLE.consumer) continue;
-    if (hasFlag(graph, i, SPAN_FLAG.query)) {
-      hasQuery[i] = 1;
-      if (ROLLBACK.test(texts[name[i]!]!)) rolledBack[i] = end[i]!;
-    }
-    if (!isExecution(graph, i)) rolledBack[up] = Math.max(rolledBack[up]!, rolledBack[i]!);
-    hasQuery[up]! |= hasQuery[i]!;
-    offer(up, write[i]!, rank[i]!);
-    offer(up, i, rankOf(graph, i));
+  for (const span of spans.sort((a, b) => graph.end[a]! - graph.end[b]!)) {
+    const operation = operationOf(graph, span);
+    if (rank[span] === RANK.statement) pending.push(span);
+    else if (rank[span] !== RANK.none) committed.push(span);
+    else if (BEGIN.test(operation)) beforeBegin ??= pending.length;
+    else if (COMMIT.test(operation) && hasFlag(graph, span, SPAN_FLAG.succeeded)) endTransaction(Infinity);
+    else if (COMMIT.test(operation) || ROLLBACK.test(operation)) endTransaction(beforeBegin ?? 0);
   }
-  return { write, rank, hasQuery };
+  // Some drivers record a BEGIN but no COMMIT, so a handler that succeeded counts as one.
+  endTransaction(hasFlag(graph, execution, SPAN_FLAG.succeeded) ? Infinity : (beforeBegin ?? Infinity));
+  return committed;
+}
+
+/**
+ * A server that is killed exports its finished inner spans, but not its own span. Each of them belongs to the only
+ * failed call without a server span that another service had open at the time.
+ */
+function withMissingServers(graph: SpanGraph): { readonly tree: Tree; readonly callsWithoutServer: Set<number> } {
+  const { order, parent, server, service, start, end } = graph;
+  const callsWithoutServer = new Set<number>();
+  const orphans = spansWith(graph, SPAN_FLAG.orphan).filter((span) => span !== graph.root && !isExecution(graph, span));
+  if (orphans.length === 0) return { tree: graph, callsWithoutServer };
+  const isUnderRoot = new Uint8Array(order.length);
+  for (const i of order) isUnderRoot[i] = i === graph.root ? 1 : (isUnderRoot[parent[i]!] ?? 0);
+  const calls = spansWith(graph, SPAN_FLAG.abandoned).filter(
+    (call) =>
+      isUnderRoot[call] === 1 && server[call]! < 0 && hasFlag(graph, call, SPAN_FLAG.call) && !isQuery(graph, call),
+  );
+  const placed = parent.slice();
+  for (const orphan of orphans.length * calls.length <= MAX_PAIRS ? orphans : []) {
+    const [call, other] = calls.filter(
+      (each) =>
+        service[each] !== service[orphan] &&
+        start[each]! <= start[orphan]! + TOLERANCE_NS &&
+        start[orphan]! <= end[each]!,
+    );
+    if (call === undefined || other !== undefined) continue;
+    placed[orphan] = call;
+    callsWithoutServer.add(call);
+  }
+  return { tree: treeOf(placed), callsWithoutServer };
+}
+
+function isQuery(graph: SpanGraph, span: number): boolean {
+  const isClient = graph.role[span] === SPAN_ROLE.client;
+  return (
+    hasFlag(graph, span, SPAN_FLAG.query) ||
+    (isClient &&
+      !hasFlag(graph, span, SPAN_FLAG.poolWait) &&
+      attribute(graph.spans[span]!.attributes, 'db.system.name') !== undefined)
+  );
+}
+
+function operationOf({ spans, texts, name }: SpanGraph, span: number): string {
+  return textOf(spans[span]!.attributes, 'db.operation.name') ?? texts[name[span]!]!;
 }
 
 function rankOf(graph: SpanGraph, i: number): number {
-  const { spans, texts, name, role } = graph;
-  const span = spans[i]!;
-  const sends = role[i] === SPAN_ROLE.client || role[i] === SPAN_ROLE.producer || hasFlag(graph, i, SPAN_FLAG.query);
-  if (!sends || !hasFlag(graph, i, SPAN_FLAG.succeeded)) return RANK.none;
-  if (hasFlag(graph, i, SPAN_FLAG.query) || attribute(span.attributes, 'db.system.name') !== undefined) {
-    const operation = textOf(span.attributes, 'db.operation.name') ?? texts[name[i]!]!;
+  if (!hasFlag(graph, i, SPAN_FLAG.succeeded)) return RANK.none;
+  if (isQuery(graph, i)) {
+    const operation = operationOf(graph, i);
     return STATEMENT.test(operation) ? RANK.statement : KEY_VALUE.test(operation) ? RANK.keyValue : RANK.none;
   }
+  const span = graph.spans[i]!;
   if (isEnqueue(span)) return RANK.message;
-  return UNSAFE_METHOD.test(textOf(span.attributes, 'http.request.method') ?? '') ? RANK.request : RANK.none;
+  const isUnsafe = span.kind === 'client' && UNSAFE_METHOD.test(textOf(span.attributes, 'http.request.method') ?? '');
+  return isUnsafe ? RANK.request : RANK.none;
 }

@@ -155,10 +155,9 @@ export function* callOutcomesOf(
     const { process, attributes } = spans[span]!;
     const lag = endOf(span) - endOf(caller);
     return (
-      of[caller] !== OUTCOME.broken &&
       process.attributes['telemetry.sdk.language'] === 'nodejs' &&
       httpCode(attributes) === 200 &&
-      lag >= -TOLERANCE_NS &&
+      lag >= (of[caller] === OUTCOME.broken ? 0 : -TOLERANCE_NS) &&
       lag <= DISCONNECT_LAG_NS
     );
   }

@@ -1,10 +1,14 @@
 /** Pairs the spans at the two ends of a call or message: client with server, and producer with consumer. */
+import { addTo } from '../base/collections';
 import { attribute } from './attributes';
 import type { Lanes } from './lanes';
+import { isEnqueue } from './queues';
 import type { SpanIds } from './trace-groups';
 import type { Span } from './span';
 
 const SLICE = 10_000;
+/** Max number of client spans under one parent among which the caller of a sibling server span is looked for. */
+const MAX_SIBLING_CLIENTS = 1000;
 
 export interface SpanPairs {
   /**
@@ -19,6 +23,8 @@ export interface SpanPairs {
   readonly polled: ReadonlyMap<number, { readonly poll: number; readonly producer: number }>;
   /** For a message that was created before it was sent: maps its producer span to the client span that sent it. */
   readonly sentBy: ReadonlyMap<number, number>;
+  /** The server spans whose client span is their sibling, which is a guess by time. */
+  readonly siblingServers: readonly number[];
   /** 1 for each span that is part of a pair. */
   readonly paired: Uint8Array;
 }
@@ -52,6 +58,12 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
         (span.parent === undefined ? undefined : findSpan(span.trace, span.parent, 'producer'));
       if (producer !== undefined) addPair(producers, i, producer);
     }
+  }
+  const siblingServers: number[] = [];
+  for (const [server, client] of siblingCalls(spans, parents, paired, lane)) {
+    parents[server] = client;
+    addPair(servers, client, server);
+    siblingServers.push(server);
   }
   // A child on another lane received the call, even if it is not marked as a server.
   for (let i = 0; i < spans.length; i++) {
@@ -88,7 +100,7 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
         addPair(producers, i, producer);
     }
   }
-  return { parents, servers, producers, polled, sentBy, paired };
+  return { parents, servers, producers, polled, sentBy, siblingServers, paired };
 
   function addPair(into: Map<number, number[]>, key: number, value: number): void {
     const list = into.get(key);
@@ -117,6 +129,35 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
     }
     return best;
   }
+}
+
+/**
+ * A caller that passes on the context of its parent span makes the server span a sibling of the client span. Returns
+ * each such server span with the only childless client sibling that contains it.
+ */
+function siblingCalls(
+  spans: readonly Span[],
+  parents: Int32Array,
+  paired: Uint8Array,
+  lane: ArrayLike<number>,
+): [number, number][] {
+  const servers = spans.flatMap(({ kind }, i) => (kind === 'server' && paired[i] === 0 && parents[i]! >= 0 ? [i] : []));
+  if (servers.length === 0) return [];
+  const hasChildren = new Set(parents);
+  const clients = new Map<number, number[]>();
+  for (const [i, span] of spans.entries()) {
+    const isRequest =
+      span.kind === 'client' && !isEnqueue(span) && attribute(span.attributes, 'db.system.name') === undefined;
+    if (isRequest && paired[i] === 0 && !hasChildren.has(i)) addTo(clients, parents[i]!, i);
+  }
+  return servers.flatMap((server) => {
+    const { start = NaN, end = NaN } = spans[server]!;
+    const siblings = clients.get(parents[server]!) ?? [];
+    const around = (siblings.length > MAX_SIBLING_CLIENTS ? [] : siblings).filter(
+      (client) => lane[client] !== lane[server] && spans[client]!.start! <= start && end <= spans[client]!.end!,
+    );
+    return around.length === 1 ? [[server, around[0]!]] : [];
+  });
 }
 
 /** Returns whether a span polls for a batch of messages. Older files give such a span the kind `consumer`. */

@@ -36,6 +36,9 @@ export function simulate(choose: (n: number) => number): Simulated {
   const truth: string[] = [];
   const faults = new Set<string>();
   const droppable: SimulatedSpan[] = [];
+  /** The committed writes that no failure has made a finding yet, in order. */
+  const committed: SimulatedSpan[] = [];
+  const unexported: SimulatedSpan[] = [];
   const pick = <T>(items: readonly T[]): T => items[choose(items.length)]!;
   let names = 0;
   /** Returns a new word without digits, so that no two operations are alike by chance. */
@@ -90,21 +93,25 @@ export function simulate(choose: (n: number) => number): Simulated {
   function serve(span: SimulatedSpan, depth: number): Step {
     const handler = choose(2) === 0 ? span : add(span, 'internal', word(), span.start, 0);
     let step: Step = { end: span.start };
+    const firstWrite = committed.length;
     for (let n = 1 + choose(3); n > 0 && step.origin === undefined; n--)
       step = pick(depth < MAX_DEPTH ? [...STEPS, call, call, call] : STEPS)(handler, step.end + 2, depth);
     handler.end = step.end + 1;
     if (step.origin !== undefined && handler !== span) fail(handler, choose(2) === 0 ? `${word()} failed` : '');
     finish(span, step.end + 2, step.origin === undefined ? 200 : 500);
+    const staying = step.origin === undefined ? [] : committed.splice(firstWrite);
+    for (const service of new Set(staying.map((write) => write.service)))
+      truth.push(`write ${staying.filter((write) => write.service === service).map(({ id }) => id)}`);
     return { ...step, end: span.end };
   }
 
   function call(parent: SimulatedSpan, at: number, depth: number): Step {
     const [service, path] = [word(), `/${word()}`];
     const span = client(parent, at, service, path);
-    const before = truth.length;
+    const before = truth.length + committed.length;
     const { end, origin } = serve(server(span, at + 2, service, path), depth + 1);
     finish(span, end + 2, origin === undefined ? 200 : 500);
-    if (origin === undefined && truth.length === before) droppable.push(span);
+    if (origin === undefined && truth.length + committed.length === before) droppable.push(span);
     if (origin === undefined) return span;
     return choose(2) === 0 ? handle(parent, origin, span.end) : { end: span.end, origin };
   }
@@ -156,6 +163,7 @@ export function simulate(choose: (n: number) => number): Simulated {
     if (how !== 'cancellation' && (hasProxy || !isRetried)) truth.push(`failure ${first.inner.id}`);
     if (!isRetried) {
       if (isLate) truth.push(`late ${executed.id}`);
+      else if (write !== undefined) truth.push(`write ${write.id}`);
       return query(parent, gaveUp + 2);
     }
     faults.add(next);
@@ -163,13 +171,58 @@ export function simulate(choose: (n: number) => number): Simulated {
     const second = attempt(gaveUp + 10, gaveUp + 40, status, next === 'replica' ? `${service}-b` : service);
     if (next === 'replica') second.outer.attributes['http.request.resend_count'] = 1;
     const again = finish(server(second.inner, gaveUp + 16, service, path), gaveUp + 30, status);
-    if (status === 200) insert(again, gaveUp + 20);
-    else if (hasProxy) truth.push(`failure ${second.inner.id}`);
+    const rewrite = status === 200 ? insert(again, gaveUp + 20) : undefined;
+    if (rewrite !== undefined && write === undefined) committed.push(rewrite);
+    if (rewrite === undefined && hasProxy) truth.push(`failure ${second.inner.id}`);
     const twice = status === 200 && write !== undefined;
     truth.push(`retry ${first.outer.id},${second.outer.id}${status === 200 ? ' ok' : ''}`);
     if (isLate) truth.push(`late ${executed.id}${twice ? ' twice' : ''}`);
     else if (twice) truth.push(`duplicate ${executed.id},${again.id}`);
+    else if (write !== undefined) truth.push(`write ${write.id}`);
     return query(parent, gaveUp + 42);
+  }
+
+  function transaction(parent: SimulatedSpan, at: number): Step {
+    const how = pick(['autocommit', 'commit', 'rollback', 'failed commit', 'error before the commit']);
+    faults.add(how);
+    if (how !== 'autocommit') query(parent, at, 'BEGIN', 1);
+    const write = query(parent, at + 2, `UPDATE ${word()} SET n = $1`);
+    if (how === 'autocommit' || how === 'commit') committed.push(write);
+    if (how === 'autocommit') return write;
+    const last = query(
+      parent,
+      at + 7,
+      how === 'rollback' ? 'ROLLBACK' : how.startsWith('error') ? undefined : 'COMMIT',
+    );
+    return how === 'commit' || how === 'rollback'
+      ? last
+      : { end: last.end, origin: fail(last, `${word()} is violated`) };
+  }
+
+  /** A server commits a write, and then responds with an error or is killed. The caller may send the request again. */
+  function failureAfterWrite(parent: SimulatedSpan, at: number): Step {
+    const [service, path, table, how] = [word(), `/${word()}`, word(), pick(['error after a write', 'killed server'])];
+    const execute = (start: number) => {
+      const outer = client(parent, start, service, path);
+      const inner = server(outer, start + 2, service, path);
+      return { outer, inner, write: query(inner, start + 4, `INSERT INTO ${table} VALUES ($1)`) };
+    };
+    faults.add(how);
+    const first = execute(at);
+    const isKilled = how === 'killed server';
+    if (isKilled) {
+      unexported.push(first.inner);
+      fail(first.outer, `${word()}: ECONNRESET`).end = at + 12;
+    } else finish(first.outer, finish(first.inner, at + 10, 500).end + 2, 500);
+    if (choose(2) === 0) {
+      truth.push(`write ${first.write.id}`);
+      return handle(parent, isKilled ? first.outer : first.inner, at + 12);
+    }
+    const second = execute(at + 20);
+    finish(second.outer, finish(second.inner, at + 30, 200).end + 2, 200);
+    truth.push(`retry ${first.outer.id},${second.outer.id} ok`);
+    truth.push(`duplicate ${(isKilled ? first.outer : first.inner).id},${second.inner.id}`);
+    return second.outer;
   }
 
   function retryInsideSdk(parent: SimulatedSpan, at: number): Step {
@@ -203,6 +256,7 @@ export function simulate(choose: (n: number) => number): Simulated {
     const consume = (start: number, by = service) =>
       add(producer, 'consumer', `process ${queue}`, start, 30, attributes, by);
     const first = consume(at + 500);
+    committed.push(producer);
     faults.add(fate);
     if (fate === 'failed job') truth.push(`failure ${fail(first, 'out of memory').id}`);
     else if (fate === 'redelivery') truth.push(`duplicate ${first.id},${consume(at + 30_000).id}`);
@@ -223,7 +277,21 @@ export function simulate(choose: (n: number) => number): Simulated {
   }
 
   const healthy = (parent: SimulatedSpan, at: number): Step => query(parent, at);
-  const STEPS = [healthy, healthy, failingQuery, miss, unanswered, unanswered, retryInsideSdk, batch, enqueue, repeat];
+  const STEPS = [
+    healthy,
+    healthy,
+    failingQuery,
+    miss,
+    unanswered,
+    unanswered,
+    retryInsideSdk,
+    batch,
+    enqueue,
+    repeat,
+    transaction,
+    transaction,
+    failureAfterWrite,
+  ];
 
   const { origin } = serve(server(undefined, 0, 'web', '/'), 0);
   if (origin !== undefined) truth.push(`failure ${origin.id} fatal`);
@@ -231,10 +299,10 @@ export function simulate(choose: (n: number) => number): Simulated {
   if (dropped !== undefined) faults.add('missing span');
   if (origin !== undefined) faults.add('fatal');
   return {
-    spans: spans.filter((span) => span !== dropped),
+    spans: spans.filter((span) => span !== dropped && !unexported.includes(span)),
     truth,
     faults,
-    missingSpans: dropped === undefined ? 0 : 1,
+    missingSpans: unexported.length + (dropped === undefined ? 0 : 1),
   };
 }
 

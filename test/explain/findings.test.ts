@@ -86,7 +86,7 @@ describe('a failure', () => {
         span('r/parse', 30, 40, FAILED),
         span('r/render', 50, 60, FAILED),
       ),
-    ).toEqual(['fatal parse', 'retry a,b', 'failure sa']);
+    ).toEqual(['fatal parse', 'retry a,b']);
   });
 });
 

@@ -48,4 +48,4 @@ it.each(Object.entries(ENCODINGS))('finds exactly the planted faults in %s', { t
 });
 
 it('plants each kind of fault', () =>
-  expect(new Set(seeds(1500, 150).flatMap((seed) => [...simulated(seed).faults])).size).toBe(18));
+  expect(new Set(seeds(1500, 150).flatMap((seed) => [...simulated(seed).faults])).size).toBe(25));

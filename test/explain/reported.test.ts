@@ -74,8 +74,8 @@ describe('the recording', () => {
   it.each([
     ['POST /slow', 1, '523 ms after traefik had given up with status 504. “UPDATE orders SET paid=true WHERE id=?”'],
     ['late response', 0, '331 ms after shop had given up. “INSERT INTO charges(ref,amount) VALUES(?)” completed'],
-    ['late response', 0, `Another attempt also succeeded and ran it too, so ${TWICE}`],
-    ['POST /transfer · 1.25 s', 0, "“deadlock detected · PostgreSQL error of type 'error' occurred (code: 40P01)”"],
+    ['late response', 0, `Another attempt completed it too, so ${TWICE}`],
+    ['POST /transfer · 1.25 s', 0, '“deadlock detected”'],
     ['GET /profile · 1.01 s', 0, '“timeout exceeded when trying to connect'],
     ['pool wait', 0, 'shop waited 510 ms for a connection from its pool'],
   ])('explains %s', (label, index, text) =>

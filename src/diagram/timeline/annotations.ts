@@ -81,8 +81,12 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
       case 'duplicate':
         for (const span of finding.spans.slice(1)) warnings.set(span, 'duplicate');
         return addRepeatedWrite(finding.write);
+      case 'write':
+        for (const span of finding.spans) warnings.set(span, 'no rollback');
+        return;
       case 'retry':
-        for (const [k, span] of finding.spans.entries()) if (k > 0) attempts.set(span, k + 1);
+        for (const chain of [finding.spans, ...finding.nested.flatMap(({ chains }) => chains)])
+          for (const [k, span] of chain.entries()) if (k > 0) attempts.set(span, k + 1);
         return addError(finding.spans.slice(0, 1), errorLine(finding.error));
       case 'repeated':
         if (brackets.length < MAX_BRACKETS) addBrackets(finding, index);

@@ -23,6 +23,10 @@ export function guessNotes(
       (count) => `For ${countText(count, 'call')} with several server spans, the one that responded is guessed by time`,
     ),
     ...note(
+      pairs.siblingServers,
+      (count) => `For ${countText(count, 'server span')} beside a client span, the call is guessed by time`,
+    ),
+    ...note(
       guessedPeers,
       (count) => `For ${countText(count, 'call')} without a server span, the instance is guessed by its address`,
     ),

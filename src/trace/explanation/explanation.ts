@@ -127,6 +127,8 @@ export const SPAN_FLAG = {
   setup: 8192,
   /** The span has no parent, and belongs to another trace that is linked to the root's. */
   otherRoot: 16_384,
+  /** The span ended because a child failed, so it did not wait for the children that outlast it. */
+  waitedForFailure: 32_768,
 } as const;
 
 /** The segments of the critical path in time order. Each is time that its span spent outside its children. */
@@ -208,13 +210,16 @@ export interface LateFinding extends FindingBase {
   readonly lastSpan: number;
   /** The status with which the caller gave up. */
   readonly status: string | undefined;
-  /** A write that ended after the caller had given up. */
+  /** True if the caller did not give up, but lost its connection. */
+  readonly isDisconnected: boolean;
   readonly write: Write | undefined;
+  /** True if the write ended after the call. */
+  readonly isWriteLate: boolean;
   /** True if another execution of the same request also succeeded. `write` then has its span too, if it has one. */
   readonly twice: boolean;
 }
 
-/** Successful executions of one request or message, none of which is late. `us` is the duration of all but the first. */
+/** Executions of one request or message that took effect, none late. `us` is the duration of all but the first. */
 export interface DuplicateFinding extends FindingBase {
   readonly kind: 'duplicate';
   /** The ID of the message, if the spans are consumers. */
@@ -223,13 +228,26 @@ export interface DuplicateFinding extends FindingBase {
   readonly write: Write | undefined;
 }
 
+/** The committed writes of one service for a request whose caller saw a failure. `us` is the sum of their durations. */
+export interface WriteFinding extends FindingBase {
+  readonly kind: 'write';
+  /** The distinct names of the writes, in order. */
+  readonly names: readonly string[];
+  /** The call that failed, unless it is the request of the whole trace. */
+  readonly request: { readonly caller: string | undefined; readonly target: string } | undefined;
+}
+
 /** The attempts of one call. `us` is the time from the first start to the last start. */
-interface RetryFinding extends FindingBase {
+export interface RetryFinding extends FindingBase {
   readonly kind: 'retry';
   /** True if the last attempt succeeded. */
   readonly ok: boolean;
   /** The error of the first attempt. */
   readonly error: SpanError;
+  /** False if the calls may be different requests to one URL. */
+  readonly isProven: boolean;
+  /** The retries that recur inside the attempts, outermost first. `spans` has the attempts of all `chains`. */
+  readonly nested: readonly (FindingBase & { readonly chains: readonly (readonly number[])[] })[];
 }
 
 /** Long waits for a connection of a pool. `us` is the time that they cover. */
@@ -244,7 +262,14 @@ export interface RepeatedFinding extends FindingBase {
   readonly atOnce: number;
 }
 
-export type Finding = FailureFinding | LateFinding | DuplicateFinding | RetryFinding | RepeatedFinding | PoolFinding;
+export type Finding =
+  | FailureFinding
+  | LateFinding
+  | DuplicateFinding
+  | WriteFinding
+  | RetryFinding
+  | RepeatedFinding
+  | PoolFinding;
 
 /** The time table of another trace, subtracted from this one's. */
 export interface TimeComparison {

@@ -48,6 +48,13 @@ export const FINDING_KINDS: { readonly [K in Finding['kind']]: FindingKind } = {
     icon: 'warning',
     lesson: lesson('Retries and idempotency keys', NETWORKS, 'idempotency-keys', 'ch8/reply-lost-with-key'),
   },
+  write: {
+    rank: 1,
+    plural: 'writes of failed requests',
+    status: 'errors',
+    icon: 'warning',
+    lesson: lesson('Failures: unknown outcome', NETWORKS, 'unknown-outcome', 'ch8/reply-lost'),
+  },
   retry: {
     rank: 2,
     plural: 'retries',

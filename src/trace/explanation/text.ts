@@ -9,11 +9,13 @@ import type {
   FailureFinding,
   Finding,
   LateFinding,
+  RetryFinding,
   RowKind,
   SpanError,
   TimeComparison,
   TimeRow,
   TraceSummary,
+  WriteFinding,
 } from './explanation';
 import { SPAN_ROLE } from './explanation';
 import { FINDING_KINDS, TRACE_STATUSES } from './finding-kinds';
@@ -43,6 +45,7 @@ const MAX_MESSAGE_CHARS = 300;
 /** Rows with a smaller share of the root's duration are summed. */
 const MIN_SHARE = 0.05;
 const MAX_COMPARED_ROWS = 5;
+const MAX_WRITE_NAMES = 3;
 const TWICE = 'the work may have been done twice.';
 
 /** Returns the entry of a trace in a list: `storefront POST /checkout · 547 ms · late response · 37 spans`. */
@@ -112,16 +115,10 @@ export function findingPhrase(finding: Finding): FindingPhrase {
       return latePhrase(finding);
     case 'duplicate':
       return duplicatePhrase(finding);
-    case 'retry': {
-      const error = errorLine(finding.error);
-      const outcome = finding.ok ? 'The last attempt succeeded.' : 'No attempt got a successful response.';
-      const first = error === undefined ? '' : ` First error: ${hasOnlyStatus(finding.error) ? error : quote(error)}.`;
-      return {
-        before: `${caller} tried `,
-        subject: target,
-        after: ` ${times}, which added ${duration}. ${outcome}${first}`,
-      };
-    }
+    case 'write':
+      return writePhrase(finding);
+    case 'retry':
+      return retryPhrase(finding, target);
     case 'repeated':
       return {
         before: `${caller} calls `,
@@ -154,26 +151,70 @@ function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {
   return { ...phrase, after: finding.requestSucceeded ? `${after} The request did not fail.` : after };
 }
 
-function latePhrase({ service, name, us, caller, status, write, twice }: LateFinding): FindingPhrase {
+function latePhrase(finding: LateFinding): FindingPhrase {
+  const { service, name, us, caller, status, isDisconnected, write, isWriteLate, twice } = finding;
   const phrase = { before: `${service} finished `, subject: shortName(name) };
-  const late = ` ${formatDuration(us)} after ${caller} had given up${status === undefined ? '' : ` with status ${status}`}.`;
-  const written = write && `${quote(shortName(write.name))} completed after that.`;
+  const gaveUp = `${caller} had given up${status === undefined ? '' : ` with status ${status}`}`;
+  const late = ` ${formatDuration(us)} after ${isDisconnected ? `its connection to ${caller} had broken` : gaveUp}.`;
+  const written = write && `${quote(shortName(write.name))} completed ${isWriteLate ? 'after' : 'before'} that.`;
   if (!twice)
     return written === undefined ? { ...phrase, after: late } : { ...phrase, after: `${late} `, warning: written };
-  const other = `Another attempt also succeeded${(write?.spans.length ?? 0) > 1 ? ' and ran it too' : ''}, so `;
+  const other = `Another attempt ${(write?.spans.length ?? 0) > 1 ? 'completed it too' : 'also succeeded'}, so `;
   return { ...phrase, after: [late, ...(written === undefined ? [] : [written]), other].join(' '), warning: TWICE };
 }
 
 function duplicatePhrase({ service, name, spans, messageId, write }: DuplicateFinding): FindingPhrase {
   const times = spans.length === 2 ? 'twice' : `${grouped(spans.length)} times`;
   const runs = spans.length === 2 ? 'Both runs' : 'All runs';
-  const request = messageId === undefined ? 'one request' : `the message ${quote(messageId)}`;
+  const request = messageId === undefined ? '' : ` for the message ${quote(messageId)}`;
   const evidence = write === undefined ? 'succeeded' : `completed ${quote(shortName(write.name))}`;
   return {
     before: `${service} ran `,
     subject: shortName(name),
-    after: ` ${times} for ${request}. ${runs} ${evidence}, so `,
+    after: ` ${times}${request}. ${runs} ${evidence}, so `,
     warning: TWICE,
+  };
+}
+
+function writePhrase({ service, names, request }: WriteFinding): FindingPhrase {
+  const more = names.length - MAX_WRITE_NAMES;
+  const later = [
+    ...names.slice(1, MAX_WRITE_NAMES).map((name) => quote(shortName(name))),
+    ...(more > 0 ? [countText(more, 'more write')] : []),
+  ];
+  const call = request?.caller === undefined ? request?.target : `the call from ${request.caller} to ${request.target}`;
+  return {
+    before: `${service} completed `,
+    subject: shortName(names[0]!),
+    after: `${later.map((name) => `, then ${name}`).join('')}, although ${call ?? 'the request'} failed. `,
+    // A later write may be the compensation of an earlier one.
+    warning: `No span shows a rollback${later.length === 0 ? ', so the write may remain' : ''}.`,
+  };
+}
+
+function retryPhrase(finding: RetryFinding, target: string): FindingPhrase {
+  const { service, caller = service, spans, us, ok, isProven } = finding;
+  const count = `${grouped(spans.length)} times`;
+  const repeats = isProven
+    ? count
+    : spans.length === 2
+      ? 'again after a failure'
+      : `${count}, each time after a failure`;
+  const noun = isProven ? 'attempt' : 'call';
+  const outcome = ok ? `The last ${noun} succeeded.` : `No ${noun} got a successful response.`;
+  const error = errorLine(finding.error);
+  const first = error === undefined ? [] : [`First error: ${hasOnlyStatus(finding.error) ? error : quote(error)}.`];
+  const nested = finding.nested.map((inner) => {
+    const { length } = inner.chains[0]!;
+    const isProduct = inner.chains.every((chain) => chain.length === length);
+    const product = isProduct ? `: ${grouped(inner.chains.length)} × ${grouped(length)}` : '';
+    const name = qualifiedName({ service: inner.callee ?? '', name: inner.name });
+    return `${inner.caller ?? inner.service} also retried ${name}, which makes ${grouped(inner.spans.length)} attempts${product}.`;
+  });
+  return {
+    before: `${caller} ${isProven ? 'tried' : 'called'} `,
+    subject: target,
+    after: [` ${repeats}, which added ${formatDuration(us)}.`, ...nested, outcome, ...first].join(' '),
   };
 }
 

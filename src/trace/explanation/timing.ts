@@ -168,7 +168,8 @@ function awaitedSpans(spans: SpanTable, { order, parent }: Tree, { start, end }:
     const up = parent[span]!;
     if (role[span] === SPAN_ROLE.consumer || (flags[span]! & SPAN_FLAG.follows) !== 0) return false;
     if (spans.parent[span]! < 0 && (flags[span]! & SPAN_FLAG.orphan) === 0) return false;
-    if (isInterrupted[up] === 1 || role[up] === SPAN_ROLE.client) return true;
+    if (role[up] === SPAN_ROLE.client) return true;
+    if (isInterrupted[up] === 1 && (flags[up]! & SPAN_FLAG.waitedForFailure) === 0) return true;
     return end[span]! - end[up]! <= Math.max(MIN_OVERRUN_US, (end[span]! - start[span]!) * MIN_OVERRUN_SHARE);
   };
 }
