@@ -28,7 +28,8 @@ test.each([
         run(now);
       });
     const seen = new Set<number>();
-    window.fakeHost.send({ type: 'command', command: 'nextFault' });
+    // A posted message could arrive after the frames, because a busy browser renders first.
+    window.dispatchEvent(new MessageEvent('message', { data: { type: 'command', command: 'nextFault' } }));
     for (let i = 0; i < 20; i++) {
       await new Promise((resolve) => next(resolve));
       const label = [...document.querySelectorAll('.picture text')].find((text) => text.textContent === 'work fires');

@@ -76,7 +76,8 @@ test.each(['everything', 'many:100000:5', 'many:3000:15'])(
         await page.evaluate(async (frames) => {
           for (let n = 0; n < frames; n++) await new Promise((resolve) => requestAnimationFrame(resolve));
         }, SETTLED_FRAMES);
-        expect(await elementsOf(page)).toBeLessThanOrEqual(MAX_ELEMENTS);
+        // Off-screen elements are released when an intersection observer reports them, which may take longer.
+        await expect.poll(() => elementsOf(page)).toBeLessThanOrEqual(MAX_ELEMENTS);
       }
     }
     expect(await view.errors()).toEqual([]);
