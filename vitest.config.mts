@@ -4,6 +4,17 @@
 import { defineConfig } from 'vitest/config';
 import type { Plugin } from 'vitest/config';
 import { alias } from './scripts/shell.mjs';
+import { IS_FULL } from './test/sampling';
+
+/** Test files whose cases all take seconds: huge traces, reference images, and searches in child processes. */
+const onlyInFullRun = IS_FULL
+  ? []
+  : [
+      'test/cli/{puzzles,own-protocols}.test.ts',
+      'test/models/ch8/abd-register/table.test.ts',
+      'test/pages/{pictures,same-hash}.test.ts',
+      'test/pages/view/{long,scale}.test.ts',
+    ];
 
 const inBrowser = {
   environment: 'node' as const,
@@ -50,7 +61,7 @@ export default defineConfig({
           setupFiles: ['test/seed.ts'],
           tags: [{ name: 'slow', description: 'Takes over 0.25 s outside a soak run. `npm run check` skips it.' }],
           include: ['test/**/*.test.ts'],
-          exclude: ['test/pages/**', 'test/vscode/**', 'test/package/**', 'test/bench/**'],
+          exclude: ['test/pages/**', 'test/vscode/**', 'test/package/**', 'test/bench/**', ...onlyInFullRun],
           // Tests over a thousand seeds take seconds; on a busy machine with two cores, many times that.
           testTimeout: 300_000,
           hookTimeout: 300_000,
@@ -61,6 +72,7 @@ export default defineConfig({
           ...inBrowser,
           name: 'pages',
           include: ['test/pages/**/*.test.ts'],
+          exclude: onlyInFullRun,
           fileParallelism: true,
           isolate: false,
         },
