@@ -64,7 +64,7 @@ export function createUtf8Decoder(): Utf8Decoder {
   let pending: Uint8Array = new Uint8Array(0);
   return {
     decode(chunk) {
-      const bytes = pending.length === 0 ? chunk : concat(pending, chunk);
+      const bytes = pending.length === 0 ? chunk : concatBytes([pending, chunk]);
       const end = utf8SplitPoint(bytes);
       pending = bytes.slice(end);
       return decodeUtf8(bytes.subarray(0, end));
@@ -87,9 +87,14 @@ export function utf8SplitPoint(bytes: Uint8Array): number {
   return bytes.length;
 }
 
-function concat(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const both = new Uint8Array(first.length + second.length);
-  both.set(first);
-  both.set(second, first.length);
-  return both;
+/** Returns the chunks as one array. A single chunk is not copied. */
+export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array {
+  if (chunks.length === 1) return chunks[0]!;
+  const all = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const chunk of chunks) {
+    all.set(chunk, at);
+    at += chunk.length;
+  }
+  return all;
 }

@@ -1,6 +1,9 @@
 /** Resolves and decodes the files named on the command line. */
 import { isUtf8 } from 'node:buffer';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
+import { readFile, readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Files } from '../formats/files/folder';
 import { asUtf8 } from '../formats/io/utf16';
 import { decodeUtf8 } from '../base/utf8';
 import { nearest } from '../base/suggest';
@@ -14,6 +17,27 @@ export type InputLookup =
 
 /** Maximum size of a pipe's content, and of a file in a format that is not read line by line. */
 export const MAX_INPUT_MB = 512;
+
+export const LOCAL_FILES: Files = {
+  isFolder: async (path) => (await stat(path)).isDirectory(),
+  list: async (path) => (await readdir(path)).map((name) => ({ name, isFolder: isFolder(join(path, name)) })),
+  size: async (path) => (await stat(path)).size,
+  read: (path) => readFile(path),
+};
+
+/** True if the names are a folder or several files. */
+export function isJoinedInput(names: readonly string[]): boolean {
+  return names.length > 1 || isFolder(names[0]!);
+}
+
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    // Reading the path reports the cause.
+    return false;
+  }
+}
 
 /** Resolves a name to a file, a pipe, standard input (`-`) or, failing that, to the bundled scenario with that id. */
 export function findInput(name: string): InputLookup {
@@ -56,12 +80,12 @@ export function isScenario(path: string): boolean {
 function fileAt(path: string): InputLookup | undefined {
   try {
     if (path === STDIN) return pipeAt(path);
-    const stat = statSync(path, { throwIfNoEntry: false });
-    if (stat === undefined) return undefined;
+    const stats = statSync(path, { throwIfNoEntry: false });
+    if (stats === undefined) return undefined;
     accessSync(path, constants.R_OK);
-    if (stat.isDirectory()) return { message: `${path} is a folder` };
-    if (!stat.isFile()) return pipeAt(path);
-    return { path, size: stat.size, displayPath: path };
+    if (stats.isDirectory()) return { message: `${path} is a folder` };
+    if (!stats.isFile()) return pipeAt(path);
+    return { path, size: stats.size, displayPath: path };
   } catch (error) {
     if (!isFileError(error)) throw error;
     return { message: `cannot read ${path}: ${fileErrorCause(error)}` };

@@ -8,7 +8,7 @@ import type { Args, Option } from './args';
 import { fileErrorCause, isFileError } from './file-error';
 import { reportError, reportProblems } from './io';
 import type { Io } from './io';
-import { LOCAL_FILES } from './joined-input';
+import { LOCAL_FILES } from './input';
 
 export const PATTERNS_OPTION: Option = {
   name: 'patterns',

@@ -13,11 +13,6 @@ export function pipedBytes(path: string): Buffer | undefined {
   return contents.get(path);
 }
 
-/** Stores content that has no file of its own, so that it is read like a pipe. */
-export function keepContent(path: string, bytes: Uint8Array): void {
-  contents.set(path, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
-}
-
 /** Reads a pipe to its end. Returns undefined as soon as it exceeds `maxBytes`. */
 export function readPipe(path: string, maxBytes: number): Buffer | undefined {
   if (contents.has(path)) return contents.get(path);

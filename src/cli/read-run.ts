@@ -1,17 +1,14 @@
 /** Loads the run named on the command line, by running a scenario or reading a recorded trace. */
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { runScenario } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
 import type { Args } from './args';
-import { findInput, isScenario } from './input';
-import type { InputLookup } from './input';
-import { isJoinedInput, joinInput } from './joined-input';
-import { printDiagnostic, reportError, reportProblems } from './io';
+import { findInput, isJoinedInput, isScenario } from './input';
 import type { Io } from './io';
+import { readRecording, reportReadProblems } from './read-recording';
 import { readScenarios } from './read-scenarios';
-import { fileSizeError, formatOf, readTrace, reportUnknownFormat } from './read-trace';
 
 export interface Run {
   /** File name used in messages. */
@@ -28,21 +25,14 @@ export interface Run {
 /** The files in which Jepsen and Maelstrom store the history of a test. */
 const HISTORY_NAMES = ['history.edn', 'history.txt'];
 
-/** A folder stands for the history in it, or else for its logs. */
-async function inputOf(name: string): Promise<InputLookup> {
-  if (!isJoinedInput([name])) return findInput(name);
-  const history = HISTORY_NAMES.map((each) => join(name, each)).find((path) => existsSync(path));
-  return history === undefined ? joinInput([name]) : findInput(history);
-}
-
-/** Loads the run of the first file or folder. On failure, reports the errors and returns undefined. */
+/**
+ * Loads the run of the first file or folder. A folder stands for the history in it, or else for its logs. On failure,
+ * reports the errors and returns undefined.
+ */
 export async function readRun(args: Args, io: Io): Promise<Run | undefined> {
-  const input = await inputOf(args.files[0]!);
-  if (!('path' in input)) {
-    reportError(io, input.message, input.suggestion);
-    return undefined;
-  }
-  if (!args.has('from') && isScenario(input.path)) {
+  const name = args.files[0]!;
+  const input = isJoinedInput([name]) ? undefined : findInput(name);
+  if (input !== undefined && 'path' in input && !args.has('from') && isScenario(input.path)) {
     const scenario = readScenarios(args, io)?.[0];
     return (
       scenario && {
@@ -52,22 +42,10 @@ export async function readRun(args: Args, io: Io): Promise<Run | undefined> {
       }
     );
   }
-  const { displayPath } = input;
-  const format = await formatOf(input.path, args.value('from'));
-  if (format === undefined) {
-    await reportUnknownFormat(io, input);
-    return undefined;
-  }
-  const sizeError = fileSizeError(input.size, format);
-  if (sizeError !== undefined) {
-    printDiagnostic(io, `${displayPath}: error: ${sizeError}`);
-    return undefined;
-  }
-  const reader = await readTrace(input.path, format, { fileName: basename(input.path) });
-  reportProblems(io, displayPath, reader.problems);
-  if (reader.moreProblems > 0) printDiagnostic(io, `${displayPath}: ${reader.moreProblems} more problems`);
+  const history = HISTORY_NAMES.map((each) => join(name, each)).find((path) => existsSync(path));
+  const recording = await readRecording({ ...args, files: [history ?? name] }, io);
   // A trace with errors is incomplete, so no conclusion can be drawn from it.
-  return reader.problems.some(({ severity }) => severity === 'error')
-    ? undefined
-    : { displayPath, trace: reader.trace, holes: reader.holes, notes: reader.missing };
+  if (recording === undefined || reportReadProblems(io, recording)) return undefined;
+  const { displayPath, reader } = recording;
+  return { displayPath, trace: reader.trace, holes: reader.holes, notes: reader.missing };
 }

@@ -7,13 +7,33 @@ const WEAK = 0.8;
 /** Maximum number of further places at which a text format is tried. */
 const MAX_PROBES = 4;
 
-/** Returns the most likely format, or undefined if none matches. */
-export function detectAmong(formats: readonly Format[], head: FileHead): Format | undefined {
+/**
+ * Returns the most likely format, or undefined if none matches. `byPatterns` returns the format for a head that a
+ * pattern file matches.
+ */
+export function detectAmong(
+  formats: readonly Format[],
+  head: FileHead,
+  byPatterns: (head: FileHead) => Format | undefined,
+): Format | undefined {
   const readable = formats.filter(({ read }) => read !== undefined);
+  const matched = byPatterns(head);
+  if (matched !== undefined)
+    return (
+      bestMatch(
+        readable.filter(({ isGuess }) => isGuess !== true),
+        head,
+      ) ?? matched
+    );
   const format = bestMatch(readable, head);
-  if (format !== undefined || head.extend === undefined) return format;
-  // The start has only a preamble: metrics before the spans, or a program's start-up before its first message.
-  const long = head.extend();
+  const isCertain = (found: Format | undefined): boolean => found !== undefined && found.isGuess !== true;
+  if (head.extend === undefined || isCertain(format)) return format;
+  const later = format ?? afterPreamble(readable, head, head.extend());
+  return isCertain(later) ? later : (byPatterns(head.extend()) ?? later);
+}
+
+/** Detects a file whose start is a preamble: metrics before the spans, or a start-up before the first message. */
+function afterPreamble(readable: readonly Format[], head: FileHead, long: FileHead): Format | undefined {
   const { bytes, text } = head;
   // The strings of one indented JSON document are no log lines.
   const hasNoLines = bytes.includes(0) || (/^\s*\{\s*\n\s*"/.test(text) && long.values.length === 1);

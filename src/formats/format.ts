@@ -72,8 +72,8 @@ export interface ReadOptions {
   readonly patterns?: readonly LogPatterns[];
   /** For joined files: the id of their format. By default it is detected. */
   readonly filesFormat?: string;
-  /** For joined files: logs are read as those of a cluster even without a pattern, and other files are not read. */
-  readonly asCluster?: boolean;
+  /** Logs are read as those of a cluster, and only for their report. The trace omits the lines that no rule matches. */
+  readonly reportOnly?: boolean;
   /** 1-based number of the execution to read. */
   readonly execution?: number;
   /** File name, used as the title of a trace that has none. */
@@ -105,6 +105,8 @@ export interface Format {
    * far; a detector that cannot reach it may return early.
    */
   readonly detect?: (head: FileHead, best?: number) => number;
+  /** True if the format is only guessed from the lines of a log. A pattern that matches the log overrides it. */
+  readonly isGuess?: true;
   /**
    * A global expression for a typical line of a text format. If nothing is detected at the start of a file, detection
    * is repeated at the first lines that match.

@@ -2,7 +2,8 @@
 import type { Format } from './format';
 import { detectAmong } from './detect';
 import { createFilesFormat } from './files/files';
-import { clusterLog } from './cluster/read';
+import type { LogPatterns } from './cluster/patterns';
+import { clusterLog, matchesPatterns } from './cluster/read';
 import { chrome } from './events/chrome';
 import { otelConsole } from './console/console';
 import { har } from './vendors/har';
@@ -55,6 +56,7 @@ export const FORMATS: readonly Format[] = [
     extensions: ['log', 'txt'],
     read: (options) => withDecoding(createShivizReader(options)),
     detect: ({ text }, best) => looksLikeShiviz(text, best),
+    isGuess: true,
   },
   otlp,
   otlpProtobuf,
@@ -116,8 +118,14 @@ export function explainNoFormat(head: FileHead): UnknownFormatReason {
   return explainUnknownFormat(head, FORMATS);
 }
 
-/** Returns the most likely format of a file, judged by its head, or undefined if none matches. */
-export function detectFormat(file: string | Uint8Array | FileHead): Format | undefined {
+/**
+ * Returns the most likely format of a file, judged by its head, or undefined if none matches. `patterns` are the user's
+ * pattern files.
+ */
+export function detectFormat(
+  file: string | Uint8Array | FileHead,
+  patterns?: readonly LogPatterns[],
+): Format | undefined {
   const head = typeof file === 'string' || file instanceof Uint8Array ? headOf(file) : file;
-  return detectAmong(FORMATS, head);
+  return detectAmong(FORMATS, head, (sample) => (matchesPatterns(sample, patterns) ? clusterLog : undefined));
 }

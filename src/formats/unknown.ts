@@ -14,9 +14,15 @@ const BINARY: readonly (readonly [start: readonly number[], words: string])[] = 
   [[0x50, 0x4b, 0x03, 0x04], 'this is a ZIP archive; open one of the files in it'],
 ];
 const MAX_KEYS = 8;
+const TEXT_KEY = /^@?(?:msg|message|log)$/i;
+/** The message for a log that no pattern file and no other format matches. */
+export const NO_PATTERN =
+  'No pattern matches this log. A pattern file beside it can map its lines to roles, votes and messages: see `faultline docs log-patterns`';
 
 export interface UnknownFormatReason {
   readonly message: string;
+  /** True if the file is a log, for which a pattern file can be written. */
+  readonly isLog?: true;
   /** 1-based line number. */
   readonly line?: number;
   readonly column?: number;
@@ -24,10 +30,10 @@ export interface UnknownFormatReason {
 
 export function explainUnknownFormat(head: FileHead, formats: readonly Format[]): UnknownFormatReason {
   const reason = reasonFor(head, formats);
-  if (typeof reason !== 'string') return reason;
+  const { message, ...rest } = typeof reason === 'string' ? { message: reason } : reason;
   const isPartial = !head.bytes.includes(0) && head.extend?.().isPartial === true;
   const scope = `. Only the first ${HEAD_BYTES / 1024 / 1024} MB were examined; \`convert --from\` names the format`;
-  return { message: isPartial ? reason + scope : reason };
+  return { ...rest, message: isPartial ? message + scope : message };
 }
 
 function reasonFor(head: FileHead, formats: readonly Format[]): string | UnknownFormatReason {
@@ -41,7 +47,9 @@ function reasonFor(head: FileHead, formats: readonly Format[]): string | Unknown
   }
   if (bytes.subarray(0, 2000).includes(0)) return 'this is neither text nor a trace format that Faultline knows';
   const fieldLog = explainFieldLog(text);
-  if (fieldLog !== undefined) return fieldLog;
+  const hasText = (value: unknown): boolean =>
+    isJsonObject(value) && Object.keys(value).some((key) => TEXT_KEY.test(key));
+  if (fieldLog !== undefined || (values.length > 1 && hasText(values[0]))) return logReason(fieldLog);
   if (
     isJsonObject(values[0])
       ? Object.keys(values[0]).length > 0
@@ -53,7 +61,15 @@ function reasonFor(head: FileHead, formats: readonly Format[]): string | Unknown
     return `this is JSON, but not a trace format that Faultline knows${keys.length === 0 ? '' : `; it has the keys ${shown}${keys.length > MAX_KEYS ? ', …' : ''}`}`;
   }
   const clock = diagnoseClock(text);
-  return clock ?? explainTextLog(text) ?? 'this log has no vector clocks, and no line says who sent a message to whom';
+  return { ...clock, ...logReason(clock?.message ?? explainTextLog(text)) };
+}
+
+/** `hint` says what the log lacks to be read as a log of messages. */
+function logReason(hint: string | undefined): UnknownFormatReason {
+  return {
+    message: hint === undefined ? NO_PATTERN : `${hint}. ${NO_PATTERN}`,
+    isLog: true,
+  };
 }
 
 /** Diagnoses a log with a vector clock that lacks the adjacent host, or whose host cannot be identified. */

@@ -104,10 +104,12 @@ describe('realistic inputs', () => {
     const explain = (input: string | Uint8Array): object => explainNoFormat(headOf(input));
     expect(detectFormat(file('d-plain.log'))).toBeUndefined();
     expect(explain(file('d-plain.log'))).toEqual({
-      message: 'this log has no vector clocks, and no line says who sent a message to whom',
+      message: expect.stringMatching(/^No pattern matches this log\. A pattern file /),
+      isLog: true,
     });
     expect(explain(file('i-host-not-in-clock.log'))).toEqual({
-      message: 'the clock has no counter of its own host frontdoor; it has p1',
+      message: expect.stringContaining('the clock has no counter of its own host frontdoor; it has p1. No pattern'),
+      isLog: true,
       line: 1,
       column: 11,
     });

@@ -27,7 +27,7 @@ import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { readRun } from '../read-run';
 import type { Run } from '../read-run';
-import { READABLE } from '../read-trace';
+import { READABLE } from '../read-recording';
 
 const DEFAULT_MAX_STATES = 2_000_000;
 /** Upper bound for `--max-states`. More states would exceed the memory of most machines. */

@@ -1,17 +1,13 @@
 /** `faultline convert`: converts a trace from any readable format to any writable format. */
-import { basename } from 'node:path';
-import { formatForPatterns } from '../../formats/cluster/read';
 import { FORMATS, formatById } from '../../formats/formats';
 import type { ReadOptions } from '../../formats/format';
 import type { Args } from '../args';
 import type { Command } from '../command';
 import { writeOptionsOf } from '../write-options';
-import { findInput, isScenario } from '../input';
-import { EXIT, printDiagnostic, reportError, reportProblems } from '../io';
+import { EXIT, reportError } from '../io';
 import type { Io } from '../io';
-import { isJoinedInput, joinInput } from '../joined-input';
-import { PATTERNS_OPTION, readPatterns } from '../log-patterns';
-import { READABLE, formatOf, readFileHead, readTrace, reportUnknownFormat, fileSizeError } from '../read-trace';
+import { PATTERNS_OPTION } from '../log-patterns';
+import { READABLE, readRecording, reportNotes, reportReadProblems } from '../read-recording';
 
 const WRITABLE = FORMATS.filter(({ write }) => write !== undefined).map(({ id }) => id);
 
@@ -75,63 +71,30 @@ export const convert: Command = {
     const execution = args.value('execution');
     if (execution !== undefined && !/^[1-9]\d{0,8}$/.test(execution))
       return inputError(io, `--execution must be a number from 1, not "${execution}"`);
-    const isJoined = isJoinedInput(args.files);
-    const input = isJoined ? await joinInput(args.files) : findInput(args.files[0]!);
-    if (!('path' in input)) return inputError(io, input.message, input.suggestion);
-    if (!isJoined && isScenario(input.path))
-      return inputError(io, `${input.displayPath} is a scenario, not a trace; use \`faultline run\``);
-    // `--pattern` and `--delimiter` apply only to logs, so they imply the format.
-    const requested = args.value('from') ?? (args.has('pattern') || args.has('delimiter') ? 'shiviz' : undefined);
-    const detected = await formatOf(input.path, isJoined ? 'files' : requested);
-    const patterns = await readPatterns(args, io);
-    const from =
-      requested === undefined ? formatForPatterns(detected, await readFileHead(input.path), patterns) : detected;
-    if (from === undefined) {
-      await reportUnknownFormat(io, input);
-      return EXIT.wrongInput;
-    }
-    const sizeError = fileSizeError(input.size, from);
-    if (sizeError !== undefined) {
-      printDiagnostic(io, `${input.displayPath}: error: ${sizeError}`);
-      return EXIT.wrongInput;
-    }
-    const reader = await readTrace(
-      input.path,
-      from,
-      {
-        ...optionsOf(args, input.path),
-        patterns,
-        ...(isJoined && requested !== undefined ? { filesFormat: requested } : {}),
-      },
-      process.stderr.isTTY ? (fraction) => printDiagnostic(io, `${Math.floor(fraction * 100)} % read`) : undefined,
-    );
-    reportProblems(io, input.displayPath, reader.problems);
-    if (reader.moreProblems > 0) printDiagnostic(io, `${input.displayPath}: ${reader.moreProblems} more problems`);
+    const recording = await readRecording(args, io, optionsOf(args));
+    if (recording === undefined) return EXIT.wrongInput;
+    const { displayPath, format, reader } = recording;
+    const hasErrors = reportReadProblems(io, recording);
     const executions = reader.executions?.length ?? 1;
-    if (executions > 1)
-      printDiagnostic(
-        io,
-        `${input.displayPath}: note: The ${from.id === 'shiviz' ? `log has ${executions} executions` : `file has ${executions} traces`}; this is number ${execution ?? 1}.`,
-      );
-    for (const line of reader.missing) printDiagnostic(io, `${input.displayPath}: note: ${line}`);
-    const hasErrors = reader.problems.some(({ severity }) => severity === 'error');
+    const count = format.id === 'shiviz' ? `log has ${executions} executions` : `file has ${executions} traces`;
+    if (executions > 1) reportNotes(io, recording, [`The ${count}; this is number ${execution ?? 1}.`]);
+    reportNotes(io, recording);
     if (reader.trace.length > 0 || !hasErrors) {
-      for (const chunk of formatById(to)!.write!(reader.trace, writeOptionsOf(args, io, input.displayPath)))
+      for (const chunk of formatById(to)!.write!(reader.trace, writeOptionsOf(args, io, displayPath)))
         await io.out(chunk);
     }
     return hasErrors ? EXIT.wrongInput : EXIT.ok;
   },
 };
 
-function inputError(io: Io, message: string, suggestion?: string): typeof EXIT.wrongInput {
-  reportError(io, message, suggestion);
+function inputError(io: Io, message: string): typeof EXIT.wrongInput {
+  reportError(io, message);
   return EXIT.wrongInput;
 }
 
-function optionsOf(args: Args, path: string): ReadOptions {
+function optionsOf(args: Args): ReadOptions {
   const [pattern, delimiter, execution] = [args.value('pattern'), args.value('delimiter'), args.value('execution')];
   return {
-    fileName: basename(path),
     ...(pattern === undefined ? {} : { pattern }),
     ...(delimiter === undefined ? {} : { delimiter }),
     ...(execution === undefined ? {} : { execution: Number(execution) }),

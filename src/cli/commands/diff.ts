@@ -14,7 +14,7 @@ import { EXIT, formatLines, reportError } from '../io';
 import type { Io } from '../io';
 import { readRun } from '../read-run';
 import type { Run } from '../read-run';
-import { READABLE } from '../read-trace';
+import { READABLE } from '../read-recording';
 
 const CONTEXT = 3;
 const LINE_PREFIXES: { readonly [K in Change]: string } = {

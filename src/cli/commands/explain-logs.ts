@@ -1,37 +1,24 @@
 /** `faultline explain` for the logs of a cluster: prints who led when, and the findings. */
-import { basename } from 'node:path';
-import { formatForPatterns } from '../../formats/cluster/read';
-import { formatById } from '../../formats/formats';
-import { CLUSTER_LOG, clusterLogsOf, clusterReportLines } from '../../trace/cluster/report';
-import type { ClusterReport } from '../../trace/cluster/report';
+import { clusterReportLines } from '../../trace/cluster/report';
+import type { ClusterLogs, ClusterReport } from '../../trace/cluster/report';
 import type { Args } from '../args';
-import { findInput, isScenario } from '../input';
-import { EXIT, formatLines, printDiagnostic, reportProblems } from '../io';
+import { EXIT, formatLines } from '../io';
 import type { ExitStatus, Io } from '../io';
-import { isJoinedInput, joinInput } from '../joined-input';
-import { readPatterns } from '../log-patterns';
-import { formatOf, readFileHead, readTrace } from '../read-trace';
+import { reportNotes, reportReadProblems } from '../read-recording';
+import type { Recording } from '../read-recording';
 
-/** Resolves to undefined if the input is not such logs. */
-export async function explainLogs(args: Args, io: Io): Promise<ExitStatus | undefined> {
-  const isJoined = isJoinedInput(args.files);
-  const input = isJoined ? await joinInput(args.files) : findInput(args.files[0]!);
-  if (!('path' in input) || (!isJoined && isScenario(input.path))) return undefined;
-  const detected = await formatOf(input.path, undefined);
-  if (detected?.hasSpans === true) return undefined;
-  const patterns = await readPatterns(args, io);
-  const format = formatForPatterns(detected, await readFileHead(input.path), patterns);
-  if (format === undefined || (format !== formatById('files') && format.id !== CLUSTER_LOG)) return undefined;
-  const options = { fileName: basename(input.path), patterns, asCluster: true };
-  const reader = await readTrace(input.path, format, options);
-  const report = clusterLogsOf(reader.trace)?.report;
-  if (report === undefined) return undefined;
-  reportProblems(io, input.displayPath, reader.problems);
-  for (const line of reader.missing) printDiagnostic(io, `${input.displayPath}: note: ${line}`);
+export async function explainLogs(recording: Recording, logs: ClusterLogs, args: Args, io: Io): Promise<ExitStatus> {
+  const { report, noVerdict } = logs;
+  reportReadProblems(io, recording);
+  reportNotes(
+    io,
+    recording,
+    recording.reader.missing.filter((note) => args.has('json') || note !== noVerdict),
+  );
   await io.out(
     args.has('json')
-      ? `${JSON.stringify(reportJson(report), undefined, 2)}\n`
-      : formatLines(clusterReportLines(report)),
+      ? `${JSON.stringify({ ...reportJson(report), noVerdict }, undefined, 2)}\n`
+      : formatLines(noVerdict === undefined ? clusterReportLines(report) : [noVerdict]),
   );
   return EXIT.ok;
 }

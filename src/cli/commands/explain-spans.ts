@@ -9,11 +9,10 @@ import { focusOn } from '../../trace/explanation/focus';
 import { reportLines } from '../../trace/explanation/report';
 import type { Span } from '../../spans/span';
 import type { Args, Option } from '../args';
-import { findInput, isScenario } from '../input';
-import { EXIT, formatLines, printDiagnostic, reportError, reportProblems } from '../io';
+import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
-import { isJoinedInput, joinInput } from '../joined-input';
-import { fileSizeError, formatOf, readTrace, reportUnknownFormat } from '../read-trace';
+import { readRecording, reportNotes, reportReadProblems } from '../read-recording';
+import type { Recording } from '../read-recording';
 
 export const SPAN_OPTIONS: readonly Option[] = [
   {
@@ -25,8 +24,8 @@ export const SPAN_OPTIONS: readonly Option[] = [
   { name: 'against', value: 'FILE', summary: 'Compare the time table with that of a trace in this file.' },
 ];
 
-export async function explainSpans(args: Args, io: Io): Promise<ExitStatus> {
-  const file = await readSpanFile(io, args.files);
+export async function explainSpans(input: ExplainInput, args: Args, io: Io): Promise<ExitStatus> {
+  const file = spansOf(input, io);
   if (file === undefined) return EXIT.wrongInput;
   const id = args.value('trace');
   const spanId = args.value('span')?.toLowerCase();
@@ -46,7 +45,8 @@ export async function explainSpans(args: Args, io: Io): Promise<ExitStatus> {
     return EXIT.wrongInput;
   }
   const against = args.value('against');
-  const otherFile = against === undefined ? undefined : await readSpanFile(io, [against]);
+  const other = against === undefined ? undefined : await readExplainInput({ ...args, files: [against] }, io);
+  const otherFile = other && spansOf(other, io);
   if (against !== undefined && otherFile === undefined) return EXIT.wrongInput;
 
   const ids = new Set(spans.map(({ trace }) => trace));
@@ -68,27 +68,24 @@ export async function explainSpans(args: Args, io: Io): Promise<ExitStatus> {
   return EXIT.ok;
 }
 
-/** Reads the spans of a file, a folder or several files. Reports the reason and resolves to undefined without spans. */
-async function readSpanFile(io: Io, names: readonly string[]): Promise<SpanFile | undefined> {
-  const isJoined = isJoinedInput(names);
-  const input = isJoined ? await joinInput(names) : findInput(names[0]!);
-  if (!('path' in input)) return void reportError(io, input.message, input.suggestion);
-  const fail = (message: string): undefined => void printDiagnostic(io, `${input.displayPath}: error: ${message}`);
-  if (!isJoined && isScenario(input.path)) return fail('this is a scenario and has no spans; use `faultline run`');
-  const format = await formatOf(input.path, isJoined ? 'files' : undefined);
-  if (format === undefined) return void (await reportUnknownFormat(io, input));
-  if (format.hasSpans !== true && format.id !== 'files')
-    return fail(`this file has no spans; its format is “${format.title}”`);
-  const sizeError = fileSizeError(input.size, format);
-  if (sizeError !== undefined) return fail(sizeError);
-  let file: SpanFile | undefined;
-  const options: SpanReadOptions = { onSpans: (found) => (file = found) };
-  const reader = await readTrace(input.path, format, options);
+interface ExplainInput extends Recording {
+  readonly spans: SpanFile | undefined;
+}
+
+/** Reads spans or the logs of a cluster, without building the events that only a diagram needs. */
+export async function readExplainInput(args: Args, io: Io): Promise<ExplainInput | undefined> {
+  let spans: SpanFile | undefined;
+  const options: SpanReadOptions = { reportOnly: true, onSpans: (found) => (spans = found) };
+  const recording = await readRecording(args, io, options);
+  return recording && { ...recording, spans };
+}
+
+/** Reports the problems and the notes of an input, and returns its spans. */
+function spansOf(input: ExplainInput, io: Io): SpanFile | undefined {
+  const { displayPath, reader, spans } = input;
   // The reader of several files has the position of each problem in its file.
-  const problems = reader.problems.slice(0, file?.problems.length);
-  reportProblems(io, input.displayPath, problems);
-  if (file === undefined && !problems.some(({ severity }) => severity === 'error'))
-    return fail('these files have no spans');
-  for (const line of reader.missing) printDiagnostic(io, `${input.displayPath}: note: ${line}`);
-  return file;
+  const hasErrors = reportReadProblems(io, input, reader.problems.slice(0, spans?.problems.length));
+  if (spans === undefined && !hasErrors) printDiagnostic(io, `${displayPath}: error: these files have no spans`);
+  else reportNotes(io, input);
+  return spans;
 }

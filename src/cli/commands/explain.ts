@@ -1,4 +1,5 @@
 /** `faultline explain`: selects the explanation for the kind of input. */
+import { clusterLogsOf } from '../../trace/cluster/report';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { findInput } from '../input';
@@ -6,7 +7,7 @@ import { EXIT, reportError } from '../io';
 import { PATTERNS_OPTION } from '../log-patterns';
 import { explainLogs } from './explain-logs';
 import { SCENARIO_OPTIONS, explainScenario, namesScenario } from './explain-scenario';
-import { SPAN_OPTIONS, explainSpans } from './explain-spans';
+import { SPAN_OPTIONS, explainSpans, readExplainInput } from './explain-spans';
 
 export const explain: Command = {
   name: 'explain',
@@ -27,6 +28,9 @@ export const explain: Command = {
       return EXIT.wrongInput;
     }
     if (isScenario) return explainScenario(args, io);
-    return (await explainLogs(args, io)) ?? explainSpans(args, io);
+    const input = await readExplainInput(args, io);
+    if (input === undefined) return EXIT.wrongInput;
+    const logs = clusterLogsOf(input.reader.trace);
+    return logs === undefined ? explainSpans(input, args, io) : explainLogs(input, logs, args, io);
   },
 };

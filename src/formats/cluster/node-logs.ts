@@ -1,12 +1,15 @@
 /** Groups the streams of a run into one log per node, in time order. */
 import { addTo } from '../../base/collections';
 import { formatDuration } from '../../trace/explanation/duration';
-import { segmentsOf } from '../files/joined';
+import { nodeNamesOf, podOf, segmentsOf } from '../files/joined';
 import type { ReadContext } from '../io/reader';
 import { AMBIGUOUS_ZONES } from '../logs/line-time';
-import { namesIn } from '../logs/writers';
-import { WRITER_GROUP } from './patterns';
+import { MAX_REORDERING_US } from './scan';
 import type { Line, Stream } from './scan';
+import { splitByNode, stepsBack } from './shared-logs';
+import { NO_ORIGIN } from './wrappers';
+
+export { writerOf } from './shared-logs';
 
 export interface NodeLog {
   readonly name: string;
@@ -15,116 +18,132 @@ export interface NodeLog {
   readonly hasZone: boolean;
 }
 
-/** Threads log slightly out of order. A larger step back in time is reported. */
-const MAX_REORDERING_US = 5_000_000;
+export interface NodeLogs {
+  readonly logs: readonly NodeLog[];
+  /** Says why the writer or the order of some lines is unknown. No finding would then be reliable. */
+  readonly disorder: string | undefined;
+}
 
-export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLog[] {
-  const streams = withoutForeignLines(all, context);
-  const hosts = new Map<object, Set<string>>();
-  for (const { file, host } of streams)
-    if (host !== undefined) hosts.set(file, (hosts.get(file) ?? new Set()).add(host));
-  const fileName = segmentsOf(context.options.fileName ?? '').at(-1) || 'log';
-  const byName = new Map<string, Stream[]>();
-  for (const stream of streams) {
-    const { source, host, file } = stream;
-    const hasManyHosts = (hosts.get(file)?.size ?? 0) > 1;
-    addTo(byName, (hasManyHosts ? host : undefined) ?? source ?? host ?? fileName, stream);
+interface NamedStream extends Stream {
+  readonly name: string;
+  /** The program in syslog or the journal, or the container in a pod. */
+  readonly program: string | undefined;
+}
+
+const ADVICE = 'Give each node its own file, oldest line first.';
+
+export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLogs {
+  putOldestFirst(all);
+  const streams = withoutForeignLines(named(all, context), context);
+  const byName = new Map<string, NamedStream[]>();
+  for (const stream of streams) addTo(byName, stream.name, stream);
+  const isOnlyLog = byName.size === 1;
+  const logs: NodeLog[] = [];
+  let reason: string | undefined;
+  for (const [name, group] of [...byName].flatMap(([name, group]) => byProgram(name, group))) {
+    const hasZone = group.some(({ firstTime }) => firstTime?.zone !== undefined);
+    const parts = group.map(({ lines }) => lines);
+    const nodes = splitByNode(name, parts, isOnlyLog, context);
+    if (nodes === undefined)
+      reason ??= `The log ${name} has the lines of several nodes, and not all of them name their node.`;
+    for (const [node, lists] of nodes ?? [[name, parts] as const]) {
+      // One step in one of several logs is a clock that was set back.
+      const steps = lists.flatMap(stepsBack).length;
+      if (steps > (isOnlyLog ? 0 : 1)) reason ??= `The lines of ${node} are not in time order.`;
+      logs.push({ name: node, lines: merged(node, lists, reason === undefined ? context.note : undefined), hasZone });
+    }
   }
-  const logs = [...byName]
-    .flatMap(([name, group]) => byProgram(name, group))
-    .flatMap(([name, group]) => byWriter(merged(name, group, context), byName.size === 1, context));
-  for (const [zone, assumed] of AMBIGUOUS_ZONES) {
-    const zones = new Set(streams.flatMap((stream) => stream.zone ?? []));
+  const zones = new Set(streams.flatMap(({ firstTime }) => firstTime?.zone ?? []));
+  for (const [zone, assumed] of AMBIGUOUS_ZONES)
     if (zones.has(zone) && zones.size > 1)
       context.note(`Several time zones are called ${zone}. It is read as ${assumed}.`);
-  }
-  return logs;
+  return { logs, disorder: reason && `${reason} ${ADVICE}` };
 }
 
-function hasHits({ lines }: Stream): boolean {
-  return lines.some(({ hits }) => hits !== undefined);
+/** Reverses the streams whose times mostly fall. A stream whose times are all equal follows the others. */
+function putOldestFirst(streams: readonly Stream[]): void {
+  const trends = streams.map(({ lines }) => {
+    let [trend, previous] = [0, NaN];
+    for (const { t, resolution } of lines) {
+      if (resolution === 0) continue;
+      trend += Math.sign(t - previous) || 0;
+      previous = t;
+    }
+    return trend;
+  });
+  const overall = trends.reduce((sum, trend) => sum + trend, 0);
+  for (const [n, { lines }] of streams.entries()) if ((trends[n] || overall) < 0) lines.reverse();
 }
 
-/** Omits the other programs in a syslog file, because their lines do not prove that the node is running. */
-function withoutForeignLines(streams: readonly Stream[], { ignore }: ReadContext): Stream[] {
-  const matched = streams.filter(hasHits);
-  const programs = new Set(matched.filter(({ host }) => host !== undefined).map(({ program }) => program));
-  const withPrefixes = new Set(
-    streams
-      .filter(({ host, source, file }) => host !== undefined || source !== file.source?.name)
-      .map(({ file }) => file),
-  );
+/** Names each stream after its host if its file has several, or else after its pod, its file or its host. */
+function named(streams: readonly Stream[], { options }: ReadContext): NamedStream[] {
+  const paths = streams.map(({ origin, file }) => origin.path ?? file.path);
+  const known = [...new Set(paths.filter((path) => path !== undefined))];
+  const fileNames = new Map(nodeNamesOf(known).map((name, n) => [known[n], name]));
+  const pods = streams.map(({ origin }, n) => (origin.pod === undefined ? podOf(paths[n] ?? '') : undefined) ?? origin);
+  const [hosts, namespaces] = [new Map<unknown, Set<string>>(), new Map<unknown, Set<string>>()];
+  const add = (sets: typeof hosts, key: unknown, value: string | undefined): void =>
+    void (value === undefined || sets.set(key, (sets.get(key) ?? new Set()).add(value)));
+  streams.forEach(({ origin }, n) => add(hosts, paths[n], origin.host));
+  for (const { pod, namespace } of pods) add(namespaces, pod, namespace);
+  const fallback = segmentsOf(options.fileName ?? '').at(-1) || 'log';
+  return streams.map((stream, n) => {
+    const [{ host }, { namespace, pod, program }] = [stream.origin, pods[n]!];
+    const podName = (namespaces.get(pod)?.size ?? 0) > 1 ? `${namespace}/${pod}` : pod;
+    const hasManyHosts = (hosts.get(paths[n])?.size ?? 0) > 1;
+    const name = (hasManyHosts ? host : undefined) ?? podName ?? fileNames.get(paths[n]) ?? host ?? fallback;
+    return { ...stream, name, program };
+  });
+}
+
+/** Omits the other programs of a host or a pod, because their lines do not prove that the node is running. */
+function withoutForeignLines(streams: readonly NamedStream[], { ignore }: ReadContext): NamedStream[] {
+  const matched = new Set(streams.filter(({ lines }) => lines.some(({ hits }) => hits !== undefined)));
+  const programs = new Set([...matched].flatMap(({ program }) => program ?? []));
+  const withPrefixes = new Set(streams.filter(({ origin }) => origin !== NO_ORIGIN).map(({ file }) => file));
   return streams.filter((stream) => {
-    const { host, source, file, program, lines } = stream;
-    const hasNoPrefix = host === undefined && source === file.source?.name && withPrefixes.has(file);
-    const isForeign = hasNoPrefix
-      ? !matched.includes(stream)
-      : host !== undefined && programs.size > 0 && !programs.has(program);
+    const { origin, file, program, lines } = stream;
+    const isForeign =
+      origin === NO_ORIGIN && withPrefixes.has(file)
+        ? !matched.has(stream)
+        : program !== undefined && programs.size > 0 && !programs.has(program);
     if (isForeign) ignore('line', 'of other programs', lines.length);
     return !isForeign;
   });
 }
 
 /** Separates the programs of one host or pod, such as a server and its sentinel, if each of them logs a role. */
-function byProgram(name: string, streams: readonly Stream[]): (readonly [string, readonly Stream[]])[] {
+function byProgram(name: string, streams: readonly NamedStream[]): (readonly [string, readonly NamedStream[]])[] {
   const logsRole = ({ lines }: Stream): boolean =>
     lines.some(({ hits }) => hits?.some(({ rule }) => (rule.role ?? rule.was) !== undefined));
   // Kubernetes numbers the files of a container by its restarts.
-  const programOf = ({ program }: Stream): string => (/^(?:\d+|std(?:out|err))$/.test(program) ? '' : program);
-  if (new Set(streams.filter(logsRole).map(programOf)).size < 2) return [[name, streams]];
-  const programs = new Map<string, Stream[]>();
-  for (const stream of streams) addTo(programs, `${name}/${stream.program}`, stream);
+  const programOf = ({ program, origin, file }: NamedStream): string =>
+    program ??
+    segmentsOf(origin.path ?? file.path ?? '')
+      .at(-1)!
+      .replace(/^(?:\d+|std(?:out|err))$/, '');
+  if (streams.length < 2 || new Set(streams.filter(logsRole).map(programOf)).size < 2) return [[name, streams]];
+  const programs = new Map<string, NamedStream[]>();
+  for (const stream of streams) addTo(programs, `${name}/${programOf(stream) || 'output'}`, stream);
   return [...programs];
 }
 
-function merged(name: string, streams: readonly Stream[], { note }: ReadContext): NodeLog {
-  const firstTime = ({ lines }: Stream): number | undefined => lines.find(({ resolution }) => resolution > 0)?.t;
-  const start = Math.min(...streams.map((stream) => firstTime(stream) ?? Infinity));
+/** Merges the lists of a node by time. Each line first gets at least the time of the line before it. */
+function merged(name: string, lists: readonly Line[][], note: ReadContext['note'] | undefined): Line[] {
+  const firstTime = (lines: readonly Line[]): number | undefined => lines.find(({ resolution }) => resolution > 0)?.t;
+  const start = lists.reduce((min, lines) => Math.min(min, firstTime(lines) ?? Infinity), Infinity);
   let maxStepBack = 0;
-  for (const stream of streams) {
-    let latest = firstTime(stream) ?? (start === Infinity ? NaN : start);
-    for (const line of stream.lines) {
+  for (const lines of lists) {
+    let latest = firstTime(lines) ?? (start === Infinity ? NaN : start);
+    for (const line of lines) {
       if (line.t < latest) maxStepBack = Math.max(maxStepBack, latest - line.t);
       line.t = latest = line.t > latest ? line.t : latest;
     }
   }
   if (maxStepBack > MAX_REORDERING_US)
-    note(
+    note?.(
       `The time in the log of ${name} steps back by ${formatDuration(maxStepBack)}. These lines keep the earlier time.`,
     );
-  const lines = streams.length === 1 ? streams[0]!.lines : streams.flatMap((stream) => stream.lines);
-  if (streams.length > 1 && start < Infinity) lines.sort((a, b) => a.t - b.t);
-  return { name, lines, hasZone: streams.some(({ zone }) => zone !== undefined) };
-}
-
-export function writerOf({ hits }: Line): string | undefined {
-  return hits?.find(({ groups }) => groups[WRITER_GROUP])?.groups[WRITER_GROUP];
-}
-
-/**
- * Splits a log that several nodes write to. Writers that follow each other are one node with a new id, unless the log
- * is the only one.
- */
-function byWriter(log: NodeLog, isOnlyLog: boolean, { ignore }: ReadContext): NodeLog[] {
-  const writers = new Map<string, Line[]>();
-  let turns = 0;
-  let current: string | undefined;
-  for (const line of log.lines) {
-    const writer = writerOf(line);
-    if (writer === undefined || writer === current) continue;
-    writers.set((current = writer), []);
-    turns++;
-  }
-  const isInterleaved = turns > writers.size;
-  if (!isInterleaved && !(isOnlyLog && writers.size > 1)) return [log];
-  current = isInterleaved ? undefined : writers.keys().next().value;
-  for (const line of log.lines) {
-    const named =
-      writerOf(line) ??
-      (isInterleaved ? namesIn(line.text.slice(line.timeEnd, 200)).find((name) => writers.has(name)) : current);
-    if (!isInterleaved) current = named;
-    if (named === undefined) ignore('line', 'without the name of a node');
-    else writers.get(named)!.push(line);
-  }
-  return [...writers].map(([name, lines]) => ({ ...log, name, lines }));
+  if (lists.length === 1) return lists[0]!;
+  return start < Infinity ? lists.flat().sort((a, b) => a.t - b.t) : lists.flat();
 }

@@ -4,15 +4,18 @@
  *
  *     select → scan → node-logs → names, interpret → clocks → leaderships, findings, report → messages → build-trace
  */
-import { isBinary } from '../io/binary';
+import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';
 import { truncateText } from '../../trace/labels/text';
-import { MAX_JOINED_MB } from '../files/joined';
+import { storedFiles, storedInput } from '../files/stored';
+import type { StoredFile } from '../files/stored';
 import type { FileHead, Format } from '../format';
+import { isBinary } from '../io/binary';
+import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
+import { withDecoding } from '../io/with-decoding';
 import { dateText } from '../jsonl/times';
-import { createLogReader, logFiles } from '../logs/log-lines';
-import type { LogFile } from '../logs/log-lines';
+import { NO_PATTERN } from '../unknown';
 import { buildTrace, showOf } from './build-trace';
 import { alignClocks } from './clocks';
 import { interpretLogs } from './interpret';
@@ -22,10 +25,7 @@ import type { LogPatterns } from './patterns';
 import { YEAR_2005_US, prepareReport } from './report';
 import type { Run } from './run';
 import { scanLines } from './scan';
-import { hasPatterns, selectPatterns, systemOf } from './select';
-
-/** Most lines are only kept as text, so the limits are higher than for other logs. */
-const LIMITS = { chars: MAX_JOINED_MB * 1024 * 1024, lines: 2_000_000 };
+import { selectPatterns, systemOf } from './select';
 
 const MAX_LINE_CHARS = 2000;
 
@@ -34,39 +34,32 @@ export const clusterLog: Format = {
   title: 'Logs of a cluster',
   extensions: ['log'],
   read: (options) =>
-    createLogReader(
-      CLUSTER_LOG,
-      options,
-      function* read(text, context) {
-        const files = logFiles(text);
+    withDecoding(
+      createReader(CLUSTER_LOG, options, storedInput(), function* read({ files, truncation }, context) {
+        if (truncation !== undefined) context.hole(truncation);
         yield* addClusterLogs(files, yield* selectPatterns(files, options.patterns), context);
-      },
-      LIMITS,
+      }),
     ),
-  detect: ({ text, bytes }, best = 0) => (best <= 0.6 && !isBinary(bytes) && hasPatterns(logFiles(text)) ? 0.6 : 0),
 };
 
-/** The formats of a single file that a user's pattern overrides. */
-const PLAIN_LOGS: ReadonlySet<string> = new Set(['log', 'json-log', 'field-log']);
-
-/** Returns the format of a file for which the user has patterns. `detected` is its format without them. */
-export function formatForPatterns(
-  detected: Format | undefined,
-  head: FileHead,
-  patterns: readonly LogPatterns[],
-): Format | undefined {
-  if (patterns.length === 0 || (detected !== undefined && !PLAIN_LOGS.has(detected.id))) return detected;
-  return hasPatterns(logFiles((head.extend?.() ?? head).text), patterns) ? clusterLog : detected;
+/** True if a bundled pattern or one of the user's matches the head of a file. */
+export function matchesPatterns({ text, bytes }: FileHead, userPatterns: readonly LogPatterns[] | undefined): boolean {
+  return !isBinary(bytes) && runToEnd(selectPatterns(storedFiles(text), userPatterns)).length > 0;
 }
 
-function* addClusterLogs(
-  files: readonly LogFile[],
+export function* addClusterLogs(
+  files: readonly StoredFile[],
   patterns: readonly LogPatterns[],
   context: ReadContext,
 ): Generator<void, void> {
   const { builder, note } = context;
   const system = systemOf(patterns);
-  const logs = nodeLogsOf(yield* scanLines(files, system, context), context);
+  const { logs, disorder } = nodeLogsOf(yield* scanLines(files, system, context), context);
+  const noVerdict = patterns.length === 0 ? `${NO_PATTERN}.` : disorder;
+  if (noVerdict !== undefined) {
+    note(noVerdict);
+    for (const { lines } of logs) for (const line of lines) line.hits = undefined;
+  }
   const run = yield* interpretLogs(logs, system);
   const untimed = logs.filter(({ lines }) => Number.isNaN(lines[0]?.t)).map(({ name }) => name);
   const isTimed = logs.some(({ lines }) => lines.length > 0 && !Number.isNaN(lines[0]!.t));
@@ -74,14 +67,13 @@ function* addClusterLogs(
   const areLeadersTimed = isTimed && run.leaderships.every(({ start }) => !Number.isNaN(start.t));
   const reportOf = prepareReport({ run, system, isTimed: areLeadersTimed, areClocksLinked });
   const sendOf = yield* connectMessages(run, context);
-  builder.describe({ timed: isTimed, ...(patterns.length === 0 ? { source: 'log' } : { show: showOf(run, system) }) });
+  builder.describe({
+    timed: isTimed,
+    ...(noVerdict === undefined ? { source: CLUSTER_LOG, show: showOf(run, system) } : { source: 'log' }),
+  });
   const rows = yield* buildTrace(run, sendOf, isTimed, context);
   const origin = rows.reduce((min, { t }) => Math.min(min, t), Infinity);
 
-  if (patterns.length === 0)
-    note(
-      'No pattern matches these logs, so each file is a lane of its lines. A pattern file can map the lines to roles, votes and messages.',
-    );
   noteMissingLogs(run, context);
   if (isTimed && untimed.length > 0)
     note(`No time is found in the log of ${untimed.join(', ')}. Its lines are drawn at the start.`);
@@ -91,6 +83,7 @@ function* addClusterLogs(
   }
   attachClusterLogs(builder.trace, {
     report: reportOf(origin),
+    noVerdict,
     lineOf(event) {
       const line = rows[event]?.line;
       return (

@@ -1,124 +1,141 @@
 /** Reads the time of each line and applies the rules to it. */
-import { segmentsOf } from '../files/joined';
+import { memoize } from '../../base/memoize';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8';
+import { textOf } from '../files/stored';
+import type { StoredFile } from '../files/stored';
+import { cleanLine, splitLines } from '../io/line-prefix';
 import type { ReadContext } from '../io/reader';
+import { QUICK_BYTES } from '../io/sniff';
 import { createTimeReader, numericTime } from '../logs/line-time';
-import type { LineTime } from '../logs/line-time';
-import { logLines } from '../logs/log-lines';
-import type { LogFile } from '../logs/log-lines';
+import type { LineTime, ReadTime } from '../logs/line-time';
 import { literalFilter } from './expression';
 import type { Groups } from './expression';
 import { INDEX_VARIABLE } from './patterns';
 import type { ActiveRule, System } from './select';
+import { NO_ORIGIN, createUnwrap } from './wrappers';
+import type { Origin, Unwrap } from './wrappers';
 
 export interface Hit {
   readonly rule: ActiveRule;
   readonly groups: Groups;
 }
 
-export interface Line {
-  readonly file: LogFile;
+/** A line of a log. Its text is read from the file on demand, because most lines are never shown. */
+export class Line {
+  readonly #source: { readonly file: StoredFile; readonly unwrap: Unwrap };
   /** 1-based line number in the file. */
   readonly number: number;
-  readonly text: string;
-  /** Microseconds by the node's clock. A line without a time has that of the line before it. */
+  /** Microseconds by the node's clock. A line without a time gets that of the line before it. */
   t: number;
   /** The unit of the last digit of the time, or 0 if the line has no time. */
   resolution: number;
   readonly timeEnd: number;
-  readonly hits: readonly Hit[] | undefined;
+  hits: readonly Hit[] | undefined;
+
+  constructor(source: OpenStream, number: number, time: LineTime | undefined, timeEnd: number, hits: Line['hits']) {
+    this.#source = source;
+    this.number = number;
+    this.t = time?.us ?? NaN;
+    this.resolution = time?.resolution ?? 0;
+    this.timeEnd = timeEnd;
+    this.hits = hits;
+  }
+
+  get file(): StoredFile {
+    return this.#source.file;
+  }
+
+  get text(): string {
+    return this.#source.unwrap(this.file.line(this.number)).text;
+  }
 }
 
-/** The lines that one program wrote to one file, in order. */
+/** The lines of one origin in one file, in the order of the file. */
 export interface Stream {
-  /** The name of the file, container or pod. Undefined for a single file. */
-  readonly source: string | undefined;
-  /** The host of syslog lines. */
-  readonly host: string | undefined;
-  /** The program of syslog lines, the container in a pod, or the file in a node's folder. */
-  readonly program: string;
-  readonly file: LogFile;
+  readonly file: StoredFile;
+  readonly origin: Origin;
   readonly lines: Line[];
-  /** The zone of the times. Undefined for local times. */
-  zone: string | undefined;
+  /** The first time, which has the zone and the kind of the times. */
+  firstTime: LineTime | undefined;
 }
 
-const SYSLOG = /^([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d\S*|\d{4}-\d\d-\d\dT\S+) ([\w.-]+) ([\w./@-]+)\[\d+\]: ?/;
-/** Docker's own log files wrap each line in JSON. */
-const DOCKER_JSON = /^\{"log":("(?:[^"\\]|\\.)*"),"stream":"\w+",.*"time":"([^"]+)"\}$/;
+interface OpenStream extends Stream {
+  readonly unwrap: Unwrap;
+  readonly readTime: ReadTime;
+  lastTime: LineTime | undefined;
+  /** The times of syslog or the journal. They are used if the program logs none itself. */
+  readonly hostTimes: (string | undefined)[];
+}
+
+/** Threads log slightly out of order. A larger step back in time has another cause. */
+export const MAX_REORDERING_US = 5_000_000;
 const SLICE_LINES = 2000;
 const SLICE_STEPS = 300_000;
 /** A rule is disabled after this many lines on which its expression reached the matcher's limit. */
 const MAX_ABANDONED = 20;
+/** The time of a line ends within this many columns of that of the previous line. */
+const MAX_COLUMN_SHIFT = 8;
+const DAY_US = 86_400_000_000;
+/** Blank lines, Markdown code fences, and the separator between the groups of grep. */
+const NO_CONTENT = /^(?:\s*$|```|--$)/;
 
-interface OpenStream extends Stream {
-  readonly readTime: ReturnType<typeof createTimeReader>;
-  /** The times of the syslog prefixes. They are used if the program logs none itself. */
-  readonly syslogTimes: (LineTime | undefined)[];
-}
-
-export function* scanLines(files: readonly LogFile[], system: System, context: ReadContext): Generator<void, Stream[]> {
-  const filter = literalFilter(system.rules.map(({ expression }) => expression));
+export function* scanLines(
+  files: readonly StoredFile[],
+  system: System,
+  context: ReadContext,
+): Generator<void, Stream[]> {
+  const mayMatch = literalFilter(system.rules.map(({ expression }) => expression));
+  const userRules = system.rules.filter(({ isBundled }) => !isBundled);
   const streams: OpenStream[] = [];
   const readOuterTime = createTimeReader();
   let work = 0;
-  for (const file of files) {
-    const open = new Map<string, OpenStream>();
-    const stem = segmentsOf(file.path ?? '').at(-1)!;
-    const streamOf = (name: string | undefined, host: string | undefined, tag: string | undefined): OpenStream => {
-      const key = host === undefined ? (name ?? '') : `${name} ${host} ${tag}`;
-      let stream = open.get(key);
-      if (stream === undefined) {
-        const [source, container] = name?.split('/') ?? [];
-        const program = tag ?? container ?? stem;
-        stream = {
-          source,
-          host,
-          program,
-          file,
-          lines: [],
-          zone: undefined,
-          readTime: createTimeReader(),
-          syslogTimes: [],
-        };
-        streams.push(stream);
-        open.set(key, stream);
-      }
-      return stream;
-    };
-    for (const output of logLines([file])) {
-      const syslog = SYSLOG.exec(output.text);
-      const { text, time: runtimeTime = output.time } = unwrapped(output.text.slice(syslog?.[0].length));
-      const stream = streamOf(output.source?.name, syslog?.[2], syslog?.[3]);
-      const ownTime = timeOf(text, stream, system);
-      // The runtime's time is on every line of a container, and has a date and a zone.
-      const time = runtimeTime === undefined ? ownTime : readOuterTime(runtimeTime);
-      if (syslog !== null) stream.syslogTimes.push(readOuterTime(syslog[1]!));
-      stream.zone ??= time?.zone;
-      const hits: Hit[] = [];
-      for (const rule of system.rules.length > 0 && filter.test(text) ? system.rules : []) {
-        // A user's rule overrides the bundled rules for its lines.
-        if (rule.isBundled && hits[0]?.rule.isBundled === false) break;
-        work += applyRule(rule, text, hits);
-        if (work < SLICE_STEPS) continue;
-        work = 0;
-        yield;
-      }
-      stream.lines.push({
-        file,
-        number: output.number - file.offset,
-        text,
-        t: time?.us ?? NaN,
-        resolution: time?.resolution ?? 0,
-        timeEnd: ownTime?.end ?? 0,
-        hits: hits.length === 0 ? undefined : hits.slice(),
-      });
-      if ((work += SLICE_STEPS / SLICE_LINES) < SLICE_STEPS) continue;
+
+  function* match(line: string, rules: readonly ActiveRule[]): Generator<void, Hit[] | undefined> {
+    // The groups are slices of this copy. Slices of the line would keep its whole block in memory.
+    const text = decodeUtf8(encodeUtf8(line));
+    const hits: Hit[] = [];
+    for (const rule of rules) {
+      // A user's rule overrides the bundled rules for its lines.
+      if (rule.isBundled && hits[0]?.rule.isBundled === false) break;
+      work += applyRule(rule, text, hits);
+      if (work < SLICE_STEPS) continue;
       work = 0;
       yield;
     }
-    if (open.size === 0 && file.source !== undefined) streamOf(file.source.name, undefined, undefined);
+    return hits.length === 0 ? undefined : hits.slice();
   }
-  for (const stream of streams) useSyslogTimes(stream);
+
+  for (const file of files) {
+    const unwrap = createUnwrap(textOf(file, QUICK_BYTES));
+    const streamOf = memoize((origin: Origin) => {
+      const times = { readTime: createTimeReader(), firstTime: undefined, lastTime: undefined, hostTimes: [] };
+      return streams[streams.push({ file, origin, unwrap, lines: [], ...times }) - 1]!;
+    });
+    let number = 0;
+    for (const block of file.blocks()) {
+      for (const raw of splitLines(block)) {
+        number++;
+        const { origin, text, time: outerTime } = unwrap(raw);
+        if (NO_CONTENT.test(text)) continue;
+        const stream = streamOf(origin);
+        let hits = mayMatch(text) ? yield* match(text, system.rules) : undefined;
+        // A user's rule can also match the wrapper of a line.
+        if (hits === undefined && userRules.length > 0 && text.length < raw.length && mayMatch(raw))
+          hits = yield* match(cleanLine(raw), userRules);
+        const ownTime = timeOf(text, raw, stream, system, hits !== undefined);
+        if (origin.host !== undefined) stream.hostTimes.push(outerTime);
+        // The runtime's time is on every line of a container, and has a date and a zone.
+        const time = outerTime === undefined || origin.host !== undefined ? ownTime : readOuterTime(outerTime);
+        stream.firstTime ??= time;
+        stream.lines.push(new Line(stream, number, time, ownTime?.end ?? 0, hits));
+        if ((work += SLICE_STEPS / SLICE_LINES) < SLICE_STEPS) continue;
+        work = 0;
+        yield;
+      }
+    }
+    if (streams.at(-1)?.file !== file && file.path !== undefined) streamOf(NO_ORIGIN);
+  }
+  for (const stream of streams) useHostTimes(stream);
   for (const { file, line, expression } of system.rules)
     if (expression.abandoned > 0)
       context.hole(
@@ -142,30 +159,44 @@ function applyRule(rule: ActiveRule, text: string, hits: Hit[]): number {
   return expression.steps + (each?.steps ?? 0) - stepsBefore;
 }
 
-function unwrapped(line: string): { readonly text: string; readonly time?: string } {
-  const match = line.startsWith('{"log":') ? DOCKER_JSON.exec(line) : null;
-  if (match === null) return { text: line };
-  try {
-    return { text: (JSON.parse(match[1]!) as string).trimEnd(), time: match[2]! };
-  } catch {
-    return { text: line };
+function timeOf(
+  text: string,
+  raw: string,
+  stream: OpenStream,
+  system: System,
+  isMatched: boolean,
+): LineTime | undefined {
+  const { readTime, lastTime: last } = stream;
+  if (system.time !== undefined) {
+    const groups =
+      system.time.abandoned < MAX_ABANDONED
+        ? (system.time.first(text) ?? (raw === text ? undefined : system.time.first(raw)))
+        : undefined;
+    const time = groups?.['time'] === undefined ? undefined : readField(groups['time'], readTime);
+    return time && { ...time, end: 0 };
   }
-}
-
-function timeOf(text: string, { readTime }: OpenStream, { time: expression }: System): LineTime | undefined {
-  if (expression === undefined) return readTime(text);
-  const time = expression.abandoned < MAX_ABANDONED ? expression.first(text)?.['time'] : undefined;
+  const time = readTime(text);
   if (time === undefined) return undefined;
-  const parsed = /^\d+(?:\.\d+)?$/.test(time) ? numericTime(time) : readTime(time);
-  return parsed && { ...parsed, end: 0 };
+  // A distant time in another column is part of the text, as in the output of a tool or in an SQL statement.
+  const isQuoted =
+    last !== undefined &&
+    Math.abs(time.end - last.end) > MAX_COLUMN_SHIFT &&
+    (time.us < last.us - MAX_REORDERING_US || time.us > last.us + DAY_US);
+  return isQuoted && !isMatched ? undefined : (stream.lastTime = time);
 }
 
-function useSyslogTimes(stream: OpenStream): void {
-  const { lines, syslogTimes } = stream;
-  if (syslogTimes.length === 0 || lines.filter(({ resolution }) => resolution > 0).length * 2 > lines.length) return;
-  stream.zone = syslogTimes[0]?.zone;
+function readField(time: string, readTime: ReadTime): LineTime | undefined {
+  return /^\d+(?:\.\d+)?$/.test(time) ? numericTime(time) : readTime(time);
+}
+
+function useHostTimes(stream: OpenStream): void {
+  const { lines, hostTimes } = stream;
+  if (hostTimes.length === 0 || lines.filter(({ resolution }) => resolution > 0).length * 2 > lines.length) return;
+  const readTime = createTimeReader();
+  const times = hostTimes.map((time = '') => readField(time, readTime));
+  stream.firstTime = times[0];
   lines.forEach((line, n) => {
-    line.t = syslogTimes[n]?.us ?? NaN;
-    line.resolution = syslogTimes[n]?.resolution ?? 0;
+    line.t = times[n]?.us ?? NaN;
+    line.resolution = times[n]?.resolution ?? 0;
   });
 }

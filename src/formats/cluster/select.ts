@@ -1,15 +1,20 @@
 /** Selects the patterns for a log: the user's, and the bundled one that its content indicates. */
 import { addTo } from '../../base/collections';
-import { runToEnd } from '../../base/job';
 import { headerOf } from '../files/joined';
+import { textOf } from '../files/stored';
+import type { StoredFile } from '../files/stored';
+import { splitLines } from '../io/line-prefix';
+import { QUICK_BYTES } from '../io/sniff';
 import { fieldLogLikelihood } from '../logs/field-log';
-import { firstItems, logLines } from '../logs/log-lines';
-import type { LogFile, LogLine } from '../logs/log-lines';
+import { firstItems, logLines, withSources } from '../logs/log-lines';
+import type { LogLine } from '../logs/log-lines';
 import { textLogLikelihood } from '../logs/text-log';
 import BUNDLED_PATTERNS from './bundled.json';
 import { literalFilter, validExpression } from './expression';
 import type { Expression } from './expression';
 import type { LogPatterns, Rule } from './patterns';
+import { createUnwrap } from './wrappers';
+import type { Unwrap } from './wrappers';
 
 export interface ActiveRule extends Rule {
   readonly file: string;
@@ -39,21 +44,35 @@ const SEARCH_CHARS = 4 * 1024 * 1024;
 /** Max number of lines of a file that pass the literal filter and are tried. */
 const MAX_TRIES = 2000;
 
-/** Returns the patterns that apply, the user's first. */
-export function* selectPatterns(
-  files: readonly LogFile[],
-  userPatterns: readonly LogPatterns[] = [],
-): Generator<void, LogPatterns[]> {
-  const bundled = yield* detectBundled(files);
-  // A user's file without a match is kept beside others, so that its counts are shown.
-  for (const patterns of bundled === undefined ? userPatterns : []) {
-    for (const { text } of files) if (yield* occursIn(text, detectorsOf(patterns))) return [...userPatterns];
-  }
-  return bundled === undefined ? [] : [...userPatterns, bundled];
+interface Candidate {
+  readonly file: StoredFile;
+  readonly name: string | undefined;
+  readonly unwrap: Unwrap;
+  /** The first lines, without their wrappers. */
+  readonly sample: readonly LogLine[];
 }
 
-export function hasPatterns(files: readonly LogFile[], userPatterns?: readonly LogPatterns[]): boolean {
-  return runToEnd(selectPatterns(files, userPatterns)).length > 0;
+/** Returns the patterns that apply, the user's first. */
+export function* selectPatterns(
+  files: readonly StoredFile[],
+  userPatterns: readonly LogPatterns[] = [],
+): Generator<void, LogPatterns[]> {
+  const heads = withSources(files.map((file) => ({ path: file.path, offset: 0, text: textOf(file, QUICK_BYTES) })));
+  const candidates = heads.map((head, n): Candidate => {
+    const unwrap = createUnwrap(head.text);
+    const sample = firstItems(logLines([head]), SAMPLE_LINES).map((line) => ({
+      ...line,
+      text: unwrap(line.text).text,
+    }));
+    return { file: files[n]!, name: head.source?.name, unwrap, sample };
+  });
+  const bundled = yield* detectBundled(candidates);
+  // A user's file without a match is kept beside others, so that its counts are shown.
+  for (const patterns of bundled === undefined ? userPatterns : []) {
+    const detectors = detectorsOf(patterns);
+    for (const candidate of candidates) if (yield* occursIn(candidate, detectors)) return [...userPatterns];
+  }
+  return bundled === undefined ? [] : [...userPatterns, bundled];
 }
 
 export function systemOf(selected: readonly LogPatterns[]): System {
@@ -81,8 +100,8 @@ export function systemOf(selected: readonly LogPatterns[]): System {
 }
 
 /** Returns the pattern that the most sources have. A database beside applications that log messages does not count. */
-function* detectBundled(files: readonly LogFile[]): Generator<void, LogPatterns | undefined> {
-  const sample = files.flatMap((file) => firstItems(logLines([file]), SAMPLE_LINES));
+function* detectBundled(candidates: readonly Candidate[]): Generator<void, LogPatterns | undefined> {
+  const sample = candidates.flatMap((candidate) => candidate.sample);
   const nameOf = ({ source }: Pick<LogLine, 'source'>): string | undefined => source?.name;
   let best: { readonly patterns: LogPatterns; readonly sources: ReadonlySet<string | undefined> } | undefined;
   for (const patterns of BUNDLED) {
@@ -90,10 +109,13 @@ function* detectBundled(files: readonly LogFile[]): Generator<void, LogPatterns 
     const sources = new Set<string | undefined>();
     for (const line of sample)
       if (!sources.has(nameOf(line)) && detectors[0]!.first(line.text) !== undefined) sources.add(nameOf(line));
-    for (const file of sources.size === 0 ? files : [])
-      if (yield* occursIn(file.text.slice(0, SEARCH_CHARS), detectors)) sources.add(nameOf(file));
     if (sources.size > (best?.sources.size ?? 0)) best = { patterns, sources };
     yield;
+  }
+  for (const patterns of best === undefined ? BUNDLED : []) {
+    const [detectors, sources] = [detectorsOf(patterns), new Set<string | undefined>()];
+    for (const each of candidates) if (yield* occursIn(each, detectors, SEARCH_CHARS)) sources.add(each.name);
+    if (sources.size > (best?.sources.size ?? 0)) best = { patterns, sources };
   }
   if (best === undefined) return undefined;
   const others = sample.filter((line) => !best.sources.has(nameOf(line)));
@@ -112,22 +134,29 @@ function detectorsOf({ detect, rules }: LogPatterns): Expression[] {
   return (detect === undefined ? rules.map(({ match }) => match) : [detect]).map(validExpression);
 }
 
-function* occursIn(text: string, expressions: readonly Expression[]): Generator<void, boolean> {
-  const filter = literalFilter(expressions, 'g');
-  for (let tries = 0, found = filter.exec(text); found !== null && tries < MAX_TRIES; found = filter.exec(text)) {
-    const feed = text.indexOf('\n', found.index);
-    const start = found.index === 0 ? 0 : text.lastIndexOf('\n', found.index - 1) + 1;
-    const line = text.slice(start, feed < 0 ? text.length : feed);
-    for (const { text: output } of logLines([{ text: line, offset: 0, source: undefined }])) {
-      for (const expression of expressions) {
-        // An expression that is too slow counts as a match, so that the reader reports it.
-        if (expression.first(output) !== undefined || expression.abandoned > 0) return true;
-        yield;
+function* occursIn(
+  { file, unwrap }: Candidate,
+  expressions: readonly Expression[],
+  maxChars = Infinity,
+): Generator<void, boolean> {
+  const mayMatch = literalFilter(expressions);
+  let [chars, tries] = [0, 0];
+  for (const block of file.blocks()) {
+    for (const line of splitLines(block)) {
+      // A user's rule can also match the wrapper of a line.
+      const output = unwrap(line).text;
+      for (const text of output === line ? [line] : [output, line]) {
+        if (!mayMatch(text)) continue;
+        for (const expression of expressions) {
+          // An expression that is too slow counts as a match, so that the reader reports it.
+          if (expression.first(text) !== undefined || expression.abandoned > 0) return true;
+          yield;
+        }
+        if (++tries === MAX_TRIES) return false;
       }
     }
-    if (feed < 0) break;
-    filter.lastIndex = feed + 1;
-    tries++;
+    if ((chars += block.length) >= maxChars) break;
+    yield;
   }
   return false;
 }

@@ -5,18 +5,22 @@
 import { countText } from '../../base/count';
 import type { Problem } from '../../base/problem';
 import { CLUSTER_LOG } from '../../trace/cluster/report';
+import type { LogPatterns } from '../cluster/patterns';
+import { addClusterLogs } from '../cluster/read';
 import { selectPatterns } from '../cluster/select';
 import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
-import { createReader, textInput } from '../io/reader';
+import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { QUICK_BYTES, headOfText } from '../io/sniff';
 import { encodeUtf8 } from '../../base/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { fieldRecords } from '../logs/field-records';
-import { firstItems, withSources } from '../logs/log-lines';
+import { firstItems } from '../logs/log-lines';
+import { looksLikeShiviz } from '../shiviz/read';
 import { hasMessages } from './has-messages';
-import { MAX_JOINED_MB, NOT_TEXT, countLines, headerOf, isJoined, splitJoined } from './joined';
-import type { JoinedFile } from './joined';
+import { NOT_TEXT, countLines, headerOf, isJoined } from './joined';
+import { linesOf, storedInput, textOf } from './stored';
+import type { StoredFile } from './stored';
 
 /** The functions of the format registry, which itself imports this file. */
 export interface Registry {
@@ -28,8 +32,8 @@ export interface Registry {
 const LOG_FORMATS: ReadonlySet<string> = new Set(['maelstrom', 'json-log', 'field-log', 'log', CLUSTER_LOG]);
 /** The formats, besides those with spans, whose files can be concatenated. */
 const CONCATENABLE: ReadonlySet<string> = new Set(['shiviz', 'raft-ndjson', 'jsonl']);
-const CHUNK_BYTES = 256 * 1024;
 const SAMPLE_LINES = 200;
+const LINES_PER_HOST = 30;
 const MAX_LISTED_FILES = 5;
 
 export function createFilesFormat(registry: Registry): Format {
@@ -53,20 +57,26 @@ function createFilesReader(options: ReadOptions, registry: Registry): TraceReade
   let inner: TraceReader | undefined;
   let isInnerDone = false;
   const starts: Start[] = [];
-  const outer = createReader('files', options, textInput(MAX_JOINED_MB * 1024 * 1024), function* read(input, context) {
-    if (input.isTruncated) context.hole(`The files have more than ${MAX_JOINED_MB} MB. The rest is not drawn.`);
-    const selection = yield* selectFiles(splitJoined(input.text), options, registry, context);
+  const outer = createReader('files', options, storedInput(), function* read(input, context) {
+    if (input.truncation !== undefined) context.hole(input.truncation);
+    const selection = yield* selectFiles(input.files, options, registry, context);
     if (selection === undefined) return;
-    const { format, files } = selection;
+    const { format, files, patterns } = selection;
+    if (format.id === CLUSTER_LOG) return yield* addClusterLogs(files, patterns, context);
     const reader = format.read!(options);
     let line = 1;
-    for (const { path = '', text } of files) {
-      const header = LOG_FORMATS.has(format.id) ? headerOf(path) : '';
-      const content = text.endsWith('\n') ? text : `${text}\n`;
-      starts.push({ path, line: (line += countLines(header)) });
-      line += countLines(content);
-      const bytes = encodeUtf8(header + content);
-      for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield reader.feed(bytes.subarray(at, at + CHUNK_BYTES));
+    for (const file of files) {
+      const { path = '' } = file;
+      if (LOG_FORMATS.has(format.id)) {
+        reader.feed(encodeUtf8(headerOf(path)));
+        line++;
+      }
+      starts.push({ path, line });
+      for (const block of file.blocks()) {
+        const text = block.endsWith('\n') ? block : `${block}\n`;
+        line += countLines(text);
+        yield reader.feed(encodeUtf8(text));
+      }
     }
     reader.finish();
     inner = reader;
@@ -112,32 +122,41 @@ function createFilesReader(options: ReadOptions, registry: Registry): TraceReade
 
 interface Selection {
   readonly format: Format;
-  readonly files: readonly JoinedFile[];
+  readonly files: readonly StoredFile[];
 }
 
-/** Chooses the format and the files that have it, and reports the other files. */
+/** Chooses the format, the files that have it and their patterns, and reports the other files. */
 function* selectFiles(
-  all: readonly JoinedFile[],
-  { filesFormat, pattern, delimiter, patterns = [], asCluster = false }: ReadOptions,
+  all: readonly StoredFile[],
+  { filesFormat, pattern, delimiter, patterns: userPatterns = [], reportOnly = false }: ReadOptions,
   registry: Registry,
   { error, hole, note }: ReadContext,
-): Generator<void, Selection | undefined> {
-  const nonEmpty = all.filter(({ text }) => /\S/.test(text));
-  const texts = nonEmpty.filter(({ text }) => !text.startsWith(NOT_TEXT));
+): Generator<void, (Selection & { readonly patterns: readonly LogPatterns[] }) | undefined> {
+  const nonEmpty = all.filter((file) => /\S/.test(headText(file)));
+  const texts = nonEmpty.filter((file) => !headText(file).startsWith(NOT_TEXT));
   if (texts.length === 0) return void error(`the files are ${nonEmpty.length === 0 ? 'empty' : 'not text'}`);
   const id = filesFormat ?? ((pattern ?? delimiter) === undefined ? undefined : 'shiviz');
   const requested = id === undefined || id === 'files' ? undefined : registry.byId(id);
-  let { format, files } = requested ? { format: requested, files: texts } : yield* commonFormat(texts, registry);
-  if (requested === undefined && LOG_FORMATS.has(format.id)) {
-    const isMatched = (yield* selectPatterns(withSources(files), patterns)).length > 0;
-    const keepsFormat = !isMatched && !asCluster && (format.id === 'maelstrom' || (yield* hasMessages(files, format)));
-    if (!isMatched) for (const { file } of patterns) note(`No rule of ${file} matches a line.`);
+  const formats: (Format | undefined)[] = [];
+  for (const file of texts) yield void formats.push(requested ?? registry.detect(headOfText(headText(file))));
+  const logs = texts.filter((_, n) => isLog(formats[n]) || formats[n]!.isGuess === true);
+  const patterns = (requested?.id ?? CLUSTER_LOG) === CLUSTER_LOG ? yield* selectPatterns(logs, userPatterns) : [];
+  // Vector clocks may be evident only in the logs of several hosts together.
+  if (patterns.length === 0 && texts.length > 1 && !formats.some(Boolean)) {
+    const starts = texts.flatMap((file) => firstItems(linesOf(file), LINES_PER_HOST));
+    if (looksLikeShiviz(starts.join('\n')) > 0) formats.fill(registry.byId('shiviz'));
+  }
+  const unguessed = formats.map((format) => (patterns.length > 0 && format?.isGuess === true ? undefined : format));
+  let { format, files } = requested ? { format: requested, files: texts } : commonFormat(texts, unguessed, registry);
+  if (requested === undefined && (LOG_FORMATS.has(format.id) || (reportOnly && format.isGuess === true))) {
+    const keepsFormat =
+      patterns.length === 0 && !reportOnly && (format.id === 'maelstrom' || (yield* hasMessages(files, format)));
+    if (patterns.length === 0) for (const { file } of userPatterns) note(`No rule of ${file} matches a line.`);
     if (!keepsFormat) {
       format = registry.byId(CLUSTER_LOG)!;
       files = all.filter((file) => files.includes(file) || !nonEmpty.includes(file));
     }
   }
-  if (asCluster && format.id !== CLUSTER_LOG) return undefined;
   if (files.length > 1 && !LOG_FORMATS.has(format.id) && !isConcatenable(format))
     return void error(`each of these files is a whole run (${format.title}); open one of them`);
   const omitted = nonEmpty.filter((file) => !files.includes(file)).map(({ path }) => path);
@@ -146,20 +165,27 @@ function* selectFiles(
     const verb = omitted.length === 1 ? 'is' : 'are';
     hole(`${countText(omitted.length, 'file')} in another format ${verb} not drawn: ${list}.`);
   }
-  return { format, files };
+  return { format, files, patterns };
 }
 
-/** Returns the format that most files have. The log of one node is often not detected on its own. */
-function* commonFormat(files: readonly JoinedFile[], registry: Registry): Generator<void, Selection> {
-  const formats: (Format | undefined)[] = [];
+function headText(file: StoredFile): string {
+  return textOf(file, QUICK_BYTES).slice(0, QUICK_BYTES);
+}
+
+/** The log of one node is often not detected on its own. */
+function isLog(format: Format | undefined): boolean {
+  return format === undefined || LOG_FORMATS.has(format.id);
+}
+
+/** Returns the format that most files have. */
+function commonFormat(
+  files: readonly StoredFile[],
+  formats: readonly (Format | undefined)[],
+  registry: Registry,
+): Selection {
   const others = new Map<Format, number>();
-  for (const { text } of files) {
-    const format = registry.detect(headOfText(text.slice(0, QUICK_BYTES)));
-    formats.push(format);
-    if (format !== undefined && !LOG_FORMATS.has(format.id)) others.set(format, (others.get(format) ?? 0) + 1);
-    yield;
-  }
-  const logs = files.filter((_, n) => formats[n] === undefined || LOG_FORMATS.has(formats[n].id));
+  for (const format of formats) if (!isLog(format)) others.set(format!, (others.get(format!) ?? 0) + 1);
+  const logs = files.filter((_, n) => isLog(formats[n]));
   const undetected = formats.filter((format) => format === undefined).length;
   const [other, count = 0] = [...others].sort((a, b) => b[1] - a[1])[0] ?? [];
   if (other === undefined || count <= logs.length - (count > 1 && isConcatenable(other) ? undetected : 0))
@@ -173,13 +199,10 @@ function isConcatenable({ id, hasSpans }: Format): boolean {
   return hasSpans === true || CONCATENABLE.has(id);
 }
 
-function logFormatOf(files: readonly JoinedFile[], formats: readonly (Format | undefined)[]): string {
+function logFormatOf(files: readonly StoredFile[], formats: readonly (Format | undefined)[]): string {
   if (formats.some((format) => format?.id === 'maelstrom')) return 'maelstrom';
-  const hasFields = ({ text }: JoinedFile): boolean => {
-    const sample = firstItems(
-      fieldRecords([{ text: text.slice(0, QUICK_BYTES), offset: 0, source: undefined }]),
-      SAMPLE_LINES,
-    );
+  const hasFields = (file: StoredFile): boolean => {
+    const sample = firstItems(fieldRecords([{ text: headText(file), offset: 0, source: undefined }]), SAMPLE_LINES);
     return sample.filter((record) => record?.members !== undefined).length * 2 > sample.length;
   };
   return files.some(hasFields) ? 'field-log' : 'log';

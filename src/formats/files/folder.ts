@@ -18,6 +18,9 @@ export interface Files {
 export class FolderError extends Error {}
 
 const MAX_FILES = 1000;
+const MAX_FOLDERS = 5000;
+/** The depth of `host/var/log/pods/pod/container`. */
+const MAX_DEPTH = 6;
 /** Matches the names of logs, including rotated and compressed ones and names without an extension. */
 const LOG_NAME = new RegExp(
   String.raw`\.(?:log${ROTATION}|txt|out|err|stdout|stderr|shiviz|jsonl|ndjson|json|csv|tsv)(?:\.(?:gz|zst))?$|^[^.]+$`,
@@ -52,34 +55,32 @@ export async function patternFilesIn(selection: readonly string[], files: Files)
 }
 
 /**
- * Returns the paths of the logs in a folder: its files, or the files of its subfolders if it has one subfolder per node
- * and no log of its own.
+ * Returns the paths of the logs in a folder: its files or, if it has no log of its own, those of its subfolders, as in a
+ * copy of /var/log/pods.
  */
 async function logsInFolder(folder: string, files: Files): Promise<string[]> {
-  const entriesOf = async (path: string): Promise<FolderEntry[]> =>
-    (await files.list(path))
+  const paths: string[] = [];
+  const pending = [{ path: folder, depth: 0 }];
+  for (const { path, depth } of pending) {
+    const entries = (await files.list(path))
       .filter(({ name, isFolder }) => !NOT_A_LOG.test(name) && (isFolder || LOG_NAME.test(name)))
-      .sort((a, b) => compareNames(a.name, b.name))
-      .map(({ name, isFolder }) => ({
-        name: path === '.' ? name : `${path.replace(/[\\/]+$/, '')}/${name}`,
-        isFolder,
-      }));
-  const logsOf = (entries: readonly FolderEntry[]): string[] =>
-    entries.filter(({ isFolder }) => !isFolder).map(({ name }) => name);
-  const entries = await entriesOf(folder);
-  const folders = entries.filter(({ isFolder }) => isFolder).map(({ name }) => name);
-  const nodeLogs = folders.filter((path) => path.split('/').at(-1) === NODE_LOGS);
-  const paths = nodeLogs.length > 0 ? [] : logsOf(entries);
-  for (const path of nodeLogs.length > 0 ? nodeLogs : paths.length > 0 ? [] : folders) {
-    if (paths.length <= MAX_FILES) paths.push(...logsOf(await entriesOf(path)).slice(0, MAX_FILES + 1));
+      .sort((a, b) => compareNames(a.name, b.name));
+    const pathOf = ({ name }: FolderEntry): string => (path === '.' ? name : `${path.replace(/[\\/]+$/, '')}/${name}`);
+    const nodeLogs = entries.filter(({ name, isFolder }) => isFolder && name === NODE_LOGS && depth === 0);
+    const logs = nodeLogs.length > 0 ? [] : entries.filter(({ isFolder }) => !isFolder);
+    paths.push(...logs.slice(0, MAX_FILES + 1).map(pathOf));
+    if (paths.length > MAX_FILES) break;
+    const subfolders = logs.length > 0 || depth === MAX_DEPTH ? [] : nodeLogs.length > 0 ? nodeLogs : entries;
+    if (pending.length + subfolders.length > MAX_FOLDERS) throw new FolderError(`${folder} has too many subfolders`);
+    pending.push(...subfolders.map((entry) => ({ path: pathOf(entry), depth: depth + 1 })));
   }
   if (paths.length === 0)
     throw new FolderError(`${folder === '.' ? 'the folder' : folder} contains no logs, such as n1.log`);
   return paths;
 }
 
-/** Returns the content of the files as one joined text in UTF-8. */
-export async function joinFiles(paths: readonly string[], files: Files): Promise<Uint8Array> {
+/** Returns the content of the files as the chunks of one joined text in UTF-8. */
+export async function joinFiles(paths: readonly string[], files: Files): Promise<Uint8Array[]> {
   if (paths.length > MAX_FILES) throw new FolderError(`at most ${MAX_FILES} files can be opened as one run`);
   const checkSize = (bytes: number): void => {
     if (bytes > MAX_JOINED_MB * 1024 * 1024)
@@ -94,21 +95,17 @@ export async function joinFiles(paths: readonly string[], files: Files): Promise
     for (const chunk of part) chunks.push(chunk);
     checkSize((length += part.reduce((sum, chunk) => sum + chunk.length, 0)));
   }
-  const joined = new Uint8Array(length);
-  let at = 0;
-  for (const chunk of chunks) {
-    joined.set(chunk, at);
-    at += chunk.length;
-  }
-  return joined;
+  return chunks;
 }
 
 /** Sorts `n2.log` before `n10.log`, and a rotated log before its successor: `n1.log.2`, `n1.log.1`, `n1.log`. */
 function compareNames(a: string, b: string): number {
   const keyOf = (name: string): readonly [string, number] => {
-    const [, base = name, rotation = '0'] = /^(.*\.log)(?:\.(\d+))?(?:\.gz|\.zst)?$/.exec(name) ?? [];
-    return [base.replace(/\d+/g, (digits) => digits.padStart(20, '0')), Number(rotation)];
+    const [, base = name, suffix = ''] = /^(.*\.log)([.-]\d[\dT_.-]*?)?(?:\.gz|\.zst)?$/.exec(name) ?? [];
+    // A higher number is older, but a later date is newer.
+    const age = /^\.\d{1,7}$/.test(suffix) ? Number(suffix.slice(1)) : suffix === '' ? 0 : 1;
+    return [base.replace(/\d+/g, (digits) => digits.padStart(20, '0')), age];
   };
-  const [[first, firstRotation], [second, secondRotation]] = [keyOf(a), keyOf(b)];
-  return first < second ? -1 : first > second ? 1 : secondRotation - firstRotation;
+  const [[first, firstAge], [second, secondAge]] = [keyOf(a), keyOf(b)];
+  return first < second ? -1 : first > second ? 1 : secondAge - firstAge || (a < b ? -1 : 1);
 }

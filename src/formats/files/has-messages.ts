@@ -6,12 +6,12 @@ import { KIND, nodeOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { readAll } from '../format';
 import type { Format, TraceReader } from '../format';
-import { splitLines } from '../io/line-prefix';
 import { firstItems } from '../logs/log-lines';
 import { MESSAGE_MARKER } from '../logs/message-patterns';
 import { createNodeNames } from '../logs/node-names';
 import { headerOf, nodeNamesOf } from './joined';
-import type { JoinedFile } from './joined';
+import { linesOf } from './stored';
+import type { StoredFile } from './stored';
 
 /** The sample has this many lines from the start of the files, and as many that look like messages. */
 const SAMPLE_LINES = 2000;
@@ -20,12 +20,12 @@ const MIN_DRAWN_SHARE = 0.75;
 const MAX_LINE_CHARS = 4000;
 const CANDIDATE = new RegExp(String.raw`${MESSAGE_MARKER.source}|\b(?:peer|to|dest|dst|receiver)"? ?[:=]`, 'i');
 
-export function* hasMessages(files: readonly JoinedFile[], format: Format): Generator<void, boolean> {
+export function* hasMessages(files: readonly StoredFile[], format: Format): Generator<void, boolean> {
   const count = Math.max(MIN_LINES_PER_FILE, Math.ceil(SAMPLE_LINES / files.length));
   const read = (samples: readonly string[][]): TraceReader =>
     readAll(format.read!({}), files.map(({ path = '' }, n) => `${headerOf(path)}${samples[n]!.join('\n')}\n`).join(''));
   const names = nodeNamesOf(files.map(({ path = '' }) => path));
-  const heads = files.map(({ text }) => firstItems(splitLines(text), count));
+  const heads = files.map((file) => firstItems(linesOf(file), count));
   const { trace: head, holes } = read(heads);
   const lineCount = heads.flat().length;
   // The reader of text logs drops the lines whose writer it cannot tell.
@@ -35,10 +35,10 @@ export function* hasMessages(files: readonly JoinedFile[], format: Format): Gene
     .filter((kind) => kind === KIND.send || kind === KIND.deliver).length;
   if ((messages > 0 && (files.length === 1 || messages * 4 >= lineCount)) || linksNodes(head, names)) return true;
   const samples: string[][] = [];
-  for (const [n, { text }] of files.entries()) {
+  for (const [n, file] of files.entries()) {
     const found: string[] = [];
     let number = 0;
-    for (const line of splitLines(text)) {
+    for (const line of linesOf(file)) {
       if (++number % SAMPLE_LINES === 0) yield;
       if (number > count && line.length < MAX_LINE_CHARS && CANDIDATE.test(line) && found.push(line) === count) break;
     }

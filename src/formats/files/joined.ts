@@ -15,7 +15,7 @@ export interface JoinedFile {
   readonly text: string;
 }
 
-const HEADER = /^==> (.+) <== *$/gm;
+const HEADER = /^==> (.+) <== *$\n?/m;
 export const MAX_JOINED_MB = 256;
 /** Replaces the content of a file that is not text. */
 export const NOT_TEXT = '(This file is not text.)';
@@ -41,14 +41,22 @@ export function joinedPart(path: string, bytes: Uint8Array): Uint8Array[] | stri
 /** Splits a joined text into its files. Any other text is one file. */
 export function splitJoined(text: string): JoinedFile[] {
   if (!isJoined(text)) return [{ path: undefined, offset: 0, text }];
-  const headers = [...text.matchAll(HEADER)];
   let offset = 0;
-  return headers.map((header, n) => {
-    const content = text.slice(header.index + header[0].length + 1, headers[n + 1]?.index);
-    const file = { path: header[1]!, offset: ++offset, text: content.replace(/^\ufeff/, '') };
-    offset += countLines(content);
-    return file;
-  });
+  return splitAtHeaders(text)
+    .slice(1)
+    .map(({ path, content }) => {
+      const file = { path, offset: ++offset, text: content };
+      offset += countLines(content);
+      return file;
+    });
+}
+
+/** Splits whole lines of a joined text. The first part is what precedes the first header, and has no path. */
+export function splitAtHeaders(text: string): { readonly path: string | undefined; readonly content: string }[] {
+  const [before, ...rest] = text.replace(/^\ufeff/, '').split(HEADER);
+  const parts = [{ path: undefined as string | undefined, content: before! }];
+  for (let n = 0; n < rest.length; n += 2) parts.push({ path: rest[n], content: rest[n + 1]!.replace(/^\ufeff/, '') });
+  return parts;
 }
 
 export function countLines(text: string): number {
@@ -71,9 +79,22 @@ export function segmentsOf(path: string): string[] {
   return path.replace(EXTENSIONS, '').replace(DATE_SUFFIX, '').split(/[\\/]/);
 }
 
+/** The paths of the kubelet: `namespace_pod_uid/container/0.log`, and its links `pod_namespace_container-id.log`. */
+const POD_LOG =
+  /(?:^|[\\/])(?<namespace>[a-z\d-]+)_(?<pod>[a-z\d.-]+)_[\da-f-]+[\\/](?<program>[a-z\d-]+)[\\/]\d+\.log[^\\/]*$/;
+const CONTAINER_LOG = /(?:^|[\\/])(?<pod>[a-z\d.-]+)_(?<namespace>[a-z\d-]+)_(?<program>[a-z\d-]+)-[\da-f]{64}\.log$/;
+
+/** Returns the pod and the container whose log Kubernetes stores at this path, if it is such a path. */
+export function podOf(path: string): { readonly [K in 'namespace' | 'pod' | 'program']: string } | undefined {
+  return (POD_LOG.exec(path) ?? CONTAINER_LOG.exec(path))?.groups as ReturnType<typeof podOf>;
+}
+
 /** Returns the node name that each path suggests: `n1` for `logs/n1.log`, and for `n1/out.log` beside `n2/out.log`. */
 export function nodeNamesOf(paths: readonly string[]): string[] {
-  const parts = paths.map(segmentsOf);
+  const parts = paths.map((path) => {
+    const pod = podOf(path)?.pod;
+    return pod === undefined ? segmentsOf(path) : [pod];
+  });
   const folderOf = (each: readonly string[]): string => each.slice(0, -1).join('/');
   const folders = new Map<string, string>();
   const isAmbiguous = parts.some((each) => {

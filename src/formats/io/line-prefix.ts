@@ -65,32 +65,39 @@ export function* splitLines(text: string): Generator<string> {
 export function* outputLines(text: string): Generator<OutputLine> {
   const hasCompose = hasComposePrefixes(text);
   let number = 0;
-  for (const raw of splitLines(text)) {
-    const line = cleanLine(raw);
-    const container = (hasCompose ? COMPOSE.exec(line) : null) ?? (line[0] === '[' ? KUBECTL.exec(line) : null);
-    const output = container === null ? line : line.slice(container[0].length);
-    const time = output[10] === 'T' ? RUNTIME_TIME.exec(output) : null;
-    yield {
-      number: ++number,
-      source: container?.[1],
-      container: container?.[2],
-      time: time?.[1],
-      text: time === null ? output : output.slice(time[0].length),
-    };
+  for (const line of splitLines(text)) {
+    const { source, container, time, text: output } = splitContainerPrefix(cleanLine(line), hasCompose);
+    yield { number: ++number, source, container, time, text: output };
   }
+}
+
+export function splitContainerPrefix(line: string, hasCompose: boolean): Omit<OutputLine, 'number'> {
+  const container = (hasCompose ? COMPOSE.exec(line) : null) ?? (line[0] === '[' ? KUBECTL.exec(line) : null);
+  const output = container === null ? line : line.slice(container[0].length);
+  const time = output[10] === 'T' ? RUNTIME_TIME.exec(output) : null;
+  return {
+    source: container?.[1],
+    container: container?.[2],
+    time: time?.[1],
+    text: time === null ? output : output.slice(time[0].length),
+  };
+}
+
+export function isLevel(word: string): boolean {
+  return ONLY_LEVEL.test(word);
 }
 
 /**
  * Returns true if `name | ` is a container prefix in this text. A single such line can be a table row, and Compose
  * prints lines of its own between those of the containers, so a third of the lines must have the prefix.
  */
-function hasComposePrefixes(text: string): boolean {
+export function hasComposePrefixes(text: string): boolean {
   let lines = 0;
   let prefixed = 0;
   for (const line of splitLines(text)) {
     if (line.trim() === '') continue;
     const name = COMPOSE.exec(cleanLine(line))?.[1];
-    if (name !== undefined && !ONLY_LEVEL.test(name)) prefixed++;
+    if (name !== undefined && !isLevel(name)) prefixed++;
     if (++lines === SAMPLE_LINES) break;
   }
   return prefixed > 0 && prefixed * 3 >= lines;

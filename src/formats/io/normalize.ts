@@ -3,7 +3,7 @@
  * first line ends in a lone carriage return, all carriage returns become line feeds.
  */
 import { UTF16_HEAD, createUtf16, detectUtf16 } from './utf16';
-import { decodeUtf8, encodeUtf8, isUtf8, utf8SplitPoint } from '../../base/utf8';
+import { concatBytes, decodeUtf8, encodeUtf8, isUtf8, utf8SplitPoint } from '../../base/utf8';
 import { repairUtf8 } from './windows1252';
 
 const EMPTY = new Uint8Array(0);
@@ -36,7 +36,7 @@ export function createTextNormalizer(): TextNormalizer {
   };
 
   function decode(chunk: Uint8Array, last: boolean): Uint8Array {
-    let bytes = pending.length === 0 ? chunk : concat(pending, chunk);
+    let bytes = pending.length === 0 ? chunk : concatBytes([pending, chunk]);
     pending = EMPTY;
     if (!started) {
       if (!last && bytes.length < UTF16_HEAD) {
@@ -78,11 +78,4 @@ export function createTextNormalizer(): TextNormalizer {
 export function decodeFileText(bytes: Uint8Array): string {
   const normalizer = createTextNormalizer();
   return decodeUtf8(normalizer.decode(bytes)) + decodeUtf8(normalizer.end());
-}
-
-function concat(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const both = new Uint8Array(first.length + second.length);
-  both.set(first);
-  both.set(second, first.length);
-  return both;
 }

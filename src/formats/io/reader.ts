@@ -11,7 +11,7 @@ import { createJsonStream } from './json-stream';
 import type { JsonStream, JsonReviver } from './json-stream';
 import { createProblems } from '../problems';
 import type { ProblemList } from '../problems';
-import { createUtf8Decoder, encodeUtf8 } from '../../base/utf8';
+import { concatBytes, createUtf8Decoder, encodeUtf8 } from '../../base/utf8';
 
 /** Collects a file. `value` is complete once the input is finished and `step` has returned true. */
 export interface Input<T> {
@@ -152,22 +152,12 @@ export function jsonInput(lift?: JsonReviver): Input<JsonStream> {
 /** Collects the whole file as bytes. */
 export function bytesInput(): Input<Uint8Array> {
   const chunks: Uint8Array[] = [];
-  let length = 0;
   return {
     get value() {
-      const all = new Uint8Array(length);
-      let at = 0;
-      for (const chunk of chunks) {
-        all.set(chunk, at);
-        at += chunk.length;
-      }
-      return all;
+      return concatBytes(chunks);
     },
     fraction: 0.5,
-    feed(chunk) {
-      chunks.push(chunk);
-      length += chunk.length;
-    },
+    feed: (chunk) => void chunks.push(chunk),
     finish() {},
     step: () => true,
   };

@@ -32,6 +32,7 @@ export const jsonLog: Format = {
   extensions: ['jsonl', 'ndjson', 'log', 'json'],
   read: (options) => createLogReader('json-log', options, addFieldLog),
   detect: ({ text, values }) => (values.length > 0 ? fieldLogLikelihood(text) : 0),
+  isGuess: true,
   marker: /"(?:peer|to|dest|dst|receiver)" ?:/gi,
 };
 
@@ -41,6 +42,7 @@ export const fieldLog: Format = {
   extensions: ['log', 'txt', 'csv'],
   read: (options) => createLogReader('field-log', options, addFieldLog),
   detect: ({ text, values }) => (values.length > 0 ? 0 : fieldLogLikelihood(text)),
+  isGuess: true,
   marker: /[ "](?:peer|to|dest|dst|receiver)(?:=|" ?:)/gi,
 };
 

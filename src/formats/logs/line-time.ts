@@ -11,6 +11,8 @@ export interface LineTime {
   readonly zone: string | undefined;
   /** Offset in the line after the time. */
   readonly end: number;
+  /** False for a time since the start of the program. */
+  readonly isTimeOfDay: boolean;
 }
 
 /** Offsets from UTC in hours. PostgreSQL logs these abbreviations, and a number for other zones. */
@@ -27,9 +29,10 @@ export const AMBIGUOUS_ZONES: ReadonlyMap<string, string> = new Map([
   ['IST', 'India Standard Time'],
 ]);
 
+const MONTH = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)';
 const DATE =
   String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[/.]\d\d?[/.]\d{4}` +
-  String.raw`|\d\d?[/ -][A-Z][a-z]{2}[/ -]\d{4}|[A-Z][a-z]{2} {1,2}\d\d?`;
+  String.raw`|\d\d?[/ -]${MONTH}[/ -]\d{4}|${MONTH} {1,2}\d\d?|\d\d? ${MONTH}`;
 const DATE_TIME = new RegExp(
   String.raw`(?<![\d:])((?:(?:${DATE})[T ,:]{1,2})?\d\d?:\d\d:\d\d(?:[.,](\d+))?(?: ?[AP]M\b)?)` +
     String.raw`(?: ?(${Object.keys(ZONES).join('|')}|[+-]\d\d(?::?\d\d)?)\b)?`,
@@ -43,28 +46,62 @@ const LEADING_NUMBER = /^\[? *(\d{5,19}(?:\.\d+)?|\d+\.\d{3,})\]?\s/;
 const PREFIX_CHARS = 120;
 const HOUR_US = 3_600_000_000;
 
+export type ReadTime = (line: string) => LineTime | undefined;
+
 /** Creates a reader for the lines of one log, in order. */
-export function createTimeReader(): (line: string) => LineTime | undefined {
+export function createTimeReader(): ReadTime {
   const parse = createMicrosecondParser();
-  return (line) => {
+  /** True if the log's first leading number has no time of day after it. Otherwise the numbers are process ids. */
+  let areNumbersTimes: boolean | undefined;
+  let readInSameMinute: ReadTime | undefined;
+  return (line) => readInSameMinute?.(line) ?? search(line);
+
+  function search(line: string): LineTime | undefined {
     const jsonTime = jsonTimeOf(line);
     const prefix = jsonTime?.[0] ?? line.slice(0, PREFIX_CHARS);
     const number = LEADING_NUMBER.exec(prefix);
-    const dated = DATE_TIME.exec(prefix);
-    // A number directly before a time is a process id.
-    const match = number === null || (dated !== null && dated.index <= number[0].length + 1) ? dated : null;
+    const match = DATE_TIME.exec(prefix);
+    if (number !== null && (areNumbersTimes ??= match === null)) {
+      if (match === null || match.index > number[0].length + 1) return numericTime(number[1]!, number[0].length);
+    }
     const us = parse(match?.[1]);
     if (match === null || us === undefined) {
-      const field = number ?? TIME_FIELD.exec(line);
-      return field === null ? undefined : numericTime(field[1]!, number === null ? 0 : number[0].length);
+      const field = TIME_FIELD.exec(line);
+      return field === null ? undefined : numericTime(field[1]!);
     }
     const [whole, , fraction = '', zone] = match;
-    return {
-      us: us - offsetOf(zone),
-      resolution: powerOfTen(Math.max(0, 6 - fraction.length)),
-      zone,
-      end: (jsonTime?.index ?? 0) + match.index + whole.length,
-    };
+    const start = (jsonTime?.index ?? 0) + match.index;
+    const resolution = powerOfTen(Math.max(0, 6 - fraction.length));
+    const time = { us: us - offsetOf(zone), resolution, zone, end: start + whole.length, isTimeOfDay: true };
+    readInSameMinute = sameMinuteReader(line, start, time);
+    return time;
+  }
+}
+
+/**
+ * Returns a reader for the lines whose time has the position and the text of this one, except for the seconds. Most
+ * lines are such lines, and comparing them is ten times faster than searching.
+ */
+function sameMinuteReader(line: string, start: number, time: LineTime): ReadTime {
+  const match = /^(.*\d:\d\d:)(\d\d(?:[.,]\d+)?)/.exec(line.slice(start, time.end))!;
+  const [minute, from, to] = [match[1]!, start + match[1]!.length, start + match[0].length];
+  const suffix = line.slice(to, time.end + 1);
+  const secondsIn = (text: string): number => {
+    let [us, unit] = [0, 10_000_000];
+    for (let at = from; at < to; at++) {
+      if (at === from + 2) continue;
+      const digit = text.charCodeAt(at) - 48;
+      if (!(digit >= 0 && digit <= 9)) return NaN;
+      if (unit >= 1) us += digit * unit;
+      unit /= 10;
+    }
+    return us;
+  };
+  const minuteUs = time.us - secondsIn(line);
+  const { resolution, zone, end } = time;
+  return (text) => {
+    const us = text.startsWith(minute, start) && text.startsWith(suffix, to) ? minuteUs + secondsIn(text) : NaN;
+    return Number.isNaN(us) ? undefined : { us, resolution, zone, end, isTimeOfDay: true };
   };
 }
 
@@ -80,7 +117,13 @@ export function numericTime(text: string, end = 0): LineTime {
   const isUnix = whole.length >= 10;
   const unit = isUnix ? powerOfTen(16 - whole.length) : fraction === undefined ? 1000 : 1e6;
   const resolution = Math.max(1, unit / powerOfTen(fraction?.length ?? 0));
-  return { us: Math.round(Number(text) * unit), resolution, zone: isUnix ? 'UTC' : undefined, end };
+  return {
+    us: Math.round(Number(text) * unit),
+    resolution,
+    zone: isUnix ? 'UTC' : undefined,
+    end,
+    isTimeOfDay: isUnix,
+  };
 }
 
 function powerOfTen(exponent: number): number {

@@ -34,36 +34,27 @@ export interface LogFile {
   readonly text: string;
 }
 
-interface LogLimits {
-  readonly chars: number;
-  readonly lines: number;
-}
-
 /** The limits of a log. They keep the memory for reading a logfmt log under 1 GB. */
-const LOG_LIMITS: LogLimits = { chars: 128 * 1024 * 1024, lines: 1_000_000 };
+const MAX_CHARS = 128 * 1024 * 1024;
+const MAX_LINES = 1_000_000;
 
 /** Creates a reader that passes the text of a log, within the limits, to `read`. */
-export function createLogReader(
-  id: string,
-  options: ReadOptions,
-  read: ReadJob<string>,
-  limits = LOG_LIMITS,
-): TraceReader {
+export function createLogReader(id: string, options: ReadOptions, read: ReadJob<string>): TraceReader {
   return withDecoding(
-    createReader(id, options, textInput(limits.chars), ({ text, isTruncated }, context) =>
-      read(withinLimits(text, isTruncated, limits, context), context),
+    createReader(id, options, textInput(MAX_CHARS), ({ text, isTruncated }, context) =>
+      read(withinLimits(text, isTruncated, context), context),
     ),
   );
 }
 
-function withinLimits(text: string, isTruncated: boolean, limits: LogLimits, { hole }: ReadContext): string {
+function withinLimits(text: string, isTruncated: boolean, { hole }: ReadContext): string {
   let [lines, end] = [0, 0];
-  for (let feed = text.indexOf('\n'); feed >= 0 && lines < limits.lines; feed = text.indexOf('\n', end)) {
+  for (let feed = text.indexOf('\n'); feed >= 0 && lines < MAX_LINES; feed = text.indexOf('\n', end)) {
     lines++;
     end = feed + 1;
   }
-  if (!isTruncated && (lines < limits.lines || !/\S/.test(text.slice(end)))) return text;
-  const limit = lines < limits.lines ? `${grouped(limits.chars)} characters` : `${grouped(limits.lines)} lines`;
+  if (!isTruncated && (lines < MAX_LINES || !/\S/.test(text.slice(end)))) return text;
+  const limit = lines < MAX_LINES ? `${grouped(MAX_CHARS)} characters` : `${grouped(MAX_LINES)} lines`;
   hole(`A log can have at most ${limit}. The rest of this log is not drawn.`);
   return end === 0 ? text : text.slice(0, end);
 }

@@ -26,6 +26,7 @@ export const textLog: Format = {
   read: (options) => createLogReader('log', options, (text, context) => addTextLog(linesOf(text), context)),
   detect: ({ text, values }) => (values.length > 0 ? 0 : textLogLikelihood(linesOf(text))),
   marker: MESSAGE_MARKER,
+  isGuess: true,
 };
 
 function linesOf(text: string): Iterable<LogLine> {

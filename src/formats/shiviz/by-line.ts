@@ -48,12 +48,13 @@ export function* recordsByLine(text: string, line = 1): Generator<void, LineReco
   return buildRecords(lines, best, line);
 }
 
-/** Returns the number of lines that have a host and its clock. */
-export function countClockLines(text: string): number {
+/** Returns the number of lines that have a host and its clock. A guess needs more evidence than a requested format. */
+export function countClockLines(text: string, isGuess = false): number {
   const lines = text.split('\n').filter((each) => each.trim() !== '');
   const counts = LINE_STYLES.map((style) => {
     const clockLines = lines.map((each) => clockLineOf(each, 0, style)).filter((each) => each !== undefined);
-    return areClocks(clockLines, style.isList)
+    return areClocks(clockLines, style.isList) &&
+      (!isGuess || style.isAdjacent || style.isList || linksHosts(clockLines))
       ? { count: clockLines.length, isList: style.isList }
       : { count: 0, isList: style.isList };
   });
@@ -61,6 +62,17 @@ export function countClockLines(text: string): number {
     Math.max(...counts.filter((each) => each.isList === isList).map(({ count }) => count));
   const lists = maxCount(true);
   return maxCount(false) || (lists * 3 >= lines.length ? lists : 0);
+}
+
+/**
+ * True if a host that writes lines occurs in the clock of another. Programs print many maps of numbers, such as the
+ * structs of Go, whose keys also occur elsewhere in the line.
+ */
+function linksHosts(lines: readonly ClockLine[]): boolean {
+  const hosts = new Set(lines.map(({ host }) => host));
+  return lines.some(({ host, clock }) =>
+    [...(parseClock(clock) as ReadonlyMap<string, number>).keys()].some((name) => name !== host && hosts.has(name)),
+  );
 }
 
 /** Counts the lines without a host, and the events that repeat a counter of their host. */

@@ -228,6 +228,6 @@ export function looksLikeShiviz(head: string, best = 0): number {
   if (looksLikePattern(first)) return !isProblem(matcherFor(first.trim(), true)) ? 0.95 : 0.6;
   if (best > LAYOUT_SCORE) return 0;
   const detected = runToEnd(detectLayout(text));
-  const records = Math.max(detected?.records ?? 0, clockLinesIn(text));
+  const records = Math.max(detected?.records ?? 0, clockLinesIn(text, true));
   return records === 0 ? 0 : records > 1 ? LAYOUT_SCORE : 0.4;
 }

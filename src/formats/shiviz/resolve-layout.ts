@@ -107,9 +107,9 @@ export function* resolveLayout(text: string, context: ShivizContext): Generator<
 }
 
 /** Counts the sampled lines with a host and its clock. Returns 0 for JSON, whose objects may resemble clocks. */
-export function clockLinesIn(text: string): number {
+export function clockLinesIn(text: string, isGuess = false): number {
   if (valuesIn(text.slice(0, LOG_SAMPLE_CHARS)).length > 0) return 0;
-  return countClockLines(text.slice(0, LOG_SAMPLE_CHARS).split('\n', LOG_SAMPLE_LINES).join('\n'));
+  return countClockLines(text.slice(0, LOG_SAMPLE_CHARS).split('\n', LOG_SAMPLE_LINES).join('\n'), isGuess);
 }
 
 /** Returns whether a line is a regular expression that matches a later line of the log. */

@@ -69,8 +69,8 @@ const YEAR_FIRST = /^(\d{4})[-/](\d{1,2})[-/](\d{1,2})/;
 const MONTH_FIRST = /^(\d{1,2})\/(\d{1,2})\/(\d{4})/;
 /** `02.03.2026` as in much of Europe, `02/Mar/2026` as web servers write it. */
 const DAY_FIRST = /^(\d{1,2})[./ -](\d{1,2}|[A-Z][a-z]{2})[./ -](\d{4}):?/;
-/** `Mar  2`, as syslog writes it: without a year. */
-const NO_YEAR = /^([A-Z][a-z]{2}) {1,2}(\d{1,2})/;
+/** `Mar  2` as syslog writes it, or `02 Mar` as Redis 4 does: without a year. */
+const NO_YEAR = /^(?:([A-Z][a-z]{2}) {1,2}(\d{1,2})|(\d{1,2}) ([A-Z][a-z]{2}))/;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 /** Year assumed for dates without one. It must be a leap year. */
 const DEFAULT_YEAR = 2004;
@@ -93,11 +93,11 @@ export function parseDateTime(text: string): { readonly ns: bigint; readonly dat
     const day = DAY_FIRST.exec(text);
     const short = day === null ? NO_YEAR.exec(text) : null;
     if (day !== null) days = daysOf(Number(day[3]), monthOf(day[2]!), Number(day[1]));
-    else if (short !== null) days = daysOf(DEFAULT_YEAR, monthOf(short[1]!), Number(short[2]));
+    else if (short !== null) days = daysOf(DEFAULT_YEAR, monthOf(short[1] ?? short[4]!), Number(short[2] ?? short[3]));
     rest = text.slice((day ?? short ?? [''])[0].length);
   }
   const time = TIME.exec(rest);
-  if (time === null) return undefined;
+  if (time === null || Number.isNaN(days)) return undefined;
   const meridiem = time[5]?.toLowerCase();
   const hour = meridiem === undefined ? Number(time[1]) : (Number(time[1]) % 12) + (meridiem === 'pm' ? 12 : 0);
   const zone = time[6] === undefined ? 0 : (Number(time[7]) * 60 + Number(time[8])) * (time[6] === '-' ? -1 : 1);

@@ -9,6 +9,8 @@ import type { Problem } from '../../base/problem';
 import type { Files } from '../../formats/files/folder';
 import { isFolder, watchFile } from '../files';
 import { toDiagnostic } from '../documents/diagnostics';
+import { fileOf } from './trace-file';
+import type { TraceFile } from './trace-file';
 
 const SELECTION = 'files=';
 export const PATTERN_FILES = '{*.,}log-patterns.{yaml,yml}';
@@ -44,11 +46,11 @@ export function filesIn(document: Uri): Files {
 }
 
 /** Returns the joined logs of a folder or a selection. Rejects with a message for the user. */
-export async function readJoined(document: Uri): Promise<Uint8Array> {
+export async function readJoined(document: Uri): Promise<TraceFile> {
   const { FolderError, joinFiles, logsIn } = await import('../../formats/files/folder');
   const files = filesIn(document);
   try {
-    return await joinFiles(await logsIn(selectedPaths(document) ?? ['.'], files), files);
+    return fileOf(await joinFiles(await logsIn(selectedPaths(document) ?? ['.'], files), files));
   } catch (error) {
     throw error instanceof FolderError ? new Error(`Faultline can’t open these logs: ${error.message}.`) : error;
   }
@@ -81,7 +83,7 @@ export function watchDocument(document: Uri, changed: () => void): Disposable {
     watchers.push(watcher, watcher.onDidChange(changed), watcher.onDidCreate(changed), watcher.onDidDelete(changed));
   };
   const watchIfFolder = async (uri: Uri): Promise<void> => {
-    if ((await isFolder(uri)) && !isDisposed) watch(new RelativePattern(uri, '{*,*/*}'));
+    if ((await isFolder(uri)) && !isDisposed) watch(new RelativePattern(uri, '**'));
   };
   const reportIfOpen = (): void => {
     if (!isDisposed) changed();

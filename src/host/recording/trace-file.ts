@@ -18,14 +18,14 @@ interface FileHandle {
 const CHUNK_BYTES = 256 * 1024;
 
 /** Wraps content that is already in memory. */
-export function fileOf(bytes: Uint8Array): TraceFile {
-  let at = 0;
+export function fileOf(content: Uint8Array | readonly Uint8Array[]): TraceFile {
+  const parts = content instanceof Uint8Array ? [content] : content;
+  let [index, at] = [0, 0];
   return {
-    size: bytes.length,
+    size: parts.reduce((sum, { length }) => sum + length, 0),
     next() {
-      if (at >= bytes.length) return undefined;
-      at += CHUNK_BYTES;
-      return bytes.subarray(at - CHUNK_BYTES, at);
+      while (index < parts.length && at >= parts[index]!.length) [index, at] = [index + 1, 0];
+      return parts[index]?.subarray(at, (at += CHUNK_BYTES));
     },
     close() {},
   };

@@ -73,6 +73,8 @@ export interface LogPosition {
 
 export interface ClusterLogs {
   readonly report: ClusterReport;
+  /** Says why the report is empty: no pattern matches the logs, or their writers or their order are unknown. */
+  readonly noVerdict: string | undefined;
   lineOf(event: number): LogPosition | undefined;
 }
 

@@ -3,9 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { compileExpression } from '../../../src/formats/cluster/expression';
-import { formatForPatterns } from '../../../src/formats/cluster/read';
 import { readAll } from '../../../src/formats/format';
-import { headOf } from '../../../src/formats/io/sniff';
+import { detectFormat } from '../../../src/formats/formats';
 import { parsePatterns } from '../../../src/log-patterns/parse';
 import { root } from '../../bundled';
 import { arrows } from '../drawn';
@@ -73,7 +72,7 @@ it('splits one file by the group that names the writer', () => {
   );
   const log =
     '000100 S1 is Leader T1\n000150 S2 is Follower T1\n000300 S1 ticks\n000900 S2 is Leader T2\n001500 S1 is Follower T2';
-  const format = formatForPatterns(undefined, headOf(log), [patterns!])!;
+  const format = detectFormat(log, [patterns!])!;
   const { lanes, findings } = summary(readAll(format.read!({ patterns: [patterns!] }), log));
   expect([lanes, findings]).toEqual([
     ['S1', 'S2'],

@@ -25,7 +25,7 @@ function filesOf(tree: Tree): Files {
 
 async function openTree(tree: Tree, selection = ['run']): Promise<TraceReader> {
   const files = filesOf(tree);
-  return open(await joinFiles(await logsIn(selection, files), files));
+  return open(Buffer.concat(await joinFiles(await logsIn(selection, files), files)));
 }
 
 const N1 = '10:00:00.000 sent Ping to n2\n10:00:00.020 received Pong from n2\n';

@@ -1,0 +1,141 @@
+/** Reads a recording for any command: a file, a pipe, or a folder or several files as one run. */
+import { createReadStream } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { FolderError, joinFiles, logsIn } from '../formats/files/folder';
+import { FORMATS, detectFormat, explainNoFormat, formatByFileName, formatById } from '../formats/formats';
+import type { FileHead, Format, ReadOptions, TraceReader } from '../formats/format';
+import { HEAD_BYTES, headOf } from '../formats/io/sniff';
+import { NO_PATTERN } from '../formats/unknown';
+import { CLUSTER_LOG } from '../trace/cluster/report';
+import type { Args } from './args';
+import { fileErrorCause, isFileError } from './file-error';
+import { LOCAL_FILES, MAX_INPUT_MB, findInput, isJoinedInput, isScenario } from './input';
+import { printDiagnostic, reportError, reportProblems } from './io';
+import type { Io } from './io';
+import { readPatterns } from './log-patterns';
+import { pipedBytes } from './piped-input';
+
+export interface Recording {
+  /** The name of the input in messages. */
+  readonly displayPath: string;
+  readonly format: Format;
+  readonly reader: TraceReader;
+}
+
+interface Source {
+  readonly displayPath: string;
+  readonly path: string;
+  readonly size: number;
+  /** The content of a pipe or of joined files. Undefined for a regular file. */
+  readonly chunks: readonly Uint8Array[] | undefined;
+}
+
+/** Ids of the formats that can be read. */
+export const READABLE = FORMATS.filter(({ read }) => read !== undefined).map(({ id }) => id);
+
+/** The formats without a limit on the file size. */
+const LINE_BASED_FORMATS: ReadonlySet<string> = new Set(['jsonl', 'shiviz']);
+const CHUNK_BYTES = 1024 * 1024;
+const PROGRESS_INTERVAL_MS = 1000;
+
+/**
+ * Reads the files of `args`, with its options `--from` and `--patterns`. Reports the reason and resolves to undefined
+ * if they cannot be read. With `reportOnly`, only spans and the logs of a cluster are read.
+ */
+export async function readRecording(args: Args, io: Io, options: ReadOptions = {}): Promise<Recording | undefined> {
+  const isJoined = isJoinedInput(args.files);
+  const source = isJoined ? await joinedSource(args.files, io) : fileSource(args.files[0]!, args.has('from'), io);
+  if (source === undefined) return undefined;
+  const { displayPath, path, size } = source;
+  const fail = (message: string, at = ''): undefined =>
+    void printDiagnostic(io, `${displayPath}${at}: error: ${message}`);
+  // `--pattern` and `--delimiter` apply only to logs with vector clocks, so they imply the format.
+  const requested = args.value('from') ?? ((options.pattern ?? options.delimiter) === undefined ? undefined : 'shiviz');
+  const id = isJoined ? 'files' : requested;
+  const named = id === undefined ? formatByFileName(path) : formatById(id);
+  const head = named === undefined ? await readHead(source) : undefined;
+  let format = named ?? detectFormat(head!);
+  const isGuess = format === undefined || format.isGuess === true;
+  const patterns = isGuess || format!.id === 'files' || format!.id === CLUSTER_LOG ? await readPatterns(args, io) : [];
+  if (isGuess && head !== undefined && patterns.length > 0) format = detectFormat(head, patterns);
+  if (format === undefined) {
+    const { message, isLog, line = 1, column = 1 } = explainNoFormat(head!);
+    return isLog === true && options.reportOnly === true ? fail(NO_PATTERN) : fail(message, `:${line}:${column}`);
+  }
+  if (options.reportOnly === true && format.hasSpans !== true && format.id !== 'files' && format.id !== CLUSTER_LOG)
+    return fail(format.isGuess === true ? NO_PATTERN : `this file has no spans; its format is “${format.title}”`);
+  if (size > MAX_INPUT_MB * 1024 * 1024 && !LINE_BASED_FORMATS.has(format.id))
+    return fail(`the file has ${Math.round(size / 1024 / 1024)} MB; at most ${MAX_INPUT_MB} MB can be opened`);
+  const filesFormat = isJoined && requested !== undefined ? { filesFormat: requested } : {};
+  const reader = format.read!({ fileName: basename(path), patterns, ...filesFormat, ...options });
+  await feed(reader, source, io);
+  return { displayPath, format, reader };
+}
+
+/** Prints the problems of a recording, and returns true if one of them is an error. */
+export function reportReadProblems(io: Io, { displayPath, reader }: Recording, problems = reader.problems): boolean {
+  reportProblems(io, displayPath, problems);
+  if (reader.moreProblems > 0) printDiagnostic(io, `${displayPath}: ${reader.moreProblems} more problems`);
+  return problems.some(({ severity }) => severity === 'error');
+}
+
+export function reportNotes(io: Io, { displayPath, reader }: Recording, notes = reader.missing): void {
+  for (const note of notes) printDiagnostic(io, `${displayPath}: note: ${note}`);
+}
+
+function fileSource(name: string, hasFormat: boolean, io: Io): Source | undefined {
+  const input = findInput(name);
+  if (!('path' in input)) return void reportError(io, input.message, input.suggestion);
+  if (!hasFormat && isScenario(input.path))
+    return void reportError(io, `${input.displayPath} is a scenario, not a trace; use \`faultline run\``);
+  const piped = pipedBytes(input.path);
+  return { ...input, chunks: piped && [piped] };
+}
+
+async function joinedSource(names: readonly string[], io: Io): Promise<Source | undefined> {
+  const path = names.length === 1 ? names[0]! : `${names[0]} and ${names.length - 1} more`;
+  try {
+    const chunks = await joinFiles(await logsIn(names, LOCAL_FILES), LOCAL_FILES);
+    return { path, displayPath: path, size: chunks.reduce((sum, { length }) => sum + length, 0), chunks };
+  } catch (error) {
+    if (error instanceof FolderError) return void reportError(io, error.message);
+    if (isFileError(error)) return void reportError(io, `cannot read ${error.path ?? path}: ${fileErrorCause(error)}`);
+    throw error;
+  }
+}
+
+async function readHead({ path, chunks }: Source): Promise<FileHead> {
+  if (chunks !== undefined) return headOf(chunks[0]!.subarray(0, HEAD_BYTES));
+  const file = await open(path);
+  try {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0);
+    return headOf(buffer.subarray(0, bytesRead));
+  } finally {
+    await file.close();
+  }
+}
+
+/** Passes the whole input to the reader. In a terminal, it prints the progress once a second. */
+async function feed(reader: TraceReader, { path, size, chunks }: Source, io: Io): Promise<void> {
+  let bytesFed = 0;
+  let lastProgressMs = performance.now();
+  const drain = (): void => {
+    while (!reader.step()) {
+      if (!process.stderr.isTTY || performance.now() - lastProgressMs < PROGRESS_INTERVAL_MS) continue;
+      lastProgressMs = performance.now();
+      printDiagnostic(io, `${Math.floor(Math.min(1, bytesFed / size) * reader.fraction * 100)} % read`);
+    }
+  };
+  for await (const chunk of chunks ??
+    (createReadStream(path, { highWaterMark: CHUNK_BYTES }) as AsyncIterable<Uint8Array>)) {
+    for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
+      const part = chunk.subarray(at, at + CHUNK_BYTES);
+      reader.feed(part);
+      bytesFed += part.length;
+      drain();
+    }
+  }
+  reader.finish();
+  drain();
+}

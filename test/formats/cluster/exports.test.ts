@@ -1,0 +1,146 @@
+/** Tests that the usual exports of logs give the same result as one clean file per node. */
+import { describe, expect, it } from 'vitest';
+import { createTimeReader } from '../../../src/formats/logs/line-time';
+import { clusterLogsOf } from '../../../src/trace/cluster/report';
+import { from, openLogs, recording, shifted } from './clusters';
+import type { Logs } from './clusters';
+
+interface Line {
+  readonly node: string;
+  readonly number: number;
+  readonly us: number;
+  readonly text: string;
+}
+
+const RECORDINGS = ['etcd-crash', 'etcd-text', 'sentinel', 'valkey-crash', 'mongodb', 'postgresql', 'postgresql-crash'];
+const ADVICE = 'Give each node its own file, oldest line first.';
+
+function linesOf(logs: Logs): Line[] {
+  return Object.entries(logs).flatMap(([file, log]) => {
+    const readTime = createTimeReader();
+    let us = readTime(log.split('\n').find((line) => /\d:\d\d:/.test(line))!)!.us;
+    return log
+      .trimEnd()
+      .split('\n')
+      .map((text, n) => ({
+        node: file.replace('.log', ''),
+        number: n + 1,
+        us: (us = Math.max(us, readTime(text)?.us ?? 0)),
+        text,
+      }));
+  });
+}
+
+const byTime = (logs: Logs): Line[] => linesOf(logs).sort((a, b) => a.us - b.us);
+const joined = (lines: readonly Line[], wrap = ({ text }: Line) => text): string => lines.map(wrap).join('\n');
+const reversed = (log: string): string => log.trimEnd().split('\n').reverse().join('\n');
+const isoTime = ({ us }: Line): string =>
+  new Date(us / 1000).toISOString().replace('Z', `${String(us % 1000).padStart(3, '0')}000Z`);
+const journal = ({ node, us, text }: Line): string =>
+  JSON.stringify({ MESSAGE: text, _HOSTNAME: node, SYSLOG_IDENTIFIER: 'db', __REALTIME_TIMESTAMP: String(us) });
+
+/** Each node has a rotated file, a current one and a sidecar, beside the pod of another program. */
+function pods(logs: Logs): Logs {
+  const files: Logs = { 'pods/kube-system_dns_9f/dns/0.log': '2027-01-01T00:00:00.000000000Z stdout F ready' };
+  for (const line of linesOf(logs)) {
+    const pod = `pods/shop_${line.node}_3b53-3c50`;
+    const path = `${pod}/db/${line.number < 9 ? '0.log.20261226-184500' : line.number < 15 ? '0.log' : '1.log'}`;
+    files[path] = `${files[path] ?? ''}${isoTime(line)} stderr F ${line.text}\n`;
+    files[`${pod}/metrics/0.log`] = '2027-01-01T00:00:00.000000000Z stdout F scraped';
+  }
+  return files;
+}
+
+const EXPORTS: { readonly [name: string]: (logs: Logs) => Logs | string } = {
+  'newest line first': (logs) => Object.fromEntries(Object.entries(logs).map(([file, log]) => [file, reversed(log)])),
+  grep: (logs) => joined(linesOf(logs), ({ node, text }) => `${node}.log:${text}`),
+  'grep -rn -C': (logs) =>
+    joined(
+      linesOf(logs),
+      ({ node, number, text }) =>
+        ['./logs/', `${node}/db.log`].join('') + ['', number, text].join(number % 3 ? '-' : ':'),
+    ),
+  stern: (logs) => `+ n1 › db\n${joined(byTime(logs), ({ node, text }) => `${node} db ${text}`)}`,
+  'stern -A -t': (logs) =>
+    joined(byTime(logs), (line) => `shop \u001b[32m${line.node}\u001b[0m db ${isoTime(line)} ${line.text}`),
+  'journalctl -o json': (logs) => joined(byTime(logs), journal),
+  'journalctl -r -o json': (logs) => reversed(joined(byTime(logs), journal)),
+  '/var/log/pods': pods,
+};
+
+describe.each(RECORDINGS)('%s', (name) => {
+  const logs = recording(name);
+
+  it('has the same result in each export', () => {
+    const { lanes, leaders, findings } = openLogs(logs);
+    for (const [kind, exported] of Object.entries(EXPORTS))
+      expect({ kind, ...openLogs(exported(logs)) }, kind).toMatchObject({ lanes, leaders, findings });
+  });
+
+  it.each([1, -1])('has the same result after cat, in the order %d, except for the names', (order) => {
+    const withoutNames = ({ lanes, report }: ReturnType<typeof openLogs>) => [
+      lanes.length,
+      report.leaders.map(({ term, fromUs, toUs }) => [term, fromUs, toUs]),
+      report.findings.map(({ kind, us }) => [kind, us]),
+    ];
+    const files = Object.values(logs);
+    expect(withoutNames(openLogs((order > 0 ? files : files.reverse()).join('')))).toEqual(
+      withoutNames(openLogs(logs)),
+    );
+  });
+});
+
+it('splits the sentinels that write to one file', () => {
+  const logs = recording('sentinel');
+  const isSentinel = ({ node }: Line): boolean => node.startsWith('sentinel');
+  const servers = Object.entries(logs).filter(([file]) => file.startsWith('redis'));
+  const shared = openLogs({ ...Object.fromEntries(servers), 'all.log': joined(byTime(logs).filter(isSentinel)) });
+  expect([shared.lanes.length, shared.findings]).toEqual([6, openLogs(logs).findings]);
+  expect(shared.events.filter(({ kind }) => kind === 'crash')).toEqual([]);
+});
+
+it('sorts the rotated files of a node that were concatenated in the wrong order', () => {
+  const logs = recording('etcd-json');
+  const newer = from(logs['etcd1.log']!, '18:47:42');
+  const log = newer + logs['etcd1.log']!.slice(0, -newer.length);
+  expect(openLogs({ ...logs, 'etcd1.log': log }).findings).toEqual(openLogs(logs).findings);
+});
+
+describe('no verdict', () => {
+  const postgres = recording('postgresql');
+  it.each([
+    [
+      'excerpts without a name',
+      from(postgres['pg1.log']!, 'checkpoint starting') + from(postgres['pg2.log']!, 'started streaming'),
+    ],
+    ['interleaved lines without a name', joined(byTime(recording('etcd-crash')))],
+    [
+      'a log in random order',
+      { ...postgres, 'pg2.log': [0, 40, 20, 60, 30].map((s) => shifted(postgres['pg2.log']!, s)).join('') },
+    ],
+  ])('for %s', (_, logs) => {
+    const { reader, leaders, findings } = openLogs(logs);
+    expect([leaders, findings]).toEqual([[], []]);
+    expect(clusterLogsOf(reader.trace)!.noVerdict).toContain(ADVICE);
+    expect(reader.missing.join()).toContain(ADVICE);
+  });
+});
+
+it('does not take a date in the output of a tool for the time of the line', () => {
+  const logs = recording('postgresql');
+  const output = '  pg_control last modified: Sat Dec 26 18:50:58 2026\n'.repeat(4);
+  const { findings, reader } = openLogs({ ...logs, 'pg1.log': logs['pg1.log']!.replace('\n', `\n${output}`) });
+  expect([findings, reader.missing]).toEqual([openLogs(logs).findings, openLogs(logs).reader.missing]);
+});
+
+it.each([
+  ['a process id', ['[17312] 31 Mar 23:59:59.900 # a', '[17312] 02 Apr 00:00:01.000 # b'], 86_401_100_000],
+  ['a counter', ['000120 S0 starts', '000150 S0 has a lease until 10:00:00'], 30_000],
+  ['lines of one minute', ['2026-03-09T09:14:01.25+01:00 a', '2026-03-09T09:14:59.75+01:00 b'], 58_500_000],
+  ['a longer fraction', ['2026-03-09T09:14:01.25Z a', '2026-03-09T09:14:01.2506Z b'], 600],
+  ['another zone', ['2026-03-09 09:14:01 CET a', '2026-03-09 09:14:01 CEST b'], -3_600_000_000],
+  ['a word before a number', ['Job 1 10:00:00 a', 'Job 2 10:00:01 b'], 1_000_000],
+])('reads the times of %s', (_, lines, us) => {
+  const [first, second] = lines.map(createTimeReader());
+  expect(second!.us - first!.us).toBe(us);
+});
