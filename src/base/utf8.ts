@@ -9,7 +9,10 @@ declare const TextDecoder: new (
 ) => {
   decode(bytes: Uint8Array): string;
 };
-declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextEncoder: new () => {
+  encode(text: string): Uint8Array;
+  encodeInto(text: string, bytes: Uint8Array): { readonly written: number };
+};
 
 export interface Utf8Decoder {
   decode(chunk: Uint8Array): string;
@@ -30,30 +33,26 @@ export function encodeUtf8(text: string): Uint8Array {
   return encoder.encode(text);
 }
 
+/** Encodes as much of a text as fits, and returns the number of bytes. */
+export function encodeUtf8Into(text: string, bytes: Uint8Array): number {
+  return encoder.encodeInto(text, bytes).written;
+}
+
+/** Validates in slices, because the decoder is fast but allocates the text. */
 export function isUtf8(bytes: Uint8Array): boolean {
-  if (isAscii(bytes)) return true;
   try {
-    strict.decode(bytes);
+    for (let rest = bytes; rest.length > 0;) {
+      const end = rest.length > SLICE_BYTES ? utf8SplitPoint(rest.subarray(0, SLICE_BYTES)) : rest.length;
+      strict.decode(rest.subarray(0, end));
+      rest = rest.subarray(end);
+    }
     return true;
   } catch {
     return false;
   }
 }
 
-/** Checks four bytes at a time, except for the unaligned bytes at both ends. */
-function isAscii(bytes: Uint8Array): boolean {
-  const first = Math.min(bytes.length, (4 - (bytes.byteOffset % 4)) % 4);
-  const words = new Uint32Array(
-    bytes.buffer,
-    bytes.byteOffset + (bytes.length > first ? first : -(bytes.byteOffset % 4)),
-    (bytes.length - first) >> 2,
-  );
-  for (let at = 0; at < words.length; at++) if ((words[at]! & 0x80808080) !== 0) return false;
-  for (let at = 0; at < first; at++) if (bytes[at]! >= 0x80) return false;
-  for (let at = first + words.length * 4; at < bytes.length; at++) if (bytes[at]! >= 0x80) return false;
-  return true;
-}
-
+const SLICE_BYTES = 32 * 1024;
 const MAX_CHAR_BYTES = 4;
 
 /**

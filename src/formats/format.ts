@@ -72,7 +72,7 @@ export interface ReadOptions {
   readonly patterns?: readonly LogPatterns[];
   /** For joined files: the id of their format. By default it is detected. */
   readonly filesFormat?: string;
-  /** Logs are read as those of a cluster, and only for their report. The trace omits the lines that no rule matches. */
+  /** Logs are read as those of a cluster, and only for their report. The trace may omit unmatched lines. */
   readonly reportOnly?: boolean;
   /** 1-based number of the execution to read. */
   readonly execution?: number;

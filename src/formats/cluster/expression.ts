@@ -2,7 +2,6 @@
  * Regular expressions of pattern files. They run on the bounded matcher, because they are untrusted. That matcher is
  * slow, so it sees only the lines that contain a literal part of the expression.
  */
-import { addTo } from '../../base/collections';
 import { createMatcher } from '../shiviz/regex/match';
 import { isPatternError, parsePattern } from '../shiviz/regex/parse';
 import type { Node, PatternError } from '../shiviz/regex/parse';
@@ -23,11 +22,9 @@ export interface Expression {
 }
 
 /** Only this much of a line is matched. */
-const MAX_CHARS = 16_000;
+export const MAX_CHARS = 16_000;
 const MAX_STEPS_PER_LINE = 500_000;
 const MAX_MATCHES = 100;
-/** The bounds of the filter's window. A shorter literal is searched on its own, so that the window can stay wide. */
-const [MIN_WINDOW, MAX_WINDOW] = [8, 32];
 
 export function compileExpression(source: string): Expression | PatternError {
   const pattern = parsePattern(source);
@@ -71,36 +68,6 @@ export function validExpression(source: string): Expression {
   const expression = compileExpression(source);
   if ('message' in expression) throw new Error(`invalid expression ${source}: ${expression.message}`);
   return expression;
-}
-
-/**
- * Returns a test for the literals of any of these expressions. It is the search of Wu and Manber: the last two
- * characters of a window say how far the window can move, so most characters of a line are never read.
- */
-export function literalFilter(expressions: readonly Expression[]): (line: string) => boolean {
-  const all = [...new Set(expressions.flatMap((expression) => expression.literals))];
-  const short = all.filter(({ length }) => length < MIN_WINDOW);
-  const long = all.filter(({ length }) => length >= MIN_WINDOW);
-  const window = Math.min(MAX_WINDOW, ...long.map(({ length }) => length));
-  const pairAt = (text: string, end: number): number =>
-    ((text.charCodeAt(end - 1) & 127) << 7) | (text.charCodeAt(end) & 127);
-  const shifts = new Uint8Array(128 * 128).fill(window - 1);
-  const byLastPair = new Map<number, string[]>();
-  for (const literal of long) {
-    for (let end = 1; end < window; end++)
-      shifts[pairAt(literal, end)] = Math.min(shifts[pairAt(literal, end)]!, window - 1 - end);
-    addTo(byLastPair, pairAt(literal, window - 1), literal);
-  }
-  return (line) => {
-    for (let end = window - 1; end < line.length;) {
-      const pair = pairAt(line, end);
-      const shift = shifts[pair]!;
-      if (shift === 0)
-        for (const literal of byLastPair.get(pair)!) if (line.startsWith(literal, end - window + 1)) return true;
-      end += shift || 1;
-    }
-    return short.some((literal) => line.includes(literal));
-  };
 }
 
 /** Of the sets of texts that a match must contain one of, returns the set whose shortest text is longest. */

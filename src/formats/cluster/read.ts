@@ -26,6 +26,7 @@ import { YEAR_2005_US, prepareReport } from './report';
 import type { Run } from './run';
 import { scanLines } from './scan';
 import { selectPatterns, systemOf } from './select';
+import { dropUnmatchedEvents, thinned } from './thin';
 
 const MAX_LINE_CHARS = 2000;
 
@@ -53,6 +54,7 @@ export function* addClusterLogs(
   context: ReadContext,
 ): Generator<void, void> {
   const { builder, note } = context;
+  const { reportOnly = false } = context.options;
   const system = systemOf(patterns);
   const { logs, disorder } = nodeLogsOf(yield* scanLines(files, system, context), context);
   const noVerdict = patterns.length === 0 ? `${NO_PATTERN}.` : disorder;
@@ -60,7 +62,7 @@ export function* addClusterLogs(
     note(noVerdict);
     for (const { lines } of logs) for (const line of lines) line.hits = undefined;
   }
-  const run = yield* interpretLogs(logs, system);
+  const run = yield* interpretLogs(reportOnly ? thinned(logs) : logs, system);
   const untimed = logs.filter(({ lines }) => Number.isNaN(lines[0]?.t)).map(({ name }) => name);
   const isTimed = logs.some(({ lines }) => lines.length > 0 && !Number.isNaN(lines[0]!.t));
   const areClocksLinked = isTimed && (yield* alignClocks(run, context));
@@ -71,6 +73,7 @@ export function* addClusterLogs(
     timed: isTimed,
     ...(noVerdict === undefined ? { source: CLUSTER_LOG, show: showOf(run, system) } : { source: 'log' }),
   });
+  if (reportOnly) dropUnmatchedEvents(run);
   const rows = yield* buildTrace(run, sendOf, isTimed, context);
   const origin = rows.reduce((min, { t }) => Math.min(min, t), Infinity);
 

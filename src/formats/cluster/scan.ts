@@ -3,17 +3,17 @@ import { memoize } from '../../base/memoize';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8';
 import { textOf } from '../files/stored';
 import type { StoredFile } from '../files/stored';
-import { cleanLine, splitLines } from '../io/line-prefix';
+import { cleanLine } from '../io/line-prefix';
 import type { ReadContext } from '../io/reader';
 import { QUICK_BYTES } from '../io/sniff';
 import { createTimeReader, numericTime } from '../logs/line-time';
 import type { LineTime, ReadTime } from '../logs/line-time';
-import { literalFilter } from './expression';
 import type { Groups } from './expression';
+import { literalFilter } from './literal-filter';
 import { INDEX_VARIABLE } from './patterns';
 import type { ActiveRule, System } from './select';
 import { NO_ORIGIN, createUnwrap } from './wrappers';
-import type { Origin, Unwrap } from './wrappers';
+import type { Origin, Output, Unwrap } from './wrappers';
 
 export interface Hit {
   readonly rule: ActiveRule;
@@ -69,7 +69,6 @@ interface OpenStream extends Stream {
 
 /** Threads log slightly out of order. A larger step back in time has another cause. */
 export const MAX_REORDERING_US = 5_000_000;
-const SLICE_LINES = 2000;
 const SLICE_STEPS = 300_000;
 /** A rule is disabled after this many lines on which its expression reached the matcher's limit. */
 const MAX_ABANDONED = 20;
@@ -111,27 +110,31 @@ export function* scanLines(
       const times = { readTime: createTimeReader(), firstTime: undefined, lastTime: undefined, hostTimes: [] };
       return streams[streams.push({ file, origin, unwrap, lines: [], ...times }) - 1]!;
     });
-    let number = 0;
+    const addLine = ({ origin, text, time: outerTime }: Output, raw: string, number: number, hits?: Hit[]): void => {
+      const stream = streamOf(origin);
+      const ownTime = timeOf(text, raw, stream, system, hits !== undefined);
+      if (origin.host !== undefined) stream.hostTimes.push(outerTime);
+      // The runtime's time is on every line of a container, and has a date and a zone.
+      const time = outerTime === undefined || origin.host !== undefined ? ownTime : readOuterTime(outerTime);
+      stream.firstTime ??= time;
+      stream.lines.push(new Line(stream, number, time, ownTime?.end ?? 0, hits));
+    };
+    let offset = 0;
     for (const block of file.blocks()) {
-      for (const raw of splitLines(block)) {
-        number++;
-        const { origin, text, time: outerTime } = unwrap(raw);
+      const lines = block.split('\n');
+      for (let n = 0; n < lines.length; n++) {
+        const raw = lines[n]!;
+        const output = unwrap(raw);
+        const { text } = output;
         if (NO_CONTENT.test(text)) continue;
-        const stream = streamOf(origin);
         let hits = mayMatch(text) ? yield* match(text, system.rules) : undefined;
         // A user's rule can also match the wrapper of a line.
         if (hits === undefined && userRules.length > 0 && text.length < raw.length && mayMatch(raw))
           hits = yield* match(cleanLine(raw), userRules);
-        const ownTime = timeOf(text, raw, stream, system, hits !== undefined);
-        if (origin.host !== undefined) stream.hostTimes.push(outerTime);
-        // The runtime's time is on every line of a container, and has a date and a zone.
-        const time = outerTime === undefined || origin.host !== undefined ? ownTime : readOuterTime(outerTime);
-        stream.firstTime ??= time;
-        stream.lines.push(new Line(stream, number, time, ownTime?.end ?? 0, hits));
-        if ((work += SLICE_STEPS / SLICE_LINES) < SLICE_STEPS) continue;
-        work = 0;
-        yield;
+        addLine(output, raw, offset + n + 1, hits);
       }
+      offset += lines.length - 1;
+      yield;
     }
     if (streams.at(-1)?.file !== file && file.path !== undefined) streamOf(NO_ORIGIN);
   }

@@ -69,7 +69,8 @@ export function stepsBack(lines: readonly Line[]): number[] {
     const isStray = late.push(n) <= MAX_STRAY_LINES && hits === undefined;
     if (isStart(line) || (t < latest - MAX_REORDERING_US && !isStray)) {
       steps.push(late[0]!);
-      [latest, late] = [t, []];
+      latest = t;
+      late = [];
     }
   }
   return steps;

@@ -70,28 +70,29 @@ export function createUnwrap(head: string): Unwrap {
 
   return (raw) => {
     const line = cleanLine(raw);
-    const { path, rest = line } = grep?.(line) ?? {};
-    const [podPrefix = '', namespace, pod, container] = stern?.exec(rest) ?? [];
-    const output = splitContainerPrefix(rest.slice(podPrefix.length), hasCompose);
+    const file = grep?.(line);
+    const prefix = stern?.exec(file?.rest ?? line);
+    const output = splitContainerPrefix((file?.rest ?? line).slice(prefix?.[0].length), hasCompose);
     const { host, program, time, text } = (isJournal ? journalEntry(output.text) : undefined) ?? envelope(output.text);
+    const pod = prefix?.[2] ?? output.source;
     const origin =
-      (path ?? pod ?? output.source ?? host) === undefined
+      (file ?? pod ?? host) === undefined
         ? NO_ORIGIN
         : shared({
-            path,
-            namespace: namespace || undefined,
-            pod: pod ?? output.source,
+            path: file?.path,
+            namespace: prefix?.[1] || undefined,
+            pod,
             host,
-            program: program ?? container ?? output.container,
+            program: program ?? prefix?.[3] ?? output.container,
           });
     return { origin, text, time: time ?? output.time };
   };
 }
 
-type GrepPrefix = (line: string) => { readonly path?: string; readonly rest?: string } | undefined;
+type GrepPrefix = (line: string) => { readonly path: string; readonly rest: string } | undefined;
 
 function grepPrefixOf(sample: readonly string[]): GrepPrefix | undefined {
-  const split = (line: string): { readonly path: string; readonly rest: string } | undefined => {
+  const split: GrepPrefix = (line) => {
     const match = GREP.exec(line);
     return match === null ? undefined : { path: match[1] ?? match[2]!, rest: line.slice(match[0].length) };
   };
@@ -124,7 +125,7 @@ interface Envelope {
 }
 
 function envelope(line: string): Envelope {
-  if (line.startsWith('{"log":') && DOCKER_JSON.test(line)) {
+  if (DOCKER_JSON.test(line)) {
     const { log, time } = parsedObject(line);
     if (typeof log === 'string') return { text: cleanLine(log.trimEnd()), time: String(time) };
   }

@@ -29,7 +29,8 @@ const ANSI_ESCAPE = /\u001b\[[\d;?]*[A-Za-z]/g;
 /** Spaces that word processors and web pages insert, such as the no-break space. */
 const OTHER_SPACE = /[\u00a0\u2000-\u200a\u202f\u3000]/g;
 const ZERO_WIDTH = /[\u200b\u2060\ufeff]/g;
-const NEEDS_CLEANING = /[\u001b\u00a0\u2000-\u200b\u202f\u2060\u3000\ufeff]/;
+/** Engines skip this test for a Latin-1 string, so it has only the characters beyond that range. */
+const WIDE_SPACE = /[\u2000-\u200b\u202f\u2060\u3000\ufeff]/;
 
 /** Docker Compose and Swarm: `web-1  | `, `shop_web_1  | `, `web.1.x7@host    | `. */
 const COMPOSE = /^([A-Za-z][\w.@-]*) +\|(?: |$)/;
@@ -46,7 +47,7 @@ const SAMPLE_LINES = 200;
 
 /** Removes terminal escape sequences and zero-width characters, and replaces no-break spaces. */
 export function cleanLine(line: string): string {
-  return NEEDS_CLEANING.test(line)
+  return line.includes('\u001b') || line.includes('\u00a0') || WIDE_SPACE.test(line)
     ? line.replace(ANSI_ESCAPE, '').replace(OTHER_SPACE, ' ').replace(ZERO_WIDTH, '')
     : line;
 }

@@ -87,8 +87,8 @@ function sameMinuteReader(line: string, start: number, time: LineTime): ReadTime
   const [minute, from, to] = [match[1]!, start + match[1]!.length, start + match[0].length];
   const suffix = line.slice(to, time.end + 1);
   const secondsIn = (text: string): number => {
-    let [us, unit] = [0, 10_000_000];
-    for (let at = from; at < to; at++) {
+    let us = 0;
+    for (let at = from, unit = 10_000_000; at < to; at++) {
       if (at === from + 2) continue;
       const digit = text.charCodeAt(at) - 48;
       if (!(digit >= 0 && digit <= 9)) return NaN;
@@ -100,7 +100,8 @@ function sameMinuteReader(line: string, start: number, time: LineTime): ReadTime
   const minuteUs = time.us - secondsIn(line);
   const { resolution, zone, end } = time;
   return (text) => {
-    const us = text.startsWith(minute, start) && text.startsWith(suffix, to) ? minuteUs + secondsIn(text) : NaN;
+    const us =
+      text.slice(start, from) === minute && text.slice(to, end + 1) === suffix ? minuteUs + secondsIn(text) : NaN;
     return Number.isNaN(us) ? undefined : { us, resolution, zone, end, isTimeOfDay: true };
   };
 }
