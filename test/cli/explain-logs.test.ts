@@ -1,5 +1,5 @@
 /** `faultline explain` and `faultline convert` on the logs of a cluster. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -7,6 +7,8 @@ import { parseArgs } from '../../src/cli/args';
 import type { Command } from '../../src/cli/command';
 import { convert } from '../../src/cli/commands/convert';
 import { explain } from '../../src/cli/commands/explain';
+import { readRun } from '../../src/cli/read-run';
+import { clusterLogsOf } from '../../src/trace/cluster/report';
 import { root } from '../bundled';
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-logs-'));
@@ -50,4 +52,52 @@ it('reads the pattern file beside the logs, or the one that is named', async () 
   const { status, out, err } = await run(convert, folder, '--patterns', join(folder, 'invalid.yaml'), '--to', 'jsonl');
   expect([status, JSON.parse(out.split('\n')[0]!).nodes.length, out.includes('"state"')]).toEqual([0, 2, false]);
   expect(err).toContain('invalid.yaml:2:15: error: this ( is not closed');
+});
+
+const input = (name: string): string => join(root, 'test', 'fixtures', 'cluster-inputs', name);
+
+it.each([
+  ['e-cat.log', [['419d40a31553e5b0', '316703f093784d1a'], 21_300], { kind: 'stale-leader', ms: 7800 }],
+  ['g-pods', [['etcd-cp-1', 'etcd-cp-2'], 21_300], { kind: 'stale-leader', ms: 7800 }],
+  ['e-newest-first', [['pg1', 'pg2'], 34_400], {}],
+  ['f-no-year.log', [['10.4.0.11:6379', '10.4.0.12:6379'], 21_100], { minMs: 1100 }],
+  ['c-own-pattern', [['0', '1'], 1020], { kind: 'stale-leader', ms: 980 }],
+  ['c-own-pattern/test.log', [['0', '1'], 1020], { kind: 'stale-leader', ms: 980 }],
+  ['c-mongo-journal', [['db-1', 'db-2'], 4300], { ms: 299 }],
+] as const)('finds the failover in %s', async (name, [nodes, atMs], last) => {
+  const { findings } = JSON.parse((await run(explain, input(name), '--json')).out);
+  expect([findings[0], findings.at(-1)]).toMatchObject([{ kind: 'failover', nodes, atMs }, last]);
+});
+
+it('reads tenths of a millisecond with the expression of the documentation', async () => {
+  const time = /^# (time: .*)$/m.exec(readFileSync(join(root, 'docs', 'logs.md'), 'utf8'))![1]!;
+  const patterns = join(folder, 'tenths.yaml');
+  writeFileSync(patterns, `${time}\n${readFileSync(input('f-tenths/raft.log-patterns.yaml'), 'utf8')}`);
+  const { leaders } = JSON.parse((await run(explain, input('f-tenths'), '--patterns', patterns, '--json')).out);
+  expect(leaders[0]).toMatchObject({ node: 'S0', fromMs: 313, toMs: 995 });
+});
+
+it.each(['c-own-pattern', 'c-own-pattern/test.log'])(
+  'uses the patterns of %s for export, diff and check',
+  async (name) => {
+    const args = { files: [input(name)], has: () => false, value: () => undefined, values: () => [] };
+    const { trace } = (await readRun(args, { out: async () => {}, err: () => {} }))!;
+    expect(clusterLogsOf(trace)!.report.leaders.map(({ node }) => node)).toEqual(['0', '1']);
+  },
+);
+
+it.each([
+  ['the locks of MongoDB', readFileSync(input('g-mongo-4.2.log'), 'utf8')],
+  ['the structs of Go', readFileSync(input('c-own-pattern/test.log'), 'utf8')],
+  ['JSON lines', '{"level":"info","@message":"entering leader state"}\n'.repeat(2)],
+])('points to pattern files for a log with %s', async (name, log) => {
+  const logs = mkdtempSync(join(folder, 'unmatched-'));
+  writeFileSync(join(logs, 'n1.log'), log);
+  const file = join(logs, 'n1.log');
+  const results = [await run(explain, file), await run(convert, file, '--to', 'text'), await run(explain, logs)];
+  expect(results.map(({ status }) => status)).toEqual([2, 2, 0]);
+  for (const { out, err } of results)
+    expect((out + err).trimEnd().split('\n'), name).toEqual([
+      expect.stringContaining('No pattern matches this log. A pattern file'),
+    ]);
 });
