@@ -83,7 +83,7 @@ export function createStepDrawing({
       surface.interruptNow(nowLineGaps(context, step).map(([from, to]) => [from - camera.across, to - camera.across]));
       if (!atFirst && axis.spacing !== 'even' && drawn !== undefined && !crowded)
         veilFutureMarks(surface.patches, drawn, end);
-      drawNowTime(timeLabel(axis, step, isTimed(run)), y);
+      drawNowTime(timeLabel(axis, step, isTimed(run), run.info.header.start), y);
       drawCurrentOrigin(surface.nowTime, run, step, camera.rightward);
     }
     const nowAlong = futureY - base;

@@ -1,6 +1,7 @@
 /** The stepping toolbar: buttons, the slider with its fault markers, the step counter and the menu. */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
+import { clockTime } from '../../src/base/clock-time';
 import { formatTime } from '../../src/base/time';
 import { stepCounter } from '../../src/base/step-counter';
 import { isFirstStep, isLastStep, stepPosition } from '../store/steps/step-position';
@@ -101,5 +102,5 @@ function positionLabel(store: Store, count: number): TemplateResult | typeof not
   if (run === undefined || count === 0) return nothing;
   const [current, total] = stepCounter(stepPosition(store), run.complete);
   return html`<span class="index" data-event=${step} data-events=${count}><b>${current}</b>${total}</span
-    >${isTimed(run) ? html`<span class="time">${formatTime(run.columns.t[step]!)}</span>` : nothing}`;
+    >${isTimed(run) ? html`<span class="time">${clockTime(run.info.header.start, run.columns.t[step]!, 'dated') ?? formatTime(run.columns.t[step]!)}</span>` : nothing}`;
 }

@@ -186,6 +186,7 @@ export function* drawInSlices(
     base,
     gutterPx: lanes.gutterPx,
     timed: isTimed(scene),
+    start: scene.info.header.start,
     widthPx: options.contentWidthPx,
     rightward,
     isStatic: options.printed !== undefined,

@@ -3,8 +3,6 @@ import { firstWhere } from '../../base/binary-search';
 import { pairMessages } from '../events/pairing';
 import type { Pairs } from '../events/pairing';
 import { UNKNOWN_NODE, isMessage } from '../events/raw-event';
-import { guessNote } from '../events/raw-events';
-import type { ReadContext } from '../io/reader';
 import { infer, laneOf } from './run';
 import type { Lane, LogEvent, Run } from './run';
 
@@ -19,9 +17,8 @@ export function* pairLogMessages({ lanes }: Run): Generator<void, { messages: Lo
 }
 
 /** Completes the details of all messages. Returns the send of each arrival that has one. */
-export function* connectMessages(run: Run, { note }: ReadContext): Generator<void, Map<LogEvent, LogEvent>> {
+export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEvent>> {
   const { messages, pairs } = yield* pairLogMessages(run);
-  if (pairs.guessed.length > 0) note(guessNote(messages, pairs));
   const sendOf = new Map<LogEvent, LogEvent>();
   messages.forEach((message, n) => {
     if (message.kind === 'send') message.detail = { msg: n + 1, ...message.detail, fate: 'unrecorded' };

@@ -3,7 +3,7 @@ import { addTo } from '../../base/collections';
 import { formatDuration } from '../../trace/explanation/duration';
 import { nodeNamesOf, podOf, segmentsOf } from '../files/joined';
 import type { ReadContext } from '../io/reader';
-import { AMBIGUOUS_ZONES } from '../logs/line-time';
+import { AMBIGUOUS_ZONES, offsetOf } from '../logs/line-time';
 import { MAX_REORDERING_US } from './scan';
 import type { Line, Stream } from './scan';
 import { splitByNode, stepsBack } from './shared-logs';
@@ -22,6 +22,8 @@ export interface NodeLogs {
   readonly logs: readonly NodeLog[];
   /** Says why the writer or the order of some lines is unknown. No finding would then be reliable. */
   readonly disorder: string | undefined;
+  /** How far the zone of the logs is ahead of UTC. Undefined if their times are not times of day. */
+  readonly zoneUs: number | undefined;
 }
 
 interface NamedStream extends Stream {
@@ -54,10 +56,14 @@ export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLo
     }
   }
   const zones = new Set(streams.flatMap(({ firstTime }) => firstTime?.zone ?? []));
-  for (const [zone, assumed] of AMBIGUOUS_ZONES)
-    if (zones.has(zone) && zones.size > 1)
-      context.note(`Several time zones are called ${zone}. It is read as ${assumed}.`);
-  return { logs, disorder: reason && `${reason} ${ADVICE}` };
+  for (const [name, assumed] of AMBIGUOUS_ZONES)
+    if (zones.has(name) && zones.size > 1)
+      context.note(`Several time zones are called ${name}. It is read as ${assumed}.`);
+  const [zone] = zones;
+  if (new Set([...zones].map(offsetOf)).size > 1)
+    context.note(`The logs have several time zones. All times are shown in ${zone === 'Z' ? 'UTC' : zone}.`);
+  const isTimeOfDay = streams.some(({ firstTime }) => firstTime?.isTimeOfDay);
+  return { logs, disorder: reason && `${reason} ${ADVICE}`, zoneUs: isTimeOfDay ? offsetOf(zone) : undefined };
 }
 
 /** Reverses the streams whose times mostly fall. A stream whose times are all equal follows the others. */

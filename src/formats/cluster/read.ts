@@ -14,7 +14,6 @@ import { isBinary } from '../io/binary';
 import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { withDecoding } from '../io/with-decoding';
-import { dateText } from '../jsonl/times';
 import { NO_PATTERN } from '../unknown';
 import { buildTrace, showOf } from './build-trace';
 import { alignClocks } from './clocks';
@@ -22,7 +21,7 @@ import { interpretLogs } from './interpret';
 import { connectMessages } from './messages';
 import { nodeLogsOf } from './node-logs';
 import type { LogPatterns } from './patterns';
-import { YEAR_2005_US, prepareReport } from './report';
+import { prepareReport } from './report';
 import type { Run } from './run';
 import { scanLines } from './scan';
 import { selectPatterns, systemOf } from './select';
@@ -56,7 +55,7 @@ export function* addClusterLogs(
   const { builder, note } = context;
   const { reportOnly = false } = context.options;
   const system = systemOf(patterns);
-  const { logs, disorder } = nodeLogsOf(yield* scanLines(files, system, context), context);
+  const { logs, disorder, zoneUs } = nodeLogsOf(yield* scanLines(files, system, context), context);
   const noVerdict = patterns.length === 0 ? `${NO_PATTERN}.` : disorder;
   if (noVerdict !== undefined) {
     note(noVerdict);
@@ -68,7 +67,7 @@ export function* addClusterLogs(
   const areClocksLinked = isTimed && (yield* alignClocks(run, context));
   const areLeadersTimed = isTimed && run.leaderships.every(({ start }) => !Number.isNaN(start.t));
   const reportOf = prepareReport({ run, system, isTimed: areLeadersTimed, areClocksLinked });
-  const sendOf = yield* connectMessages(run, context);
+  const sendOf = yield* connectMessages(run);
   builder.describe({
     timed: isTimed,
     ...(noVerdict === undefined ? { source: CLUSTER_LOG, show: showOf(run, system) } : { source: 'log' }),
@@ -80,12 +79,10 @@ export function* addClusterLogs(
   noteMissingLogs(run, context);
   if (isTimed && untimed.length > 0)
     note(`No time is found in the log of ${untimed.join(', ')}. Its lines are drawn at the start.`);
-  if (isTimed && origin > YEAR_2005_US) {
-    const zone = logs.some(({ hasZone }) => hasZone) ? ' UTC' : '';
-    note(`Times are counted from the first line, ${dateText(origin)}${zone}.`);
-  }
+  const start = zoneUs === undefined || !Number.isFinite(origin) ? undefined : Math.round(origin + zoneUs);
+  if (start !== undefined) builder.describe({ start });
   attachClusterLogs(builder.trace, {
-    report: reportOf(origin),
+    report: reportOf(origin, start),
     noVerdict,
     lineOf(event) {
       const line = rows[event]?.line;

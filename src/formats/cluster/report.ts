@@ -1,19 +1,19 @@
 /** Builds the report of a run, and adds the events that show its findings. */
+import { clockTime } from '../../base/clock-time';
 import { countText } from '../../base/count';
 import { formatDuration, formatOffset } from '../../trace/explanation/duration';
 import type { ClusterReport, Leader } from '../../trace/cluster/report';
-import { dateText } from '../jsonl/times';
 import { divergenceFindings, leaderFindings, provenEnd } from './findings';
 import type { Facts, Finding } from './findings';
 import { leadershipsByCluster } from './leaderships';
 import { UNKNOWN_ROLE, infer, roleDetail } from './run';
 import type { Leadership, LogEvent } from './run';
 
-/** Earlier times have no date, or no year. */
-export const YEAR_2005_US = 1_104_537_600_000_000;
-
-/** Returns a function that completes the report once the events have their rows. `origin` is the time of row 0. */
-export function prepareReport(facts: Facts): (origin: number) => ClusterReport {
+/**
+ * Returns a function that completes the report once the events have their rows. `origin` is the time of row 0, and
+ * `clockStart` is the header's `start`.
+ */
+export function prepareReport(facts: Facts): (origin: number, clockStart: number | undefined) => ClusterReport {
   const { run, system, isTimed } = facts;
   run.suspicions.sort((a, b) => a.at.t - b.at.t);
   const clusters = leadershipsByCluster(run, system, isTimed);
@@ -26,9 +26,10 @@ export function prepareReport(facts: Facts): (origin: number) => ClusterReport {
   );
   periods.sort((a, b) => (isTimed ? a.leadership.start.t - b.leadership.start.t : 0));
 
-  return (origin) => {
+  return (origin, clockStart) => {
     const usOf = (t: number): number => (isTimed ? t - origin : 0);
-    const whenOf = (t: number): string => (!isTimed ? '' : t > YEAR_2005_US ? dateText(t) : formatOffset(usOf(t)));
+    const whenOf = (t: number): string =>
+      !isTimed ? '' : (clockTime(clockStart, usOf(t), 'dated') ?? formatOffset(usOf(t)));
     return {
       leaderRole: system.leaderRole,
       leaders: periods.map((period): Leader => {

@@ -159,7 +159,7 @@ function addLanes(
   return isFull ? undefined : lanes;
 }
 
-export function guessNote(events: readonly RawEvent[], { guessed, arrivalOf }: Pairs): string {
+function guessNote(events: readonly RawEvent[], { guessed, arrivalOf }: Pairs): string {
   const first = guessed.reduce((a, b) => Math.min(a, b));
   const { node, detail } = events[first]!;
   const message = `“${String(detail['type']).slice(0, 60)}” from ${node} to ${events[arrivalOf[first]!]!.node}`;

@@ -3,6 +3,7 @@
  * 1970. Such times are made relative to the first event, whose date is reported in a note.
  */
 
+import { dateText } from '../../base/clock-time';
 import { createTimestamps } from '../shiviz/timestamps';
 
 /** Microseconds per unit. */
@@ -19,7 +20,6 @@ const TIME_FIELDS = ['due', 'arrived'] as const;
 
 /** 1 January 2000. No run lasts this long, so a later start time must be a Unix timestamp. */
 const DATES_FROM_US = 946_684_800_000_000;
-const DAY_S = 86_400;
 
 export interface TimeConverter {
   /** Parses a number or a date to a time in the file's unit. */
@@ -107,28 +107,4 @@ function exactDifference(t: number | string, origin: number | string): number {
   const areIntegers = [t, origin].every((time) => typeof time === 'string' || Number.isSafeInteger(time));
   if (!areIntegers || (typeof t === 'number' && typeof origin === 'number')) return Number(t) - Number(origin);
   return Number(BigInt(t) - BigInt(origin));
-}
-
-/** Formats microseconds since 1970 as `2024-06-10 06:13:20.003`. The core must not use `Date`. */
-export function dateText(us: number): string {
-  const ms = Math.floor(us / 1000);
-  const seconds = Math.floor(ms / 1000);
-  const pad2 = (value: number): string => String(value).padStart(2, '0');
-  // Years start in March here, so that the leap day is the last day of the year.
-  const days = Math.floor(seconds / DAY_S) + 719_468;
-  const era = Math.floor(days / 146_097);
-  const dayOfEra = days - era * 146_097;
-  const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
-  );
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
-  const fromMarch = Math.floor((5 * dayOfYear + 2) / 153);
-  const day = dayOfYear - Math.floor((153 * fromMarch + 2) / 5) + 1;
-  const month = fromMarch < 10 ? fromMarch + 3 : fromMarch - 9;
-  const year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0);
-  const secondOfDay = seconds % DAY_S;
-  const time = [Math.floor(secondOfDay / 3600), Math.floor(secondOfDay / 60) % 60, secondOfDay % 60]
-    .map(pad2)
-    .join(':');
-  return `${year}-${pad2(month)}-${pad2(day)} ${time}.${String(ms % 1000).padStart(3, '0')}`;
 }

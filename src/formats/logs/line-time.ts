@@ -131,7 +131,8 @@ function powerOfTen(exponent: number): number {
   return Number(`1e${exponent}`);
 }
 
-function offsetOf(zone: string | undefined): number {
+/** Returns how far a zone is ahead of UTC, in microseconds. */
+export function offsetOf(zone: string | undefined): number {
   if (zone === undefined) return 0;
   const hours = ZONES[zone];
   if (hours !== undefined) return hours * HOUR_US;

@@ -5,6 +5,7 @@
 import type { DrawWindowOptions } from '../../diagram/draw/window';
 import { withStrips } from '../../diagram/strips/layout';
 import { countText } from '../../base/count';
+import { clockTime } from '../../base/clock-time';
 import { formatTime } from '../../base/time';
 import { heightOf, momentsOf, readableScale, yOf } from '../../diagram/layout/axis';
 import type { Axis } from '../../diagram/layout/axis';
@@ -297,7 +298,8 @@ export function timesPx({ length, t, header }: Trace, events: ArrayLike<number> 
   // With more events, only round times are labelled, and the last time has about as many digits as any of them.
   for (let k = 0, previous = -1; k <= count; k++) {
     const time = k < count ? t[events?.[k] ?? k]! : (t[length - 1] ?? 0);
-    if (time !== previous) widest = Math.max(widest, textWidthPx(formatTime(time, 'short'), FONT_PX));
+    if (time !== previous)
+      widest = Math.max(widest, textWidthPx(clockTime(header.start, time) ?? formatTime(time, 'short'), FONT_PX));
     previous = time;
   }
   return widest;

@@ -1,5 +1,6 @@
 /** Lays out a story once for the width of a screen, and returns its picture at each step. */
 import { runToEnd } from '../../base/job';
+import { clockTime } from '../../base/clock-time';
 import { formatTime } from '../../base/time';
 import { momentsOf, yOf } from '../../diagram/layout/axis';
 import { fitText } from '../../diagram/layout/labels';
@@ -113,6 +114,7 @@ export function layOutSteps(
 /** The label of a row omits the unit of zero, which a caption needs. */
 function timeText({ header, t }: Trace, event: number, rowLabel: string | undefined): string {
   if (header.timed === false) return '';
+  if (header.start !== undefined) return clockTime(header.start, t[event]!)!;
   return rowLabel === undefined || t[event] === 0 ? formatTime(t[event]!) : rowLabel;
 }
 

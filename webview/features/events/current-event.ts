@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { shortString } from '../../../src/diagram/labels/plain-text';
+import { clockTime } from '../../../src/base/clock-time';
 import { formatTime } from '../../../src/base/time';
 import { noteAppliesTo } from '../notes/pinned-notes';
 import type { Run, Store } from '../../store/store';
@@ -15,7 +16,9 @@ const MAX_CHARS = 300;
 export function currentEventSummary(store: Store, run: Run): TemplateResult | typeof nothing {
   const { step } = store;
   if (step >= run.columns.length) return nothing;
-  const timeLabelOf = (event: number): string => (isTimed(run) ? formatTime(run.columns.t[event]!) : stepLabel(event));
+  const timeLabelOf = (event: number): string =>
+    clockTime(run.info.header.start, run.columns.t[event]!) ??
+    (isTimed(run) ? formatTime(run.columns.t[event]!) : stepLabel(event));
   return html`<p class="what"><span class="at">${timeLabelOf(step)}</span> <strong>${shortString(currentCaption(store, run), MAX_CHARS)}</strong></p>
     ${noteBefore(store, run, timeLabelOf)}`;
 }
