@@ -53,8 +53,7 @@ export function countClockLines(text: string, isGuess = false): number {
   const lines = text.split('\n').filter((each) => each.trim() !== '');
   const counts = LINE_STYLES.map((style) => {
     const clockLines = lines.map((each) => clockLineOf(each, 0, style)).filter((each) => each !== undefined);
-    return areClocks(clockLines, style.isList) &&
-      (!isGuess || style.isAdjacent || style.isList || linksHosts(clockLines))
+    return areClocks(clockLines, style.isList) && (!isGuess || style.isList || linksHosts(clockLines))
       ? { count: clockLines.length, isList: style.isList }
       : { count: 0, isList: style.isList };
   });
