@@ -1,55 +1,55 @@
 /**
- * Tests a line for many literals at once, to reject the lines that no rule can match. It is the search of Wu and
- * Manber: the last three bytes of a window say how far the window can move, so most bytes are never read.
+ * Tests a line for many literals at once, to reject the lines that no rule can match. It reads the line in words of
+ * four bytes. A literal of at least seven bytes covers a whole word, which is one of its first four 4-grams.
  */
 import { addTo } from '../../base/collections';
 import { encodeUtf8, encodeUtf8Into } from '../../base/utf8';
 import { MAX_CHARS } from './expression';
 import type { Expression } from './expression';
 
-/** The window has this many bytes. Shorter literals, and those beyond ASCII, are searched one by one. */
-const WINDOW = 8;
-const FITS_WINDOW = new RegExp(`^[ -~]{${WINDOW},}$`);
-const HASHES = 1 << 15;
-const bytes = new Uint8Array(3 * MAX_CHARS);
+/** A literal that contains a word at `offset`. */
+interface Candidate {
+  readonly bytes: Uint8Array;
+  readonly offset: number;
+}
+
+const WORD_BYTES = 4;
+/** Shorter literals, and those beyond ASCII, are searched one by one. */
+const COVERS_WORD = /^[ -~]{7,}$/;
+const HASH_BITS = 14;
+/** The current line in UTF-8. */
+const words = new Int32Array(MAX_CHARS);
+const text = new Uint8Array(words.buffer);
 
 export function literalFilter(expressions: readonly Expression[]): (line: string) => boolean {
   const literals = [...new Set(expressions.flatMap((expression) => expression.literals))];
-  const others = literals.filter((literal) => !FITS_WINDOW.test(literal));
-  const shifts = new Uint8Array(HASHES).fill(WINDOW - 2);
-  const byHash = new Map<number, Uint8Array[]>();
-  for (const literal of literals.filter((each) => FITS_WINDOW.test(each)).map(encodeUtf8)) {
-    for (let end = 2; end < WINDOW; end++)
-      shifts[hashAt(literal, end)] = Math.min(shifts[hashAt(literal, end)]!, WINDOW - 1 - end);
-    addTo(byHash, hashAt(literal, WINDOW - 1), literal);
-  }
-  // Engines index bytes three times faster than the characters of a string.
-  return (line) =>
-    search(bytes, encodeUtf8Into(line, bytes), shifts, byHash) || others.some((literal) => line.includes(literal));
+  const others = literals.filter((literal) => !COVERS_WORD.test(literal));
+  const byHash = new Map<number, Candidate[]>();
+  for (const bytes of literals.filter((literal) => COVERS_WORD.test(literal)).map(encodeUtf8))
+    for (let offset = 0; offset < WORD_BYTES; offset++)
+      addTo(byHash, hashOf(new Int32Array(bytes.slice(offset, offset + WORD_BYTES).buffer)[0]!), { bytes, offset });
+  const isUsed = new Uint8Array(1 << HASH_BITS);
+  for (const hash of byHash.keys()) isUsed[hash] = 1;
+
+  return (line) => {
+    const length = encodeUtf8Into(line, text);
+    for (let n = 0, count = length >> 2; n < count; n++) {
+      const hash = hashOf(words[n]!);
+      if (isUsed[hash] === 1)
+        for (const { bytes, offset } of byHash.get(hash)!)
+          if (occursAt(bytes, n * WORD_BYTES - offset, length)) return true;
+    }
+    return others.some((literal) => line.includes(literal));
+  };
 }
 
-function search(
-  text: Uint8Array,
-  length: number,
-  shifts: Uint8Array,
-  byHash: ReadonlyMap<number, Uint8Array[]>,
-): boolean {
-  for (let end = WINDOW - 1; end < length;) {
-    const hash = hashAt(text, end);
-    const shift = shifts[hash]!;
-    const start = end - WINDOW + 1;
-    if (shift === 0)
-      for (const literal of byHash.get(hash)!) {
-        let n = 0;
-        while (n < literal.length && start + n < length && literal[n] === text[start + n]) n++;
-        if (n === literal.length) return true;
-      }
-    end += shift || 1;
-  }
-  return false;
+function occursAt(bytes: Uint8Array, start: number, length: number): boolean {
+  if (start < 0 || start + bytes.length > length) return false;
+  for (let n = bytes.length - 1; n >= 0; n--) if (bytes[n] !== text[start + n]) return false;
+  return true;
 }
 
-/** Hashes the three bytes that end at an index. */
-function hashAt(text: Uint8Array, end: number): number {
-  return ((text[end - 2]! << 10) ^ (text[end - 1]! << 5) ^ text[end]!) & (HASHES - 1);
+/** Fibonacci hashing. */
+function hashOf(word: number): number {
+  return Math.imul(word, 0x9e3779b1) >>> (32 - HASH_BITS);
 }

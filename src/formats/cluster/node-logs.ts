@@ -6,7 +6,7 @@ import type { ReadContext } from '../io/reader';
 import { AMBIGUOUS_ZONES, offsetOf } from '../logs/line-time';
 import { MAX_REORDERING_US } from './scan';
 import type { Line, Stream } from './scan';
-import { splitByNode, stepsBack } from './shared-logs';
+import { changesRole, splitByNode, stepsBack } from './shared-logs';
 import { NO_ORIGIN } from './wrappers';
 
 export { writerOf } from './shared-logs';
@@ -41,13 +41,19 @@ export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLo
   for (const stream of streams) addTo(byName, stream.name, stream);
   const isOnlyLog = byName.size === 1;
   const logs: NodeLog[] = [];
-  let reason: string | undefined;
+  const hasRoles = ({ lines }: Stream): boolean => lines.some(changesRole);
+  const anonymous = streams.find(
+    (stream) =>
+      stream.origin === NO_ORIGIN &&
+      streams.some((other) => other !== stream && other.file === stream.file && hasRoles(other)) &&
+      hasRoles(stream),
+  );
+  let reason = anonymous && unnamedText(anonymous.name);
   for (const [name, group] of [...byName].flatMap(([name, group]) => byProgram(name, group))) {
     const hasZone = group.some(({ firstTime }) => firstTime?.zone !== undefined);
     const parts = group.map(({ lines }) => lines);
     const nodes = splitByNode(name, parts, isOnlyLog, context);
-    if (nodes === undefined)
-      reason ??= `The log ${name} has the lines of several nodes, and not all of them name their node.`;
+    if (nodes === undefined) reason ??= unnamedText(name);
     for (const [node, lists] of nodes ?? [[name, parts] as const]) {
       // One step in one of several logs is a clock that was set back.
       const steps = lists.flatMap(stepsBack).length;
@@ -64,6 +70,10 @@ export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLo
     context.note(`The logs have several time zones. All times are shown in ${zone === 'Z' ? 'UTC' : zone}.`);
   const isTimeOfDay = streams.some(({ firstTime }) => firstTime?.isTimeOfDay);
   return { logs, disorder: reason && `${reason} ${ADVICE}`, zoneUs: isTimeOfDay ? offsetOf(zone) : undefined };
+}
+
+function unnamedText(name: string): string {
+  return `Some lines of ${name} do not show which node wrote them.`;
 }
 
 /** Reverses the streams whose times mostly fall. A stream whose times are all equal follows the others. */

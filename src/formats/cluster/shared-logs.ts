@@ -3,7 +3,6 @@ import { addTo } from '../../base/collections';
 import type { ReadContext } from '../io/reader';
 import { namesIn } from '../logs/writers';
 import { WRITER_GROUP } from './patterns';
-import type { Rule } from './patterns';
 import { MAX_REORDERING_US } from './scan';
 import type { Line } from './scan';
 import { fill } from './template';
@@ -107,10 +106,8 @@ function byWriter(
     for (const piece of cutAt(lines, stepsBack(lines))) {
       const byName = new Map<string | undefined, Line[]>();
       if (isInterleaved(piece) || piece.every(({ resolution }) => resolution === 0)) {
-        const mentioned = ({ text, timeEnd, hits }: Line): string | undefined =>
-          hits?.some(({ rule }) => rule.isBundled && changesRole(rule)) === true
-            ? undefined
-            : namesIn(text.slice(timeEnd, 200)).find((name) => writers.has(name));
+        const mentioned = (line: Line): string | undefined =>
+          changesRole(line) ? undefined : namesIn(line.text.slice(line.timeEnd, 200)).find((name) => writers.has(name));
         for (const line of piece) addTo(byName, writerOf(line) ?? mentioned(line), line);
       } else for (const part of cutAt(piece, changesOfWriter(piece))) byName.set(writersOf(part)[0], part);
       for (const [name, part] of byName)
@@ -119,13 +116,18 @@ function byWriter(
     }
     for (const [name, parts] of pieces) for (const part of inTimeOrder(parts)) addTo(nodes, name, part);
   }
-  if (unnamed.some(({ hits }) => hits?.some(({ rule }) => rule.isBundled && changesRole(rule)))) return undefined;
+  if (unnamed.some(changesRole)) return undefined;
   ignore('line', 'without the name of a node', unnamed.length);
   return nodes;
 }
 
-function changesRole({ restart, stop, role, was, stall }: Rule): boolean {
-  return (restart ?? stop ?? role ?? was ?? stall) !== undefined;
+/** True if a bundled rule takes a role, a start or a stall from the line. Without its writer, the findings would be wrong. */
+export function changesRole({ hits }: Line): boolean {
+  return (
+    hits?.some(
+      ({ rule }) => rule.isBundled && (rule.restart ?? rule.stop ?? rule.role ?? rule.was ?? rule.stall) !== undefined,
+    ) === true
+  );
 }
 
 /** Returns the indexes at which the file of the next writer begins. */

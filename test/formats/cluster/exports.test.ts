@@ -113,6 +113,7 @@ describe('no verdict', () => {
       'excerpts without a name',
       from(postgres['pg1.log']!, 'checkpoint starting') + from(postgres['pg2.log']!, 'started streaming'),
     ],
+    ['a truncated line of the journal', joined(byTime(postgres), journal).replace(/(accept connections).*/, '$1')],
     ['interleaved lines without a name', joined(byTime(recording('etcd-crash')))],
     [
       'a log in random order',

@@ -15,7 +15,7 @@ import { recording } from './clusters';
 it('finds a literal exactly if the line contains one', () => {
   const text = (minLength: number, maxLength: number) =>
     fc.string({ unit: fc.constantFrom('a', 'b', ' ', 'A', 'é'), minLength, maxLength });
-  const literal = fc.oneof(text(1, 12), fc.stringMatching(/^[ab A]{8,12}$/));
+  const literal = fc.oneof(text(1, 12), fc.stringMatching(/^[ab A]{7,12}$/));
   fc.assert(
     fc.property(
       fc.array(literal, { minLength: 1, maxLength: 4 }),
