@@ -65,11 +65,14 @@ export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLo
   for (const [name, assumed] of AMBIGUOUS_ZONES)
     if (zones.has(name) && zones.size > 1)
       context.note(`Several time zones are called ${name}. It is read as ${assumed}.`);
-  const [zone] = zones;
-  if (new Set([...zones].map(offsetOf)).size > 1)
-    context.note(`The logs have several time zones. All times are shown in ${zone === 'Z' ? 'UTC' : zone}.`);
+  const [offset = 0, ...otherOffsets] = new Set([...zones].map(offsetOf));
+  if (otherOffsets.length > 0) context.note('The logs have different offsets from UTC, so all times are shown in UTC.');
   const isTimeOfDay = streams.some(({ firstTime }) => firstTime?.isTimeOfDay);
-  return { logs, disorder: reason && `${reason} ${ADVICE}`, zoneUs: isTimeOfDay ? offsetOf(zone) : undefined };
+  return {
+    logs,
+    disorder: reason && `${reason} ${ADVICE}`,
+    zoneUs: !isTimeOfDay ? undefined : otherOffsets.length > 0 ? 0 : offset,
+  };
 }
 
 function unnamedText(name: string): string {
