@@ -16,6 +16,7 @@ const MAX_STRAY_LINES = 2;
 const MIN_STEP_US = 100_000;
 /** The nodes of a cluster start within this time. */
 const START_UP_US = 10_000_000;
+const MAX_LINES_WITHOUT_ID = 100;
 /** Redis and Valkey begin each line with the process id. The letter `C` marks a child process, or the start. */
 const PROCESS_ID = /^(?:(\d+):[MSX] |\[(\d+)\] \d\d \w{3} )/;
 
@@ -36,6 +37,7 @@ export function splitByNode(
   if (writers.size === 1)
     return new Map([[name, streams.flatMap((each) => inTimeOrder(cutAt(each, stepsBack(each))))]]);
   const parts = others.length > 0 ? undefined : (byProcess(lines) ?? (isOnlyLog ? byStart(lines) : undefined));
+  if (isOnlyLog && (parts ?? streams).some(mixesProcesses)) return undefined;
   if (parts === undefined) return new Map([[name, streams]]);
   const names = parts.map(ownNameOf);
   const isUnique = (own: string | undefined): boolean =>
@@ -169,9 +171,24 @@ function inTimeOrder(pieces: Line[][]): Line[][] {
   return sorted.every(({ from }, n) => n === 0 || !(from < sorted[n - 1]!.to)) ? pieces : [pieces.flat()];
 }
 
+function idOf({ text }: Line): string | undefined {
+  return PROCESS_ID.exec(text)?.slice(1).join('');
+}
+
+/** True if the process id changes without a start, so that the lines may be those of two nodes. */
+function mixesProcesses(lines: readonly Line[]): boolean {
+  let current: string | undefined;
+  return lines.some((line) => {
+    if (line.hits === undefined) return false;
+    const isFirstLine = line.hits.some(({ rule }) => (rule.restart ?? rule.self) !== undefined);
+    const previous = isFirstLine ? undefined : current;
+    current = isStart(line) ? undefined : (idOf(line) ?? current);
+    return previous !== undefined && previous !== current;
+  });
+}
+
 /** Splits a log whose processes write in turns. A later process with the same name is a restart. */
 function byProcess(lines: readonly Line[]): Line[][] | undefined {
-  const idOf = ({ text }: Line): string | undefined => PROCESS_ID.exec(text)?.slice(1).join('');
   const seen = new Set<string>();
   let current: string | undefined;
   const takesTurns = lines.some((line) => {
@@ -195,13 +212,13 @@ function byProcess(lines: readonly Line[]): Line[][] | undefined {
 
 /**
  * Splits concatenated files without writers. A step back could also be a clock that was set, so each file must begin
- * with the start of a process. Two files can follow each other without a step back. So a start also begins a file if
- * the process has another name, or if the cluster is still starting and the previous process has not stopped.
+ * with a start or have its own process id. Two files can follow each other without a step back. So a start also begins
+ * a file if the process has another name, or if the cluster is still starting and the previous process has not stopped.
  */
 function byStart(lines: Line[]): Line[][] | undefined {
   const files = cutAt(lines, stepsBack(lines));
   const beginsWithStart = (file: readonly Line[]): boolean => isStart(file.find(({ hits }) => hits) ?? file[0]!);
-  if (files.length > 1 && !files.every(beginsWithStart)) return undefined;
+  if (files.length > 1 && !files.every(beginsWithStart) && !areConcurrentProcesses(files)) return undefined;
   const startUpEnd = files.length === 1 ? -Infinity : Math.max(...files.map((file) => spanOf(file).from)) + START_UP_US;
   const parts = files.flatMap((file) => {
     const starts = file.flatMap((line, n) => (isStart(line) ? [n] : []));
@@ -216,6 +233,14 @@ function byStart(lines: Line[]): Line[][] | undefined {
     return cutAt(file, cuts);
   });
   return parts.length > 1 ? parts : undefined;
+}
+
+function areConcurrentProcesses(files: readonly Line[][]): boolean {
+  const ids = new Set(files.map((file) => file.slice(0, MAX_LINES_WITHOUT_ID).map(idOf).find(Boolean)));
+  const spans = files.map(spanOf);
+  return (
+    ids.size === files.length && !ids.has(undefined) && spans.every(({ from }) => spans.every(({ to }) => from <= to))
+  );
 }
 
 function joinRestarts(processes: readonly Line[][]): Line[][] {

@@ -99,6 +99,17 @@ it('splits the sentinels that write to one file', () => {
   expect(shared.events.filter(({ kind }) => kind === 'crash')).toEqual([]);
 });
 
+it('splits concatenated excerpts by their process ids', () => {
+  const logs = recording('sentinel');
+  const excerpts = {
+    'redis1.log': from(logs['redis1.log']!, '18:48:23'),
+    'redis3.log': from(logs['redis3.log']!, '18:48:23'),
+  };
+  const kinds = ({ report }: ReturnType<typeof openLogs>) => report.findings.map(({ kind, us }) => [kind, us]);
+  expect(kinds(openLogs(Object.values(excerpts).join('')))).toEqual(kinds(openLogs(excerpts)));
+  expect(kinds(openLogs(excerpts))).not.toEqual([]);
+});
+
 it('sorts the rotated files of a node that were concatenated in the wrong order', () => {
   const logs = recording('etcd-json');
   const newer = from(logs['etcd1.log']!, '18:47:42');
@@ -112,6 +123,10 @@ describe('no verdict', () => {
     [
       'excerpts without a name',
       from(postgres['pg1.log']!, 'checkpoint starting') + from(postgres['pg2.log']!, 'started streaming'),
+    ],
+    [
+      'two processes without a start',
+      '7:M 09 Mar 2026 09:14:00.000 * Ready to accept connections\n8:M 09 Mar 2026 09:14:09.000 * MASTER MODE enabled',
     ],
     ['a truncated line of the journal', joined(byTime(postgres), journal).replace(/(accept connections).*/, '$1')],
     ['interleaved lines without a name', joined(byTime(recording('etcd-crash')))],
