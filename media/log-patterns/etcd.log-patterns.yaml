@@ -3,7 +3,7 @@ title: etcd
 detect: '\[logterm: \d+, index: \d+|newRaft \w+ \[peers|raft\.node: \w+ |"caller":"(etcdserver|rafthttp|etcdmain|mvcc)/| \| (etcdserver|rafthttp|etcdmain): '
 rules:
   # Names
-  - match: '(starting|restarting) (local member".*"local-member-id":"|member )(?<id>[0-9a-f]+)\b'
+  - match: '(starting local|forcing restart|starting|forcing restart of) member(".*"local-member-id":"| )(?<id>[0-9a-f]+)\b'
     self: $id
     examples:
       - '"msg":"starting local member","local-member-id":"9e737febb6b99eee","cluster-id":"8ce58d01f1ded6a8"}'
@@ -16,9 +16,12 @@ rules:
   - match: '"msg":"Running: "|"msg":"starting an etcd server"|etcdmain: etcd Version: '
     restart: true
     examples: ['2026-12-26 18:45:39.810333 I | etcdmain: etcd Version: 3.4.16']
-  - match: '"msg":"closed etcd server"'
+  - match: '"msg":"closed etcd server"|received (terminated|interrupt) signal, shutting down'
     stop: true
-    examples: ['"msg":"closed etcd server","name":"etcd1"}']
+    examples: ['"msg":"closed etcd server","name":"etcd1"}', 'pkg/osutil: received terminated signal, shutting down...']
+  - match: 'forcing restart (of )?member'
+    note: forces a new cluster
+    examples: ['etcdserver: forcing restart of member a1 in cluster c3 at commit index 9']
   - match: 'failed to send out heartbeat on time.*?(exceeded-duration":"|timeout for )(?<late>[\d.hmsµun]+)'
     was: leader
     stall: $late
@@ -36,6 +39,7 @@ rules:
     examples: ['9e737febb6b99eee became leader at term 2']
   - match: 'raft\.node: (?<node>[0-9a-f]+) (elected leader|changed leader from \w+ to) (?<leader>\w+) at term (?<term>\d+)'
     leader: { node: $leader, term: $term }
+    reaches: leader
     examples:
       - 'raft.node: a1 elected leader b2 at term 2'
       - 'raft.node: a1 changed leader from a1 to b2 at term 3'
@@ -47,14 +51,23 @@ rules:
     suspects: majority
     note: has no quorum
     examples: ['a1 stepped down to follower since quorum is not active']
-  - match: '\b(?<node>[0-9a-f]+) is starting a new election at term'
+  - match: '\b(?<node>[0-9a-f]+) (is starting a new election at term|no leader at term|lost leader )'
     suspects: leader
-    examples: ['a1 is starting a new election at term 2']
+    examples:
+      - 'a1 is starting a new election at term 2'
+      - 'a1 no leader at term 2; dropping index reading msg'
+      - 'raft.node: a1 lost leader b2 at term 3'
   - match: 'lost (the )?TCP streaming connection with (peer |remote peer".*"remote-peer-id":")(?<peer>[0-9a-f]+)'
     suspects: $peer
     examples:
       - 'rafthttp: lost the TCP streaming connection with peer a4081436d7aba43 (stream Message reader)'
       - '"msg":"lost TCP streaming connection with remote peer","local-member-id":"a1","remote-peer-id":"b2"}'
+  - match: 'established (a )?TCP streaming connection with (peer |remote peer".*"remote-peer-id":")(?<peer>[0-9a-f]+)'
+    reaches: $peer
+    examples: ['rafthttp: established a TCP streaming connection with peer a4081436d7aba43 (stream Message reader)']
+  - match: 'TCP streaming connection with remote peer".*"local-member-id":"(?<id>[0-9a-f]+)'
+    self: $id
+    examples: ['"msg":"lost TCP streaming connection with remote peer","local-member-id":"a1","remote-peer-id":"b2"}']
 
   # Elections. A line has the term of its writer, which is the term of the message only if the vote is granted.
   - match: '\b(?<node>[0-9a-f]+) \[[^\]]*\] sent Msg(?<type>Vote|PreVote) request to (?<peer>\w+) at term (?<term>\d+)'
@@ -95,9 +108,11 @@ rules:
   - match: '\b(?<node>[0-9a-f]+) sen[dt]s? MsgTimeoutNow to (?<peer>\w+)'
     was: leader
     send: { to: $peer, type: TimeoutNow }
+    handover: true
     examples: ['a1 sends MsgTimeoutNow to b2 immediately as b2 already has up-to-date log']
   - match: '\b(?<node>[0-9a-f]+) \[term \d+\] received MsgTimeoutNow from (?<peer>\w+)'
     receive: { from: $peer, type: TimeoutNow }
+    handover: true
     examples: ['b2 [term 3] received MsgTimeoutNow from a1 and starts an election to get leadership.']
 
   # Log repair

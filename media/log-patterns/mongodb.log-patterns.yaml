@@ -46,7 +46,15 @@ rules:
     examples: ['"id":20722,   "msg":"Node is a member of a replica set","attr":{"config":{},"memberState":"PRIMARY"}}']
   - match: '"id":21215,.*"hostAndPort":"(?<host>[^"]+)".*"newState":"PRIMARY"'
     leader: { node: $host }
+    reaches: leader
     examples: ['"id":21215,   "msg":"Member is in new state","attr":{"hostAndPort":"db1:27017","newState":"PRIMARY"}}']
+  - match: '"id":21215,.*"hostAndPort":"(?<host>[^"]+)"'
+    reaches: $host
+    examples: ['"id":21215,   "msg":"Member is in new state","attr":{"hostAndPort":"db1:27017","newState":"SECONDARY"}}']
+  - match: '"id":21331,'
+    was: primary
+    ready: true
+    examples: ['"id":21331,   "msg":"Transition to primary complete; database writes are now permitted"']
   - match: '"id":21216,.*"hostAndPort":"(?<host>[^"]+)"'
     suspects: $host
     note: 'suspects @host'
@@ -55,8 +63,17 @@ rules:
     suspects: leader
     note: no primary for $ms ms
     examples: ['"id":4615652, "msg":"Starting an election","attr":{"electionTimeoutPeriodMillis":10000}}']
+  - match: '"id":4615655,.*cannot see a majority'
+    was: secondary
+    suspects: majority
+    note: has no majority
+    examples: ['"id":4615655, "attr":{"reason":"Not standing for election because I cannot see a majority (mask 0x1)"}}']
+  - match: '"id":21579,|"id":21347,|"Starting an election (due to step up request|for a priority takeover)'
+    handover: true
+    examples: ['"id":21347,   "msg":"Handing off election"', '"id":4615661, "msg":"Starting an election due to step up request"']
   - match: '"id":21402,.*"term":(?<term>\d+)'
     was: primary
+    suspects: leader
     note: learns of term $term
     examples: ['"id":21402,   "msg":"Stepping down from primary, because a new term has begun","attr":{"term":2}}']
   - match: '"id":21809,'
@@ -65,16 +82,22 @@ rules:
     note: has no majority
     examples: ['"id":21809,   "msg":"Can''t see a majority of the set, relinquishing primary"}']
 
-  # Elections, without their dry runs
+  # Elections. The messages of a dry run are omitted.
+  - match: '"id":21438,'
+    was: secondary
+    role: pre-candidate
+    examples: ['"id":21438,   "msg":"Conducting a dry run election to see if we could be elected"']
   - match: '"id":6015300,.*"term":(?<term>\d+),"candidateIndex":(?<index>\d+)'
     self: '#$index'
     role: candidate
     term: $term
     vote: { for: '#$index', term: $term }
     examples: ['"id":6015300, "attr":{"lastVote":{"term":1,"candidateIndex":0}}}']
-  - match: '"id":21448,|"id":21449,'
+  - match: '"id":214(39|40|41|42|400|45|46|47|48|49|480),'
     role: secondary
-    examples: ['"id":21448,   "msg":"Not becoming primary, we received insufficient votes"}']
+    examples:
+      - '"id":21440,   "msg":"Not running for primary, we received insufficient votes"}'
+      - '"id":214480,  "msg":"Not becoming primary, election has been cancelled"}'
   - match: '"id":21752,.*target:\[?(?<host>[^ \]]+).*replSetRequestVotes: 1,.* dryRun: false, term: (?<term>\d+)'
     send: { to: $host, type: RequestVotes, term: $term }
     examples: ['"id":21752,   "request":"RemoteCommand 1 -- target:db2:27017 cmd:{ replSetRequestVotes: 1, dryRun: false, term: 2,']
@@ -100,7 +123,12 @@ rules:
     diverged:
       text: 'rolled back writes that had not reached a majority (inserts: $inserts, updates: $updates, deletes: $deletes).'
     examples: ['"id":6984700, "msg":"Operations reverted by rollback","attr":{"insert":1,"update":0,"delete":0}}']
-  - match: '"id":21612,.*"totalEntriesRolledBackIncludingNoops":(?<entries>[1-9]\d*)'
+  - match: '"id":21612,.*"rollbackCommandCounts":\{("\w+":0,?)*\}.*"totalEntriesRolledBackIncludingNoops":(?<entries>[1-9]\d*)'
+    diverged:
+      text: 'rolled back only no-op entries (entries: $entries). No write is lost.'
+      safe: true
+    examples: ['"id":21612,   "attr":{"rollbackCommandCounts":{},"totalEntriesRolledBackIncludingNoops":1}}']
+  - match: '"id":21612,(?!.*"rollbackCommandCounts":\{("\w+":0,?)*\}).*"totalEntriesRolledBackIncludingNoops":(?<entries>[1-9]\d*)'
     diverged:
       text: 'rolled back the oplog entries that had not reached a majority (entries, including no-ops: $entries).'
     examples: ['"id":21612,   "msg":"Rollback summary","attr":{"rbid":2,"totalEntriesRolledBackIncludingNoops":1}}']

@@ -8,17 +8,26 @@ rules:
   - match: '(: +|")starting PostgreSQL \d'
     restart: true
     examples: ['LOG:  starting PostgreSQL 15.18 on x86_64-pc-linux-gnu']
-  - match: '(: +|")database system is shut down'
+  - match: '(: +|")(database system was (interrupted|shut down)|all server processes terminated; reinitializing)'
+    restart: true
+    examples: ['LOG:  all server processes terminated; reinitializing', 'LOG:  database system was shut down at 2026-03-09']
+  - match: '(: +|")starting point-in-time recovery'
+    restart: true
+    note: restores a backup
+    examples: ['LOG:  starting point-in-time recovery to 2026-03-09 09:00:00+00']
+  # Writes end at the request, which can be long before the last line.
+  - match: '(: +|")(database system is shut down|received (fast|immediate) shutdown request)'
     stop: true
-    examples: ['LOG:  database system is shut down']
+    examples: ['LOG:  received fast shutdown request', 'LOG:  database system is shut down']
 
   # Roles. Only a primary starts checkpoints; a standby starts restartpoints.
   - match: '(: +|")database system is ready to accept connections'
     role: primary
+    ready: true
     examples: ['LOG:  database system is ready to accept connections']
-  - match: '(: +|")database system is ready to accept read[- ]only connections|(: +|")entering standby mode'
+  - match: '(: +|")entering standby mode'
     role: standby
-    examples: ['LOG:  database system is ready to accept read-only connections', 'LOG:  entering standby mode']
+    examples: ['LOG:  entering standby mode']
   - match: '(: +|")checkpoint starting:(?! end-of-recovery)'
     was: primary
     examples: ['LOG:  checkpoint starting: time']
@@ -39,10 +48,12 @@ rules:
     role: standby
     term: $timeline
     leader: { term: $timeline }
+    reaches: leader
     examples:
       - 'LOG:  started streaming WAL from primary at 0/3000000 on timeline 1'
       - 'LOG:  restarted WAL streaming at 0/4000000 on timeline 2'
-  - match: 'could not receive data from WAL stream|terminating walreceiver due to timeout'
+  # An ERROR comes from the primary, which is therefore running.
+  - match: 'could not receive data from WAL stream(?!: +ERROR)|terminating walreceiver due to timeout'
     was: standby
     suspects: leader
     note: loses the WAL stream
@@ -66,3 +77,19 @@ rules:
       text: has WAL on timeline $timeline that the primary lacks, so it cannot follow the primary. It needs pg_rewind or a new base backup, which discards that WAL.
     examples:
       - "FATAL:  could not start WAL streaming: ERROR:  requested starting point 0/4000000 on timeline 1 is not in this server's history"
+  - match: '(WAL stream|WAL streaming): .*requested starting point (?<position>\S+) is ahead of the WAL flush position'
+    diverged:
+      text: has WAL up to $position, which its upstream server lacks, so it cannot follow that server.
+    examples:
+      - 'FATAL:  could not receive data from WAL stream: ERROR:  requested starting point 0/8000000 is ahead of the WAL flush position of this server 0/6000148'
+  - match: 'highest timeline (?<upstream>\d+) of the primary is behind recovery timeline (?<timeline>\d+)'
+    diverged:
+      text: is on timeline $timeline, so it cannot follow its upstream server, which is still on timeline $upstream.
+    examples: ['FATAL:  highest timeline 1 of the primary is behind recovery timeline 2']
+  # pg_rewind prints the position even if it then finds that no rewind is required.
+  - match: 'servers diverged at WAL location (?<fork>\S+)'
+    examples: ['pg_rewind: servers diverged at WAL location 0/4003DD8 on timeline 2']
+  - match: 'rewinding from last common checkpoint'
+    diverged:
+      text: was rewound to WAL location $fork. Any transaction that it committed after that location is lost.
+    examples: ['pg_rewind: rewinding from last common checkpoint at 0/4003D60 on timeline 2']

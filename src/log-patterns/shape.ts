@@ -63,6 +63,9 @@ const rule = record('a rule', {
     template,
     'The node reports that this node is unreachable. It can also be “leader” or “majority”.',
   ),
+  reaches: optional(template, 'The node has contact with this node, or with the “leader”. This ends a suspicion.'),
+  handover: optional(boolean, 'The change of leader that follows is planned.'),
+  ready: optional(boolean, 'The new leader accepts writes from this line on. Default: as soon as it has the role.'),
   leader: optional(
     record('a leader', {
       node: optional(template, 'The leader, if the line names it.'),
@@ -71,7 +74,7 @@ const rule = record('a rule', {
     }),
     'The node reports the current leader. This counts where the leader’s own log says nothing.',
   ),
-  was: optional(template, 'The role before this line. It counts only if the log begins after the node took that role.'),
+  was: optional(template, 'The role before this line. For a leader, the line proves that it still had the role.'),
   kind: optional(template, 'The kind of process, if a cluster has several. Default: server.'),
   cluster: optional(
     record('a cluster', {
@@ -83,6 +86,11 @@ const rule = record('a rule', {
   each: optional(
     expression,
     'A second expression. The rule applies to each of its matches, which $index counts from 0.',
+  ),
+  if: optional(template, 'The rule applies only if each group named here, such as $id, has a value that is not empty.'),
+  unsupported: optional(
+    template,
+    'A sentence that says why the rules do not cover these logs. It replaces all findings.',
   ),
   examples: optional(list(text(4000), 'an example', 0, 20), 'Lines that the rule must match.'),
 });
@@ -96,7 +104,7 @@ export const patternFile = record('a pattern file', {
     boolean,
     'True if a leader commits without a majority, so that two leaders can both accept writes.',
   ),
-  staleLeader: optional(template, 'A sentence that says what a stale leader can do. The default describes Raft.'),
+  staleLeader: optional(template, 'A sentence that says what a stale leader can do. Default: it cannot commit.'),
   routine: optional(list(word, 'a message type', 0, 50), 'Message types that the story omits, such as heartbeats.'),
   time: optional(expression, 'An expression with the group “time”, if Faultline does not find the time of a line.'),
   detect: optional(expression, 'An expression for a typical line. Default: any line that a rule matches.'),

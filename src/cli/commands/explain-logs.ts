@@ -23,8 +23,9 @@ export async function explainLogs(recording: Recording, logs: ClusterLogs, args:
   return EXIT.ok;
 }
 
-function reportJson({ leaders, findings, rules }: ClusterReport): object {
+function reportJson({ summary, leaders, findings, rules }: ClusterReport): object {
   return {
+    ...(findings.length === 0 ? { summary } : {}),
     leaders: leaders.map(({ node, term, fromUs, toUs, end }) => ({
       node,
       term: term ?? null,
@@ -32,11 +33,12 @@ function reportJson({ leaders, findings, rules }: ClusterReport): object {
       toMs: toUs / 1000,
       end,
     })),
-    findings: findings.map(({ kind, nodes, us, minUs, atUs, headline, detail }) => ({
+    findings: findings.map(({ kind, nodes, us, minUs, elections, atUs, headline, detail }) => ({
       kind,
       nodes,
       ms: us / 1000,
       ...(minUs === undefined ? {} : { minMs: minUs / 1000 }),
+      ...(elections === undefined ? {} : { failedElections: elections }),
       atMs: atUs / 1000,
       text: `${headline} ${detail}`.trim(),
     })),

@@ -114,11 +114,11 @@ export function showOf({ lanes }: Run, { termName, leaderRole, routine }: System
     bands: Object.fromEntries([...lanes.values()].map(({ kind }) => [kind, band])),
     tags: { term: termName },
     says: [
-      { becomes: UNKNOWN_ROLE, say: 'no further lines' },
+      { becomes: UNKNOWN_ROLE, say: 'role unknown' },
       { field: 'role', say: `{role}, ${termName} {term}` },
       { field: 'role', say: '{role}' },
       { field: 'term', say: `${termName} {term}` },
-      { event: 'crash', where: { untimed: true }, say: 'crashes after this line' },
+      { event: 'crash', where: { untimed: true }, say: 'crashes (exact time unknown)' },
       { event: 'crash', say: 'shuts down' },
       { event: 'pause', say: 'stalls' },
       { event: 'note', where: { log: null }, story: true },

@@ -111,7 +111,14 @@ function* edgesOf(run: Run): Generator<void, Edge[]> {
     const starts = promotions.get(node);
     if (starts !== undefined) edges.push({ from: nearest(starts, at.t, ({ t }) => t), to: at, isCertain: false });
   }
-  return edges.filter(({ from, to }) => from.node !== to.node && !Number.isNaN(from.t + to.t));
+  // An event before the first line of a log can have a cause that this log lacks.
+  const isCovered = ({ from, to }: Edge): boolean => to.t >= run.lanes.get(from.node)!.signs[0]!.t;
+  return edges.filter(
+    (edge) =>
+      edge.from.node !== edge.to.node &&
+      !Number.isNaN(edge.from.t + edge.to.t) &&
+      (edge.isCertain || isCovered(edge) || Math.abs(edge.to.t - edge.from.t) > ZONE_STEP_US / 2),
+  );
 }
 
 /** Returns the item whose time is closest to `t`. The list is in time order. */

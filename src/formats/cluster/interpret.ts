@@ -1,17 +1,17 @@
 /** Turns the matched lines of each node into events, and into the remarks from which the findings are derived. */
 import { UNKNOWN_NODE } from '../events/raw-event';
+import type { Groups } from './expression';
 import { joinNames } from './names';
-import type { Resolve } from './names';
+import type { Names } from './names';
 import type { NodeLog } from './node-logs';
 import { createNodeState } from './node-state';
-import type { AddEvent } from './node-state';
 import { ANY_LEADER, MAJORITY } from './patterns';
 import type { MessageRule, Rule } from './patterns';
 import { newLane } from './run';
-import type { Lane, LogEvent, Run } from './run';
+import type { Lane, LeaderRemark, LogEvent, Run, Signal } from './run';
 import type { Line } from './scan';
-import type { System } from './select';
-import { fill } from './template';
+import type { ActiveRule, System } from './select';
+import { fill, variablesIn } from './template';
 
 /** The detail of a line that no rule turns into an event. The text is added on demand. */
 export const UNMATCHED: LogEvent['detail'] = {};
@@ -19,6 +19,8 @@ export const UNMATCHED: LogEvent['detail'] = {};
 const SLICE = 5000;
 /** An arrival causes the events that its node logs within this time. */
 const HANDLER_US = 10_000;
+/** A follower that catches up reports the older terms first. It corrects them within this time. */
+const CATCH_UP_US = 60_000_000;
 const DURATION_UNITS: { readonly [unit: string]: number } = {
   h: 36e8,
   m: 6e7,
@@ -34,22 +36,35 @@ export function* interpretLogs(logs: readonly NodeLog[], system: System): Genera
     lanes: new Map(logs.map(({ name, hasZone }) => [name, newLane(name, true, hasZone)])),
     leaderships: [],
     leaderRemarks: [],
-    suspicions: [],
+    signals: [],
     divergences: [],
     clusters: new Map(),
   };
-  const resolve = joinNames(logs, system);
+  const names = joinNames(logs, system);
   for (const { name, lines } of logs) {
-    const interpret = createInterpreter(run.lanes.get(name)!, run, system, resolve);
+    const { interpret, finish } = createInterpreter(run.lanes.get(name)!, run, system, names);
     for (const [n, line] of lines.entries()) {
       interpret(line, n);
       if (n % SLICE === 0) yield;
     }
+    finish();
   }
   return run;
 }
 
-function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolve): (line: Line, n: number) => void {
+interface Interpreter {
+  interpret(line: Line, n: number): void;
+  finish(): void;
+}
+
+function createInterpreter(lane: Lane, run: Run, system: System, names: Names): Interpreter {
+  const filesWithContact = new Set(system.rules.flatMap(({ file, reaches }) => (reaches === undefined ? [] : file)));
+  const hasContactRules = logsContact(system);
+  const hasSuspicionRules = system.rules.some(({ suspects }) => suspects === ANY_LEADER);
+  /** The clusters that this node reports on, each with the term in which the node stands for it. */
+  const candidacies = new Map<string, number | undefined>();
+  /** The last remark that names only a term, until the node loses its leader. */
+  let termRemark: LeaderRemark | undefined;
   /** The last value of each group in this node's log. */
   const values = new Map<string, string>();
   let line: Line;
@@ -66,8 +81,12 @@ function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolv
     first ??= event;
     return event;
   };
-  const state = createNodeState(lane, run, system, add satisfies AddEvent, () => line.t);
-  const nodeOf = (name: string): string | undefined => resolve(name, line.t);
+  const state = createNodeState(lane, run, system, {
+    add,
+    position: () => ({ t: line.t, rank, line }),
+    later: (record) => void pending.push(record),
+  });
+  const nodeOf = (name: string): string | undefined => names.resolve(name, line.t);
   const textOf = (template: string | undefined): string | undefined =>
     fill(
       template,
@@ -83,40 +102,73 @@ function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolv
     const name = textOf(template);
     return template === undefined ? fallback : name && nodeOf(name);
   };
+  /** Returns the node that a template names. An ambiguous name gets its own lane, so that no leader is lost. */
+  const peerIn = (template: string | undefined): string | undefined => nodeIn(template) ?? textOf(template);
   const handler = (): LogEvent | undefined =>
     arrival !== undefined && line.t - arrival.event.t <= HANDLER_US && rank - arrival.event.rank <= 2
       ? arrival.event
       : undefined;
 
-  return (next, n) => {
+  return { interpret, finish: state.finish };
+
+  function interpret(next: Line, n: number): void {
     [line, rank, first] = [next, n, undefined];
     for (const { rule, groups } of line.hits ?? []) {
       for (const name in groups) values.set(name, groups[name]!);
-      apply(rule);
+      if (variablesIn(rule.if ?? '').every((name) => values.get(name))) apply(rule, groups);
     }
     const sign = first ?? add('note', UNMATCHED);
     lane.signs.push(sign);
     if (pending.length === 0) return;
     for (const record of pending) record(sign);
     pending = [];
-  };
+  }
 
-  function apply(rule: Rule): void {
+  function apply(rule: ActiveRule, groups: Groups): void {
+    run.unsupported ??= textOf(rule.unsupported);
     lane.kind = textOf(rule.kind) ?? lane.kind;
-    if (rule.restart === true) state.restart();
+    if (rule.restart === true) state.restart(rule);
     const was = textOf(rule.was);
     if (was !== undefined) state.was(was.toLowerCase());
     const stall = durationOf(textOf(rule.stall));
     if (stall > 0) state.stall(stall);
     if (rule.receive !== undefined) receive(rule, rule.receive);
-    if ((rule.role ?? rule.term) !== undefined)
-      state.become(textOf(rule.role)?.toLowerCase(), termOf(rule.term), handler());
+    if ((rule.role ?? rule.term) !== undefined) become(rule);
+    if (rule.ready === true) state.ready();
     if (rule.vote !== undefined) vote(rule.vote);
     if (rule.send !== undefined) send(rule.send);
     const text = textOf(rule.note);
     if (text !== undefined) add('note', { text });
     if (rule.stop === true) state.stop();
-    remark(rule);
+    remark(rule, groups);
+    // The note of a suspicion adds nothing to a finding, whereas other notes can give its reason.
+    if (text !== undefined && (rule.suspects ?? MAJORITY) === MAJORITY) signal(rule, 'note', text);
+    if (rule.handover === true) signal(rule, 'handover');
+    for (const kind of ['reaches', 'suspects'] as const) {
+      const about = rule[kind] === ANY_LEADER || rule[kind] === MAJORITY ? rule[kind] : peerIn(rule[kind]);
+      if (about !== undefined) signal(rule, kind, about);
+    }
+  }
+
+  function become(rule: ActiveRule): void {
+    const [before, role] = [state.role ?? '', textOf(rule.role)?.toLowerCase()];
+    state.become(role, termOf(rule.term), handler());
+    if (role === undefined) return;
+    const cluster = textOf(rule.cluster?.name);
+    if (cluster !== undefined) candidacies.set(cluster, isCandidate(role) ? state.term : undefined);
+    if (isCandidate(role)) {
+      // A pre-vote and the vote that follows it are one election.
+      if (role === before || !before.startsWith('pre') || !isCandidate(before)) signal(rule, 'stands');
+      if (!hasSuspicionRules) signal(rule, 'suspects');
+    } else if (!hasContactRules && (isCandidate(before) || role.includes('follow'))) signal(rule, 'reaches');
+  }
+
+  function signal({ file, cluster: named }: ActiveRule, kind: Signal['kind'], about = ANY_LEADER): void {
+    // A node that shuts down loses its connections, whatever the state of its peers.
+    if (kind === 'suspects' && !state.isRunning) return;
+    if (kind === 'suspects') termRemark = undefined;
+    const [source, cluster] = [filesWithContact.has(file) ? file : undefined, textOf(named?.name)];
+    pending.push((at) => run.signals.push({ at, kind, about, source, term: state.term, cluster }));
   }
 
   function contentOf({ term, id }: MessageRule): string | undefined {
@@ -128,9 +180,10 @@ function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolv
     return { ...(term === undefined ? {} : { term }), ...(id === undefined ? {} : { id }) };
   }
 
-  function receive(rule: Rule, message: NonNullable<Rule['receive']>): void {
+  function receive(rule: ActiveRule, message: NonNullable<Rule['receive']>): void {
     const [from, type, ignored] = [nodeIn(message.from) ?? UNKNOWN_NODE, textOf(message.type), textOf(message.ignored)];
     if (from === lane.name || type === undefined) return;
+    signal(rule, 'receives', from);
     const previous = arrival?.event;
     // Two rules can match consecutive lines about one message.
     const isRepeated =
@@ -161,17 +214,27 @@ function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolv
       add('vote', { round, voter, for: candidate, granted: true }, handler());
   }
 
-  function remark({ cluster, leader, suspects, diverged }: Rule): void {
-    const [member, name] = [cluster && nodeIn(cluster.node, lane.name), textOf(cluster?.name)];
-    if (member !== undefined && name !== undefined) run.clusters.set(member, name);
-    if (leader !== undefined) {
-      const [node, term] = [nodeIn(leader.node), termOf(leader.term)];
-      if (node !== undefined || leader.node === undefined)
-        pending.push((at) => run.leaderRemarks.push({ at, node, term, isFormer: leader.former === true }));
+  function remark(rule: ActiveRule, groups: Groups): void {
+    const { cluster, leader, diverged } = rule;
+    const name = textOf(cluster?.name);
+    const member = cluster?.node === undefined ? lane.name : peerIn(cluster.node);
+    if (member !== undefined && name !== undefined) {
+      run.clusters.set(member, name);
+      candidacies.set(name, candidacies.get(name));
     }
-    if (suspects !== undefined) {
-      const node = suspects === ANY_LEADER ? undefined : suspects === MAJORITY ? MAJORITY : nodeIn(suspects);
-      pending.push((at) => run.suspicions.push({ at, node }));
+    const node = peerIn(leader?.node);
+    if (leader !== undefined && (node !== undefined || leader.node === undefined)) {
+      // A node that serves several clusters has one counter, so a term from an earlier line may be that of another.
+      const isShared = candidacies.size > 1 && variablesIn(leader.term ?? '').some((each) => !(each in groups));
+      const term = isShared ? candidacies.get(name ?? '') : termOf(leader.term);
+      const isFormer = leader.former === true;
+      if (node === undefined && termRemark && line.t - termRemark.at.t < CATCH_UP_US) termRemark.term = term;
+      pending.push((at) => {
+        const added = { at, node, term, isFormer, owners: node === undefined ? [] : names.possibleOwners(node) };
+        run.leaderRemarks.push(added);
+        if (node === undefined) termRemark = added;
+      });
+      if (!isFormer && !filesWithContact.has(rule.file)) signal(rule, 'reaches');
     }
     const text = textOf(diverged?.text);
     if (text !== undefined) {
@@ -180,6 +243,15 @@ function createInterpreter(lane: Lane, run: Run, system: System, resolve: Resolv
         pending.push((at) => run.divergences.push({ at, node, text, isSafe: diverged!.safe === true }));
     }
   }
+}
+
+/** True if the rules show when a node has a leader again. */
+export function logsContact({ rules }: System): boolean {
+  return rules.some(({ reaches, leader }) => reaches !== undefined || (leader !== undefined && leader.former !== true));
+}
+
+function isCandidate(role: string): boolean {
+  return role.includes('candidate');
 }
 
 /** Parses a duration such as `1m2.5s` or `200ms` to microseconds. A bare number is seconds. */

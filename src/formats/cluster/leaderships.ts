@@ -1,31 +1,121 @@
-/** Completes the list of leaders with what the nodes report about each other, and orders it by cluster. */
+/** Completes the list of leaders with what the nodes report about each other, and orders it by cluster and term. */
+import { firstWhere } from '../../base/binary-search';
 import { addTo } from '../../base/collections';
-import { beside, infer, laneOf, roleDetail } from './run';
-import type { LeaderRemark, Leadership, LogEvent, Run } from './run';
+import { UNKNOWN_NODE } from '../events/raw-event';
+import { infer, laneOf, lastLineOf, roleDetail, termAfter } from './run';
+import type { Lane, LeaderRemark, Leadership, LogEvent, Run, Signal } from './run';
 import type { System } from './select';
+
+export interface Cluster {
+  /** Lists of leaderships, the oldest term first. A new list begins where the terms start again. */
+  readonly eras: readonly (readonly Leadership[])[];
+  /** In time order. */
+  readonly signals: readonly Signal[];
+  /** The members that have a log. */
+  readonly lanes: readonly Lane[];
+  /** The number of members that only other logs mention. */
+  readonly unlogged: number;
+}
 
 /** A node can report the old leader this long after the election of the new one. */
 const LATE_REMARK_US = 1_000_000;
+/** The nodes of a new cluster start within this time after its first election. */
+const START_UP_US = 5_000_000;
 
-/** Returns the leaderships of each cluster, in order of their start. */
-export function leadershipsByCluster(run: Run, system: System, isTimed: boolean): Leadership[][] {
-  const names = new Set(run.clusters.values());
-  const clusterOf = (node: string): string => (names.size > 1 ? (run.clusters.get(node) ?? '') : '');
-  const clusters = new Map<string, Leadership[]>();
-  for (const leadership of run.leaderships) addTo(clusters, clusterOf(leadership.lane.name), leadership);
+export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[] {
+  const isShared = new Set(run.clusters.values()).size > 1;
+  const clusterOf = (node: string, writer = node): string =>
+    isShared ? (run.clusters.get(node) ?? run.clusters.get(writer) ?? '') : '';
+  const lists = new Map<string, Leadership[]>();
+  const listOf = (name: string): Leadership[] => lists.get(name) ?? lists.set(name, []).get(name)!;
   const order = (a: Leadership, b: Leadership): number =>
     (isTimed ? a.start.t - b.start.t : 0) || (a.term ?? 0) - (b.term ?? 0);
-  for (const list of clusters.values()) list.sort(order);
+  for (const each of run.leaderships.toSorted(order)) listOf(clusterOf(each.lane.name)).push(each);
+  /** The logs that the remarks have identified, by the name that the other nodes use. */
+  const aliases = new Map<string, string>();
   for (const remark of isTimed ? run.leaderRemarks.sort((a, b) => a.at.t - b.at.t) : []) {
     const { node, at } = remark;
-    const cluster = clusterOf(node !== undefined && run.clusters.has(node) ? node : at.node);
-    const list = clusters.get(cluster) ?? clusters.set(cluster, []).get(cluster)!;
-    const added = node === undefined ? void nameTerm(remark, list, system) : apply(remark, node, list, run, system);
-    if (added === undefined) continue;
-    list.push(added);
-    list.sort(order);
+    const list = listOf(clusterOf(node ?? at.node, at.node));
+    if (node === undefined) nameTerm(remark, list, system);
+    else if (apply(remark, identify(remark, node, list, aliases), list, run, system)) list.sort(order);
   }
-  return [...clusters.values()];
+  const signals = new Map<string, Signal[]>();
+  for (const signal of isTimed ? run.signals.sort((a, b) => a.at.t - b.at.t) : []) {
+    const name = (isShared ? signal.cluster : undefined) ?? clusterOf(signal.about, signal.at.node);
+    listOf(name);
+    addTo(signals, name, { ...signal, about: aliases.get(signal.about) ?? signal.about });
+  }
+  return [...lists].map(([name, list]) => {
+    const own = signals.get(name) ?? [];
+    const writers = new Set(own.map(({ at }) => at.node));
+    const lanes = [...run.lanes.values()].filter(
+      (lane) => lane.signs.length > 0 && (clusterOf(lane.name) === name || writers.has(lane.name)),
+    );
+    const members = new Set([...list.map(({ lane }) => lane.name), ...lanes.flatMap(peersOf)]);
+    const unlogged = [...members].filter((node) => !run.lanes.get(node)?.signs.length).length;
+    return { eras: erasOf(list, lanes, system), signals: own, lanes, unlogged };
+  });
+}
+
+function peersOf({ events }: Lane): string[] {
+  const names = new Set(events.map(({ kind, detail }) => detail[kind === 'send' ? 'to' : 'from']));
+  return [...names].filter((name): name is string => typeof name === 'string' && name !== UNKNOWN_NODE);
+}
+
+/** Splits the list where the terms start again, as in a log of several tests, and orders each part by term. */
+function erasOf(list: readonly Leadership[], lanes: readonly Lane[], { splitBrain }: System): Leadership[][] {
+  const eras: Leadership[][] = [[]];
+  for (const next of list) {
+    const era = eras.at(-1)!;
+    const last = era.at(-1);
+    if (!splitBrain && last !== undefined && next.term! <= last.term! && hasStartedAgain(last, next, lanes)) {
+      eras.push([next]);
+      continue;
+    }
+    let index = era.length;
+    while (index > 0 && precedes(next, era[index - 1]!, splitBrain)) index--;
+    era.splice(index, 0, next);
+  }
+  return eras;
+}
+
+/** One node that restarts and forgets its term is a bug of the election, and no new cluster. */
+function hasStartedAgain(last: Leadership, next: Leadership, lanes: readonly Lane[]): boolean {
+  const occurs = (events: readonly LogEvent[], until = next.start.t + START_UP_US): boolean =>
+    events.some(({ t }) => t > last.start.t && t <= until);
+  if (next.origin === 'started' && next.lane === last.lane) return false;
+  if (occurs(next.lane.resets, next.start.t) && !occurs(next.lane.starts)) return true;
+  return lanes.every(({ starts, resets }) => occurs(resets) || (next.reportedBy === undefined && occurs(starts)));
+}
+
+/** True if `later`, whose first line is the later one, led before `other`. */
+function precedes(later: Leadership, other: Leadership, splitBrain: boolean): boolean {
+  if (!splitBrain && later.term !== undefined && other.term !== undefined) return later.term < other.term;
+  // A paused leader can write the first line of its log after the election of its successor, and then steps down.
+  const outlasts = (other.end?.event.t ?? lastLineOf(other.lane)) >= later.start.t;
+  return later.origin === 'before' && later.end?.kind === 'stepped-down' && other.origin === 'promoted' && outlasts;
+}
+
+/** Returns the node that a remark names. A log without its own name is that node if it leads at the time. */
+function identify(
+  { at, owners, isFormer }: LeaderRemark,
+  name: string,
+  list: readonly Leadership[],
+  aliases: Map<string, string>,
+): string {
+  if (owners.length === 0 || aliases.has(name) || list.some(({ lane }) => lane.name === name))
+    return aliases.get(name) ?? name;
+  const taken = new Set(aliases.values());
+  const leading = list.filter(({ lane, start, end, origin }) => {
+    if (!owners.includes(lane.name) || taken.has(lane.name) || lane.name === at.node) return false;
+    if (isFormer)
+      return start.t <= at.t && origin !== 'promoted' && !(end?.kind === 'stepped-down' && end.event.t < at.t);
+    const isNew = Math.abs(start.t - at.t) < START_UP_US;
+    return start.t <= at.t + LATE_REMARK_US && (isNew || (end?.event.t ?? lastLineOf(lane)) >= at.t);
+  });
+  const match = isFormer ? (leading.length === 1 ? leading[0] : undefined) : leading.at(-1);
+  if (match !== undefined) aliases.set(name, match.lane.name);
+  return match?.lane.name ?? name;
 }
 
 function setTerm(leadership: Leadership, term: number | undefined, { leaderRole }: System): void {
@@ -34,76 +124,117 @@ function setTerm(leadership: Leadership, term: number | undefined, { leaderRole 
   leadership.start.detail = { ...leadership.start.detail, ...roleDetail(leaderRole, term) };
 }
 
-/** A term without a node belongs to the first leader, if there has been no other. */
+/** A term without a node belongs to the leader that was not promoted, if no other node can lead at the time. */
 function nameTerm({ at, term }: LeaderRemark, list: readonly Leadership[], system: System): void {
-  const [first, second] = list;
-  const isOnly = first !== undefined && first.start.t <= at.t && (second === undefined || second.start.t > at.t);
-  const hasLeft = first?.end !== undefined && first.end.kind !== 'crashed' && first.end.event.t < at.t;
-  if (isOnly && first.origin !== 'promoted' && !hasLeft) setTerm(first, term, system);
+  const [only, other] = list.filter(
+    ({ start, end }) => start.t <= at.t && (end === undefined || end.kind === 'last-line' || end.event.t >= at.t),
+  );
+  if (only !== undefined && other === undefined && only.origin !== 'promoted') setTerm(only, term, system);
 }
 
-/** Returns the leadership that only this remark shows, if there is one. */
-function apply(
-  { at, term, isFormer }: LeaderRemark,
-  node: string,
-  list: readonly Leadership[],
-  run: Run,
-  system: System,
-): Leadership | undefined {
-  if (term !== undefined && list.some((each) => each.term === term && each.lane.name === node)) return undefined;
+/** Applies a remark about `node`. Returns true if that changes the order of the list. */
+function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run, system: System): boolean {
+  const { at, term, isFormer } = remark;
   const begun = list.filter(({ start }) => start.t <= at.t + LATE_REMARK_US);
-  const own = begun.findLast(({ lane }) => lane.name === node);
   const latest = begun.at(-1);
-  if (own !== undefined && own === latest && (own.term === undefined || term === undefined)) {
-    if (at.t <= (own.end?.event.t ?? Infinity) && (own.origin === 'promoted' || begun.length === 1))
-      setTerm(own, term, system);
-    return undefined;
+  const isNamed = (each: Leadership): boolean => each.lane.name === node;
+  const hasOwnTerms = term !== undefined && !system.splitBrain;
+  const known = list.find(
+    (each) => isNamed(each) && (term === undefined ? each.origin === 'before' : each.term === term),
+  );
+  // The log of a leader can begin later than the reports about it.
+  if (known?.origin === 'before' && at.t < known.start.t && (term !== undefined || list[0]!.start.t > at.t)) {
+    known.start.t = at.t;
+    return true;
+  }
+  if (term !== undefined && known !== undefined) return false;
+  const own = begun.findLast(isNamed);
+  if (own !== undefined && (own.term === undefined || term === undefined)) {
+    const hasEnded = endOf(own) <= at.t;
+    if (own === latest && !hasEnded) {
+      if (own.origin === 'promoted' || begun.length === 1) setTerm(own, term, system);
+      return false;
+    }
+    // A remark without a term can be out of date.
+    const isLate = own === latest || Math.abs(at.t - latest!.start.t) <= LATE_REMARK_US;
+    if (!hasOwnTerms && (isLate || lastLineOf(own.lane) >= latest!.start.t)) return false;
   }
   // A former leader counts only as the first one, because the remark does not say when it led.
-  if (
-    isFormer &&
-    (own !== undefined || list.some(({ start, origin }) => origin !== 'promoted' || start.t < at.t - LATE_REMARK_US))
-  )
-    return undefined;
-  const lane = run.lanes.get(node);
-  if (lane === undefined || lane.signs.length === 0) {
-    const isStale =
-      term === undefined ? own !== undefined && !hasEnded(latest!, at.t) : list.some((each) => each.term! >= term);
-    if (isStale) return undefined;
-    const isFirst = isFormer || (begun.length === 0 && term === undefined);
-    const t = isFormer ? Math.min(at.t, list[0]?.start.t ?? Infinity, run.lanes.get(at.node)!.signs[0]!.t) : at.t;
-    const detail = { ...roleDetail(system.leaderRole, term), untimed: true };
-    const start = infer(laneOf(run, node), { t, rank: -1, line: at.line }, 'state', detail);
-    return {
-      lane: laneOf(run, node),
-      term,
-      start,
-      origin: isFirst ? 'before' : 'promoted',
-      reportedBy: at.node,
-      end: undefined,
-    };
-  }
-  // The node's log shows no role before this remark, so the node has been the leader since that log begins.
+  const isFirst = list.every(({ start, origin }) => origin === 'promoted' && start.t >= at.t - LATE_REMARK_US);
+  if (isFormer && (own !== undefined || !(isFirst || begun.length === 0))) return false;
+  if (system.splitBrain && list.some((each) => each.term! >= term!)) return false;
+  const lane = laneOf(run, node);
+  const change = lane.changes.findLast(({ t }) => t <= at.t);
+  const isDenied = change?.kind === 'state' && lastLineOf(lane) >= at.t;
+  if (isDenied && (system.splitBrain || (term === undefined && !isFormer))) return false;
+  list.push(reported(remark, lane, list, run, system));
+  return true;
+}
+
+/** Creates the leadership that only a remark shows. A time that the leader's log does not cover is like a missing log. */
+function reported(
+  { at, term, isFormer }: LeaderRemark,
+  lane: Lane,
+  list: readonly Leadership[],
+  run: Run,
+  { leaderRole }: System,
+): Leadership {
+  const isFirst = isFormer || (term === undefined && !list.some(({ start }) => start.t <= at.t));
+  const hasMovedOn = lane.changes.some((change) => {
+    const [{ t, detail }, entered] = [change, termAfter(change)];
+    return t <= at.t && (isFormer || entered! > term! || (entered === term && detail['role'] !== 'candidate'));
+  });
+  const t = Math.min(
+    at.t,
+    isFormer ? Math.min((list[0]?.start.t ?? Infinity) - 1, run.lanes.get(at.node)!.signs[0]!.t) : Infinity,
+    hasMovedOn ? lane.signs[0]!.t : Infinity,
+  );
+  const detail = { ...roleDetail(leaderRole, term), untimed: true };
+  const start = infer(lane, { t, rank: -1, line: at.line }, 'state', detail);
+  const origin = isFirst ? 'before' : 'promoted';
+  const leadership: Leadership = { lane, term, start, held: start, origin, reportedBy: at.node, end: undefined };
+  // The first change in the leader's own log ends the role, unless the process has started since.
   const [change] = lane.changes;
-  if (
-    own !== undefined ||
-    (change !== undefined && change.kind === 'state' && (change.t < at.t || isInitial(change, lane.signs[0]!)))
-  )
-    return undefined;
-  if (change !== undefined && change.detail['role'] === system.leaderRole) return undefined;
-  const start = infer(lane, beside(lane.signs[0]!, -1), 'state', roleDetail(system.leaderRole, term));
-  lane.changes.unshift(start);
-  return { lane, term, start, origin: 'before', end: change && { kind: endKind(change), event: change } };
+  if (change === undefined || change.t < t || lane.starts.some((each) => each.t <= change.t)) return leadership;
+  const isStop = change.kind === 'crash' && change.detail['untimed'] !== true;
+  const isStepDown =
+    change.kind === 'state' &&
+    run.leaderRemarks.some(
+      (each) =>
+        each.isFormer && each.node === lane.name && each.at.node === lane.name && Math.abs(each.at.t - change.t) < 1e5,
+    );
+  return isStop || isStepDown
+    ? { ...leadership, held: change, end: { kind: isStop ? 'shut-down' : 'stepped-down', event: change } }
+    : leadership;
 }
 
-function isInitial(change: LogEvent, firstSign: LogEvent): boolean {
-  return change.rank <= firstSign.rank;
+/** Returns the first line that proves that the node no longer had the role. An inferred restart can be too early. */
+export function endingOf(leadership: Leadership): LogEvent | undefined {
+  const { end, lane } = leadership;
+  if (end !== undefined && end.kind !== 'last-line') return end.event;
+  const change = laterOf(lane.changes, leadership, 3).find(
+    ({ kind, detail }) => kind !== 'restart' && detail['untimed'] !== true,
+  );
+  const [start] = laterOf(lane.starts, leadership, 1);
+  return start !== undefined && start.t < (change?.t ?? Infinity) ? start : change;
 }
 
-function hasEnded({ end, lane }: Leadership, t: number): boolean {
-  return (end?.event.t ?? lane.signs.at(-1)?.t ?? Infinity) <= t;
+/** Returns the inferred crash that ends the role, and the restart that shows it. */
+export function crashOf(leadership: Leadership): { readonly crash: LogEvent; readonly restart: LogEvent } | undefined {
+  const [crash, restart] = laterOf(leadership.lane.changes, leadership, 2);
+  return crash?.kind === 'crash' && crash.detail['untimed'] === true ? { crash, restart: restart! } : undefined;
 }
 
-function endKind({ kind, detail }: LogEvent): NonNullable<Leadership['end']>['kind'] {
-  return kind === 'state' ? 'stepped-down' : detail['untimed'] === true ? 'crashed' : 'shut-down';
+function laterOf(events: readonly LogEvent[], { held }: Leadership, count: number): LogEvent[] {
+  const first = firstWhere(0, events.length, (i) => (events[i]!.t - held.t || events[i]!.rank - held.rank) > 0);
+  return events.slice(first, first + count);
+}
+
+export function endOf(leadership: Leadership): number {
+  return endingOf(leadership)?.t ?? Infinity;
+}
+
+/** True if the leader's own log shows a part of the leadership. */
+export function isLogged({ reportedBy, end }: Leadership): boolean {
+  return reportedBy === undefined || end !== undefined;
 }

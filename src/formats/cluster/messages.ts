@@ -27,8 +27,9 @@ export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEve
     if (arrival.kind === 'send') return;
     const { body, ...detail } = arrival.detail;
     const paired = messages[pairs.sendOf[n]!];
+    const precedesLog = paired && arrival.t + arrival.line.resolution < run.lanes.get(paired.node)!.signs[0]!.t;
     const send =
-      paired !== undefined && !(paired.t - arrival.t > MAX_EARLY_US)
+      paired !== undefined && !precedesLog && !(paired.t - arrival.t > MAX_EARLY_US)
         ? paired
         : impliedSend(run, arrival, { msg: n + 1, to: arrival.node, type: detail['type'], body, untimed: true });
     if (send === undefined) return void (arrival.detail = { msg: n + 1, ...detail, fate: 'unrecorded' });

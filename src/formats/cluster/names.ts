@@ -11,22 +11,27 @@ import type { Hit } from './scan';
 import type { System } from './select';
 import { fill } from './template';
 
-/**
- * Returns the node that has a name at a time. A node without a log keeps the name. Returns undefined if the name may
- * belong to one of several nodes.
- */
-export type Resolve = (name: string, t: number) => string | undefined;
+export interface Names {
+  /**
+   * Returns the node that has a name at a time. A node without a log keeps the name. Returns undefined if the name may
+   * belong to one of several nodes.
+   */
+  resolve(name: string, t: number): string | undefined;
+  /** Returns the logs that may own a name that no log claims. */
+  possibleOwners(name: string): string[];
+}
 
 /** `node` logged the name as its own, or a line says that the name is an alias `of` another. */
 type Claim = { readonly t: number; readonly node?: string; readonly of?: string };
 
 const ADDRESS = /^(.*):(\d{2,5})$/;
-const LOOPBACK = /^(?:localhost|127\.[\d.]+|\[?::1\]?)(?=:\d+$)/;
+const LOOPBACK = /^(?:localhost|127\.0\.0\.1|\[?::1\]?)(?=:\d+$)/;
 const MAX_ALIAS_DEPTH = 4;
 
-export function joinNames(logs: readonly NodeLog[], { rules }: System): Resolve {
+export function joinNames(logs: readonly NodeLog[], { rules }: System): Names {
   const usesIds = rules.some(({ self }) => self !== undefined);
-  /** True if a log does not show the id of its node, as after a rotation. Any unknown name may then be that id. */
+  /** The logs that do not show the id of their node, as after a rotation. Any unknown name may be that id. */
+  const unnamed = new Set<string>();
   let hasUnnamedNode = false;
   const claims = new Map<string, Claim[]>();
   /** The hosts that the lines mention with each port. */
@@ -53,6 +58,7 @@ export function joinNames(logs: readonly NodeLog[], { rules }: System): Resolve 
         }
       }
     }
+    if (usesIds && own.size === 0) unnamed.add(node);
     hasUnnamedNode ||= usesIds && own.size === 0 && lines.some(({ hits }) => hits !== undefined);
   }
   for (const list of claims.values()) list.sort((a, b) => a.t - b.t);
@@ -95,7 +101,15 @@ export function joinNames(logs: readonly NodeLog[], { rules }: System): Resolve 
     return hasUnnamedNode || [...owners].some((node) => !withAddress.has(node)) ? undefined : name;
   }
 
-  return (name, t) => resolve(name, t, 0);
+  return {
+    resolve: (name, t) => resolve(name, t, 0),
+    possibleOwners: (name) =>
+      logged.has(name) || !usesIds
+        ? []
+        : ADDRESS.test(name)
+          ? [...logged].filter((node) => !withAddress.has(node))
+          : [...unnamed],
+  };
 }
 
 function keyOf(name: string): string {

@@ -1,110 +1,193 @@
 /** Follows one node through its log: its role and term, its restarts and its stalls. */
+import type { Rule } from './patterns';
 import { beside, infer, roleDetail } from './run';
 import type { Lane, Leadership, LogEvent, Run } from './run';
 import type { System } from './select';
 
 export interface NodeState {
+  readonly role: string | undefined;
   readonly term: number | undefined;
+  /** False from the start of a shutdown until the next start. */
+  readonly isRunning: boolean;
   /** Sets the role, the term or both. A change of the role follows from `cause`, if there is one. */
   become(role: string | undefined, term: number | undefined, cause: LogEvent | undefined): void;
-  /** Sets the role since the start of the log, unless the log has shown a role or a start. */
+  /** Confirms the role. It also applies since the start of the log, unless the log has shown a role or a start. */
   was(role: string): void;
-  restart(): void;
+  ready(): void;
+  restart(rule: Rule): void;
   stop(): void;
   stall(us: number): void;
+  /** Is called after the last line. */
+  finish(): void;
 }
 
-/** Adds an event for the current line. */
-export type AddEvent = (kind: LogEvent['kind'], detail: LogEvent['detail'], cause?: LogEvent) => LogEvent;
+export interface CurrentLine {
+  add(kind: LogEvent['kind'], detail: LogEvent['detail'], cause?: LogEvent): LogEvent;
+  position(): Pick<LogEvent, 't' | 'rank' | 'line'>;
+  /** Calls `record` with the first event of the line, once all rules have applied. */
+  later(record: (at: LogEvent) => void): void;
+}
 
-/** A process logs its first lines at most this long before the line that a `restart` rule matches. */
+/** The lines of one start, or of one shutdown, lie within this time. */
 const START_UP_US = 5_000_000;
 const MAX_START_UP_LINES = 500;
+/** A process does not restart within this time after a line. */
+const SAME_PROCESS_US = 500_000;
 
-/** `now` returns the time of the current line. */
-export function createNodeState(lane: Lane, run: Run, system: System, add: AddEvent, now: () => number): NodeState {
+export function createNodeState(
+  lane: Lane,
+  run: Run,
+  system: System,
+  { add, position, later }: CurrentLine,
+): NodeState {
   const { signs, changes, stalls } = lane;
+  const now = (): number => position().t;
+  const restartRules = system.rules.filter((rule) => rule.restart === true);
+  /** Without a line for a start, a restart in another role looks like a step-down. */
+  const showsRestarts = restartRules.some(({ lines }) => lines > 0);
   let role: string | undefined;
   let term: number | undefined;
+  /** The term of the last line that stated a role, also in an earlier process. */
+  let lastTerm: number | undefined;
+  /** True if the term is that of the leader that the node followed. */
+  let isTermInherited = false;
   let leadership: Leadership | undefined;
-  let isStopped = false;
-  /** The time of the last start, until the process takes a role. */
-  let startedAt: number | undefined;
-  let hasStarted = false;
+  let stopped: LogEvent | undefined;
+  /** True if the node has changed its role after the line that began its shutdown. */
+  let isStopping = false;
+  /** The last start, with the rules that have matched its lines. */
+  let start: { t: number; readonly rules: Set<Rule> } | undefined;
+  let heldAt = -Infinity;
   let hasFollowed = false;
   let mayShowTerm = false;
 
-  const end = (kind: NonNullable<Leadership['end']>['kind'], event: LogEvent): void => {
-    if (leadership === undefined) return;
-    leadership.end = { kind, event };
-    mayShowTerm = true;
-    leadership = undefined;
-  };
-  const begin = (start: LogEvent, origin: Leadership['origin']): void =>
-    void run.leaderships.push((leadership = { lane, term, start, origin, hasFollowed, end: undefined }));
-
   return {
+    get role() {
+      return role;
+    },
     get term() {
       return term;
     },
-    become(newRole, newTerm, cause) {
-      if (isStopped && newRole !== undefined) restart();
-      const isLeader = role === system.leaderRole;
-      const isNewTerm = newTerm !== undefined && newTerm !== term;
-      if (!isNewTerm && (newRole ?? role) === role) return;
-      const isFirstTerm = term === undefined;
-      term = newTerm ?? term;
-      mayShowTerm ||= term !== undefined || isLeader;
-      if (leadership !== undefined && isFirstTerm && (newRole ?? role) === role) {
-        leadership.term = term;
-        leadership.start.detail = roleDetail(role!, term);
-      } else if (newRole === undefined) {
-        // A leader learns of a new term just before it steps down. That event shows the term.
-        if (!isLeader) add('state', { set: { term } }, cause ?? predecessor());
-      } else {
-        const origin = role !== undefined || term !== undefined || !hasStarted ? 'promoted' : 'started';
-        // An earlier term would otherwise stay in the state. Other nodes can supply the term of a leader.
-        const hasLostTerm = term === undefined && mayShowTerm;
-        const event = add('state', roleDetail(newRole, hasLostTerm ? null : term), cause ?? predecessor());
-        // The end of a term is unknown if the next line about the role is another election.
-        if (isLeader && newRole === role) end('crashed', leadership!.start);
-        else end('stepped-down', event);
-        if (newRole === system.leaderRole) begin(event, origin);
-        else hasFollowed = true;
-        changes.push(event);
-        [role, startedAt] = [newRole, undefined];
-      }
+    get isRunning() {
+      return stopped === undefined && !isStopping;
     },
-    was(oldRole) {
-      if (changes.length > 0 || hasStarted) return;
-      role = oldRole;
-      const detail = roleDetail(role, term);
-      const event = signs[0] === undefined ? add('state', detail) : infer(lane, beside(signs[0], -1), 'state', detail);
-      changes.push(event);
-      if (role === system.leaderRole) begin(event, 'before');
+    become,
+    was,
+    ready() {
+      const current = leadership;
+      if (current !== undefined) later((at) => (current.ready ??= at));
     },
     restart,
     stop() {
-      if (isStopped) return;
-      const event = add('crash', {});
-      changes.push(event);
-      end('shut-down', event);
-      [isStopped, startedAt] = [true, undefined];
+      if (stopped !== undefined) return;
+      changes.push((stopped = add('crash', {})));
+      end('shut-down', stopped);
+      isStopping = false;
     },
-    stall(us) {
-      const from = Math.max(now() - us, changes.at(-1)?.t ?? -Infinity);
-      if (from < (stalls.at(-1)?.to.t ?? -Infinity) || signs.length === 0) return;
-      // The node was paused only while it logged nothing. A slow disk stalls one thread, and the others keep logging.
-      const gap = longestGap(from);
-      const [before, after] = [signs[gap]!, signs[gap + 1]];
-      const [start, stop] = [Math.max(from, before.t), after?.t ?? now()];
-      if ((stop - start) * 2 < now() - from || stop === start) return;
-      const { line } = after ?? before;
-      const pause = infer(lane, { t: start, rank: before.rank + 0.5, line }, 'pause', {});
-      const resume = infer(lane, { t: stop, rank: before.rank + 0.6, line }, 'resume', {});
-      stalls.push({ from: pause, to: resume });
+    stall,
+    finish() {
+      if (isStopping) changes.push(infer(lane, beside(signs.at(-1)!, 1), 'crash', {}));
     },
   };
+
+  function begin(event: LogEvent, origin: Leadership['origin']): void {
+    // Where a promotion creates the next term, as in PostgreSQL, a later line shows it.
+    if (system.splitBrain && isTermInherited) event.detail = roleDetail(system.leaderRole, null);
+    const own = system.splitBrain && isTermInherited ? undefined : term;
+    run.leaderships.push(
+      (leadership = { lane, term: own, start: event, held: event, origin, hasFollowed, end: undefined }),
+    );
+  }
+
+  function end(kind: NonNullable<Leadership['end']>['kind'], event: LogEvent): void {
+    if (leadership === undefined) return;
+    leadership.end = { kind, event };
+    if (kind !== 'last-line') leadership.held = event;
+    mayShowTerm = true;
+    leadership = undefined;
+  }
+
+  function hold(): void {
+    const current = leadership;
+    heldAt = now();
+    if (current !== undefined) later((at) => (current.held = current.held.rank > at.rank ? current.held : at));
+  }
+
+  function become(newRole: string | undefined, newTerm: number | undefined, cause: LogEvent | undefined): void {
+    if (stopped !== undefined && newRole !== undefined) outliveStop(stopped);
+    const isLeader = role === system.leaderRole;
+    const isNewTerm = newTerm !== undefined && newTerm !== term;
+    const keepsRole = (newRole ?? role) === role;
+    if (newTerm !== undefined && newRole !== undefined) {
+      const standsAgain = newRole === 'candidate' && !keepsRole && newTerm === lastTerm;
+      if (newTerm < lastTerm! || standsAgain) later((at) => lane.resets.push(at));
+      lastTerm = newTerm;
+    }
+    if (isLeader && newRole === role && !isNewTerm) hold();
+    if (!isNewTerm && keepsRole) return;
+    const isOwnTerm = system.splitBrain ? newRole === undefined || term === undefined : term === undefined;
+    term = newTerm ?? term;
+    if (newTerm !== undefined) isTermInherited = newRole !== undefined && newRole !== system.leaderRole;
+    mayShowTerm ||= term !== undefined || isLeader;
+    if (leadership !== undefined && isOwnTerm && keepsRole) {
+      leadership.term = term;
+      leadership.start.detail = roleDetail(role!, term);
+    } else if (newRole === undefined) {
+      // A leader learns of a new term just before it steps down. That event shows the term.
+      if (!isLeader) add('state', { set: { term } }, cause ?? predecessor());
+    } else takeRole(newRole, cause);
+  }
+
+  function takeRole(newRole: string, cause: LogEvent | undefined): void {
+    const mayBeStart = start !== undefined || (system.splitBrain && restartRules.length > 0);
+    const origin = role === undefined && mayBeStart ? 'started' : 'promoted';
+    // An earlier term would otherwise stay in the state. Other nodes can supply the term of a leader.
+    const event = add('state', roleDetail(newRole, term ?? (mayShowTerm ? null : undefined)), cause ?? predecessor());
+    // A restarted node is still in its old term, so a higher term shows that the leader was running.
+    const wasRunning =
+      showsRestarts || (term ?? 0) > (leadership?.term ?? Infinity) || now() - heldAt < SAME_PROCESS_US;
+    if (newRole !== role && wasRunning) end('stepped-down', event);
+    else if (leadership !== undefined) end('last-line', leadership.held);
+    if (newRole === system.leaderRole) begin(event, origin);
+    else hasFollowed = true;
+    changes.push(event);
+    role = newRole;
+  }
+
+  /** Handles a role after a shutdown: a leader hands over while it shuts down, or the line of the start is missing. */
+  function outliveStop(crash: LogEvent): void {
+    if (restartRules.length === 0 || now() - crash.t >= START_UP_US) return restart();
+    Object.assign(crash, { kind: 'note', detail: { text: 'begins to shut down' } });
+    changes.splice(changes.lastIndexOf(crash), 1);
+    [stopped, isStopping] = [undefined, true];
+  }
+
+  function was(oldRole: string): void {
+    if (role === undefined && start === undefined && changes.every(({ kind }) => kind === 'crash')) {
+      role = oldRole;
+      const first = signs[0] ?? position();
+      const event = infer(lane, { ...first, rank: first.rank - 0.5 }, 'state', roleDetail(role, term));
+      changes.unshift(event);
+      if (role === system.leaderRole) begin(event, 'before');
+      if (stopped !== undefined) end('shut-down', stopped);
+    }
+    if (oldRole === system.leaderRole) hold();
+  }
+
+  function stall(us: number): void {
+    const hasUnknownPast = leadership?.origin === 'before' && stalls.length === 0;
+    const from = Math.max(now() - us, hasUnknownPast ? -Infinity : (changes.at(-1)?.t ?? -Infinity));
+    if (from < (stalls.at(-1)?.to.t ?? -Infinity)) return;
+    const first = signs[0] ?? position();
+    // The node was paused only while it logged nothing. A slow disk stalls one thread, and the others keep logging.
+    const gap = hasUnknownPast && (first.t - from) * 2 >= us ? -1 : longestGap(from);
+    const [before, after] = [signs[gap], signs[gap + 1] ?? position()];
+    const [t, rank] = [Math.max(from, before?.t ?? from), before?.rank ?? first.rank - 1];
+    if ((after.t - t) * 2 < now() - from || after.t === t || (before === undefined && !hasUnknownPast)) return;
+    if (before === undefined) leadership!.start.t = t;
+    const pause = infer(lane, { t, rank: rank + 0.55, line: after.line }, 'pause', {});
+    stalls.push({ from: pause, to: infer(lane, { t: after.t, rank: rank + 0.6, line: after.line }, 'resume', {}) });
+  }
 
   /**
    * Returns the event that a change of the state follows. The view takes a state without a cause, and the states that
@@ -112,27 +195,41 @@ export function createNodeState(lane: Lane, run: Run, system: System, add: AddEv
    */
   function predecessor(): LogEvent | undefined {
     const previous = changes.at(-1);
-    if (previous === undefined ? hasStarted : previous.kind !== 'state' || previous.cause !== undefined)
+    if (previous === undefined ? start !== undefined : previous.kind !== 'state' || previous.cause !== undefined)
       return previous;
     return lane.events.findLast(({ kind }) => kind !== 'state') ?? previous;
   }
 
-  function restart(): void {
-    if (startedAt !== undefined && now() - startedAt < START_UP_US) return;
+  function restart(rule?: Rule): void {
+    if (start !== undefined && rule !== undefined && stopped === undefined) {
+      // Several rules can match the lines of one start.
+      const [isRecent, isOtherRule] = [now() - start.t < START_UP_US, !start.rules.has(rule)];
+      if (role === undefined ? isRecent || isOtherRule : isRecent && isOtherRule) {
+        start.rules.add(rule);
+        start.t = now();
+        return;
+      }
+    }
     const from = Math.max(now() - START_UP_US, changes.at(-1)?.t ?? -Infinity);
-    // The lines after the longest silence belong to the new process.
-    const last = signs[longestGap(from, MAX_START_UP_LINES)];
-    const wasRunning = changes.length > 0 || hasStarted || (signs[0] !== undefined && signs[0].t < from);
+    // The unmatched lines after the longest silence belong to the new process.
+    const unmatched = signs
+      .slice(-MAX_START_UP_LINES)
+      .reverse()
+      .findIndex(({ line }) => line.hits !== undefined);
+    const last = signs[longestGap(from, unmatched < 0 ? MAX_START_UP_LINES : unmatched + 1)];
+    // A line that no rule matches may come from a tool that ran before the first start.
+    const wasRunning = changes.length > 0 || start !== undefined || signs.some(({ t, line }) => t < from && line.hits);
     if (wasRunning && last !== undefined) {
-      if (!isStopped) {
-        const crash = infer(lane, { ...last, rank: last.rank + 0.5 }, 'crash', { untimed: true });
-        changes.push(crash);
-        end('crashed', crash);
+      if (stopped === undefined) {
+        changes.push(infer(lane, { ...last, rank: last.rank + 0.5 }, 'crash', isStopping ? {} : { untimed: true }));
+        end('last-line', last);
       }
       const first = signs[signs.lastIndexOf(last) + 1];
       changes.push(first === undefined ? add('restart', {}) : infer(lane, beside(first, -1), 'restart', {}));
     }
-    [role, term, isStopped, hasStarted, startedAt] = [undefined, undefined, false, true, now()];
+    later((at) => lane.starts.push(at));
+    [role, term, stopped, isStopping, isTermInherited] = [undefined, undefined, undefined, false, false];
+    start = { t: now(), rules: new Set(rule && [rule]) };
   }
 
   /** Returns the index of the line after which the node was silent for longest, between `from` and now. */

@@ -22,6 +22,7 @@ export interface Rule {
   readonly line: number;
   readonly match: string;
   readonly each?: string;
+  readonly if?: string;
   readonly self?: string;
   readonly alias?: { readonly name: string; readonly of: string };
   readonly kind?: string;
@@ -33,12 +34,16 @@ export interface Rule {
   readonly role?: string;
   readonly term?: string;
   readonly leader?: { readonly node?: string; readonly term?: string; readonly former?: boolean };
+  readonly ready?: boolean;
+  readonly handover?: boolean;
   readonly suspects?: string;
+  readonly reaches?: string;
   readonly receive?: MessageRule & { readonly from?: string; readonly ignored?: string };
   readonly vote?: { readonly voter?: string; readonly for?: string; readonly term?: string };
   readonly send?: MessageRule & { readonly to?: string };
   readonly diverged?: { readonly text: string; readonly node?: string; readonly safe?: boolean };
   readonly note?: string;
+  readonly unsupported?: string;
 }
 
 export interface MessageRule {
@@ -51,7 +56,7 @@ export interface MessageRule {
 export const WRITER_GROUP = 'node';
 /** The variable that counts the matches of `each`, from 0. */
 export const INDEX_VARIABLE = 'index';
-/** The value of `suspects` for a line that does not name the leader. */
+/** The value of `suspects` or `reaches` for a line that does not name the leader. */
 export const ANY_LEADER = 'leader';
-/** The value of `suspects` for a leader that cannot reach a majority. */
+/** The value of `suspects` for a node that cannot reach a majority. */
 export const MAJORITY = 'majority';

@@ -2,7 +2,7 @@
  * Reader for the logs of a cluster. Pattern files say what the lines mean, so this folder has no code for a particular
  * system. Without any pattern, each file is a lane of notes.
  *
- *     select → scan → node-logs → names, interpret → clocks → leaderships, findings, report → messages → build-trace
+ *     select → scan → node-logs → names, interpret → clocks → leaderships, outages, findings → messages → build-trace
  */
 import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';

@@ -27,6 +27,10 @@ export interface Lane {
   /** The changes of the role, and the starts of the process. */
   readonly changes: LogEvent[];
   readonly stalls: Stall[];
+  /** The lines that show a start of the process. */
+  readonly starts: LogEvent[];
+  /** The lines at which the term falls. */
+  readonly resets: LogEvent[];
 }
 
 interface Stall {
@@ -45,19 +49,35 @@ export interface Leadership {
   readonly reportedBy?: string;
   /** True if the node had another role before, perhaps in an earlier process. */
   readonly hasFollowed?: boolean;
-  /** Undefined if the node's log shows no end. For `crashed`, the event follows the last line before the crash. */
-  end: { readonly kind: 'stepped-down' | 'shut-down' | 'crashed'; readonly event: LogEvent } | undefined;
+  /** The last line that only a running leader writes. Other lines can come from another process. */
+  held: LogEvent;
+  /** The line from which the leader accepts writes, if that is not its start. */
+  ready?: LogEvent;
+  /** Undefined if the node's log shows no end. For `last-line`, the role ended at an unknown time after the event. */
+  end: { readonly kind: 'stepped-down' | 'shut-down' | 'last-line'; readonly event: LogEvent } | undefined;
 }
 
-/** A statement of one node about another. `node` is undefined if the line names none. */
-interface Remark {
+/** A node names the leader, its term, or both. */
+export interface LeaderRemark {
   readonly at: LogEvent;
   readonly node: string | undefined;
+  term: number | undefined;
+  readonly isFormer: boolean;
+  /** The logs that may belong to `node`, because they do not show their own name. */
+  readonly owners: readonly string[];
 }
 
-export interface LeaderRemark extends Remark {
+/** A line that shows whether its writer has a leader, or why it has none. */
+export interface Signal {
+  readonly at: LogEvent;
+  readonly kind: 'suspects' | 'reaches' | 'stands' | 'receives' | 'handover' | 'note';
+  /** A node, `ANY_LEADER` or `MAJORITY`. For a note, its text. */
+  readonly about: string;
+  /** The pattern file, if it has rules that end its own suspicions. */
+  readonly source: string | undefined;
+  /** The writer's term. */
   readonly term: number | undefined;
-  readonly isFormer: boolean;
+  readonly cluster: string | undefined;
 }
 
 export interface Divergence {
@@ -71,10 +91,12 @@ export interface Run {
   readonly lanes: Map<string, Lane>;
   readonly leaderships: Leadership[];
   readonly leaderRemarks: LeaderRemark[];
-  readonly suspicions: Remark[];
+  readonly signals: Signal[];
   readonly divergences: Divergence[];
   /** The cluster of each node for which a line names one. */
   readonly clusters: Map<string, string>;
+  /** The reason why the rules do not cover these logs. */
+  unsupported?: string | undefined;
 }
 
 const DEFAULT_KIND = 'server';
@@ -82,7 +104,18 @@ const DEFAULT_KIND = 'server';
 export const UNKNOWN_ROLE = 'unknown';
 
 export function newLane(name: string, hasLog: boolean, hasZone: boolean): Lane {
-  return { name, kind: DEFAULT_KIND, hasLog, hasZone, signs: [], events: [], changes: [], stalls: [] };
+  return {
+    name,
+    kind: DEFAULT_KIND,
+    hasLog,
+    hasZone,
+    signs: [],
+    events: [],
+    changes: [],
+    stalls: [],
+    starts: [],
+    resets: [],
+  };
 }
 
 /** Returns the lane of a node. A node without a log gets one at its first use. */
@@ -110,4 +143,14 @@ export function beside({ t, rank, line }: LogEvent, side: -1 | 1): Pick<LogEvent
 
 export function roleDetail(role: string, term: number | null | undefined): LogEvent['detail'] {
   return { set: term === undefined ? { role } : { role, term }, role };
+}
+
+/** Returns the term that a change of the state sets. */
+export function termAfter({ detail }: LogEvent): number | undefined {
+  return (detail['set'] as { readonly term?: number | null } | undefined)?.term ?? undefined;
+}
+
+/** Returns the time of the last line, or -Infinity for a node without a log. */
+export function lastLineOf({ signs }: Lane): number {
+  return signs.at(-1)?.t ?? -Infinity;
 }

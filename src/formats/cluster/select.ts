@@ -28,6 +28,7 @@ export interface ActiveRule extends Rule {
 
 /** The selected patterns as one, with the defaults applied. */
 export interface System {
+  readonly title: string | undefined;
   readonly leaderRole: string;
   readonly termName: string;
   readonly splitBrain: boolean;
@@ -73,7 +74,11 @@ export function* selectPatterns(
     const detectors = detectorsOf(patterns);
     for (const candidate of candidates) if (yield* occursIn(candidate, detectors)) return [...userPatterns];
   }
-  return bundled === undefined ? [] : [...userPatterns, bundled];
+  if (bundled === undefined) return [];
+  // Patterns with the same words describe one system, such as PostgreSQL and its manager Patroni.
+  const isRelated = (each: LogPatterns): boolean =>
+    each !== bundled && each.leaderRole === bundled.leaderRole && each.termName === bundled.termName;
+  return [...userPatterns, bundled, ...BUNDLED.filter(isRelated)];
 }
 
 export function systemOf(selected: readonly LogPatterns[]): System {
@@ -81,6 +86,7 @@ export function systemOf(selected: readonly LogPatterns[]): System {
     selected.find((patterns) => patterns[key] !== undefined)?.[key];
   const time = setting('time');
   return {
+    title: setting('title'),
     leaderRole: setting('leaderRole')?.toLowerCase() ?? 'leader',
     termName: setting('termName') ?? 'term',
     splitBrain: setting('splitBrain') ?? false,

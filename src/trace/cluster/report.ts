@@ -11,8 +11,8 @@ export function isClusterLog({ source }: TraceHeader): boolean {
 
 /** Times are microseconds on the time axis of the trace. */
 export interface ClusterReport {
-  /** The system's word for its leader. */
-  readonly leaderRole: string;
+  /** What the logs show if there is no finding, or why no finding can be given. */
+  readonly summary: string;
   readonly leaders: readonly Leader[];
   /** In time order. */
   readonly findings: readonly ClusterFinding[];
@@ -35,17 +35,22 @@ export interface Leader {
 }
 
 export interface ClusterFinding {
-  readonly kind: 'failover' | 'two-leaders' | 'stale-leader' | 'diverged';
-  /** The earlier leader comes first. */
+  readonly kind: 'no-leader' | 'failover' | 'two-leaders' | 'stale-leader' | 'diverged';
+  /** The earlier leader comes first. For `no-leader`: the nodes that had none, or else the leader that was lost. */
   readonly nodes: readonly string[];
-  /** For a failover: the max time without a leader. For two leaders: their overlap. Otherwise 0. */
+  /**
+   * For `no-leader`: the proven time without a leader. For a failover: the time since the old leader's last sign of
+   * work. For two leaders: their overlap. Otherwise 0.
+   */
   readonly us: number;
-  /** For a failover: the min time without a leader. */
+  /** For a failover: the proven time without a leader. */
   readonly minUs?: number;
+  /** For `no-leader` and a failover: the number of elections without a winner. */
+  readonly elections?: number;
   readonly atUs: number;
   /** The time as the logs have it, or '' if they have none. */
   readonly when: string;
-  /** The result in one sentence. */
+  /** The result in one or two sentences. */
   readonly headline: string;
   /** The evidence and the consequence. */
   readonly detail: string;
@@ -81,7 +86,7 @@ export interface ClusterLogs {
 /** The chapter note and the bundled scenario that explain a finding. */
 export const CLUSTER_LESSONS = {
   failover: lesson('Failover', 'ch5/failover', 'automatic-and-manual-failover', 'ch5/failover-automatic-crash'),
-  election: lesson('Raft failover', 'ch8/consensus', 'log-replication-and-failover', 'ch8/raft-failover'),
+  election: lesson('Failover by election', 'ch8/consensus', 'log-replication-and-failover', 'ch8/raft-failover'),
   'split-brain': lesson('Split brain', 'ch5/failover', 'split-brain', 'ch5/split-brain'),
   'election-safety': lesson('Leader election', 'ch8/consensus', 'leader-election', 'ch8/raft-two-leaders'),
   'stale-leader': lesson('Stale leader', 'ch8/majority', 'stale-leader', 'ch8/declared-dead'),
@@ -99,10 +104,6 @@ function lesson(
   return { title, page, anchor, scenario: `../../scenarios/${id}.scenario.yaml` };
 }
 
-export function noFindingsText({ leaders, leaderRole }: ClusterReport): string {
-  return leaders.length === 0 ? `No line of these logs shows a ${leaderRole}.` : 'These logs show no failover.';
-}
-
 const attached = new WeakMap<Trace, ClusterLogs>();
 
 /** Undefined for any other trace, and while the logs are being read. */
@@ -115,15 +116,14 @@ export function attachClusterLogs(trace: Trace, logs: ClusterLogs): void {
 }
 
 /** Returns the findings, the leaders and the matches of the user's rules as text. */
-export function clusterReportLines(report: ClusterReport): string[] {
-  const { leaders, findings, rules } = report;
+export function clusterReportLines({ summary, leaders, findings, rules }: ClusterReport): string[] {
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
   return [
     ...section(
       'Findings',
       findings.length === 0
-        ? [noFindingsText(report)]
+        ? [summary]
         : findings.flatMap(({ when, headline, detail }) => [
             `${when}  ${headline}`.trim(),
             ...(detail === '' ? [] : [`  ${detail}`]),

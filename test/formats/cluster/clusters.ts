@@ -2,7 +2,9 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { clusterLog } from '../../../src/formats/cluster/read';
 import { headerOf } from '../../../src/formats/files/joined';
+import { readAll } from '../../../src/formats/format';
 import type { TraceReader } from '../../../src/formats/format';
 import { parsePatterns } from '../../../src/log-patterns/parse';
 import { clusterLogsOf } from '../../../src/trace/cluster/report';
@@ -12,8 +14,8 @@ import { open } from '../drawn';
 
 export type Logs = { [path: string]: string };
 
-export function recording(name: string): Logs {
-  const folder = join(root, 'test', 'fixtures', 'clusters', name);
+export function recording(name: string, collection = 'clusters'): Logs {
+  const folder = join(root, 'test', 'fixtures', collection, name);
   return Object.fromEntries(
     readdirSync(folder).map((file) => {
       const bytes = readFileSync(join(folder, file));
@@ -24,14 +26,20 @@ export function recording(name: string): Logs {
 
 /** Opens a folder of logs, or one log. */
 export function openLogs(logs: Logs | string, patternFile?: string) {
-  const text =
-    typeof logs === 'string'
-      ? logs
-      : Object.entries(logs)
-          .map(([path, log]) => `${headerOf(path)}${log}\n`)
-          .join('');
+  const text = typeof logs === 'string' ? logs : joinLogs(logs);
   const patterns = patternFile === undefined ? [] : [parsePatterns('own.log-patterns.yaml', patternFile).patterns!];
   return summary(open(text, { patterns }));
+}
+
+/** Reads a folder without detecting its format, which is faster. */
+export function readLogs(logs: Logs) {
+  return summary(readAll(clusterLog.read!({}), joinLogs(logs)));
+}
+
+function joinLogs(logs: Logs): string {
+  return Object.entries(logs)
+    .map(([path, log]) => `${headerOf(path)}${log}\n`)
+    .join('');
 }
 
 export function summary(reader: TraceReader) {

@@ -38,8 +38,8 @@ it('reads a Raft with the example of the documentation, and counts the lines of 
     ['node1 → node2'],
   ]);
   expect(findings).toEqual(['failover node1 node2 2.0', 'stale-leader node1 node2 3.0']);
-  expect(report.findings[1]!.detail).toContain('In Raft, a stale leader cannot commit');
-  expect(report.rules.map(({ lines }) => lines)).toEqual([5, 2, 1, 1]);
+  expect(report.findings[1]!.detail).toContain('A stale leader cannot commit');
+  expect(report.rules.map(({ lines }) => lines)).toEqual([5, 2, 1, 1, 0]);
 });
 
 it('reports two leaders in one term, even without times', () => {

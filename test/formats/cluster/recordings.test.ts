@@ -31,12 +31,12 @@ const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: 
   },
   mongodb: {
     leaders: ['mongo1 1', 'mongo2 2'],
-    findings: ['failover mongo1 mongo2 12.0', 'stale-leader mongo1 mongo2 6.1', 'diverged mongo1 0.0'],
+    findings: ['failover mongo1 mongo2 12.7', 'stale-leader mongo1 mongo2 6.1', 'diverged mongo1 0.0'],
     votes: [2, ['mongo2 → mongo2', 'mongo3 → mongo2']],
   },
   postgresql: {
     leaders: ['pg1 1', 'pg2 2'],
-    findings: ['failover pg1 pg2 0.0', 'two-leaders pg1 pg2 2.9', 'diverged pg1 0.0'],
+    findings: ['failover pg1 pg2 0.0', 'two-leaders pg1 pg2 2.8', 'diverged pg1 0.0'],
   },
   'etcd-crash': {
     leaders: ['etcd2 2', 'etcd1 3', 'etcd5 4'],
@@ -71,9 +71,37 @@ const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: 
   },
   'mongodb-partition': {
     leaders: ['mongo1 1', 'mongo3 2'],
-    findings: ['failover mongo1 mongo3 0.0', 'stale-leader mongo1 mongo3 0.0', 'diverged mongo1 0.0'],
+    findings: ['failover mongo1 mongo3 1.1', 'stale-leader mongo1 mongo3 0.0', 'diverged mongo1 0.0'],
   },
   'postgresql-crash': { leaders: ['pg1 1', 'pg2 2'], findings: ['failover pg1 pg2 5.7'] },
+  'redis-one-port': { leaders: ['redis-2', 'redis-3 1'], findings: ['failover redis-2 redis-3 16.1'] },
+  'etcd-quorum-lost': { leaders: ['etcd-1 2', 'etcd-1 3'], findings: ['no-leader etcd-1 29.1'] },
+  'etcd-two-failovers': {
+    leaders: ['etcd-2 2', 'etcd-1 3', 'etcd-2 4'],
+    findings: ['failover etcd-2 etcd-1 23.8', 'failover etcd-1 etcd-2 22.0'],
+  },
+  'etcd-planned': {
+    leaders: ['etcd-2 2', 'etcd-0 3', 'etcd-2 4'],
+    findings: ['failover etcd-2 etcd-0 0.0', 'failover etcd-0 etcd-2 0.0'],
+  },
+  'valkey-no-quorum': {
+    leaders: ['cache-0', 'cache-0'],
+    findings: ['no-leader cache-0 26.8', 'diverged cache-2 0.0', 'diverged cache-1 0.0'],
+  },
+  'postgresql-primary-down': { leaders: [], findings: ['no-leader db3 db2 15.7'] },
+  'postgresql-crash-recovery': { leaders: ['db1 3'], findings: ['no-leader db2 db3 1.1'] },
+  'postgresql-rewind': {
+    leaders: ['db1 1', 'db1 1', 'db2 2', 'db1 3'],
+    findings: ['no-leader db1 3.8', 'failover db1 db2 0.7', 'failover db2 db1 4.4', 'diverged db2 0.0'],
+  },
+  'patroni-crash': {
+    leaders: ['pg-0 1', 'pg-1 2', 'pg-0 3'],
+    findings: ['failover pg-0 pg-1 1.3', 'failover pg-1 pg-0 30.8', 'diverged pg-1 0.0'],
+  },
+  zookeeper: {
+    leaders: ['zk3 1', 'zk2 2', 'zk3 3'],
+    findings: ['failover zk3 zk2 9.4', 'failover zk2 zk3 15.9', 'stale-leader zk2 zk3 6.2'],
+  },
 };
 const kinds = (findings: readonly string[]): string[] => findings.map((each) => each.replace(/ \S+$/, ''));
 
@@ -102,6 +130,9 @@ it.each([
   ['valkey-crash', 2.363],
   ['mongodb-crash', 4.916],
   ['postgresql-crash', 3.054],
+  ['redis-one-port', 2.393],
+  ['etcd-two-failovers', 2.486],
+  ['zookeeper', 1.393],
   ['sentinel', 2.798],
   ['mongodb', 9.573],
 ])('bounds the true time without a leader in %s', (name, seconds) => {
@@ -110,12 +141,11 @@ it.each([
   expect([minUs! / 1e6 <= seconds + 0.005, seconds <= us / 1e6]).toEqual([true, true]);
 });
 
-it.each(['etcd-partition', 'mongodb-partition'])('gives only a lower bound for the outage in %s', (name) => {
-  const { detail } = openLogs(recording(name)).report.findings[0]!;
-  expect(detail).toMatch(/^\w+1 lost contact with the majority\. .* for at least \d+ ms, plus the timeout/);
-});
+it.each(['etcd-partition', 'mongodb-partition'])('gives only a lower bound for the outage in %s', (name) =>
+  expect(openLogs(recording(name)).report.findings[0]!.headline).toMatch(/ for at least [\d.]+ m?s\. Failover/),
+);
 
-it('draws a stall, and a crash after the last line', () => {
+it('draws a stall, and a crash that follows the last line', () => {
   const times = (name: string, kind: string): number[] =>
     openLogs(recording(name))
       .events.filter((event) => event.kind === kind)
@@ -228,7 +258,9 @@ describe('incomplete logs', () => {
   });
 
   it('gives no time for an election that only the old leader reports', () =>
-    expect(openLogs(recording('etcd-json')['etcd1.log']!).report.findings[0]!.detail).toContain('is unknown'));
+    expect(openLogs(recording('etcd-json')['etcd1.log']!).report.findings[0]!.detail).toContain(
+      'at which log learned of the change',
+    ));
 
   it('reports a standby that is restarted as a primary', () => {
     const logs = recording('postgresql-crash');

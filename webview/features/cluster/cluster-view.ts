@@ -3,8 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countText } from '../../../src/base/count';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { formatDuration } from '../../../src/trace/explanation/duration';
-import { CLUSTER_LESSONS, isClusterLog, noFindingsText } from '../../../src/trace/cluster/report';
+import { CLUSTER_LESSONS, isClusterLog } from '../../../src/trace/cluster/report';
 import type {
   ClusterFinding,
   ClusterReport,
@@ -21,6 +20,7 @@ const INITIAL_FINDINGS = 12;
 const INITIAL_LEADERS = 5;
 const MAX_LINE_CHARS = 400;
 const ICONS: { readonly [K in ClusterFinding['kind']]: string } = {
+  'no-leader': 'warning',
   failover: 'arrow-swap',
   'two-leaders': 'error',
   'stale-leader': 'warning',
@@ -52,7 +52,7 @@ export function createClusterView(
     return html`<div class="explanation-view cluster-view">
       <section class="findings" aria-labelledby="findings-title">
         <h2 id="findings-title">Findings</h2>
-        ${findings.length === 0 ? html`<p>${noFindingsText(report)}</p>` : html`<ul>${findings.slice(0, shownFindings).map((finding) => findingItem(finding, isLong))}</ul>`}
+        ${findings.length === 0 ? html`<p>${unbroken(report.summary)}</p>` : html`<ul>${findings.slice(0, shownFindings).map((finding) => findingItem(finding, isLong))}</ul>`}
         ${limits.moreButton('findings', shownFindings, findings.length)}
       </section>
       ${rules.length === 0 ? nothing : html`<details class="findings rules" open><summary>Rules</summary><ul>${rules.map(ruleItem)}</ul></details>`}
@@ -124,7 +124,7 @@ export function createClusterView(
           isExpanded
             ? html`${when === '' ? '' : '· '}<button class="link" title="Read the chapter note" @click=${open(`#${anchor}`)}>${title}</button> ·
               <button class="link" title="Open a simulation of this case" aria-label="Scenario: ${title}" @click=${open(scenario)}>Scenario</button>`
-            : gapText(finding)
+            : nothing
         }
       </p>
     </li>`;
@@ -155,9 +155,4 @@ export function createClusterView(
 /** Prevents a line break between a number and its unit. */
 function unbroken(text: string): string {
   return text.replace(/(\d) (?=(?:[mµ]?s|min|h|d)\b)/g, '$1\u00a0');
-}
-
-/** Summarizes the time without a leader for a collapsed failover. */
-function gapText({ kind, us, minUs = 0 }: ClusterFinding): string {
-  return kind !== 'failover' || us === 0 ? '' : `· ${minUs < us ? '≤ ' : ''}${formatDuration(us)} without a leader`;
 }

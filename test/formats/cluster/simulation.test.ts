@@ -1,0 +1,157 @@
+/** Compares the findings with the truth of a simulated Raft. With less input, they may say less, but nothing false. */
+import { expect, it } from 'vitest';
+import type { ClusterFinding } from '../../../src/trace/cluster/report';
+import { createSeededRandom } from '../../models/run';
+import { freshSeeds, seeds, shareOf } from '../../sampling';
+import { openLogs, readLogs } from './clusters';
+import type { Logs } from './clusters';
+import { EXPORTS } from './exports';
+import { idOf, simulate, workingTerms } from './simulated-etcd';
+import type { SimulatedLine, Simulation } from './simulated-etcd';
+
+type Result = ReturnType<typeof openLogs>;
+type Random = (below: number) => number;
+
+/** The times in the logs and in the findings are rounded. */
+const ROUNDING_MS = 2;
+
+function logsOf(lines: readonly SimulatedLine[]): Logs {
+  const logs: Logs = {};
+  for (const { node, text } of lines) logs[`${node}.log`] = `${logs[`${node}.log`] ?? ''}${text}\n`;
+  return logs;
+}
+
+/** Returns the time for which a finding claims that there was no leader. */
+function claimedGap({ kind, when, us, minUs = 0 }: ClusterFinding): readonly [from: number, to: number] {
+  const at = Date.parse(`${when.replace(' ', 'T')}Z`);
+  return kind === 'no-leader' ? [at, at + us / 1000] : [at - minUs / 1000, at];
+}
+
+/** Returns the statements of a report that the run contradicts. */
+function falseClaims(simulation: Simulation, { report }: Result): string[] {
+  const { servers, reigns, contacts } = simulation;
+  const nodeOf = (name: string): string => servers.find((node) => idOf(node) === name) ?? name;
+  const reignsOf = (name: string | undefined) => reigns.filter(({ node }) => node === nodeOf(name ?? ''));
+  const isTrue = (finding: ClusterFinding): boolean => {
+    const { kind, nodes, us, headline, detail } = finding;
+    const [old, next] = [reignsOf(nodes[0]), reignsOf(nodes[1])];
+    if (kind === 'stale-leader')
+      return old.some((a) =>
+        next.some((b) => a.term < b.term && a.to - Math.max(a.from, b.from) >= us / 1000 - ROUNDING_MS),
+      );
+    if (kind !== 'failover' && kind !== 'no-leader') return false;
+    const [start, end] = claimedGap(finding);
+    const [from, to] = [start + ROUNDING_MS, end - ROUNDING_MS];
+    if (headline.startsWith('No leader') && workingTerms(simulation, from, to).length > 0) return false;
+    const witnesses = /^(.*) had no leader/.exec(headline)?.[1]!.split(/, | and /) ?? [];
+    if (
+      contacts.some(({ node, sent, received }) => witnesses.map(nodeOf).includes(node) && sent > from && received < to)
+    )
+      return false;
+    if (kind === 'failover' && detail.includes(' crashed ') && old.every((each) => each.to === Infinity)) return false;
+    if (kind === 'no-leader') return true;
+    const working = detail.includes('Another node may have led') ? [] : workingTerms(simulation, -Infinity, Infinity);
+    const isNext = (a: number, b: number): boolean => a < b && !working.some((term) => a < term && term < b);
+    return (
+      headline.includes('Failover') &&
+      old.some((a) => next.some((b) => isNext(a.term, b.term) && b.from <= end + ROUNDING_MS))
+    );
+  };
+  return [
+    ...report.leaders
+      .filter(({ node, term }) => !reignsOf(node).some((reign) => reign.term === (term ?? reign.term)))
+      .map(({ node, text }) => `${node}: ${text}`),
+    ...report.findings
+      .filter((each) => !isTrue(each))
+      .map(({ when, headline, detail }) => `${when} ${headline} ${detail}`),
+  ];
+}
+
+const CUTS: { readonly [name: string]: (simulation: Simulation, random: Random) => (line: SimulatedLine) => boolean } =
+  {
+    'a time window'({ lines }, random) {
+      const [from, to] = [0, 1].map(() => lines[random(lines.length)]!.ms).sort((a, b) => a - b);
+      return ({ ms }) => from! <= ms && ms <= to!;
+    },
+    'some nodes'({ servers }, random) {
+      const kept = servers.filter(() => random(2) === 0);
+      return ({ node }) => kept.includes(node);
+    },
+    'logs that begin at a restart'({ servers, lines }, random) {
+      const lastStart = (node: string): number => lines.findLast((line) => line.node === node && line.isStart)!.ms;
+      const starts = new Map(servers.map((node) => [node, random(3) > 0 ? lastStart(node) : 0]));
+      return ({ node, ms }) => ms >= starts.get(node)!;
+    },
+    'logs of different times'({ servers, lines }, random) {
+      const [first, length] = [lines[0]!.ms, lines.at(-1)!.ms - lines[0]!.ms + 2];
+      const windows = new Map(servers.map((node) => [node, [random(length >> 1), length - random(length >> 1)]]));
+      return ({ node, ms }) => windows.get(node)![0]! <= ms - first && ms - first <= windows.get(node)![1]!;
+    },
+  };
+
+it('finds the leaders and the outages of 1,000 runs in their whole logs', { tags: ['slow'] }, () => {
+  const outages: boolean[] = [];
+  for (const seed of seeds(1000, 40)) {
+    const simulation = simulate(seed);
+    const result = readLogs(logsOf(simulation.lines));
+    const { reigns, lines } = simulation;
+    expect([seed, falseClaims(simulation, result)]).toEqual([seed, []]);
+    expect([seed, result.leaders]).toEqual([seed, reigns.map(({ node, term }) => `${node} ${term}`)]);
+    const changes = reigns
+      .toSorted((a, b) => a.term - b.term)
+      .filter(({ node }, n, all) => n > 0 && node !== all[n - 1]!.node);
+    expect([seed, result.report.findings.filter(({ kind }) => kind === 'failover').length]).toEqual([
+      seed,
+      changes.length,
+    ]);
+    // A finding overlaps with each 6 s in which no server is the leader, unless too few servers run to log it.
+    const gaps = result.report.findings.filter(({ kind }) => kind !== 'stale-leader').map(claimedGap);
+    for (let ms = (reigns[0]?.from ?? Infinity) + 3000; ms + 3000 < lines.at(-1)!.ms; ms += 2000)
+      if (reigns.every(({ from, to }) => to < ms - 3000 || from > ms + 3000))
+        outages.push(gaps.some(([from, to]) => from <= ms + 3000 && ms - 3000 <= to));
+  }
+  expect(shareOf(outages, Boolean)).toBeGreaterThan(0.9);
+});
+
+it('claims nothing false about 3,000 runs whose logs are cut', { tags: ['slow'] }, () => {
+  const claims = freshSeeds(3000, 60).flatMap((seed) => {
+    const simulation = simulate(seed);
+    const random = createSeededRandom(seed + 11);
+    const cuts = Object.entries(CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation, random)] }));
+    const combined = {
+      name: 'two cuts',
+      keeps: [cuts[1]!, cuts[[0, 2, 3][random(3)]!]!].flatMap(({ keeps }) => keeps),
+    };
+    const { name, keeps } = [...cuts, combined][seed % (cuts.length + 1)]!;
+    const logs = logsOf(simulation.lines.filter((line) => keeps.every((each) => each(line))));
+    const found = Object.keys(logs).length === 0 ? [] : falseClaims(simulation, readLogs(logs));
+    return found.map((claim) => `seed ${seed}, ${name}: ${claim}`);
+  });
+  expect(claims).toEqual([]);
+});
+
+it('gives the same findings for each export of 400 runs', { tags: ['slow'] }, () => {
+  const exports = Object.entries({ ...EXPORTS, cat: (logs: Logs) => Object.values(logs).join('') });
+  const resultOf = (logs: Logs | string) =>
+    openLogs(logs).report.findings.map(({ kind, us, when }) => [kind, us, when]);
+  for (const seed of freshSeeds(400, exports.length)) {
+    const logs = logsOf(simulate(seed).lines);
+    const [name, exported] = exports[seed % exports.length]!;
+    expect([seed, name, resultOf(exported(logs))]).toEqual([seed, name, resultOf(logs)]);
+  }
+});
+
+it('raises no alarm for 400 clusters without faults', { tags: ['slow'] }, () => {
+  for (const seed of seeds(400, 10)) {
+    const simulation = simulate(seed, false);
+    const { findings, summary } = readLogs(logsOf(simulation.lines)).report;
+    // Two candidates can win one after the other.
+    if (simulation.reigns.length > 1) continue;
+    const [{ node, term }] = simulation.reigns as [Simulation['reigns'][number]];
+    expect([seed, findings, summary]).toEqual([
+      seed,
+      [],
+      expect.stringMatching(`^${node} was the leader in term ${term} from .* No rule for etcd matched`),
+    ]);
+  }
+});
