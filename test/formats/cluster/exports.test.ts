@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createTimeReader } from '../../../src/formats/logs/line-time';
 import { clusterLogsOf } from '../../../src/trace/cluster/report';
 import { from, openLogs, recording, shifted } from './clusters';
-import { EXPORTS, byTime, joined } from './exports';
+import { EXPORTS, byTime, joined, journal } from './exports';
 import type { Line } from './exports';
 
 const RECORDINGS = ['etcd-crash', 'etcd-text', 'sentinel', 'valkey-crash', 'mongodb', 'postgresql', 'postgresql-crash'];

@@ -30,7 +30,7 @@ export const joined = (lines: readonly Line[], wrap = ({ text }: Line) => text):
 const reversed = (log: string): string => log.trimEnd().split('\n').reverse().join('\n');
 const isoTime = ({ us }: Line): string =>
   new Date(us / 1000).toISOString().replace('Z', `${String(us % 1000).padStart(3, '0')}000Z`);
-const journal = ({ node, us, text }: Line): string =>
+export const journal = ({ node, us, text }: Line): string =>
   JSON.stringify({ MESSAGE: text, _HOSTNAME: node, SYSLOG_IDENTIFIER: 'db', __REALTIME_TIMESTAMP: String(us) });
 
 /** Each node has a rotated file, a current one and a sidecar, beside the pod of another program. */
