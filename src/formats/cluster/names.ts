@@ -5,10 +5,10 @@
 import { firstWhere } from '../../base/binary-search';
 import { addTo } from '../../base/collections';
 import { createNodeNames } from '../logs/node-names';
-import { writerOf } from './node-logs';
 import type { NodeLog } from './node-logs';
 import type { Hit } from './scan';
 import type { System } from './select';
+import { writerOf } from './shared-logs';
 import { fill } from './template';
 
 export interface Names {

@@ -9,8 +9,6 @@ import type { Line, Stream } from './scan';
 import { changesRole, splitByNode, stepsBack } from './shared-logs';
 import { NO_ORIGIN } from './wrappers';
 
-export { writerOf } from './shared-logs';
-
 export interface NodeLog {
   readonly name: string;
   readonly lines: readonly Line[];

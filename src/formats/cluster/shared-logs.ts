@@ -221,13 +221,15 @@ function byStart(lines: Line[]): Line[][] | undefined {
   if (files.length > 1 && !files.every(beginsWithStart) && !areConcurrentProcesses(files)) return undefined;
   const startUpEnd = files.length === 1 ? -Infinity : Math.max(...files.map((file) => spanOf(file).from)) + START_UP_US;
   const parts = files.flatMap((file) => {
-    const starts = file.flatMap((line, n) => (isStart(line) ? [n] : []));
+    // Several rules can match the lines of one start, so only one rule counts.
+    const startRule = file.find(isStart)?.hits!.find(({ rule }) => rule.restart)!.rule;
+    const starts = file.flatMap(({ hits }, n) => (hits?.some(({ rule }) => rule === startRule) ? [n] : []));
     const processes = starts.map((start, n) => file.slice(start, starts[n + 1]));
     const cuts = starts.filter((start, n) => {
       const previous = processes[n - 1]?.filter(({ hits }) => hits?.some(({ rule }) => !rule.restart)) ?? [];
       const [before, after] = [firstNameOf(previous), firstNameOf(processes[n]!)];
       if (before !== undefined && after !== undefined && before !== after) return true;
-      const hasStopped = previous.at(-1)?.hits!.some(({ rule }) => rule.stop) ?? true;
+      const hasStopped = previous.length === 0 || previous.some(({ hits }) => hits!.some(({ rule }) => rule.stop));
       return !hasStopped && file[start]!.t < startUpEnd;
     });
     return cutAt(file, cuts);

@@ -51,6 +51,9 @@ it('splits concatenated excerpts by their process ids', () => {
   expect(kinds(openLogs(excerpts))).not.toEqual([]);
 });
 
+it('does not take the several first lines of one start for several nodes', () =>
+  expect(openLogs(Object.values(recording('patroni-crash')).join('')).lanes).toHaveLength(3));
+
 it('sorts the rotated files of a node that were concatenated in the wrong order', () => {
   const logs = recording('etcd-json');
   const newer = from(logs['etcd1.log']!, '18:47:42');
