@@ -9,7 +9,10 @@ declare const TextDecoder: new (
 ) => {
   decode(bytes: Uint8Array): string;
 };
-declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextEncoder: new () => {
+  encode(text: string): Uint8Array;
+  encodeInto(text: string, bytes: Uint8Array): { readonly written: number };
+};
 
 export interface Utf8Decoder {
   decode(chunk: Uint8Array): string;
@@ -30,30 +33,26 @@ export function encodeUtf8(text: string): Uint8Array {
   return encoder.encode(text);
 }
 
+/** Encodes as much of a text as fits, and returns the number of bytes. */
+export function encodeUtf8Into(text: string, bytes: Uint8Array): number {
+  return encoder.encodeInto(text, bytes).written;
+}
+
+/** Validates in slices, because the decoder is fast but allocates the text. */
 export function isUtf8(bytes: Uint8Array): boolean {
-  if (isAscii(bytes)) return true;
   try {
-    strict.decode(bytes);
+    for (let rest = bytes; rest.length > 0;) {
+      const end = rest.length > SLICE_BYTES ? utf8SplitPoint(rest.subarray(0, SLICE_BYTES)) : rest.length;
+      strict.decode(rest.subarray(0, end));
+      rest = rest.subarray(end);
+    }
     return true;
   } catch {
     return false;
   }
 }
 
-/** Checks four bytes at a time, except for the unaligned bytes at both ends. */
-function isAscii(bytes: Uint8Array): boolean {
-  const first = Math.min(bytes.length, (4 - (bytes.byteOffset % 4)) % 4);
-  const words = new Uint32Array(
-    bytes.buffer,
-    bytes.byteOffset + (bytes.length > first ? first : -(bytes.byteOffset % 4)),
-    (bytes.length - first) >> 2,
-  );
-  for (let at = 0; at < words.length; at++) if ((words[at]! & 0x80808080) !== 0) return false;
-  for (let at = 0; at < first; at++) if (bytes[at]! >= 0x80) return false;
-  for (let at = first + words.length * 4; at < bytes.length; at++) if (bytes[at]! >= 0x80) return false;
-  return true;
-}
-
+const SLICE_BYTES = 32 * 1024;
 const MAX_CHAR_BYTES = 4;
 
 /**
@@ -64,7 +63,7 @@ export function createUtf8Decoder(): Utf8Decoder {
   let pending: Uint8Array = new Uint8Array(0);
   return {
     decode(chunk) {
-      const bytes = pending.length === 0 ? chunk : concat(pending, chunk);
+      const bytes = pending.length === 0 ? chunk : concatBytes([pending, chunk]);
       const end = utf8SplitPoint(bytes);
       pending = bytes.slice(end);
       return decodeUtf8(bytes.subarray(0, end));
@@ -87,9 +86,14 @@ export function utf8SplitPoint(bytes: Uint8Array): number {
   return bytes.length;
 }
 
-function concat(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const both = new Uint8Array(first.length + second.length);
-  both.set(first);
-  both.set(second, first.length);
-  return both;
+/** Returns the chunks as one array. A single chunk is not copied. */
+export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array {
+  if (chunks.length === 1) return chunks[0]!;
+  const all = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  let at = 0;
+  for (const chunk of chunks) {
+    all.set(chunk, at);
+    at += chunk.length;
+  }
+  return all;
 }

@@ -80,7 +80,9 @@ export function fitLanes(
   markersPx = 0,
 ): Lanes {
   const widest = (texts: readonly string[]): number => Math.max(...texts.map((text) => ruler.widthPx(text)));
-  const times = axis.moments!.all.map(({ events }) => timeLabel(axis, events[0]!, isTimed(scene)));
+  const times = axis.moments!.all.map(({ events }) =>
+    timeLabel(axis, events[0]!, isTimed(scene), scene.info.header.start),
+  );
   const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
   // A name wraps after a separator.
   const words = names.flatMap((name) => name.split(/(?<=[-_./ ])/));

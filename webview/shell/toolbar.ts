@@ -102,5 +102,5 @@ function positionLabel(store: Store, count: number): TemplateResult | typeof not
   if (run === undefined || count === 0) return nothing;
   const [current, total] = stepCounter(stepPosition(store), run.complete);
   return html`<span class="index" data-event=${step} data-events=${count}><b>${current}</b>${total}</span
-    >${isTimed(run) ? html`<span class="time">${timeText(store, step)}</span>` : nothing}`;
+    >${isTimed(run) ? html`<span class="time">${timeText(store, step, 'dated')}</span>` : nothing}`;
 }

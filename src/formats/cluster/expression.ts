@@ -22,7 +22,7 @@ export interface Expression {
 }
 
 /** Only this much of a line is matched. */
-const MAX_CHARS = 16_000;
+export const MAX_CHARS = 16_000;
 const MAX_STEPS_PER_LINE = 500_000;
 const MAX_MATCHES = 100;
 
@@ -68,12 +68,6 @@ export function validExpression(source: string): Expression {
   const expression = compileExpression(source);
   if ('message' in expression) throw new Error(`invalid expression ${source}: ${expression.message}`);
   return expression;
-}
-
-/** Returns a native expression that finds the literals of any of these expressions. It cannot backtrack. */
-export function literalFilter(expressions: readonly Expression[], flags = ''): RegExp {
-  const literals = new Set(expressions.flatMap((expression) => expression.literals));
-  return new RegExp([...literals].map((text) => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')).join('|'), flags);
 }
 
 /** Of the sets of texts that a match must contain one of, returns the set whose shortest text is longest. */

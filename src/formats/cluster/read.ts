@@ -2,30 +2,30 @@
  * Reader for the logs of a cluster. Pattern files say what the lines mean, so this folder has no code for a particular
  * system. Without any pattern, each file is a lane of notes.
  *
- *     select → scan → node-logs → names, interpret → clocks → leaderships, findings, report → messages → build-trace
+ *     select → scan → node-logs → names, interpret → clocks → leaderships, outages, findings → messages → build-trace
  */
-import { isBinary } from '../io/binary';
+import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';
 import { truncateText } from '../../trace/labels/text';
-import { MAX_JOINED_MB } from '../files/joined';
+import { storedFiles, storedInput } from '../files/stored';
+import type { StoredFile } from '../files/stored';
 import type { FileHead, Format } from '../format';
+import { isBinary } from '../io/binary';
+import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
-import { dateText } from '../jsonl/times';
-import { createLogReader, logFiles } from '../logs/log-lines';
-import type { LogFile } from '../logs/log-lines';
+import { withDecoding } from '../io/with-decoding';
+import { NO_PATTERN } from '../unknown';
 import { buildTrace, showOf } from './build-trace';
 import { alignClocks } from './clocks';
 import { interpretLogs } from './interpret';
 import { connectMessages } from './messages';
 import { nodeLogsOf } from './node-logs';
 import type { LogPatterns } from './patterns';
-import { YEAR_2005_US, prepareReport } from './report';
+import { prepareReport } from './report';
 import type { Run } from './run';
 import { scanLines } from './scan';
-import { hasPatterns, selectPatterns, systemOf } from './select';
-
-/** Most lines are only kept as text, so the limits are higher than for other logs. */
-const LIMITS = { chars: MAX_JOINED_MB * 1024 * 1024, lines: 2_000_000 };
+import { selectPatterns, systemOf } from './select';
+import { dropUnmatchedEvents, thinned } from './thin';
 
 const MAX_LINE_CHARS = 2000;
 
@@ -34,63 +34,56 @@ export const clusterLog: Format = {
   title: 'Logs of a cluster',
   extensions: ['log'],
   read: (options) =>
-    createLogReader(
-      CLUSTER_LOG,
-      options,
-      function* read(text, context) {
-        const files = logFiles(text);
+    withDecoding(
+      createReader(CLUSTER_LOG, options, storedInput(), function* read({ files, truncation }, context) {
+        if (truncation !== undefined) context.hole(truncation);
         yield* addClusterLogs(files, yield* selectPatterns(files, options.patterns), context);
-      },
-      LIMITS,
+      }),
     ),
-  detect: ({ text, bytes }, best = 0) => (best <= 0.6 && !isBinary(bytes) && hasPatterns(logFiles(text)) ? 0.6 : 0),
 };
 
-/** The formats of a single file that a user's pattern overrides. */
-const PLAIN_LOGS: ReadonlySet<string> = new Set(['log', 'json-log', 'field-log']);
-
-/** Returns the format of a file for which the user has patterns. `detected` is its format without them. */
-export function formatForPatterns(
-  detected: Format | undefined,
-  head: FileHead,
-  patterns: readonly LogPatterns[],
-): Format | undefined {
-  if (patterns.length === 0 || (detected !== undefined && !PLAIN_LOGS.has(detected.id))) return detected;
-  return hasPatterns(logFiles((head.extend?.() ?? head).text), patterns) ? clusterLog : detected;
+/** True if a bundled pattern or one of the user's matches the head of a file. */
+export function matchesPatterns({ text, bytes }: FileHead, userPatterns: readonly LogPatterns[] | undefined): boolean {
+  return !isBinary(bytes) && runToEnd(selectPatterns(storedFiles(text), userPatterns)).length > 0;
 }
 
-function* addClusterLogs(
-  files: readonly LogFile[],
+export function* addClusterLogs(
+  files: readonly StoredFile[],
   patterns: readonly LogPatterns[],
   context: ReadContext,
 ): Generator<void, void> {
   const { builder, note } = context;
+  const { reportOnly = false } = context.options;
   const system = systemOf(patterns);
-  const logs = nodeLogsOf(yield* scanLines(files, system, context), context);
-  const run = yield* interpretLogs(logs, system);
+  const { logs, disorder, zoneUs } = nodeLogsOf(yield* scanLines(files, system, context), context);
+  const noVerdict = patterns.length === 0 ? `${NO_PATTERN}.` : disorder;
+  if (noVerdict !== undefined) {
+    note(noVerdict);
+    for (const { lines } of logs) for (const line of lines) line.hits = undefined;
+  }
+  const run = yield* interpretLogs(reportOnly ? thinned(logs) : logs, system);
   const untimed = logs.filter(({ lines }) => Number.isNaN(lines[0]?.t)).map(({ name }) => name);
   const isTimed = logs.some(({ lines }) => lines.length > 0 && !Number.isNaN(lines[0]!.t));
   const areClocksLinked = isTimed && (yield* alignClocks(run, context));
   const areLeadersTimed = isTimed && run.leaderships.every(({ start }) => !Number.isNaN(start.t));
   const reportOf = prepareReport({ run, system, isTimed: areLeadersTimed, areClocksLinked });
-  const sendOf = yield* connectMessages(run, context);
-  builder.describe({ timed: isTimed, ...(patterns.length === 0 ? { source: 'log' } : { show: showOf(run, system) }) });
+  const sendOf = yield* connectMessages(run);
+  builder.describe({
+    timed: isTimed,
+    ...(noVerdict === undefined ? { source: CLUSTER_LOG, show: showOf(run, system) } : { source: 'log' }),
+  });
+  if (reportOnly) dropUnmatchedEvents(run);
   const rows = yield* buildTrace(run, sendOf, isTimed, context);
   const origin = rows.reduce((min, { t }) => Math.min(min, t), Infinity);
 
-  if (patterns.length === 0)
-    note(
-      'No pattern matches these logs, so each file is a lane of its lines. A pattern file can map the lines to roles, votes and messages.',
-    );
   noteMissingLogs(run, context);
   if (isTimed && untimed.length > 0)
     note(`No time is found in the log of ${untimed.join(', ')}. Its lines are drawn at the start.`);
-  if (isTimed && origin > YEAR_2005_US) {
-    const zone = logs.some(({ hasZone }) => hasZone) ? ' UTC' : '';
-    note(`Times are counted from the first line, ${dateText(origin)}${zone}.`);
-  }
+  const start = zoneUs === undefined || !Number.isFinite(origin) ? undefined : Math.round(origin + zoneUs);
+  if (start !== undefined) builder.describe({ start });
   attachClusterLogs(builder.trace, {
-    report: reportOf(origin),
+    report: reportOf(origin, start),
+    noVerdict,
     lineOf(event) {
       const line = rows[event]?.line;
       return (

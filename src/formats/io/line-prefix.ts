@@ -29,7 +29,8 @@ const ANSI_ESCAPE = /\u001b\[[\d;?]*[A-Za-z]/g;
 /** Spaces that word processors and web pages insert, such as the no-break space. */
 const OTHER_SPACE = /[\u00a0\u2000-\u200a\u202f\u3000]/g;
 const ZERO_WIDTH = /[\u200b\u2060\ufeff]/g;
-const NEEDS_CLEANING = /[\u001b\u00a0\u2000-\u200b\u202f\u2060\u3000\ufeff]/;
+/** Engines skip this test for a Latin-1 string, so it has only the characters beyond that range. */
+const WIDE_SPACE = /[\u2000-\u200b\u202f\u2060\u3000\ufeff]/;
 
 /** Docker Compose and Swarm: `web-1  | `, `shop_web_1  | `, `web.1.x7@host    | `. */
 const COMPOSE = /^([A-Za-z][\w.@-]*) +\|(?: |$)/;
@@ -46,7 +47,7 @@ const SAMPLE_LINES = 200;
 
 /** Removes terminal escape sequences and zero-width characters, and replaces no-break spaces. */
 export function cleanLine(line: string): string {
-  return NEEDS_CLEANING.test(line)
+  return line.includes('\u001b') || line.includes('\u00a0') || WIDE_SPACE.test(line)
     ? line.replace(ANSI_ESCAPE, '').replace(OTHER_SPACE, ' ').replace(ZERO_WIDTH, '')
     : line;
 }
@@ -65,32 +66,39 @@ export function* splitLines(text: string): Generator<string> {
 export function* outputLines(text: string): Generator<OutputLine> {
   const hasCompose = hasComposePrefixes(text);
   let number = 0;
-  for (const raw of splitLines(text)) {
-    const line = cleanLine(raw);
-    const container = (hasCompose ? COMPOSE.exec(line) : null) ?? (line[0] === '[' ? KUBECTL.exec(line) : null);
-    const output = container === null ? line : line.slice(container[0].length);
-    const time = output[10] === 'T' ? RUNTIME_TIME.exec(output) : null;
-    yield {
-      number: ++number,
-      source: container?.[1],
-      container: container?.[2],
-      time: time?.[1],
-      text: time === null ? output : output.slice(time[0].length),
-    };
+  for (const line of splitLines(text)) {
+    const { source, container, time, text: output } = splitContainerPrefix(cleanLine(line), hasCompose);
+    yield { number: ++number, source, container, time, text: output };
   }
+}
+
+export function splitContainerPrefix(line: string, hasCompose: boolean): Omit<OutputLine, 'number'> {
+  const container = (hasCompose ? COMPOSE.exec(line) : null) ?? (line[0] === '[' ? KUBECTL.exec(line) : null);
+  const output = container === null ? line : line.slice(container[0].length);
+  const time = output[10] === 'T' ? RUNTIME_TIME.exec(output) : null;
+  return {
+    source: container?.[1],
+    container: container?.[2],
+    time: time?.[1],
+    text: time === null ? output : output.slice(time[0].length),
+  };
+}
+
+export function isLevel(word: string): boolean {
+  return ONLY_LEVEL.test(word);
 }
 
 /**
  * Returns true if `name | ` is a container prefix in this text. A single such line can be a table row, and Compose
  * prints lines of its own between those of the containers, so a third of the lines must have the prefix.
  */
-function hasComposePrefixes(text: string): boolean {
+export function hasComposePrefixes(text: string): boolean {
   let lines = 0;
   let prefixed = 0;
   for (const line of splitLines(text)) {
     if (line.trim() === '') continue;
     const name = COMPOSE.exec(cleanLine(line))?.[1];
-    if (name !== undefined && !ONLY_LEVEL.test(name)) prefixed++;
+    if (name !== undefined && !isLevel(name)) prefixed++;
     if (++lines === SAMPLE_LINES) break;
   }
   return prefixed > 0 && prefixed * 3 >= lines;

@@ -1,5 +1,6 @@
 /** Lays out a story once for the width of a screen, and returns its picture at each step. */
 import { runToEnd } from '../../base/job';
+import { clockTime } from '../../base/clock-time';
 import { formatTime } from '../../base/time';
 import { momentsOf, yOf } from '../../diagram/layout/axis';
 import { fitText } from '../../diagram/layout/labels';
@@ -84,7 +85,11 @@ export function layOutSteps(
     y: ys[k]!,
     veilY: k === rows.length - 1 ? page.diagramHeight : veilYOf(trace, recording, row.events, ys[k]!, ys[k + 1]!),
     xs: [...new Set(row.events.map((event) => laneX(lanes, trace.node[event]!)))],
-    time: trace.header.timed === false ? '' : formatTime(roundedTime(moments, trace, row.events[0]!)),
+    time:
+      trace.header.timed === false
+        ? ''
+        : (clockTime(trace.header.start, trace.t[row.events[0]!]!) ??
+          formatTime(roundedTime(moments, trace, row.events[0]!))),
   }));
   const shownIn = new Map(steps.flatMap((step, k) => step.events.map((event) => [event, k] as const)));
   return {

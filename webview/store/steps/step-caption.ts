@@ -1,4 +1,5 @@
 /** The caption of the current step, for the side area and for screen readers. */
+import { clockTime } from '../../../src/base/clock-time';
 import { stepCounter } from '../../../src/base/step-counter';
 import { formatTime } from '../../../src/base/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
@@ -24,7 +25,10 @@ export function stepSentence(store: Store, run: Run): string {
   return `${stepCounter(stepPosition(store), run.complete).join('')}${time}: ${currentCaption(store, run)}`;
 }
 
-/** Formats the time of an event, in a story with the precision of its rows. */
-export function timeText({ run, visible }: Store, event: number): string {
-  return formatTime(roundedTime(visible.moments, run!.columns, event));
+/** Formats the time of an event: as its log has it, or in a story with the precision of its rows. */
+export function timeText({ run, visible }: Store, event: number, form?: 'dated'): string {
+  const { info, columns } = run!;
+  return (
+    clockTime(info.header.start, columns.t[event]!, form) ?? formatTime(roundedTime(visible.moments, columns, event))
+  );
 }
