@@ -88,7 +88,7 @@ export function createCausal(store: Store): Causal {
       knowledge = knowledgeWalk = undefined;
       knowledgeKey = '';
       update();
-      store.setQuestionFrom(from);
+      store.setQuestionFrom(hiddenFrom);
       notifyListeners();
     },
     onChange: (listener) => void listeners.push(listener),

@@ -60,6 +60,7 @@ describe('story view', () => {
     const likeness: Likeness[] = [{ like: 0 }, { like: 0, until: 3 }, { like: 0, until: 3, isIdle: true }];
     const store = await openStore({}, {}, OMITTED, false, likeness);
     const causal = createCausal(store);
+    store.setView({ sideOpen: false });
     expect(store.visible.storyLanes.owners).toEqual([0, 1, -1]);
     causal.hideFrom(3);
     expect(store.visible.lanes?.nodesAt(0)).toEqual([0, 1, 2]);
