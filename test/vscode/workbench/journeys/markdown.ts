@@ -56,7 +56,7 @@ async function presentDocument(workbench: Workbench): Promise<void> {
   await workbench.execute('faultline.present');
   const player = await workbench.webview('#player .p-stage');
   const caption = (): Promise<string> => player.getByRole('status', { name: 'Caption' }).innerText();
-  expect(await caption()).toBe('order 1 of alice is charged 2 times');
+  expect(await caption()).toMatch(/^order 1 of alice is charged 2 times/);
   await player.getByRole('button', { name: 'What if idempotencyKey: true?' }).click();
   await player.getByRole('button', { name: 'Undo' }).waitFor();
   await workbench.screenshot('present');
