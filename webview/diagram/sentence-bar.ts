@@ -19,6 +19,7 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
       element.hidden = conclusion === undefined;
       if (run === undefined || conclusion === undefined) {
         shown = undefined;
+        element.ariaLabel = null;
         return element.replaceChildren();
       }
       const { event, verdict, isFailure } = conclusion;
@@ -27,7 +28,7 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
       if (verdict === '') run.details.want(event, event + 1);
       else shown = { run, event };
       if (element.textContent !== verdict) element.textContent = verdict;
-      element.className = `sentence ${isFailure ? 'failure' : 'remedy'}`;
+      element.className = `sentence-bar ${isFailure ? 'failure' : 'remedy'}`;
       element.ariaLabel = `${isFailure ? 'Failure' : 'Remedy'}: ${verdict}`;
     },
   };

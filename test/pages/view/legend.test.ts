@@ -17,7 +17,7 @@ test('shows the signs of this view in the legend, and restores the focus on clos
   const dialog = page.getByRole('dialog', { name: 'What the signs mean' });
   await dialog.waitFor();
   const listed = await page.locator('.legend li').evaluateAll((items) => items.map((item) => item.dataset['sign']));
-  expect(listed.slice(11)).toEqual(['sentence', 'operation', 'timer']);
+  expect(listed.slice(11)).toEqual(['sentence', 'operation', 'timer', 'note']);
   // All glyphs differ in more than colour. Some are letters.
   const appearances = await page.locator('.legend li').evaluateAll((items) =>
     items.map((item) =>
