@@ -22,22 +22,23 @@ import { fitStrips } from './strips/place';
 
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
-/** Range of the lane widths. Only lanes of `ample` width leave extra space after the last one, for its labels. */
+/** Range of the lane widths. The trail grows only once the lanes are `ample`. */
 const LANE_PX = { min: 68, ample: 170, max: 360 };
 /** A longer name is abbreviated. */
 const MAX_NAME_PX = 124;
+/** Space after the last lane, for its labels. */
 export const TRAIL_PX = 64;
+const MIN_TRAIL_PX = 12;
 /** A name has a larger font than the ruler. */
 export const NAME_SCALE = (13 / 11) * BOLD_WIDTH_FACTOR;
 const NAME_PAD_PX = 12;
 /** The space around the marker of the current time. */
 const TIME_PAD_PX = 22;
 
-/** The rows around a label without a clear position grow by this factor, at most `LABEL_PASSES` times. */
+/** The rows around a label without a clear position grow by this factor. */
 const GROWTH = 1.5;
-const LABEL_PASSES = 2;
-/** Beyond this many min rows, a label lacks width rather than height. */
-const MAX_LABEL_ROWS = 2.5;
+/** The max distance that rows reach in each pass, in min rows. Beyond it, a label lacks width rather than height. */
+const MAX_LABEL_ROWS = [2.5, 3.5];
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
 const BISECTIONS = 5;
@@ -88,7 +89,7 @@ export function fitLanes(
   const words = names.flatMap((name) => name.split(/(?<=[-_./ ])/));
   const gutterPx = Math.ceil(widest(times) * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
   const minLanePx = clamp(Math.ceil(widest(words) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, MAX_NAME_PX);
-  const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, 0, TRAIL_PX);
+  const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, MIN_TRAIL_PX, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
 }
 
@@ -96,10 +97,9 @@ export function fitLanes(
 export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   if (!isShortStory(options.axis, options.lanes)) return options.axis;
   const { frame } = draw(options, options.axis, false);
-  const maxGapPx = MAX_LABEL_ROWS * minRowPx(frame);
   let labelGaps: LabelGaps = new Map();
   let axis = fitRows(frame, labelGaps, maxPx);
-  for (let pass = 0; pass < LABEL_PASSES; pass++) {
+  for (const maxGapPx of MAX_LABEL_ROWS.map((rows) => rows * minRowPx(frame))) {
     const gaps = rowYs(axis).map((y, row, ys) => y - (ys[row - 1] ?? -Infinity));
     const canGrow = (row: number): boolean => gaps[row]! < maxGapPx - 1;
     if (!gaps.some((_, row) => canGrow(row))) break;

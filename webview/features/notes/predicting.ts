@@ -77,7 +77,8 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
     }
     if (subject === undefined || isRequested || !run.complete) return;
     isRequested = true;
-    if (preloaded.has(run)) return ask(run, preloaded.get(run));
+    const posed = preloaded.get(run);
+    if (preloaded.delete(run)) return ask(run, posed);
     transport.request('prediction', { run: run.number }).then(
       (response) => subject === run && ask(run, response),
       () => {

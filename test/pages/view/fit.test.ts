@@ -1,0 +1,137 @@
+/** Bundled stories in the editor of a laptop: they fit, they are drawn once, and the page comes to rest. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { chaptersOf } from '../../../src/notes/chapters';
+import { pathOf } from '../../../src/notes/paths';
+import { bundledGallery } from '../../bundled';
+import { IS_FULL, quarterOf } from '../../sampling';
+import { showBundled } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage, View } from '../harness';
+
+/** The editor in a window of 1280 × 720 with the side bar open. */
+const LAPTOP = { width: 924, height: 595 };
+const MAX_SCROLLING = 6;
+
+let stage: Stage;
+let view: View;
+beforeAll(async () => {
+  stage = await sharedStage();
+});
+afterEach(() => view?.close());
+afterAll(() => stage?.close());
+
+const open = async (size = LAPTOP): Promise<void> =>
+  void (view = await stage.open({ scene: 'none', first: true, query: '&story', ...size }));
+
+/** Waits until the diagram is unchanged for three frames. Returns the number of frames that changed it, at most 10. */
+function changedFrames(): Promise<number> {
+  return view.page.evaluate(async () => {
+    let [changed, unchanged, isChanged] = [0, 0, false];
+    const observer = new MutationObserver(() => (isChanged = true));
+    observer.observe(document.querySelector('.diagram')!, { subtree: true, childList: true, attributes: true });
+    while (unchanged < 3 && changed < 10) {
+      await new Promise(requestAnimationFrame);
+      [changed, unchanged, isChanged] = isChanged ? [changed + 1, 0, false] : [changed, unchanged + 1, false];
+    }
+    observer.disconnect();
+    return changed;
+  });
+}
+
+async function measure(id: string) {
+  await changedFrames();
+  const measured = await view.page.locator('.view').evaluate((element) => ({
+    sidewaysPx: element.scrollWidth - element.clientWidth,
+    downPx: element.scrollHeight - element.clientHeight,
+    heightPx: element.clientHeight,
+    truncatedNames: [...document.querySelectorAll('.head:not([hidden]) .name')]
+      .filter((name) => name.textContent.includes('…') || name.scrollWidth > name.clientWidth)
+      .map((name) => name.textContent),
+  }));
+  return { id, ...measured };
+}
+
+test('the stories on the paths fit a laptop, with their question open and closed', async () => {
+  const gallery = bundledGallery();
+  const all = chaptersOf(gallery).flatMap((chapter) => pathOf(gallery, chapter.id).map(({ id }) => id));
+  expect(all).toHaveLength(56);
+  const ids = quarterOf(all);
+  await open();
+  const measured = [];
+  for (const id of ids) {
+    await showBundled(view, id, { asks: true });
+    const skip = view.page.getByRole('group', { name: 'Prediction' }).getByText('Skip');
+    await skip.waitFor();
+    measured.push(await measure(id));
+    await skip.dispatchEvent('click');
+    await view.page.locator('.sentence').waitFor();
+    measured.push(await measure(id));
+  }
+  expect(measured.filter(({ heightPx }) => heightPx < 400)).toEqual([]);
+  expect(measured.filter(({ sidewaysPx, truncatedNames }) => sidewaysPx > 0 || truncatedNames.length > 0)).toEqual([]);
+  const scrolling = [...new Set(measured.filter(({ downPx }) => downPx > 0).map(({ id }) => id))];
+  expect(scrolling.length, scrolling.join()).toBeLessThanOrEqual(Math.ceil((MAX_SCROLLING * ids.length) / all.length));
+  expect(await view.errors()).toEqual([]);
+}, 300_000);
+
+test.each(['pbft-normal-case', 'chain-middle-fails'])('%s comes to rest at each window size', async (id) => {
+  await open({ width: 1430, height: 806 });
+  await showBundled(view, id);
+  const changes = [await changedFrames()];
+  for (let k = 0; k < 24; k += IS_FULL ? 1 : 4) {
+    await view.page.setViewportSize({ width: 1430 - 33 * k, height: 900 - ((k * 53) % 400) });
+    changes.push(await changedFrames());
+  }
+  expect(Math.max(...changes)).toBeLessThanOrEqual(4);
+});
+
+test('a short story that scrolls has no minimap and no edge chips, but all its events have', async () => {
+  await open({ width: 924, height: 300 });
+  await showBundled(view, 'lease-pause');
+  expect((await measure('')).downPx).toBeGreaterThan(0);
+  expect(await view.page.locator(':is(.minimap, .edge-chip):visible').count()).toBe(0);
+  await view.show('Everything');
+  await view.page.locator('.minimap').waitFor();
+});
+
+test.each([false, true])('a scenario is drawn once by a slow host (question: %s)', async (asks) => {
+  await open();
+  const pictures = await view.page.evaluateHandle(() => {
+    window.fakeHost.slow(150);
+    const seen = new Set<string>();
+    const record = (): void => {
+      const labels = [...document.querySelectorAll('.diagram text.label')].map((label) => label.outerHTML);
+      if (labels.length > 0) seen.add(document.querySelector('h1')!.textContent + labels.join());
+      requestAnimationFrame(record);
+    };
+    record();
+    return seen;
+  });
+  await showBundled(view, 'last-write-loses', { asks });
+  // The figure or the question is requested no earlier than the labels.
+  await view.page.locator(asks ? 'fl-prediction-card' : '.figure').waitFor();
+  await changedFrames();
+  expect(await pictures.evaluate((seen) => seen.size)).toBe(1);
+});
+
+test('a low window shows the panels or the diagram, and a high one shows both', async () => {
+  await open();
+  await showBundled(view, 'raft-figure-8');
+  const { page } = view;
+  const shown = (): Promise<boolean[]> =>
+    Promise.all(['.panels', '.view', '.figures'].map((selector) => page.locator(selector).isVisible()));
+  await expect.poll(shown).toEqual([false, true, true]);
+  await page.getByRole('button', { name: 'Panels' }).click();
+  await expect.poll(shown).toEqual([true, false, false]);
+  expect(await page.locator('.panels').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+  await page.setViewportSize({ width: 1400, height: 900 });
+  await expect.poll(shown).toEqual([true, true, false]);
+});
+
+test('the toolbar and the side area round a time as the gutter does', async () => {
+  await open();
+  await showBundled(view, 'raft-election');
+  const times = (): Promise<(string | null)[]> =>
+    Promise.all(['.where .time', '.reading .at', '.time.current'].map((each) => view.page.textContent(each)));
+  await expect.poll(times).toEqual(['195 ms', '195 ms', '195 ms']);
+});
