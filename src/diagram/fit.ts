@@ -80,17 +80,21 @@ export function fitLanes(
   widthPx: number,
   markersPx = 0,
 ): Lanes {
-  const widest = (texts: readonly string[]): number => Math.max(...texts.map((text) => ruler.widthPx(text)));
   const times = axis.moments!.all.map(({ events }) =>
     timeLabel(axis, events[0]!, isTimed(scene), scene.info.header.start),
   );
   const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
-  // A name wraps after a separator.
-  const words = names.flatMap((name) => name.split(/(?<=[-_./ ])/));
-  const gutterPx = Math.ceil(widest(times) * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
-  const minLanePx = clamp(Math.ceil(widest(words) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, MAX_NAME_PX);
+  const timePx = Math.max(...times.map((time) => ruler.widthPx(time)));
+  const gutterPx = Math.ceil(timePx * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
+  const minLanePx = minLanePxFor(names, (word) => ruler.widthPx(word) * NAME_SCALE + NAME_PAD_PX);
   const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, MIN_TRAIL_PX, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
+}
+
+/** Returns the width of the narrowest lanes whose heads can show these names. A name wraps after a separator. */
+export function minLanePxFor(names: readonly string[], headPx: (word: string) => number): number {
+  const widths = names.flatMap((name) => name.split(/(?<=[-_./ ])/).map(headPx));
+  return clamp(Math.ceil(widths.reduce((a, b) => Math.max(a, b), 0)), LANE_PX.min, MAX_NAME_PX);
 }
 
 /** Returns the axis with the rows of a short story spaced for `maxPx`. Any other axis is returned unchanged. */

@@ -156,7 +156,7 @@ function roleOf({ columns: { kind } }: CaptionSource, events: readonly number[])
 function missedText(trace: Trace, source: CaptionSource, timer: number, missed: readonly Missed[]): string {
   const [first] = missed;
   if (first === undefined) return '';
-  const waited = formatTime(trace.t[timer]! - trace.t[trace.partner[timer]!]!);
+  const waited = formatTime(Number((trace.t[timer]! - trace.t[trace.partner[timer]!]!).toPrecision(3)));
   const message = first.role === undefined ? messageCaption(source, first.event) : `the ${first.role}`;
   const reason = {
     lost: `${message} was lost`,

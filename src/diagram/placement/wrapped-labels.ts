@@ -25,8 +25,8 @@ export interface WrappedLabels {
 /** Widths to wrap at, as fractions of the unwrapped width. They give about two, three and four lines. */
 const WRAP_FRACTIONS = [0.62, 0.43, 0.32];
 const MIN_WRAP_PX = 56;
-/** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. */
-const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])/;
+/** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. “quorum: 2 of 3” can break. */
+const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])|(?<=:) (?=\d+ of )/;
 /** The classes that the style sheet makes bold. */
 const BOLD = /\b(?:violation|quorum|overlap|disjoint|decide|crash|leads|result)\b/;
 

@@ -2,8 +2,9 @@
 import { runToEnd } from '../../base/job';
 import { clockTime } from '../../base/clock-time';
 import { formatTime } from '../../base/time';
+import { minLanePxFor } from '../../diagram/fit';
 import { momentsOf, yOf } from '../../diagram/layout/axis';
-import { fitText } from '../../diagram/layout/labels';
+import { fitText, textWidthPx } from '../../diagram/layout/labels';
 import { laneIndexOf, laneX, nodeAt } from '../../diagram/layout/lanes';
 import type { LaneOptions, Lanes } from '../../diagram/layout/lanes';
 import { laneHead } from '../../diagram/lane-names';
@@ -21,9 +22,6 @@ import { px, xmlText } from './xml';
 /** With narrower lanes or on a narrower screen, the times are omitted. The caption has them too. */
 const TIMED_LANE_PX = 100;
 const TIMED_SCREEN_PX = 440;
-/** Lanes that would be narrower do not fit. The picture then pans, and has lanes of `PANNED_LANE_PX`. */
-const MIN_LANE_PX = 68;
-const PANNED_LANE_PX = 110;
 const MAX_LANE_PX = 320;
 /** The distances below a row that its marks reach, and that a message is drawn when it has just left. */
 const ROW_REACH_PX = 17;
@@ -71,8 +69,8 @@ export function layOutSteps(
 ): SteppedPicture {
   const { events } = part;
   const laneOwners = ownersOf(trace, { ...part, story: true }, hiddenFrom);
-  const count = trace.header.nodes.filter((_, node) => (laneOwners[node] ?? node) === node).length;
-  const screen = fitLanes(count, timesPx(trace, events), availablePx);
+  const names = trace.header.nodes.flatMap(({ id }, node) => ((laneOwners[node] ?? node) === node ? [id] : []));
+  const screen = laneOptions(names, timesPx(trace, events), availablePx);
   const page = runToEnd(layOutPage(trace, { ...part, story: true, laneOwners, pagePx: availablePx, screen }));
   const { axis, lanes, scene, top } = page.window;
   const recording = recordWindow(page.window, screen.gutterPx > 0);
@@ -115,12 +113,12 @@ export function layOutSteps(
   };
 }
 
-function fitLanes(count: number, timePx: number, availablePx: number): LaneOptions {
+/** If the lanes do not fit at their min width, the picture pans. */
+function laneOptions(names: readonly string[], timePx: number, availablePx: number): LaneOptions {
   const timedGutterPx = timePx === 0 ? 0 : Math.ceil(timePx) + 20;
-  const hasTimes = availablePx >= TIMED_SCREEN_PX && (availablePx - timedGutterPx) / count >= TIMED_LANE_PX;
-  const gutterPx = hasTimes ? timedGutterPx : 0;
-  const fits = (availablePx - gutterPx) / count >= MIN_LANE_PX;
-  return { gutterPx, minLanePx: fits ? MIN_LANE_PX : PANNED_LANE_PX, maxLanePx: MAX_LANE_PX };
+  const hasTimes = availablePx >= TIMED_SCREEN_PX && (availablePx - timedGutterPx) / names.length >= TIMED_LANE_PX;
+  const minLanePx = minLanePxFor(names, (word) => textWidthPx(word, FONT_PX * BOLD_WIDTH_FACTOR) + 2);
+  return { gutterPx: hasTimes ? timedGutterPx : 0, minLanePx, maxLanePx: MAX_LANE_PX };
 }
 
 /** The veil begins below the labels of a row. */

@@ -27,7 +27,7 @@ beforeAll(() => {
 const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number; readonly onStrips: number })[] =
   [
     { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.01, onStrips: 0.03 },
-    { name: 'half a window, with lanes down to 96 px', ...downward(640, 520), onLanes: 0.03, onStrips: 0.1 },
+    { name: 'half a window, with narrow lanes', ...downward(640, 520), onLanes: 0.03, onStrips: 0.1 },
     {
       name: 'a rightward diagram',
       timeDirection: 'right',

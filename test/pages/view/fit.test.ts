@@ -64,7 +64,7 @@ test('the stories on the paths fit a laptop, with their question open and closed
     await skip.waitFor();
     measured.push(await measure(id));
     await skip.dispatchEvent('click');
-    await view.page.locator('.sentence').waitFor();
+    await view.page.locator('.sentence-bar').waitFor();
     measured.push(await measure(id));
   }
   expect(measured.filter(({ heightPx }) => heightPx < 400)).toEqual([]);

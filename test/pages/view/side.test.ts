@@ -110,6 +110,7 @@ test('renders off-screen panes lazily, and keeps their size, scroll position and
 
   await scrollTo(100_000);
   await expect.poll(() => childCount('perspective')).toBe(1);
+  await page.locator('.pane.settings').scrollIntoViewIfNeeded();
   const field = page.locator('fl-settings-panel input[type=text]').first();
   await field.fill('half a wor');
   await page.focus('.view');

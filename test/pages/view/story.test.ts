@@ -69,7 +69,7 @@ test('has ten controls on the first diagram, and a usable menu in half a window'
   const { page } = view;
   await page.getByRole('button', { name: /^All notes here/ }).waitFor();
   // The links of the chapter page and the heads of the lanes are content.
-  const controls = page.locator(':is(.toolbar, .stage-bar, .reading, .ways, .more) :is(button, input):visible');
+  const controls = page.locator(':is(.toolbar, .reading, .ways, .more) :is(button, input):visible');
   expect(await controls.count()).toBe(10);
   await page.getByRole('button', { name: 'More controls' }).click();
   await view.screenshot('view-menu');

@@ -85,7 +85,7 @@ test('keeps all controls visible and room for the diagram at 200 % zoom', async 
   const layout = await view.page.evaluate(() => {
     const controls = [
       ...document.querySelectorAll<HTMLElement>(
-        '.toolbar vscode-button, .toolbar input, .toolbar .tool, .stage-bar button',
+        '.toolbar vscode-button, .toolbar input, .toolbar .tool, .toolbar .view-choice',
       ),
     ].filter((each) => each.offsetParent !== null);
     const cut = controls.filter((each) => {

@@ -5,7 +5,6 @@
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { OperationsPage, ConsistencyResult } from '../../../src/rpc/operations';
-import { formatTime } from '../../../src/base/time';
 import './operations-panel';
 import { linearizationMarksOf } from '../../store/placings';
 import type { LinearizationMarks } from '../../store/placings';
@@ -13,6 +12,7 @@ import { sideAt } from '../../store/one-run';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { icon } from '../../ui/icon';
+import { timeText } from '../../store/steps/step-caption';
 import { isTimed } from '../../store/event-labels';
 
 export interface OperationsController {
@@ -60,7 +60,7 @@ export function createOperations(
       return html`<fl-operations-panel
         .page=${page}
         .step=${step}
-        .whenOf=${(event: number) => (run !== undefined && isTimed(run) ? formatTime(run.columns.t[event]!) : '')}
+        .whenOf=${(event: number) => (run !== undefined && isTimed(run) ? timeText(store, event) : '')}
         .specification=${specificationId()}
         .found=${found}
         .searching=${searching}

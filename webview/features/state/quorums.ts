@@ -1,12 +1,12 @@
 /** Controller of the Quorums pane. Requests the voting rounds one page at a time while the pane is open. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatTime } from '../../../src/base/time';
 import './ledger-panel';
 import type { LedgerPage } from '../../../src/trace/quorums/ledger';
 import { sideAt } from '../../store/one-run';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
+import { timeText } from '../../store/steps/step-caption';
 import { isTimed } from '../../store/event-labels';
 
 export interface QuorumsController {
@@ -39,7 +39,7 @@ export function createQuorums(store: Store, transport: Transport, onChange: () =
         .begun=${(page?.begun ?? 0) - ((page?.rounds.length ?? 0) - rounds.length)}
         .loading=${page === undefined}
         .full=${page?.full === true}
-        .whenOf=${(event: number) => (run !== undefined && isTimed(run) ? formatTime(run.columns.t[event]!) : '')}
+        .whenOf=${(event: number) => (run !== undefined && isTimed(run) ? timeText(store, event) : '')}
         @more-rounds=${showMore}
       ></fl-ledger-panel>`;
     },
