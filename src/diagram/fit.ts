@@ -117,7 +117,6 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
     const major = misfits.filter(({ isMinor }) => !isMinor);
     labelGaps = grownFor(heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx ? misfits : major);
     axis = fitRows(frame, labelGaps, maxPx);
-    if (major.length === 0) break;
   }
   return axis;
 }
