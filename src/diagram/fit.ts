@@ -23,7 +23,7 @@ import { fitStrips } from './strips/place';
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
 /** Range of the lane widths. The trail grows only once the lanes are `ample`. */
-const LANE_PX = { min: 68, ample: 170, max: 360 };
+const LANE_PX = { min: 68, ample: 240, max: 360 };
 /** A longer name is abbreviated. */
 const MAX_NAME_PX = 124;
 /** Space after the last lane, for its labels. */
@@ -41,6 +41,8 @@ const GROWTH = 1.5;
 const MAX_LABEL_ROWS = [2.5, 3.5];
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
+/** A longer story scrolls in most windows. */
+const MAX_FITTING_ROWS = 32;
 const BISECTIONS = 5;
 
 const NOWHERE: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
@@ -113,9 +115,9 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
       const rows = labels.flatMap((misfit) => rowsToGrow(axis, misfit)).filter(canGrow);
       return new Map([...labelGaps, ...rows.map((row) => [row, Math.min(maxGapPx, gaps[row]! * GROWTH)] as const)]);
     };
-    // A label that covers only a lane is legible on its plate, so it gets space only if the story still fits.
-    const major = misfits.filter(({ isMinor }) => !isMinor);
-    labelGaps = grownFor(heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx ? misfits : major);
+    // A label that covers only a lane is legible on its plate, so it must not make a story scroll.
+    const hasSpace = gaps.length > MAX_FITTING_ROWS || heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx;
+    labelGaps = grownFor(hasSpace ? misfits : misfits.filter(({ isMinor }) => !isMinor));
     axis = fitRows(frame, labelGaps, maxPx);
   }
   return axis;
