@@ -4,17 +4,17 @@
 import { defineConfig } from 'vitest/config';
 import type { Plugin } from 'vitest/config';
 import { alias } from './scripts/shell.mjs';
-import { IS_FULL } from './test/sampling';
 
 /** Test files whose cases all take seconds: huge traces, reference images, and searches in child processes. */
-const onlyInFullRun = IS_FULL
-  ? []
-  : [
-      'test/cli/{puzzles,own-protocols}.test.ts',
-      'test/models/ch8/abd-register/table.test.ts',
-      'test/pages/{pictures,same-hash}.test.ts',
-      'test/pages/view/{long,scale}.test.ts',
-    ];
+const onlyInFullRun =
+  process.env['FAULTLINE_FULL'] || process.env['FAULTLINE_SOAK']
+    ? []
+    : [
+        'test/cli/{puzzles,own-protocols}.test.ts',
+        'test/models/ch8/abd-register/table.test.ts',
+        'test/pages/{pictures,same-hash}.test.ts',
+        'test/pages/view/{long,scale}.test.ts',
+      ];
 
 const inBrowser = {
   environment: 'node' as const,
