@@ -29,7 +29,8 @@ export function deliver(protocol: Protocol, ctx: NodeContext, first: string): vo
   const inputs = [first];
   for (const input of inputs) {
     const history = protocol.runner.advance(ctx.self, ctx.memory.history, input);
-    ctx.memory = { ...ctx.memory, history };
+    const { incarnation, timers, tagged } = ctx.memory;
+    ctx.memory = { history, incarnation, timers, tagged };
     for (const effect of history.effects) {
       if (effect[0] === 'enter') {
         if (input === first && effect[1] !== '') ctx.locateCause(protocol.locate(effect[1]));
@@ -82,7 +83,7 @@ function apply(protocol: Protocol, ctx: NodeContext, effect: Effect, inputs: str
     case 'timer': {
       const [, , wait, name, us] = effect;
       const timer = ctx.setTimer(name, us, { wait });
-      ctx.memory = { ...ctx.memory, timers: { ...ctx.memory.timers, [wait]: timer } };
+      ctx.memory = { ...ctx.memory, timers: [...ctx.memory.timers, [wait, timer]] };
       return;
     }
     case 'cancel':
@@ -130,9 +131,9 @@ function hasKeys(values: PlainObject): boolean {
 }
 
 function takeTimer(ctx: NodeContext, wait: number): number {
-  const { [wait]: timer, ...timers } = ctx.memory.timers;
-  ctx.memory = { ...ctx.memory, timers };
-  return timer!;
+  const { timers } = ctx.memory;
+  ctx.memory = { ...ctx.memory, timers: timers.filter((each) => each[0] !== wait) };
+  return timers.find((each) => each[0] === wait)?.[1] ?? -1;
 }
 
 function query(ctx: NodeContext, kind: Query, argument: string): Plain | undefined {

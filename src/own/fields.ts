@@ -48,7 +48,12 @@ function hasTag(value: Plain): boolean {
 
 const cache = new WeakMap<PlainObject, Fields>();
 
+const NO_FIELDS: PlainObject = {};
+
 export function fieldsOf(values: PlainObject): Fields {
+  // Most changes set only primitives, which takes less time to check than an entry of the cache.
+  if (Object.values(values).every((value) => typeof value !== 'object' || value === null))
+    return { plain: values, tagged: NO_FIELDS, references: [] };
   let fields = cache.get(values);
   if (fields === undefined) {
     const tagged = Object.entries(values).filter(([, value]) => hasTag(value));

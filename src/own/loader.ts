@@ -6,7 +6,7 @@ import { modelOf } from './model';
 import { readProgram } from './program';
 import { Runner } from './runner';
 
-/** Each protocol has a sandbox of at least 16 MB of address space, of which it uses about 2 MB. */
+/** Each protocol has up to two sandboxes of at least 16 MB of address space, of which each uses about 2 MB. */
 const MAX_PROTOCOLS = 4;
 const MAX_COMPILATIONS = 64;
 
@@ -42,7 +42,7 @@ function cached<T>(
  */
 export function createProtocolLoader(getEngine: () => Engine): ProtocolLoader {
   const compilations = new Map<string, Compilation>();
-  const protocols = new Map<string, { readonly result: Model | CodeProblem; readonly runner: Runner }>();
+  const protocols = new Map<string, { readonly result: Model | CodeProblem; readonly runners: readonly Runner[] }>();
   let started: Engine | undefined;
   return (id, entries, read) => {
     const engine = (started ??= getEngine());
@@ -50,13 +50,18 @@ export function createProtocolLoader(getEngine: () => Engine): ProtocolLoader {
       cached(compilations, MAX_COMPILATIONS, text, () => engine.compile(text));
     const program = readProgram(entries, read, compile);
     if ('message' in program) return program;
-    const load = (): { result: Model | CodeProblem; runner: Runner } => {
-      const runner = new Runner(engine, program);
-      const result = modelOf(id, program.sources, runner);
+    const load = (): { result: Model | CodeProblem; runners: Runner[] } => {
+      const [runner, fastRunner] = [new Runner(engine, program, true), new Runner(engine, program, false)];
+      const loaded = modelOf(id, program.sources, runner);
+      let fast: Model | undefined;
+      const withoutLines = (): Model => (fast ??= modelOf(id, program.sources, fastRunner) as Model);
+      const result = 'id' in loaded ? { ...loaded, withoutLines } : loaded;
       if ('id' in result) runners.set(result, runner);
-      return { result, runner };
+      return { result, runners: [runner, fastRunner] };
     };
     const key = JSON.stringify([id, program.sources]);
-    return cached(protocols, MAX_PROTOCOLS, key, load, ({ runner }) => runner.release()).result;
+    return cached(protocols, MAX_PROTOCOLS, key, load, (evicted) =>
+      evicted.runners.forEach((runner) => runner.release()),
+    ).result;
   };
 }

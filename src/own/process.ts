@@ -57,12 +57,14 @@ export function processOf(protocol: Protocol, role: string): Process<PlainObject
   }
 
   function start(ctx: NodeContext): void {
+    const warning = protocol.warnings.get(role);
+    if (warning !== undefined) ctx.warn(warning);
     const before = ctx.memory as NodeMemory | undefined;
     const incarnation = (before?.incarnation ?? 0) + 1;
     const setup = setupOf(ctx.self, ctx.params, (each) => ctx.nodes(each));
     const { params, nodes, tagged: initial } = setup;
     const tagged = before === undefined ? initial : taggedAfterCrash(protocol, role, initial, before);
-    ctx.memory = { history: undefined, incarnation, timers: {}, tagged };
+    ctx.memory = { history: undefined, incarnation, timers: [], tagged };
     const seed = protocol.usesRandom ? ctx.random(SEED_RANGE) : 0;
     if (before === undefined && setup.firstStart?.seed === seed) return deliver(protocol, ctx, setup.firstStart.input);
     const restored = before === undefined ? {} : pick({ ...ctx.state, ...tagged }, isDurable);

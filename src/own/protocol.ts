@@ -1,6 +1,6 @@
 /** A loaded protocol, and what a world stores about each of its nodes. */
 import type { PlainObject } from '../base/plain';
-import type { CodeLocation } from '../kernel/api/user-code';
+import type { CodeLocation, CodeProblem } from '../kernel/api/user-code';
 import { CodeError } from '../kernel/user-code';
 import { fieldsOf, pick } from './fields';
 import type { Fields } from './fields';
@@ -15,6 +15,8 @@ export interface Protocol {
   readonly usesRandom: boolean;
   /** The roles that are shown with a disk. */
   readonly diskRoles: readonly string[];
+  /** The likely mistakes in the declaration of each role. */
+  readonly warnings: Map<string, CodeProblem>;
   locate(position: Position): CodeLocation;
 }
 
@@ -22,8 +24,8 @@ export interface Protocol {
 export interface NodeMemory {
   readonly history: History | undefined;
   readonly incarnation: number;
-  /** The kernel's id of each running timer, by the id of its wait. */
-  readonly timers: { readonly [wait: number]: number };
+  /** The kernel's id of each running timer, with the id of its wait. */
+  readonly timers: readonly (readonly [wait: number, timer: number])[];
   /** See `Fields.tagged`. */
   readonly tagged: PlainObject;
 }

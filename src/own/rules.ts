@@ -4,14 +4,17 @@
  * The guest receives only the parts of the world that a rule has been seen to read. Most steps do not change these
  * parts, and many runs reach the same values, so most checks are answered from a cache.
  */
+import { deepEqual } from '../base/plain';
 import type { Plain, PlainObject } from '../base/plain';
 import type { Invariant, Monitor, NodeView, WorldView } from '../kernel/api/model';
 import type { UserCodeView } from '../kernel/api/user-code';
+import { KIND } from '../kernel/event';
 import { linesOf } from './effects';
 import { codeError, initialFields, nodeNamesOf, taggedAfterCrash } from './protocol';
 import type { NodeMemory, Protocol } from './protocol';
 import { isFailure } from './runner';
-import type { Failure, NodeSnapshot, RulePhase, RuleResult } from './wire';
+import { FIELD_SEPARATOR, TAG } from './wire';
+import type { Failure, RulePhase, RuleResult } from './wire';
 
 interface OperationLog {
   /** Number of starts and ends so far. Rules see this order and no times, so runs that differ in timing look equal. */
@@ -53,6 +56,24 @@ function taggedFields(protocol: Protocol, view: WorldView, node: NodeView): Plai
 /** Every view of a node has these members, so they are never reported as omitted. */
 const VIEW_MEMBERS = ['name', 'up', 'files'];
 
+/** The values are immutable, and several rules and many steps share each. */
+const valueTexts = new WeakMap<object, string>();
+
+function valueJson(value: Plain): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  let json = valueTexts.get(value);
+  if (json === undefined) valueTexts.set(value, (json = JSON.stringify(value)));
+  return json;
+}
+
+/** A `NodeSnapshot` as JSON, and the values from which it was made. */
+interface CachedSnapshot {
+  state: PlainObject;
+  readonly up: boolean;
+  readonly tagged: PlainObject | undefined;
+  readonly json: string;
+}
+
 /** One rule, with the parts of the world that it has read so far. */
 class Rule {
   private readonly roles: string[] = [];
@@ -60,9 +81,10 @@ class Rule {
   private readsOperations = false;
   /** The key of the rule's memory in a world. That memory is stored as JSON. */
   private readonly key: string;
-  /** The values that the last check saw. They are immutable, so they are compared by identity. */
-  private inputs: unknown[] = [];
-  /** The results of the last check. */
+  /** The last snapshot of each node, by its name. */
+  private readonly snapshots = new Map<string, CachedSnapshot>();
+  /** The parts of the request of the last check, and its results. */
+  private request: readonly string[] = [];
   private memory: string | undefined;
   violation: string | null = null;
 
@@ -76,90 +98,90 @@ class Rule {
 
   update(view: UserCodeView): void {
     const memory = view.ruleMemory?.[this.key] as string | undefined;
-    if (this.hasNewInputs(view, memory)) this.check(view, memory);
+    this.check(view, memory);
     if (this.memory !== undefined && this.memory !== memory)
       view.ruleMemory = { ...view.ruleMemory, [this.key]: this.memory };
   }
 
+  /** Returns the last change of each field that the rule reads, and the current step if it has changed none of them. */
+  evidence(view: WorldView): number[] {
+    const { log } = view;
+    const changes = this.roles
+      .flatMap((role) => view.byRole(role))
+      .flatMap(({ id }) => this.fields.flatMap((field) => view.changes(id, field).slice(-1)))
+      .filter((event) => log.cause[event]! >= 0);
+    if (changes.length === 0) return [];
+    let last = log.length - 1;
+    while (log.kind[last] === KIND.violation) last--;
+    const isExplained = this.phase === 'atEnd' || changes.some((event) => log.t[event] === log.t[last]);
+    return [...new Set(isExplained ? changes : [...changes, last])].sort((a, b) => a - b);
+  }
+
   private check(view: WorldView, memory: string | undefined): void {
-    const { protocol, phase, id, inputs } = this;
-    // A check that fails leaves no result to reuse.
-    this.inputs = [];
+    const { protocol, phase, id } = this;
     for (;;) {
-      const request = `["checkRule","${phase}",${JSON.stringify(id)},${JSON.stringify(view.params)},${this.worldJson(view, memory)}]`;
-      const result = protocol.runner.requestJson(request) as RuleResult | Failure;
+      const request = this.requestParts(view, memory);
+      if (request.length === this.request.length && request.every((part, i) => part === this.request[i])) return;
+      const json = `["checkRule","${phase}",${JSON.stringify(id)},${request.join('')}]`;
+      const result = protocol.runner.requestJson(json) as RuleResult | Failure;
       if (isFailure(result)) throw codeError(protocol, result);
       if ('violation' in result) {
         this.violation = result.violation;
         this.memory = result.memory;
-        this.inputs = inputs;
+        this.request = request;
         return;
       }
       const { roles, fields, operations } = result.missing;
       this.roles.push(...new Set(roles));
       this.fields.push(...new Set(fields));
       this.readsOperations ||= operations;
-      inputs.length = 0;
+      this.snapshots.clear();
     }
   }
 
-  /** Stores the current inputs, and returns whether they differ from those of the last check. */
-  private hasNewInputs(view: WorldView, memory: string | undefined): boolean {
-    const { inputs, protocol } = this;
-    let count = 0;
-    let isNew = protocol.diskRoles.length > 0 && this.roles.length > 0;
-    const store = (input: unknown): void => {
-      isNew ||= count >= inputs.length || inputs[count] !== input;
-      inputs[count++] = input;
-    };
-    store(view.params);
-    store(memory);
-    store(this.readsOperations && operationsJson(view));
-    for (const role of this.roles)
-      for (const node of view.byRole(role)) {
-        const state = node.state as PlainObject;
-        const tagged = taggedFields(protocol, view, node);
-        store(node.id);
-        store(node.up);
-        store(fieldCount(state));
-        store(fieldCount(tagged));
-        for (const field of this.fields) store(tagged[field] ?? state[field]);
-      }
-    if (count === inputs.length) return isNew;
-    inputs.length = count;
-    return true;
+  /** Returns the parameters and the `WorldSnapshot` as parts of JSON, most of which are the same after the next step. */
+  private requestParts(view: WorldView, memory: string | undefined): string[] {
+    const parts = [valueJson(view.params), ',{"roles":{'];
+    this.roles.forEach((role, i) => {
+      parts.push(i === 0 ? '"' : ',"', role, '":[');
+      view.byRole(role).forEach((node, k) => parts.push(k === 0 ? '' : ',', this.snapshotJson(view, node)));
+      parts.push(']');
+    });
+    parts.push('}');
+    if (this.readsOperations) parts.push(',"operations":', operationsJson(view));
+    if (memory !== undefined) parts.push(',"memory":', memory);
+    parts.push('}');
+    return parts;
   }
 
-  private worldJson(view: WorldView, memory: string | undefined): string {
-    const roles = this.roles.map((role) => [role, view.byRole(role).map((node) => this.snapshotOf(view, node))]);
-    const operations = this.readsOperations ? `,"operations":${operationsJson(view)}` : '';
-    const stored = memory === undefined ? '' : `,"memory":${memory}`;
-    return `{"roles":${JSON.stringify(Object.fromEntries(roles))}${operations}${stored}}`;
+  /** A node can gain a field that the rule did not find before, so the names of all fields are compared too. */
+  private looksEqual(a: PlainObject, b: PlainObject): boolean {
+    return a === b || (this.fields.every((name) => a[name] === b[name]) && deepEqual(Object.keys(a), Object.keys(b)));
   }
 
-  private snapshotOf(view: WorldView, node: NodeView): NodeSnapshot {
-    const files = this.protocol.diskRoles.length > 0 ? Object.entries(node.files.visible) : [];
-    const all = { ...(node.state as PlainObject), ...taggedFields(this.protocol, view, node) };
-    const fields: Record<string, Plain> = {};
+  private snapshotJson(view: WorldView, node: NodeView): string {
+    const { id, up } = node;
+    const state = node.state as PlainObject;
+    const tagged = (node.memory as NodeMemory | undefined)?.tagged;
+    const hasDisk = this.protocol.diskRoles.length > 0;
+    const last = hasDisk ? undefined : this.snapshots.get(id);
+    if (last?.up === up && last.tagged === tagged && this.looksEqual(last.state, state)) {
+      last.state = state;
+      return last.json;
+    }
+    const exact = taggedFields(this.protocol, view, node);
+    const all = Object.keys(exact).length === 0 ? state : { ...state, ...exact };
+    let fields = '';
     const omitted: string[] = [];
     for (const field in all)
-      if (this.fields.includes(field)) fields[field] = all[field]!;
+      if (this.fields.includes(field)) fields += `${JSON.stringify(field)}:${valueJson(all[field]!)},`;
       else if (!VIEW_MEMBERS.includes(field)) omitted.push(field);
-    return {
-      name: node.id,
-      up: node.up,
-      fields,
-      omitted,
-      files: Object.fromEntries(files.map(([file, sectors]) => [file, linesOf(sectors)])),
-    };
+    const files = hasDisk ? Object.entries(node.files.visible).map(([file, sectors]) => [file, linesOf(sectors)]) : [];
+    const members = JSON.stringify({ name: id, up, files: Object.fromEntries(files) }).slice(1);
+    const json = `[${JSON.stringify(omitted.join(FIELD_SEPARATOR))},{${fields}${members},${fields.includes(TAG)}]`;
+    this.snapshots.set(id, { state, tagged, up, json });
+    return json;
   }
-}
-
-/** A node can gain a field that a rule did not find before, so the number of fields is an input too. */
-function fieldCount(values: PlainObject): number {
-  let count = 0;
-  for (const _ in values) count++;
-  return count;
 }
 
 export function invariantsOf(protocol: Protocol, phase: RulePhase): Invariant[] {
@@ -173,7 +195,7 @@ export function invariantsOf(protocol: Protocol, phase: RulePhase): Invariant[] 
       // The kernel checks the invariants in order. An error in any rule must precede the violations of this step.
       if (index === 0) for (const rule of rules) rule.update(view as UserCodeView);
       const detail = rules[index]!.violation;
-      return detail === null ? undefined : { detail, events: [] };
+      return detail === null ? undefined : { detail, events: rules[index]!.evidence(view) };
     },
   }));
 }

@@ -29,8 +29,6 @@ export function isFailure(value: unknown): value is Failure {
 export type CodeRunner = Pick<Runner, 'advance' | 'describe' | 'request' | 'requestJson'>;
 
 export class Runner {
-  private readonly engine: Engine;
-  private readonly program: Program;
   private sandbox: Sandbox | undefined;
   private description: Description | undefined;
   /** The history that each node in the sandbox has reached. */
@@ -39,10 +37,12 @@ export class Runner {
   private responses = new Map<string, unknown>();
   private cachedChars = 0;
 
-  constructor(engine: Engine, program: Program) {
-    this.engine = engine;
-    this.program = program;
-  }
+  /** Without `tracksLines`, the positions of effects and errors are meaningless. */
+  constructor(
+    private readonly engine: Engine,
+    private readonly program: Program,
+    private readonly tracksLines: boolean,
+  ) {}
 
   /** Returns the history of a node after one more input, which is given as `[node, input]` in JSON. */
   advance(node: string, previous: History | undefined, input: string): History {
@@ -111,7 +111,9 @@ export class Runner {
       const failure = sandbox.define(module, index);
       if (failure !== undefined) return failure;
     }
-    const description = parseResponse(sandbox.request(JSON.stringify(['describe', answer, firstAnswerFile])));
+    const description = parseResponse(
+      sandbox.request(JSON.stringify(['describe', answer, firstAnswerFile, this.tracksLines])),
+    );
     if (isFailure(description)) return description;
     this.description = description as Description;
     return (this.sandbox = sandbox);

@@ -104,14 +104,10 @@ export interface Description {
   readonly answered: readonly string[];
 }
 
-export interface NodeSnapshot {
-  readonly name: string;
-  readonly up: boolean;
-  readonly fields: PlainObject;
-  /** The names of the fields that the rule is not known to read. */
-  readonly omitted: readonly string[];
-  readonly files: FileLines;
-}
+/** A node as a rule sees it. `omitted` has the names of the fields that the rule is not known to read. */
+export type NodeSnapshot = readonly [omitted: string, view: PlainObject, hasTags: boolean];
+/** One text is parsed several times faster than a list of names. */
+export const FIELD_SEPARATOR = '\n';
 
 /** The parts of the world that a rule is known to read. */
 export interface WorldSnapshot {
@@ -136,7 +132,7 @@ export type RuleResult =
 /** The requests that have no effect on a node. */
 export interface Requests {
   /** `answer` is the index of the answer's file. The files before `firstAnswerFile` belong to the puzzle. */
-  describe(answer: number | null, firstAnswerFile: number): Description;
+  describe(answer: number | null, firstAnswerFile: number, tracksLines: boolean): Description;
   initialFields(name: string, role: string, params: PlainObject, nodes: NodeNames): PlainObject;
   initialFiles(role: string, params: PlainObject): FileLines;
   checkRule(phase: RulePhase, id: string, params: PlainObject, world: WorldSnapshot): RuleResult;

@@ -5,6 +5,7 @@ import { hashOf } from '../../src/scenario/run/run';
 import type { Outcome } from '../../src/scenario/run/run';
 import { eventCaption } from '../../src/trace/labels/caption';
 import { describe as describeEvent } from '../../src/trace/labels/describe';
+import { phraseTextOf } from '../../src/trace/labels/phrases';
 import { storyEvents } from '../../src/trace/story';
 import { KIND, labelOf } from '../../src/trace/trace';
 import { drawStory } from '../diagram/defects/drawing';
@@ -68,4 +69,22 @@ test('a destructured parameter is shown by the names of its members', () => {
   const run = runProtocol(`${IMPORTS}
     export class A extends Node { put({ key }: any) {} run() { this.one(A).tell.put({ key: 'x' }); } }`);
   expect(describeEvent(run.trace, eventsOf(run, 'send')[0]!.event)).toContain('sends put to a {key: x}');
+});
+
+test('a misspelled hidden field is reported, unless the code assigns it later', () => {
+  const warningsOf = (name: string): string[] =>
+    runProtocol(`${IMPORTS}
+      export class A extends Node { static hidden = ['${name}']; nextIndex = 0; run() { this.late = 1; } }`).warnings.map(
+      ({ location, message }) => `${location.line}: ${message}`,
+    );
+  expect(warningsOf('nextInde')).toEqual(['2: "nextInde" is listed in hidden, but there is no such field']);
+  expect([...warningsOf('nextIndex'), ...warningsOf('late')]).toEqual([]);
+});
+
+test('a caption names the arguments of a message, and the label of its arrow does not', () => {
+  const run = runProtocol(`${IMPORTS}
+    export class A extends Node { vote(term: number, log: number[]) {} async run() { await this.one(A).vote(4, []); } }`);
+  const { event } = eventsOf(run, 'send')[0]!;
+  expect(eventCaption(run.trace, event)).toContain('“vote(term: 4, log: [])”');
+  expect(phraseTextOf(run.trace, event)).toBe('vote(4, [])');
 });

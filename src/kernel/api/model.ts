@@ -229,6 +229,8 @@ export interface Model {
     readonly entries: readonly string[];
     readonly files: readonly { readonly path: string; readonly text: string }[];
   };
+  /** Returns a faster copy of a user-written protocol. Its runs have the same hashes, but no lines of code. */
+  readonly withoutLines?: () => Model;
   /** The roles of a user-written protocol that the scenario's `answer` replaces. */
   readonly answeredRoles?: readonly string[];
   /** The methods of a user-written protocol that a workload cannot invoke, each with the reason. */

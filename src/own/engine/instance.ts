@@ -23,6 +23,7 @@ const CONSTRUCTORS = 'u';
 
 export interface Instance {
   readonly quickJs: QuickJSWASMModule;
+  readonly ffi: QuickJSFFI;
   readonly module: QuickJSEmscriptenModule;
   readonly memory: Memory;
 }
@@ -50,5 +51,6 @@ export function instantiate(compiled: object): Instance {
   };
   void loadModule(options as never);
   const module = options as unknown as QuickJSEmscriptenModule;
-  return { quickJs: new QuickJSWASMModule(module, new QuickJSFFI(module)), module, memory };
+  const ffi = new QuickJSFFI(module);
+  return { quickJs: new QuickJSWASMModule(module, ffi), ffi, module, memory };
 }

@@ -6,6 +6,7 @@ import { HOOKS, OUT_OF_MEMORY } from '../wire';
 import type { Failure } from '../wire';
 import { Abort, Budget } from './budget';
 import type { StackSample } from './budget';
+import { createCalls } from './calls';
 import { instantiate } from './instance';
 import type { Instance } from './instance';
 import { restoreSnapshot, takeSnapshot } from './snapshot';
@@ -76,18 +77,12 @@ function createSandbox(
   let stepMs = 0;
   /** Whether the code can call `this.until`. If not, each input needs one call into the guest less. */
   let hasConditions = false;
+  const calls = createCalls(instance, context);
   const functions = new Map<GuestFunction, QuickJSHandle>();
 
   function call(name: GuestFunction, json?: string, extra?: QuickJSHandle): string {
     if (!functions.has(name)) functions.set(name, context.getProp(exported, name));
-    const args = json === undefined ? [] : [context.newString(json)];
-    const result = context.callFunction(functions.get(name)!, context.undefined, extra ? [...args, extra] : args);
-    args[0]?.dispose();
-    // The guest catches all errors of user code, unless it has no memory left to do so.
-    if (result.error) throw new Abort('', OUT_OF_MEMORY);
-    const text = name === 'deliver' || name === 'replay' ? '' : context.getString(result.value);
-    result.value.dispose();
-    return text;
+    return calls.call(functions.get(name)!, name !== 'deliver' && name !== 'replay', json, extra);
   }
 
   function sampleStack(): StackSample {
@@ -96,11 +91,7 @@ function createSandbox(
   }
 
   function runJobs(): void {
-    while (runtime.hasPendingJob()) {
-      const jobs = runtime.executePendingJobs(JOBS_PER_INTERRUPT);
-      if (jobs.error) throw new Abort('', OUT_OF_MEMORY);
-      if (jobs.value === JOBS_PER_INTERRUPT) budget.onInterrupt();
-    }
+    while (calls.runJobs(JOBS_PER_INTERRUPT) === JOBS_PER_INTERRUPT) budget.onInterrupt();
   }
 
   /** Runs the code that an input has made runnable, including the code that waits in `this.until`. */

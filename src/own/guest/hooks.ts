@@ -116,7 +116,8 @@ export function onWrite(field: string, position: Position, owner: unknown): void
   const { node } = current;
   if (node === undefined) return;
   if (node.isReplaying || owner !== node.instance) node.hasMutation = true;
-  if (!node.isReplaying) node.writes.set(field, isInPuzzle(position) ? positionIn(new Error().stack) : position);
+  if (!node.isReplaying)
+    node.writes.set(field, position !== '' && isInPuzzle(position) ? positionIn(new Error().stack) : position);
 }
 
 /** Records a change of an object, which any field may refer to. */

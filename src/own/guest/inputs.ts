@@ -4,7 +4,7 @@ import type { OperationStatus } from '../../kernel/event';
 import { ENDLESS, REQUEST_ID, requestId, RESPONSE_SUFFIX } from '../wire';
 import type { Input, Position, Startup } from '../wire';
 import { isOutcome, Refused } from './errors';
-import { definitionOf, located, positionIn } from './position';
+import { definitionOf, lines, located, positionIn } from './position';
 import { construct } from './protocol';
 import { FIELD_REVIVERS } from './remotes';
 import { current, emit, emitChanges, fail } from './runtime';
@@ -22,7 +22,7 @@ export function deliver(name: string, input: Input, isReplaying: boolean): void 
   if (node.isReplaying && !isReplaying) emitChanges(node);
   node.isReplaying = isReplaying;
   node.caller = undefined;
-  node.exits.clear();
+  if (lines.areTracked) node.exits.clear();
   node.ownMessages = input[0] === 'message' && input[1] === name ? node.ownMessages + 1 : 0;
   if (node.ownMessages > MAX_OWN_MESSAGES)
     throw new RangeError(`${ENDLESS}: a message from a node to itself takes no time`);
@@ -55,38 +55,51 @@ function runLifecycle(node: NodeRuntime, name: 'recover' | 'run', onReturn: () =
   });
 }
 
+type OnEnd = (status: OperationStatus, value: unknown, position: Position) => void;
+
 /** Calls a method. `onEnd` receives its result, or its `Refused` or `Timeout`; any other error ends the run. */
-function callMethod(
-  node: NodeRuntime,
-  name: string,
-  args: readonly unknown[],
-  onEnd: (status: OperationStatus, value: unknown, position: Position) => void,
-): void {
+function callMethod(node: NodeRuntime, name: string, args: readonly unknown[], onEnd: OnEnd | undefined): void {
   const method = node.instance![name] as (...args: readonly unknown[]) => unknown;
-  const position = definitionOf(method) || node.role.position;
-  node.entry = { position, isCaller: false };
-  const end = (status: OperationStatus, value: unknown): void => {
-    const exit = (status === 'ok' ? node.exits.get(name) : positionIn((value as Error).stack)) || position;
-    try {
-      onEnd(status, value, exit);
-    } catch (error) {
-      fail(error, exit);
-    }
-  };
-  const onError = (error: unknown): void =>
-    isOutcome(error) ? end(error instanceof Refused ? 'fail' : 'unknown', error) : fail(error, position);
+  if (lines.areTracked) node.entry = { position: definitionOf(method) || node.role.position, isCaller: false };
+  const { position } = node.entry;
   try {
     const result = method.apply(node.instance, args as unknown[]);
-    if (result instanceof Promise) result.then((value) => end('ok', value), onError);
-    else end('ok', result);
+    if (result instanceof Promise)
+      result.then(
+        (value) => endMethod(node, name, position, onEnd, 'ok', value),
+        (error: unknown) => endMethod(node, name, position, onEnd, statusOf(error), error),
+      );
+    else endMethod(node, name, position, onEnd, 'ok', result);
   } catch (error) {
-    onError(error);
+    endMethod(node, name, position, onEnd, statusOf(error), error);
+  }
+}
+
+/** Returns undefined for an error that ends the run. */
+function statusOf(error: unknown): OperationStatus | undefined {
+  return error instanceof Refused ? 'fail' : isOutcome(error) ? 'unknown' : undefined;
+}
+
+function endMethod(
+  node: NodeRuntime,
+  name: string,
+  position: Position,
+  onEnd: OnEnd | undefined,
+  status: OperationStatus | undefined,
+  value: unknown,
+): void {
+  if (status === undefined) return fail(value, position);
+  const exit = (status === 'ok' ? node.exits.get(name) : positionIn((value as Error).stack)) || position;
+  try {
+    onEnd?.(status, value, exit);
+  } catch (error) {
+    fail(error, exit);
   }
 }
 
 /** Runs a handler now, or after `recover` if that is still running. */
 function dispatch(node: NodeRuntime, name: string, handle: () => void): void {
-  if (!node.isReplaying) current.effects.push(`["enter","${definitionOf(node.instance![name])}"]`);
+  if (lines.areTracked && !node.isReplaying) current.effects.push(`["enter","${definitionOf(node.instance![name])}"]`);
   if (node.backlog === undefined) handle();
   else node.backlog.push(handle);
 }
@@ -112,7 +125,7 @@ function invoke(node: NodeRuntime, id: number, name: string, args: PlainObject):
 function receive(node: NodeRuntime, from: string, type: string, body: PlainObject): void {
   const id = body[REQUEST_ID] as number | string | undefined;
   const waitId = typeof id === 'string' ? Number(id.split('.')[1]) : (id ?? 0);
-  if (node.waits.get(waitId)?.responseType === type && id === requestId(node.incarnation, waitId)) {
+  if (id !== undefined && node.waits.get(waitId)?.responseType === type && id === requestId(node.incarnation, waitId)) {
     const wait = takeWait(node, waitId)!;
     if (body['refused'] === undefined) wait.resolve(body['result'] as never);
     else wait.reject(located(new Refused(body['refused'] as string), wait.position));
@@ -120,17 +133,22 @@ function receive(node: NodeRuntime, from: string, type: string, body: PlainObjec
   }
   const method = node.role.methods[type];
   if (method === undefined) return emit(node, () => ['ignore', '', 'no request is waiting for it']);
-  const args: unknown[] = method.parameters.map((name) => body[name]);
+  const args: unknown[] = [];
+  for (let i = 0; i < method.parameters.length; i++) args.push(body[method.parameters[i]!]);
   if (method.hasRest) args.push(...(args.pop() as unknown[]));
   dispatch(node, type, () => {
     node.caller = from;
-    callMethod(node, type, args, (status, value, position) => {
-      if (id === undefined || status === 'unknown' || node.isReplaying) return;
-      const response = { [REQUEST_ID]: id, [status === 'ok' ? 'result' : 'refused']: resultOf(status, value) };
-      emit(node, () => ['send', position, from, type + RESPONSE_SUFFIX, response as PlainObject]);
-    });
+    callMethod(node, type, args, id === undefined ? undefined : responder(node, from, type, id));
     node.caller = undefined;
   });
+}
+
+function responder(node: NodeRuntime, to: string, type: string, id: number | string): OnEnd {
+  return (status, value, position) => {
+    if (status === 'unknown' || node.isReplaying) return;
+    const response = { [REQUEST_ID]: id, [status === 'ok' ? 'result' : 'refused']: resultOf(status, value) };
+    emit(node, () => ['send', position, to, type + RESPONSE_SUFFIX, response as PlainObject]);
+  };
 }
 
 function takeWait(node: NodeRuntime, id: number): Wait | undefined {
@@ -138,6 +156,6 @@ function takeWait(node: NodeRuntime, id: number): Wait | undefined {
   if (wait === undefined) return undefined;
   node.waits.delete(id);
   node.entry = wait;
-  if (!node.isReplaying) current.effects.push(`["enter","${wait.position}"]`);
+  if (lines.areTracked && !node.isReplaying) current.effects.push(`["enter","${wait.position}"]`);
   return wait;
 }

@@ -22,7 +22,8 @@ function deliverJson(json: string, isReplaying: boolean): void {
   resetLoopCount();
   current.effects = [];
   try {
-    const [name, input] = JSON.parse(json) as [string, Input];
+    // An array pattern would create an iterator, which is slow in QuickJS.
+    const { 0: name, 1: input } = JSON.parse(json) as [string, Input];
     deliver(name, input, isReplaying);
   } catch (error) {
     fail(error);
@@ -48,8 +49,8 @@ export const guest = {
   request(json: string): string {
     resetLoopCount();
     try {
-      const [name, ...args] = JSON.parse(json) as [keyof Requests, ...unknown[]];
-      return JSON.stringify(['ok', (requests[name] as (...args: unknown[]) => unknown)(...args)]);
+      const args = JSON.parse(json) as unknown[];
+      return JSON.stringify(['ok', Reflect.apply(requests[args.shift() as keyof Requests], undefined, args)]);
     } catch (error) {
       return JSON.stringify(failureOf(error));
     }

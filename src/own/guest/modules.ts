@@ -18,7 +18,7 @@ import {
   onTarget,
   onWrite,
 } from './hooks';
-import { declarationOf, definitionOf, located, registerModule } from './position';
+import { declarationOf, definitionOf, lines, located, registerModule } from './position';
 import { inheritedRole } from './remotes';
 import { stopTracking } from './runtime';
 import type { NodeClass, Roles } from './runtime';
@@ -91,11 +91,14 @@ export function loadProgram(params: PlainObject): Program {
       (result: unknown, line: number, isIntended: boolean) =>
         typeof result === 'object' ? onDiscard(result, `${file}:${line}`, isIntended) : undefined,
       (result: unknown, field: string, line: number, owner?: unknown) => (
-        onWrite(field, `${file}:${line}`, owner),
+        onWrite(field, lines.areTracked ? `${file}:${line}` : '', owner),
         result
       ),
       onMutate,
-      (result: unknown, method: string, line: number) => (onExit(method, `${file}:${line}`), result),
+      (result: unknown, method: string, line: number) => (
+        lines.areTracked && onExit(method, `${file}:${line}`),
+        result
+      ),
       checkLength,
       onTarget,
       checkIndex,

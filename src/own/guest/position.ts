@@ -5,6 +5,9 @@ import type { Position } from '../wire';
 const FRAME = /@(\d+:\d+)/;
 const FRAMES = /@(\d+:\d+)/g;
 
+/** A search shows no lines, and a stack trace for each effect would take a tenth of its time. */
+export const lines = { areTracked: true };
+
 let firstAnswerFile = Infinity;
 
 export function setFirstAnswerFile(index: number): void {
@@ -21,7 +24,7 @@ export function innermostFrame(stack: string): Position {
 
 /** Returns the innermost frame in the answer, because its author cannot change the puzzle; otherwise the innermost. */
 export function positionIn(stack: unknown): Position {
-  if (typeof stack !== 'string') return '';
+  if (typeof stack !== 'string' || !lines.areTracked) return '';
   const innermost = innermostFrame(stack);
   if (firstAnswerFile === Infinity || isInAnswer(innermost)) return innermost;
   for (const [, position] of stack.matchAll(FRAMES)) if (isInAnswer(position!)) return position!;

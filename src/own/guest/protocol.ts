@@ -3,7 +3,7 @@ import type { PlainObject } from '../../base/plain';
 import type { Description, FileLines, MethodDescription, NodeNames, Startup } from '../wire';
 import { checkMemberName, describeMethod, describeProgram, filesOf } from './describe';
 import { classOf, loadAnswer, loadProgram } from './modules';
-import { located, setFirstAnswerFile } from './position';
+import { lines, located, setFirstAnswerFile } from './position';
 import { setRoleDescriptions } from './remotes';
 import { current, emitChanges } from './runtime';
 import type { NodeClass, NodeRuntime } from './runtime';
@@ -11,8 +11,9 @@ import type { NodeClass, NodeRuntime } from './runtime';
 let description: Description;
 let answerFile: number | null = null;
 
-export function describe(answer: number | null, firstAnswerFile: number): Description {
-  if (answer !== null) setFirstAnswerFile(firstAnswerFile);
+export function describe(answer: number | null, firstAnswerFile: number, tracksLines: boolean): Description {
+  lines.areTracked = tracksLines;
+  if (answer !== null && tracksLines) setFirstAnswerFile(firstAnswerFile);
   // The answer runs in a copy of the puzzle, so that it cannot change the roles. It may declare further parameters.
   const copy = answer === null ? undefined : loadProgram({});
   const answers = copy === undefined ? new Map<string, NodeClass>() : loadAnswer(copy, answer!);

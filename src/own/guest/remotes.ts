@@ -1,5 +1,5 @@
 /** Handles for other nodes: each method of the role becomes a function that sends a request. */
-import type { PlainObject } from '../../base/plain';
+import type { Plain } from '../../base/plain';
 import { REQUEST_ID, requestId, RESPONSE_SUFFIX } from '../wire';
 import type { Description, Effect, MethodDescription, Position } from '../wire';
 import { markRequest } from './hooks';
@@ -18,14 +18,14 @@ export function setRoleDescriptions(roles: Description['roles']): void {
   handles.clear();
 }
 
-function bodyOf({ parameters, hasRest }: MethodDescription, args: readonly unknown[]): PlainObject {
-  const body: Record<string, unknown> = {};
+function bodyOf({ parameters, hasRest }: MethodDescription, args: readonly unknown[]): Record<string, Plain> {
+  const body: Record<string, Plain> = {};
   for (let i = 0; i < parameters.length; i++) {
     const value = hasRest && i === parameters.length - 1 ? args.slice(i) : args[i];
-    checkSendable(value);
-    body[parameters[i]!] = value;
+    if (typeof value !== 'string' && !Number.isFinite(value)) checkSendable(value);
+    body[parameters[i]!] = value as Plain;
   }
-  return body as PlainObject;
+  return body;
 }
 
 export function remoteOf(role: string, name: string): Remote {
@@ -37,14 +37,15 @@ export function remoteOf(role: string, name: string): Remote {
   for (const [type, method] of Object.entries(roleDescriptions[role]!.methods)) {
     calls[type] = (...args: unknown[]): Promise<unknown> => {
       const effectOf = (position: Position, wait: number): Effect => {
-        const body = { ...bodyOf(method, args), [REQUEST_ID]: requestId(currentNode().incarnation, wait) };
+        const body = bodyOf(method, args);
+        body[REQUEST_ID] = requestId(currentNode().incarnation, wait);
         return ['call', position, wait, name, type, body];
       };
       return markRequest(request(effectOf, type + RESPONSE_SUFFIX), type);
     };
     tell[type] = (...args: unknown[]): void => {
       const node = currentNode();
-      emit(node, () => ['send', callSite(node).position, name, type, bodyOf(method, args)]);
+      if (!node.isReplaying) emit(node, () => ['send', callSite(node).position, name, type, bodyOf(method, args)]);
     };
   }
   const handle = Object.defineProperties(new Remote(role, name), Object.getOwnPropertyDescriptors({ ...calls, tell }));

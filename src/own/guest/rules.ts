@@ -1,6 +1,6 @@
 /** Evaluates a rule of a protocol on a snapshot of the world. */
 import type { PlainObject } from '../../base/plain';
-import { TAG } from '../wire';
+import { FIELD_SEPARATOR } from '../wire';
 import type { MissingParts, NodeSnapshot, RulePhase, RuleResult, WorldSnapshot } from '../wire';
 import { classOf, loadProgram } from './modules';
 import type { Program } from './modules';
@@ -42,53 +42,69 @@ const REVIVERS: Revivers = {
   node: remoteOf,
 };
 
-let loaded: { readonly params: string; readonly program: Program } | undefined;
+let loaded:
+  | { readonly params: string; readonly program: Program; readonly viewTypes: Map<string, ViewType> }
+  | undefined;
 
 /** The parts that the running rule has read, although its snapshot lacks them. */
 let missing: MissingParts;
-const omittedProperties = new Map<string, PropertyDescriptorMap>();
 
-/** Returns getters that report a read of these fields. */
-function propertiesFor(omitted: readonly string[]): PropertyDescriptorMap {
-  const key = omitted.join();
-  let properties = omittedProperties.get(key);
-  if (properties === undefined) {
-    const entries = omitted.map((field) => {
-      const report = (): void => void missing.fields.push(field);
-      return [field, { get: report, set: report, enumerable: true, configurable: true }] as const;
-    });
-    omittedProperties.set(key, (properties = Object.fromEntries(entries)));
-  }
-  return properties;
+/** The prototype and the proxy handler of the views that lack the same fields. Both report a read of these fields. */
+interface ViewType {
+  readonly prototype: object;
+  readonly handler: ProxyHandler<object>;
 }
 
-/** Returns a node as a rule sees it. It has the prototype of its class, so that getters work. */
-function nodeView(prototype: object, { name, up, fields, omitted, files }: NodeSnapshot): { readonly name: string } {
-  // The native search for a tag is several times faster than `revive`.
-  const values = (JSON.stringify(fields).includes(TAG) ? revive(fields, REVIVERS) : fields) as object;
-  const view = Object.defineProperties({ ...values, name, up, files }, propertiesFor(omitted));
-  return Object.setPrototypeOf(view, prototype);
+function viewTypeOf(classPrototype: object, omitted: readonly string[]): ViewType {
+  const prototype = Object.create(classPrototype) as object;
+  for (const field of omitted) {
+    const report = (): void => void missing.fields.push(field);
+    Object.defineProperty(prototype, field, { get: report, set: report });
+  }
+  const handler: ProxyHandler<object> = {
+    ownKeys: (target) => (missing.fields.push(...omitted), Reflect.ownKeys(target)),
+    getOwnPropertyDescriptor(target, key) {
+      if (omitted.includes(key as string)) missing.fields.push(key as string);
+      return Reflect.getOwnPropertyDescriptor(target, key);
+    },
+  };
+  return { prototype, handler: Object.setPrototypeOf(handler, null) as ProxyHandler<object> };
+}
+
+/** Returns a node as a rule sees it. It inherits from its class, so that getters work. */
+function nodeView(role: string, { 0: omitted, 1: fields, 2: hasTags }: NodeSnapshot): { readonly name: string } {
+  const { program, viewTypes } = loaded!;
+  const key = role + omitted;
+  let type = viewTypes.get(key);
+  if (type === undefined)
+    viewTypes.set(
+      key,
+      (type = viewTypeOf(classOf(program, role).prototype, omitted.split(FIELD_SEPARATOR).filter(Boolean))),
+    );
+  const view = Object.setPrototypeOf(hasTags ? revive(fields, REVIVERS) : fields, type.prototype) as object;
+  return new Proxy(view, type.handler) as { readonly name: string };
 }
 
 export function checkRule(phase: RulePhase, id: string, params: PlainObject, snapshot: WorldSnapshot): RuleResult {
   current.node = undefined;
   const paramsJson = JSON.stringify(params);
-  if (loaded?.params !== paramsJson) loaded = { params: paramsJson, program: loadProgram(params) };
+  if (loaded?.params !== paramsJson)
+    loaded = { params: paramsJson, program: loadProgram(params), viewTypes: new Map() };
   const { program } = loaded;
   missing = { roles: [], fields: [], operations: false };
   const views = new Map<string, readonly { readonly name: string }[]>();
   const viewsOf = (role: string): readonly { readonly name: string }[] => {
     if (!Object.hasOwn(snapshot.roles, role)) missing.roles.push(role);
-    else if (!views.has(role)) {
-      const { prototype } = classOf(program, role);
+    else if (!views.has(role))
       views.set(
         role,
-        snapshot.roles[role]!.map((node) => nodeView(prototype, node)),
+        snapshot.roles[role]!.map((node) => nodeView(role, node)),
       );
-    }
     return views.get(role) ?? [];
   };
-  const all = (type: unknown): { readonly name: string }[] => rolesOf(program.roles, type).flatMap(viewsOf);
+  // `flatMap` is several times slower in QuickJS.
+  const all = (type: unknown): { readonly name: string }[] =>
+    ([] as { readonly name: string }[]).concat(...rolesOf(program.roles, type).map(viewsOf));
   let memory: unknown;
   const world = {
     all,

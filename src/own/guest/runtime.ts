@@ -1,7 +1,7 @@
 /** The state of a running node, and the recording of its effects. */
 import { ENDLESS } from '../wire';
 import type { Effect, Failure, NodeNames, Position, RoleDescription } from '../wire';
-import { calleeIn, innermostFrame, isInPuzzle, located, positionIn } from './position';
+import { calleeIn, innermostFrame, isInPuzzle, lines, located, positionIn } from './position';
 import { CIRCULAR, formatValue, Handle, serializeField } from './values';
 import type { Remote } from './values';
 
@@ -87,6 +87,7 @@ export function currentNode(): NodeRuntime {
 
 /** Returns the position of the calling user code. A puzzle's helper counts as the answer's line that called it. */
 export function callSite({ entry }: NodeRuntime): Pick<Wait, 'position' | 'isCaller'> {
+  if (!lines.areTracked) return entry;
   const stack = new Error().stack!;
   const innermost = innermostFrame(stack);
   const position = isInPuzzle(innermost) ? positionIn(stack) : innermost;
@@ -128,12 +129,12 @@ export function emitChanges(node: NodeRuntime): void {
   if (instance === undefined || (!comparesAll && writes.size === 0)) return;
   let changes = '';
   let position: Position | undefined;
-  for (const field of Object.keys(instance)) {
-    if (!comparesAll && !writes.has(field)) continue;
+  for (const field of comparesAll ? Object.keys(instance) : writtenFields(instance, writes)) {
     const value = instance[field];
     let json: string | undefined;
-    if (typeof value === 'function' || value instanceof Promise || value instanceof Handle) continue;
+    if (typeof value === 'function') continue;
     if (typeof value === 'object' && value !== null) {
+      if (!Array.isArray(value) && (value instanceof Promise || value instanceof Handle)) continue;
       json = serializeField(value, 'fast');
       if (objects.get(field) === json) continue;
       // A cycle may include the node itself, so an assignment to another field changes this field too.
@@ -153,6 +154,13 @@ export function emitChanges(node: NodeRuntime): void {
   writes.clear();
   node.hasMutation = false;
   if (changes !== '') current.effects.push(`["set","${position ?? node.entry.position}",{${changes.slice(1)}}]`);
+}
+
+/** Returns the assigned fields in the order of their declarations. An assignment to a setter is not a field. */
+function writtenFields(instance: object, writes: NodeRuntime['writes']): string[] {
+  if (writes.size > 1) return Object.keys(instance).filter((field) => writes.has(field));
+  const field = writes.keys().next().value!;
+  return Object.prototype.propertyIsEnumerable.call(instance, field) ? [field] : [];
 }
 
 function fieldJson(node: NodeRuntime, field: string, fast: string | undefined, written: Position | undefined): string {

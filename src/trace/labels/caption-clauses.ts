@@ -6,7 +6,7 @@ import type { Columns, EventDetail, EventDetails, EventKind, Plain, TraceHeader 
 import { bodyValue } from './body-value';
 import { fieldLabel } from './field-labels';
 import { diskText, driftText, noteText } from './sentence';
-import { truncateText } from './text';
+import { plainText, truncateText } from './text';
 import { listText, proseValue, quoted, startsWithVerb } from './wording';
 
 /** The data of a run that captions need. In the view, details and phrases are undefined until they are loaded. */
@@ -38,6 +38,8 @@ const MECHANICS: ReadonlySet<EventKind> = new Set([
 ]);
 const MAX_TEXT_CHARS = 300;
 const MAX_FIELDS = 3;
+const MAX_ARGUMENT_CHARS = 48;
+const MAX_CALL_CHARS = 160;
 
 /** `events` are one event, or sends or deliveries of the same message. */
 export function clauseOf(source: CaptionSource, events: readonly number[]): Clause {
@@ -72,8 +74,8 @@ export function messageName(source: CaptionSource, event: number): string {
   const { columns, header } = source;
   const send = columns.kind[event] === KIND.send ? event : columns.partner[event]!;
   const phrase = source.phrase(send < 0 ? event : send);
-  if (phrase) return quoted(phrase);
   const type = labelOf(columns, event);
+  if (phrase) return quoted(phrase.startsWith(`${type}(`) ? (namedCall(source, send) ?? phrase) : phrase);
   if (type === '') return 'a message';
   // The bodies of imported traces are metadata of the recording.
   const hasPayload = send >= 0 && (header.model !== undefined || header.facts === true);
@@ -93,6 +95,18 @@ export function messageName(source: CaptionSource, event: number): string {
       : ` · ${tag.word} ${proseValue(body![field], 'atUs')}`,
   );
   return quoted(`${type}${value && ` ${value}`}${tagTexts.join('')}`);
+}
+
+/**
+ * Names the arguments of a user's method, if it has several: `vote(term: 4, granted: true)`. The label of its arrow has
+ * room only for the values. `#` is the id of the request.
+ */
+function namedCall(source: CaptionSource, send: number): string | undefined {
+  if (send < 0 || source.header.show?.labelsOperations !== true) return undefined;
+  const { type, body = {} } = (source.detail(send) ?? {}) as Partial<EventDetails['send']>;
+  const args = Object.entries(body).filter(([name]) => name !== '#');
+  const texts = args.map(([name, value]) => `${name}: ${plainText(value, MAX_ARGUMENT_CHARS)}`);
+  return args.length < 2 ? undefined : `${type}(${truncateText(texts.join(', '), MAX_CALL_CHARS)})`;
 }
 
 /** Returns the node at the other end of a message, if it is known. */
