@@ -123,16 +123,15 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   }
 }
 
-/** The exhaustive search runs alone for about this many events, so that a small one finishes its first level. */
+/** If all single faults take at most this many events, the exhaustive search tries them first. */
 const HEAD_START_EVENTS = 250_000;
 const EVENTS_PER_DEEP_TASK = 2_000;
 const MAX_STARTS_PER_TASK = 32;
 /**
- * The schedules of the exhaustive search per walk, up to `MIN_WALKS` and after them. With more than `LARGE_LEVEL` single
- * faults it cannot finish soon, so it starts later and gets fewer.
+ * The schedules of the exhaustive search per walk, up to `MIN_WALKS` and after them. Without a head start it cannot finish
+ * soon, so it starts later and gets fewer.
  */
 const SCHEDULES_PER_WALK = { early: 0.5, earlyIfLarge: 0.15, late: 5 };
-const LARGE_LEVEL = 10_000;
 const PAIRS_BEFORE_WALKS = 3_000;
 /** After this many walks, the exhaustive search has priority, and its end is the end of the search. */
 const MIN_WALKS = 5_000;
@@ -184,9 +183,9 @@ class TaskMix {
     const { early, earlyIfLarge, late } = SCHEDULES_PER_WALK;
     const earlyWalks = Math.min(walks, MIN_WALKS);
     const earlyQuota =
-      survey.singleFaults > LARGE_LEVEL
+      survey.singleFaults * survey.profile.events > HEAD_START_EVENTS
         ? earlyWalks * earlyIfLarge - SCHEDULES_PER_TASK
-        : earlyWalks * early + Math.min(survey.singleFaults, HEAD_START_EVENTS / survey.profile.events);
+        : earlyWalks * early + survey.singleFaults;
     return earlyQuota + (walks - earlyWalks) * late;
   }
 
@@ -204,8 +203,11 @@ class TaskMix {
     const { corpus, random } = this;
     const { profile } = this.survey;
     const length = Math.min(MAX_STARTS_PER_TASK, Math.ceil(EVENTS_PER_DEEP_TASK / WALKS_PER_START / profile.events));
-    const starts = Array.from({ length }, () => (random.chance(FRESH_SHARE) ? undefined : corpus.pick(random)));
-    this.walks += length * WALKS_PER_START;
-    return { kind: 'deep', number: ++this.deepTasks, profile, frequencies: corpus.frequencies, starts };
+    const openings = this.survey.openings.slice(this.walks, this.walks + length * WALKS_PER_START);
+    const starts = Array.from({ length: openings.length > 0 ? 0 : length }, () =>
+      random.chance(FRESH_SHARE) ? undefined : corpus.pick(random),
+    );
+    this.walks += openings.length + starts.length * WALKS_PER_START;
+    return { kind: 'deep', number: ++this.deepTasks, profile, frequencies: corpus.frequencies, starts, openings };
   }
 }

@@ -3,13 +3,13 @@ import type { Scenario } from '../scenario/scenario';
 import type { Bounds } from './candidate';
 import { endedVariants, faultCandidates } from './choices';
 import type { Observations } from './deep/corpus';
-import { profileOf, searchDeeply } from './deep/deep-search';
+import { openingsOf, profileOf, searchDeeply } from './deep/deep-search';
 import type { DeepTask, RunProfile } from './deep/deep-search';
 import type { Goal } from './goal';
 import { createCoverageRecorder, searchGroup } from './group-search';
 import type { GroupTask, TaskCoverage } from './group-search';
 import type { SearchFault } from './search-fault';
-import { createTrials, trialFailed } from './try-run';
+import { createTrials, trialFailed, withoutLines } from './try-run';
 import type { TrialResult } from './try-run';
 import type { Variation } from './variation';
 
@@ -28,6 +28,7 @@ export interface TaskResult {
 export interface Survey {
   readonly seed: number;
   readonly profile: RunProfile;
+  readonly openings: DeepTask['openings'];
   /** The number of faults that can be added, and an estimate that includes their different ends. */
   readonly candidates: number;
   readonly singleFaults: number;
@@ -52,8 +53,9 @@ export interface TaskJob {
 /** The number of candidates from which the survey estimates the number of ends. */
 const SURVEY_SAMPLE = 50;
 
-export function startTask(scenario: Scenario, goals: readonly Goal[], bounds: Bounds, task: Task): TaskJob {
-  const trials = createTrials(scenario, goals);
+export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bounds, task: Task): TaskJob {
+  const scenario = withoutLines(original);
+  const trials = createTrials(original, goals);
   const work = perform();
   let outcome: Omit<TaskResult, 'schedules'> = {};
   return {
@@ -104,6 +106,8 @@ export function startTask(scenario: Scenario, goals: readonly Goal[], bounds: Bo
     const recorder = createCoverageRecorder();
     recorder.add(trial, { after: 0 });
     const { length } = candidates;
-    return { seed, profile: profileOf(scenario), candidates: length, singleFaults: length + ends, seen: recorder.seen };
+    const profile = profileOf(scenario);
+    const openings = openingsOf(scenario, bounds, profile);
+    return { seed, profile, openings, candidates: length, singleFaults: length + ends, seen: recorder.seen };
   }
 }

@@ -61,7 +61,14 @@ const SPARE_EVENTS = 100;
 /** Factor by which a run is extended to recheck an end-of-run invariant. */
 const EXTENSION_FACTOR = 4;
 
-export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials {
+/** Returns a scenario with the same runs, which is faster because it does not track the lines of a user's code. */
+export function withoutLines(scenario: Scenario): Scenario {
+  const model = scenario.world.model.withoutLines?.();
+  return model === undefined ? scenario : { ...scenario, world: { ...scenario.world, model } };
+}
+
+export function createTrials(original: Scenario, goals: readonly Goal[]): Trials {
+  const scenario = withoutLines(original);
   const header = headerOf(scenario);
   let options: WorldOptions = {};
   let count = 0;
@@ -73,6 +80,13 @@ export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials
   const safetyGoals = goals.filter(({ needsEnd }) => !needsEnd);
   // A goal about the end can rely on the times of operations, such as a last read after all faults.
   const goalsFor = ({ timesUs }: Variation = {}): readonly Goal[] => (timesUs === undefined ? goals : safetyGoals);
+  /** A run that has been forked or amended proves no failure, so a failure is repeated from the start. */
+  const confirmed = (trial: TrialResult, variation?: Variation): TrialResult => {
+    if (!trialFailed(trial)) return trial;
+    const faults = trial.faults.map(({ arrivalUs: _, ...fault }: SearchFault & { arrivalUs?: number }) => fault);
+    const fresh = tryRun(withVariation(original, variation), faults, goalsFor(variation));
+    return isVaried(variation) ? { ...fresh, variation } : fresh;
+  };
   const specOf = (faults: readonly SearchFault[]): WorldSpec => withFaults(scenario, faults).world;
   const prefixAt = (world: World): Prefix => ({
     run(faults, untilUs, skipGoals) {
@@ -80,6 +94,7 @@ export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials
       runBefore(world, untilUs);
       const fork = forkWorld(world, specOf(faults), options);
       const trial = run(faults, skipGoals === true ? [] : goals, fork);
+      if (trialFailed(trial)) return confirmed(trial);
       return fork === undefined ? trial : { ...trial, shared: { source: world, events: world.log.length } };
     },
     branch: (faults) => prefixAt(forkWorld(world, specOf(faults), options) ?? createWorld(specOf(faults), options)),
@@ -98,12 +113,16 @@ export function createTrials(scenario: Scenario, goals: readonly Goal[]): Trials
       try {
         finish();
       } catch (error) {
-        return { faults: followed.schedule.faults, trace: EMPTY_TRACE, defect: messageOf(error) };
+        const { faults, variation } = followed.schedule;
+        return confirmed({ faults, trace: EMPTY_TRACE, defect: messageOf(error) }, variation);
       }
       const { world, schedule } = followed;
       const checked = world.over === undefined ? safetyGoals : goalsFor(schedule.variation);
       const varied = withVariation(scenario, schedule.variation);
-      return checkGoals(varied, schedule.faults, checked, world, traceOf(header, world.log));
+      return confirmed(
+        checkGoals(varied, schedule.faults, checked, world, traceOf(header, world.log)),
+        schedule.variation,
+      );
     },
     get count() {
       return count;

@@ -6,6 +6,7 @@
  */
 import type { FaultSpec, MessageRule, WorkloadItem, WorldSpec } from './api/spec';
 import { KIND } from './event';
+import type { EventDetails } from './event';
 import { messageRules } from './faults';
 import { linkSlot } from './network';
 import {
@@ -18,10 +19,12 @@ import {
   positionOfEntry,
   RANK_END,
   RANK_FAULT,
+  RANK_ORDINARY,
   retime,
+  TIMER,
 } from './queue';
 import { ruleMatches } from './sending';
-import { indexOf, schedule } from './state';
+import { DELIVERED, indexOf, schedule } from './state';
 import type { WorldState } from './state';
 
 /** Applies to the world for which it was planned, or to a clone of it. */
@@ -41,6 +44,7 @@ export function planAmendment(world: WorldState, spec: WorldSpec): Amendment | u
   if (spec.faults.length > faults.length && world.nodes.some(({ bornAt }) => bornAt < 0)) return undefined;
   const changes: (Amendment | undefined)[] = [];
   const addedCounts: number[] = [];
+  const copyTimes = new Set<number>();
   spec.faults.forEach((fault, at) => {
     const old = faults[at];
     if (fault === old) return;
@@ -48,7 +52,9 @@ export function planAmendment(world: WorldState, spec: WorldSpec): Amendment | u
       return void changes.push(old ? changeEnd(world, at, old, fault) : add(world, at, fault));
     const sends = matchingSends(world, fault);
     if (old === undefined) addedCounts.push(sends.length);
-    changes.push(changeRule(world, old, fault, sends));
+    const send = sends[(fault.nth ?? 1) - 1];
+    const isLateCopy = old === undefined && fault.kind === 'duplicate' && send !== undefined;
+    changes.push(isLateCopy ? addCopy(world, spec, fault, send, copyTimes) : changeRule(world, old, fault, send));
   });
   if (spec.workload !== workload)
     spec.workload.forEach((item, at) => {
@@ -144,22 +150,55 @@ function changeRule(
   world: WorldState,
   old: FaultSpec | undefined,
   rule: MessageFault,
-  sends: readonly number[],
+  send: number | undefined,
 ): Amendment | undefined {
   if (old !== undefined && !differOnlyIn(old, rule, ['byUs', 'afterUs'])) return undefined;
-  const send = sends[(rule.nth ?? 1) - 1];
   if (send === undefined) return NO_CHANGE;
   if (rule.kind !== 'delay' || rule.nth === undefined) return undefined;
-  const { log, network } = world;
-  const link = network.properties[linkSlot(network, log.node[send]!, log.receiverOf(send))]!;
-  const hasOtherRule = world.spec.faults.some((other) => other.kind === 'duplicate' && sendOf(other) === send);
-  if (link.ordered === true || link.duplicate > 0 || hasOtherRule) return undefined;
+  if (!isOnlyCopy(world, world.spec.faults, send)) return undefined;
   return moveEntry(world, packEntry(DELIVER, send), rule.byUs - (old?.kind === 'delay' ? old.byUs : 0));
+}
 
-  function sendOf(other: MessageRule): number | undefined {
-    const matched = matchingSends(world, other);
-    return other.nth === undefined ? matched.find((each) => each === send) : matched[other.nth - 1];
-  }
+/** Whether a message has no duplicate, and its time does not affect other messages of its link. */
+function isOnlyCopy(world: WorldState, faults: readonly FaultSpec[], send: number): boolean {
+  const { log, network, nodes } = world;
+  const [from, to] = [log.node[send]!, log.receiverOf(send)];
+  const link = network.properties[linkSlot(network, from, to)]!;
+  const isDuplicated = (rule: FaultSpec): boolean =>
+    rule.kind === 'duplicate' &&
+    ruleMatches(rule, nodes[from]!.id, nodes[to]!.id, log.typeOf(send)) &&
+    (rule.nth === undefined || matchingSends(world, rule)[rule.nth - 1] === send);
+  return link.ordered !== true && link.duplicate === 0 && !faults.some(isDuplicated);
+}
+
+/** Duplicates a message that is in flight or was delivered. `times` collects the arrival times of the new duplicates. */
+function addCopy(
+  world: WorldState,
+  { faults }: WorldSpec,
+  rule: Extract<FaultSpec, { readonly kind: 'duplicate' }>,
+  send: number,
+  times: Set<number>,
+): Amendment | undefined {
+  const { log, queue, nowUs } = world;
+  const others = faults.filter((other) => other !== rule);
+  if (rule.nth === undefined || rule.afterUs === undefined || !isOnlyCopy(world, others, send)) return undefined;
+  // Such a crash would have dropped the duplicate.
+  if (others.some((other) => other.kind === 'crash' && (other.loseSentUs ?? 0) > 0)) return undefined;
+  const end = log.partner[send]!;
+  const isDelivered = log.kind[end] === KIND.deliver;
+  const firstUs = isDelivered
+    ? ((log.detail(end) as EventDetails['deliver']).arrived ?? log.t[end])
+    : arrivalUs(world, send);
+  if (firstUs === undefined || (!isDelivered && firstUs <= nowUs)) return undefined;
+  const dueUs = firstUs + rule.afterUs;
+  // Simultaneous messages and timers run in the order of their creation, which a new queue entry cannot express.
+  const isTied = queue.due.subarray(0, queue.size).some((us, i) => us === dueUs && kindOf(queue.entry[i]!) <= TIMER);
+  if (dueUs <= nowUs || isTied || times.has(dueUs)) return undefined;
+  times.add(dueUs);
+  return (target) => {
+    target.copies.set(log.num[send]!, isDelivered ? DELIVERED + 1 : 2);
+    schedule(target, RANK_ORDINARY, dueUs, DELIVER, send);
+  };
 }
 
 function moveOperation(world: WorldState, at: number, item: WorkloadItem): Amendment | undefined {

@@ -104,6 +104,13 @@ test('replaces several faults with one', slow, async () => {
   expect((await shrink(scenario, found, DRIVER)).faults).toHaveLength(1);
 });
 
+test('tries the partitions with a client on each side first', slow, () => {
+  const { found } = search(knownBug('chain-local-read').scenario, 30);
+  expect(found!.faults).toMatchObject([
+    { cut: { groups: [['s1', 'alice'], expect.arrayContaining(['master', 'bob'])] } },
+  ]);
+});
+
 fullTest('finds a stale read in Raft, which needs a partition that the clients do not see', async () => {
   const source = knownBug('raft-local-read');
   const found = search(source.scenario, 2_000).found!;

@@ -37,7 +37,8 @@ test.each(IDS)('%s: faults that are added and ended at random steps', { tags: 's
       if (current === undefined || run.world.nowUs + 2 >= untilUs) continue;
       if (random.chance(0.1)) injector.end(() => random.chance(0.7));
       if (random.chance(0.05)) injector.moveNextOperation();
-      if (random.chance(0.15)) injector.inject(random.pick(bounds.only), current);
+      if (random.chance(0.05)) injector.addOutage(random.pick(['partition', 'crash', 'pause']), current.node);
+      if (random.chance(0.1)) injector.addNoise(random.pick(['lose', 'delay', 'duplicate', 'crash']), current);
     }
     const { faults, variation } = run.schedule;
     const fresh = tryRun(withVariation(scenario, variation), faults, []).trace;

@@ -5,9 +5,12 @@ import { startExploring } from '../../src/explore/explore';
 import { goalsOf } from '../../src/explore/goal';
 import { createPlan } from '../../src/explore/plan';
 import { searchInThreads } from '../../src/explore/threads';
+import { tryRun, withoutLines } from '../../src/explore/try-run';
 import { createProtocolLoader } from '../../src/own/loader';
+import { hashTrace } from '../../src/trace/hash';
 import { fakeWorker } from '../own/fake-worker';
 import { createTestEngine, scenarioOf } from '../own/protocols';
+import { knownBug, PROTOCOLS } from './known-bugs';
 
 const SAVER = `import { Node } from './faultline';
 export class Saver extends Node {
@@ -42,4 +45,12 @@ test('threads find the same error in user code as a single thread', { tags: 'slo
     bounds,
   ).done;
   expect(plan.found).toEqual(job.found);
+});
+
+test.each(PROTOCOLS)('%s has the same hash without the lines of its code', { tags: 'slow' }, (name) => {
+  const { scenario } = knownBug(name);
+  const faults = [{ kind: 'crash', node: scenario.world.nodes[0]!.id, atUs: 15_000, restartUs: 500_000 } as const];
+  const fast = withoutLines(scenario);
+  expect(fast.world.model).not.toBe(scenario.world.model);
+  expect(hashTrace(tryRun(fast, faults, []).trace)).toBe(hashTrace(tryRun(scenario, faults, []).trace));
 });

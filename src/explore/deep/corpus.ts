@@ -55,6 +55,9 @@ function costOf({ schedule, atUs }: Witness, spanUs: number): number {
   return 1 + schedule.faults.length + (8 * atUs) / spanUs;
 }
 
+/** Each pick has one of these limits, because the many witnesses with many faults would crowd out the simple ones. */
+const MAX_FAULTS = [1, 3, Infinity];
+
 interface Entry {
   readonly slot: number;
   witness: Witness;
@@ -91,9 +94,10 @@ export class Corpus {
 
   /** Prefers simple witnesses of rare features that have not been continued yet. */
   pick(random: Random): Witness | undefined {
-    if (this.entries.length === 0) return undefined;
-    const sample = Array.from({ length: SAMPLE_SIZE }, () => random.pick(this.entries));
-    const entry = random.pickWeighted(sample, ({ slot, witness, timesPicked }) => {
+    const maxFaults = random.pick(MAX_FAULTS);
+    const entries = this.entries.filter(({ witness }) => witness.schedule.faults.length <= maxFaults);
+    if (entries.length === 0) return undefined;
+    const entry = random.pickWeighted(entries, ({ slot, witness, timesPicked }) => {
       const cost = costOf(witness, this.spanUs);
       return 1 / ((this.features[slot]! + 3 * timesPicked) * cost * cost);
     });
@@ -101,6 +105,3 @@ export class Corpus {
     return entry.witness;
   }
 }
-
-/** The number of entries among which one is picked, so that the cost does not grow with the corpus. */
-const SAMPLE_SIZE = 64;

@@ -1,5 +1,5 @@
 /** The tasks of the deep search, which samples schedules with many faults. walk.ts chooses the faults. */
-import { createWorld, runBefore, step as runStep } from '../../kernel/world';
+import { createWorld, runBefore, step as runStep, worldView } from '../../kernel/world';
 import type { Scenario } from '../../scenario/scenario';
 import type { Bounds } from '../candidate';
 import type { Goal } from '../goal';
@@ -7,8 +7,9 @@ import { Random } from '../random';
 import { trialFailed } from '../try-run';
 import type { TrialResult, Trials } from '../try-run';
 import type { Frequencies, Observations, Witness } from './corpus';
+import { simplePartitions } from './partitions';
 import { SteeredRun } from './steered-run';
-import type { Schedule } from './steered-run';
+import type { DeepFault } from './steered-run';
 import { StepReader } from './steps';
 import type { Step } from './steps';
 import { Walk } from './walk';
@@ -20,6 +21,8 @@ export interface RunProfile {
   readonly steps: number;
   readonly shapes: number;
   readonly spanUs: number;
+  /** The time at which the first operation returns, or 0. The system has started by then. */
+  readonly readyUs: number;
 }
 
 export interface DeepTask {
@@ -30,6 +33,8 @@ export interface DeepTask {
   readonly frequencies: Frequencies;
   /** The witnesses to continue; undefined stands for the start of the run. */
   readonly starts: readonly (Witness | undefined)[];
+  /** The faults to try alone first. */
+  readonly openings: readonly DeepFault[];
 }
 
 /** The walks of one start share the run up to it. */
@@ -37,6 +42,7 @@ export const WALKS_PER_START = 2;
 const MAX_FAULTS = 64;
 /** Within a limit, a walk may add this many further faults. Its failure counts if it does not need them. */
 const SPARE_FAULTS = 6;
+const MAX_OPENINGS = 40;
 const MAX_SEED = 1_000;
 
 export function profileOf({ world: spec }: Scenario): RunProfile {
@@ -52,7 +58,21 @@ export function profileOf({ world: spec }: Scenario): RunProfile {
     shapes.add(step.shape);
     spanUs = Math.max(spanUs, world.nowUs);
   }
-  return { events: world.log.length, steps, shapes: Math.max(1, shapes.size), spanUs };
+  const readyUs = worldView(world).operations.find(({ status }) => status === 'ok')?.returnedUs ?? 0;
+  return { events: world.log.length, steps, shapes: Math.max(1, shapes.size), spanUs, readyUs };
+}
+
+/**
+ * Returns the lasting partitions that a search tries first. Each is a small target for a random draw, and the exhaustive
+ * search of a long run does not reach it.
+ */
+export function openingsOf({ world }: Scenario, bounds: Bounds, { readyUs, spanUs }: RunProfile): DeepFault[] {
+  if (bounds.isDeep !== true || bounds.faults === 0 || !bounds.only.includes('partition')) return [];
+  const names = world.nodes.map(({ id }) => id);
+  const partitions = [readyUs + 1, readyUs + Math.ceil((spanUs - readyUs) / 4)]
+    .filter((atUs) => atUs < bounds.untilUs)
+    .flatMap((atUs) => simplePartitions(names, bounds, atUs));
+  return partitions.slice(0, MAX_OPENINGS).map((partition) => ({ ...partition, untilUs: world.untilUs + 1 }));
 }
 
 /** Yields after each walk. */
@@ -60,7 +80,7 @@ export function* searchDeeply(
   scenario: Scenario,
   goals: readonly Goal[],
   bounds: Bounds,
-  { number, profile, frequencies, starts }: DeepTask,
+  { number, profile, frequencies, starts, openings }: DeepTask,
   trials: Trials,
   observations: Observations,
 ): Generator<void, TrialResult | undefined, void> {
@@ -77,6 +97,13 @@ export function* searchDeeply(
     // The scenario's own faults are timed to its operations, such as a failover that an operator starts after a crash.
     movesOperations: varies && scenario.world.faults.length === 0,
   };
+  for (const fault of openings) {
+    const run = SteeredRun.start(scenario, { faults: [fault], variation: {} });
+    const walk = new Walk({ ...setting, healingShare: 0 }, run, StepReader.startingAt(run.world), random, observations);
+    const trial = trials.follow(() => walk.watch(), run);
+    yield;
+    if (trialFailed(trial)) return trial;
+  }
   for (const witness of starts) {
     const variation = varies && random.chance(0.5) ? { seed: 1 + random.below(MAX_SEED) } : {};
     const start = SteeredRun.start(scenario, witness?.schedule ?? { faults: [], variation });
@@ -88,10 +115,7 @@ export function* searchDeeply(
       const trial = trials.follow(() => walk.finish(focus), run);
       yield;
       if (!trialFailed(trial)) continue;
-      // Only a fresh run proves a failure.
-      const repeated = trials.run(plainFaults(run.schedule), run.schedule.variation);
-      if (!trialFailed(repeated)) continue;
-      const failure = bounds.isDeep === true ? repeated : yield* withoutSpareFaults(repeated, trials);
+      const failure = bounds.isDeep === true ? trial : yield* withoutSpareFaults(trial, trials);
       if (bounds.isDeep === true || failure.faults.length <= bounds.faults) return failure;
     }
   }
@@ -122,8 +146,4 @@ function runToStep(run: SteeredRun, reader: StepReader, { event, atUs }: Witness
   let step: Step | undefined;
   while (run.world.log.length <= event && runStep(run.world)) step = reader.read(run.world);
   return step;
-}
-
-function plainFaults({ faults }: Schedule): Schedule['faults'] {
-  return faults.map(({ arrivalUs: _, ...fault }) => fault);
 }

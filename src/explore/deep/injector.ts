@@ -3,14 +3,13 @@ import { addTo } from '../../base/collections';
 import { KIND } from '../../kernel/event';
 import { arrivalOf, worldView } from '../../kernel/world';
 import { headerOf } from '../../scenario/run/run';
-import type { ExploredFaultKind } from '../../scenario/explore-options';
 import type { Scenario } from '../../scenario/scenario';
 import { traceOf } from '../../trace/trace';
 import type { Bounds } from '../candidate';
-import { partitionBetween } from '../choices';
 import { diskVariants, powerCutCandidates } from '../power-cuts';
 import type { Random } from '../random';
 import { withVariation } from '../variation';
+import { drawPartition } from './partitions';
 import type { DeepFault, SteeredRun } from './steered-run';
 import type { Step } from './steps';
 
@@ -23,6 +22,12 @@ export interface Setting {
   readonly spanUs: number;
 }
 
+/** As an outage, a crash lasts. As noise, the node restarts immediately, which only erases its memory. */
+export type Outage = 'partition' | 'crash' | 'pause';
+export type Noise = 'crash' | 'power-cut' | 'delay' | 'duplicate' | 'lose';
+
+/** The share of outages that end the active ones, as when a partition follows the leader. */
+const REPLACING_SHARE = 0.75;
 /** The shortest drawn duration is the longest one, halved this many times. */
 const DURATION_OCTAVES = 6;
 /** Each power cut repeats the run twice: to list the unsynced changes, and to lose them. */
@@ -48,8 +53,17 @@ export class Injector {
     return this.run.world.nowUs + 1;
   }
 
-  inject(kind: ExploredFaultKind, step: Step): void {
-    this.add(this.faultsFor(kind, step));
+  /** Returns whether the outage applies to the node. */
+  addOutage(kind: Outage, node: number): boolean {
+    const faults = this.outage(kind, this.names[node]!);
+    if (faults.length === 0) return false;
+    if (this.random.chance(REPLACING_SHARE)) this.end((fault) => 'atUs' in fault);
+    this.add(faults);
+    return true;
+  }
+
+  addNoise(kind: Noise, step: Step): void {
+    this.add(this.noise(kind, step));
   }
 
   /** Delays or loses the messages of a step that the slow node receives or sends. */
@@ -119,18 +133,23 @@ export class Injector {
       this.run.amend({ faults: [...faults, ...added].slice(0, this.setting.maxFaults) });
   }
 
-  private faultsFor(kind: ExploredFaultKind, step: Step): DeepFault[] {
-    const { random, atUs } = this;
-    const node = this.names[step.node]!;
+  private outage(kind: Outage, node: string): DeepFault[] {
+    const { random, atUs, names } = this;
+    const endUs = random.chance(0.5) ? this.horizonUs : this.drawEndUs();
+    if (!this.isTarget(node)) return [];
+    if (kind === 'crash') return this.crashes(node, 0, endUs);
+    if (kind === 'pause') return [{ kind, node, atUs, forUs: endUs - atUs }];
+    const partition = drawPartition(node, names, this.setting.bounds, atUs, random);
+    return partition === undefined ? [] : [{ ...partition, untilUs: endUs }];
+  }
+
+  private noise(kind: Noise, step: Step): DeepFault[] {
+    const { random } = this;
     switch (kind) {
       case 'crash':
-        return this.crashes(node);
+        return this.crashes(this.names[step.node]!, random.pick([0, 0, 0, 0.5, 1]), this.atUs + 1);
       case 'power-cut':
         return this.powerCut(step);
-      case 'pause':
-        return this.isTarget(node) ? [{ kind, node, atUs, forUs: this.drawEndUs() - atUs }] : [];
-      case 'partition':
-        return this.partition(random.chance(0.8) ? node : random.pick(this.names));
       case 'delay':
         return random.chance(0.3) ? this.slowDown(kind, step) : this.messageFaults(kind, step);
       case 'duplicate':
@@ -152,12 +171,10 @@ export class Injector {
     return this.random.chance(0.5) ? this.horizonUs : Math.min(this.horizonUs, this.atUs + this.drawDurationUs());
   }
 
-  /** Crashes the node, and sometimes others with it. Most restart immediately, which only erases their memory. */
-  private crashes(node: string): DeepFault[] {
+  /** Crashes the node, and a share of the others with it. */
+  private crashes(node: string, share: number, restartUs: number): DeepFault[] {
     const { random, atUs } = this;
     const { nodes } = worldView(this.run.world);
-    const share = random.pick([0, 0, 0, 0.5, 1]);
-    const restartUs = random.chance(0.6) ? atUs + 1 : this.drawEndUs();
     return nodes.flatMap(({ id, up }): DeepFault[] =>
       up && this.isTarget(id) && !this.setting.bounds.clients.includes(id) && (id === node || random.chance(share))
         ? [{ kind: 'crash', node: id, atUs, restartUs }]
@@ -178,20 +195,6 @@ export class Injector {
     if (fault?.kind !== 'power-cut') return [];
     const restartAfterUs = bounds.restartAfterUs ?? Math.max(2, Math.floor((this.drawEndUs() - this.atUs) / 4));
     return [{ ...fault, restartAfterUs }];
-  }
-
-  /** Separates a group around the node from all other nodes, from the other servers, or from one node. */
-  private partition(node: string): DeepFault[] {
-    const { random, names } = this;
-    const { servers } = this.setting.bounds;
-    if (!this.isTarget(node)) return [];
-    const members = servers.includes(node) && servers.length > 1 && random.chance(0.75) ? servers : names;
-    const share = random.pick([0, 0, 0.25, 0.5]);
-    const group = members.filter((each) => each === node || (this.isTarget(each) && random.chance(share)));
-    const others = members.filter((each) => !group.includes(each));
-    if (others.length === 0) return [];
-    const rest = random.chance(0.25) ? [random.pick(others)] : others;
-    return [{ ...partitionBetween(group, rest, names, this.atUs), untilUs: this.drawEndUs() }];
   }
 
   /** Affects all messages to the node. With delays, it acts on stale information and then receives stale messages. */
@@ -224,10 +227,10 @@ export class Injector {
     for (let i = 0; i < log.length; i++)
       if (log.kind[i] === KIND.deliver && log.node[i] === node) addTo(byType, log.label[i]!, i);
     const share = random.pick([0.5, 1]);
-    return [...byType.values()].flatMap((deliveries) => {
+    return random.shuffled([...byType.values()]).flatMap((deliveries, order) => {
       if (!random.chance(share)) return [];
       const send = log.partner[random.pick(deliveries)]!;
-      return this.messageFault('duplicate', send, this.atUs, log.t[log.partner[send]!]);
+      return this.messageFault('duplicate', send, this.atUs + order, log.t[log.partner[send]!]);
     });
   }
 
@@ -237,8 +240,11 @@ export class Injector {
     const { random } = this;
     const [first, share, endUs] = [random.pick(sends), random.pick([0, 0.5, 1]), this.drawEndUs()];
     const dueUs = kind === 'duplicate' && random.chance(0.3) ? 0 : endUs;
-    return sends.flatMap((send) =>
-      send === first || random.chance(share) ? this.messageFault(kind, send, dueUs) : [],
+    // Duplicates with different times can be added without repeating the run.
+    return sends.flatMap((send, i) =>
+      send === first || random.chance(share)
+        ? this.messageFault(kind, send, kind === 'duplicate' ? dueUs - i : dueUs)
+        : [],
     );
   }
 
