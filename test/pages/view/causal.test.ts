@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
+import { DIVERGING_LOGS, DIVERGING_WORKLOAD } from '../../own/diverging-logs';
+import { runProtocol } from '../../own/protocols';
 import { shapesOf } from '../../shapes';
 
 let stage: Stage;
@@ -77,6 +79,23 @@ test('navigates to causes and effects, and lists and draws the causal chain', as
   await expect.poll(() => why.innerText()).toMatch(/from shop to alice is lost[^]*the response was lost/);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
+  await view.close();
+});
+
+test('the tables of a protocol with many fields do not cover Why in a low window', async () => {
+  const { trace } = runProtocol(DIVERGING_LOGS, DIVERGING_WORKLOAD);
+  const view = await stage.open({ trace, width: 1100, height: 420, first: true, query: '&story' });
+  await view.page.keyboard.press('v');
+  await view.page.keyboard.press('w');
+  await view.page.locator('.why-answer').waitFor();
+  await view.page.locator('.figures .figure').first().waitFor();
+  const { overflowPx, share } = await view.page.locator('.figures').evaluate((figures) => ({
+    overflowPx: figures.scrollHeight - figures.clientHeight,
+    share: figures.scrollHeight / figures.parentElement!.clientHeight,
+  }));
+  // The tables are higher than their usual share of the side area, and their box still contains them.
+  expect(share).toBeGreaterThan(0.62);
+  expect(overflowPx).toBeLessThanOrEqual(1);
   await view.close();
 });
 
