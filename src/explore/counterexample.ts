@@ -10,11 +10,13 @@ import { standaloneText, withoutSections } from '../scenario/parse/standalone';
 import { entryAt, readYaml } from '../scenario/parse/yaml-tree';
 import { formatDuration } from '../scenario/schema/units';
 import { countText } from '../base/count';
+import { KIND, nodeOf } from '../trace/trace';
+import type { EventDetails, Trace } from '../trace/trace';
 import { faultLines, quoteIfNeeded } from './describe-fault';
-import { findViolation } from './goal';
+import { findViolation, goalsOf } from './goal';
 import type { Goal } from './goal';
 import type { ShrinkResult } from './shrink';
-import { faultSentences } from './summary';
+import { faultSentences, violationText } from './summary';
 
 export interface SourceScenario {
   readonly text: string;
@@ -23,8 +25,8 @@ export interface SourceScenario {
   readonly files?: Files | undefined;
   /** Whether the search ignored the faults in the file. */
   readonly withoutFaults: boolean;
-  /** Keeps all nodes and the latencies, which are otherwise simplified where the failure allows it. */
-  readonly keepsNodes?: boolean;
+  /** Writes a regression test, which expects the scenario's guarantees and so fails until the protocol is fixed. */
+  readonly asTest?: boolean;
 }
 
 /**
@@ -42,21 +44,37 @@ export function counterexampleText(
   let simplifications: Simplifications = seed === source.scenario.world.seed ? {} : { seed: String(seed) };
   let best = buildFile(source, shrunk, goal, simplifications, extend);
   // Without a node, user code can fail for another reason.
-  if (best === undefined || source.keepsNodes === true || shrunk.error !== undefined) return best;
-  const { nodes } = source.scenario.world;
+  if (best === undefined || shrunk.error !== undefined) return best?.text;
   const attempt = (extra: Simplifications): boolean => {
-    const text = buildFile(source, shrunk, goal, { ...simplifications, ...extra }, extend);
-    if (text !== undefined) [best, simplifications] = [text, { ...simplifications, ...extra }];
-    return text !== undefined;
+    const file = buildFile(source, shrunk, goal, { ...simplifications, ...extra }, extend);
+    if (file !== undefined) [best, simplifications] = [file, { ...simplifications, ...extra }];
+    return file !== undefined;
   };
   if (source.scenario.world.network.latency.kind !== 'constant')
     attempt({ network: '{ latency: 10ms }', ...(seed === 1 ? {} : { seed: '1' }) });
-  let needed = nodes;
-  for (const node of [...nodes].reverse()) {
-    const fewer = needed.filter((each) => each !== node);
+  let needed = source.scenario.world.nodes;
+  for (const client of idleClients(source.scenario, best.trace).reverse()) {
+    const fewer = needed.filter(({ id }) => id !== client);
     if (attempt({ nodes: nodesText(source, fewer) })) needed = fewer;
   }
-  return best;
+  return best.text;
+}
+
+/** Returns the clients that take no part in a run. All servers stay, because fewer servers are another system. */
+function idleClients({ world: { model, nodes } }: Scenario, trace: Trace): string[] {
+  const roles = Object.values(model.operations).flatMap(({ role, otherRoles = [] }) => [role, ...otherRoles]);
+  const roleOf = new Map(nodes.map(({ id, role }) => [id, role]));
+  const active = new Set<string>();
+  // A role whose nodes call each other is replicated, even if it has operations.
+  const replicated = new Set<string>();
+  for (let i = 0; i < trace.length; i++) {
+    if (trace.kind[i] === KIND.invoke) active.add(nodeOf(trace, i));
+    if (trace.kind[i] !== KIND.send) continue;
+    const [from, to] = [nodeOf(trace, i), (trace.detail(i) as EventDetails['send']).to];
+    active.add(from).add(to);
+    if (roleOf.get(from) === roleOf.get(to)) replicated.add(roleOf.get(to)!);
+  }
+  return nodes.flatMap(({ id, role }) => (roles.includes(role) && !replicated.has(role) && !active.has(id) ? id : []));
 }
 
 export interface ExtendPaths {
@@ -65,7 +83,7 @@ export interface ExtendPaths {
   readonly old: string;
 }
 
-/** Top-level keys with simplified values: a constant latency, and only the required nodes. */
+/** Top-level keys with simplified values: a constant latency, and no idle clients. */
 type Simplifications = { readonly [key in 'network' | 'seed' | 'nodes']?: string };
 
 function nodesText({ scenario: { world } }: SourceScenario, needed: Scenario['world']['nodes']): string {
@@ -79,8 +97,8 @@ function buildFile(
   goal: Goal,
   simplifications: Simplifications,
   extend: ExtendPaths | undefined,
-): string | undefined {
-  const { text, models, files } = source;
+): { readonly text: string; readonly trace: Trace } | undefined {
+  const { text, files } = source;
   const keys = Object.entries(simplifications).map(([key, value]) => `${key}: ${value}`);
   if (extend !== undefined) {
     const extension = [
@@ -95,7 +113,8 @@ function buildFile(
       at: extend.at,
       read: (path) => (path === extend.old ? text : files?.read(path)),
     };
-    if (reproduces(extension, models, withSource, goal)) return extension;
+    const trace = failingTrace({ ...source, text: extension, files: withSource }, goal);
+    if (trace !== undefined) return { text: extension, trace };
   }
   const standalone = (source.scenario.extended ?? []).length === 0 ? text : standaloneText(text, files);
   const kept =
@@ -115,21 +134,19 @@ function buildFile(
     ]);
   if (kept === undefined) return undefined;
   const fullCopy = `${kept.trimEnd()}\n${[...keys, ...changedLines(source, shrunk, goal, false)].join('\n')}\n`;
-  return reproduces(fullCopy, models, files, goal) ? fullCopy : undefined;
+  const trace = failingTrace({ ...source, text: fullCopy }, goal);
+  return trace && { text: fullCopy, trace };
 }
 
-function changedLines(
-  source: SourceScenario,
-  shrunk: ShrinkResult,
-  { id, expectation }: Goal,
-  isExtension: boolean,
-): string[] {
+function changedLines(source: SourceScenario, shrunk: ShrinkResult, goal: Goal, isExtension: boolean): string[] {
   const { scenario, withoutFaults } = source;
   const added = faultLines(shrunk.faults).map((line) => `- ${line}`);
   const existing = withoutFaults ? [] : scenario.faultSpans.map((span) => `- ${itemSource(source, span)}`);
   const description = faultSentences(shrunk).join('; ');
   const cause = shrunk.faults.length === 0 ? '' : ` by ${countText(shrunk.faults.length, 'fault')}`;
-  const title = `${scenario.title} · ${shrunk.error === undefined ? `${id} is broken${cause}` : 'the code fails'}`;
+  const failure = shrunk.error === undefined ? `${violationText(goal)}${cause}` : 'the code fails';
+  const title = `${scenario.title} · ${source.asTest ? 'regression test' : failure}`;
+  const expectations = source.asTest ? guaranteesOf(source, goal) : goal.expectation && [goal.expectation];
   return [
     `title: ${JSON.stringify(title.length <= MAX_TITLE_CHARS ? title : scenario.title)}`,
     ...(description === ''
@@ -150,10 +167,27 @@ function changedLines(
     ...(added.length + existing.length === 0
       ? ['faults: []']
       : ['faults:', ...[...existing, ...added].map((line) => `  ${line}`)]),
-    ...(expectation === undefined ? [] : ['expect:', `  - ${expectation}`]),
+    ...(expectations
+      ? [`expect:${expectations.length === 0 ? ' []' : ''}`, ...expectations.map((each) => `  - ${each}`)]
+      : []),
     // The inherited notes describe a different run.
     ...(isExtension && scenario.notes.length > 0 ? ['notes: []'] : []),
   ];
+}
+
+/**
+ * Returns the expectations that a fixed protocol meets: the goal, and the scenario's other guarantees. Events and the
+ * end of the run depend on the operations and faults, which have changed.
+ */
+function guaranteesOf(source: SourceScenario, goal: Goal): string[] {
+  const { goals, withoutFaults } = goalsOf(source.scenario);
+  const kept = withoutFaults ? [] : goals.filter(({ id, needsEnd }) => !needsEnd || id === goal.id);
+  const texts = [...kept, goal].flatMap(({ id, expectation, property }) => {
+    if (property.kind === 'invariant') return `holds: ${id}`;
+    if (expectation !== undefined) return expectation.replace(/^not(.)/, (_, first: string) => first.toLowerCase());
+    return property.kind === 'expectation' ? itemSource(source, property.expectation.span) : [];
+  });
+  return [...new Set(texts)];
 }
 
 function keepsWholeWorkload({ scenario }: SourceScenario, { operations, moved = [] }: ShrinkResult): boolean {
@@ -187,20 +221,20 @@ function itemSource({ text, scenario: { extended = [] } }: SourceScenario, { sta
   ].join('\n');
 }
 
-/** Parses and runs the text, to verify that it reproduces the failure. */
-function reproduces(text: string, models: readonly Model[], files: Files | undefined, goal: Goal): boolean {
+/** Parses and runs a file. Returns its trace if it reproduces the failure. */
+function failingTrace({ text, models, files, asTest }: SourceScenario, goal: Goal): Trace | undefined {
   const { scenario } = parseScenario(text, models, files);
-  if (scenario === undefined) return false;
+  if (scenario === undefined) return undefined;
   const { trace, expectations, end } = runScenario(scenario);
-  if (end.error !== undefined && goal.property.kind !== 'error') return false;
+  if (end.error !== undefined && goal.property.kind !== 'error') return undefined;
   // An expectation about a node cannot be judged once that node has been removed.
   const { property } = goal;
   if (
     property.kind === 'expectation' &&
     !nodesNamedIn(property.expectation).every((id) => trace.header.nodes.some((node) => node.id === id))
   )
-    return false;
-  return findViolation(goal, trace) >= 0 && expectations.every(({ ok }) => ok);
+    return undefined;
+  return findViolation(goal, trace) >= 0 && (asTest || expectations.every(({ ok }) => ok)) ? trace : undefined;
 }
 
 function nodesNamedIn(expectation: Expectation): readonly string[] {

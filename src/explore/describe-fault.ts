@@ -92,14 +92,19 @@ export function faultSentence(fault: SearchFault): string {
       return `${span(fault.atUs, fault.atUs + fault.forUs)}: ${fault.node} is paused`;
     case 'partition': {
       if ('from' in fault.cut)
-        return `${span(fault.atUs, fault.untilUs)}: all messages from ${fault.cut.from.join(' and ')} to ${fault.cut.to.join(' and ')} are lost`;
+        return `${span(fault.atUs, fault.untilUs)}: all messages from ${namesText(fault.cut.from)} to ${namesText(fault.cut.to)} are lost`;
       const [group = [], rest = []] = fault.cut.groups;
-      const others = fault.isPartial ? rest.join(' and ') : 'the others';
-      return `${span(fault.atUs, fault.untilUs)}: ${group.join(' and ')} ${group.length === 1 ? 'is' : 'are'} partitioned from ${others}`;
+      const others = fault.isPartial ? namesText(rest) : 'the others';
+      return `${span(fault.atUs, fault.untilUs)}: ${namesText(group)} ${group.length === 1 ? 'is' : 'are'} partitioned from ${others}`;
     }
     default:
       return fault.kind;
   }
+}
+
+/** `s1, s2 and alice`. It lists every name, because the groups define the fault. */
+function namesText(names: readonly string[]): string {
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
 function powerCutSentence({ node, after, keep, restartAfterUs, observed }: PowerCutFault): string {

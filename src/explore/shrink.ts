@@ -11,7 +11,7 @@ import type { Bounds } from './candidate';
 import type { Goal } from './goal';
 import { drawNeighbor } from './neighbors';
 import { Random } from './random';
-import { tryRun } from './try-run';
+import { tryRun, withoutLines } from './try-run';
 import type { TrialResult } from './try-run';
 import type { SearchFault } from './search-fault';
 import { withVariation } from './variation';
@@ -56,12 +56,12 @@ const NEIGHBOR_EVENTS = 20_000;
 const MAX_NEIGHBORS = 400;
 
 export function startShrinking(
-  scenario: Scenario,
+  original: Scenario,
   initialFaults: readonly SearchFault[],
   goal: Goal,
   { variation = {}, keepsDelays = false, bounds, minFaults = 1 }: ShrinkOptions = {},
 ): ShrinkJob {
-  let best: Candidate = { faults: initialFaults, operations: [...scenario.world.workload.keys()], variation };
+  let best: Candidate = { faults: initialFaults, operations: [...original.world.workload.keys()], variation };
   let trace: Trace | undefined;
   let runs = 0;
   let error: CodeProblem | undefined;
@@ -73,7 +73,7 @@ export function startShrinking(
     },
     get smallest() {
       const { faults, operations } = best;
-      const { workload } = withVariation(scenario, best.variation).world;
+      const { workload } = withVariation(original, best.variation).world;
       const moved = operations.flatMap((i) => (best.variation.timesUs?.[i] === undefined ? [] : [workload[i]!]));
       const isNeeded = moved.length > 0 || best.variation.seed !== undefined;
       return {
@@ -118,7 +118,7 @@ export function startShrinking(
 
   function* findNeighbor(): Generator<void, boolean, void> {
     if (bounds === undefined || trace === undefined || best.faults.length <= Math.max(1, minFaults)) return false;
-    const random = new Random(scenario.world.seed, runs);
+    const random = new Random(original.world.seed, runs);
     const tried = new Set<string>();
     for (let i = 0; i < MAX_NEIGHBORS && tried.size * trace.length < NEIGHBOR_EVENTS * best.faults.length; i++) {
       const faults = drawNeighbor(best.faults, trace, bounds, random);
@@ -158,6 +158,7 @@ export function startShrinking(
   /** Keeps the change if the goal is still violated. */
   function* attempt(change: Partial<Candidate>): Generator<void, boolean, void> {
     const candidate = { ...best, ...change };
+    const scenario = goal.property.kind === 'error' ? original : withoutLines(original);
     const { world } = withVariation(scenario, candidate.variation);
     const workload = candidate.operations.map((at) => world.workload[at]!);
     const run = (faults: readonly SearchFault[]): TrialResult => {

@@ -2,7 +2,7 @@
 import { countText, grouped } from '../base/count';
 import { formatTime } from '../base/time';
 import { faultSentence } from './describe-fault';
-import { NO_ERROR } from './goal';
+import type { Goal } from './goal';
 import type { SearchFailure, Progress } from './plan';
 import type { InterleavingJob } from './interleavings';
 import type { ShrinkResult } from './shrink';
@@ -13,13 +13,22 @@ export function searchProgressText(progress: Progress): string {
   return `${coverageText(progress)}; ${countText(progress.schedules, 'schedule')} so far.`;
 }
 
-export function nothingFoundText(goals: readonly string[], progress: Progress, ending: SearchEnding): string {
+/** The id of a linearizability goal names its data type, such as `register`. */
+function goalName({ id, property }: Goal): string {
+  return property.kind === 'order' ? 'linearizability' : property.kind === 'error' ? 'the code' : id;
+}
+
+export function violationText(goal: Goal): string {
+  return `${goalName(goal)} is ${goal.property.kind === 'order' ? 'violated' : 'broken'}`;
+}
+
+export function nothingFoundText(goals: readonly Goal[], progress: Progress, ending: SearchEnding): string {
   const { schedules, randomSchedules, complete, isFull } = progress;
   if (ending === 'stopped') {
     const memory = isFull ? ' The exhaustive search reached its memory limit.' : '';
     return `Unfinished: stopped after ${countText(schedules, 'schedule')}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
   }
-  const goalNames = goals.length > 1 ? `any of ${goals.join(', ')}` : goals[0] === NO_ERROR.id ? 'the code' : goals[0]!;
+  const goalNames = goals.length > 1 ? `any of ${goals.map(goalName).join(', ')}` : goalName(goals[0]!);
   const random = randomSchedules === 0 ? '' : ` Nor did ${countText(randomSchedules, 'random schedule')}.`;
   return `No schedule with up to ${countText(complete, 'fault')} breaks ${goalNames} (${grouped(schedules - randomSchedules)} tried; moments between the same two steps count once).${random}`;
 }
@@ -36,6 +45,11 @@ function coverageText({ faults, share, complete, randomSchedules }: Progress): s
   return `Tried ${parts.join(', ').replace(/, (?!.*, )/, ' and ')}`;
 }
 
+/** Reports a failure before it is shrunk, which can take longer than the search. */
+export function shrinkingText({ goal, faults }: SearchFailure): string {
+  return `Found a failure: ${violationText(goal!)} by ${countText(faults.length, 'fault')}. Shrinking it…`;
+}
+
 export function searchFailureText({ goal, defect, complete, schedules }: SearchFailure, shrunk: ShrinkResult): string {
   if (defect !== undefined) return `This is a bug in the model, not in the protocol: ${defect}`;
   const count = shrunk.faults.length;
@@ -45,12 +59,12 @@ export function searchFailureText({ goal, defect, complete, schedules }: SearchF
     const faults = count === 0 ? 'without any further fault' : `with ${countText(count, 'fault')}`;
     return `The code fails ${faults}${timing}, at ${location.file}:${location.line}: ${message}`;
   }
-  if (count === 0) return `${goal!.id} is broken without any further fault${timing}.`;
+  if (count === 0) return `${violationText(goal!)} without any further fault${timing}.`;
   const fewer =
     complete >= 1 && complete < count && shrunk.variation === undefined
       ? ` No ${complete === 1 ? 'single fault breaks' : `${complete} faults break`} it (${grouped(schedules)} tried).`
       : '';
-  return `${goal!.id} is broken by ${countText(count, 'fault')}${timing}.${fewer}`;
+  return `${violationText(goal!)} by ${countText(count, 'fault')}${timing}.${fewer}`;
 }
 
 function variationText({ variation, moved = [] }: ShrinkResult): string {

@@ -61,7 +61,7 @@ type PlainVerdict = Omit<Verdict, 'failure'> & {
   readonly failure?: Omit<NonNullable<Verdict['failure']>, 'scenario'>;
 };
 
-interface CounterexampleInput extends Pick<SourceScenario, 'text' | 'withoutFaults' | 'keepsNodes'> {
+interface CounterexampleInput extends Pick<SourceScenario, 'text' | 'withoutFaults' | 'asTest'> {
   readonly shrunk: ShrinkResult;
   readonly goal: Goal;
   readonly extend?: ExtendPaths | undefined;

@@ -27,14 +27,7 @@ export function* minimize(stage: Stage, faults: readonly SearchFault[], goal: Go
   if (!stage.faultFreeGoals.includes(goal)) while (!job.advance(1)) yield;
   const seeded = withKeys(withoutSections(stage.text, ['seed'])!, `seed: ${scenario.world.seed}\n`);
   const parse = (text: string): Scenario => parseScenario(text, MODELS, files).scenario!;
-  const source = {
-    text: seeded,
-    scenario: parse(seeded),
-    models: MODELS,
-    files,
-    withoutFaults: false,
-    keepsNodes: true,
-  };
+  const source = { text: seeded, scenario: parse(seeded), models: MODELS, files, withoutFaults: false };
   const shrunk = job.smallest;
   const text = counterexampleText(source, shrunk, goal);
   if (text === undefined) throw new Error(`the failure of ${goal.id} cannot be written as a scenario`);

@@ -41,11 +41,7 @@ export async function exploredCase(
       text,
       outcome: ending === 'complete' ? 'passed' : 'skipped',
       ...(ending === 'stopped' && { isUnfinished: true }),
-      message: nothingFoundText(
-        goals.map(({ id }) => id),
-        progress,
-        ending,
-      ),
+      message: nothingFoundText(goals, progress, ending),
     };
   const { shrunk, file } = await minimize({ ...origin, withoutFaults }, found, driver);
   return {

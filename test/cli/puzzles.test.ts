@@ -81,6 +81,25 @@ test(
   },
 );
 
+test('explore reports a failure before it shrinks it, and --as-test writes a failing test', slow, async () => {
+  write(
+    'twice.ts',
+    `import { Node } from './faultline';
+export class Server extends Node { static durable = ['starts']; starts = 0; recover() { this.starts++; } async run() { await this.sleep(10); } }
+export const always = { 'few-starts': (world) => world.one(Server).starts < 3 };`,
+  );
+  write(
+    'twice.scenario.yaml',
+    'faultline: 1\ntitle: Twice\nmodel: ./twice.ts\nuntil: 1s\nexplore: { faults: 2, only: [crash] }\n',
+  );
+  const found = await program.faultline('explore', 'twice.scenario.yaml');
+  expect(found.err).toBe('Found a failure: few-starts is broken by 2 faults. Shrinking it…\n');
+  expect(found.out).toContain('--as-test');
+  expect((await program.faultline('test', 'twice-few-starts.scenario.yaml')).status).toBe(0);
+  await program.faultline('explore', 'twice.scenario.yaml', '--as-test', '--out', 'regression.scenario.yaml');
+  expect((await program.faultline('test', 'regression.scenario.yaml')).status).toBe(1);
+});
+
 test('explore copies the code next to a result outside the working directory', slow, async () => {
   const outside = mkdtempSync(join(tmpdir(), 'faultline-outside-'));
   try {

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest';
 import { counterexampleText } from '../../src/explore/counterexample';
+import type { SourceScenario } from '../../src/explore/counterexample';
+import { faultSentence } from '../../src/explore/describe-fault';
 import { goalsOf } from '../../src/explore/goal';
+import type { SearchFault } from '../../src/explore/search-fault';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
+import { runScenario } from '../../src/scenario/run/run';
+import { filesOf, IMPORTS } from '../own/protocols';
 
 test.each(['atEnd: { node: bob, state: { orders: 1 } }', 'event: { kind: return, node: bob, status: ok }'])(
   'a counterexample keeps the node that %s names',
@@ -17,3 +22,66 @@ test.each(['atEnd: { node: bob, state: { orders: 1 } }', 'event: { kind: return,
     expect(parseScenario(written!, MODELS).scenario!.world.nodes.map(({ id }) => id)).toEqual(['bob', 'shop']);
   },
 );
+
+/** A register whose clients use only the first of three replicas. */
+const REGISTER = `${IMPORTS}
+export class Replica extends Node {
+  static names = ['s1', 's2', 's3'];
+  value: number | null = null;
+  put(value: number) { this.value = value; }
+  get() { return this.value; }
+}
+export class User extends Client {
+  static names = ['alice', 'bob', 'carol'];
+  async write({ value = 0 }) { await this.one(Replica).put(value); }
+  async read() { return this.one(Replica).get(); }
+}
+export const always = { fine: () => true };
+export const atEnd = { 'all-up': (world) => world.all(Replica).every(({ up }) => up) };`;
+const FIXED = REGISTER.replace('  put(', "  static durable = ['value'];\n  put(");
+const TEXT = `faultline: 1
+title: Register
+model: ./p.ts
+workload:
+  - { at: 0ms, client: alice, op: write, args: { value: 1 } }
+  - { at: 100ms, client: bob, op: read }
+until: 1s
+expect: [linearizable: register, holds: fine, holds: all-up]
+`;
+const CRASHES: SearchFault[] = [
+  { kind: 'crash', node: 's1', atUs: 50_000, restartUs: 60_000 },
+  { kind: 'crash', node: 's2', atUs: 50_000 },
+];
+
+function registerFile(options: Partial<SourceScenario>): string {
+  const files = filesOf({ 'p.ts': REGISTER });
+  const scenario = parseScenario(TEXT, MODELS, files).scenario!;
+  const source = { text: TEXT, scenario, models: MODELS, files, withoutFaults: false, ...options };
+  return counterexampleText(source, { faults: CRASHES, operations: [0, 1], runs: 0 }, goalsOf(scenario).goals[0]!)!;
+}
+
+function verdictsOf(text: string, code: string): boolean[] {
+  const { scenario } = parseScenario(text, MODELS, filesOf({ 'p.ts': code }));
+  return runScenario(scenario!).expectations.map(({ ok }) => ok);
+}
+
+test('a counterexample keeps all servers, drops idle clients, and expects the failure', () => {
+  const text = registerFile({});
+  expect(text).toContain('nodes: { replica: [s1, s2, s3], user: [alice, bob] }');
+  expect(text).toContain('Register · linearizability is violated by 2 faults');
+  expect([verdictsOf(text, REGISTER), verdictsOf(text, FIXED)]).toEqual([[true], [false]]);
+});
+
+test('a regression test fails until the bug is fixed, although one of its faults never ends', () => {
+  const text = registerFile({ asTest: true });
+  expect(text).toContain('expect:\n  - linearizable: register\n  - holds: fine\n');
+  expect(verdictsOf(text, REGISTER)).toEqual([false, true]);
+  expect(verdictsOf(text, FIXED)).toEqual([true, true]);
+});
+
+test('the nodes of a partition are listed with commas', () => {
+  const groups = [['views', 's2', 'alice', 'bob'], ['s1']];
+  expect(faultSentence({ kind: 'partition', atUs: 1_000, cut: { groups } })).toBe(
+    'from 1 ms on: views, s2, alice and bob are partitioned from the others',
+  );
+});

@@ -312,16 +312,12 @@ describe('search bounds and progress', () => {
 
   test('describes how much was searched', () => {
     const { exploring, goals } = explore(searchOf(charge('holds: charged-at-most-once'), 1), 1_000);
-    expect(
-      nothingFoundText(
-        goals.map(({ id }) => id),
-        exploring.progress,
-        'complete',
-      ),
-    ).toMatch(/^No schedule with up to 1 fault breaks charged-at-most-once \(\d+ tried; /);
+    expect(nothingFoundText(goals, exploring.progress, 'complete')).toMatch(
+      /^No schedule with up to 1 fault breaks charged-at-most-once \(\d+ tried; /,
+    );
     const stopped = searchOf(charge('holds: charged-at-most-once'));
     stopped.exploring.advance(5);
-    expect(nothingFoundText(['charged-at-most-once'], stopped.exploring.progress, 'stopped')).toBe(
+    expect(nothingFoundText(goals, stopped.exploring.progress, 'stopped')).toBe(
       'Unfinished: stopped after 5 schedules, so a failure is still possible. Tried less than 1 % of the single faults.',
     );
   });
@@ -331,9 +327,7 @@ describe('search bounds and progress', () => {
     const exploring = startExploring(scenario, goals, boundsOf(scenario), 10);
     expect(exploring.advance(2_000)).toBe(false);
     expect(searchProgressText(exploring.progress)).toMatch(/ [\d,]+ random schedules/);
-    expect(nothingFoundText(['charged-at-most-once'], exploring.progress, 'stopped')).toContain(
-      'reached its memory limit',
-    );
+    expect(nothingFoundText(goals, exploring.progress, 'stopped')).toContain('reached its memory limit');
   });
 
   test('does not crash clients unless the scenario lists them', () => {

@@ -8,6 +8,7 @@ import type { ShrinkResult } from '../../explore/shrink';
 import { MODELS } from '../../models/registry';
 import { pathFrom } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
+import type { Args } from '../args';
 import { fileErrorCause, isFileError } from '../file-error';
 import { scenarioFileAccess } from '../files-around';
 import type { ScenarioPaths } from '../files-around';
@@ -27,8 +28,9 @@ export function writeCounterexample(
   shrunk: ShrinkResult,
   goal: Goal,
   withoutFaults: boolean,
-  out: string | undefined,
+  args: Args,
 ): WriteResult {
+  const out = args.value('out');
   const isUserFile = path === displayPath && existsSync(displayPath);
   const stem = join(
     isUserFile ? dirname(displayPath) : '.',
@@ -41,7 +43,7 @@ export function writeCounterexample(
     isUserFile && resolve(dirname(target)) === resolve(dirname(displayPath)) && resolve(target) !== resolve(path);
   const folder = files.at.slice(0, files.at.lastIndexOf('/') + 1);
   const content = counterexampleText(
-    { text, scenario, models: MODELS, files, withoutFaults },
+    { text, scenario, models: MODELS, files, withoutFaults, asTest: args.has('as-test') },
     shrunk,
     goal,
     inSameFolder ? { path: basename(displayPath), old: files.at, at: `${folder}${basename(target)}` } : undefined,

@@ -6,7 +6,7 @@ import type { Goal } from '../../explore/goal';
 import { search, shrink } from '../../explore/search';
 import { faultLines } from '../../explore/describe-fault';
 import { MAX_THREADS, threadsFor } from '../../explore/thread-start';
-import { faultSentences, searchFailureText, nothingFoundText } from '../../explore/summary';
+import { faultSentences, searchFailureText, nothingFoundText, shrinkingText } from '../../explore/summary';
 import { EXPLORED_FAULT_KINDS } from '../../scenario/explore-options';
 import type { ExploredFaultKind } from '../../scenario/explore-options';
 import { nearest } from '../../base/suggest';
@@ -17,17 +17,19 @@ import { exploreOrders } from './explore-orders';
 import { statusAfterWrite, writeCounterexample } from './explore-output';
 import type { WriteResult } from './explore-output';
 import { pathFromWorkingDirectory } from '../files-around';
-import { EXIT, formatLines, reportError } from '../io';
+import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { readScenario } from '../read-scenarios';
 import type { NamedScenario } from '../read-scenarios';
 import { searchDriver } from '../search-driver';
 
 const MAX_FAULTS = 5;
+const AS_TEST_HINT =
+  'The file expects this failure. With --as-test, it is a regression test that fails until the bug is fixed.';
 
 export const explore: Command = {
   name: 'explore',
-  usage: `explore FILE [--faults N] [--seconds N] [--promise ID] [--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] [--require-complete] [--out FILE] [--json]`,
+  usage: `explore FILE [--faults N] [--seconds N] [--promise ID] [--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] [--require-complete] [--out FILE] [--as-test] [--json]`,
   summary: 'Search for faults that violate an invariant or an expectation, and write them as a scenario.',
   details: [
     '`expect:` says what to look for. If the scenario already shows a failure, its own faults are ignored, and',
@@ -63,6 +65,11 @@ export const explore: Command = {
     },
     { name: 'require-complete', summary: 'Exit with 3 if the search stops before it has tried all schedules.' },
     { name: 'out', value: 'FILE', summary: 'The file to write the failure to. Default: next to the scenario.' },
+    {
+      name: 'as-test',
+      summary:
+        'Write a regression test, which fails until the protocol is fixed. By default, the file expects the failure.',
+    },
     JSON_OPTION,
   ],
   files: { min: 1, max: 1, what: 'FILE' },
@@ -165,14 +172,11 @@ async function exploreFaults(
     ...(ending === 'stopped' && { unfinished: { faults: progress.faults, share: progress.share } }),
   };
   if (found === undefined) {
-    const message = nothingFoundText(
-      goals.map(({ id }) => id),
-      progress,
-      ending,
-    );
+    const message = nothingFoundText(goals, progress, ending);
     await io.out(json ? `${JSON.stringify({ ...report, found: null }, null, 1)}\n` : formatLines([message]));
     return ending === 'stopped' && args.has('require-complete') ? EXIT.unfinished : EXIT.ok;
   }
+  if (found.goal !== undefined && found.faults.length > 1) printDiagnostic(io, shrinkingText(found));
   const shrunk = await shrink(scenario, found, driver);
   const error = shrunk.error && {
     ...shrunk.error,
@@ -181,9 +185,10 @@ async function exploreFaults(
   const output =
     found.goal === undefined || faultSentences(shrunk).length === 0
       ? {}
-      : writeCounterexample(source, shrunk, found.goal, withoutFaults, args.value('out'));
+      : writeCounterexample(source, shrunk, found.goal, withoutFaults, args);
   const { written } = output;
   const message = searchFailureText(found, { ...shrunk, ...(error && { error }) });
+  const isBugInOwnCode = original.world.model.sources !== undefined && !withoutFaults && error === undefined;
   const failure = {
     promise: found.goal?.id ?? null,
     ...(found.defect === undefined ? {} : { defect: found.defect }),
@@ -199,7 +204,9 @@ async function exploreFaults(
       formatLines([
         message,
         ...faultSentences(shrunk).map((line) => `  ${line}`),
-        ...(written === undefined ? [] : [`Written: ${written}`]),
+        ...(written === undefined
+          ? []
+          : [...(isBugInOwnCode && !args.has('as-test') ? [AS_TEST_HINT] : []), `Written: ${written}`]),
       ]),
     );
   return statusAfterWrite(io, output, found.defect === undefined ? EXIT.notHeld : EXIT.defect);
@@ -218,5 +225,5 @@ async function writeDelays(
   const driver = searchDriver(io, seconds, workers);
   const { found } = await search(scenario, [goal], boundsOf(scenario, { faults: MAX_FAULTS, only: ['delay'] }), driver);
   if (found?.goal === undefined) return {};
-  return writeCounterexample(source, await shrink(scenario, found, driver), goal, true, args.value('out'));
+  return writeCounterexample(source, await shrink(scenario, found, driver), goal, true, args);
 }

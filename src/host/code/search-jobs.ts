@@ -19,14 +19,15 @@ export async function shrinkFailure(
   return minimal ?? smallest;
 }
 
-/** Resolves to the result of `counterexampleText`, or to undefined if it is cancelled. */
+/** Resolves to the result of `counterexampleText`, or to undefined if it is cancelled. The file for a user's protocol is a regression test, unless the scenario expects the failure. */
 export function writeCounterexample(
-  { scenario, files, text, withoutFaults, keepsNodes = false }: Omit<SourceScenario, 'models'>,
+  { scenario, files, text, withoutFaults }: Omit<SourceScenario, 'models' | 'asTest'>,
   shrunk: ShrinkResult,
   goal: Goal,
   cancellation: Cancellation,
   extend?: ExtendPaths,
 ): Promise<string | undefined> {
-  const input = { text, withoutFaults, keepsNodes, shrunk, goal, extend };
+  const asTest = scenario.world.model.sources !== undefined && !withoutFaults;
+  const input = { text, withoutFaults, asTest, shrunk, goal, extend };
   return runJob('counterexample', { scenario, files }, input, cancellation);
 }

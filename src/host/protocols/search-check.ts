@@ -5,7 +5,7 @@ import { findViolation, goalsOf } from '../../explore/goal';
 import type { Progress, SearchFailure } from '../../explore/plan';
 import { search } from '../../explore/search';
 import type { SearchDriver } from '../../explore/search';
-import { faultSentences, nothingFoundText, searchFailureText } from '../../explore/summary';
+import { faultSentences, nothingFoundText, searchFailureText, shrinkingText } from '../../explore/summary';
 import { MODELS } from '../../models/registry';
 import type { Files } from '../../scenario/parse/extend';
 import { parseScenario } from '../../scenario/parse/parse';
@@ -42,9 +42,9 @@ export function searchCheck(
       ({ schedules }) => onProgress(`No failure so far (${countText(schedules, 'schedule')})`),
     );
     const { found, progress, ending } = await search(scenario, goals, boundsOf(scenario, {}), driver);
+    if (found?.goal !== undefined) onProgress(shrinkingText(found));
     if (found !== undefined) return describeFailure(source, found, cancellation);
-    const ids = goals.map(({ id }) => id);
-    return { state: ending === 'complete' ? 'passed' : 'stopped', text: nothingFoundText(ids, progress, ending) };
+    return { state: ending === 'complete' ? 'passed' : 'stopped', text: nothingFoundText(goals, progress, ending) };
   };
 }
 
@@ -59,12 +59,7 @@ async function describeFailure(
   const { goal } = found;
   // Without further faults, the scenario's own run is the failing one.
   if (goal === undefined || faults.length === 0 || cancellation.isCancellationRequested) return result;
-  const text = await writeCounterexample(
-    { ...source, withoutFaults: false, keepsNodes: true },
-    shrunk,
-    goal,
-    cancellation,
-  );
+  const text = await writeCounterexample({ ...source, withoutFaults: false }, shrunk, goal, cancellation);
   const scenario = text === undefined ? undefined : parseScenario(text, MODELS, source.files).scenario;
   const run = scenario && (await simulate(scenario, cancellation));
   if (text === undefined || scenario === undefined || run === undefined) return result;

@@ -9,7 +9,13 @@ import { findViolation, removeFaults, goalsOf, goalForInvariant } from '../../ex
 import type { Goal, Goals } from '../../explore/goal';
 import { search } from '../../explore/search';
 import type { ShrinkResult } from '../../explore/shrink';
-import { faultSentences, searchFailureText, nothingFoundText, searchProgressText } from '../../explore/summary';
+import {
+  faultSentences,
+  searchFailureText,
+  nothingFoundText,
+  searchProgressText,
+  shrinkingText,
+} from '../../explore/summary';
 import type { SearchEnding } from '../../explore/summary';
 import { MODELS } from '../../models/registry';
 import type { Files } from '../../scenario/parse/extend';
@@ -108,7 +114,7 @@ async function runSearch(
       const driver = searchDriver(isOver, (now) => progress.report({ message: searchProgressText(now) }));
       const result = await search(scenario, goals, bounds, driver);
       if (result.found?.goal === undefined) return { ...result, small: undefined };
-      progress.report({ message: 'found one, looking for a shorter one' });
+      progress.report({ message: shrinkingText(result.found) });
       return { ...result, small: await shrinkFailure(scenario, result.found, token) };
     },
   );
@@ -124,11 +130,7 @@ async function offerMore(
   faults: number | undefined,
 ): Promise<Uri | undefined> {
   const more = 'Look Further';
-  const message = nothingFoundText(
-    input.goals.map(({ id }) => id),
-    progress,
-    ending,
-  );
+  const message = nothingFoundText(input.goals, progress, ending);
   const unlimited = 'Search Without a Time Limit';
   const actions = ending === 'stopped' ? [unlimited] : progress.complete < 5 ? [more] : [];
   const answer = await (ending === 'stopped'
