@@ -51,10 +51,16 @@ rules:
   - match: 'failed to update leader lock|INFO: (demot\w+ self because )?DCS is not accessible'
     note: cannot reach the leader lock
     examples: ['ERROR: failed to update leader lock']
-  - match: 'INFO: DCS is not accessible|following a different leader because [Ii] am not '
+  - match: 'INFO: DCS is not accessible'
     was: standby
     suspects: leader
     examples: ['INFO: DCS is not accessible']
+  # The loser of an ordinary race for the lock logs this line once. If it repeats, no node has taken the lock.
   - match: 'following a different leader because [Ii] am not (the healthiest node|allowed to promote)'
+    if: $refused
+    suspects: leader
+  - match: '(?<refused>following a different leader) because|no action\. '
+  - match: 'following a different leader because [Ii] am not '
+    was: standby
     note: may not take the leader lock
     examples: ['INFO: following a different leader because i am not the healthiest node']

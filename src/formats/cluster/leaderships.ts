@@ -19,6 +19,8 @@ export interface Cluster {
 
 /** A node can report the old leader this long after the election of the new one. */
 const LATE_REMARK_US = 1_000_000;
+/** A remark is about one of this many leaderships before or after it. */
+const MAX_SEARCHED = 100;
 /** The nodes of a new cluster start within this time after its first election. */
 const START_UP_US = 5_000_000;
 
@@ -36,7 +38,7 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
   for (const remark of isTimed ? run.leaderRemarks.sort((a, b) => a.at.t - b.at.t) : []) {
     const { node, at } = remark;
     const list = listOf(clusterOf(node ?? at.node, at.node));
-    if (node === undefined) nameTerm(remark, list, system);
+    if (node === undefined) nameTerm(remark, list, run, system);
     else if (apply(remark, identify(remark, node, list, aliases), list, run, system)) list.sort(order);
   }
   const signals = new Map<string, Signal[]>();
@@ -125,21 +127,27 @@ function setTerm(leadership: Leadership, term: number | undefined, { leaderRole 
 }
 
 /** A term without a node belongs to the leader that was not promoted, if no other node can lead at the time. */
-function nameTerm({ at, term }: LeaderRemark, list: readonly Leadership[], system: System): void {
+function nameTerm({ at, term }: LeaderRemark, list: readonly Leadership[], run: Run, system: System): void {
   const [only, other] = list.filter(
     ({ start, end }) => start.t <= at.t && (end === undefined || end.kind === 'last-line' || end.event.t >= at.t),
   );
-  if (only !== undefined && other === undefined && only.origin !== 'promoted') setTerm(only, term, system);
+  if (only === undefined || other !== undefined || only.origin === 'promoted' || only.term !== undefined) return;
+  // A follower that has lost its leader may now follow a node without a log.
+  const hasLostIt = run.signals.some(
+    (each) => each.kind === 'suspects' && each.at.node === at.node && each.at.t > only.held.t && each.at.t <= at.t,
+  );
+  if (!hasLostIt) setTerm(only, term, system);
 }
 
 /** Applies a remark about `node`. Returns true if that changes the order of the list. */
 function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run, system: System): boolean {
   const { at, term, isFormer } = remark;
-  const begun = list.filter(({ start }) => start.t <= at.t + LATE_REMARK_US);
+  const count = firstWhere(0, list.length, (i) => list[i]!.start.t > at.t + LATE_REMARK_US);
+  const begun = list.slice(Math.max(0, count - MAX_SEARCHED), count);
   const latest = begun.at(-1);
   const isNamed = (each: Leadership): boolean => each.lane.name === node;
   const hasOwnTerms = term !== undefined && !system.splitBrain;
-  const known = list.find(
+  const known = [...begun, ...list.slice(count, count + MAX_SEARCHED)].find(
     (each) => isNamed(each) && (term === undefined ? each.origin === 'before' : each.term === term),
   );
   // The log of a leader can begin later than the reports about it.

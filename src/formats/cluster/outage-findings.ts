@@ -7,10 +7,10 @@ import { UNKNOWN_NODE } from '../events/raw-event';
 import { SAME_EVENT_US } from './detachments';
 import type { Detachment } from './detachments';
 import type { Facts, Finding } from './findings';
-import { crashOf, endingOf } from './leaderships';
+import { crashOf, endOf, endingOf } from './leaderships';
 import { between, isLongEnough, stallAt, unreachablePeers } from './outages';
 import type { Gap, Interval } from './outages';
-import { MAJORITY } from './patterns';
+import { ANY_LEADER, MAJORITY } from './patterns';
 import { termAfter } from './run';
 import type { Leadership, LogEvent } from './run';
 import type { System } from './select';
@@ -19,6 +19,8 @@ import type { System } from './select';
 const HANDOVER_US = 5_000_000;
 const CLOCK_ERROR_US = 20_000;
 const MAX_NOTES = 3;
+/** Max number of earlier signals that are searched for the reason of a gap. */
+const MAX_SEARCHED = 2000;
 
 /** Returns the noun for the leader. A role such as LEADING is none. */
 export function leaderWord({ leaderRole }: System): string {
@@ -95,6 +97,8 @@ function outage(gap: Gap, interval: Interval, system: System): Finding {
       : restored === undefined
         ? ''
         : `Then ${restored.lane.name} reached a ${leader} again.`;
+  const sinceEnd = between(interval.signals, old === undefined ? Infinity : endOf(old), gap.from.t);
+  const hadOtherLeader = sinceEnd.some(({ kind, about }) => kind === 'reaches' && about === ANY_LEADER);
   const { elections, text } = electionsOf(gap, interval, system);
   return {
     kind: 'no-leader',
@@ -107,7 +111,7 @@ function outage(gap: Gap, interval: Interval, system: System): Finding {
       outcome,
     ),
     detail: sentences(
-      causeText(gap, gap.to, interval, system),
+      hadOtherLeader ? '' : causeText(gap, gap.to, interval, system),
       text,
       reasonText(gap, interval),
       gap.witnesses.length > 0 ? `The logs do not show whether other nodes had a ${leader}.` : '',
@@ -238,7 +242,9 @@ function causeText(gap: Gap | undefined, t: number, interval: Interval, system: 
   const silence = formatDuration((first?.from.t ?? t) - lastLineBefore(old, first?.from.t ?? t).t);
   if (old.held.t > t && first === undefined && system.splitBrain)
     return `${name} was still running, and no line reports its failure.`;
-  if (old.held.t > t) return sentences(suspected, `${name} kept its role, and had logged nothing for ${silence}.`);
+  const isCovered = lane.signs[0]!.t <= (first?.from.t ?? t);
+  if (old.held.t > t)
+    return sentences(suspected, `${name} kept its role${isCovered ? `, and had logged nothing for ${silence}` : ''}.`);
   const hasCrashed = (crashOf(old)?.crash.t ?? Infinity) <= t;
   return sentences(
     suspected,
@@ -281,11 +287,15 @@ function electionsOf(
 
 /** Lists the peers that a node could not reach at the start of a gap, and the notes of the rules during it. */
 function reasonText(gap: Gap, { signals, old, detachments }: Interval): string {
-  const before = between(signals, -Infinity, (gap.from.t + gap.to) / 2);
+  const middle = firstWhere(0, signals.length, (i) => signals[i]!.at.t > (gap.from.t + gap.to) / 2);
+  const before = signals.slice(Math.max(0, middle - MAX_SEARCHED), middle);
   const unreachable = detachments
     .filter(({ from, to }) => from.t <= gap.to && to >= gap.from.t)
-    .map(({ lane }) => ({ lane, peers: [...unreachablePeers(lane, before).keys()] }))
-    .find(({ peers }) => peers.some((peer) => peer !== old?.lane.name));
+    .map(({ lane }) => ({
+      lane,
+      peers: [...unreachablePeers(lane, before).keys()].filter((peer) => peer !== old?.lane.name),
+    }))
+    .find(({ peers }) => peers.length > 0);
   const counts = new Map<string, number>();
   for (const { kind, about } of between(signals, gap.from.t, gap.to))
     if (kind === 'note') counts.set(about, (counts.get(about) ?? 0) + 1);

@@ -8,7 +8,9 @@ import { divergenceFindings, intervalsOf, leaderFindings } from './findings';
 import type { Facts, Finding } from './findings';
 import { UNMATCHED } from './interpret';
 import { clustersOf, crashOf, endOf } from './leaderships';
+import type { Cluster } from './leaderships';
 import { firstSuspicion, lastLineBefore, leaderWord, termText } from './outage-findings';
+import { between } from './outages';
 import type { Interval } from './outages';
 import { UNKNOWN_ROLE, infer, roleDetail } from './run';
 import type { Leadership, LogEvent } from './run';
@@ -35,6 +37,7 @@ export function prepareReport(facts: Facts): (origin: number, clockStart: number
   findings.sort((a, b) => (isTimed ? a.at.t - b.at.t : 0));
   const shownAt = findings.map((finding) => addViolation(finding, facts) ?? finding.at);
   const logsEnd = Math.max(...[...run.lanes.values()].map(({ signs }) => signs.at(-1)?.t || 0));
+  for (const { cluster } of clusters) delayCrashes(cluster);
   const intervalOf = new Map(intervals.map((interval) => [interval.old, interval]));
   const periods = clusters
     .flatMap(({ cluster }) => cluster.eras.flat())
@@ -104,6 +107,17 @@ function periodOf(leadership: Leadership, interval: Interval | undefined, logsEn
       start,
     );
   return { leadership, to, end: reportedBy !== undefined && next !== undefined ? 'replaced' : 'last-line' };
+}
+
+/** Moves each crash at an unknown time to the first line that reports the node as unreachable. */
+function delayCrashes({ lanes, signals }: Cluster): void {
+  for (const { name, changes } of lanes) {
+    const reports = signals.filter(({ kind, about }) => kind === 'suspects' && about === name);
+    changes.forEach((change, n) => {
+      if (change.kind !== 'crash' || change.detail['untimed'] !== true) return;
+      change.t = between(reports, change.t, changes[n + 1]!.t - 1)[0]?.at.t ?? change.t;
+    });
+  }
 }
 
 /** Adds the first suspicion of each gap to the story, unless a rule draws its line already. */

@@ -67,6 +67,23 @@ it('draws the first suspicion, and the crash at its time', () => {
   expect([crash.node, suspicion.node, Math.abs(crash.t - suspicion.t) < 1000]).toEqual(['etcd-2', 'etcd-0', true]);
 });
 
+it('draws the crash of a follower where the leader lost it', () => {
+  const { events, lineOf } = readLogs(recording('etcd-quorum-lost'));
+  const killed = events.find(({ i }) => lineOf(i)!.text.includes('lost TCP'))!;
+  expect(events.find(({ kind }) => kind === 'crash')).toMatchObject({ node: 'etcd-0', t: killed.t });
+});
+
+it('reports that Patroni promotes no standby, but not an ordinary race for the lock', () => {
+  const findingsOf = (...texts: string[]): string[] =>
+    readLogs({ 'pg-b.log': texts.map((text, n) => `2026-03-09 09:14:${n}0,000 INFO: ${text}`).join('\n') }).findings;
+  const follows = 'no action. I am (pg-b), a secondary, and following a leader (pg-a)';
+  const refuses = 'following a different leader because i am not the healthiest node';
+  expect([findingsOf(follows, refuses, follows), findingsOf(follows, refuses, refuses, refuses)]).toEqual([
+    [],
+    ['no-leader pg-b 10.0'],
+  ]);
+});
+
 describe('without a finding', () => {
   it('says who led, and until which line', () => {
     const start = filtered(recording('etcd-two-failovers'), (line) => /T08:46:[12]/.test(line));
@@ -141,6 +158,9 @@ describe('a role needs evidence', () => {
       ['failover', 'failover', 'diverged'],
     ]);
   });
+
+  it('gives a primary without a log no timeline of its successor', () =>
+    expect(readLogs(only(recording('patroni-crash'), 'pg-2')).leaders).toEqual(['pg-0', 'pg-1', 'pg-0']));
 
   it('reads the lines of Patroni alone', () => {
     const { leaders, report } = readLogs(
