@@ -10,7 +10,7 @@ import { addTo } from '../../base/collections';
 import { formatTime } from '../../base/time';
 import { minimalSkew, shiftClocks, shiftNotes } from '../events/clock-skew';
 import type { ReadContext } from '../io/reader';
-import { pairLogMessages } from './messages';
+import { mayHaveEarlierCause, pairLogMessages } from './messages';
 import type { Lane, LogEvent, Run } from './run';
 
 /** `from` happened before `to`. */
@@ -111,13 +111,10 @@ function* edgesOf(run: Run): Generator<void, Edge[]> {
     const starts = promotions.get(node);
     if (starts !== undefined) edges.push({ from: nearest(starts, at.t, ({ t }) => t), to: at, isCertain: false });
   }
-  // An event before the first line of a log can have a cause that this log lacks.
-  const isCovered = ({ from, to }: Edge): boolean => to.t >= run.lanes.get(from.node)!.signs[0]!.t;
+  const isDoubtful = ({ from, to, isCertain }: Edge): boolean =>
+    !isCertain && from.t - to.t < MAX_UNCERTAIN_SKEW_US && mayHaveEarlierCause(to, from, run);
   return edges.filter(
-    (edge) =>
-      edge.from.node !== edge.to.node &&
-      !Number.isNaN(edge.from.t + edge.to.t) &&
-      (edge.isCertain || isCovered(edge) || Math.abs(edge.to.t - edge.from.t) > ZONE_STEP_US / 2),
+    (edge) => edge.from.node !== edge.to.node && !Number.isNaN(edge.from.t + edge.to.t) && !isDoubtful(edge),
   );
 }
 

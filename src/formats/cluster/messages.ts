@@ -8,12 +8,19 @@ import type { Lane, LogEvent, Run } from './run';
 
 /** After the clocks are aligned, an arrival that precedes a send by more than this belongs to another send. */
 const MAX_EARLY_US = 10_000_000;
+/** A node that resumes logs its waiting messages within this time. */
+const BURST_US = 100_000;
 
 export function* pairLogMessages({ lanes }: Run): Generator<void, { messages: LogEvent[]; pairs: Pairs }> {
   const messages = [...lanes.values()].flatMap(({ events }) => events.filter(isMessage));
   // A time is truncated, so an arrival may be up to one unit later than its line says.
   const times = Float64Array.from(messages, ({ t, kind, line }) => (t || 0) + (kind === 'send' ? 0 : line.resolution));
-  return { messages, pairs: yield* pairMessages(messages, times, { exactTypes: true }) };
+  const pairs = yield* pairMessages(messages, times, { exactTypes: true });
+  // Two ends with different terms or ids belong to two messages, whose other ends are not in the logs.
+  messages.forEach(({ content }, n) => {
+    if (content !== undefined && (messages[pairs.sendOf[n]!]?.content ?? content) !== content) pairs.sendOf[n] = -1;
+  });
+  return { messages, pairs };
 }
 
 /** Completes the details of all messages. Returns the send of each arrival that has one. */
@@ -27,9 +34,8 @@ export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEve
     if (arrival.kind === 'send') return;
     const { body, ...detail } = arrival.detail;
     const paired = messages[pairs.sendOf[n]!];
-    const precedesLog = paired && arrival.t + arrival.line.resolution < run.lanes.get(paired.node)!.signs[0]!.t;
     const send =
-      paired !== undefined && !precedesLog && !(paired.t - arrival.t > MAX_EARLY_US)
+      paired !== undefined && !mayHaveEarlierCause(arrival, paired, run) && !(paired.t - arrival.t > MAX_EARLY_US)
         ? paired
         : impliedSend(run, arrival, { msg: n + 1, to: arrival.node, type: detail['type'], body, untimed: true });
     if (send === undefined) return void (arrival.detail = { msg: n + 1, ...detail, fate: 'unrecorded' });
@@ -41,6 +47,17 @@ export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEve
   for (const { kind, detail } of messages)
     if (kind === 'send' && detail['to'] !== UNKNOWN_NODE) laneOf(run, String(detail['to']));
   return sendOf;
+}
+
+/**
+ * True if `event` precedes its supposed `cause`, and the real cause may lie before the first line of that log. A message
+ * can wait for as long as its receiver was silent.
+ */
+export function mayHaveEarlierCause(event: LogEvent, cause: LogEvent, { lanes }: Run): boolean {
+  const { signs } = lanes.get(event.node)!;
+  const previous = signs[firstWhere(0, signs.length, (i) => signs[i]!.t > event.t - BURST_US) - 1];
+  const isEarly = event.t + event.line.resolution + BURST_US < cause.t;
+  return isEarly && (previous?.t ?? -Infinity) < lanes.get(cause.node)!.signs[0]!.t;
 }
 
 /** Adds the send at the time of its arrival, unless the sender is unknown or was not running then. */

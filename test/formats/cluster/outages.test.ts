@@ -47,7 +47,7 @@ it.each([
     'etcd-quorum-lost',
     /^No leader for at least 29.1 s. Then etcd-1 was the leader again .* 9 times .* could not reach etcd-0 and etcd-2/,
   ],
-  ['valkey-no-quorum', /^No master for at least 26.8 s.* sentinel-0 could not reach sentinel-1, sentinel-2/],
+  ['valkey-no-quorum', /^No master for at least 26.8 s.* sentinel-0 could not reach sentinel-1 and sentinel-2/],
   [
     'etcd-two-failovers',
     /^No leader for at least 2.23 s. Failover from etcd-2 to etcd-1 in term 3. etcd-0 lost contact with etcd-2/,

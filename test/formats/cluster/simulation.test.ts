@@ -14,6 +14,8 @@ type Random = (below: number) => number;
 
 /** The times in the logs and in the findings are rounded. */
 const ROUNDING_MS = 2;
+/** Seeds whose cuts once gave a false restart, a false predecessor or a false clock skew. */
+const REGRESSIONS = [371, 578, 1888];
 
 function logsOf(lines: readonly SimulatedLine[]): Logs {
   const logs: Logs = {};
@@ -114,7 +116,7 @@ it('finds the leaders and the outages of 1,000 runs in their whole logs', { tags
 });
 
 it('claims nothing false about 3,000 runs whose logs are cut', { tags: ['slow'] }, () => {
-  const claims = freshSeeds(3000, 60).flatMap((seed) => {
+  const claims = [...freshSeeds(3000, 60), ...REGRESSIONS].flatMap((seed) => {
     const simulation = simulate(seed);
     const random = createSeededRandom(seed + 11);
     const cuts = Object.entries(CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation, random)] }));
