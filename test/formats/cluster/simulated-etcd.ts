@@ -12,7 +12,7 @@ export interface SimulatedLine {
   readonly isStart: boolean;
 }
 
-export interface Reign {
+interface Reign {
   readonly node: string;
   readonly term: number;
   readonly from: number;
