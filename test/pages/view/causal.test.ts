@@ -90,8 +90,8 @@ test('the tables of a protocol with many fields do not cover Why in a low window
   await view.page.locator('.why-answer').waitFor();
   await view.page.locator('.figures .figure').first().waitFor();
   const { overflowPx, share } = await view.page.locator('.figures').evaluate((figures) => ({
-    overflowPx: figures.scrollHeight - figures.clientHeight,
-    share: figures.scrollHeight / figures.parentElement!.clientHeight,
+    overflowPx: figures.lastElementChild!.getBoundingClientRect().bottom - figures.getBoundingClientRect().bottom,
+    share: figures.clientHeight / figures.parentElement!.clientHeight,
   }));
   // The tables are higher than their usual share of the side area, and their box still contains them.
   expect(share).toBeGreaterThan(0.62);

@@ -192,7 +192,7 @@ test('applies a what-if to the scenario, or to a copy of the failing run, and fi
   const found = await commands.executeCommand<vscode.Uri>('faultline.findFailure', scenario);
   assertEqual(
     (await api.runOf(found))?.verdicts.map(({ text, ok }) => [text, ok]),
-    [['violated: acknowledged-writes-survive', true]],
+    [['holds: acknowledged-writes-survive', false]],
   );
   const kept = await commands.executeCommand<vscode.Uri>('faultline.keepVariant');
   assert(kept.path.includes('/changed/') && (await api.runOf(kept)), `${kept.path} does not run`);
