@@ -1,5 +1,6 @@
-// Charges an order. It processes the first request and then drops the connection, so only the response is lost.
+// Charges an order. It listens behind a relay that loses the first response, as a faulty network would.
 const { createServer } = require('node:http');
+const net = require('node:net');
 const { logs } = require('@opentelemetry/api-logs');
 
 const log = logs.getLogger('shop');
@@ -13,12 +14,21 @@ const server = createServer((request, response) => {
     body: `charged order ${order}`,
     attributes: { 'code.stacktrace': new Error('charged').stack },
   });
-  if (charged.length === 1) {
-    response.destroy();
-    return;
-  }
   response.end(`charged ${charged.filter((each) => each === order).length} times\n`);
 });
-server.listen(Number(process.env.PORT ?? 8081), '127.0.0.1', () =>
-  console.log(`shop listens on ${server.address().port}`),
+
+const RESET_AFTER_MS = 50;
+const relay = net.createServer((client) => {
+  const shop = net.connect(server.address().port, '127.0.0.1');
+  client.on('error', () => shop.destroy()).pipe(shop);
+  shop.on('error', () => client.destroy()).on('end', () => client.end());
+  shop.on('data', (data) => {
+    if (charged.length === 1) setTimeout(() => client.destroy(), RESET_AFTER_MS);
+    else client.write(data);
+  });
+});
+server.listen(0, '127.0.0.1', () =>
+  relay.listen(Number(process.env.PORT ?? 8081), '127.0.0.1', () =>
+    console.log(`shop listens on ${relay.address().port}`),
+  ),
 );
