@@ -22,24 +22,27 @@ import { fitStrips } from './strips/place';
 
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
-/** Range of the lane widths. Only lanes of `ample` width leave extra space after the last one, for its labels. */
-const LANE_PX = { min: 68, ample: 170, max: 360 };
+/** Range of the lane widths. The trail grows only once the lanes are `ample`. */
+const LANE_PX = { min: 68, ample: 240, max: 360 };
 /** A longer name is abbreviated. */
 const MAX_NAME_PX = 124;
+/** Space after the last lane, for its labels. */
 export const TRAIL_PX = 64;
+const MIN_TRAIL_PX = 12;
 /** A name has a larger font than the ruler. */
 export const NAME_SCALE = (13 / 11) * BOLD_WIDTH_FACTOR;
 const NAME_PAD_PX = 12;
 /** The space around the marker of the current time. */
 const TIME_PAD_PX = 22;
 
-/** The rows around a label without a clear position grow by this factor, at most `LABEL_PASSES` times. */
+/** The rows around a label without a clear position grow by this factor. */
 const GROWTH = 1.5;
-const LABEL_PASSES = 2;
-/** Beyond this many min rows, a label lacks width rather than height. */
-const MAX_LABEL_ROWS = 2.5;
+/** The max distance that rows reach in each pass, in min rows. Beyond it, a label lacks width rather than height. */
+const MAX_LABEL_ROWS = [2.5, 3.5];
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
+/** A longer story scrolls in most windows. */
+const MAX_FITTING_ROWS = 32;
 const BISECTIONS = 5;
 
 const NOWHERE: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
@@ -79,27 +82,30 @@ export function fitLanes(
   widthPx: number,
   markersPx = 0,
 ): Lanes {
-  const widest = (texts: readonly string[]): number => Math.max(...texts.map((text) => ruler.widthPx(text)));
   const times = axis.moments!.all.map(({ events }) =>
     timeLabel(axis, events[0]!, isTimed(scene), scene.info.header.start),
   );
   const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
-  // A name wraps after a separator.
-  const words = names.flatMap((name) => name.split(/(?<=[-_./ ])/));
-  const gutterPx = Math.ceil(widest(times) * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
-  const minLanePx = clamp(Math.ceil(widest(words) * NAME_SCALE) + NAME_PAD_PX, LANE_PX.min, MAX_NAME_PX);
-  const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, 0, TRAIL_PX);
+  const timePx = Math.max(...times.map((time) => ruler.widthPx(time)));
+  const gutterPx = Math.ceil(timePx * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
+  const minLanePx = minLanePxFor(names, (word) => ruler.widthPx(word) * NAME_SCALE + NAME_PAD_PX);
+  const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, MIN_TRAIL_PX, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
+}
+
+/** Returns the width of the narrowest lanes whose heads can show these names. A name wraps after a separator. */
+export function minLanePxFor(names: readonly string[], headPx: (word: string) => number): number {
+  const widths = names.flatMap((name) => name.split(/(?<=[-_./ ])/).map(headPx));
+  return clamp(Math.ceil(widths.reduce((a, b) => Math.max(a, b), 0)), LANE_PX.min, MAX_NAME_PX);
 }
 
 /** Returns the axis with the rows of a short story spaced for `maxPx`. Any other axis is returned unchanged. */
 export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   if (!isShortStory(options.axis, options.lanes)) return options.axis;
   const { frame } = draw(options, options.axis, false);
-  const maxGapPx = MAX_LABEL_ROWS * minRowPx(frame);
   let labelGaps: LabelGaps = new Map();
   let axis = fitRows(frame, labelGaps, maxPx);
-  for (let pass = 0; pass < LABEL_PASSES; pass++) {
+  for (const maxGapPx of MAX_LABEL_ROWS.map((rows) => rows * minRowPx(frame))) {
     const gaps = rowYs(axis).map((y, row, ys) => y - (ys[row - 1] ?? -Infinity));
     const canGrow = (row: number): boolean => gaps[row]! < maxGapPx - 1;
     if (!gaps.some((_, row) => canGrow(row))) break;
@@ -109,11 +115,10 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
       const rows = labels.flatMap((misfit) => rowsToGrow(axis, misfit)).filter(canGrow);
       return new Map([...labelGaps, ...rows.map((row) => [row, Math.min(maxGapPx, gaps[row]! * GROWTH)] as const)]);
     };
-    // A label that covers only a lane is legible on its plate, so it gets space only if the story still fits.
-    const major = misfits.filter(({ isMinor }) => !isMinor);
-    labelGaps = grownFor(heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx ? misfits : major);
+    // A label that covers only a lane is legible on its plate, so it must not make a story scroll.
+    const hasSpace = gaps.length > MAX_FITTING_ROWS || heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx;
+    labelGaps = grownFor(hasSpace ? misfits : misfits.filter(({ isMinor }) => !isMinor));
     axis = fitRows(frame, labelGaps, maxPx);
-    if (major.length === 0) break;
   }
   return axis;
 }

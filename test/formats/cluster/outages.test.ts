@@ -47,7 +47,7 @@ it.each([
     'etcd-quorum-lost',
     /^No leader for at least 29.1 s. Then etcd-1 was the leader again .* 9 times .* could not reach etcd-0 and etcd-2/,
   ],
-  ['valkey-no-quorum', /^No master for at least 26.8 s.* sentinel-0 could not reach sentinel-1, sentinel-2/],
+  ['valkey-no-quorum', /^No master for at least 26.8 s.* sentinel-0 could not reach sentinel-1 and sentinel-2/],
   [
     'etcd-two-failovers',
     /^No leader for at least 2.23 s. Failover from etcd-2 to etcd-1 in term 3. etcd-0 lost contact with etcd-2/,
@@ -65,6 +65,23 @@ it('draws the first suspicion, and the crash at its time', () => {
     story.find(({ text }) => text === 'suspects etcd-2')!,
   ];
   expect([crash.node, suspicion.node, Math.abs(crash.t - suspicion.t) < 1000]).toEqual(['etcd-2', 'etcd-0', true]);
+});
+
+it('draws the crash of a follower where the leader lost it', () => {
+  const { events, lineOf } = readLogs(recording('etcd-quorum-lost'));
+  const killed = events.find(({ i }) => lineOf(i)!.text.includes('lost TCP'))!;
+  expect(events.find(({ kind }) => kind === 'crash')).toMatchObject({ node: 'etcd-0', t: killed.t });
+});
+
+it('reports that Patroni promotes no standby, but not an ordinary race for the lock', () => {
+  const findingsOf = (...texts: string[]): string[] =>
+    readLogs({ 'pg-b.log': texts.map((text, n) => `2026-03-09 09:14:${n}0,000 INFO: ${text}`).join('\n') }).findings;
+  const follows = 'no action. I am (pg-b), a secondary, and following a leader (pg-a)';
+  const refuses = 'following a different leader because i am not the healthiest node';
+  expect([findingsOf(follows, refuses, follows), findingsOf(follows, refuses, refuses, refuses)]).toEqual([
+    [],
+    ['no-leader pg-b 10.0'],
+  ]);
 });
 
 describe('without a finding', () => {
@@ -141,6 +158,9 @@ describe('a role needs evidence', () => {
       ['failover', 'failover', 'diverged'],
     ]);
   });
+
+  it('gives a primary without a log no timeline of its successor', () =>
+    expect(readLogs(only(recording('patroni-crash'), 'pg-2')).leaders).toEqual(['pg-0', 'pg-1', 'pg-0']));
 
   it('reads the lines of Patroni alone', () => {
     const { leaders, report } = readLogs(
