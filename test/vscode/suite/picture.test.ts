@@ -20,7 +20,7 @@ smokeTest('exports SVG, PNG and Markdown without a prompt', async () => {
   );
   const svg = await text('picture.svg');
   assert(svg.startsWith('<svg ') && svg.trimEnd().endsWith('</svg>'), 'the file is no SVG');
-  assert(svg.includes('class="message lost"') && svg.includes('dropped'), 'the lost reply is not in it');
+  assert(svg.includes('class="message lost"') && svg.includes('>lost<'), 'the lost reply is not in it');
   assert(!svg.includes('prefers-color-scheme'), 'the theme is not the one that was asked for');
 
   await vscode.commands.executeCommand('faultline.exportPicture', {
