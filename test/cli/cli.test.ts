@@ -230,7 +230,7 @@ describe('run', { tags: 'slow' }, () => {
       await faultline('run', 'reply-lost', '--format', 'svg', '--story'),
       await faultline('run', 'reply-lost', '--format', 'svg'),
     ];
-    expect(story.out).toMatch(/Story: 9 steps, \d+ of 31 events/);
+    expect(story.out).toMatch(/Story: 8 steps, \d+ of 31 events/);
     expect(story.out).not.toContain('timer-set"');
     expect(all.out).toContain('timer-set"');
   });

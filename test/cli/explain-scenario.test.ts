@@ -16,9 +16,9 @@ async function run(...argv: string[]): Promise<{ status: number; out: string; er
 
 it('prints the steps, the violation, its cause and its remedy as JSON', async () => {
   const json = JSON.parse((await run('--json')).out);
-  expect(json.steps.map(({ step }: { step: number }) => step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
+  expect(json.steps.map(({ step }: { step: number }) => step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
   expect(json).toMatchObject({
-    violation: { invariant: 'charged-at-most-once', step: 8, text: json.steps[7].text },
+    violation: { invariant: 'charged-at-most-once', step: 7, text: 'order 1 of alice is charged 2 times' },
     causes: [{ kind: 'lose', index: 0, step: 4 }],
     remedies: [{ param: 'idempotencyKey', value: true, violates: [] }],
   });
@@ -33,8 +33,8 @@ it('explains one step with its note and the states', async () => {
 });
 
 it.each([
-  [['--step', '10'], 'the steps are 1 to 9'],
-  [['--step', '1.5'], 'the steps are 1 to 9'],
+  [['--step', '9'], 'the steps are 1 to 8'],
+  [['--step', '1.5'], 'the steps are 1 to 8'],
   [['--trace', 'a'], 'for recorded traces only'],
 ])('rejects %j', async (argv, message) => {
   expect(await run(...argv)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });

@@ -12,7 +12,7 @@ export interface SimulatedLine {
   readonly isStart: boolean;
 }
 
-interface Reign {
+interface Leadership {
   readonly node: string;
   readonly term: number;
   readonly from: number;
@@ -30,7 +30,7 @@ interface Contact {
 export interface Simulation {
   readonly servers: readonly string[];
   readonly lines: readonly SimulatedLine[];
-  readonly reigns: readonly Reign[];
+  readonly leaderships: readonly Leadership[];
   readonly contacts: readonly Contact[];
 }
 
@@ -75,7 +75,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
   const servers = spec.nodes.map(({ id }) => id);
   const state = new Map<string, Server>();
   const lines: SimulatedLine[] = [];
-  const reigns: Reign[] = [];
+  const leaderships: Leadership[] = [];
   const contacts: Contact[] = [];
   const sends = new Map<number, { readonly ms: number; readonly body: EventDetails['send']['body'] }>();
   const isChatty = random(2) === 0;
@@ -101,8 +101,8 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     raft(node, `became follower at term ${term}`);
     connection('established', node);
   };
-  const endReign = (node: string): void => {
-    for (const reign of reigns) if (reign.node === node) reign.to = Math.min(reign.to, ms);
+  const endLeadership = (node: string): void => {
+    for (const leadership of leaderships) if (leadership.node === node) leadership.to = Math.min(leadership.to, ms);
   };
 
   const receive = (node: string, server: Server, { msg, from, type }: EventDetails['deliver']): void => {
@@ -130,8 +130,8 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     const { role = server.role, currentTerm: term = server.term, leader = server.leader } = set;
     if (role !== server.role || term !== server.term) {
       raft(node, `became ${role} at term ${term}`);
-      endReign(node);
-      if (role === 'leader') reigns.push({ node, term, from: ms, to: Infinity });
+      endLeadership(node);
+      if (role === 'leader') leaderships.push({ node, term, from: ms, to: Infinity });
       server.isCampaigning = role.includes('candidate');
     }
     if (leader !== server.leader) {
@@ -177,7 +177,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     }
     if (is('crash') !== undefined) {
       server.isDown = true;
-      endReign(node);
+      endLeadership(node);
       // A machine that loses power closes no connection.
       if (random(3) > 0) connection('lost', node);
     }
@@ -190,7 +190,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
       server.pausedAt = undefined;
     }
   }
-  return { servers, lines, reigns, contacts };
+  return { servers, lines, leaderships, contacts };
 }
 
 /** Returns the terms whose leader reached a majority with requests that it sent and that arrived in this time. */

@@ -31,9 +31,9 @@ function claimedGap({ kind, when, us, minUs = 0 }: ClusterFinding): readonly [fr
 
 /** Returns the statements of a report that the run contradicts. */
 function falseClaims(simulation: Simulation, { report }: Result): string[] {
-  const { servers, reigns, contacts } = simulation;
+  const { servers, leaderships, contacts } = simulation;
   const nodeOf = (name: string): string => servers.find((node) => idOf(node) === name) ?? name;
-  const reignsOf = (name: string | undefined) => reigns.filter(({ node }) => node === nodeOf(name ?? ''));
+  const reignsOf = (name: string | undefined) => leaderships.filter(({ node }) => node === nodeOf(name ?? ''));
   const isTrue = (finding: ClusterFinding): boolean => {
     const { kind, nodes, us, headline, detail } = finding;
     const [old, next] = [reignsOf(nodes[0]), reignsOf(nodes[1])];
@@ -61,7 +61,7 @@ function falseClaims(simulation: Simulation, { report }: Result): string[] {
   };
   return [
     ...report.leaders
-      .filter(({ node, term }) => !reignsOf(node).some((reign) => reign.term === (term ?? reign.term)))
+      .filter(({ node, term }) => !reignsOf(node).some((leadership) => leadership.term === (term ?? leadership.term)))
       .map(({ node, text }) => `${node}: ${text}`),
     ...report.findings
       .filter((each) => !isTrue(each))
@@ -96,10 +96,10 @@ it('finds the leaders and the outages of 1,000 runs in their whole logs', { tags
   for (const seed of seeds(1000, 40)) {
     const simulation = simulate(seed);
     const result = readLogs(logsOf(simulation.lines));
-    const { reigns, lines } = simulation;
+    const { leaderships, lines } = simulation;
     expect([seed, falseClaims(simulation, result)]).toEqual([seed, []]);
-    expect([seed, result.leaders]).toEqual([seed, reigns.map(({ node, term }) => `${node} ${term}`)]);
-    const changes = reigns
+    expect([seed, result.leaders]).toEqual([seed, leaderships.map(({ node, term }) => `${node} ${term}`)]);
+    const changes = leaderships
       .toSorted((a, b) => a.term - b.term)
       .filter(({ node }, n, all) => n > 0 && node !== all[n - 1]!.node);
     expect([seed, result.report.findings.filter(({ kind }) => kind === 'failover').length]).toEqual([
@@ -108,8 +108,8 @@ it('finds the leaders and the outages of 1,000 runs in their whole logs', { tags
     ]);
     // A finding overlaps with each 6 s in which no server is the leader, unless too few servers run to log it.
     const gaps = result.report.findings.filter(({ kind }) => kind !== 'stale-leader').map(claimedGap);
-    for (let ms = (reigns[0]?.from ?? Infinity) + 3000; ms + 3000 < lines.at(-1)!.ms; ms += 2000)
-      if (reigns.every(({ from, to }) => to < ms - 3000 || from > ms + 3000))
+    for (let ms = (leaderships[0]?.from ?? Infinity) + 3000; ms + 3000 < lines.at(-1)!.ms; ms += 2000)
+      if (leaderships.every(({ from, to }) => to < ms - 3000 || from > ms + 3000))
         outages.push(gaps.some(([from, to]) => from <= ms + 3000 && ms - 3000 <= to));
   }
   expect(shareOf(outages, Boolean)).toBeGreaterThan(0.9);
@@ -148,8 +148,8 @@ it('raises no alarm for 400 clusters without faults', { tags: ['slow'] }, () => 
     const simulation = simulate(seed, false);
     const { findings, summary } = readLogs(logsOf(simulation.lines)).report;
     // Two candidates can win one after the other.
-    if (simulation.reigns.length > 1) continue;
-    const [{ node, term }] = simulation.reigns as [Simulation['reigns'][number]];
+    if (simulation.leaderships.length > 1) continue;
+    const [{ node, term }] = simulation.leaderships as [Simulation['leaderships'][number]];
     expect([seed, findings, summary]).toEqual([
       seed,
       [],
