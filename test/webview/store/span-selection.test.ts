@@ -16,7 +16,7 @@ function storeOf(view = DEFAULT_VIEW): Store {
   return createStore({
     view,
     fetchDetails: () => Promise.resolve({ details: [] }),
-    fetchTracks: () => new Promise(() => undefined),
+    fetchTracks: (_, from) => Promise.resolve({ from, to: from, of: {}, texts: [] }),
     fetchExplanation: (run) => Promise.resolve(explainedOf(TRACES[run]!)!.explanation),
   });
 }
