@@ -39,7 +39,7 @@ export interface Panes extends Part {
 }
 
 /** Panes that may have no focusable content. They are tab stops themselves, so that the keyboard can scroll them. */
-const READ_ONLY: ReadonlySet<Pane> = new Set(['invariants', 'underWay']);
+const READ_ONLY: ReadonlySet<Pane> = new Set(['details', 'invariants', 'underWay']);
 /** Off-screen panes are processed this long after the last change or scroll. */
 const IDLE_DELAY_MS = 250;
 /** Panes within this margin count as visible, so that they are rendered before they scroll into view. */

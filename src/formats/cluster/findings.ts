@@ -5,7 +5,7 @@
  * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
 import { formatDuration } from '../../trace/explanation/duration';
-import type { ClusterFinding } from '../../trace/cluster/report';
+import type { Facts, Finding } from './finding';
 import { endOf } from './leaderships';
 import type { Cluster } from './leaderships';
 import { gapFindings, leaderWord, termText } from './outage-findings';
@@ -14,23 +14,6 @@ import type { Interval } from './outages';
 import { lastLineOf } from './run';
 import type { Divergence, Leadership, LogEvent, Run } from './run';
 import type { System } from './select';
-
-export interface Finding extends Pick<
-  ClusterFinding,
-  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'headline' | 'detail' | 'lesson'
-> {
-  readonly at: LogEvent;
-  /** For a finding that is drawn as a violation: its label and the events that prove it. */
-  readonly violation?: { readonly text: string; readonly events: readonly LogEvent[] };
-}
-
-export interface Facts {
-  readonly run: Run;
-  readonly system: System;
-  readonly isTimed: boolean;
-  /** False if no message connects the logs, so that their clocks cannot be compared. */
-  readonly areClocksLinked: boolean;
-}
 
 /** A shorter overlap is within the error of the clocks. */
 const MIN_OVERLAP_US = 20_000;

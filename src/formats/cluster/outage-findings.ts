@@ -6,7 +6,7 @@ import { listText } from '../../trace/labels/wording';
 import { UNKNOWN_NODE } from '../events/raw-event';
 import { SAME_EVENT_US } from './detachments';
 import type { Detachment } from './detachments';
-import type { Facts, Finding } from './findings';
+import type { Facts, Finding } from './finding';
 import { crashOf, endOf, endingOf } from './leaderships';
 import { between, isLongEnough, stallAt, unreachablePeers } from './outages';
 import type { Gap, Interval } from './outages';

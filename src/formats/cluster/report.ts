@@ -5,7 +5,7 @@ import { formatDuration, formatOffset } from '../../trace/explanation/duration';
 import type { ClusterReport, Leader } from '../../trace/cluster/report';
 import { listText } from '../../trace/labels/wording';
 import { divergenceFindings, intervalsOf, leaderFindings } from './findings';
-import type { Facts, Finding } from './findings';
+import type { Facts, Finding } from './finding';
 import { UNMATCHED } from './interpret';
 import { clustersOf, crashOf, endOf } from './leaderships';
 import type { Cluster } from './leaderships';

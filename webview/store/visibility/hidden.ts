@@ -8,9 +8,9 @@ import type { Store } from '../store';
 import type { StoreState } from '../store-state';
 import { PROVISIONAL_STORY, endOfRow, gapAround, positionInStory, storyFrom, shouldShowStory } from './story';
 import type { Gap, Story } from './story';
-import { ALL_LANES, LANE_INPUTS, storyLanes } from './story-lanes';
+import { LANE_INPUTS, storyLanes } from './story-lanes';
 import type { ViewState } from '../view-state';
-import { createVisible } from './visible';
+import { ALL_LANES, createVisible } from './visible';
 import type { VisibilityRules, Visible } from './visible';
 
 export interface VisibilityController extends Pick<

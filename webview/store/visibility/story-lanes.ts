@@ -1,20 +1,13 @@
 /** The lanes of a story in the view. A node leaves a shared lane if the view shows something that is only true of it. */
 import { laneOwners } from '../../../src/diagram/layout/shared-lanes';
-import type { LaneOwners } from '../../../src/diagram/layout/shared-lanes';
 import type { Run } from '../store';
 import type { ViewState } from '../view-state';
 import type { Gap } from './story';
+import { ALL_LANES } from './visible';
+import type { StoryLanes } from './visible';
 
 /** The parts of the view state on which the lanes depend. */
 export const LANE_INPUTS = ['hiddenLanes', 'laneOrder', 'expandedLanes', 'pins', 'skew', 'cones', 'clocks'] as const;
-
-export interface StoryLanes {
-  readonly owners: LaneOwners;
-  /** The owners if the user had expanded no lane. */
-  readonly collapsed: LaneOwners;
-}
-
-export const ALL_LANES: StoryLanes = { owners: [], collapsed: [] };
 
 /** `hiddenFrom` is the first event that an open question hides. */
 export function storyLanes(run: Run, view: ViewState, gap: Gap | undefined, hiddenFrom?: number): StoryLanes {

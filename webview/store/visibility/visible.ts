@@ -4,6 +4,7 @@
  * The rows are rebuilt on each change, and extended as the trace grows. A long trace is rebuilt in slices, and the old
  * rows stay until that is done. Network events belong to no node, so hiding a lane does not hide them.
  */
+import type { LaneOwners } from '../../../src/diagram/layout/shared-lanes';
 import { createFolds } from '../../../src/diagram/layout/folds';
 import type { Fold, Folds } from '../../../src/diagram/layout/folds';
 import type { LaneOrder } from '../../../src/diagram/layout/lanes';
@@ -17,9 +18,15 @@ import { KIND } from '../../../src/trace/trace';
 import type { ViewColumns } from '../columns';
 import { STORY_KINDS } from '../../../src/trace/story';
 import type { Gap, Story } from './story';
-import { ALL_LANES } from './story-lanes';
-import type { StoryLanes } from './story-lanes';
 import type { FoldChoice } from '../view-state';
+
+export interface StoryLanes {
+  readonly owners: LaneOwners;
+  /** The owners if the user had expanded no lane. */
+  readonly collapsed: LaneOwners;
+}
+
+export const ALL_LANES: StoryLanes = { owners: [], collapsed: [] };
 
 export type HiddenReason = 'lane' | 'filter' | 'fold' | 'story';
 

@@ -1,0 +1,21 @@
+/** A finding about a cluster, and the facts from which it is derived. */
+import type { ClusterFinding } from '../../trace/cluster/report';
+import type { LogEvent, Run } from './run';
+import type { System } from './select';
+
+export interface Finding extends Pick<
+  ClusterFinding,
+  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'headline' | 'detail' | 'lesson'
+> {
+  readonly at: LogEvent;
+  /** For a finding that is drawn as a violation: its label and the events that prove it. */
+  readonly violation?: { readonly text: string; readonly events: readonly LogEvent[] };
+}
+
+export interface Facts {
+  readonly run: Run;
+  readonly system: System;
+  readonly isTimed: boolean;
+  /** False if no message connects the logs, so that their clocks cannot be compared. */
+  readonly areClocksLinked: boolean;
+}
