@@ -24,7 +24,7 @@ test('opens at the first finding, and selects spans from the findings, the time 
   expect(await page.locator('.heading').innerText()).toMatch(/storefront POST \/checkout 547 ms\s+37 spans/);
   expect(await page.locator('.finding.selected').innerText()).toContain('the work may have been done twice');
 
-  await page.getByRole('button', { name: /^storefront tried/ }).click();
+  await page.getByRole('button', { name: /^storefront called/ }).click();
   await expect.poll(span).toContain('The operation was aborted due to timeout');
   await page
     .locator('.time')
