@@ -12,7 +12,7 @@ import { gapFindings, leaderWord, termText } from './outage-findings';
 import { intervalOf, stallAt } from './outages';
 import type { Interval } from './outages';
 import { lastLineOf } from './run';
-import type { Divergence, Leadership, LogEvent, Run } from './run';
+import type { Divergence, Leadership, Run } from './run';
 import type { System } from './select';
 
 /** A shorter overlap is within the error of the clocks. */
