@@ -5,16 +5,19 @@ import { defineConfig } from 'vitest/config';
 import type { Plugin } from 'vitest/config';
 import { alias } from './scripts/shell.mjs';
 
-/** Test files whose cases all take seconds: huge traces, reference images, and searches in child processes. */
-const onlyInFullRun =
-  process.env['FAULTLINE_FULL'] || process.env['FAULTLINE_SOAK']
-    ? []
-    : [
-        'test/cli/{puzzles,own-protocols}.test.ts',
-        'test/models/ch8/abd-register/table.test.ts',
-        'test/pages/{pictures,same-hash}.test.ts',
-        'test/pages/view/{long,scale}.test.ts',
-      ];
+const isFull = Boolean(process.env['FAULTLINE_FULL'] || process.env['FAULTLINE_SOAK']);
+
+/** Test files whose cases all take seconds: sweeps, huge traces, reference images and journeys through the panes. */
+const onlyInFullRun = isFull
+  ? []
+  : [
+      'test/cli/{puzzles,own-protocols}.test.ts',
+      'test/models/{ranges,ch8/abd-register/table}.test.ts',
+      'test/scenario/{edit/long-files,schema/dependent}.test.ts',
+      'test/scenarios/figures.test.ts',
+      'test/pages/{pictures,same-hash}.test.ts',
+      'test/pages/view/{causal,clocks,compare,long,motion,persistence,rightward,rounds,scale,settings,side}.test.ts',
+    ];
 
 const inBrowser = {
   environment: 'node' as const,
@@ -57,6 +60,8 @@ export default defineConfig({
           isolate: false,
           // Simulations make much garbage that dies young, and no core is free to help collect it.
           execArgv: ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=64'],
+          // A suite is empty if all its tests are registered with `fullTest`.
+          passWithNoTests: !isFull,
           environment: 'node',
           setupFiles: ['test/seed.ts'],
           tags: [{ name: 'slow', description: 'Takes over 0.25 s outside a soak run. `npm run check` skips it.' }],

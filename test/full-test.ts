@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { IS_FULL } from './sampling';
 
-/** Registers a test that takes several seconds and has no smaller form. It runs only with `--full`. */
-export function fullTest(name: string, body: () => unknown, timeoutMs?: number): void {
-  if (IS_FULL) test(name, body, timeoutMs);
-}
+const ignore = (): void => undefined;
+
+/** Registers a test that takes over a second and has no smaller form. It runs only with `--full`. */
+export const fullTest = (IS_FULL ? test : Object.assign(() => undefined, { each: () => ignore })) as typeof test;

@@ -86,19 +86,23 @@ const FAILURES = [
 const NEED_TWO_FAULTS = ['paxos-forgetful', 'register-forgets'];
 
 describe('known failures with their faults removed', () => {
-  it.each(FAILURES)('finds %s and shrinks it to the minimum number of faults', { tags: 'slow' }, async (id) => {
-    const { exploring, scenario, text, withoutFaults } = explore(searchOf(texts.get(id)!, 2), 8_000);
-    const { found } = exploring;
-    expect(found?.defect).toBeUndefined();
-    const goal = found!.goal!;
-    const small = await shrink(scenario, found!, DRIVER);
-    expect(small.faults).toHaveLength(NEED_TWO_FAULTS.includes(id) ? 2 : 1);
-    // The written scenario reproduces the failure.
-    const { scenario: whole } = parseScenario(text, MODELS);
-    const file = counterexampleText({ text, scenario: whole!, models: MODELS, withoutFaults }, small, goal);
-    const replay = runScenario(parseScenario(file!, MODELS).scenario!);
-    expect(replay.expectations.map(({ ok }) => ok)).toEqual([true]);
-  });
+  it.each(quarterOf(FAILURES))(
+    'finds %s and shrinks it to the minimum number of faults',
+    { tags: 'slow' },
+    async (id) => {
+      const { exploring, scenario, text, withoutFaults } = explore(searchOf(texts.get(id)!, 2), 8_000);
+      const { found } = exploring;
+      expect(found?.defect).toBeUndefined();
+      const goal = found!.goal!;
+      const small = await shrink(scenario, found!, DRIVER);
+      expect(small.faults).toHaveLength(NEED_TWO_FAULTS.includes(id) ? 2 : 1);
+      // The written scenario reproduces the failure.
+      const { scenario: whole } = parseScenario(text, MODELS);
+      const file = counterexampleText({ text, scenario: whole!, models: MODELS, withoutFaults }, small, goal);
+      const replay = runScenario(parseScenario(file!, MODELS).scenario!);
+      expect(replay.expectations.map(({ ok }) => ok)).toEqual([true]);
+    },
+  );
 });
 
 /** These have thousands of single faults or long runs, so only a soak run tries them. */

@@ -1,5 +1,5 @@
 /** Tests the search with power cuts on the bundled models. */
-import { expect, it, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { boundsOf, faultCandidates } from '../../src/explore/choices';
 import { counterexampleText } from '../../src/explore/counterexample';
 import { faultLines } from '../../src/explore/describe-fault';
@@ -15,6 +15,7 @@ import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import type { Scenario } from '../../src/scenario/scenario';
 import { bundledFiles, idOf } from '../bundled';
+import { fullTest } from '../full-test';
 
 function listText(params: string, explore = '{ faults: 2, only: [power-cut] }'): string {
   return `faultline: 1
@@ -59,7 +60,7 @@ test('finds a failure that needs one unsynced change to survive', () => {
   expect(exhaust(scenario).found!.faults).toMatchObject([{ kind: 'power-cut', keep: [1] }]);
 });
 
-it.each(['journal', 'log', 'new-file'])('no two power cuts break the method %s', (method) => {
+fullTest.each(['journal', 'log', 'new-file'])('no two power cuts break the method %s', (method) => {
   const { found, progress } = exhaust(parse(listText(`method: ${method}`)));
   expect([found, progress.complete]).toEqual([undefined, 2]);
 });

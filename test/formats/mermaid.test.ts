@@ -5,6 +5,7 @@ import { MERMAID_MAX_CHARS, sequenceOf, writeMermaid } from '../../src/formats/m
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../trace/traces';
 import type { Step } from '../trace/traces';
 import { scaled } from '../sampling';
+import { fullTest } from '../full-test';
 
 describe('Mermaid export', () => {
   it('draws a lost reply with a crossed arrow', () => {
@@ -117,7 +118,7 @@ describe('Mermaid export', () => {
       expect(source.split('\n')).toHaveLength(1 + trace.header.nodes.length + 4 * texts.length + 2 + 1);
     };
     it('escapes Mermaid syntax', { tags: 'slow' }, () => check(specialTexts));
-    it('escapes random strings', { tags: 'slow' }, () =>
+    fullTest('escapes random strings', { tags: 'slow' }, () =>
       fc.assert(
         fc.asyncProperty(
           fc.uniqueArray(
@@ -136,7 +137,7 @@ describe('Mermaid export', () => {
     );
   });
 
-  it('exports a window around the step if the trace is too long', { tags: 'slow' }, async () => {
+  fullTest('exports a window around the step if the trace is too long', { tags: 'slow' }, async () => {
     const steps: Step[] = [];
     for (let k = 0; k < 3000; k++) {
       steps.push({ t: k, node: 'a', kind: 'send', msg: k, to: 'b', type: 'Ping', body: { k } });

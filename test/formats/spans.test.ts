@@ -5,6 +5,7 @@ import { KIND } from '../../src/trace/trace';
 import type { EventDetails } from '../../src/trace/trace';
 import { fixture, lanes, messages, open } from './drawn';
 import { quarterOf } from '../sampling';
+import { fullTest } from '../full-test';
 
 const spans = (name: string): Uint8Array => fixture(`spans/${name}`);
 
@@ -142,7 +143,7 @@ describe('traces with spans', () => {
     ]);
   });
 
-  it.each(quarterOf(['skew.framed.pb', 'skew.otlp.pb']))(
+  fullTest.each(quarterOf(['skew.framed.pb', 'skew.otlp.pb']))(
     'reads the complete spans of %s and reports truncation at any offset',
     { tags: 'slow' },
     (name) => {

@@ -12,6 +12,7 @@ import { bundledFiles } from '../bundled';
 import { compareRuns } from '../../src/trace/compare/compare';
 import { traceOfSteps } from '../trace/traces';
 import type { Step } from '../trace/traces';
+import { fullTest } from '../full-test';
 
 function runOver(trace: Trace): LiveRun {
   return newRun({ title: '', kind: 'trace', header: trace.header, covers: [], readOnly: true, bundled: false }, trace);
@@ -112,7 +113,7 @@ describe('linearization', () => {
     });
     expect(linearizationMarksOf(found)!.unplaced).toBe(6);
   });
-  test('returns an undecided result when it is stopped', { tags: 'slow' }, async () => {
+  fullTest('returns an undecided result when it is stopped', { tags: 'slow' }, async () => {
     const run = register(40_000, 39_998);
     const pending = check(run, 'register');
     while (!stopLinearizing(run)) await yieldToEventLoop();

@@ -8,6 +8,7 @@ import { editScenario } from '../../src/scenario/edit/edit-scenario';
 import { applyEdit, inverseOf } from '../../src/scenario/edit/text-edit';
 import { bundledFiles, idOf } from '../bundled';
 import { quarterOf } from '../sampling';
+import { fullTest } from '../full-test';
 
 const HEAD = ['faultline: 1', 'title: t', 'model: request-reply'];
 
@@ -113,7 +114,7 @@ describe('settings', () => {
 });
 
 describe('every setting of every bundled scenario', () => {
-  it('can be changed and reset, and each edit can be undone byte for byte', { tags: 'slow' }, () => {
+  fullTest('can be changed and reset, and each edit can be undone byte for byte', { tags: 'slow' }, () => {
     let editCount = 0;
     const tried = new Set<string>();
     for (const [n, { path, text }] of quarterOf([...bundled.entries()])) {

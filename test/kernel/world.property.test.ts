@@ -18,6 +18,7 @@ import type { World } from '../../src/kernel/world';
 import { rowsOf, textOf, logViolations } from './log-facts';
 import { beacon, worldSpecs } from './worlds';
 import { scaled } from '../sampling';
+import { fullTest } from '../full-test';
 
 const worlds = worldSpecs();
 const frozen = { freeze: true };
@@ -131,7 +132,7 @@ describe('any world', () => {
 });
 
 describe('pending events', () => {
-  it('are listed in step order, so running the first equals one step', { tags: 'slow' }, () => {
+  fullTest('are listed in step order, so running the first equals one step', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(worlds, (spec) => {
         const stepped = createWorld(spec);

@@ -30,7 +30,7 @@ test('every puzzle has at least five wrong answers and a second correct one', ()
   expect(tested.map(({ id }) => id)).toEqual(PUZZLES.map(({ id }) => id));
 });
 
-describe.each(ANSWERS)('$id', ({ id, starter, wrong, correct }) => {
+describe.each(quarterOf(ANSWERS))('$id', ({ id, starter, wrong, correct }) => {
   const puzzle = puzzleById(id);
 
   it.each([

@@ -101,7 +101,7 @@ test('a random schedule does not blame an answer for a conflict with a teller th
   expect([brokenIn(goals), brokenIn(randomGoals)]).toEqual(['makes-progress', undefined]);
 });
 
-test('reports its progress, and then what it has tried', slow, () => {
+fullTest('reports its progress, and then what it has tried', slow, () => {
   const job = startJudging(submissionOf(list, solution));
   expect(job.advance(30)).toBe(false);
   expect(job.verdict).toMatchObject({
@@ -129,7 +129,7 @@ test('returns the smallest failing run, as a scenario and as the text of that sc
   expect([hashOf(again), again.expectations.map(({ ok }) => ok)]).toEqual([hashOf(outcome), [true]]);
 });
 
-test('an edited puzzle is never solved, but other line endings are no edit', slow, () => {
+fullTest('an edited puzzle is never solved, but other line endings are no edit', slow, () => {
   const lenient = model.replace('if (versionOnDisk(world) >= 0) return true;', 'return true;');
   expect(verdictOf(submissionOf(list, starter, { [list.model]: lenient }))).toMatchObject({
     kind: 'modified',

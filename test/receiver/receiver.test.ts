@@ -16,6 +16,7 @@ import { KIND } from '../../src/trace/trace';
 import { receivedDiagram } from './diagram';
 import { startServices } from './sample';
 import { fullTest } from '../full-test';
+import { quarterOf } from '../sampling';
 
 const GRPC_TRACES = '/opentelemetry.proto.collector.trace.v1.TraceService/Export';
 
@@ -83,7 +84,7 @@ function sendHttp2(port: number, headers: Record<string, string>, body: Buffer):
   }).finally(() => client.destroy());
 }
 
-test.each(['http/protobuf', 'http/json', 'grpc'])(
+test.each(quarterOf(['http/protobuf', 'http/json', 'grpc']))(
   'receives the lost response and the retry of two real services over %s',
   { tags: 'slow' },
   async (protocol) => {

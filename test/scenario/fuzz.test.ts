@@ -12,6 +12,7 @@ import type { ParsedScenario, Scenario } from '../../src/scenario/scenario';
 import { bundledFiles } from '../bundled';
 import { chat, chatScenario } from './chat-model';
 import { scaled } from '../sampling';
+import { fullTest } from '../full-test';
 
 const models = [...MODELS, chat];
 const bundled = bundledFiles('.scenario.yaml').map(({ text }) => text);
@@ -120,7 +121,7 @@ const tokens = fc.constantFrom(
 );
 
 describe('parsing', () => {
-  it('handles arbitrary text', () => {
+  fullTest('handles arbitrary text', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary', maxLength: 300 }), fc.string({ maxLength: 300 })),

@@ -12,6 +12,7 @@ import { KIND, labelOf } from '../../../src/trace/trace';
 import { root } from '../../bundled';
 import { fixture, open } from '../../formats/drawn';
 import { countOf, draw, recorded, rowCounts, timelineOf, wordsOf } from './drawn';
+import { fullTest } from '../../full-test';
 
 test('HotROD: named bars, rows for concurrent calls, and one bracket for each repeated call', () => {
   const trace = recorded('hotrod.jaeger.json');
@@ -120,7 +121,7 @@ const FILES = ['recorded', 'spans', 'vendors'].flatMap((folder) =>
     .map((name) => `${folder}/${name}`),
 );
 
-test(
+fullTest(
   'in every format and width, all bars and texts are in the window, and no texts overlap',
   { tags: ['slow'] },
   () => {

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { ClusterFinding } from '../../../src/trace/cluster/report';
 import { root } from '../../bundled';
 import { createSeededRandom } from '../../models/run';
-import { freshSeeds } from '../../sampling';
+import { freshSeeds, quarterOf } from '../../sampling';
 import { readLogs, recording } from './clusters';
 import type { Logs } from './clusters';
 import { linesOf } from './exports';
@@ -43,7 +43,7 @@ function timeOf({ kind, when, us, minUs }: ClusterFinding, isProven: boolean): r
   return kind === 'failover' || kind === 'stale-leader' ? [at - ms, at] : [at, at + ms];
 }
 
-it.each(NAMES)('claims nothing new about 200 cuts of %s', { tags: ['slow'] }, (name) => {
+it.each(quarterOf(NAMES))('claims nothing new about 200 cuts of %s', { tags: ['slow'] }, (name) => {
   const logs = recording(name);
   const lines = linesOf(logs);
   const whole = readLogs(logs);

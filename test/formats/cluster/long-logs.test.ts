@@ -11,6 +11,7 @@ import { formatById } from '../../../src/formats/formats';
 import { clusterLogsOf } from '../../../src/trace/cluster/report';
 import { scaled } from '../../sampling';
 import { recording } from './clusters';
+import { fullTest } from '../../full-test';
 
 it('finds a literal exactly if the line contains one', () => {
   const text = (minLength: number, maxLength: number) =>
@@ -47,7 +48,7 @@ it.each([1, 7, 50_000, Infinity])('stores the lines of joined files that arrive 
   for (const file of files) expect([[...linesOf(file)], lines.map((_, n) => file.line(n + 1))]).toEqual([lines, lines]);
 });
 
-it('gives the same report without most of the unmatched lines, and keeps all of them for a diagram', () => {
+fullTest('gives the same report without most of the unmatched lines, and keeps all of them for a diagram', () => {
   // The leader etcd1 is stopped from 18:47:32.3 to 18:47:42.2. Each node otherwise logs a line every millisecond.
   const isStopped = (file: string, ms: number): boolean => file === 'etcd1.log' && ms > 32_250 && ms < 42_300;
   const timeOf = (line: string): string => /"ts":"([^"]+)"/.exec(line)?.[1] ?? '';

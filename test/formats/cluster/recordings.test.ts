@@ -12,6 +12,7 @@ import { root } from '../../bundled';
 import { open } from '../drawn';
 import { from, openLogs, recording, shifted } from './clusters';
 import type { Logs } from './clusters';
+import { fullTest } from '../../full-test';
 
 const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: [number, string[]] } } = {
   'etcd-json': {
@@ -355,7 +356,7 @@ describe('layouts', () => {
   });
 });
 
-it.each(['etcd-text', 'sentinel', 'mongodb', 'postgresql'])(
+fullTest.each(['etcd-text', 'sentinel', 'mongodb', 'postgresql'])(
   'keeps the lanes and times of %s without a pattern',
   (name) => {
     const unknown = (log: string): string =>

@@ -8,6 +8,7 @@ import type { Logs } from './clusters';
 import { EXPORTS } from './exports';
 import { idOf, simulate, workingTerms } from './simulated-etcd';
 import type { SimulatedLine, Simulation } from './simulated-etcd';
+import { fullTest } from '../../full-test';
 
 type Result = ReturnType<typeof openLogs>;
 type Random = (below: number) => number;
@@ -91,7 +92,7 @@ const CUTS: { readonly [name: string]: (simulation: Simulation, random: Random) 
     },
   };
 
-it('finds the leaders and the outages of 1,000 runs in their whole logs', { tags: ['slow'] }, () => {
+fullTest('finds the leaders and the outages of 1,000 runs in their whole logs', { tags: ['slow'] }, () => {
   const outages: boolean[] = [];
   for (const seed of seeds(1000, 40)) {
     const simulation = simulate(seed);
@@ -132,7 +133,7 @@ it('claims nothing false about 3,000 runs whose logs are cut', { tags: ['slow'] 
   expect(claims).toEqual([]);
 });
 
-it('gives the same findings for each export of 400 runs', { tags: ['slow'] }, () => {
+fullTest('gives the same findings for each export of 400 runs', { tags: ['slow'] }, () => {
   const exports = Object.entries({ ...EXPORTS, cat: (logs: Logs) => Object.values(logs).join('') });
   const resultOf = (logs: Logs | string) =>
     openLogs(logs).report.findings.map(({ kind, us, when }) => [kind, us, when]);

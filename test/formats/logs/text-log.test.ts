@@ -6,6 +6,7 @@ import { headOf } from '../../../src/formats/io/sniff';
 import { encodeUtf8 } from '../../../src/base/utf8';
 import { kindOf } from '../../../src/trace/trace';
 import { arrows, lanes, messages, open } from '../drawn';
+import { fullTest } from '../../full-test';
 
 const log = (...lines: readonly string[]): string => `${lines.join('\n')}\n`;
 const PING = ['10:00:00.000 n1 sent Ping to n2', '10:00:00.010 n2 received Ping from n1'];
@@ -218,7 +219,7 @@ it('reports a time that it does not understand', () => {
   expect(reader.missing).toEqual(['The time of 1 line is not understood. The first is line 2.']);
 });
 
-it('stops at the line limit and says so', () => {
+fullTest('stops at the line limit and says so', () => {
   const reader = readAll(formatById('log')!.read!({}), `${log(...PING)}${'\n'.repeat(999_998)}${log(...PING)}`);
   expect([arrows(reader), reader.holes]).toEqual([
     ['n1 → n2'],

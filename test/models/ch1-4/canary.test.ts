@@ -5,6 +5,7 @@ import { FIELDS } from '../../../src/models/ch1-4/canary/state';
 import { bundledWorld, eventsOf, withParams } from '../bundled-world';
 import { pick, runToEnd, SEEDS } from '../run';
 import { seeds, shareOf } from '../../sampling';
+import { fullTest } from '../../full-test';
 
 // Minimum sample size n that exposes a bug affecting 1% of requests with the given confidence, 1 − 0.99ⁿ.
 test('detecting a 1% error rate takes 299 requests for 95% confidence and 459 for 99%', () => {
@@ -12,7 +13,7 @@ test('detecting a 1% error rate takes 299 requests for 95% confidence and 459 fo
   expect([sampleSize(0.95), sampleSize(0.99)]).toEqual([299, 459]);
 });
 
-test.each([
+fullTest.each([
   [299, 0.95],
   [50, 0.395],
 ])('a canary with a window of %i requests detects the bug with probability %f', { tags: 'slow' }, (window, share) => {

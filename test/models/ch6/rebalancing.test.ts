@@ -13,6 +13,7 @@ import type { NodeState, PlannerState } from '../../../src/models/ch6/rebalancin
 import { bundledWorld } from '../bundled-world';
 import { runToEnd } from '../run';
 import { scaledTolerance, seeds } from '../../sampling';
+import { fullTest } from '../../full-test';
 
 const names = (count: number, prefix = 'node'): string[] =>
   Array.from({ length: count }, (_, i) => `${prefix}-${i + 1}`);
@@ -83,7 +84,7 @@ describe('consistent hashing', () => {
   });
 
   // The coefficient of variation of a node’s share is √((n − 1) / (nv + 1)).
-  test.each([
+  fullTest.each([
     [5, 1, 0.816, 2_000],
     [5, 10, 0.28, 1_000],
     [5, 100, 0.089, 400],

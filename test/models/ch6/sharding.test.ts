@@ -7,6 +7,7 @@ import type { Range } from '../../../src/models/ch6/sharding/placement';
 import type { ShardState } from '../../../src/models/ch6/sharding/state';
 import { bundledWorld, eventsOf, statsOf } from '../bundled-world';
 import { pick, runToEnd, SEEDS } from '../run';
+import { fullTest } from '../../full-test';
 
 const defaults = Object.fromEntries(Object.entries(model.params).map(([name, spec]) => [name, spec.default]));
 const SHARDS = ['shard-1', 'shard-2', 'shard-3', 'shard-4'];
@@ -75,7 +76,7 @@ describe('2,000 writes to increasing keys, with 200 in flight', () => {
     },
   ];
 
-  test('range partitioning sends all writes to one shard: 1,000 per second', { tags: 'slow' }, () => {
+  fullTest('range partitioning sends all writes to one shard: 1,000 per second', { tags: 'slow' }, () => {
     const result = run({ params: { by: 'range', ranges: '2, 3, 4' }, workload });
     expect(served(result)).toEqual([2_000, 0, 0, 0]);
     expect(statsOf(model, result)['perSecond']).toBeCloseTo(1_000, 0);

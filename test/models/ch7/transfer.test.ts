@@ -11,6 +11,7 @@ import type { WorldSpec } from '../../../src/kernel/api/spec';
 import { bundledWorld, withParams } from '../bundled-world';
 import { pick, runToEnd, SEEDS } from '../run';
 import { seeds, shareOf } from '../../sampling';
+import { fullTest } from '../../full-test';
 
 const transfer = { from: 'checking', to: 'savings', amount: 30, known: ACCOUNTS } as const;
 const WRITERS = {
@@ -55,7 +56,7 @@ function sums(writer: () => Program, read: Params['read']): number[] {
 
 // Expected values come from an independent program that enumerates all interleavings of the same steps.
 describe('all interleavings of one writer and one reader', () => {
-  test.each([
+  fullTest.each([
     ['naive', 'plain', 6, 2, [120, 150, 180]],
     ['saga', 'plain', 21, 7, [120, 150, 180]],
     ['intents', 'plain', 28, 6, [120, 150, 180]],

@@ -4,6 +4,7 @@ import { model } from '../../../src/models/ch8/round-trips';
 import { bundledWorld, eventsOf, statsOf, withParams } from '../bundled-world';
 import { pick, runToEnd, SEEDS } from '../run';
 import { seeds } from '../../sampling';
+import { fullTest } from '../../full-test';
 
 const MS = 1_000;
 const queue = bundledWorld('queue-fills', model);
@@ -52,7 +53,7 @@ describe('a queue that fills', () => {
     capacities.forEach((capacity, i) => expect(longest[i]).toBeLessThanOrEqual((15 + 20 * (capacity + 2)) * MS));
   });
 
-  test(
+  fullTest(
     'the mean wait matches the Pollaczek–Khinchine formula for constant service times: ρ·s / 2(1 − ρ)',
     { tags: 'slow' },
     () => {

@@ -23,6 +23,7 @@ import { gestureSeeds, gestureOf } from './asking';
 import type { GestureSeed } from './asking';
 import { FORMS } from './forms';
 import { sampleOf, scaled } from '../../sampling';
+import { fullTest } from '../../full-test';
 
 const all = bundledFiles('.scenario.yaml');
 const bundled = all.filter(({ text }) => !/^extend:/m.test(text)).map(({ path, text }) => ({ id: idOf(path), text }));
@@ -87,7 +88,7 @@ describe('gestures on files that extend others', () => {
 });
 
 describe('gestures on oddly formatted files', () => {
-  it('are applied or rejected, and never corrupt the file', { tags: 'slow' }, () => {
+  fullTest('are applied or rejected, and never corrupt the file', { tags: 'slow' }, () => {
     const texts = bundled.flatMap(({ text }) => Object.values(FORMS).map((form) => form(text)));
     const insertion = fc.record({
       at: fc.nat(1_000_000),
