@@ -78,7 +78,12 @@ export interface WhatIfBase {
   /** The violation of the run, or that it has none, as a sentence. */
   readonly outcome: string;
   /** The parameter changes that *Why* found. */
-  readonly settings: readonly { readonly text: string; readonly gesture: Gesture; readonly result: string }[];
+  readonly settings: readonly {
+    readonly action: string;
+    readonly text: string;
+    readonly gesture: Gesture;
+    readonly result: string;
+  }[];
 }
 
 export interface WhatIfRequest {

@@ -7,7 +7,6 @@ import { pose } from '../notes/predictions/prediction';
 import type { Prediction } from '../notes/predictions/prediction';
 import { blocksHtml } from '../notes/study/blocks';
 import type { PinnedNote } from '../rpc/messages';
-import { remedyGroups } from '../trace/labels/remedy-groups';
 import type { Draft } from '../scenario/edit/draft';
 import { whatIfText } from '../scenario/edit/what-if';
 import { startSpread } from '../scenario/run/spread';
@@ -15,6 +14,7 @@ import type { Scenario } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
 import type { Trace } from '../trace/trace';
 import { gestureOf } from '../why/gesture';
+import { hasParams, settingsText } from '../why/parameters';
 import { reportFrom, reportOf, whyLines } from '../why/report';
 import type { WhyReport } from '../why/report';
 import { stepsOf } from '../why/steps';
@@ -110,17 +110,16 @@ function* spreadsOf(scenario: Scenario, { header }: Trace): Generator<void, [num
 /** The player has only the bundled models. The code of a user's protocol is never embedded. */
 function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase | undefined {
   if (!MODELS.includes(draft.scenario.world.model)) return undefined;
-  const changes = report.violation
-    ? remedyGroups(report.remedies).flatMap((group) => group.changes)
-    : report.safeguards;
+  const changes = report.violation ? report.remedies.changes : report.safeguards;
   return {
     // The expectations name the consistency properties that the outcome reports.
     scenario: whatIfText(draft, 'a scenario', true),
     outcome: outcomeText(draft.scenario, trace),
-    settings: changes.map(({ setting, param, value, result }) => ({
-      text: setting,
-      gesture: gestureOf({ param, value }),
-      result: report.violation ? result : '',
+    settings: changes.filter(hasParams).map(({ action, params, text }) => ({
+      action,
+      text: settingsText(draft.scenario.world, params),
+      gesture: gestureOf({ params }),
+      result: report.violation ? text : '',
     })),
   };
 }

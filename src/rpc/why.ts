@@ -1,5 +1,5 @@
 /** The answer to “why did this happen?”, as plain data with final wording. */
-import type { Plain } from '../base/plain';
+import type { PlainObject } from '../base/plain';
 import type { WhyChain } from '../trace/causality/why';
 
 /** A part of a scenario that an experiment removes. `index` is the position in `faults` or in `network.links`. */
@@ -8,7 +8,7 @@ export type Removal =
   | { readonly of: 'clocks' | 'loss' | 'duplicate' };
 
 /** A change of a scenario that an experiment has tried, and that the user can apply as a what-if. */
-export type Experiment = { readonly remove: readonly Removal[] } | { readonly param: string; readonly value: Plain };
+export type Experiment = { readonly remove: readonly Removal[] } | { readonly params: PlainObject };
 
 /** A fault, the clock errors, or a slow or lossy link. */
 export interface Suspect {
@@ -34,26 +34,25 @@ export interface Causes {
   readonly remarks: readonly string[];
 }
 
-export interface ParameterChange {
-  readonly param: string;
-  readonly value: Plain;
-  /** As written in a scenario: `timeout: 200ms`. */
-  readonly setting: string;
-  /** The invariants that hold in the original run, but not with this change, in that run or in the search. */
+/** A remedy for a violation, or the removal of a safeguard from a run without one. */
+export interface DesignChange {
+  /** The start of the text, in bold: `An idempotency key.`, `Without fencing tokens,`. */
+  readonly lead: string;
+  readonly text: string;
+  /** The label of a button that applies it: `Try asynchronous commit`. */
+  readonly action: string;
+  /** The parameters that it changes. Empty if parameters can't express it. */
+  readonly params: PlainObject;
+  /** The invariants that hold in the original run, but not with this change. */
   readonly violates: readonly string[];
-  /** The result of the experiment, in sentences. */
-  readonly result: string;
-  /** The section of the chapter notes that explains the change: `chapter/page#heading`. */
-  readonly see?: string;
+  /** The section of the chapter notes that explains it: `chapter/page#heading`. */
+  readonly see?: string | undefined;
+  /** The bundled scenario that shows it: `chapter/id`. */
+  readonly scenario?: string | undefined;
 }
 
 export interface Remedies {
-  /** Design choices for which a search found no failure. */
-  readonly checked: readonly ParameterChange[];
-  /** Design choices that prevent the violation, but break another invariant. */
-  readonly tradeOffs: readonly ParameterChange[];
-  /** Design choices that avoid the violation in this run, but fail in a similar one. */
-  readonly lucky: readonly ParameterChange[];
+  readonly changes: readonly DesignChange[];
   readonly remarks: readonly string[];
 }
 
@@ -84,7 +83,7 @@ export interface WhyOverview {
   /** The event at which the history violates a consistency property that the scenario names. */
   readonly violation?: number;
   /** The changes that would cause a violation. */
-  readonly safeguards: readonly ParameterChange[];
+  readonly safeguards: readonly DesignChange[];
 }
 
 export interface WhyAnswer extends Chain {

@@ -5,7 +5,13 @@ import type { Path } from '../scenario/edit/written';
 
 /** The gesture is valid only for a scenario that extends no other file, whose values would apply again. */
 export function gestureOf(experiment: Experiment): Gesture {
-  if ('param' in experiment) return { do: 'set-param', name: experiment.param, value: experiment.value };
+  if ('params' in experiment) {
+    const choices = Object.entries(experiment.params).map(([name, value]) => ({ kind: 'param', name, value }) as const);
+    const [first] = choices;
+    return choices.length === 1
+      ? { do: 'set-param', name: first!.name, value: first!.value }
+      : { do: 'choose', choices };
+  }
   // Later items go first, so that the indices of the others stay valid.
   const indexOf = (removal: Removal): number => ('index' in removal ? removal.index : 0);
   return { do: 'remove', paths: experiment.remove.toSorted((a, b) => indexOf(b) - indexOf(a)).map(pathOf) };

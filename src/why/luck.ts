@@ -1,5 +1,5 @@
 /**
- * Checks that a remedy is not luck, by a short search near the scenario.
+ * Checks that a parameter value of a user's protocol doesn't help only by luck, by a short search near the scenario.
  *
  * Each fault in turn is replaced by any one fault of the scenario's kinds, while the others stay. A scenario without
  * such faults gets a delayed message instead, which changes the order of events.
@@ -12,12 +12,10 @@ import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
 import type { ExploredFaultKind } from '../scenario/explore-options';
 import type { Scenario } from '../scenario/scenario';
 
-export interface LuckCheck {
-  readonly schedules: number;
-  /** What the schedules vary: `with one fault`. */
-  readonly scope: string;
-  /** The faults with which a goal is violated, if there are any. Without a goal, the model failed with an error. */
-  readonly failure?: { readonly faults: readonly SearchFault[]; readonly goal?: Goal | undefined };
+/** The faults with which a goal is violated. Without a goal, the model failed with an error. */
+export interface Failure {
+  readonly faults: readonly SearchFault[];
+  readonly goal?: Goal | undefined;
 }
 
 /** Max number of faults that are replaced. */
@@ -27,15 +25,12 @@ export function* checkLuck(
   scenario: Scenario,
   goals: readonly Goal[],
   maxSchedules: number,
-  mayDelay = true,
-): Generator<void, LuckCheck> {
+): Generator<void, Failure | undefined> {
   const { world } = scenario;
   const replaceable = world.faults.filter((fault) => kindOf(fault, world) !== undefined);
   const kinds = new Set(replaceable.map((fault) => kindOf(fault, world)!));
   if ([world.network, ...world.network.links].some(({ loss = 0 }) => loss > 0)) kinds.add('lose');
   const only = kinds.size > 0 ? [...kinds] : (['delay'] as const);
-  const scope = scopeOf(replaceable.length, kinds.size > 0);
-  if (kinds.size === 0 && !mayDelay) return { schedules: 1, scope };
   const replaced = replaceable.length === 0 ? [undefined] : replaceable.slice(-MAX_REPLACED);
   let schedules = 0;
   for (const [k, fault] of replaced.entries()) {
@@ -45,9 +40,9 @@ export function* checkLuck(
     const share = (maxSchedules - schedules) / (replaced.length - k);
     while (!job.advance(1) && job.progress.schedules < share) yield;
     schedules += job.progress.schedules;
-    if (job.found !== undefined) return { schedules, scope, failure: job.found };
+    if (job.found !== undefined) return job.found;
   }
-  return { schedules, scope };
+  return undefined;
 }
 
 function kindOf(fault: FaultSpec, { faults }: WorldSpec): ExploredFaultKind | undefined {
@@ -67,9 +62,4 @@ function kindOf(fault: FaultSpec, { faults }: WorldSpec): ExploredFaultKind | un
 
 function isDiskOf(disk: FaultSpec, crash: FaultSpec | undefined): boolean {
   return disk.kind === 'disk' && crash?.kind === 'crash' && disk.node === crash.node;
-}
-
-function scopeOf(faults: number, hasKinds: boolean): string {
-  if (!hasKinds) return 'with one delayed message';
-  return faults > 1 ? `that replace one of the ${faults} faults` : 'with one fault';
 }

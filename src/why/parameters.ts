@@ -1,66 +1,58 @@
 /** The parameter values that experiments try. */
 import { deepEqual } from '../base/plain';
-import type { Plain } from '../base/plain';
-import type { DesignChoice, ParamSpec } from '../kernel/api/model';
+import type { Plain, PlainObject } from '../base/plain';
+import type { DesignChoice, ParamSpec, Settings } from '../kernel/api/model';
 import type { WorldSpec } from '../kernel/api/spec';
-import { formatDuration } from '../scenario/schema/units';
+import { paramFileValue } from '../scenario/vary/choice';
 
-export interface Setting {
-  readonly param: string;
-  readonly value: Plain;
-  readonly assumes?: string | undefined;
+/** Returns the settings that differ from those of the world. */
+export function changedParams(world: WorldSpec, settings: Settings): PlainObject {
+  const entries = Object.entries(valuesOf(world, settings));
+  return Object.fromEntries(entries.filter(([name, value]) => !deepEqual(value, world.params[name]!)));
 }
 
-/** Returns the changes that may protect an invariant. For a user's protocol, all parameters are candidates. */
-export function remedyCandidates(world: WorldSpec, invariant: string | undefined): Setting[] {
-  const { model, params } = world;
-  if (model.sources !== undefined) return allChanges(world, Object.keys(model.params));
-  return (model.designChoices ?? [])
-    .filter(({ protects }) => invariant === undefined || protects.includes(invariant))
-    .map((choice) => ({ param: choice.param, value: valueOf(choice, world), assumes: choice.assumes }))
-    .filter(({ param, value }) => !deepEqual(value, params[param]!) && isValid(model.params[param]!, value));
+/** Whether the world has all the parameter values of a choice. */
+export function isChosen(world: WorldSpec, { params = {} }: DesignChoice): boolean {
+  return hasParams({ params: valuesOf(world, params) }) && !hasParams({ params: changedParams(world, params) });
 }
 
-/** Returns the changes that give up a design choice of the scenario, each with the invariants that it protects. */
-export function reversals(world: WorldSpec): (Setting & { readonly protects: readonly string[] })[] {
-  const { model, params } = world;
-  if (model.sources !== undefined) {
-    const protects = model.invariants.map(({ id }) => id);
-    return allChanges(world, Object.keys(model.params)).map((setting) => ({ ...setting, protects }));
-  }
-  return (model.designChoices ?? [])
-    .filter((choice) => deepEqual(valueOf(choice, world), params[choice.param]!))
-    .flatMap(({ param, protects }) => allChanges(world, [param]).map((setting) => ({ ...setting, protects })));
+/** Returns the changes that give up a choice of the world. */
+export function oppositeParams(world: WorldSpec, { params = {}, opposite }: DesignChoice): PlainObject {
+  if (opposite !== undefined) return changedParams(world, opposite.params);
+  const booleans = Object.entries(valuesOf(world, params)).filter(([, value]) => typeof value === 'boolean');
+  return Object.fromEntries(booleans.map(([name, value]) => [name, value !== true]));
 }
 
-export function withSetting(world: WorldSpec, { param, value }: Setting): WorldSpec {
-  return { ...world, params: { ...world.params, [param]: value } };
+export function hasParams({ params }: { readonly params: PlainObject }): boolean {
+  return Object.keys(params).length > 0;
 }
 
-/** Formats a setting as in a scenario: `timeout: 200ms`. */
-export function settingText({ model }: WorldSpec, { param, value }: Setting): string {
-  return `${param}: ${model.params[param]!.type === 'duration' ? formatDuration(value as number) : String(value)}`;
+export function withParams(world: WorldSpec, params: PlainObject): WorldSpec {
+  return { ...world, params: { ...world.params, ...params } };
 }
 
-export function isNumeric({ model }: WorldSpec, param: string): boolean {
-  return typeof model.params[param]!.default === 'number';
+/** Converts values to the syntax of a scenario and of `--set`, in which a duration has a unit. */
+export function fileValues({ model }: WorldSpec, params: PlainObject): PlainObject {
+  return Object.fromEntries(
+    Object.entries(params).map(([name, value]) => [name, paramFileValue(model.params[name]!, value)]),
+  );
 }
 
-function valueOf({ value }: DesignChoice, { params, nodes }: WorldSpec): Plain {
-  return typeof value === 'function' ? value(params, nodes) : value;
+/** Formats values as in a scenario: `timeout: 200ms`. */
+export function settingsText(world: WorldSpec, params: PlainObject): string {
+  return Object.entries(fileValues(world, params))
+    .map(([name, value]) => `${name}: ${String(value)}`)
+    .join(', ');
 }
 
-function allChanges({ model, params }: WorldSpec, names: readonly string[]): Setting[] {
-  return names.flatMap((param) => {
-    const spec = model.params[param]!;
-    return [...new Set(otherValues(spec, params[param]!))]
-      .filter((value) => value !== params[param] && isValid(spec, value))
-      .map((value) => ({ param, value }));
-  });
+/** Returns other valid values of a parameter. For a number, the nearest values come first. */
+export function otherValues(spec: ParamSpec, current: Plain): Plain[] {
+  return [...new Set(nearValues(spec, current))].filter(
+    (value) => value !== current && (!('min' in spec) || (Number(value) >= spec.min && Number(value) <= spec.max)),
+  );
 }
 
-/** For a number, the nearest values come first. */
-function otherValues(spec: ParamSpec, current: Plain): readonly Plain[] {
+function nearValues(spec: ParamSpec, current: Plain): readonly Plain[] {
   if (spec.type === 'text') return [];
   if (spec.type === 'boolean') return [current !== true];
   if (spec.type === 'choice') return spec.choices;
@@ -70,6 +62,6 @@ function otherValues(spec: ParamSpec, current: Plain): readonly Plain[] {
   return spec.type !== 'duration' && isWhole ? [value + 1, value - 1, ...scaled] : scaled;
 }
 
-function isValid(spec: ParamSpec, value: Plain): boolean {
-  return !('min' in spec) || ((value as number) >= spec.min && (value as number) <= spec.max);
+function valuesOf(world: WorldSpec, settings: Settings): PlainObject {
+  return typeof settings === 'function' ? settings(world) : settings;
 }

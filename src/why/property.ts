@@ -31,9 +31,16 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
   return { id, event, text: eventCaption(trace, event), goal: goalForInvariant(scenario, id) };
 }
 
-/** Returns the first violation of an invariant, or else of a consistency property that the scenario names. */
+/**
+ * Returns the violation that a scenario is about: the first that `expect` lists, else the first of any invariant, else
+ * that of a consistency property that the scenario names.
+ */
 export function firstViolation(scenario: Scenario, trace: Trace): Violation | undefined {
-  const [event] = violationEvents(trace);
+  const events = violationEvents(trace);
+  const expected = scenario.expect.flatMap((each) =>
+    each.kind === 'violated' ? events.filter((at) => labelOf(trace, at) === each.invariant) : [],
+  );
+  const event = expected[0] ?? events[0];
   if (event !== undefined) return violationAt(scenario, trace, event);
   for (const expectation of scenario.expect) {
     const checker = checkerOf(expectation);

@@ -1,6 +1,5 @@
 /** The complete explanation of a scenario's run, for the command line and for exports. */
-import { remedyGroups } from '../trace/labels/remedy-groups';
-import type { Causes, ParameterChange, Remedies, WhyAnswer } from '../rpc/why';
+import type { Causes, DesignChange, Remedies, WhyAnswer } from '../rpc/why';
 import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
 import { findCauses } from './causes';
@@ -20,7 +19,7 @@ interface Explained {
 
 interface Safe {
   readonly violation?: undefined;
-  readonly safeguards: readonly ParameterChange[];
+  readonly safeguards: readonly DesignChange[];
 }
 
 /** The part of a report that needs further runs. It is plain data. */
@@ -51,21 +50,14 @@ export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyR
 }
 
 export function whyLines(report: WhyReport, steps: Steps): string[] {
-  if (report.violation === undefined) {
-    const { safeguards } = report;
-    const heading = safeguards.length === 0 ? [] : ['', 'What prevents a violation'];
-    return ['No invariant is violated.', ...heading, ...safeguards.map((each) => `- ${safeguardText(each)}`)];
-  }
+  if (report.violation === undefined)
+    return ['No invariant is violated.', ...changeLines('What prevents a violation', report.safeguards)];
   const { violation, answer, remedies } = report;
   return [
     `Step ${steps.stepOf(violation.event)} violates ${violation.id}: ${violation.text}.`,
     '',
     ...answerLines(answer, steps),
-    ...remedyGroups(remedies).flatMap(({ heading, changes }) => [
-      '',
-      heading,
-      ...changes.map((each) => `- ${remedyText(each)}`),
-    ]),
+    ...changeLines('What prevents it', remedies.changes),
     ...remedies.remarks,
   ];
 }
@@ -81,10 +73,6 @@ export function answerLines({ sentences, otherCauses, remarks }: WhyAnswer, step
   ];
 }
 
-export function remedyText({ setting, result }: ParameterChange): string {
-  return `${setting}. ${result}`;
-}
-
-export function safeguardText({ setting, result }: ParameterChange): string {
-  return `With ${setting}, ${result}`;
+function changeLines(heading: string, changes: readonly DesignChange[]): string[] {
+  return changes.length === 0 ? [] : ['', heading, ...changes.map(({ lead, text }) => `- ${lead} ${text}`)];
 }

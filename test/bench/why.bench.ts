@@ -28,7 +28,7 @@ export function bench(): Promise<Figure[]> {
     causes.push({ id: idOf(path), ms: cpuMs(findCauses(lab, violation)) });
     remedies.push({ id: idOf(path), ms: cpuMs(findRemedies(lab, violation)) });
   }
-  return Promise.resolve([slowest('needed causes', causes, 100), slowest('checked remedies', remedies, 1_000)]);
+  return Promise.resolve([slowest('needed causes', causes, 100), slowest('checked remedies', remedies, 300)]);
 }
 
 function cpuMs(job: Generator<void, unknown>): number {

@@ -89,7 +89,7 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   expect(await page.getByRole('group', { name: 'Answer' }).innerText()).toContain('Right');
 
   await press(page, 'End');
-  await page.getByRole('button', { name: 'What if idempotencyKey: true?' }).click();
+  await page.getByRole('button', { name: 'Try an idempotency key' }).click();
   await page.getByRole('button', { name: 'Undo' }).waitFor();
   await press(page, 'End');
   expect(await page.getByRole('main').innerText()).toContain('Outcome. No invariant is violated.');

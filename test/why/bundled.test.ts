@@ -1,7 +1,6 @@
 /** Explains every bundled scenario, and checks each reported cause and remedy by running the edited text. */
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { goalForInvariant } from '../../src/explore/goal';
 import { MODELS } from '../../src/models/registry';
 import type { Experiment } from '../../src/rpc/why';
 import { openDraft } from '../../src/scenario/edit/draft';
@@ -13,15 +12,13 @@ import type { Scenario } from '../../src/scenario/scenario';
 import { findCauses } from '../../src/why/causes';
 import { createLab } from '../../src/why/experiment';
 import { gestureOf } from '../../src/why/gesture';
-import { checkLuck } from '../../src/why/luck';
-import { withSetting } from '../../src/why/parameters';
+import { hasParams } from '../../src/why/parameters';
 import { firstViolation } from '../../src/why/property';
-import { sectionOf } from '../../src/why/reading';
 import { findRemedies, findSafeguards } from '../../src/why/remedies';
 import { stepsOf } from '../../src/why/steps';
 import { answerWhy } from '../../src/why/why';
-import { bundledFiles, bundledGallery, idOf } from '../bundled';
-import { IS_SOAK, quarterOf, shareOf } from '../sampling';
+import { bundledFiles, idOf } from '../bundled';
+import { quarterOf, shareOf } from '../sampling';
 
 function open(text: string, files?: Draft['files']): Draft {
   const opened = openDraft(text, MODELS, files);
@@ -63,57 +60,19 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
       continue;
     }
     const causes = runToEnd(findCauses(lab, violation));
-    const { checked, tradeOffs } = runToEnd(findRemedies(lab, violation, IS_SOAK ? undefined : 0));
+    const { changes } = runToEnd(findRemedies(lab, violation));
     const { sentences, otherCauses } = answerWhy(trace, violation.event, steps.isShown, causes);
     expect(sentences.length, id).toBeLessThanOrEqual(7);
     expect(sentences.filter(({ cause }) => cause).length + otherCauses.length, id).toBe(causes.needed.length);
-    explained.push(causes.needed.length + checked.length + tradeOffs.length > 0);
+    explained.push(causes.needed.length + changes.length > 0);
     if (violation.checker !== undefined) continue;
     for (const { remove } of causes.needed) expect(violatedWith({ remove }), id).not.toContain(violation.id);
     for (const { removal } of causes.notNeeded) expect(violatedWith({ remove: [removal] }), id).toContain(violation.id);
-    for (const remedy of [...checked, ...tradeOffs]) {
+    for (const remedy of changes.filter(hasParams)) {
       const violated = violatedWith(remedy);
       expect(violated, id).not.toContain(violation.id);
       expect(remedy.violates, id).toEqual(expect.arrayContaining(violated.filter((each) => !lab.violated.has(each))));
-      expect(remedy.violates.length === 0, id).toBe(checked.includes(remedy));
     }
   }
   expect(shareOf(explained, Boolean)).toBeGreaterThan(0.85);
-});
-
-test('each design choice protects its invariants in a search', { tags: 'slow' }, () => {
-  const unconfirmed = quarterOf(MODELS).flatMap((model) => {
-    const scenarios = BUNDLED.map(({ draft }) => draft.scenario).filter(({ world }) => world.model === model);
-    return (model.designChoices ?? []).flatMap(({ param, value, protects, assumes }) =>
-      protects.flatMap((invariant) => {
-        const failing = scenarios.filter(({ expect: expected }) =>
-          expected.some((each) => each.kind === 'violated' && each.invariant === invariant),
-        );
-        const isConfirmed = [...failing, ...scenarios].some((scenario) => {
-          const { params, nodes } = scenario.world;
-          const setting = { param, value: typeof value === 'function' ? value(params, nodes) : value };
-          const changed = { ...scenario, world: withSetting(scenario.world, setting) };
-          const goal = goalForInvariant(changed, invariant)!;
-          if (violatedIn(changed).includes(invariant)) return false;
-          return (
-            runToEnd(checkLuck(changed, [goal], IS_SOAK ? 2_000 : 20, assumes === undefined)).failure === undefined
-          );
-        });
-        return isConfirmed ? [] : [`${model.id} ${param} ${invariant}`];
-      }),
-    );
-  });
-  expect(unconfirmed).toEqual([]);
-});
-
-test('each design choice has a section of the chapter notes', () => {
-  const sections = bundledGallery().notes.flatMap(({ page, headings }) =>
-    headings.map(({ anchor }) => `${page}#${anchor}`),
-  );
-  const unexplained = MODELS.flatMap(({ id, designChoices = [] }) =>
-    designChoices
-      .filter(({ param, value }) => !sections.includes(sectionOf(id, { param, value: String(value) }) ?? ''))
-      .map(({ param }) => `${id} ${param}`),
-  );
-  expect(unexplained).toEqual([]);
 });

@@ -13,7 +13,7 @@ import type { Scenario } from '../../src/scenario/scenario';
 import { causalPast } from '../../src/why/causal-past';
 import { createLab, verdictOf } from '../../src/why/experiment';
 import { checkLuck } from '../../src/why/luck';
-import { remedyCandidates, reversals, withSetting } from '../../src/why/parameters';
+import { otherValues, withParams } from '../../src/why/parameters';
 import { firstViolation, violationEvents } from '../../src/why/property';
 import { reportOf, whyLines } from '../../src/why/report';
 import { stepsOf } from '../../src/why/steps';
@@ -220,33 +220,37 @@ describe('causes', () => {
 });
 
 describe('remedies', () => {
-  const settings = (id: string): string[] => {
+  const remediesIn = (id: string) => {
     const { report } = explain(bundled(id));
-    return report.violation === undefined ? [] : report.remedies.checked.map(({ setting }) => setting);
+    return report.violation === undefined ? [] : report.remedies.changes;
   };
 
-  it('omits a lucky change of timing, and the setup', { tags: 'slow' }, () => {
-    expect(settings('raft-figure-8-three')).toEqual(['onlyCurrentTerm: true']);
-    expect(settings('generals-three-lieutenant-lies')).toEqual(['algorithm: signed']);
+  it.each([
+    ['raft-two-leaders', { 'A majority quorum.': { quorum: 0 } }],
+    ['quorum-too-small', { 'Overlapping quorums.': { w: 2, r: 2 } }],
+    ['quorum-not-linearizable', { 'A write-back before each read returns.': {} }],
+    ['transfer-naive', { 'Write intents and a double collect.': { write: 'intents', read: 'twice' } }],
+    ['two-centres-count', { 'A CRDT counter.': { merge: 'counter' } }],
+    ['machines-shared-nothing-dies', { 'Replication.': {} }],
+    ['serial-no-order', { 'A global order.': { oneOrder: true } }],
+    ['shard-hash-hot-key', { 'Salting the key.': { salt: 4 } }],
+    ['commit-in-doubt', { 'A replicated coordinator.': {} }],
+  ])('of %s are those of its chapter note', (id, expected) => {
+    expect(Object.fromEntries(remediesIn(id).map(({ lead, params }) => [lead, params]))).toEqual(expected);
+  });
+
+  it('state their condition and their cost', () => {
+    expect(remediesIn('replication-asynchronous')[0]!.text).toMatch(/only if that standby is promoted\..* round trip/);
   });
 
   it('are checked against a lost message if the network is lossy', () => {
     const scenario = shop('params: { retries: 1 }\nnetwork: { links: [{ from: shop, to: alice, loss: 0.0001 }] }');
-    const { failure } = runToEnd(checkLuck(scenario, [goalForInvariant(scenario, 'charged-at-most-once')!], 20));
+    const failure = runToEnd(checkLuck(scenario, [goalForInvariant(scenario, 'charged-at-most-once')!], 20));
     expect(failure?.faults).toMatchObject([{ kind: 'lose' }]);
   });
 
-  it('are the design choices that protect the violated invariant', () => {
-    const { world } = bundled('reply-lost');
-    const countFor = (invariant: string): number => remedyCandidates(world, invariant).length;
-    expect([countFor('charged-at-most-once') > 0, countFor('ledger-non-negative')]).toEqual([true, 0]);
-  });
-
   it('are tried only with values in the range of a parameter', () => {
-    const { world } = shop('params: { retries: 0 }');
-    const designChoices = [{ param: 'retries', value: 0, protects: [] }];
-    const values = reversals({ ...world, model: { ...world.model, designChoices } }).map(({ value }) => value);
-    expect(values).toEqual([1]);
+    expect(otherValues(bundled('reply-lost').world.model.params['retries']!, 0)).toEqual([1]);
   });
 
   it('are checked against other power cuts than that of the scenario', () => {
@@ -254,14 +258,12 @@ describe('remedies', () => {
     const keep = [1, 2, 3, 4, 5, 6, 7, 8];
     const faults = scenario.world.faults.map((each) => (each.kind === 'disk' ? { ...each, atUs: 1, keep } : each));
     const lossless = { ...scenario, world: { ...scenario.world, faults } };
-    const { failure } = runToEnd(checkLuck(lossless, [goalForInvariant(lossless, 'committed-survives')!], 200));
+    const failure = runToEnd(checkLuck(lossless, [goalForInvariant(lossless, 'committed-survives')!], 200));
     expect(failure?.faults).toMatchObject([{ kind: 'power-cut' }]);
   });
 
-  it('offers no change as a remedy that breaks another invariant', () => {
-    const { text } = explain(bundled('voice-over-tcp'));
-    expect(text).toMatch(/for another violation\n- transport: udp\..* But this violates nothing-lost\./);
-    expect(text).not.toContain('What prevents it');
+  it('name another invariant that they break', () => {
+    expect(explain(bundled('voice-over-tcp')).text).toMatch(/- UDP\..* This run then violates nothing-lost\./);
   });
 
   it('stops when an edit replaces the run, and starts again if the run returns', async () => {
@@ -277,13 +279,16 @@ describe('remedies', () => {
     const feed: { run: LiveRun | undefined } = { run: undefined };
     await expect(remediesOf(run, feed, event!)).rejects.toThrow('The document has a newer run.');
     feed.run = run;
-    expect((await remediesOf(run, feed, event!)).checked).toMatchObject([
-      { setting: 'idempotencyKey: true', see: 'ch8/unreliable-networks#idempotency-keys' },
+    expect((await remediesOf(run, feed, event!)).changes).toMatchObject([
+      { action: 'Try an idempotency key', scenario: 'ch8/reply-lost-with-key' },
     ]);
   });
 
   it('asks the reverse in a run without a violation', () => {
-    expect(explain(bundled('lease-pause-fenced')).text).toMatch(/With fencing: false, node-1 /);
+    expect(explain(bundled('lease-pause-fenced')).text).toMatch(/Without fencing tokens, node-1 /);
+    expect(explain(bundled('commit-local')).report).toMatchObject({
+      safeguards: [{ action: 'Try asynchronous commit', params: { commit: 'off' } }],
+    });
   });
 });
 
@@ -307,21 +312,16 @@ describe('a protocol of the user', () => {
 
   it('has all its parameters as candidates, and a lucky one is no remedy', { tags: 'slow' }, () => {
     const { report, text } = explain(scenarioOf(code, keys));
-    expect(report.violation && report.remedies.checked.map(({ setting }) => setting)).toEqual([
-      'dedupe: true',
-      'tries: 1',
-    ]);
-    expect(text).toContain('lucky: true. Avoids it in this run only');
+    expect(report.violation && report.remedies.changes.map(({ lead }) => lead)).toEqual(['dedupe: true.', 'tries: 1.']);
+    expect(text).toContain('That is no proof.');
     expect(text).toContain('but the response was lost');
   });
 
-  it('has no remedy that breaks another invariant after a different fault', { tags: 'slow' }, () => {
+  it('is told if a remedy breaks another invariant after a different fault', { tags: 'slow' }, () => {
     const charged = 'export const atEnd: Rules = { charged: (world) => world.one(Shop).charges >= 1 };';
     const { report, text } = explain(scenarioOf(`${code}\n${charged}`, keys));
-    expect(report.violation && report.remedies.checked.map(({ setting }) => setting)).toEqual(['dedupe: true']);
-    expect(text).toMatch(
-      /another violation\n- tries: 1\. once holds .* But charged is violated with this fault instead/,
-    );
+    expect(report.violation && report.remedies.changes.map(({ violates }) => violates)).toEqual([[], ['charged']]);
+    expect(text).toContain('- tries: 1. once then holds. But charged is violated with another fault: ');
   });
 
   it('is not run again after a variant has exceeded a limit', { tags: 'slow' }, () => {
@@ -332,7 +332,7 @@ describe('a protocol of the user', () => {
     const scenario = scenarioOf(recursive, keys);
     const lab = createLab(scenario, runScenario(scenario).trace);
     const isRun = (param: string): boolean =>
-      runToEnd(lab.run(withSetting(scenario.world, { param, value: true }))) !== undefined;
+      runToEnd(lab.run(withParams(scenario.world, { [param]: true }))) !== undefined;
     expect(['dedupe', 'lucky', 'dedupe'].map(isRun)).toEqual([true, false, false]);
   });
 

@@ -25,7 +25,7 @@ export function offersTemplate(player: Player, open: OpenRun): TemplateResult | 
       (currentTarget as HTMLElement).blur();
       void player.apply(change);
     };
-    return html`<button class="p-offer" aria-label="What if ${text}?" title=${change.text} @click=${apply}>What if ${text}?</button>`;
+    return html`<button class="p-offer" title=${change.text} @click=${apply}>${change.action ?? `What if ${text}?`}</button>`;
   };
   const folded = changes.length > MAX_SHOWN + 1 ? changes.slice(MAX_SHOWN) : [];
   return html`${changes.slice(0, changes.length - folded.length).map(button)}

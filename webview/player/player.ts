@@ -11,6 +11,8 @@ export const CONTENTS = -1;
 const SKIPPED = -1;
 
 export interface Change {
+  /** The label of its button. By default, the button asks “What if …?”. */
+  readonly action?: string;
   /** Completes “What if …?”. */
   readonly text: string;
   readonly gesture: WhatIfRequest['gesture'];

@@ -3,13 +3,14 @@ import type { SteppedRun } from '../../why/step-report';
 import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
 import { pinNote } from '../../notes/own/pins';
-import type { ParameterChange, Suspect } from '../../rpc/why';
+import type { DesignChange, Suspect } from '../../rpc/why';
 import { runScenario } from '../../scenario/run/run';
 import type { Scenario } from '../../scenario/scenario';
 import { eventCaption } from '../../trace/labels/caption';
 import { labelOf } from '../../trace/trace';
+import { fileValues, hasParams } from '../../why/parameters';
 import { violationEvents } from '../../why/property';
-import { remedyText, reportOf, safeguardText, whyLines } from '../../why/report';
+import { reportOf, whyLines } from '../../why/report';
 import type { WhyReport } from '../../why/report';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
@@ -72,7 +73,7 @@ function explainRun(run: Explained): Output {
   const numbers = (count: number): number[] => Array.from({ length: count }, (_, k) => k + 1);
   const others = violationEvents(trace).filter((event) => event !== report.violation?.event);
   return {
-    json: () => ({ steps: numbers(steps.count).map((step) => stepJson(steps, step)), ...reportJson(report, steps) }),
+    json: () => ({ steps: numbers(steps.count).map((step) => stepJson(steps, step)), ...reportJson(run, report) }),
     lines: () => [
       scenario.title,
       '',
@@ -81,6 +82,7 @@ function explainRun(run: Explained): Output {
       ...(steps.count === 0 ? ['Nothing happens in this run.'] : []),
       '',
       ...whyLines(report, steps),
+      ...commandLines(run, report),
       ...(others.length === 0 ? [] : ['', 'Other violations, which --step explains']),
       ...others.map(
         (event) => `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`,
@@ -96,7 +98,7 @@ function explainStep(run: Explained, step: number): Output {
   return {
     json: () => ({
       steps: [stepJson(steps, step)],
-      ...(why === undefined ? { causes: [], remedies: [] } : reportJson(why, steps)),
+      ...(why === undefined ? { causes: [], remedies: [] } : reportJson(run, why)),
       chain: answer.sentences.map(({ event, text }) => ({ step: steps.stepOf(event), event, text })),
       notes,
       nodes,
@@ -109,19 +111,25 @@ function stepJson(steps: Steps, step: number): object {
   return { step, event: steps.eventOf(step), text: steps.captionOf(step) };
 }
 
-function reportJson(report: WhyReport, steps: Steps): object {
-  const changeJson = (change: ParameterChange, text: string): object => {
-    const { param, value, setting, violates } = change;
-    // A duration is written with its unit, as in a scenario and in `--set`.
-    const written = setting.slice(param.length + 2);
-    return { param, value: written === String(value) ? value : written, violates, text };
+/** Lists the arguments that show each remedy, in place of the editor's links. */
+function commandLines({ scenario: { world } }: Explained, report: WhyReport): string[] {
+  const changes = report.violation === undefined ? report.safeguards : report.remedies.changes;
+  const lines = changes.flatMap(({ action, params, scenario }) => {
+    const flags = Object.entries(fileValues(world, params)).map(([name, value]) => `--set ${name}=${String(value)}`);
+    const ways = [flags.join(' '), scenario && `faultline explain ${scenario.split('/').at(-1)}`].filter(Boolean);
+    return ways.length === 0 ? [] : [`${action}: ${ways.join(', or ')}`];
+  });
+  return lines.length === 0 ? [] : ['', ...lines];
+}
+
+function reportJson({ scenario: { world }, steps }: Explained, report: WhyReport): object {
+  const changeJson = ({ lead, text, params, violates, scenario }: DesignChange): object => {
+    const values = fileValues(world, params);
+    const [param, value] = Object.entries(values)[0] ?? [];
+    return { param, value, params: values, violates, text: `${lead} ${text}`, scenario: scenario?.split('/').at(-1) };
   };
   if (report.violation === undefined)
-    return {
-      causes: [],
-      remedies: [],
-      safeguards: report.safeguards.map((each) => changeJson(each, safeguardText(each))),
-    };
+    return { causes: [], remedies: [], safeguards: report.safeguards.map(changeJson) };
   const { violation, answer, causes, remedies } = report;
   const suspectJson = ({ kind, text, event, removal }: Suspect): object => ({
     kind,
@@ -138,7 +146,8 @@ function reportJson(report: WhyReport, steps: Steps): object {
       ...(cause.remove.length > 1 && { together: true }),
     })),
     notNeeded: causes.notNeeded.map(suspectJson),
-    remedies: [...remedies.checked, ...remedies.tradeOffs].map((each) => changeJson(each, remedyText(each))),
+    remedies: remedies.changes.filter(hasParams).map(changeJson),
+    otherRemedies: remedies.changes.filter((each) => !hasParams(each)).map(changeJson),
     remarks: [...causes.remarks, ...remedies.remarks],
   };
 }

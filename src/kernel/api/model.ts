@@ -200,18 +200,39 @@ export interface Invariant {
   skipped?(view: WorldView): string | undefined;
 }
 
+/** The parts of a scenario that a design choice can depend on. */
+export interface Setup {
+  readonly params: PlainObject;
+  readonly nodes: readonly Pick<NodeView, 'id' | 'role'>[];
+  readonly workload: readonly { readonly op: string }[];
+}
+
+/** Parameter values. A function computes those that depend on the scenario, such as a majority. */
+export type Settings = PlainObject | ((setup: Setup) => PlainObject);
+
 /**
- * A parameter value that is meant to protect invariants, as opposed to one that sets up a situation. *Why* offers only
- * these as remedies. A test checks each of them by a search.
+ * A technique that protects invariants, as its chapter note describes it. *Why* offers only these as remedies, and a
+ * test checks each by a search. Its texts name no node, because they apply to every scenario of the model.
  */
 export interface DesignChoice {
-  readonly param: string;
-  /** A function computes a value that depends on the scenario, such as a majority. */
-  readonly value: Plain | ((params: PlainObject, nodes: readonly Pick<NodeView, 'id' | 'role'>[]) => Plain);
-  /** The ids of the invariants. */
+  /** A noun phrase that fits after “Try” and “Without”: `an idempotency key`. */
+  readonly name: string;
+  /** Absent or empty if parameters can't express the technique. *Why* then describes it without a run. */
+  readonly params?: Settings;
+  /** The settings that give up the technique, and their name if they have one. Boolean parameters are negated. */
+  readonly opposite?: { readonly name?: string; readonly params: Settings };
+  /** The ids of invariants, or `linearizable`. */
   readonly protects: readonly string[];
-  /** The timing that it relies on, after “It assumes that”. The search then adds no delays to a run without faults. */
-  readonly assumes?: string;
+  /** Restricts the scenarios in which it is a remedy. */
+  readonly applies?: (setup: Setup) => boolean;
+  /** How it works, what it relies on, and what it costs, each in full sentences. */
+  readonly effect: string;
+  readonly condition?: string;
+  readonly cost?: string;
+  /** The section of the chapter notes, as `chapter/page#heading`. */
+  readonly see: string;
+  /** The bundled scenario that shows it, as `chapter/id`. */
+  readonly scenario?: string;
 }
 
 export interface Model {

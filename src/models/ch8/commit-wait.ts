@@ -199,7 +199,18 @@ export const model: Model = {
     ],
     violations: { 'began after': 'started after', 'write of ': '' },
   },
-  designChoices: [{ param: 'commitWait', value: true, protects: ['external-consistency'] }],
+  designChoices: [
+    {
+      name: 'commit wait',
+      params: { commitWait: true },
+      protects: ['external-consistency'],
+      effect: 'A shard acknowledges a write only when its timestamp is certainly in the past.',
+      condition: 'Each clock must stay within its stated uncertainty.',
+      cost: 'Each write waits for about twice the uncertainty.',
+      see: 'ch8/clock-intervals#commit-wait',
+      scenario: 'ch8/commit-wait',
+    },
+  ],
   invariants: [externalConsistency],
   stats(view) {
     const done = view.operations.filter((operation) => operation.returnedUs !== undefined);

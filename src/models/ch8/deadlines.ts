@@ -246,7 +246,18 @@ export const model: Model = {
     ],
     violations: { refuses: 'rejects', 'begins to work on': 'starts' },
   },
-  designChoices: [{ param: 'deadline', value: 'remaining', protects: ['refused-only-if-expired'] }],
+  designChoices: [
+    {
+      name: 'a deadline as the remaining time',
+      params: { deadline: 'remaining' },
+      opposite: { name: 'a deadline as a clock reading', params: { deadline: 'monotonic' } },
+      protects: ['refused-only-if-expired'],
+      effect: 'A duration means the same on every machine, apart from clock drift.',
+      cost: 'The network delay is not counted, so the server may process an expired request.',
+      see: 'ch8/clocks#deadline-propagation',
+      scenario: 'ch8/deadline-remaining',
+    },
+  ],
   invariants: [refusedOnlyIfExpired, noExpiredWork],
   stats(view) {
     const { begun, refused } = serverOf(view).state as ServerState;

@@ -165,7 +165,19 @@ export const model: Model = {
     ],
     violations: { 'for what took': 'for a lookup that took' },
   },
-  designChoices: [{ param: 'clock', value: 'monotonic', protects: ['elapsed-not-negative', 'elapsed-accurate'] }],
+  designChoices: [
+    {
+      name: 'the monotonic clock',
+      params: { clock: 'monotonic' },
+      opposite: { name: 'the time-of-day clock', params: { clock: 'wall' } },
+      protects: ['elapsed-not-negative', 'elapsed-accurate'],
+      effect: 'A clock step doesn’t affect it.',
+      condition: 'Drift and slewing still change its rate.',
+      cost: 'Its readings have no meaning on another machine.',
+      see: 'ch8/clocks#measuring-elapsed-time',
+      scenario: 'ch8/clock-step-monotonic',
+    },
+  ],
   invariants: [notNegative, accurate],
   stats(view) {
     const all = view.operations.filter(({ status }) => status === 'ok').map(measurementOf);

@@ -278,7 +278,18 @@ export const model: Model = {
     },
   },
   show,
-  designChoices: [{ param: 'order', value: 'version-vector', protects: ['later-write-survives'] }],
+  designChoices: [
+    {
+      name: 'version vectors',
+      params: { order: 'version-vector' },
+      opposite: { name: 'last write wins', params: { order: 'wall-clock' } },
+      protects: ['later-write-survives'],
+      effect: 'A write replaces only the values that it is based on, whatever the clocks show.',
+      cost: 'Concurrent writes become siblings, which the application must merge.',
+      see: 'ch8/ordering-events#version-vectors',
+      scenario: 'ch8/version-vectors',
+    },
+  ],
   invariants: [laterWriteSurvives, converged],
   stats: (view) => ({
     dropped: view.byRole('replica').reduce((sum, node) => sum + stateOf(node).dropped.length, 0),

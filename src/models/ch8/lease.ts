@@ -319,7 +319,17 @@ export const model: Model = {
     ],
     routine: [{ type: 'Acquire' }, { type: 'Granted' }, { type: 'Denied' }],
   },
-  designChoices: [{ param: 'fencing', value: true, protects: ['no-old-writer'] }],
+  designChoices: [
+    {
+      name: 'fencing tokens',
+      params: { fencing: true },
+      protects: ['no-old-writer'],
+      effect: 'The storage rejects a write whose token is lower than one that it has seen.',
+      condition: 'The storage itself must check the tokens, and a new holder must present its token before it reads.',
+      see: 'ch8/process-pauses#fencing-tokens',
+      scenario: 'ch8/lease-pause-fenced',
+    },
+  ],
   invariants: [noOldWriter],
   stats: (view) => ({
     writes: (view.byRole('storage')[0]!.state as StorageState).writes.length,

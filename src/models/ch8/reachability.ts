@@ -174,7 +174,18 @@ export const model: Model = {
     violations: { 'thinks that it reaches': 'sees', ', and': ', but', 'that it does not reach': 'does not see' },
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },
-  designChoices: [{ param: 'evidence', value: 'answered', protects: ['agree-on-the-link'] }],
+  designChoices: [
+    {
+      name: 'round-trip checks',
+      params: { evidence: 'answered' },
+      opposite: { name: 'heartbeats only', params: { evidence: 'heard' } },
+      protects: ['agree-on-the-link'],
+      effect: 'A peer counts as reachable only if it responds to a ping, which tests both directions.',
+      cost: 'Detection alone doesn’t decide which side may continue.',
+      see: 'ch8/partitions-and-delays#round-trip-checks',
+      scenario: 'ch8/partition-one-way-answered',
+    },
+  ],
   invariants: [agreeOnLink],
   stats: (view) => ({ disagreements: countDisagreements(view) }),
 };

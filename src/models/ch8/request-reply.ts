@@ -295,7 +295,17 @@ export const model: Model = {
       { sends: 'Charge', say: 'Charge {amount}, order {order}' },
     ],
   },
-  designChoices: [{ param: 'idempotencyKey', value: true, protects: ['charged-at-most-once'] }],
+  designChoices: [
+    {
+      name: 'an idempotency key',
+      params: { idempotencyKey: true },
+      protects: ['charged-at-most-once'],
+      effect: 'The shop recognizes the retry and returns the stored result.',
+      cost: 'It must store the key atomically with the charge, for as long as a retry can arrive.',
+      see: 'ch8/unreliable-networks#idempotency-keys',
+      scenario: 'ch8/reply-lost-with-key',
+    },
+  ],
   invariants: [chargedAtMostOnce, okMeansCharged, ledgerNonNegative],
   stats(view) {
     const ledger = ledgerOf(view);

@@ -235,6 +235,16 @@ export const model: Model = {
   },
   show,
   invariants: [accuracy, detectionTime],
+  designChoices: [
+    {
+      name: 'an adaptive timeout',
+      protects: ['given-up-only-if-lost', 'noticed-within-patience'],
+      effect: 'The timeout is computed from the measured round-trip times.',
+      condition: 'This only makes errors rarer. With unbounded delays, no timeout is always right.',
+      see: 'ch8/partitions-and-delays#unbounded-delays',
+      scenario: 'ch8/adaptive-timeouts',
+    },
+  ],
   stats(view) {
     const answered = view.operations
       .filter(({ status }) => status === 'ok')

@@ -217,6 +217,24 @@ export const model: Model = {
     violations: { ' stamps order': ' timestamps order', ' stamps ': ' shows ' },
   },
   invariants: [timestampsIncrease, serversAgree],
+  designChoices: [
+    {
+      name: 'leap smearing',
+      protects: ['stamps-rise'],
+      effect: 'The clock runs slightly slower for a day instead of repeating a second.',
+      condition: 'All machines that compare timestamps must smear in the same way. Other clock steps remain.',
+      cost: 'A timestamp differs from UTC by up to half a second.',
+      see: 'ch8/clocks#leap-smearing',
+      scenario: 'ch8/leap-second-smeared',
+    },
+    {
+      name: 'one leap second method on all servers',
+      protects: ['servers-agree'],
+      effect: 'Servers that all smear, or all step, change their clocks by the same amount.',
+      condition: 'Their clocks must also be synchronized.',
+      see: 'ch8/clocks#leap-smearing',
+    },
+  ],
   stats(view) {
     const journals = view.byRole('server').map(({ state }) => journalOf(state));
     return {

@@ -154,6 +154,15 @@ export const model: Model = {
     ],
   },
   invariants: [neverAlone],
+  designChoices: [
+    {
+      name: 'a weaker guarantee',
+      protects: ['never-alone'],
+      effect: 'No protocol guarantees simultaneous action. Let one node decide, and retry its message without a limit.',
+      cost: 'The other node acts eventually, but at an unknown time.',
+      see: 'ch8/two-generals#practical-workarounds',
+    },
+  ],
   stats(view) {
     const attacking = generals(view).filter((node) => decisionOf(node) === 'attack').length;
     return { attackAlone: attacking === 1 ? 1 : 0, attackTogether: attacking === 2 ? 1 : 0 };

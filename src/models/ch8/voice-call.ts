@@ -426,8 +426,25 @@ export const model: Model = {
     routine: [{ type: 'Ack' }],
   }),
   designChoices: [
-    { param: 'transport', value: 'udp', protects: ['steady-delay'] },
-    { param: 'transport', value: 'tcp', protects: ['nothing-lost'] },
+    {
+      name: 'UDP',
+      params: { transport: 'udp' },
+      protects: ['steady-delay'],
+      effect: 'A lost packet is not retransmitted, so it delays no later frame.',
+      cost: 'Each lost packet leaves a gap in the audio.',
+      see: 'ch8/tcp-and-udp#loss-versus-delay',
+      scenario: 'ch8/voice-over-udp',
+    },
+    {
+      name: 'TCP',
+      params: { transport: 'tcp' },
+      protects: ['nothing-lost'],
+      effect: 'A lost packet is retransmitted.',
+      condition: 'The connection must last until the retransmission arrives.',
+      cost: 'Each loss delays all later audio.',
+      see: 'ch8/tcp-and-udp#loss-versus-delay',
+      scenario: 'ch8/voice-over-tcp',
+    },
   ],
   invariants: [inOrder, nothingLost, steadyDelay],
   stats(view) {

@@ -3,8 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { grouped } from '../../../src/base/count';
-import { remedyGroups } from '../../../src/trace/labels/remedy-groups';
-import type { Cause, ParameterChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
+import type { Cause, DesignChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
 import { eventsOfStep, stepPosition } from '../../store/steps/step-position';
 import type { Store } from '../../store/store';
 import { emit } from '../../ui/emit';
@@ -23,12 +22,7 @@ export function whySection(store: Store, why: Why): Template {
   if (answer === undefined && safeguards.length === 0) return nothing;
   return html`<section class="why-answer" slot="states" aria-label="Why" ${answer === undefined ? nothing : ref(keepInView)}>
     ${answer === undefined ? nothing : chainTemplate(store, why, answer)}${remediesTemplate(why)}
-    ${
-      safeguards.length === 0
-        ? nothing
-        : html`<h3>What prevents a violation</h3>
-          <ul class="remedies">${safeguards.map((each) => html`<li>With <code>${each.setting}</code>, <bdi>${each.result}</bdi> ${tryButton(why, each)}</li>`)}</ul>`
-    }
+    ${changesTemplate(why, 'What prevents a violation', safeguards)}
   </section>`;
 }
 
@@ -82,19 +76,33 @@ function remediesTemplate(why: Why): Template {
   const { remedies } = why;
   if (remedies === undefined) return nothing;
   if (remedies === 'pending') return html`<p class="quiet" aria-busy="true">Looking for what prevents it…</p>`;
-  const item = (each: ParameterChange): TemplateResult =>
-    html`<li><code>${each.setting}</code>. ${each.result} ${tryButton(why, each)} ${readButton(each)}</li>`;
-  return html`${remedyGroups(remedies).map(({ heading, changes }) => html`<h3>${heading}</h3><ul class="remedies">${changes.map(item)}</ul>`)}${remarksTemplate(remedies.remarks)}`;
+  return html`${changesTemplate(why, 'What prevents it', remedies.changes)}${remarksTemplate(remedies.remarks)}`;
 }
 
-function readButton({ see, setting }: ParameterChange): Template {
-  return see === undefined
+function changesTemplate(why: Why, heading: string, changes: readonly DesignChange[]): Template {
+  const item = (change: DesignChange): TemplateResult =>
+    html`<li><b>${change.lead}</b> <bdi>${change.text}</bdi> ${tryButton(why, change)} ${linkButton(change)}</li>`;
+  return changes.length === 0 ? nothing : html`<h3>${heading}</h3><ul class="remedies">${changes.map(item)}</ul>`;
+}
+
+function tryButton(why: Why, { action, params }: DesignChange): Template {
+  return Object.keys(params).length === 0
     ? nothing
-    : html`<button class="link" aria-label=${`Read about ${setting}`} @click=${(event: Event) => emit(event.currentTarget as HTMLElement, 'show-page', { see })}>Read</button>`;
+    : html`<button class="link" aria-label=${action} @click=${() => why.apply({ params })}>Try</button>`;
 }
 
-function tryButton(why: Why, { param, value, setting }: ParameterChange): TemplateResult {
-  return html`<button class="link" aria-label=${`Try ${setting}`} @click=${() => why.apply({ param, value })}>Try</button>`;
+/** Links to the scenario that shows a remedy, or else to its section of the notes. */
+function linkButton({ lead, see, scenario }: DesignChange): Template {
+  if (see === undefined) return nothing;
+  const label = scenario === undefined ? 'Read' : 'Open the scenario';
+  const open = ({ currentTarget }: Event): void =>
+    scenario === undefined
+      ? emit(currentTarget as HTMLElement, 'show-page', { see })
+      : emit(currentTarget as HTMLElement, 'open-link', {
+          href: `../../scenarios/${scenario}.scenario.yaml`,
+          base: see.split('#')[0]!,
+        });
+  return html`<button class="link" aria-label=${`${label}: ${lead}`} @click=${open}>${label}</button>`;
 }
 
 function remarksTemplate(remarks: readonly string[]): TemplateResult[] {

@@ -157,7 +157,31 @@ export const model: Model = {
   },
   objects: [],
   show: (values) => show(values as Params),
-  designChoices: [{ param: 'keepUnknown', value: true, protects: ['no-field-lost'] }],
+  designChoices: [
+    {
+      name: 'preserving unknown fields',
+      params: { keepUnknown: true },
+      protects: ['no-field-lost'],
+      effect: 'Old code writes back the fields that it doesn’t know.',
+      condition: 'Every version that rewrites a record must do this.',
+      see: 'ch1-4/old-and-new-code#forward-compatibility',
+      scenario: 'ch1-4/rolling-upgrade-keeps-field',
+    },
+    {
+      name: 'a longer canary phase',
+      // Rule of three: 3 / p requests include an error with a probability of 95%.
+      params: ({ params: { tolerate, bugPer10000 } }) => ({
+        window: Math.ceil((30_000 * (Number(tolerate) + 1)) / Number(bugPer10000)),
+      }),
+      protects: ['few-see-errors'],
+      applies: ({ params: { bugPer10000 } }) => bugPer10000 !== 0,
+      effect: 'The canary serves enough requests to show the bug with a probability of 95%.',
+      condition: 'A rarer bug needs more requests.',
+      cost: 'The release takes longer.',
+      see: 'ch1-4/old-and-new-code#canary-releases',
+      scenario: 'ch1-4/canary-rolled-back',
+    },
+  ],
   invariants: [noFieldLost, fewSeeErrors],
   stats: (view) => ({
     failed: view.operations.filter(({ status }) => status === 'fail').length,

@@ -142,7 +142,18 @@ export const model: Model = {
     ],
     routine: [{ type: 'Get' }, { type: 'Got' }, { type: 'Put' }, { type: 'Stored' }, { type: 'Gossip' }],
   },
-  designChoices: [{ param: 'mode', value: 'refuse', protects: ['no-stale-read'] }],
+  designChoices: [
+    {
+      name: 'refusing requests in the minority',
+      params: { mode: 'refuse' },
+      opposite: { name: 'local responses', params: { mode: 'answer' } },
+      protects: ['no-stale-read', 'linearizable'],
+      effect: 'A replica responds only after it has contacted a majority, so no read is stale.',
+      cost: 'Requests take longer, and they fail on the minority side of a partition.',
+      see: 'ch1-4/consistent-or-available#choosing-consistency',
+      scenario: 'ch1-4/cap-refuse',
+    },
+  ],
   invariants: [noStaleRead, replicasAgree],
   stats: (view) => ({
     refused: view.operations.filter(({ status }) => status === 'fail' || status === 'unknown').length,

@@ -170,6 +170,17 @@ export const model: Model = {
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },
   invariants: [sameResponse, noDrift],
+  designChoices: [
+    {
+      name: 'phoenix servers',
+      protects: ['same-request-same-answer', 'no-drift'],
+      effect: 'Every server is regularly rebuilt from one recipe, so the standby has the same configuration.',
+      condition: 'Each change must be made in the recipe, and takes effect at the next rebuild.',
+      cost: 'A rebuild removes manual changes.',
+      see: 'ch1-4/snowflake-servers#phoenix-servers',
+      scenario: 'ch1-4/phoenix-failover',
+    },
+  ],
   stats: (view) => ({
     refused: view.operations.filter(({ name, status }) => name === 'upload' && status === 'fail').length,
     drift: view.byRole('server').reduce((sum, { state }) => sum + (state as ServerState).drift.length, 0),

@@ -138,8 +138,25 @@ export const model: Model = {
     routine: [{ type: 'Ping' }, { type: 'Pong' }, { type: 'Ack' }, { type: 'Chain' }],
   },
   designChoices: [
-    { param: 'answers', value: 'tail', protects: ['acknowledged-survives'] },
-    { param: 'resend', value: true, protects: ['sent-fills-the-gap'] },
+    {
+      name: 'acknowledgement by the tail',
+      params: { answers: 'tail' },
+      opposite: { name: 'acknowledgement by the head', params: { answers: 'head' } },
+      protects: ['acknowledged-survives', 'linearizable'],
+      effect: 'Every server has applied a write before it is acknowledged.',
+      cost: 'Each server adds to the latency of a write.',
+      see: 'ch5/chain-replication#head-and-tail',
+      scenario: 'ch5/chain-head-fails',
+    },
+    {
+      name: 'resending after a failure',
+      params: { resend: true },
+      protects: ['sent-fills-the-gap'],
+      effect: 'The predecessor resends the writes that its new successor lacks.',
+      cost: 'Each server keeps a write until the tail has applied it.',
+      see: 'ch5/chain-replication#failover-in-a-chain',
+      scenario: 'ch5/chain-middle-fails',
+    },
   ],
   invariants,
 };

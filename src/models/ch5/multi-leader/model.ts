@@ -7,7 +7,7 @@
  * Types", INRIA RR-7506, 2011, §3. Causal delivery is from Birman, Schiper and Stephenson, "Lightweight Causal and
  * Atomic Group Multicast", ACM TOCS 9(3), 1991.
  */
-import type { Model } from '../../../kernel/api/model';
+import type { Model, Setup } from '../../../kernel/api/model';
 import { client } from './client';
 import { invariants, stats } from './invariants';
 import { leader } from './leader';
@@ -16,6 +16,7 @@ import { params } from './state';
 
 const key = { type: 'text', default: 'cart', maxChars: 40, summary: 'The key.' } as const;
 const value = { type: 'text', default: 'milk', maxChars: 80, summary: 'The value or item.' } as const;
+const isCounting = ({ workload }: Setup): boolean => workload.some(({ op }) => op === 'increment');
 
 export const model: Model = {
   id: 'multi-leader',
@@ -91,11 +92,59 @@ export const model: Model = {
   objects: ['kv'],
   show,
   designChoices: [
-    { param: 'causal', value: true, protects: ['cause-before-effect'] },
-    { param: 'topology', value: 'all-to-all', protects: ['leaders-converge'] },
-    { param: 'merge', value: 'siblings', protects: ['no-write-vanishes'] },
-    { param: 'merge', value: 'counter', protects: ['every-write-counts'] },
-    { param: 'merge', value: 'set', protects: ['no-write-vanishes'] },
+    {
+      name: 'causal delivery',
+      params: { causal: true },
+      protects: ['cause-before-effect'],
+      effect: 'A leader buffers a write until it has applied the writes that this write depends on.',
+      cost: 'A write can wait for an unrelated earlier write.',
+      see: 'ch5/several-leaders#consistent-prefix-reads',
+      scenario: 'ch5/answer-after-question',
+    },
+    {
+      name: 'an all-to-all topology',
+      params: { topology: 'all-to-all' },
+      opposite: { name: 'a circular topology', params: { topology: 'ring' } },
+      protects: ['leaders-converge'],
+      effect: 'Each leader sends its writes directly to the others, so one crash doesn’t stop replication.',
+      condition: 'Leaders converge only while they can reach each other.',
+      cost: 'A write can overtake a write that it depends on.',
+      see: 'ch5/several-leaders#replication-topologies',
+      scenario: 'ch5/all-to-all-one-leader-down',
+    },
+    {
+      name: 'siblings',
+      params: { merge: 'siblings' },
+      opposite: { name: 'last write wins', params: { merge: 'last-write' } },
+      protects: ['no-write-vanishes'],
+      applies: (setup) => !isCounting(setup),
+      effect: 'The leaders keep both concurrent versions, and a read returns both.',
+      cost: 'The application must merge them.',
+      see: 'ch5/several-leaders#write-conflicts',
+      scenario: 'ch5/two-centres-siblings',
+    },
+    {
+      name: 'a CRDT set',
+      params: { merge: 'set' },
+      opposite: { name: 'last write wins', params: { merge: 'last-write' } },
+      protects: ['no-write-vanishes', 'every-write-counts'],
+      applies: (setup) => !isCounting(setup),
+      effect: 'The leaders replicate each addition, so concurrent additions are all kept.',
+      cost: 'Each removal needs a tombstone.',
+      see: 'ch5/several-leaders#crdts',
+      scenario: 'ch5/two-centres-set',
+    },
+    {
+      name: 'a CRDT counter',
+      params: { merge: 'counter' },
+      opposite: { name: 'last write wins', params: { merge: 'last-write' } },
+      protects: ['no-write-vanishes', 'every-write-counts'],
+      applies: isCounting,
+      effect: 'Each leader increments only its own number, and the value is the sum.',
+      cost: 'The counter stores one number per leader.',
+      see: 'ch5/several-leaders#crdts',
+      scenario: 'ch5/two-centres-counter',
+    },
   ],
   invariants,
   stats,

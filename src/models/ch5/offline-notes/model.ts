@@ -85,8 +85,26 @@ export const model: Model = {
   objects: [],
   show,
   designChoices: [
-    { param: 'merge', value: 'keep-both', protects: ['no-edit-lost'] },
-    { param: 'merge', value: 'three-way', protects: ['no-edit-lost'] },
+    {
+      name: 'keeping both versions',
+      params: { merge: 'keep-both' },
+      opposite: { name: 'last write wins', params: { merge: 'last-write' } },
+      protects: ['no-edit-lost'],
+      effect: 'The server detects the conflict from the base version of each edit, and keeps both.',
+      cost: 'The user must resolve every conflict.',
+      see: 'ch5/offline-clients#conflict-detection-and-three-way-merge',
+      scenario: 'ch5/offline-keep-both',
+    },
+    {
+      name: 'a three-way merge',
+      params: { merge: 'three-way' },
+      opposite: { name: 'last write wins', params: { merge: 'last-write' } },
+      protects: ['no-edit-lost'],
+      effect: 'The server compares both edits with their base, and applies changes to different fields.',
+      cost: 'The user must choose if both edits change the same field.',
+      see: 'ch5/offline-clients#conflict-detection-and-three-way-merge',
+      scenario: 'ch5/offline-three-way',
+    },
   ],
   invariants,
   stats: (view) => ({

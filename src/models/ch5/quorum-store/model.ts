@@ -7,7 +7,7 @@
  * Transactions", CIDR 2022, argues that quorums mask slow servers. With `versions: stamp`, one of two concurrent writes
  * is lost; with `vector`, both are kept as siblings (§4.4).
  */
-import type { Model, WorldView } from '../../../kernel/api/model';
+import type { Model, Setup, WorldView } from '../../../kernel/api/model';
 import { client } from './client';
 import { invariants, stats } from './invariants';
 import { replica } from './replica';
@@ -15,6 +15,7 @@ import { show } from './show';
 import { params } from './state';
 
 const key = { type: 'text', default: 'dinner', maxChars: 40, summary: 'The key.' } as const;
+const majorityOf = ({ params: { n } }: Setup): number => Math.floor(Number(n) / 2) + 1;
 
 export const model: Model = {
   id: 'quorum-store',
@@ -97,12 +98,79 @@ export const model: Model = {
   objects: ['kv'],
   show,
   designChoices: [
-    { param: 'versions', value: 'vector', protects: ['no-write-vanishes'] },
-    { param: 'sloppy', value: false, protects: ['fresh-read'] },
-    { param: 'repair', value: true, protects: ['replicas-converge'] },
-    { param: 'antiEntropy', value: 800_000, protects: ['replicas-converge'] },
-    { param: 'r', value: ({ n, w }) => Number(n) - Number(w) + 1, protects: ['fresh-read'] },
-    { param: 'w', value: ({ n, r }) => Number(n) - Number(r) + 1, protects: ['fresh-read'] },
+    {
+      name: 'overlapping quorums',
+      params: (setup) => ({ w: majorityOf(setup), r: majorityOf(setup) }),
+      opposite: { name: 'w = r = 1', params: { w: 1, r: 1 } },
+      protects: ['fresh-read'],
+      applies: ({ params: { n, r, w } }) => Number(w) + Number(r) <= Number(n),
+      effect: 'With w + r > n, every read includes a replica that has the latest acknowledged write.',
+      condition: 'The quorums must be strict, and timestamps must order the writes correctly.',
+      cost: 'Each request waits for a majority.',
+      see: 'ch5/quorums#read-and-write-quorums',
+      scenario: 'ch5/quorum-overlaps',
+    },
+    {
+      name: 'a strict quorum',
+      params: { sloppy: false },
+      opposite: { name: 'a sloppy quorum', params: { sloppy: true } },
+      protects: ['fresh-read'],
+      effect: 'Only the home replicas count, so quorums with w + r > n overlap.',
+      cost: 'A write fails if it can’t reach w home replicas.',
+      see: 'ch5/quorums#sloppy-quorums-and-hinted-handoff',
+      scenario: 'ch5/strict-quorum',
+    },
+    {
+      name: 'a write-back before each read returns',
+      protects: ['linearizable'],
+      effect: 'As in the ABD protocol, a reader stores the value on a write quorum before it returns.',
+      condition: 'A writer must also read the latest version first. Read repair in the background is not enough.',
+      cost: 'Each request takes two round trips.',
+      see: 'ch5/quorums#limitations-of-quorums',
+      scenario: 'ch8/register-minority-crashes',
+    },
+    {
+      name: 'waiting for a majority only',
+      params: (setup) => ({ w: majorityOf(setup) }),
+      opposite: { name: 'a write to all replicas', params: ({ params: { n } }) => ({ w: Number(n) }) },
+      protects: ['answered-in-time'],
+      applies: (setup) => Number(setup.params['w']) > majorityOf(setup),
+      effect: 'A write doesn’t wait for the slowest replica.',
+      condition: 'A majority must respond in time.',
+      cost: 'A fresh read must also wait for a majority.',
+      see: 'ch5/quorums#slow-replicas-and-tail-latency',
+      scenario: 'ch5/jitter-wait-for-quorum',
+    },
+    {
+      name: 'version vectors',
+      params: { versions: 'vector' },
+      opposite: { name: 'last write wins', params: { versions: 'stamp' } },
+      protects: ['no-write-vanishes'],
+      effect: 'The replicas detect concurrent writes and keep both values as siblings.',
+      cost: 'The application must merge them.',
+      see: 'ch5/quorums#concurrent-writes',
+      scenario: 'ch5/quorum-siblings',
+    },
+    {
+      name: 'read repair',
+      params: { repair: true },
+      protects: ['replicas-converge'],
+      effect: 'A reader sends the newest value to the replicas that returned a stale one.',
+      condition: 'It repairs only keys that are read, on replicas that respond.',
+      see: 'ch5/quorums#read-repair-and-anti-entropy',
+      scenario: 'ch5/read-repair',
+    },
+    {
+      name: 'anti-entropy',
+      params: { antiEntropy: 800_000 },
+      opposite: { params: { antiEntropy: 0 } },
+      protects: ['replicas-converge'],
+      effect: 'A background process compares the replicas and copies missing values.',
+      condition: 'The replicas must be able to reach each other.',
+      cost: 'A replica is stale until the next comparison.',
+      see: 'ch5/quorums#read-repair-and-anti-entropy',
+      scenario: 'ch5/anti-entropy',
+    },
   ],
   invariants,
   stats,

@@ -3,6 +3,7 @@
  *
  * Follows Stonebraker, "The Case for Shared Nothing", 1986. All data is in one block, so that two writes can conflict.
  */
+import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import { client } from './client';
 import { disk } from './disk';
@@ -123,9 +124,36 @@ export const model: Model = {
     },
   },
   designChoices: [
-    { param: 'locking', value: true, protects: ['one-writer-per-block', 'no-change-lost'] },
-    { param: 'architecture', value: 'shared-nothing', protects: ['nobody-waits'] },
-    { param: 'architecture', value: 'shared-disk', protects: ['every-request-answered'] },
+    {
+      name: 'a lock manager',
+      params: { locking: true },
+      protects: ['one-writer-per-block', 'no-change-lost'],
+      effect: 'Only one machine at a time may modify a block.',
+      cost: 'Locking adds messages, and all machines depend on the lock manager.',
+      see: 'ch6/machines#locking-on-a-shared-disk',
+      scenario: 'ch6/machines-change-locked',
+    },
+    {
+      name: 'a shared-nothing architecture',
+      params: ({ nodes }): PlainObject =>
+        nodes.filter(({ role }) => role === 'machine').length > 1 ? { architecture: 'shared-nothing' } : {},
+      opposite: { name: 'a shared disk', params: { architecture: 'shared-disk' } },
+      protects: ['nobody-waits'],
+      effect: 'Each machine has its own disk.',
+      condition: 'Requests for keys on the same machine still queue.',
+      cost: 'One machine can be overloaded while another is idle.',
+      see: 'ch6/machines#bottlenecks-and-throughput',
+      scenario: 'ch6/machines-shared-nothing',
+    },
+    {
+      name: 'replication',
+      protects: ['every-request-answered'],
+      effect: 'Another machine has a copy of the data, and serves it after a crash.',
+      condition: 'A shared disk is not enough, because the disk is a single point of failure.',
+      cost: 'Every write must reach the copies.',
+      see: 'ch6/machines#single-points-of-failure',
+      scenario: 'ch5/replication-semi-synchronous',
+    },
   ],
   invariants,
   stats,

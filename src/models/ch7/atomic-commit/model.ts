@@ -226,5 +226,32 @@ export const model: Model = {
     routine: [{ type: 'Ack' }, { type: 'Inquire' }],
   },
   invariants: [allAgree, noneInDoubt],
+  designChoices: [
+    {
+      name: 'cooperative termination',
+      params: { ask: true },
+      protects: ['no-lock-for-ever'],
+      effect: 'A participant that is in doubt asks the others for the decision.',
+      condition: 'If all participants are in doubt, they remain blocked.',
+      see: 'ch7/atomic-commit#cooperative-termination',
+      scenario: 'ch7/commit-ask-the-others',
+    },
+    {
+      name: 'a replicated coordinator',
+      protects: ['no-lock-for-ever'],
+      effect: 'A consensus algorithm such as Paxos replicates the decision, so one crash blocks no participant.',
+      condition: 'A majority of the replicas must be up and reachable.',
+      cost: 'Each commit needs more messages.',
+      see: 'ch7/atomic-commit#in-doubt-transactions',
+    },
+    {
+      name: 'waiting for the coordinator',
+      protects: ['all-agree'],
+      effect: 'A participant that is in doubt never decides on its own.',
+      cost: 'Its locks block other transactions until the coordinator restarts.',
+      see: 'ch7/atomic-commit#heuristic-decisions',
+      scenario: 'ch7/commit-coordinator-returns',
+    },
+  ],
   stats: (view) => ({ ...view.observe(costs) }),
 };

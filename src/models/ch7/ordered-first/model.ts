@@ -106,7 +106,18 @@ export const model: Model = {
   },
   objects: [],
   show: (_, nodes) => showFor(nodes),
-  designChoices: [{ param: 'order', value: 'planned', protects: ['same-order', 'sum-is-right'] }],
+  designChoices: [
+    {
+      name: 'a planned global order',
+      params: { order: 'planned' },
+      opposite: { name: 'execution in order of arrival', params: { order: 'arrival' } },
+      protects: ['same-order', 'sum-is-right'],
+      effect: 'A sequencer orders the transactions before any shard executes them.',
+      cost: 'Transactions wait for the next plan step, and stop while the sequencer is down.',
+      see: 'ch7/distributed-sql#deterministic-transactions',
+      scenario: 'ch7/order-planned',
+    },
+  ],
   invariants,
   stats: (view) => ({
     slowestUs: Math.max(

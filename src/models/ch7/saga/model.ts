@@ -179,7 +179,35 @@ export const model: Model = {
     ],
     violations: { ', and no trip': ' booked, but no complete trip', 'was refused, and now': 'was refused, but now' },
   },
-  designChoices: [{ param: 'idempotent', value: true, protects: ['booked-once', 'all-or-compensated'] }],
+  designChoices: [
+    {
+      name: 'an idempotency key',
+      params: { idempotent: true },
+      protects: ['booked-once'],
+      effect: 'The service recognizes the retry by the saga’s ID, and doesn’t book again.',
+      cost: 'Each service must store the IDs together with its bookings.',
+      see: 'ch7/sagas#saga-log-and-recovery',
+      scenario: 'ch7/saga-coordinator-crash',
+    },
+    {
+      name: 'a record of each compensation',
+      params: { idempotent: true },
+      protects: ['all-or-compensated'],
+      effect: 'The service remembers that the saga was compensated, and refuses the late request.',
+      condition: 'The compensation must reach the service.',
+      cost: 'The service must keep the record as long as a request can arrive.',
+      see: 'ch7/sagas#delayed-requests',
+      scenario: 'ch7/saga-late-do-refused',
+    },
+    {
+      name: 'a semantic lock',
+      protects: ['refused-for-good'],
+      effect:
+        'The service marks the seat as reserved until the saga ends, so other clients know that it may become free.',
+      condition: 'This reduces the problem, but a saga still provides no isolation.',
+      see: 'ch7/sagas#lack-of-isolation',
+    },
+  ],
   invariants: [allOrCompensated, bookedOnce, noNeedlessRefusal],
   outcome(view) {
     const services = view.byRole('service');

@@ -6,11 +6,13 @@
  * writes can reach the disk in any order. As in fsync(2), a directory entry is synced separately from its file. For the
  * reorderings of real file systems, see Pillai et al., "All File Systems Are Not Created Equal", OSDI 2014.
  */
-import type { Model } from '../../../kernel/api/model';
+import type { Model, Setup } from '../../../kernel/api/model';
 import type { Phrase } from '../../../kernel/api/show';
 import { invariants, outcome } from './invariants';
 import { editor, user } from './processes';
 import { JOURNAL, params, TEMP } from './state';
+
+const overwrites = ({ params: { method } }: Setup): boolean => method === 'in-place' || method === 'rewrite';
 
 export const model: Model = {
   id: 'shopping-list',
@@ -91,11 +93,58 @@ export const model: Model = {
     },
   },
   designChoices: [
-    { param: 'method', value: 'journal', protects: ['list-is-whole', 'sum-is-right'] },
-    { param: 'method', value: 'log', protects: ['list-is-whole', 'sum-is-right'] },
-    { param: 'method', value: 'new-file', protects: ['list-is-whole', 'sum-is-right'] },
-    { param: 'syncFirst', value: true, protects: ['list-is-whole'] },
-    { param: 'syncDirectory', value: true, protects: ['saved-stays-saved'] },
+    {
+      name: 'a rollback journal',
+      params: { method: 'journal' },
+      opposite: { name: 'an in-place update', params: { method: 'in-place' } },
+      protects: ['list-is-whole', 'sum-is-right'],
+      applies: overwrites,
+      effect: 'The old lines are synced to a journal first, so recovery can restore them.',
+      cost: 'Each save waits for four syncs.',
+      see: 'ch7/files-and-crashes#rollback-journal',
+      scenario: 'ch7/list-journal',
+    },
+    {
+      name: 'a write-ahead log',
+      params: { method: 'log' },
+      opposite: { name: 'an in-place update', params: { method: 'in-place' } },
+      protects: ['list-is-whole', 'sum-is-right'],
+      applies: overwrites,
+      effect: 'The new lines are synced to a log first, so recovery can complete the update.',
+      cost: 'Each change is written twice.',
+      see: 'ch7/files-and-crashes#write-ahead-log',
+      scenario: 'ch7/list-log',
+    },
+    {
+      name: 'an atomic rename',
+      params: { method: 'new-file' },
+      opposite: { name: 'an in-place update', params: { method: 'in-place' } },
+      protects: ['list-is-whole', 'sum-is-right'],
+      applies: overwrites,
+      effect: 'A complete, synced file replaces the list in one step.',
+      condition: 'The file system must keep a rename atomic across a power failure.',
+      cost: 'Each save rewrites the whole file.',
+      see: 'ch7/files-and-crashes#atomic-rename',
+      scenario: 'ch7/list-new-file',
+    },
+    {
+      name: 'a sync of the new file',
+      params: { syncFirst: true },
+      protects: ['list-is-whole', 'sum-is-right'],
+      effect: 'The new contents are on disk before the old list is replaced.',
+      cost: 'Each save waits for one more sync.',
+      see: 'ch7/files-and-crashes#atomic-rename',
+      scenario: 'ch7/list-new-file',
+    },
+    {
+      name: 'a directory sync',
+      params: { syncDirectory: true },
+      protects: ['saved-stays-saved'],
+      effect: 'The change of the directory is durable before the save is acknowledged.',
+      cost: 'Each save waits for one more sync.',
+      see: 'ch7/files-and-crashes#atomic-rename',
+      scenario: 'ch7/list-new-file',
+    },
   ],
   invariants,
 };

@@ -6,6 +6,7 @@
  * CockroachDB's package `kvserver/uncertainty`. The timestamps are the hybrid logical clocks of Kulkarni et al.,
  * "Logical Physical Clocks", OPODIS 2014, §3.
  */
+import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import type { Show } from '../../../kernel/api/show';
 import { client } from './client';
@@ -176,7 +177,30 @@ export const model: Model = {
     },
     routine: [{ type: 'Compare' }, { type: 'Compared' }],
   }),
-  designChoices: [{ param: 'restart', value: true, protects: ['no-stale-read'] }],
+  designChoices: [
+    {
+      name: 'an uncertainty restart',
+      params: { restart: true },
+      protects: ['no-stale-read'],
+      effect: 'A read restarts if it finds a value that may have been written before it began.',
+      condition: 'The clock skew must stay below the maximum clock offset.',
+      cost: 'Each restart adds a round trip.',
+      see: 'ch7/distributed-sql#uncertainty-interval',
+      scenario: 'ch7/uncertainty-restart',
+    },
+    {
+      name: 'clock offset monitoring',
+      params: ({ nodes }): PlainObject =>
+        nodes.filter(({ role }) => role === 'node').length > 2 ? { enforce: true } : {},
+      protects: ['no-stale-read'],
+      applies: ({ params: { restart } }) => restart === true,
+      effect: 'A node shuts down if its clock differs too much from the other clocks.',
+      condition: 'This needs at least three nodes, and a read can be stale until the next comparison.',
+      cost: 'That node is unavailable.',
+      see: 'ch7/distributed-sql#maximum-clock-offset',
+      scenario: 'ch7/uncertainty-clock-enforced',
+    },
+  ],
   invariants,
   stats: (view) => ({
     restarts: view.byRole('node').reduce((sum, { state }) => sum + (state as NodeState).restarts, 0),

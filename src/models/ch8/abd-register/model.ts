@@ -10,6 +10,7 @@
  * 1998). The timing models are those of Dwork, Lynch and Stockmeyer, "Consensus in the Presence of Partial Synchrony",
  * JACM 35(2), 1988.
  */
+import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import { client } from './client';
 import { invariants } from './invariants';
@@ -72,10 +73,48 @@ export const model: Model = {
   },
   objects: ['register'],
   designChoices: [
-    { param: 'rule', value: 'majority', protects: ['no-stale-read'] },
-    { param: 'rule', value: 'masking', protects: ['no-invented-value'] },
-    { param: 'storage', value: 'synced', protects: ['no-stale-read', 'atomic'] },
-    { param: 'writeBack', value: true, protects: ['atomic'] },
+    {
+      name: 'a majority quorum',
+      params: { rule: 'majority' },
+      opposite: { name: 'a fixed wait for responses', params: { rule: 'all-alive' } },
+      protects: ['no-stale-read', 'atomic'],
+      applies: ({ params: { rule } }) => rule === 'all-alive',
+      effect: 'Any two majorities overlap, so a read finds every completed write under any timing.',
+      cost: 'Operations block while a majority is down.',
+      see: 'ch8/system-models#timing-models',
+      scenario: 'ch8/register-minority-crashes',
+    },
+    {
+      name: 'a masking quorum',
+      params: ({ params: { f }, nodes }): PlainObject =>
+        nodes.filter(({ role }) => role === 'replica').length > 4 * Number(f) ? { rule: 'masking' } : {},
+      opposite: { name: 'a majority quorum', params: { rule: 'majority' } },
+      protects: ['no-invented-value'],
+      effect: 'A client waits for four of five replicas, and accepts a value only if two of them report it.',
+      condition: 'At most one of the five may be Byzantine.',
+      cost: 'It needs two more replicas than a majority quorum.',
+      see: 'ch8/system-models#guarantees-in-each-model',
+      scenario: 'ch8/register-masking',
+    },
+    {
+      name: 'stable storage',
+      params: { storage: 'synced' },
+      opposite: { params: { storage: 'memory' } },
+      protects: ['no-stale-read', 'atomic'],
+      effect: 'A replica stores each value on disk before it acknowledges it, so a restart looks like a delay.',
+      cost: 'Each write waits for the disk.',
+      see: 'ch8/system-models#node-failure-models',
+      scenario: 'ch8/register-remembers',
+    },
+    {
+      name: 'a write-back before each read returns',
+      params: { writeBack: true },
+      protects: ['atomic'],
+      effect: 'A reader stores the value on a majority, so no later read returns an older one.',
+      cost: 'Each read takes two round trips.',
+      see: 'ch8/system-models#node-failure-models',
+      scenario: 'ch8/register-minority-crashes',
+    },
   ],
   invariants,
   lies,

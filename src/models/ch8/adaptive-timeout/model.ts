@@ -141,7 +141,26 @@ export const model: Model = {
     ],
     violations: { 'which runs': 'which is running', 'the answer took': 'the round trip took' },
   },
-  designChoices: [{ param: 'karn', value: true, protects: ['measured-truly'] }],
+  designChoices: [
+    {
+      name: 'the phi accrual detector',
+      protects: ['fixed-accurate', 'tcp-accurate'],
+      effect: 'It adapts to the measured intervals, so a slower network causes fewer false suspicions.',
+      condition: 'A sudden slowdown can still cause one.',
+      cost: 'With a high threshold, it detects a crash later.',
+      see: 'ch8/timeouts#phi-accrual-failure-detector',
+      scenario: 'ch8/detectors-compared',
+    },
+    {
+      name: 'Karn’s rule',
+      params: { karn: true },
+      protects: ['measured-truly'],
+      effect: 'The sender takes no measurement from a retransmitted message, and keeps the doubled timeout.',
+      cost: 'It has no new measurement until a message succeeds without a retransmission.',
+      see: 'ch8/timeouts#tcp-retransmission-timeout',
+      scenario: 'ch8/rto-karn',
+    },
+  ],
   invariants: [
     accuracyOf('fixed', 'The fixed timeout'),
     accuracyOf('tcp', 'TCP’s timer'),

@@ -146,7 +146,18 @@ export const model: Model = {
     },
   },
   objects: ['register'],
-  designChoices: [{ param: 'trust', value: 'majority', protects: ['no-answer-after-death'] }],
+  designChoices: [
+    {
+      name: 'a quorum for every request',
+      params: { trust: 'majority' },
+      opposite: { params: { trust: 'itself' } },
+      protects: ['no-answer-after-death', 'linearizable'],
+      effect: 'The primary responds only after a majority has stored the value, and steps down without one.',
+      cost: 'Each request takes one more round trip, and the minority side of a partition has no service.',
+      see: 'ch8/majority#stepping-down',
+      scenario: 'ch8/stepping-down',
+    },
+  ],
   invariants: [noAnswerAfterDeath],
   show: {
     figures: [

@@ -185,7 +185,40 @@ export const model: Model = {
     email: { summary: 'Send an e-mail. Customers and nodes are chosen round-robin.', role: 'dispatcher', args: {} },
   },
   show,
-  designChoices: [{ param: 'queueLimit', value: 1, protects: ['some-node-left'] }],
+  designChoices: [
+    {
+      name: 'a longer timeout',
+      params: { timeout: 4_000_000 },
+      opposite: { name: 'a short timeout', params: { timeout: 1_500_000 } },
+      protects: ['strong-accuracy', 'sent-once'],
+      applies: ({ params: { timeout } }) => Number(timeout) < 4_000_000,
+      effect: 'The dispatcher waits 4 s for a heartbeat before it suspects a node.',
+      condition:
+        'A node that is silent for longer is still suspected, so a timeout alone can’t prevent duplicate work.',
+      cost: 'A crash is detected later.',
+      see: 'ch8/timeouts#heartbeats-and-false-suspicions',
+      scenario: 'ch8/timeout-long',
+    },
+    {
+      name: 'an idempotency key',
+      protects: ['sent-once'],
+      effect: 'The mail server recognizes the second attempt and doesn’t send the e-mail again.',
+      condition: 'It must check the key atomically with sending.',
+      see: 'ch8/timeouts#heartbeats-and-false-suspicions',
+      scenario: 'ch8/reply-lost-with-key',
+    },
+    {
+      name: 'load shedding',
+      params: { queueLimit: 1 },
+      opposite: { params: { queueLimit: 0 } },
+      protects: ['some-node-left'],
+      effect: 'A node rejects new work when its queue is full, so added load doesn’t delay its heartbeat much.',
+      condition: 'The timeout must exceed the heartbeat interval plus one job and the network delay.',
+      cost: 'The rejected requests fail.',
+      see: 'ch8/timeouts#cascading-failure',
+      scenario: 'ch8/take-over-shedding',
+    },
+  ],
   invariants: [strongAccuracy, sentOnce, someNodeLeft],
   stats(view) {
     const history = view.observe(suspicions);

@@ -173,7 +173,18 @@ export const model: Model = {
     get: { summary: 'Read the owner of a key.', role: 'client', args: nameArgs },
   },
   objects: ['lock', 'kv'],
-  designChoices: [{ param: 'decide', value: 'quorum', protects: ['one-owner'] }],
+  designChoices: [
+    {
+      name: 'compare-and-set through a quorum',
+      params: { decide: 'quorum' },
+      opposite: { name: 'a local decision', params: { decide: 'own-belief' } },
+      protects: ['one-owner', 'linearizable'],
+      effect: 'A majority must accept the new owner, and any majority includes the current owner.',
+      cost: 'It takes two round trips, and the minority side of a partition has no service.',
+      see: 'ch8/majority#compare-and-set-through-a-quorum',
+      scenario: 'ch8/lock-one-owner',
+    },
+  ],
   invariants: [oneOwner],
   show,
   stats(view) {

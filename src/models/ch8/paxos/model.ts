@@ -143,7 +143,18 @@ export const model: Model = {
       { type: 'Chosen' },
     ],
   },
-  designChoices: [{ param: 'storage', value: 'synced', protects: ['agreement'] }],
+  designChoices: [
+    {
+      name: 'stable storage',
+      params: { storage: 'synced' },
+      opposite: { params: { storage: 'memory' } },
+      protects: ['agreement'],
+      effect: 'An acceptor syncs each promise and each accepted proposal to disk before it responds.',
+      cost: 'Each phase waits for the disk.',
+      see: 'ch8/consensus#stable-storage',
+      scenario: 'ch8/paxos-stable-storage',
+    },
+  ],
   invariants,
   stats(view) {
     const { decidedUs, prepares } = view.observe(progress);

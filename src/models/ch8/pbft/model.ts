@@ -96,6 +96,17 @@ export const model: Model = {
   },
   objects: ['list'],
   invariants,
+  designChoices: [
+    {
+      name: '3f + 1 replicas',
+      protects: ['agreement', 'one-order'],
+      effect: 'With quorums of 2f + 1, any two quorums share a correct replica.',
+      condition: 'At most f replicas may be Byzantine.',
+      cost: 'One Byzantine replica requires four replicas, and two require seven.',
+      see: 'ch8/byzantine-faults#byzantine-quorums',
+      scenario: 'ch8/pbft-two-stories',
+    },
+  ],
   lies,
   show: {
     bands: {

@@ -90,9 +90,9 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
 
   await view.locator('.view').press('v');
   await view.locator('.why-answer').getByText('Without this fault: no violation').waitFor();
-  await view.getByRole('button', { name: 'Try idempotencyKey: true' }).waitFor();
+  await view.getByRole('button', { name: 'Try an idempotency key' }).waitFor();
   await workbench.screenshot('why');
-  await view.getByRole('button', { name: 'Try idempotencyKey: true' }).click();
+  await view.getByRole('button', { name: 'Try an idempotency key' }).click();
   await expect.poll(() => changeBanner(view)).toContain('No violation now');
   await workbench.reload();
   const reloaded = await workbench.webview('.banner.change');

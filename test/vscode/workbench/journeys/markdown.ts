@@ -57,7 +57,7 @@ async function presentDocument(workbench: Workbench): Promise<void> {
   const player = await workbench.webview('#player .p-stage');
   const caption = (): Promise<string> => player.getByRole('status', { name: 'Caption' }).innerText();
   expect(await caption()).toMatch(/^order 1 of alice is charged 2 times/);
-  await player.getByRole('button', { name: 'What if idempotencyKey: true?' }).click();
+  await player.getByRole('button', { name: 'Try an idempotency key' }).click();
   await player.getByRole('button', { name: 'Undo' }).waitFor();
   await workbench.screenshot('present');
   await player.getByRole('button', { name: 'Next' }).press('End');

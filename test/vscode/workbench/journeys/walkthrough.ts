@@ -24,7 +24,7 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
   await expect.poll(() => view.evaluate(() => document.hasFocus())).toBe(true);
 
   await pressButton(page, 'Ask why', 'Go to the Violation');
-  await view.locator('.why-answer').getByText('idempotencyKey: true').waitFor();
+  await view.locator('.why-answer').getByText('An idempotency key.').waitFor();
   await workbench.screenshot('walkthrough');
 
   await pressButton(page, 'Change the run', 'Lose the First Request');
