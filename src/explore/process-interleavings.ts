@@ -130,6 +130,7 @@ export function protocolOf({ world }: Scenario, invariants: readonly Invariant[]
       },
       nodes: (role) => nodes.flatMap(({ id, role: nodeRole }) => (role === undefined || role === nodeRole ? [id] : [])),
       set: (change) => void (current = { ...current, state: { ...current.state, ...(change as PlainObject) } }),
+      atomically: (effects) => effects(),
       become: () => {},
       send: (to, type, body = {}) =>
         void sends.push({ node: names.indexOf(to), what: { kind: 'message', from: self, type, body } }),

@@ -83,7 +83,26 @@ export function checkCrashBefore(
 ): void {
   const last = world.log.length - 1;
   const cause = last >= 0 && world.log.node[last] === node.index ? last : world.current;
-  if (isPrevented(triggers, node, kind, event, cause)) throw new NodeCrashed();
+  if (isPrevented(triggers, node, kind, event, cause)) abortHandler(world, triggers);
+}
+
+/** Runs effects that no crash can separate. */
+export function runAtomically({ log, triggers }: WorldState, effects: () => void): void {
+  if (triggers === undefined || triggers.atomic !== undefined) return effects();
+  const atomic = { firstEvent: log.length, isCrashDue: false };
+  triggers.atomic = atomic;
+  try {
+    effects();
+  } finally {
+    triggers.atomic = undefined;
+  }
+  if (atomic.isCrashDue) throw new NodeCrashed();
+}
+
+/** Aborts the running handler: immediately, or at the end of the atomic effects that it has begun. */
+function abortHandler({ log }: WorldState, { atomic }: Triggers): void {
+  if (atomic === undefined || log.length === atomic.firstEvent) throw new NodeCrashed();
+  atomic.isCrashDue = true;
 }
 
 /** Returns whether the node must crash just before this event, and if so marks the crash as due. */
@@ -155,5 +174,5 @@ function matchEvent(world: WorldState, triggers: Triggers, i: number, ignored: b
       if (world.current >= 0 && log.node[world.current] === node) crashed = true;
     }
   }
-  if (crashed) throw new NodeCrashed();
+  if (crashed) abortHandler(world, triggers);
 }

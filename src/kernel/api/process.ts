@@ -97,6 +97,8 @@ export interface Context<S extends object = PlainObject, P = PlainObject, M exte
 
   /** Changes fields of the state; fields not named keep their value. */
   set(change: Partial<S>): void;
+  /** Runs several effects as one local transaction: a crash that is due between two of them happens after the last. */
+  atomically(effects: () => void): void;
   /** Sets the node's current role (leader, follower, candidate…), which is drawn as a band on its lane. */
   become(role: string): void;
 

@@ -1,6 +1,6 @@
 /**
  * Generates runs with the hazards that short random delays do not produce: messages that outlive a timeout or an
- * election, duplicates that arrive after a restart, and power cuts between two syncs.
+ * election, duplicates that arrive after a restart, crashes inside a handler, and power cuts between two syncs.
  */
 import type { Plain, PlainObject } from '../../../src/base/plain';
 import type { FaultSpec, WorkloadItem, WorldSpec } from '../../../src/kernel/api/spec';
@@ -21,6 +21,8 @@ export interface Hazards {
   readonly powerCuts?: readonly string[];
   /** False if the protocol assumes that the network does not duplicate messages. */
   readonly duplicates?: false;
+  /** False if the protocol counts a node that crashes inside a handler as faulty. */
+  readonly crashesInHandlers?: false;
   /** The max number of restarts; 3 by default. */
   readonly restarts?: number;
 }
@@ -84,7 +86,12 @@ function restartOf(
 ): FaultSpec[] {
   const { id: node, role } = oneOf(random, nodes);
   const downUs = oneOf(random, [1, 1_000, 30_000]);
-  const faults: FaultSpec[] = [{ kind: 'crash', node, atUs: atUs + 1, restartUs: atUs + 1 + downUs }];
+  const event = { kind: oneOf(random, ['state', 'send'] as const), nth: 1 + random(oneOf(random, [5, 30])) };
+  const faults: FaultSpec[] = [
+    hazards.crashesInHandlers !== false && random(2) === 0
+      ? { kind: 'crash', node, on: 'after', event, restartAfterUs: downUs }
+      : { kind: 'crash', node, atUs: atUs + 1, restartUs: atUs + 1 + downUs },
+  ];
   if (hazards.duplicates !== false)
     faults.push({
       kind: 'duplicate',

@@ -49,3 +49,56 @@ test('no bundled scenario throws if a node crashes inside a handler', { tags: 's
   expect([...errors]).toEqual([]);
   expect(runs).toBeGreaterThan(scaled(5_000));
 });
+
+/** Scenarios whose expectations hold also if this node restarts after any one of its state changes or sends. */
+const LOCAL_TRANSACTIONS = [
+  [
+    'accord',
+    'replica-2',
+    `nodes: { replica: [replica-1, replica-2, replica-3] }
+workload: [{ at: 0s, client: replica-1, op: put, args: { key: x, value: new } }, { at: 8s, client: replica-2, op: get, args: { key: x } }]
+expect: [linearizable: kv]`,
+  ],
+  [
+    'failover',
+    'db-2',
+    `nodes: { client: [alice], database: [db-1, db-2] }
+workload: [{ at: 8s, client: alice, op: insert }]
+faults: [crash: { node: db-1, at: 500ms }]
+expect: [atEnd: { node: db-2, state: { role: leader } }]`,
+  ],
+  [
+    'failover',
+    'db-1',
+    `nodes: { client: [alice], database: [db-1, db-2] }
+faults: [partition: { at: 500ms, until: 7s, groups: [[db-1], [db-2, monitor]] }]
+expect: [atEnd: { node: db-1, state: { role: follower } }]`,
+  ],
+  [
+    'sharding',
+    'shard-2',
+    `params: { ranges: 'x', data: 'a=1, b=2', splitAt: 2 }
+nodes: { router: [router], shard: [shard-1, shard-2] }
+workload: [{ at: 0s, client: router, op: put, args: { key: c } }, { at: 5s, client: router, op: scan }]
+expect: [holds: scan-complete]`,
+  ],
+] as const;
+
+test.each(LOCAL_TRANSACTIONS)(
+  '%s: a crash of %s inside a handler leaves its stable state consistent',
+  (model, node, setup) => {
+    const { scenario, problems } = parseScenario(
+      `faultline: 1\ntitle: Crash\nmodel: ${model}\nuntil: 10s\n${setup}`,
+      MODELS,
+    );
+    expect(problems).toEqual([]);
+    const failures = (['state', 'send'] as const).flatMap((kind) =>
+      Array.from({ length: 15 }, (_, i) => ({ kind, nth: i + 1 })).filter((event) => {
+        const crash = { kind: 'crash', node, on: 'after', event, restartAfterUs: 1_000 } as const;
+        const { expectations } = runScenario({ ...scenario!, world: withChoices(scenario!.world, [crash]) });
+        return expectations.some(({ ok }) => !ok);
+      }),
+    );
+    expect(failures).toEqual([]);
+  },
+);

@@ -60,6 +60,7 @@ until: 2s
 expect: [linearizable: list]`,
     operations: [['append', { value: integer }]],
     count: 3,
+    crashesInHandlers: false,
     invariants: ['agreement', 'one-order'],
   },
   {
@@ -214,9 +215,8 @@ until: 3s`,
   {
     model: 'offline-notes',
     setup: 'params: { syncEvery: 300ms, retry: 100ms }\nuntil: 3s',
-    operations: [['edit', { value: text, field: ['plan', 'title'] }]],
-    count: 5,
-    invariants: ['edit-applied-once'],
+    operations: [['edit', { value: text, field: ['plan', 'title'] }], ['edit', { value: text }], ['delete']],
+    invariants: ['edit-applied-once', 'no-edit-lost', 'devices-agree'],
   },
   {
     model: 'sharding',
@@ -242,7 +242,7 @@ until: 3s`,
       ['add', { key: ['apples', 'pears', 'plums'] }],
       ['move', { to: ['node-1', 'node-2'] }],
     ],
-    invariants: ['served-once'],
+    invariants: ['served-once', 'key-has-one-home'],
   },
   {
     model: 'atomic-commit',

@@ -16,11 +16,12 @@ export const manager: Process<ManagerState, Params, Messages> = {
     ctx.return(id, 'ok');
   },
 
-  onMessage(ctx, { type, body }: Message<Messages, 'Installed' | 'Report'>) {
+  onMessage(ctx, { type, body, isDuplicate }: Message<Messages, 'Installed' | 'Report'>) {
     if (type === 'Installed') return;
     if (ctx.state.step < 0) return ctx.ignore('taken back already');
     // After the last step all servers run the new version, and reports are no longer evaluated.
     if (ctx.state.step === stepsOf(ctx.params).length - 1) return ctx.ignore('the release is over');
+    if (isDuplicate) return ctx.ignore('already counted');
     if (body.errors <= ctx.params.tolerate) advance(ctx);
     else if (ctx.params.automatic) rollBack(ctx);
     else ctx.note('too many errors: somebody has to decide');

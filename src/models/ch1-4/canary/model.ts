@@ -65,7 +65,7 @@ export const model: Model = {
   summary:
     'Two versions of a program run concurrently. The old version can drop fields that the new version has written, and a canary tests the new version on a share of the users.',
   simplifications: [
-    'A server switches versions instantly, without a restart or draining its requests.',
+    'A server switches versions instantly, without a restart or draining its requests. `Install` and `Route` have no sequence numbers, so a delayed one can undo a later one.',
     'The release manager compares one error count with a fixed limit, and any good report starts the next step. Real canary analysis compares several metrics with those of the old version.',
     'Errors of the new version are independent and equally likely for all requests.',
     'A client does not retry. After a lost request or response, the operation times out with an unknown outcome.',

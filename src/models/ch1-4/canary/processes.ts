@@ -43,8 +43,9 @@ export const router: Process<RouterState, Params, Messages> = {
     const upgraded = servers.slice(0, ctx.params.upgraded);
     ctx.set({ upgraded, share: Math.round((100 * upgraded.length) / servers.length) });
   },
-  onMessage(ctx, { from, type, body }: Message<Messages, 'Route' | 'Save' | 'Visit'>) {
-    if (type === 'Route') return ctx.set({ share: body.share, upgraded: body.upgraded });
+  onMessage(ctx, { from, type, body, isDuplicate }: Message<Messages, 'Route' | 'Save' | 'Visit'>) {
+    // A late duplicate would restore the routes of an earlier step.
+    if (type === 'Route') return isDuplicate ? undefined : ctx.set({ share: body.share, upgraded: body.upgraded });
     const { share, upgraded } = ctx.state;
     const others = ctx.nodes('server').filter((server) => !upgraded.includes(server));
     const isNew = others.length === 0 || (upgraded.length > 0 && isInCanaryGroup(from, body.user, share));

@@ -26,8 +26,10 @@ export function applyReady(ctx: ReplicaContext): void {
     const round = ctx.state.rounds[next.txn];
     const values = next.values ?? computeWrites(next, ctx.state.values);
     const result = next.name === 'get' ? (ctx.state.values[next.keys[0]!] ?? null) : undefined;
-    storeTxn(ctx, { ...next, phase: 'applied', values });
-    ctx.set({ values: withEntries(ctx.state.values, values), applied: appended(ctx.state.applied, next.txn) });
+    ctx.atomically(() => {
+      storeTxn(ctx, { ...next, phase: 'applied', values });
+      ctx.set({ values: withEntries(ctx.state.values, values), applied: appended(ctx.state.applied, next.txn) });
+    });
     ctx.cancelTimer(`recovery of ${next.txn}`);
     if (round === undefined) continue;
     const { [next.txn]: _, ...rounds } = ctx.state.rounds;

@@ -32,7 +32,7 @@ export const model: Model = {
     'A replica detects a lost `Replicate` or `Resume` only at the next write or a restart.',
     'Web servers do not retry. If the cache does not respond, they use the database; if the database does not ' +
       'respond, the outcome is unknown.',
-    'Remote markers are stored in the regional cache, so they are lost when it restarts.',
+    'Remote markers are stored in the regional cache, so they are lost when it restarts. The invalidation of any write to the key removes the marker; at Facebook, only that of a write from the same region does.',
   ],
   params,
   roles: {

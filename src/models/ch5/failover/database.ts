@@ -18,8 +18,10 @@ export const database: Process<DatabaseState, Params, Messages> = {
 
   setUp(ctx) {
     const [first] = ctx.nodes('database');
-    ctx.set({ epoch: 1, leader: first! });
-    ctx.set({ role: ctx.self === first ? 'leader' : 'follower' });
+    ctx.atomically(() => {
+      ctx.set({ epoch: 1, leader: first! });
+      ctx.set({ role: ctx.self === first ? 'leader' : 'follower' });
+    });
   },
 
   onStart: (ctx) => ctx.become(ctx.state.role),
@@ -101,7 +103,11 @@ function ship(ctx: DatabaseContext, after: number): void {
 
 function onReplicated(ctx: DatabaseContext, follower: string, { epoch, end }: Messages['Replicated']): void {
   if (epoch !== ctx.state.epoch || ctx.state.role !== 'leader') return ctx.ignore('older epoch');
-  ctx.set({ followers: { ...ctx.state.followers, [follower]: end } });
+  const { followers, waiting } = ctx.state;
+  // A late response must not withdraw the confirmation of a write that still waits for other followers.
+  if (waiting.some(({ position }) => end < position && position <= (followers[follower] ?? 0)))
+    return ctx.ignore('already counted');
+  ctx.set({ followers: { ...followers, [follower]: end } });
   acknowledgeWrites(ctx);
 }
 
@@ -159,8 +165,10 @@ function onPromote(ctx: DatabaseContext, monitor: string, { epoch, retry }: Mess
   }
   if (epoch <= previous) return ctx.ignore('older epoch');
   const after = log.length;
-  ctx.set({ epoch, leader: ctx.self, sent: after, followers: {}, waiting: [] });
-  setRole(ctx, 'leader');
+  ctx.atomically(() => {
+    ctx.set({ epoch, leader: ctx.self, sent: after, followers: {}, waiting: [] });
+    setRole(ctx, 'leader');
+  });
   // A database that skipped an epoch has not adopted that epoch's log.
   ctx.send(monitor, 'Promoted', { epoch, after, ...(epoch > previous + 1 ? { history: forksOf(log) } : {}) });
 }
@@ -169,9 +177,11 @@ function onFollow(ctx: DatabaseContext, { leader, epoch, forks }: Messages['Foll
   const { log, discarded } = ctx.state;
   if (epoch <= ctx.state.epoch) return ctx.ignore('older epoch');
   const after = divergencePoint(log, forks);
-  ctx.set({ epoch, leader, waiting: [] });
-  if (after < log.length && ctx.params.rejoin === 'rewind')
-    ctx.set({ log: log.slice(0, after), discarded: [...discarded, ...log.slice(after)] });
-  if (ctx.state.role === 'leader') setRole(ctx, 'follower');
+  ctx.atomically(() => {
+    ctx.set({ epoch, leader, waiting: [] });
+    if (after < log.length && ctx.params.rejoin === 'rewind')
+      ctx.set({ log: log.slice(0, after), discarded: [...discarded, ...log.slice(after)] });
+    if (ctx.state.role === 'leader') setRole(ctx, 'follower');
+  });
   catchUp(ctx);
 }

@@ -28,7 +28,9 @@ export const client: Process<ClientState, Params, Messages> = {
     if (type === 'NotEnoughReplicas')
       return ctx.return(operation, body.afterAppend === true ? 'unknown' : 'fail', 'not enough replicas');
     if (type === 'Produced') return ctx.return(operation, 'ok');
-    if (body.value !== null) ctx.set({ offset: ctx.state.offset + 1 });
+    // Overlapping polls return the same record, which advances the offset only once.
+    if (body.value !== null && call.type === 'Poll' && call.body.offset === ctx.state.offset)
+      ctx.set({ offset: ctx.state.offset + 1 });
     ctx.return(operation, 'ok', body.value);
   },
 

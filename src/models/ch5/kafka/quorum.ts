@@ -92,6 +92,7 @@ function raftContext(ctx: ControllerContext): ServerContext {
     },
     nodes: () => ctx.nodes('controller'),
     set: (change) => ctx.set({ quorum: { ...ctx.state.quorum!, ...change } }),
+    atomically: (effects) => ctx.atomically(effects),
     become: (role) => ctx.become(role),
     send(to, type, ...[body]) {
       if (type !== 'ClientReply')

@@ -61,15 +61,21 @@ function ship(ctx: DatabaseContext, name: string): void {
 function onProgress(ctx: DatabaseContext, name: string, { written, flushed, applied }: Messages['Progress']): void {
   const standby = ctx.state.standbys[name];
   if (standby === undefined) return ctx.ignore('follows another');
-  ctx.set({ standbys: { ...ctx.state.standbys, [name]: { sent: standby.sent, written, flushed, applied } } });
+  const reported = { sent: standby.sent, written, flushed, applied };
+  // A late report must not withdraw the confirmation of a commit that still waits for other standbys.
+  if (ctx.state.waiting.some(({ position }) => confirms(ctx, standby, position) && !confirms(ctx, reported, position)))
+    return ctx.ignore('already counted');
+  ctx.set({ standbys: { ...ctx.state.standbys, [name]: reported } });
   acknowledgeCommits(ctx);
 }
 
 /** A standby reports the end of its log and requests the entries after it. */
 function onStartStreaming(ctx: DatabaseContext, name: string, request: Messages['Start']): void {
   const { after, flushed = after, applied = after } = request;
-  if (ctx.state.standbys[name] === undefined) return ctx.ignore('follows another');
-  if (after < ctx.state.log.length - ctx.params.keep) return ctx.send(name, 'TooOld');
+  const standby = ctx.state.standbys[name];
+  if (standby === undefined) return ctx.ignore('follows another');
+  if (after < ctx.state.log.length - ctx.params.keep)
+    return after < standby.flushed ? ctx.ignore('has caught up since') : ctx.send(name, 'TooOld');
   ctx.set({
     standbys: { ...ctx.state.standbys, [name]: { sent: after, written: after, flushed, applied } },
   });
@@ -89,10 +95,16 @@ function acknowledgeCommits(ctx: DatabaseContext): void {
 /** The standby position that each level of `commit` waits for. */
 const REQUIRED_POSITION = { remote_write: 'written', on: 'flushed', remote_apply: 'applied' } as const;
 
-function isCommitted({ params: { commit, waitFor }, state }: DatabaseContext, position: number): boolean {
+function isCommitted(ctx: DatabaseContext, position: number): boolean {
+  const {
+    params: { commit, waitFor },
+    state,
+  } = ctx;
   if (state.flushed < position) return false;
   if (commit === 'off' || commit === 'local') return true;
-  return (
-    Object.values(state.standbys).filter((standby) => standby[REQUIRED_POSITION[commit]] >= position).length >= waitFor
-  );
+  return Object.values(state.standbys).filter((standby) => confirms(ctx, standby, position)).length >= waitFor;
+}
+
+function confirms({ params: { commit } }: DatabaseContext, standby: Messages['Progress'], position: number): boolean {
+  return commit !== 'off' && commit !== 'local' && standby[REQUIRED_POSITION[commit]] >= position;
 }

@@ -18,7 +18,7 @@ const quoted = (value: Plain): string =>
 
 const noWriteVanishes: Invariant = {
   id: 'no-write-vanishes',
-  summary: 'No write is discarded in favour of a write that does not include it.',
+  summary: 'No write is discarded in favour of a write whose leader had not applied it.',
   when: 'always',
   check(view) {
     const leader = leaders(view).find(({ state }) => state.lost !== null);
@@ -87,25 +87,23 @@ const everyWriteCounts: Invariant = {
     }
     for (const [key, keyWrites] of byKey) {
       const value = visibleValue(leader.state.values[key] ?? [], merge);
-      const total = keyWrites
-        .filter(({ name, status }) => name === 'increment' && status === 'ok')
-        .reduce((sum, increment) => sum + Number(argsOf(increment).value), 0);
+      // A concurrent write may have seen this one and deliberately replaced it.
+      const isReplaced = replacementCheck(keyWrites);
+      const current = keyWrites.filter(
+        (write) => write.status === 'ok' && write.name !== 'remove' && !isReplaced(write),
+      );
+      const isCount = merge === 'counter' || keyWrites.some(({ name }) => name === 'increment');
+      // A number that was put is the base of the later increments.
+      const terms = current.filter((write) => isCount && write.name !== 'add' && Number(argsOf(write).value) >= 0);
+      const total = terms.reduce((sum, write) => sum + Number(argsOf(write).value), 0);
       if (total > 0 && Number(value) < total)
         return {
           detail: `${key} is ${plainText(value)}, and ${total} were counted`,
           events: [keyWrites.at(-1)!.invoke],
         };
       const found = new Set([value].flat(3));
-      // A concurrent write may have seen this one and deliberately replaced it.
-      const isReplaced = replacementCheck(keyWrites);
-      const lost = keyWrites.find(
-        (write) =>
-          write.status === 'ok' &&
-          write.name !== 'remove' &&
-          write.name !== 'increment' &&
-          !found.has(argsOf(write).value) &&
-          !isReplaced(write),
-      );
+      const counted = new Set(terms);
+      const lost = current.find((write) => !counted.has(write) && !found.has(argsOf(write).value));
       if (lost !== undefined)
         return {
           detail: `${lost.client} wrote ${quoted(argsOf(lost).value)} to ${key}, and it is gone`,

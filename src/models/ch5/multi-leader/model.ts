@@ -34,7 +34,9 @@ export const model: Model = {
     'Clients do not retry, and leaders do not deduplicate client requests: a duplicated increment counts twice.',
     'A leader recovers lost updates by polling its neighbours for their state, not by replaying a log.',
     'The topology is fixed: a ring or star is not reconfigured around a crashed leader.',
-    'The counter can only increase, and the tombstones of a set are never deleted.',
+    'A write carries no version from the client’s last read, so with `siblings` it replaces every value that its ' +
+      'leader has. In Dynamo and in the model `quorum-store`, it replaces only the values that its client has read.',
+    'A counter has no decrement, and `put` sets only the share of one leader. The tombstones of a set are never deleted.',
   ],
   params,
   roles: {

@@ -29,14 +29,15 @@ export const device: Process<DeviceState, Params, Messages> = {
     const { notes, since, offline } = ctx.state;
     const unsent = ctx.state.unsent.filter(({ id }) => !accepted.includes(id));
     const isConfirmed = unsent.length < ctx.state.unsent.length;
-    if (isConfirmed) ctx.set({ unsent });
-    if (upTo > since) {
+    ctx.atomically(() => {
+      if (isConfirmed) ctx.set({ unsent });
+      if (upTo <= since) return;
       // Unconfirmed local changes are rebased onto the server's notes.
       const rebased = unsent
         .filter(({ note }) => note in remote)
         .reduce((all, change) => applyChange(all, change, ctx.params.merge), remote);
       ctx.set({ notes: withEntries(notes, rebased), since: upTo });
-    }
+    });
     ctx.set(offline ? { waits: false, offline: false } : { waits: false });
     if ((isConfirmed && unsent.length > 0) || (more && upTo > since)) return sync(ctx);
     ctx.cancelTimer('sync');

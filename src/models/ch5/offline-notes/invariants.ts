@@ -18,7 +18,8 @@ const noEditLost: Invariant = {
   check(view) {
     const { log, notes } = serverOf(view);
     const kept = new Set(log.flatMap(({ base }) => base));
-    for (const { parts } of Object.values(notes)) for (const { id } of Object.values(parts).flat()) kept.add(id);
+    for (const { parts, deletedBy } of Object.values(notes))
+      if (deletedBy === '') for (const { id } of Object.values(parts).flat()) kept.add(id);
     const lost = log.find(({ id, value }) => value !== null && !kept.has(id));
     return (
       lost && {

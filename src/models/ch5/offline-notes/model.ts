@@ -29,7 +29,7 @@ export const model: Model = {
     'conflicting edits.',
   simplifications: [
     'All devices sync through one server, which orders the changes. CouchDB replicates between any two nodes.',
-    'The three-way merge compares whole fields, not lines or characters.',
+    'The three-way merge compares whole fields, not lines or characters. Two concurrent edits conflict even if their texts are equal.',
     'Devices poll for changes at a fixed interval, and retry without backoff.',
     'The change log and the tombstones are never compacted.',
   ],

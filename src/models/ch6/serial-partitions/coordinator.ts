@@ -12,7 +12,8 @@ export const coordinator: Process<CoordinatorState, Params, Messages> = {
   stable: ['open', 'sent'],
 
   onMessage(ctx, { from, type, body }: Message<Messages, 'Begin' | 'Ready'>) {
-    if (type === 'Begin') startTransaction(ctx, from, body.id, body.changes);
+    // A fragment's number must be stored when it is sent, or it would be used again after a restart.
+    if (type === 'Begin') ctx.atomically(() => startTransaction(ctx, from, body.id, body.changes));
     else onReady(ctx, from, body);
   },
 };

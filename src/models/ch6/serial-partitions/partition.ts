@@ -19,6 +19,7 @@ export const partition: Process<PartitionState, Params, Messages> = {
 
   onRestart(ctx) {
     if (ctx.state.running !== null) ctx.work('work', ctx.params.work);
+    else runNext(ctx, ctx.state.queue);
   },
 
   onMessage(ctx, { from, type, body }: Message<Messages, 'Run' | 'Fragment' | 'Commit' | 'Abort'>) {
@@ -29,7 +30,7 @@ export const partition: Process<PartitionState, Params, Messages> = {
         return onFragment(ctx, from, body);
       case 'Commit':
       case 'Abort':
-        return onDecision(ctx, body.id, type === 'Commit');
+        return ctx.atomically(() => onDecision(ctx, body.id, type === 'Commit'));
     }
   },
 
@@ -71,8 +72,10 @@ function onFragment(ctx: PartitionContext, from: string, { id, changes, number }
     ready.push(early[next]!);
     delete early[next];
   }
-  ctx.set({ early, next });
-  enqueue(ctx, ready);
+  ctx.atomically(() => {
+    ctx.set({ early, next });
+    enqueue(ctx, ready);
+  });
 }
 
 function enqueue(ctx: PartitionContext, jobs: readonly Job[]): void {

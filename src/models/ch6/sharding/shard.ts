@@ -148,14 +148,18 @@ function sendSplit(ctx: ShardContext): void {
 }
 
 function onSplit(ctx: ShardContext, from: string, { number, rows, from: start, to, queue }: Handoff): void {
-  ctx.send(from, 'Taken', { number });
-  if (number <= (ctx.state.taken[from] ?? 0)) return ctx.ignore('has it already');
-  ctx.set({
-    taken: { ...ctx.state.taken, [from]: number },
-    rows: [...ctx.state.rows, ...rows].sort((a, b) => compareKeys(a.key, b.key)),
-    ranges: withRange(ctx.state.ranges, start, to, ctx.self),
+  const isNew = number > (ctx.state.taken[from] ?? 0);
+  // The sender deletes the rows when it gets the acknowledgement.
+  ctx.atomically(() => {
+    ctx.send(from, 'Taken', { number });
+    if (!isNew) return ctx.ignore('has it already');
+    ctx.set({
+      taken: { ...ctx.state.taken, [from]: number },
+      rows: [...ctx.state.rows, ...rows].sort((a, b) => compareKeys(a.key, b.key)),
+      ranges: withRange(ctx.state.ranges, start, to, ctx.self),
+    });
   });
-  enqueue(ctx, queue);
+  if (isNew) enqueue(ctx, queue);
 }
 
 function onTaken(ctx: ShardContext, { number }: Messages['Taken']): void {

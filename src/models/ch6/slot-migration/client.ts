@@ -17,6 +17,10 @@ export const client: Process<ClientState, Params, Messages> = {
   },
 
   onMessage(ctx, response: Message<Messages, 'Answer' | 'Moved' | 'Ask'>) {
+    // A target that has received no key yet redirects back to the source. Following that would loop without a limit, so
+    // the client waits for its timeout and retries.
+    if (response.type === 'Moved' && ctx.state.waiting[response.body.id]?.body.asking === true)
+      return ctx.ignore('redirect loop');
     const call = acceptResponse(ctx, response);
     if (call === undefined) return;
     const { operation, type, body, attempt } = call;

@@ -1,17 +1,23 @@
 /** Invariants of every key after any number of migrations. */
 import type { Invariant, WorldView } from '../../../kernel/api/model';
 import { parsePairs } from '../../parts/pairs';
+import { slotOf } from './state';
 import type { NodeState, Operations, Params } from './state';
 
 /**
- * Returns the highest total of each key on any node. During a migration two nodes have the key, and the newer total
- * counts.
+ * Returns the highest total of each key on any node that serves it. During a migration two nodes have the key, and the newer total counts.
  */
 function storedTotals(view: WorldView): ReadonlyMap<string, number> {
   const found = new Map<string, number>();
-  for (const { state } of view.byRole('node')) {
-    for (const [key, { total }] of Object.entries((state as NodeState).items))
-      found.set(key, Math.max(found.get(key) ?? -Infinity, total));
+  const params = view.params as Params;
+  const nodes = view.byRole('node');
+  for (const { id, state } of nodes) {
+    const { items, map, arriving } = state as NodeState;
+    for (const [key, { total }] of Object.entries(items)) {
+      const slot = slotOf(key, params);
+      const isServed = !params.redirect || (map[slot] ?? nodes[0]!.id) === id || arriving.includes(slot);
+      if (isServed) found.set(key, Math.max(found.get(key) ?? -Infinity, total));
+    }
   }
   return found;
 }

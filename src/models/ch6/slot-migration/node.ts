@@ -92,9 +92,9 @@ function sendKeys(ctx: NodeContext): void {
 }
 
 function onKeys(ctx: NodeContext, from: string, { slot, step, items, last }: Messages['Keys']): void {
-  // The slot is migrating back before its own migration was acknowledged. The sender will retry.
-  if (ctx.state.moving?.slot === slot) return ctx.ignore('still hands over this slot');
   if (step > (ctx.state.taken[from] ?? 0)) {
+    // The slot is migrating back before its own migration was acknowledged. The sender will retry.
+    if (ctx.state.moving?.slot === slot) return ctx.ignore('still hands over this slot');
     ctx.set({
       items: { ...ctx.state.items, ...items },
       arriving: [...ctx.state.arriving.filter((each) => each !== slot), ...(last ? [] : [slot])],

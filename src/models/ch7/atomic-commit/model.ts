@@ -82,6 +82,7 @@ export const model: Model = {
     'Prepare is sent once: a missing vote aborts the transaction. A lost decision is recovered when the participant inquires.',
     'Real participants abort an unprepared transaction when their connection breaks. Here the coordinator repeats Abort, or `patience` expires.',
     'A heuristic abort is written to the log only when the participant restarts.',
+    'Recovery does not sync the log. If a process crashes between a write and its sync, a later power failure can lose a record that recovery has used.',
     'The coordinator is a single node, and there is no read-only optimization.',
   ],
   params,

@@ -21,8 +21,9 @@ export const warehouse: Process<WarehouseState, Params, Messages> = {
     for (const session of ctx.nodes('session')) ctx.send(session, 'Reset');
   },
 
-  onMessage(ctx, { from, type, body }: Message<Messages, 'Rows' | 'Report'>) {
-    if (type === 'Rows') return ctx.set({ rows: body.rows });
+  onMessage(ctx, { from, type, body, isDuplicate }: Message<Messages, 'Rows' | 'Report'>) {
+    // A late duplicate would replace a newer copy.
+    if (type === 'Rows') return isDuplicate ? undefined : ctx.set({ rows: body.rows });
     // A report uses the current copy, even if a newer one arrives while it runs.
     const { rows } = ctx.state;
     ctx.work('report', ctx.params.step * Object.keys(rows).length, { to: from, sum: sumOf(rows) });

@@ -30,7 +30,7 @@ export const shard: Process<ShardState, Params, Messages> = {
   onMessage(ctx, { from, type, body }: Message<Messages, 'Propose' | 'Step' | 'ReadSet' | 'CatchUp'>) {
     switch (type) {
       case 'Propose':
-        onPropose(ctx, from, body);
+        ctx.atomically(() => onPropose(ctx, from, body));
         break;
       case 'Step':
         if (body.again === true) return onResentStep(ctx, body);

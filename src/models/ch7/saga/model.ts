@@ -88,7 +88,7 @@ export const model: Model = {
   simplifications: [
     'Steps run one at a time under a single coordinator, whose log is durable immediately.',
     'A compensation always succeeds, and the coordinator retries it without limit.',
-    'If the pivot step times out, the coordinator compensates it like an earlier step. A real pivot would be retried until its outcome is known.',
+    'If the pivot step times out, or is pending in a backward recovery, the coordinator compensates it like an earlier step. A real pivot would be retried until its outcome is known.',
     'Clients do not retry, and services keep their idempotency keys permanently.',
   ],
   params,

@@ -35,17 +35,21 @@ function onDo(ctx: ServiceContext, from: string, { saga, client, certain }: Mess
 function onCompensate(ctx: ServiceContext, from: string, { saga }: Messages['Compensate']): void {
   const { bookings, known } = ctx.state;
   const index = bookings.findIndex((booking) => booking.saga === saga);
-  if (index >= 0) setBookings(ctx, [...bookings.slice(0, index), ...bookings.slice(index + 1)]);
-  ctx.set({ known: { ...known, [saga]: 'given back' } });
+  ctx.atomically(() => {
+    if (index >= 0) setBookings(ctx, [...bookings.slice(0, index), ...bookings.slice(index + 1)]);
+    ctx.set({ known: { ...known, [saga]: 'given back' } });
+  });
   ctx.send(from, 'Compensated', { saga });
 }
 
 function tryToBook(ctx: ServiceContext, booking: Booking): boolean {
   const { bookings, known, refused } = ctx.state;
   const hasCapacity = freeCapacity(ctx) > 0;
-  if (hasCapacity) setBookings(ctx, [...bookings, booking]);
-  else ctx.set({ refused: [...refused, { ...booking, because: bookings.map(({ saga }) => saga) }] });
-  ctx.set({ known: { ...known, [booking.saga]: hasCapacity ? 'booked' : 'refused' } });
+  ctx.atomically(() => {
+    if (hasCapacity) setBookings(ctx, [...bookings, booking]);
+    else ctx.set({ refused: [...refused, { ...booking, because: bookings.map(({ saga }) => saga) }] });
+    ctx.set({ known: { ...known, [booking.saga]: hasCapacity ? 'booked' : 'refused' } });
+  });
   return hasCapacity;
 }
 

@@ -31,6 +31,7 @@ export const model: Model = {
     'A read always writes back, even if the whole quorum already has the value.',
     'With `masking`, a read retries if its responses cannot rule out a newer completed write; the paper’s read may then return anything. After two or more interrupted writes, that can last until the next write.',
     'Only replicas can be Byzantine, not clients.',
+    'Recovery does not sync the disk. If a process crashes between a write and its sync, a later power failure can lose that write.',
   ],
   params,
   roles: {

@@ -17,7 +17,7 @@ import { params } from './state';
 function ownersByKey(view: WorldView): Map<string, string[]> {
   const byKey = new Map<string, string[]>();
   for (const { id, state } of view.byRole('client')) {
-    for (const key of (state as ClientState).owns) byKey.set(key, [...(byKey.get(key) ?? []), id]);
+    for (const key of new Set((state as ClientState).owns)) byKey.set(key, [...(byKey.get(key) ?? []), id]);
   }
   return byKey;
 }

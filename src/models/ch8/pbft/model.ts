@@ -35,7 +35,7 @@ export const model: Model = {
     'There are no checkpoints and no garbage collection, so a view change carries all prepared certificates.',
     'There is no state transfer. A replica that has missed a request catches up only at the next view change.',
     'Signatures are symbolic, and all messages count as signed. The optimizations of §5, such as MACs and tentative execution, are omitted.',
-    'The whole state of a replica is durable, so a restart is only a period without responses.',
+    'The whole state of a replica is durable, so a restart is only a period without responses. A replica that crashes inside a handler can forget what it has sent, and counts as one of the f faulty replicas.',
   ],
   params,
   roles: {
