@@ -1,9 +1,10 @@
 /** Parses the arguments of a command: `--name value`, `--name=value`, `--flag`, and files. */
 import { nearest } from '../base/suggest';
+import { withSlashes } from './paths';
 
 export interface Option {
   readonly name: string;
-  /** Placeholder for the value in the help text. Absent for a flag. */
+  /** Placeholder for the value in the help text. Absent for a flag. `FILE` and `FOLDER` mark a path. */
   readonly value?: string;
   readonly repeatable?: boolean;
   /** The allowed values, if the option is an enumeration. */
@@ -20,6 +21,11 @@ export interface Args {
 }
 
 export type ArgsResult = { readonly args: Args } | { readonly message: string; readonly suggestion?: string };
+
+/** Returns arguments without options. */
+export function fileArgs(...files: readonly string[]): Args {
+  return { files, has: () => false, value: () => undefined, values: () => [] };
+}
 
 /** Parses the arguments. `files` gives the allowed number of positional arguments. */
 export function parseArgs(
@@ -63,6 +69,7 @@ export function parseArgs(
         option.choices,
       );
     }
+    if (option.value === 'FILE' || option.value === 'FOLDER') value = withSlashes(value);
     const previous = optionValues.get(option.name) ?? [];
     if (previous.length > 0 && !option.repeatable) return { message: `${name} appears twice` };
     optionValues.set(option.name, [...previous, value]);
@@ -71,7 +78,7 @@ export function parseArgs(
   if (positionals.length > files.max) return { message: `"${positionals[files.max]}" is not expected here` };
   return {
     args: {
-      files: positionals,
+      files: positionals.map(withSlashes),
       has: (option) => optionValues.has(option),
       value: (option) => optionValues.get(option)?.at(-1),
       values: (option) => optionValues.get(option) ?? [],

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Gallery, GalleryScenario } from '../notes/gallery';
+import { joinPath } from './paths';
 
 const packageRoot = join(__dirname, '..');
 
@@ -22,7 +23,7 @@ export function bundledScenario(id: string): GalleryScenario | undefined {
 
 /** Returns the absolute path of a bundled file. */
 export function bundledPath(path: string): string {
-  return join(packageRoot, ...path.split('/'));
+  return joinPath(packageRoot, path);
 }
 
 export function version(): string {

@@ -1,4 +1,6 @@
 /** Describes errors of the file system, which are not bugs of Faultline and need no stack trace. */
+import { withSlashes } from './paths';
+
 const CAUSES: { readonly [code: string]: string } = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
@@ -9,6 +11,7 @@ const CAUSES: { readonly [code: string]: string } = {
   ENAMETOOLONG: 'the name is too long',
   EROFS: 'the file system is read-only',
   ENOSPC: 'no space left on the device',
+  EFBIG: 'the file exceeds the size limit of the system',
   EDQUOT: 'the disk quota is exceeded',
   EBUSY: 'another program has locked it',
   EIO: 'the device reports an I/O error',
@@ -21,4 +24,13 @@ export function isFileError(error: unknown): error is NodeJS.ErrnoException {
 /** `permission denied`. A rare error keeps the system's message. */
 export function fileErrorCause({ code = '', message }: NodeJS.ErrnoException): string {
   return CAUSES[code] ?? message;
+}
+
+export function cannotReadText(path: string, error: NodeJS.ErrnoException): string {
+  return `cannot read ${withSlashes(path)}: ${fileErrorCause(error)}${error.code === 'ENOENT' ? wildcardHint(path) : ''}`;
+}
+
+/** Returns a suffix for the message about a missing file. `cmd` and PowerShell pass wildcards unexpanded. */
+export function wildcardHint(path: string): string {
+  return /[*?]/.test(path) ? '; the shell did not expand the wildcard, so name the folder' : '';
 }

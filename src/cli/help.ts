@@ -10,9 +10,9 @@ export function generalHelp(commands: readonly Command[]): string {
     '',
     ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
     '',
-    '`faultline COMMAND --help` says more. FILE can also be the id of a bundled scenario.',
+    '`faultline COMMAND --help` lists the options. FILE can also be the id of a bundled scenario, or - for standard input.',
     '`faultline docs` has the manual: `docs scenarios` for the file format, and `docs own-protocols` to model your own system.',
-    'Exit status: 0 everything is fine, 1 an expectation or a check failed, 2 the input is wrong, 70 Faultline has a bug, 74 the output can’t be written.',
+    'Exit status: 0 success, 1 an expectation or a check failed, 2 the input is wrong, 70 Faultline has a bug, 74 the output can’t be written.',
     '',
   ].join('\n');
 }

@@ -7,8 +7,9 @@ import type { Files } from '../formats/files/folder';
 import { asUtf8 } from '../formats/io/utf16';
 import { decodeUtf8 } from '../base/utf8';
 import { nearest } from '../base/suggest';
+import type { Args } from './args';
 import { bundledPath, bundledScenario, gallery } from './bundled';
-import { fileErrorCause, isFileError } from './file-error';
+import { cannotReadText, isFileError, wildcardHint } from './file-error';
 import { STDIN, pipedBytes, readPipe } from './piped-input';
 
 export type InputLookup =
@@ -19,11 +20,19 @@ export type InputLookup =
 export const MAX_INPUT_MB = 512;
 
 export const LOCAL_FILES: Files = {
-  isFolder: async (path) => (await stat(path)).isDirectory(),
-  list: async (path) => (await readdir(path)).map((name) => ({ name, isFolder: isFolder(join(path, name)) })),
-  size: async (path) => (await stat(path)).size,
-  read: (path) => readFile(path),
+  isFolder: async (path) => (await stat(path).catch(withPath(path))).isDirectory(),
+  list: async (path) =>
+    (await readdir(path).catch(withPath(path))).map((name) => ({ name, isFolder: isFolder(join(path, name)) })),
+  size: async (path) => (await stat(path).catch(withPath(path))).size,
+  read: (path) => readFile(path).catch(withPath(path)),
 };
+
+/** Rethrows an error with the path as the user wrote it. On Windows, Node reports the absolute path. */
+function withPath(path: string): (error: Error) => never {
+  return (error) => {
+    throw Object.assign(error, { path });
+  };
+}
 
 /** True if the names are a folder or several files. */
 export function isJoinedInput(names: readonly string[]): boolean {
@@ -52,7 +61,7 @@ export function findInput(name: string): InputLookup {
     gallery().scenarios.map(({ id }) => id),
   );
   return {
-    message: `there is no file and no bundled scenario "${name}"`,
+    message: `there is no file and no bundled scenario "${name}"${wildcardHint(name)}`,
     ...(suggestion === undefined ? {} : { suggestion }),
   };
 }
@@ -77,6 +86,11 @@ export function isScenario(path: string): boolean {
     : /^\uFEFF?["']?faultline["']?\s*:/m.test(decodeUtf8(asUtf8(piped.subarray(0, 64 * 1024))));
 }
 
+export function namesScenario({ files }: Args): boolean {
+  const input = files.length === 1 ? findInput(files[0]!) : undefined;
+  return input !== undefined && 'path' in input && isScenario(input.path);
+}
+
 function fileAt(path: string): InputLookup | undefined {
   try {
     if (path === STDIN) return pipeAt(path);
@@ -88,7 +102,7 @@ function fileAt(path: string): InputLookup | undefined {
     return { path, size: stats.size, displayPath: path };
   } catch (error) {
     if (!isFileError(error)) throw error;
-    return { message: `cannot read ${path}: ${fileErrorCause(error)}` };
+    return { message: cannotReadText(path, error) };
   }
 }
 

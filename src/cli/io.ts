@@ -64,6 +64,12 @@ export function reportError(io: Io, message: string, suggestion?: string): void 
   printDiagnostic(io, `faultline: error: ${message}${didYouMean(suggestion)}`);
 }
 
+/** Reports an error in the arguments or the input, and returns its exit status. */
+export function inputError(io: Io, message: string, suggestion?: string): ExitStatus {
+  reportError(io, message, suggestion);
+  return EXIT.wrongInput;
+}
+
 function didYouMean(suggestion: string | undefined): string {
   return suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
 }
@@ -76,6 +82,5 @@ export function reportUnknown(
   known: readonly string[],
   listCommand: string,
 ): ExitStatus {
-  reportError(io, `unknown ${what} "${name}"; \`faultline ${listCommand}\` lists them`, nearest(name, known));
-  return EXIT.wrongInput;
+  return inputError(io, `unknown ${what} "${name}"; \`faultline ${listCommand}\` lists them`, nearest(name, known));
 }

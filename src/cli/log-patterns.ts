@@ -5,7 +5,7 @@ import { patternFilesIn } from '../formats/files/folder';
 import { decodeFileText } from '../formats/io/normalize';
 import { parsePatterns } from '../log-patterns/parse';
 import type { Args, Option } from './args';
-import { fileErrorCause, isFileError } from './file-error';
+import { cannotReadText, isFileError } from './file-error';
 import { reportError, reportProblems } from './io';
 import type { Io } from './io';
 import { LOCAL_FILES } from './input';
@@ -33,7 +33,7 @@ export async function readPatterns(args: Args, io: Io): Promise<LogPatterns[]> {
       if (parsed.patterns !== undefined) patterns.push(parsed.patterns);
     } catch (error) {
       if (!isFileError(error)) throw error;
-      reportError(io, `cannot read ${path}: ${fileErrorCause(error)}`);
+      reportError(io, cannotReadText(path, error));
     }
   }
   return patterns;

@@ -1,63 +1,58 @@
 /** `--out FILE`: writes a command's result to a file. PowerShell before 7.4 re-encodes output redirected with `>`. */
-import { closeSync, openSync, statSync, writeFileSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Args } from './args';
 import type { Command } from './command';
-import { fileErrorCause, isFileError } from './file-error';
-import { EXIT, reportError } from './io';
-import type { ExitStatus, Io } from './io';
+import { inputError } from './io';
+import { writeFiles } from './write-files';
 
 const FORMAT_BY_EXTENSION: { readonly [extension: string]: string } = {
   '.svg': 'svg',
   '.json': 'json',
   '.jsonl': 'jsonl',
+  '.ndjson': 'jsonl',
   '.mmd': 'mermaid',
+  '.mermaid': 'mermaid',
 };
-
-class WriteError extends Error {}
+const WRITABLE_EXTENSIONS = '.svg, .json, .jsonl or .mmd';
+/** Extensions of formats that no command writes. */
+const BINARY_EXTENSION =
+  /^\.(?:a?png|jpe?g|gif|webp|avif|bmp|tiff?|pdf|eps|svgz|docx|pptx|xlsx|mp4|webm|zip|gz|zst|pb)$/;
+/** Extensions of text formats that `run` and `convert` do not write. An explicit format overrides them. */
+const OTHER_TEXT_EXTENSION = /^\.(?:html?|xml|csv|tsv|ya?ml|edn|har|dot|puml|plantuml|drawio)$/;
 
 /** Adds `--out` to a command. If the option `formatOption` is absent, the file's extension selects the format. */
 export function withOutFile(command: Command, formatOption: string): Command {
-  const summary =
-    'Write to this file, not to standard output. A name in .svg, .json, .jsonl or .mmd implies the format.';
+  const summary = `Write to this file. The extension ${WRITABLE_EXTENSIONS} implies the format.`;
   return {
     ...command,
     usage: `${command.usage} [--out FILE]`,
     options: [...command.options, { name: 'out', value: 'FILE', summary }],
     async run(args, io) {
       const path = args.value('out');
-      if (path === undefined || path === '-') return command.run(args, io);
-      if (args.files.some((input) => isSameFile(input, path))) {
-        reportError(io, `--out would overwrite the input ${path}`);
-        return EXIT.wrongInput;
+      if (path === undefined || path === '-' || path === '/dev/stdout') return command.run(args, io);
+      if (args.files.some((input) => isSameFile(input, path)))
+        return inputError(io, `--out would overwrite the input ${path}`);
+      const extension = extname(path).toLowerCase();
+      if (BINARY_EXTENSION.test(extension) || (OTHER_TEXT_EXTENSION.test(extension) && !args.has(formatOption))) {
+        const hint = extension.startsWith('.htm') ? ', or `faultline export`' : '';
+        return inputError(io, `${command.name} cannot write ${extension}; use ${WRITABLE_EXTENSIONS}${hint}`);
       }
-      const format = FORMAT_BY_EXTENSION[extname(path).toLowerCase()];
+      const format = FORMAT_BY_EXTENSION[extension];
       const allArgs = format === undefined || args.has(formatOption) ? args : withOption(args, formatOption, format);
-      return runToFile(path, io, (fileIo) => command.run(allArgs, fileIo));
+      return writeFiles((output) => command.run(allArgs, { ...io, out: async (text) => output.write(path, text) }));
     },
   };
 }
 
-/** The file is opened at the first write, so that an input error leaves an existing file intact. */
-async function runToFile(path: string, io: Io, run: (io: Io) => Promise<ExitStatus>): Promise<ExitStatus> {
-  let descriptor: number | undefined;
-  const out = async (text: string): Promise<void> => {
-    try {
-      descriptor ??= openSync(path, 'w');
-      writeFileSync(descriptor, text);
-    } catch (error) {
-      throw isFileError(error) ? new WriteError(fileErrorCause(error)) : error;
-    }
-  };
-  try {
-    return await run({ ...io, out });
-  } catch (error) {
-    if (!(error instanceof WriteError)) throw error;
-    reportError(io, `cannot write ${path}: ${error.message}`);
-    return EXIT.cannotWrite;
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
-  }
+/** Returns an error message if `--out` is for a scenario, but has the extension of another format. */
+export function scenarioOutError(args: Args): string | undefined {
+  const extension = extname(args.value('out') ?? '').toLowerCase();
+  const isKnown =
+    extension in FORMAT_BY_EXTENSION || BINARY_EXTENSION.test(extension) || OTHER_TEXT_EXTENSION.test(extension);
+  return isKnown && !/^\.ya?ml$/.test(extension)
+    ? `--out is for a scenario, not for ${extension}; use .scenario.yaml`
+    : undefined;
 }
 
 function withOption(args: Args, name: string, value: string): Args {

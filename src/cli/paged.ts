@@ -1,5 +1,6 @@
 /** Keeps a long text short enough for a terminal or an assistant, and says how to get the rest. */
 import type { Args, Option } from './args';
+import { formatLines } from './io';
 
 export const ALL_OPTION: Option = { name: 'all', summary: 'Print everything, also beyond 8 KB.' };
 
@@ -21,6 +22,18 @@ export function pagedText(parts: readonly Part[], args: Args): string {
   let count = parts.length;
   while (!args.has('all') && count > 0 && Buffer.byteLength(textOf(count)) > MAX_BYTES) count--;
   return textOf(count);
+}
+
+/** Formats the leading lines that fit, and computes no others. */
+export function pagedLines(lines: Iterable<string>, args: Args): string {
+  const parts: Part[] = [];
+  let length = 0;
+  for (const line of lines) {
+    parts.push({ text: formatLines([line]) });
+    length += line.length + 1;
+    if (length > MAX_BYTES && !args.has('all')) break;
+  }
+  return pagedText(parts, args);
 }
 
 /** Splits a text into one part per line. */

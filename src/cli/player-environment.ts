@@ -14,31 +14,36 @@ import type { DocumentHost } from '../player/document';
 import { PageError } from '../player/embed-run';
 import type { Environment, LoadedRun } from '../player/environment';
 import { openDraft } from '../scenario/edit/draft';
+import type { Draft } from '../scenario/edit/draft';
+import { whatIfText } from '../scenario/edit/what-if';
+import { runScenario } from '../scenario/run/run';
+import type { Args } from './args';
 import { bundledPath, gallery } from './bundled';
 import { fileErrorCause, isFileError } from './file-error';
-import { scenarioFileAccess } from './files-around';
-import { findInput } from './input';
+import type { Io } from './io';
+import { joinPath } from './paths';
 import { readRun } from './read-run';
+import { draftWithOverrides } from './read-scenarios';
 
 const BUNDLED = 'faultline:/';
 
-export function playerEnvironment(): Environment & DocumentHost {
+export function playerEnvironment(args: Args): Environment & DocumentHost {
   return {
     gallery: gallery(),
     bundled: bundledPath,
     linked(path, from) {
       if (path.startsWith(BUNDLED)) return bundledPath(`media/${path.slice(BUNDLED.length)}`);
       // A leading slash is the root of the project, as in the editor.
-      return path.startsWith('/') ? join('.', path) : join(dirname(from), path);
+      return path.startsWith('/') ? joinPath('.', path) : joinPath(dirname(from), path);
     },
     nameOf: (path) => basename(resolve(path)),
     list: async (path) =>
       isFolder(path)
-        ? readdirSync(path).flatMap((name) => (isFolder(join(path, name)) ? [] : [join(path, name)]))
+        ? readdirSync(path).flatMap((name) => (isFolder(join(path, name)) ? [] : [joinPath(path, name)]))
         : undefined,
     readText: async (path) => decodeFileText(readBytes(path)),
     readBytes: async (path) => readBytes(path),
-    loadRun,
+    loadRun: (path) => loadRun(path, args),
     complete: async (job) => runToEnd(job),
     readBuilt: async (name) => readFileSync(join(__dirname, name), 'utf8'),
     sha256: (bytes) => webcrypto.subtle.digest('SHA-256', bytes),
@@ -57,27 +62,31 @@ function readBytes(path: string): Uint8Array {
   }
 }
 
-async function loadRun(path: string): Promise<LoadedRun> {
+async function loadRun(path: string, args: Args): Promise<LoadedRun> {
   const bundled = gallery().scenarios.find((each) => bundledPath(each.path) === path);
   // By its id, a bundled scenario may extend the other bundled ones.
   const name = bundled === undefined || existsSync(bundled.id) ? path : bundled.id;
   const diagnostics: string[] = [];
-  const run = await readRun(
-    { files: [name], has: () => false, value: () => undefined, values: () => [] },
-    { out: async () => {}, err: (line) => diagnostics.push(line.trimEnd()) },
-  );
-  if (run === undefined) {
+  const io: Io = { out: async () => {}, err: (line) => diagnostics.push(line.trimEnd()) };
+  const run = await readRun({ ...args, files: [name] }, io);
+  const draft = run?.source && draftWithOverrides(run.source, io);
+  if (run === undefined || (run.source !== undefined && draft === undefined)) {
     const error = diagnostics.find((line) => line.includes(': error: ')) ?? `cannot read ${path}`;
     throw new PageError(error.replace(/^faultline: error: |(?<=: )error: /, ''));
   }
-  const { trace, scenario, notes: missing } = run;
+  const { trace, source, notes: missing } = run;
+  if (draft !== undefined && source!.overrides.length > 0) return whatIfRun(draft, runName(basename(path)));
   const link = bundled === undefined ? basename(path) : bundled.path.replace('media/', BUNDLED);
   const own = sideNotesOf(bundled === undefined ? path : basename(path), link).map((note) => pinSideNote(note, trace));
-  const input = findInput(name);
-  if (scenario === undefined || !('path' in input)) return { trace, missing, notes: own };
-  const opened = openDraft(decodeFileText(readBytes(input.path)), MODELS, scenarioFileAccess(input));
+  if (draft === undefined) return { trace, missing, notes: own };
+  return { trace, draft, notes: [...pinNotes(draft.scenario, trace).notes, ...own] };
+}
+
+/** Returns a changed run without the title and the notes, which describe the original. */
+function whatIfRun(changed: Draft, name: string): LoadedRun {
+  const opened = openDraft(whatIfText(changed, name), MODELS, changed.files);
   if (!opened.ok) throw new PageError(opened.message);
-  return { trace, draft: opened.draft, notes: [...pinNotes(scenario, trace).notes, ...own] };
+  return { trace: runScenario(opened.draft.scenario).trace, draft: opened.draft, notes: [] };
 }
 
 /** Returns the notes in the file beside a run, by the rules of the editor. `link` names the run in that file's title. */

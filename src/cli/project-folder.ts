@@ -1,10 +1,10 @@
 /** Writes the files of a puzzle or of a new protocol, with the API's type declarations. Existing files are kept. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { lstatSync, readFileSync } from 'node:fs';
 import { bundledPath } from './bundled';
-import { statusAfterWrite, tryWrite } from './commands/explore-output';
 import { EXIT, formatLines } from './io';
 import type { ExitStatus, Io } from './io';
+import { joinPath } from './paths';
+import { writeFiles } from './write-files';
 
 const API_FILE = 'faultline.d.ts';
 
@@ -16,15 +16,24 @@ export async function writeProject(
   io: Io,
 ): Promise<ExitStatus> {
   const texts = new Map(files).set(API_FILE, readFileSync(bundledPath(`media/api/${API_FILE}`), 'utf8'));
-  const missing = [...texts.keys()].filter((name) => !existsSync(join(folder, name)));
-  const result = tryWrite(folder, () => {
-    mkdirSync(folder, { recursive: true });
-    for (const name of missing) writeFileSync(join(folder, name), texts.get(name)!, { flag: 'wx' });
+  const missing = [...texts.keys()].filter((name) => !isEntry(joinPath(folder, name)));
+  await writeFiles(({ write, createFolder }) => {
+    createFolder(folder);
+    for (const name of missing) write(joinPath(folder, name), texts.get(name)!);
   });
-  if (result.error !== undefined) return statusAfterWrite(io, result, EXIT.ok);
   const written = [...texts.keys()].map(
-    (name) => `${missing.includes(name) ? 'Written' : 'Kept'}: ${join(folder, name)}`,
+    (name) => `${missing.includes(name) ? 'Written' : 'Kept'}: ${joinPath(folder, name)}`,
   );
   await io.out(formatLines([...(first === undefined ? [] : [first]), ...written, last]));
   return EXIT.ok;
+}
+
+/** Like `existsSync`, but also true for a dangling symbolic link. */
+function isEntry(path: string): boolean {
+  try {
+    lstatSync(path);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -8,13 +8,14 @@ import type { FileHead, Format, ReadOptions, TraceReader } from '../formats/form
 import { HEAD_BYTES, headOf } from '../formats/io/sniff';
 import { NO_PATTERN } from '../formats/unknown';
 import { CLUSTER_LOG } from '../trace/cluster/report';
-import type { Args } from './args';
-import { fileErrorCause, isFileError } from './file-error';
+import type { Args, Option } from './args';
+import { cannotReadText, isFileError } from './file-error';
 import { LOCAL_FILES, MAX_INPUT_MB, findInput, isJoinedInput, isScenario } from './input';
 import { printDiagnostic, reportError, reportProblems } from './io';
 import type { Io } from './io';
 import { readPatterns } from './log-patterns';
 import { pipedBytes } from './piped-input';
+import { SCENARIO_OPTIONS } from './read-scenarios';
 
 export interface Recording {
   /** The name of the input in messages. */
@@ -32,7 +33,14 @@ interface Source {
 }
 
 /** Ids of the formats that can be read. */
-export const READABLE = FORMATS.filter(({ read }) => read !== undefined).map(({ id }) => id);
+const READABLE = FORMATS.filter(({ read }) => read !== undefined).map(({ id }) => id);
+
+export const FROM_OPTION: Option = {
+  name: 'from',
+  value: 'FORMAT',
+  choices: READABLE,
+  summary: `The format of a trace that Faultline does not recognize: ${READABLE.join(', ')}.`,
+};
 
 /** The formats without a limit on the file size. */
 const LINE_BASED_FORMATS: ReadonlySet<string> = new Set(['jsonl', 'shiviz']);
@@ -48,6 +56,9 @@ export async function readRecording(args: Args, io: Io, options: ReadOptions = {
   const source = isJoined ? await joinedSource(args.files, io) : fileSource(args.files[0]!, args.has('from'), io);
   if (source === undefined) return undefined;
   const { displayPath, path, size } = source;
+  const misplaced = SCENARIO_OPTIONS.find(({ name }) => args.has(name));
+  if (misplaced !== undefined)
+    return void reportError(io, `--${misplaced.name} is for scenarios; ${displayPath} is a trace`);
   const fail = (message: string, at = ''): undefined =>
     void printDiagnostic(io, `${displayPath}${at}: error: ${message}`);
   // `--pattern` and `--delimiter` apply only to logs with vector clocks, so they imply the format.
@@ -100,7 +111,7 @@ async function joinedSource(names: readonly string[], io: Io): Promise<Source | 
     return { path, displayPath: path, size: chunks.reduce((sum, { length }) => sum + length, 0), chunks };
   } catch (error) {
     if (error instanceof FolderError) return void reportError(io, error.message);
-    if (isFileError(error)) return void reportError(io, `cannot read ${error.path ?? path}: ${fileErrorCause(error)}`);
+    if (isFileError(error)) return void reportError(io, cannotReadText(error.path ?? path, error));
     throw error;
   }
 }

@@ -1,14 +1,16 @@
 /** Loads the run named on the command line, by running a scenario or reading a recorded trace. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { runScenario } from '../scenario/run/run';
-import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
 import type { Args } from './args';
-import { findInput, isJoinedInput, isScenario } from './input';
+import { codeProblemText } from './code-problems';
+import { namesScenario } from './input';
+import { printDiagnostic } from './io';
 import type { Io } from './io';
+import { joinPath } from './paths';
 import { readRecording, reportReadProblems } from './read-recording';
-import { readScenarios } from './read-scenarios';
+import { readScenario } from './read-scenarios';
+import type { NamedScenario } from './read-scenarios';
 
 export interface Run {
   /** File name used in messages. */
@@ -19,7 +21,9 @@ export interface Run {
   /** What the reader of a recorded trace assumed or omitted, including the holes. */
   readonly notes?: readonly string[];
   /** The scenario, if the run is simulated. */
-  readonly scenario?: Scenario;
+  readonly source?: NamedScenario;
+  /** Whether an error in the user's protocol ended the run. `readRun` has reported it. */
+  readonly hasCodeError?: boolean;
 }
 
 /** The files in which Jepsen and Maelstrom store the history of a test. */
@@ -31,18 +35,14 @@ const HISTORY_NAMES = ['history.edn', 'history.txt'];
  */
 export async function readRun(args: Args, io: Io): Promise<Run | undefined> {
   const name = args.files[0]!;
-  const input = isJoinedInput([name]) ? undefined : findInput(name);
-  if (input !== undefined && 'path' in input && !args.has('from') && isScenario(input.path)) {
-    const scenario = readScenarios(args, io)?.[0];
-    return (
-      scenario && {
-        displayPath: scenario.displayPath,
-        trace: runScenario({ ...scenario.scenario, expect: [] }).trace,
-        scenario: scenario.scenario,
-      }
-    );
+  if (!args.has('from') && namesScenario(args)) {
+    const source = readScenario(name, args, io);
+    if (source === undefined) return undefined;
+    const { trace, end } = runScenario({ ...source.scenario, expect: [] });
+    if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
+    return { displayPath: source.displayPath, trace, source, hasCodeError: end.error !== undefined };
   }
-  const history = HISTORY_NAMES.map((each) => join(name, each)).find((path) => existsSync(path));
+  const history = HISTORY_NAMES.map((each) => joinPath(name, each)).find((path) => existsSync(path));
   const recording = await readRecording({ ...args, files: [history ?? name] }, io);
   // A trace with errors is incomplete, so no conclusion can be drawn from it.
   if (recording === undefined || reportReadProblems(io, recording)) return undefined;

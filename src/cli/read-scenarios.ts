@@ -1,14 +1,25 @@
 /** Loads the scenarios named on the command line and applies `--seed` and `--set`. */
 import { MODELS } from '../models/registry';
+import { openDraft } from '../scenario/edit/draft';
+import type { Draft } from '../scenario/edit/draft';
+import { editScenario } from '../scenario/edit/edit-scenario';
+import type { SettingGesture } from '../scenario/edit/gesture';
 import { MAX_TEXT_CHARS } from '../scenario/schema/limits';
 import { override } from '../scenario/parse/overrides';
 import { parseScenario } from '../scenario/parse/parse';
 import type { Scenario } from '../scenario/scenario';
-import type { Args } from './args';
+import type { Args, Option } from './args';
 import { pathFromWorkingDirectory, scenarioFileAccess } from './files-around';
 import { findInput, readText } from './input';
 import { reportError, reportProblems } from './io';
 import type { Io } from './io';
+
+/** The options of every command that runs a scenario. */
+export const SCENARIO_OPTIONS: readonly Option[] = [
+  { name: 'seed', value: 'N', summary: 'Use this seed instead of the scenario’s.' },
+  { name: 'set', value: 'NAME=VALUE', repeatable: true, summary: 'Set a parameter of the scenario. Can be repeated.' },
+];
+export const SCENARIO_USAGE = '[--seed N] [--set NAME=VALUE]…';
 
 export interface NamedScenario {
   /** File name used in messages. */
@@ -16,33 +27,50 @@ export interface NamedScenario {
   readonly path: string;
   readonly text: string;
   readonly scenario: Scenario;
+  /** The values of `--seed` and `--set` that differ from the file. */
+  readonly overrides: readonly SettingGesture[];
 }
 
 /** Loads all scenarios. If any is invalid, reports the errors and returns undefined. */
 export function readScenarios(args: Args, io: Io): readonly NamedScenario[] | undefined {
-  const scenarios: NamedScenario[] = [];
-  let reported = new Set<string>();
-  for (const name of args.files) {
-    const scenario = readScenario(name, io);
-    if (scenario === undefined) continue;
-    const seed = args.value('seed');
-    const overridden = override(scenario.scenario, {
-      set: args.values('set'),
-      ...(seed === undefined ? {} : { seed }),
-    });
-    if (overridden.scenario !== undefined) scenarios.push({ ...scenario, scenario: overridden.scenario });
-    for (const { option, message, suggestion } of overridden.problems) {
-      // Report each option error once, even if several files use the same model.
-      if (reported.has(option + message)) continue;
-      reported = reported.add(option + message);
-      reportError(io, `${option}: ${message}`, suggestion);
-    }
-  }
+  // An error in an option is reported once, even if several files use the same model.
+  const reported = new Set<string>();
+  const err = (line: string): void => {
+    if (!reported.has(line)) io.err(line);
+    reported.add(line);
+  };
+  const scenarios = args.files.flatMap((name) => readScenario(name, args, { ...io, err }) ?? []);
   return scenarios.length === args.files.length ? scenarios : undefined;
 }
 
 /** Loads one scenario. On failure, reports the errors and returns undefined. */
-export function readScenario(name: string, io: Io): NamedScenario | undefined {
+export function readScenario(name: string, args: Args, io: Io): NamedScenario | undefined {
+  const file = readFile(name, io);
+  if (file === undefined) return undefined;
+  const seed = args.value('seed');
+  const { scenario, problems } = override(file.scenario, {
+    set: args.values('set'),
+    ...(seed !== undefined && { seed }),
+  });
+  for (const { option, message, suggestion } of problems) reportError(io, `${option}: ${message}`, suggestion);
+  if (scenario === undefined) return undefined;
+  const [before, after] = [file.scenario.world, scenario.world];
+  const overrides = Object.entries(after.params)
+    .filter(([param, value]) => value !== before.params[param])
+    .map(([param, value]): SettingGesture => ({ do: 'set-param', name: param, value }));
+  if (after.seed !== before.seed) overrides.push({ do: 'set-seed', value: after.seed });
+  // The verdict was written for the file's own run.
+  return { ...file, overrides, scenario: overrides.length === 0 ? scenario : { ...scenario, verdict: undefined } };
+}
+
+/** Returns the scenario with `--seed` and `--set` written into its text, for output that must reproduce the run. */
+export function draftWithOverrides(source: NamedScenario, io: Io): Draft | undefined {
+  let result = openDraft(source.text.replace(/^\uFEFF/, ''), MODELS, scenarioFileAccess(source));
+  for (const gesture of source.overrides) if (result.ok) result = editScenario(result.draft, gesture);
+  return result.ok ? result.draft : void reportError(io, `cannot change ${source.displayPath}: ${result.message}`);
+}
+
+function readFile(name: string, io: Io): Omit<NamedScenario, 'overrides'> | undefined {
   const input = findInput(name);
   if (!('path' in input)) {
     reportError(io, input.message, input.suggestion);

@@ -106,7 +106,8 @@ export class Runner {
   private open(): Sandbox | Failure {
     if (this.sandbox !== undefined) return this.sandbox;
     const { modules, answer, firstAnswerFile } = this.program;
-    const sandbox = this.engine.createSandbox();
+    const sandbox = tryCreateSandbox(this.engine);
+    if (isFailure(sandbox)) return sandbox;
     for (const [index, module] of modules.entries()) {
       const failure = sandbox.define(module, index);
       if (failure !== undefined) return failure;
@@ -145,4 +146,14 @@ export class Runner {
 function parseResponse(response: string | Failure): unknown {
   const parsed = typeof response === 'string' ? (JSON.parse(response) as Failure | ['ok', unknown]) : response;
   return parsed[0] === 'ok' ? parsed[1] : parsed;
+}
+
+function tryCreateSandbox(engine: Engine): Sandbox | Failure {
+  try {
+    return engine.createSandbox();
+  } catch (error) {
+    if (!(error instanceof RangeError && error.message.includes('WebAssembly'))) throw error;
+    // V8 reserves about 10 GB of address space for each WebAssembly memory.
+    return ['error', '', 'the system refuses the memory for the sandbox; check `ulimit -v`', true];
+  }
 }

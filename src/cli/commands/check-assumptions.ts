@@ -8,7 +8,8 @@ import type { Trace } from '../../trace/trace';
 import type { Run } from '../read-run';
 
 /** Returns an error message if missing events could change the verdict, or if any verdict would be vacuous. */
-export function noVerdictError({ displayPath, trace, holes }: Run, history: History): string | undefined {
+export function noVerdictError({ displayPath, trace, holes, hasCodeError }: Run, history: History): string | undefined {
+  if (hasCodeError === true) return `no verdict on ${displayPath}: an error ended the run`;
   const gaps = holes === undefined ? [] : [...holes, ...findMisplacedResult(trace)];
   if (gaps.length > 0) return `no verdict on ${displayPath}: the history is incomplete. ${gaps.join(' ')}`;
   if (history.length === 0 || history.some(({ status }) => status === 'ok')) return undefined;

@@ -5,7 +5,7 @@ import type { Anomaly, IsolationLevel } from '../../check/isolation/isolation';
 import type { TransactionModel } from '../../check/isolation/dependencies';
 import { countText } from '../../base/count';
 import { assumptionLines, assumptionsOf } from './check-assumptions';
-import { EXIT, formatLines, reportError } from '../io';
+import { EXIT, formatLines, inputError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import type { Run } from '../read-run';
 
@@ -21,13 +21,11 @@ export async function checkTransactions(
   const notes = assumptionsOf(run, history);
   const result = checkIsolation(history, model);
   const { transactions, keeps, anomalies } = result;
-  if (transactions === 0) {
-    reportError(
+  if (transactions === 0)
+    return inputError(
       io,
       `${displayPath} has no transactions: operations \`txn\` whose value is a list such as [["append", "x", 1], ["r", "x", null]]`,
     );
-    return EXIT.wrongInput;
-  }
   const isKept = keeps !== undefined && LEVEL_IDS.indexOf(keeps) >= LEVEL_IDS.indexOf(level);
   if (json) await io.out(`${JSON.stringify({ file: displayPath, model, level, isKept, ...result, notes }, null, 1)}\n`);
   else {

@@ -23,11 +23,12 @@ import type { Args } from '../args';
 import { assumptionLines, assumptionsOf, noVerdictError } from './check-assumptions';
 import { checkTransactions } from './check-isolation';
 import type { Command } from '../command';
-import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
+import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { readRun } from '../read-run';
 import type { Run } from '../read-run';
-import { READABLE } from '../read-recording';
+import { FROM_OPTION } from '../read-recording';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../read-scenarios';
 
 const DEFAULT_MAX_STATES = 2_000_000;
 /** Upper bound for `--max-states`. More states would exceed the memory of most machines. */
@@ -39,7 +40,7 @@ const MAX_PRINTED_OPERATIONS = 20;
 
 export const check: Command = {
   name: 'check',
-  usage: `check HISTORY --model ${MODEL_IDS.join('|')} | --session GUARANTEE [--from ${READABLE.join('|')}] [--json]`,
+  usage: `check HISTORY --model ${MODEL_IDS.join('|')} | --session GUARANTEE ${SCENARIO_USAGE} [--from FORMAT] [--json]`,
   summary: 'Check whether a history is linearizable, or keeps a session guarantee.',
   details: [
     'HISTORY is a trace with invoke and return events, a history of Jepsen, or a scenario, which is run first. Operations with',
@@ -57,6 +58,7 @@ export const check: Command = {
     'Exit status: 0 linearizable or kept, 1 not linearizable, broken or undecided, 2 the input is wrong or incomplete, or no operation succeeded.',
   ],
   options: [
+    ...SCENARIO_OPTIONS,
     {
       name: 'model',
       value: 'MODEL',
@@ -77,12 +79,7 @@ export const check: Command = {
       summary:
         'With --session: these clients belong to one user. You can repeat the option. Every other client is its own user.',
     },
-    {
-      name: 'from',
-      value: 'FORMAT',
-      choices: READABLE,
-      summary: `The format of the trace, if Faultline does not recognize it: ${READABLE.join(', ')}.`,
-    },
+    FROM_OPTION,
     {
       name: 'initial',
       value: 'JSON',
@@ -160,7 +157,7 @@ async function checkSession(guarantee: Guarantee, args: Args, io: Io): Promise<E
       nodes.find((id) => id.endsWith(` ${unknown}`)) ?? nearest(unknown, nodes),
     );
   const sessions: Sessions = {
-    ...run.scenario?.sessions,
+    ...run.source?.scenario.sessions,
     ...Object.fromEntries(users.map((user) => [user![1]!, user![2]!.split(',')])),
   };
   const result = checkSessions(history, guarantee, sessions);
@@ -185,11 +182,11 @@ async function checkTrace(
   io: Io,
 ): Promise<ExitStatus> {
   const { displayPath, trace, holes } = run;
+  const model = run.source?.scenario.world.model;
   // Use the specification that the model implements; for example, its store may hold lists.
   const options = {
     ...requested,
-    specification:
-      (run.scenario && objectFor(run.scenario.world.model, requested.specification)) ?? requested.specification,
+    specification: (model && objectFor(model, requested.specification)) ?? requested.specification,
   };
   const { specification } = options;
   const history = historyOf(run.trace);
@@ -209,12 +206,11 @@ async function checkTrace(
       matchingSpecifications(names)[0],
     );
   }
-  if (run.scenario !== undefined && objectFor(run.scenario.world.model, specification) === undefined) {
+  if (model !== undefined && objectFor(model, specification) === undefined)
     return inputError(
       io,
-      `no verdict on ${displayPath}: the operations of ${run.scenario.world.model.id} are not those of ${SPECIFICATIONS[specification].title}`,
+      `no verdict on ${displayPath}: the operations of ${model.id} are not those of ${SPECIFICATIONS[specification].title}`,
     );
-  }
   if (result.others.length > 0) {
     const { title, operations } = SPECIFICATIONS[specification];
     const others = result.others.join(', ');
@@ -279,9 +275,4 @@ function parseInitial(text: string | undefined): { readonly initial?: Plain } | 
   } catch {
     return { message: `--initial must be JSON, such as 0 or "a", not ${text}` };
   }
-}
-
-function inputError(io: Io, message: string, suggestion?: string): typeof EXIT.wrongInput {
-  reportError(io, message, suggestion);
-  return EXIT.wrongInput;
 }

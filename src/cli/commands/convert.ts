@@ -4,16 +4,15 @@ import type { ReadOptions } from '../../formats/format';
 import type { Args } from '../args';
 import type { Command } from '../command';
 import { writeOptionsOf } from '../write-options';
-import { EXIT, reportError } from '../io';
-import type { Io } from '../io';
+import { EXIT, inputError } from '../io';
 import { PATTERNS_OPTION } from '../log-patterns';
-import { READABLE, readRecording, reportNotes, reportReadProblems } from '../read-recording';
+import { FROM_OPTION, readRecording, reportNotes, reportReadProblems } from '../read-recording';
 
 const WRITABLE = FORMATS.filter(({ write }) => write !== undefined).map(({ id }) => id);
 
 export const convert: Command = {
   name: 'convert',
-  usage: `convert IN… --to ${WRITABLE.join('|')} [--from ${READABLE.join('|')}]`,
+  usage: `convert IN… --to ${WRITABLE.join('|')} [--from FORMAT]`,
   summary: 'Convert a recorded trace to another format.',
   details: [
     'A folder or several files, one log per node, are read as one run.',
@@ -21,12 +20,7 @@ export const convert: Command = {
   ],
   options: [
     { name: 'to', value: 'FORMAT', choices: WRITABLE, summary: `The format to print: ${WRITABLE.join(', ')}.` },
-    {
-      name: 'from',
-      value: 'FORMAT',
-      choices: READABLE,
-      summary: `The format of the file, if Faultline does not recognize it: ${READABLE.join(', ')}.`,
-    },
+    FROM_OPTION,
     {
       name: 'theme',
       value: 'THEME',
@@ -86,11 +80,6 @@ export const convert: Command = {
     return hasErrors ? EXIT.wrongInput : EXIT.ok;
   },
 };
-
-function inputError(io: Io, message: string): typeof EXIT.wrongInput {
-  reportError(io, message);
-  return EXIT.wrongInput;
-}
 
 function optionsOf(args: Args): ReadOptions {
   const [pattern, delimiter, execution] = [args.value('pattern'), args.value('delimiter'), args.value('execution')];

@@ -9,12 +9,12 @@ import { countText } from '../../base/count';
 import type { Args } from '../args';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
-import { findInput, isScenario } from '../input';
-import { EXIT, formatLines, reportError } from '../io';
+import { EXIT, formatLines, inputError } from '../io';
 import type { Io } from '../io';
 import { readRun } from '../read-run';
 import type { Run } from '../read-run';
-import { READABLE } from '../read-recording';
+import { FROM_OPTION } from '../read-recording';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../read-scenarios';
 
 const CONTEXT = 3;
 const LINE_PREFIXES: { readonly [K in Change]: string } = {
@@ -31,7 +31,7 @@ const LINES_PER_WRITE = 500;
 
 export const diff: Command = {
   name: 'diff',
-  usage: 'diff A [B] [--seed N] [--seed-b N] [--set NAME=VALUE]… [--set-b NAME=VALUE]… [--json]',
+  usage: `diff A [B] ${SCENARIO_USAGE} [--seed-b N] [--set-b NAME=VALUE]… [--json]`,
   summary: 'Compare two runs: where they start to differ, and what only one of them has.',
   details: [
     'A and B are scenarios, which are run first, or recorded traces. Without B, A is compared with itself under --seed-b or --set-b.',
@@ -42,23 +42,12 @@ export const diff: Command = {
     'Exit status: 0 the same, 1 different, 2 the input is wrong.',
   ],
   options: [
-    { name: 'seed', value: 'N', summary: 'Use this seed for both scenarios.' },
-    { name: 'seed-a', value: 'N', summary: 'Use this seed for A.' },
-    { name: 'seed-b', value: 'N', summary: 'Use this seed for B.' },
-    {
-      name: 'set',
-      value: 'NAME=VALUE',
-      repeatable: true,
-      summary: 'Set a parameter in both. You can repeat the option.',
-    },
-    { name: 'set-a', value: 'NAME=VALUE', repeatable: true, summary: 'Set a parameter in A only.' },
-    { name: 'set-b', value: 'NAME=VALUE', repeatable: true, summary: 'Set a parameter in B only.' },
-    {
-      name: 'from',
-      value: 'FORMAT',
-      choices: READABLE,
-      summary: `The format of the traces, if Faultline does not recognize it: ${READABLE.join(', ')}.`,
-    },
+    ...SCENARIO_OPTIONS.flatMap((option) => [
+      option,
+      { ...option, name: `${option.name}-a`, summary: `Like --${option.name}, for A only.` },
+      { ...option, name: `${option.name}-b`, summary: `Like --${option.name}, for B only.` },
+    ]),
+    FROM_OPTION,
     { name: 'context', value: 'N', summary: `Number of rows around each difference. Default: ${CONTEXT}.` },
     JSON_OPTION,
   ],
@@ -66,16 +55,10 @@ export const diff: Command = {
   async run(args, io) {
     const context = args.value('context') ?? String(CONTEXT);
     if (!/^\d{1,9}$/.test(context)) return inputError(io, `--context must be a number, not "${context}"`);
-    if (args.files.length === 1 && !args.has('seed-b') && !args.has('set-b')) {
+    if (args.files.length === 1 && !args.has('seed-b') && !args.has('set-b'))
       return inputError(io, 'B is missing; name another file, or say how B differs with --seed-b or --set-b');
-    }
-    const sides = ['a', 'b'].map((side) => argsForSide(args, side));
-    for (const side of sides) {
-      const option = findScenarioOnlyOption(side);
-      if (option !== undefined) return inputError(io, `--${option} is for scenarios; ${side.files[0]} is a trace`);
-    }
-    const left = await readRun(sides[0]!, io);
-    const right = await readRun(sides[1]!, io);
+    const left = await readRun(argsForSide(args, 'a'), io);
+    const right = await readRun(argsForSide(args, 'b'), io);
     if (left === undefined || right === undefined) return EXIT.wrongInput;
     const incomparableReason = checkComparable(left.trace, right.trace);
     if (incomparableReason !== undefined) return inputError(io, incomparableReason);
@@ -91,24 +74,13 @@ export const diff: Command = {
 /** Returns the arguments of one side, with its `-a` or `-b` options merged into the shared ones. */
 function argsForSide(args: Args, side: string): Args {
   const file = args.files[side === 'b' && args.files.length > 1 ? 1 : 0]!;
-  const values = (option: string): readonly string[] =>
-    option === 'set'
-      ? [...args.values('set'), ...args.values(`set-${side}`)]
-      : option === 'seed'
-        ? [...args.values('seed'), ...args.values(`seed-${side}`)]
-        : args.values(option);
+  const values = (option: string): readonly string[] => [...args.values(option), ...args.values(`${option}-${side}`)];
   return {
     files: [file],
     has: (option) => values(option).length > 0,
     value: (option) => values(option).at(-1),
     values,
   };
-}
-
-function findScenarioOnlyOption(side: Args): string | undefined {
-  const input = findInput(side.files[0]!);
-  if (!('path' in input) || (!side.has('from') && isScenario(input.path))) return undefined;
-  return ['seed', 'set'].find((option) => side.has(option));
 }
 
 async function print(comparison: RunComparison, runs: readonly Run[], context: number, io: Io): Promise<void> {
@@ -222,9 +194,4 @@ async function printJson(comparison: RunComparison, runs: readonly Run[], io: Io
     separator = ',\n';
   }
   await io.out('\n]}\n');
-}
-
-function inputError(io: Io, message: string): typeof EXIT.wrongInput {
-  reportError(io, message);
-  return EXIT.wrongInput;
 }

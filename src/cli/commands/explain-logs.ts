@@ -1,11 +1,22 @@
 /** `faultline explain` for the logs of a cluster: prints who led when, and the findings. */
+import { countText } from '../../base/count';
 import { clusterReportLines } from '../../trace/cluster/report';
-import type { ClusterLogs, ClusterReport } from '../../trace/cluster/report';
+import type { ClusterFinding, ClusterLogs, ClusterReport } from '../../trace/cluster/report';
 import type { Args } from '../args';
-import { EXIT, formatLines } from '../io';
+import { EXIT } from '../io';
 import type { ExitStatus, Io } from '../io';
+import { pagedLines } from '../paged';
 import { reportNotes, reportReadProblems } from '../read-recording';
 import type { Recording } from '../read-recording';
+
+/** The most severe kind comes first. */
+const FINDING_NOUNS: { readonly [K in ClusterFinding['kind']]: string } = {
+  'two-leaders': 'split brain',
+  diverged: 'log divergence',
+  'stale-leader': 'stale leader',
+  'no-leader': 'leaderless period',
+  failover: 'failover',
+};
 
 export async function explainLogs(recording: Recording, logs: ClusterLogs, args: Args, io: Io): Promise<ExitStatus> {
   const { report, noVerdict } = logs;
@@ -18,9 +29,21 @@ export async function explainLogs(recording: Recording, logs: ClusterLogs, args:
   await io.out(
     args.has('json')
       ? `${JSON.stringify({ ...reportJson(report), noVerdict }, undefined, 2)}\n`
-      : formatLines(noVerdict === undefined ? clusterReportLines(report) : [noVerdict]),
+      : pagedLines(
+          noVerdict === undefined ? [...countLines(report), ...clusterReportLines(report)] : [noVerdict],
+          args,
+        ),
   );
   return EXIT.ok;
+}
+
+/** Counts the findings. They are listed in time order, so the size limit may omit the most severe one. */
+function countLines({ findings }: ClusterReport): string[] {
+  const counts = Object.entries(FINDING_NOUNS).flatMap(([kind, noun]) => {
+    const count = findings.filter((finding) => finding.kind === kind).length;
+    return count === 0 ? [] : countText(count, noun);
+  });
+  return findings.length > 1 ? [`${counts.join(', ')}.`, ''] : [];
 }
 
 function reportJson({ summary, leaders, findings, rules }: ClusterReport): object {

@@ -1,4 +1,4 @@
-/** `faultline explain` for a scenario: prints its steps, why it violates an invariant, and what prevents that. */
+/** `faultline explain` for a scenario: prints why it violates an invariant, what prevents that, and its steps. */
 import type { SteppedRun } from '../../why/step-report';
 import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
@@ -15,33 +15,28 @@ import type { WhyReport } from '../../why/report';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
 import type { Args, Option } from '../args';
-import { findInput, isScenario } from '../input';
-import { EXIT, formatLines, reportError } from '../io';
+import { codeProblemText } from '../code-problems';
+import { EXIT, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
-import { readScenarios } from '../read-scenarios';
+import { pagedLines } from '../paged';
+import { readScenario } from '../read-scenarios';
 
-export const SCENARIO_OPTIONS: readonly Option[] = [
-  { name: 'step', value: 'N', summary: 'For a scenario: explain this step, with its note and the state of the nodes.' },
-  { name: 'seed', value: 'N', summary: 'For a scenario: use this seed.' },
-  { name: 'set', value: 'NAME=VALUE', repeatable: true, summary: 'For a scenario: set a parameter.' },
-];
-
-/** The text lists at most this many steps. */
-const MAX_LISTED_STEPS = 500;
+export const STEP_OPTION: Option = {
+  name: 'step',
+  value: 'N',
+  summary: 'For a scenario: explain this step, with its note and the state of the nodes.',
+};
 
 interface Explained extends SteppedRun {
   readonly scenario: Scenario;
 }
 
-export function namesScenario({ files }: Args): boolean {
-  const input = files.length === 1 ? findInput(files[0]!) : undefined;
-  return input !== undefined && 'path' in input && isScenario(input.path);
-}
-
 export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
-  const scenario = readScenarios(args, io)?.[0]?.scenario;
-  if (scenario === undefined) return EXIT.wrongInput;
+  const source = readScenario(args.files[0]!, args, io);
+  if (source === undefined) return EXIT.wrongInput;
+  const { scenario, overrides } = source;
   const { trace, end } = runScenario({ ...scenario, expect: [] });
+  if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
   const notes = scenario.notes.map((note) => pinNote(note, trace));
   const steps = stepsOf(
     trace,
@@ -51,43 +46,47 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
   const step = requested === undefined ? undefined : /^\d+$/.test(requested) ? Number(requested) : 0;
   if (step !== undefined && (step < 1 || step > steps.count)) {
     const range = steps.count === 0 ? 'this run has no steps' : `the steps are 1 to ${steps.count}`;
-    reportError(io, `--step cannot be "${requested}"; ${range}`);
-    return EXIT.wrongInput;
+    return inputError(io, `--step cannot be "${requested}"; ${range}`);
   }
-  const run = { scenario, trace, steps, notes };
-  const { json, lines } = step === undefined ? explainRun(run) : explainStep(run, step);
+  // The notes were written for the file's own run.
+  const run = { scenario, trace, steps, notes: overrides.length === 0 ? notes : [] };
+  const { json, lines } = step === undefined ? explainRun(run, end.error !== undefined) : explainStep(run, step);
   const stopped = end.reason === 'error' || end.reason === 'limit' ? end.text : undefined;
   if (args.has('json')) await io.out(`${JSON.stringify({ ...json(), stopped }, undefined, 2)}\n`);
-  else await io.out(formatLines([...lines(), ...(stopped ? ['', `The run ended early: ${stopped}`] : [])]));
-  return EXIT.ok;
+  else {
+    const first = stopped === undefined ? [] : [`The run ended early: ${stopped}`, ''];
+    await io.out(pagedLines(lines(first), args));
+  }
+  return end.error === undefined ? EXIT.ok : EXIT.wrongInput;
 }
 
 interface Output {
   json(): object;
-  lines(): string[];
+  lines(first: readonly string[]): Iterable<string>;
 }
 
-function explainRun(run: Explained): Output {
+function explainRun(run: Explained, hasCodeError: boolean): Output {
   const { scenario, trace, steps } = run;
-  const report = runToEnd(reportOf(scenario, trace, steps));
-  const numbers = (count: number): number[] => Array.from({ length: count }, (_, k) => k + 1);
-  const others = violationEvents(trace).filter((event) => event !== report.violation?.event);
+  const violations = violationEvents(trace);
+  // A run that ends with an error does not show that the invariants hold.
+  const hasVerdict = !hasCodeError || violations.length > 0;
+  const report: WhyReport = hasVerdict ? runToEnd(reportOf(scenario, trace, steps)) : { safeguards: [] };
+  const others = violations.filter((event) => event !== report.violation?.event);
   return {
-    json: () => ({ steps: numbers(steps.count).map((step) => stepJson(steps, step)), ...reportJson(run, report) }),
-    lines: () => [
-      scenario.title,
-      '',
-      ...numbers(Math.min(steps.count, MAX_LISTED_STEPS)).map((step) => stepLine(run, step)),
-      ...(steps.count > MAX_LISTED_STEPS ? [`… and ${steps.count - MAX_LISTED_STEPS} more; --json lists all.`] : []),
-      ...(steps.count === 0 ? ['Nothing happens in this run.'] : []),
-      '',
-      ...whyLines(report, steps),
-      ...commandLines(run, report),
-      ...(others.length === 0 ? [] : ['', 'Other violations, which --step explains']),
-      ...others.map(
-        (event) => `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`,
-      ),
-    ],
+    json: () => ({
+      steps: Array.from({ length: steps.count }, (_, k) => stepJson(steps, k + 1)),
+      ...reportJson(run, report),
+    }),
+    *lines(first) {
+      yield* first;
+      if (hasVerdict) yield* [...whyLines(report, steps), ...commandLines(run, report), ''];
+      if (others.length > 0) yield 'Other violations, which --step explains';
+      for (const event of others)
+        yield `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`;
+      if (others.length > 0) yield '';
+      yield steps.count === 0 ? 'Nothing happens in this run.' : 'Steps';
+      for (let step = 1; step <= steps.count; step++) yield stepLine(run, step);
+    },
   };
 }
 
@@ -103,7 +102,7 @@ function explainStep(run: Explained, step: number): Output {
       notes,
       nodes,
     }),
-    lines: () => stepReportLines(run, report),
+    lines: (first) => [...first, ...stepReportLines(run, report)],
   };
 }
 

@@ -9,8 +9,9 @@ import { focusOn } from '../../trace/explanation/focus';
 import { reportLines } from '../../trace/explanation/report';
 import type { Span } from '../../spans/span';
 import type { Args, Option } from '../args';
-import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
+import { EXIT, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
+import { pagedLines } from '../paged';
 import { readRecording, reportNotes, reportReadProblems } from '../read-recording';
 import type { Recording } from '../read-recording';
 
@@ -32,18 +33,12 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
   const hasSpan = ({ id: each }: Span): boolean => each === spanId;
   const first = (spanId && file.traces.find((trace) => trace.spans.some(hasSpan))) || file.traces[0]!;
   const spans = id === undefined ? first.spans : findTrace(file, id);
-  if (spans === undefined) {
-    reportError(io, `there is no trace "${id}" in ${args.files[0]}; --json lists the IDs under "traces"`);
-    return EXIT.wrongInput;
-  }
-  if (spanId !== undefined && !spans.some(hasSpan)) {
-    reportError(io, `there is no span "${spanId}" in ${args.files[0]}`);
-    return EXIT.wrongInput;
-  }
-  if (spanId !== undefined && args.has('against')) {
-    reportError(io, '--against compares whole traces, and cannot be used with --span');
-    return EXIT.wrongInput;
-  }
+  if (spans === undefined)
+    return inputError(io, `there is no trace "${id}" in ${args.files[0]}; --json lists the IDs under "traces"`);
+  if (spanId !== undefined && !spans.some(hasSpan))
+    return inputError(io, `there is no span "${spanId}" in ${args.files[0]}`);
+  if (spanId !== undefined && args.has('against'))
+    return inputError(io, '--against compares whole traces, and cannot be used with --span');
   const against = args.value('against');
   const other = against === undefined ? undefined : await readExplainInput({ ...args, files: [against] }, io);
   const otherFile = other && spansOf(other, io);
@@ -62,7 +57,7 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
     await io.out(`${JSON.stringify(explanationJson(explanation, spans, summaries), undefined, 2)}\n`);
     return EXIT.ok;
   }
-  await io.out(formatLines(reportLines(explanation)));
+  await io.out(pagedLines(reportLines(explanation), args));
   if ((id ?? spanId) === undefined && file.traces.length > 1)
     printDiagnostic(io, `${args.files[0]}: note: The file has ${file.traces.length} traces; --trace selects another.`);
   return EXIT.ok;

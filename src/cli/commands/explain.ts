@@ -2,31 +2,32 @@
 import { clusterLogsOf } from '../../trace/cluster/report';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
-import { findInput } from '../input';
-import { EXIT, reportError } from '../io';
+import { findInput, namesScenario } from '../input';
+import { EXIT, inputError } from '../io';
 import { PATTERNS_OPTION } from '../log-patterns';
+import { ALL_OPTION } from '../paged';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../read-scenarios';
 import { explainLogs } from './explain-logs';
-import { SCENARIO_OPTIONS, explainScenario, namesScenario } from './explain-scenario';
+import { STEP_OPTION, explainScenario } from './explain-scenario';
 import { SPAN_OPTIONS, explainSpans, readExplainInput } from './explain-spans';
 
 export const explain: Command = {
   name: 'explain',
-  usage: 'explain FILE… [--step N] [--trace ID] [--span ID] [--against FILE] [--patterns FILE] [--json]',
+  usage: `explain FILE… ${SCENARIO_USAGE} [--step N] [--trace ID] [--span ID] [--against FILE] [--patterns FILE] [--all] [--json]`,
   summary: 'Explain why a scenario fails and what prevents it, or what failed in a recorded trace.',
   details: [
     'FILE is a scenario, or has spans, for example from OpenTelemetry, Jaeger or Zipkin.',
     'For the logs of a cluster, FILE is their folder. The result lists the leaders and the failovers.',
-    'The exit status is 0 also if there are findings.',
+    '',
+    'Exit status: 0 also if there are findings, 2 the input is wrong or the protocol’s code fails.',
   ],
-  options: [...SCENARIO_OPTIONS, ...SPAN_OPTIONS, PATTERNS_OPTION, JSON_OPTION],
+  options: [...SCENARIO_OPTIONS, STEP_OPTION, ...SPAN_OPTIONS, PATTERNS_OPTION, ALL_OPTION, JSON_OPTION],
   files: { min: 1, max: Infinity, what: 'FILE' },
   async run(args, io) {
     const isScenario = namesScenario(args);
-    const misplaced = (isScenario ? SPAN_OPTIONS : SCENARIO_OPTIONS).find(({ name }) => args.has(name));
-    if (misplaced !== undefined && (isScenario || 'path' in findInput(args.files[0]!))) {
-      reportError(io, `--${misplaced.name} is for ${isScenario ? 'recorded traces' : 'scenarios'} only`);
-      return EXIT.wrongInput;
-    }
+    const misplaced = (isScenario ? SPAN_OPTIONS : [STEP_OPTION]).find(({ name }) => args.has(name));
+    if (misplaced !== undefined && (isScenario || 'path' in findInput(args.files[0]!)))
+      return inputError(io, `--${misplaced.name} is for ${isScenario ? 'recorded traces' : 'scenarios'} only`);
     if (isScenario) return explainScenario(args, io);
     const input = await readExplainInput(args, io);
     if (input === undefined) return EXIT.wrongInput;

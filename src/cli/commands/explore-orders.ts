@@ -9,7 +9,7 @@ import { plainText } from '../../trace/labels/text';
 import { statusAfterWrite } from './explore-output';
 import type { WriteResult } from './explore-output';
 import type { Args } from '../args';
-import { EXIT, formatLines, reportError } from '../io';
+import { EXIT, formatLines, inputError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import type { NamedScenario } from '../read-scenarios';
 
@@ -28,10 +28,8 @@ export async function exploreOrders(
   const invariants = scenario.world.model.invariants.filter(
     ({ id, when }) => when === 'always' && (invariantId === undefined || id === invariantId),
   );
-  if (invariants.length === 0) {
-    reportError(io, `${invariantId ?? scenario.world.model.id} has no invariant that must hold at every moment`);
-    return EXIT.wrongInput;
-  }
+  if (invariants.length === 0)
+    return inputError(io, `${invariantId ?? scenario.world.model.id} has no invariant that must hold at every moment`);
   const endMs = performance.now() + seconds * 1_000;
   let job: InterleavingJob;
   let unchecked: readonly string[];
@@ -44,11 +42,10 @@ export async function exploreOrders(
       throw new UnsupportedModelError(`checking ${unchecked.join(', ')} needs the history of a run`);
   } catch (error) {
     if (!(error instanceof UnsupportedModelError)) throw error;
-    reportError(
+    return inputError(
       io,
       `the orders of ${displayPath} cannot be tried alone: ${error.message}. Without --orders, faults are tried`,
     );
-    return EXIT.wrongInput;
   }
   const { found, states, depth, complete } = job;
   const steps = found?.order.map((input) => describeInput(scenario, input)) ?? [];

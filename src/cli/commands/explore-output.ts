@@ -1,6 +1,6 @@
 /** Writes the scenario file of a failure that `faultline explore` or `faultline judge` has found. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import { withCodePaths } from '../../explore/code-paths';
 import { counterexampleText } from '../../explore/counterexample';
 import type { Goal } from '../../explore/goal';
@@ -9,12 +9,14 @@ import { MODELS } from '../../models/registry';
 import { pathFrom } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
 import type { Args } from '../args';
-import { fileErrorCause, isFileError } from '../file-error';
 import { scenarioFileAccess } from '../files-around';
 import type { ScenarioPaths } from '../files-around';
 import { EXIT, reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import type { NamedScenario } from '../read-scenarios';
+import { joinPath } from '../paths';
+import { WriteError, writeFiles } from '../write-files';
+import type { Output } from '../write-files';
 
 /** The name of the written file, or the reason why it could not be written. Empty if there was nothing to write. */
 export interface WriteResult {
@@ -23,16 +25,16 @@ export interface WriteResult {
 }
 
 /** Writes the counterexample. Overwrites an existing file only if `out` names it. */
-export function writeCounterexample(
-  { displayPath, path, text, scenario }: NamedScenario,
+export async function writeCounterexample(
+  { displayPath, path, text, scenario, overrides }: NamedScenario,
   shrunk: ShrinkResult,
   goal: Goal,
   withoutFaults: boolean,
   args: Args,
-): WriteResult {
+): Promise<WriteResult> {
   const out = args.value('out');
   const isUserFile = path === displayPath && existsSync(displayPath);
-  const stem = join(
+  const stem = joinPath(
     isUserFile ? dirname(displayPath) : '.',
     `${basename(displayPath).replace(/(?:\.scenario)?\.ya?ml$/, '')}-${goal.id.replace(/[^\w-]+/g, '-').slice(0, 40)}`,
   );
@@ -46,11 +48,14 @@ export function writeCounterexample(
     { text, scenario, models: MODELS, files, withoutFaults, asTest: args.has('as-test') },
     shrunk,
     goal,
-    inSameFolder ? { path: basename(displayPath), old: files.at, at: `${folder}${basename(target)}` } : undefined,
+    // An extension of the file would lack the values of `--seed` and `--set`.
+    inSameFolder && overrides.length === 0
+      ? { path: basename(displayPath), old: files.at, at: `${folder}${basename(target)}` }
+      : undefined,
   );
   if (content === undefined) return {};
   return inSameFolder
-    ? tryWrite(target, () => writeFileSync(target, content))
+    ? tryWrite(target, ({ write }) => write(target, content))
     : writeScenario(target, content, scenario, { path, displayPath });
 }
 
@@ -58,13 +63,18 @@ export function writeCounterexample(
  * Writes a standalone scenario that was derived from the file `origin`. A scenario can read only files under its root,
  * so user code that is out of reach of `target` is copied into a folder next to it.
  */
-export function writeScenario(target: string, text: string, { world }: Scenario, origin: ScenarioPaths): WriteResult {
+export function writeScenario(
+  target: string,
+  text: string,
+  { world }: Scenario,
+  origin: ScenarioPaths,
+): Promise<WriteResult> {
   const { sources } = world.model;
-  return tryWrite(target, () => {
-    if (sources === undefined) return writeFileSync(target, text);
+  return tryWrite(target, ({ write, createFolder }) => {
+    if (sources === undefined) return write(target, text);
     const { at } = scenarioFileAccess({ path: target, displayPath: target });
     if (rootOf(target, at) === rootOf(origin.path, scenarioFileAccess(origin).at))
-      return writeFileSync(
+      return write(
         target,
         withCodePaths(
           text,
@@ -72,7 +82,7 @@ export function writeScenario(target: string, text: string, { world }: Scenario,
         ),
       );
     const folder = `${basename(target).replace(/(?:\.scenario)?\.ya?ml$/, '')}.code`;
-    writeFileSync(
+    write(
       target,
       withCodePaths(
         text,
@@ -80,9 +90,9 @@ export function writeScenario(target: string, text: string, { world }: Scenario,
       ),
     );
     for (const file of sources.files) {
-      const copy = join(dirname(target), folder, file.path);
-      mkdirSync(dirname(copy), { recursive: true });
-      writeFileSync(copy, file.text);
+      const copy = joinPath(dirname(target), folder, file.path);
+      createFolder(dirname(copy));
+      write(copy, file.text);
     }
   });
 }
@@ -92,14 +102,14 @@ function rootOf(path: string, at: string): string {
   return resolve(path, ...at.split('/').map(() => '..'));
 }
 
-/** Runs `write`, and converts an error of the file system to a message about `target`. */
-export function tryWrite(target: string, write: () => void): WriteResult {
+/** Returns a write error instead of throwing it, because the result of the search must still be printed. */
+async function tryWrite(target: string, produce: (output: Output) => void): Promise<WriteResult> {
   try {
-    write();
+    await writeFiles(produce);
     return { written: target };
   } catch (error) {
-    if (!isFileError(error)) throw error;
-    return { error: `cannot write ${target}: ${fileErrorCause(error)}` };
+    if (!(error instanceof WriteError)) throw error;
+    return { error: error.message };
   }
 }
 

@@ -17,11 +17,12 @@ import { exploreOrders } from './explore-orders';
 import { statusAfterWrite, writeCounterexample } from './explore-output';
 import type { WriteResult } from './explore-output';
 import { pathFromWorkingDirectory } from '../files-around';
-import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
+import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
-import { readScenario } from '../read-scenarios';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } from '../read-scenarios';
 import type { NamedScenario } from '../read-scenarios';
 import { searchDriver } from '../search-driver';
+import { scenarioOutError } from '../out-file';
 
 const MAX_FAULTS = 5;
 const AS_TEST_HINT =
@@ -29,19 +30,18 @@ const AS_TEST_HINT =
 
 export const explore: Command = {
   name: 'explore',
-  usage: `explore FILE [--faults N] [--seconds N] [--promise ID] [--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] [--require-complete] [--out FILE] [--as-test] [--json]`,
+  usage: `explore FILE ${SCENARIO_USAGE} [--faults N] [--seconds N] [--promise ID] [--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] [--require-complete] [--out FILE] [--as-test] [--json]`,
   summary: 'Search for faults that violate an invariant or an expectation, and write them as a scenario.',
   details: [
-    '`expect:` says what to look for. If the scenario already shows a failure, its own faults are ignored, and',
-    'Faultline looks for the fewest faults that violate the same property. It tries all schedules with one fault, then',
-    'all with two. Unless the number of faults is set, it also tries random schedules with many faults, other seeds and',
-    'other operation times. It injects no clock or Byzantine faults. Power cuts (`--only power-cut`) are the default for a',
-    'scenario with a table of power cuts, and one of the defaults for a protocol in a file that uses a disk.',
+    'The search tries to violate the properties in `expect:`. If the scenario expects a failure, the search ignores its',
+    'faults and looks for the fewest faults with the same failure. It tries all schedules with one fault, then all with',
+    'two. Without a number of faults, it also tries random schedules. `faultline docs search` has the kinds of fault.',
     '',
     'Exit status: 0 nothing found, 1 a failure was found, 2 the input is wrong, 3 the search is unfinished (only with',
     '`--require-complete`), 70 the model has a bug, 74 the failure can’t be written.',
   ],
   options: [
+    ...SCENARIO_OPTIONS,
     {
       name: 'faults',
       value: 'N',
@@ -74,13 +74,12 @@ export const explore: Command = {
   ],
   files: { min: 1, max: 1, what: 'FILE' },
   async run(args, io) {
-    const source = readScenario(args.files[0]!, io);
-    if (source === undefined) return EXIT.wrongInput;
+    const file = readScenario(args.files[0]!, args, io);
+    const draft = file && draftWithOverrides(file, io);
+    if (file === undefined || draft === undefined) return EXIT.wrongInput;
+    const source = { ...file, text: draft.text, scenario: draft.scenario };
     const request = parseRequest(args, source);
-    if ('message' in request) {
-      reportError(io, request.message, request.suggestion);
-      return EXIT.wrongInput;
-    }
+    if ('message' in request) return inputError(io, request.message, request.suggestion);
     if (args.has('orders'))
       return exploreOrders(source, args.value('promise'), request.seconds, args, io, (id) =>
         writeDelays(source, id, request, args, io),
@@ -102,6 +101,8 @@ function parseRequest(
   args: Args,
   { displayPath, scenario }: NamedScenario,
 ): ExploreRequest | { readonly message: string; readonly suggestion?: string | undefined } {
+  const outError = scenarioOutError(args);
+  if (outError !== undefined) return { message: outError };
   const faults = args.value('faults');
   if (faults !== undefined && !(/^\d$/.test(faults) && Number(faults) >= 1 && Number(faults) <= MAX_FAULTS))
     return { message: `--faults must be a number from 1 to ${MAX_FAULTS}, not "${faults}"` };
@@ -185,7 +186,7 @@ async function exploreFaults(
   const output =
     found.goal === undefined || faultSentences(shrunk).length === 0
       ? {}
-      : writeCounterexample(source, shrunk, found.goal, withoutFaults, args);
+      : await writeCounterexample(source, shrunk, found.goal, withoutFaults, args);
   const { written } = output;
   const message = searchFailureText(found, { ...shrunk, ...(error && { error }) });
   const isBugInOwnCode = original.world.model.sources !== undefined && !withoutFaults && error === undefined;

@@ -1,51 +1,47 @@
 /** `faultline export`: writes a chapter, a folder, a Markdown file or one run as an HTML file that steps. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { CHAPTERS } from '../../notes/chapters';
 import { buildDeck } from '../../player/build-deck';
 import type { DeckInput } from '../../player/build-deck';
 import { playerHtml } from '../../player/document';
 import { bundledPath, bundledScenario } from '../bundled';
 import type { Command } from '../command';
-import { fileErrorCause, isFileError } from '../file-error';
-import { EXIT, printDiagnostic, reportError } from '../io';
+import { namesScenario } from '../input';
+import { EXIT, inputError, printDiagnostic, reportError } from '../io';
 import { isSameFile } from '../out-file';
 import { playerEnvironment } from '../player-environment';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../read-scenarios';
+import { writeFiles } from '../write-files';
 
 export const exportPlayer: Command = {
   name: 'export',
-  usage: 'export INPUT --out FILE.html',
+  usage: `export INPUT --out FILE.html ${SCENARIO_USAGE} [--no-what-if]`,
   summary: 'Write an offline HTML file that steps through runs, to present or to hand out.',
   details: [
     `INPUT is a scenario, a trace, a folder, a Markdown file or a chapter: ${[...CHAPTERS.keys()].join(', ')}.`,
     'If a page cannot be built, no file is written.',
   ],
   options: [
+    ...SCENARIO_OPTIONS,
     { name: 'out', value: 'FILE', summary: 'The HTML file to write.' },
     { name: 'no-what-if', summary: 'Omit the simulator, for a smaller file.' },
   ],
   files: { min: 1, max: 1, what: 'INPUT' },
   async run(args, io) {
     const [name, out] = [args.files[0]!, args.value('out') ?? ''];
-    if (!/\.html?$/i.test(out) || isSameFile(name, out)) {
-      reportError(
-        io,
-        isSameFile(name, out) ? `--out would overwrite the input ${out}` : '--out must name an .html file',
-      );
-      return EXIT.wrongInput;
-    }
-    const environment = playerEnvironment();
-    const { deck, errors, warnings } = await buildDeck(inputOf(name), environment, !args.has('no-what-if'));
+    if (isSameFile(name, out)) return inputError(io, `--out would overwrite the input ${out}`);
+    if (!/\.html?$/i.test(out)) return inputError(io, '--out must name an .html file');
+    const input = inputOf(name);
+    const misplaced = SCENARIO_OPTIONS.find((option) => args.has(option.name));
+    if (misplaced !== undefined && ('chapter' in input || !namesScenario(args)))
+      return inputError(io, `--${misplaced.name} is for one scenario; ${name} is not one`);
+    const environment = playerEnvironment(args);
+    const { deck, errors, warnings } = await buildDeck(input, environment, !args.has('no-what-if'));
     for (const error of errors) reportError(io, error);
     for (const warning of warnings) printDiagnostic(io, `faultline: warning: ${warning}`);
     if (errors.length > 0) return EXIT.wrongInput;
     const html = await playerHtml(deck, environment);
-    try {
-      writeFileSync(out, html);
-    } catch (error) {
-      if (!isFileError(error)) throw error;
-      reportError(io, `cannot write ${out}: ${fileErrorCause(error)}`);
-      return EXIT.cannotWrite;
-    }
+    await writeFiles(({ write }) => write(out, html));
     return EXIT.ok;
   },
 };

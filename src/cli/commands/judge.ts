@@ -1,20 +1,22 @@
 /** `faultline judge`: prints the verdict on an answer to a puzzle, as the editor does. */
 import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { resolvePath } from '../../base/relative-path';
 import { PUZZLES, puzzleOfModel } from '../../puzzles/catalogue';
 import { startJudging } from '../../puzzles/judge';
 import type { Submission } from '../../puzzles/stages';
 import { isCodePath } from '../../scenario/parse/extend';
+import { fileArgs } from '../args';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { statusAfterWrite, writeScenario } from './explore-output';
 import { pathFromWorkingDirectory, scenarioFileAccess } from '../files-around';
-import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
+import { EXIT, formatLines, inputError, printDiagnostic, reportError } from '../io';
 import type { Io } from '../io';
 import { readPuzzleFile } from './puzzle';
 import { readScenario } from '../read-scenarios';
+import { scenarioOutError } from '../out-file';
+import { joinPath } from '../paths';
 
 const PROGRESS_INTERVAL_MS = 2_000;
 
@@ -32,6 +34,8 @@ export const judge: Command = {
   options: [{ name: 'out', value: 'FILE', summary: 'Write the smallest failing run as a scenario.' }, JSON_OPTION],
   files: { min: 1, max: 1, what: 'FILE' },
   async run(args, io) {
+    const outError = scenarioOutError(args);
+    if (outError !== undefined) return inputError(io, outError);
     const path = answerIn(args.files[0]!);
     const located = locate(path, io);
     if (located === undefined) return EXIT.wrongInput;
@@ -46,7 +50,7 @@ export const judge: Command = {
     const { kind, text, schedules, failure, location } = job.verdict;
     const out = args.value('out');
     const paths = { path, displayPath: path };
-    const output = failure && out ? writeScenario(out, failure.text, failure.scenario, paths) : {};
+    const output = failure && out ? await writeScenario(out, failure.text, failure.scenario, paths) : {};
     const { written = null } = output;
     const report = {
       puzzle: puzzle.id,
@@ -72,8 +76,8 @@ export const judge: Command = {
 
 /** Returns the starter in a folder that has exactly one puzzle. Any other path is returned unchanged. */
 function answerIn(path: string): string {
-  const [puzzle, ...others] = PUZZLES.filter(({ model }) => existsSync(join(path, model)));
-  return puzzle === undefined || others.length > 0 ? path : join(path, puzzle.starter);
+  const [puzzle, ...others] = PUZZLES.filter(({ model }) => existsSync(joinPath(path, model)));
+  return puzzle === undefined || others.length > 0 ? path : joinPath(path, puzzle.starter);
 }
 
 /** Finds the puzzle and the answer that a file refers to. On failure, reports the error and returns undefined. */
@@ -87,7 +91,7 @@ function locate(path: string, io: Io): Omit<Submission, 'originals'> | undefined
     const imported = /['"](\.[^'"]*\.puzzle)(?:\.[jt]s)?['"]/.exec(files.read(files.at) ?? '')?.[1];
     [model, answer] = [imported && resolvePath(files.at, `${imported}.ts`), files.at];
   } else {
-    const source = readScenario(path, io);
+    const source = readScenario(path, fileArgs(), io);
     if (source === undefined) return undefined;
     [model, answer] = source.scenario.world.model.sources?.entries ?? [];
   }

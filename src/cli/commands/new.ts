@@ -1,9 +1,9 @@
 /** `faultline new`: starts a protocol of the user's own, as “New Protocol…” does. */
-import { join } from 'node:path';
 import { PROTOCOL_NAME_RULE, exampleProject, isProtocolName } from '../../own/example';
 import type { Command } from '../command';
-import { EXIT, reportError } from '../io';
+import { inputError } from '../io';
 import { writeProject } from '../project-folder';
+import { joinPath } from '../paths';
 
 export const newProtocol: Command = {
   name: 'new',
@@ -12,15 +12,12 @@ export const newProtocol: Command = {
   details: ['Existing files are kept. `faultline docs own-protocols` has the tutorial and the API.'],
   options: [{ name: 'out', value: 'FOLDER', summary: 'The folder for the files. Default: NAME.' }],
   files: { min: 1, max: 1, what: 'NAME' },
-  run(args, io) {
+  async run(args, io) {
     const name = args.files[0]!;
-    if (!isProtocolName(name)) {
-      reportError(io, `the name cannot be "${name}". ${PROTOCOL_NAME_RULE}`);
-      return Promise.resolve(EXIT.wrongInput);
-    }
+    if (!isProtocolName(name)) return inputError(io, `the name cannot be "${name}". ${PROTOCOL_NAME_RULE}`);
     const folder = args.value('out') ?? name;
     const { files, code, scenario } = exampleProject(name);
-    const next = `Edit ${join(folder, code)}, and search for a failure with: faultline explore ${join(folder, scenario)}`;
+    const next = `Edit ${joinPath(folder, code)}, and search for a failure with: faultline explore ${joinPath(folder, scenario)}`;
     return writeProject(folder, new Map(Object.entries(files)), { last: next }, io);
   },
 };

@@ -9,7 +9,7 @@ import type { Args } from '../args';
 import { bundledPath, gallery } from '../bundled';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
-import { EXIT, reportError, reportUnknown } from '../io';
+import { EXIT, inputError, reportUnknown } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { printPage } from '../markdown-page';
 import { ALL_OPTION, pagedText } from '../paged';
@@ -32,10 +32,8 @@ export const notes: Command = {
   async run(args, io) {
     const list = gallery().notes;
     const [reference] = args.files;
-    if (args.has('json') && (reference !== undefined || args.has('questions'))) {
-      reportError(io, '--json is for the list of pages only');
-      return EXIT.wrongInput;
-    }
+    if (args.has('json') && (reference !== undefined || args.has('questions')))
+      return inputError(io, '--json is for the list of pages only');
     if (args.has('questions')) return printQuestions(args.value('questions')!, args, io);
     if (reference === undefined) {
       await io.out(args.has('json') ? `${JSON.stringify(list, null, 2)}\n` : list.map(noteText).join('\n'));

@@ -1,14 +1,14 @@
 /** `faultline puzzle`: lists the puzzles, copies one into a folder, and prints its hints and its solution. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { writeProject } from '../project-folder';
 import { nearest } from '../../base/suggest';
 import { PUZZLES, puzzleFolder } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';
 import { bundledPath } from '../bundled';
 import type { Command } from '../command';
-import { EXIT, formatLines, reportError } from '../io';
+import { EXIT, formatLines, inputError } from '../io';
 import type { ExitStatus, Io } from '../io';
+import { joinPath } from '../paths';
 
 export const puzzle: Command = {
   name: 'puzzle',
@@ -31,14 +31,13 @@ export const puzzle: Command = {
     const found = PUZZLES.find((each) => each.id === id);
     if (found === undefined) {
       const problem = id === undefined ? 'ID is missing' : `unknown puzzle "${id}"`;
-      reportError(io, `${problem}; valid: ${ids.join(', ')}`, id && nearest(id, ids));
-      return EXIT.wrongInput;
+      return inputError(io, `${problem}; valid: ${ids.join(', ')}`, id && nearest(id, ids));
     }
     if (args.has('hint')) await io.out(formatLines([found.hints[Number(args.value('hint')) - 1]!]));
     if (args.has('solution')) await io.out(readPuzzleFile(found, found.solution));
     return args.has('hint') || args.has('solution')
       ? EXIT.ok
-      : copyPuzzle(found, args.value('out') ?? join('puzzles', found.id), io);
+      : copyPuzzle(found, args.value('out') ?? joinPath('puzzles', found.id), io);
   },
 };
 
@@ -48,7 +47,7 @@ export function readPuzzleFile(source: Puzzle, name: string): string {
 
 function copyPuzzle(source: Puzzle, folder: string, io: Io): Promise<ExitStatus> {
   const texts = new Map(source.files.map((name) => [name, readPuzzleFile(source, name)]));
-  const answer = join(folder, source.starter);
+  const answer = joinPath(folder, source.starter);
   const last = `Edit ${answer}, and check it with: faultline judge ${answer}`;
   return writeProject(folder, texts, { first: `${source.title}. ${source.summary}`, last }, io);
 }

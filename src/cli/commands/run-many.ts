@@ -5,7 +5,7 @@ import { manyRuns } from '../../scenario/run/many-runs';
 import type { ManyRuns, Tally } from '../../scenario/run/many-runs';
 import type { NamedScenario } from '../read-scenarios';
 import { codeProblemText } from '../code-problems';
-import { EXIT, formatLines, printDiagnostic, reportError } from '../io';
+import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { table } from '../table';
 
@@ -19,10 +19,8 @@ export function parseRuns(text: string): number | undefined {
 export async function runMany(named: NamedScenario, runs: string, json: boolean, io: Io): Promise<ExitStatus> {
   const { scenario } = named;
   const count = parseRuns(runs)!;
-  if (scenario.world.seed + count - 1 > MAX_SEED) {
-    reportError(io, `${count} seeds starting at ${scenario.world.seed} exceed the highest seed, ${MAX_SEED}`);
-    return EXIT.wrongInput;
-  }
+  if (scenario.world.seed + count - 1 > MAX_SEED)
+    return inputError(io, `${count} seeds starting at ${scenario.world.seed} exceed the highest seed, ${MAX_SEED}`);
   const progress = manyRuns(scenario, count);
   let next = progress.next();
   while (!next.done) next = progress.next();

@@ -18,9 +18,9 @@ import type { Args } from '../args';
 import { themeOf, writeOptionsOf } from '../write-options';
 import { codeProblemText } from '../code-problems';
 import type { Command } from '../command';
-import { EXIT, formatLines, printDiagnostic, reportError, reportProblems } from '../io';
+import { EXIT, formatLines, inputError, printDiagnostic, reportError, reportProblems } from '../io';
 import type { ExitStatus, Io } from '../io';
-import { readScenarios } from '../read-scenarios';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE, readScenarios } from '../read-scenarios';
 import type { NamedScenario } from '../read-scenarios';
 import { parseRuns, runMany } from './run-many';
 import { runTable, tableText } from './run-table';
@@ -37,15 +37,14 @@ const TOO_LONG =
 
 export const run: Command = {
   name: 'run',
-  usage: `run FILE… [--seed N] [--set NAME=VALUE]… [--format ${FORMATS.join('|')}] [--theme light|dark] [--story] [--runs N]`,
+  usage: `run FILE… ${SCENARIO_USAGE} [--format ${FORMATS.join('|')}] [--theme light|dark] [--story] [--runs N]`,
   summary: 'Run scenarios. Print what happened, or how often each expectation was met.',
   details: [
     '`summary` prints a line for each expectation, and the counts. `json` prints everything. The other formats print the trace.',
     'With --runs, the seeds are N consecutive numbers, starting at the seed of the scenario or at --seed.',
   ],
   options: [
-    { name: 'seed', value: 'N', summary: 'Use this seed instead of the scenario’s.' },
-    { name: 'set', value: 'NAME=VALUE', repeatable: true, summary: 'Set a parameter. You can repeat the option.' },
+    ...SCENARIO_OPTIONS,
     { name: 'format', value: 'FORMAT', choices: FORMATS, summary: `${FORMATS.join(', ')}. Default: summary.` },
     {
       name: 'theme',
@@ -60,10 +59,7 @@ export const run: Command = {
   async run(args, io) {
     const format = args.value('format') ?? 'summary';
     const usageError = validateArgs(args, format);
-    if (usageError !== undefined) {
-      reportError(io, usageError);
-      return EXIT.wrongInput;
-    }
+    if (usageError !== undefined) return inputError(io, usageError);
     const scenarios = readScenarios(args, io);
     if (scenarios === undefined) return EXIT.wrongInput;
     if (args.has('runs')) return runMany(scenarios[0]!, args.value('runs')!, format === 'json', io);

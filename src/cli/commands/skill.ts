@@ -1,11 +1,12 @@
 /** `faultline skill`: prints the instructions for AI assistants, or copies them into an assistant's folder of skills. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { bundledPath } from '../bundled';
 import { NO_FILES } from '../command';
 import type { Command } from '../command';
-import { EXIT } from '../io';
-import { statusAfterWrite, tryWrite } from './explore-output';
+import { EXIT, formatLines } from '../io';
+import { joinPath } from '../paths';
+import { writeFiles } from '../write-files';
 
 /** A skill's folder must have the skill's name. */
 const NAME = 'faultline';
@@ -23,13 +24,13 @@ export const skill: Command = {
       await io.out(text);
       return EXIT.ok;
     }
-    const folder = basename(resolve(out)) === NAME ? out : join(out, NAME);
-    const target = join(folder, 'SKILL.md');
-    const result = tryWrite(target, () => {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(target, text);
+    const folder = basename(resolve(out)) === NAME ? out : joinPath(out, NAME);
+    const target = joinPath(folder, 'SKILL.md');
+    await writeFiles(({ write, createFolder }) => {
+      createFolder(folder);
+      write(target, text);
     });
-    if (result.error === undefined) await io.out(`Written: ${target}\n`);
-    return statusAfterWrite(io, result, EXIT.ok);
+    await io.out(formatLines([`Written: ${target}`]));
+    return EXIT.ok;
   },
 };

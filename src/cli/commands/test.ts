@@ -1,8 +1,6 @@
 /** `faultline test`: runs scenarios as tests, interactively or in continuous integration. */
 import { accessSync, constants, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { MODELS } from '../../models/registry';
 import { MAX_RUNS, MAX_SEED } from '../../scenario/schema/limits';
 import { EXPLORE_TIMEOUT_SECONDS, exploredCase } from '../../test-runner/explored-case';
 import { junitOf } from '../../test-runner/junit';
@@ -11,14 +9,16 @@ import { testSeeds } from '../../test-runner/test-scenario';
 import { failureLines, isFailed, testedFile } from '../../test-runner/tested-file';
 import type { TestedFile } from '../../test-runner/tested-file';
 import { countText } from '../../base/count';
+import type { Args } from '../args';
 import { codeProblemText } from '../code-problems';
 import type { Command } from '../command';
-import { pathFromWorkingDirectory, scenarioFileAccess } from '../files-around';
-import { EXIT, formatLines, reportError } from '../io';
+import { pathFromWorkingDirectory } from '../files-around';
+import { EXIT, formatLines, inputError } from '../io';
 import type { Io } from '../io';
-import { readScenario } from '../read-scenarios';
+import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } from '../read-scenarios';
 import { parseRuns } from './run-many';
 import { searchDriver } from '../search-driver';
+import { joinPath } from '../paths';
 
 const FORMATS = ['text', 'tap', 'junit'] as const;
 /** Folders that hold dependencies or generated files. */
@@ -26,17 +26,17 @@ const SKIPPED_FOLDERS = new Set(['node_modules', '.git', 'dist']);
 
 export const test: Command = {
   name: 'test',
-  usage: `test [FILE|FOLDER…] [--format ${FORMATS.join('|')}] [--seeds N] [--explore] [--require-complete]`,
+  usage: `test [FILE|FOLDER…] ${SCENARIO_USAGE} [--format ${FORMATS.join('|')}] [--seeds N] [--explore] [--require-complete]`,
   summary: 'Run scenarios as tests. Each expectation is a test case.',
   details: [
-    'Without FILE or FOLDER, it runs all *.scenario.yaml in the current folder and below. A failure comes with the events',
-    'that led to it, and the lines of the file that caused them. `tap` is version 14 of the Test Anything Protocol. `junit` is the XML format that servers',
-    'for continuous integration understand.',
+    'Without FILE or FOLDER, it runs every *.scenario.yaml in the current folder and below. A failure lists the events',
+    'that led to it. `tap` (version 14) and `junit` are reports for continuous integration.',
     '',
     'Exit status: 0 all expectations are met, 1 some are not, 2 a file is wrong or there is none,',
     '3 a search is unfinished (only with `--require-complete`).',
   ],
   options: [
+    ...SCENARIO_OPTIONS,
     { name: 'format', value: 'FORMAT', choices: FORMATS, summary: `${FORMATS.join(', ')}. Default: text.` },
     {
       name: 'seeds',
@@ -60,7 +60,7 @@ export const test: Command = {
     if (files.length === 0) return inputError(io, `there is no *.scenario.yaml in ${paths.join(', ')}`);
     const tested: TestedFile[] = [];
     for (const [i, file] of files.entries()) {
-      tested.push(await testFile(file, runs, args.has('explore'), io));
+      tested.push(await testFile(file, runs, args, io));
       // Print each result immediately, so that the user sees progress.
       if (format === 'text') await io.out(formatFileResult(tested[i]!));
     }
@@ -73,38 +73,31 @@ export const test: Command = {
   },
 };
 
-async function testFile(name: string, runs: number, explores: boolean, io: Io): Promise<TestedFile> {
+async function testFile(name: string, runs: number, args: Args, io: Io): Promise<TestedFile> {
   const startMs = performance.now();
   const errors: string[] = [];
   // Parse errors are collected as the result of the file's test.
-  const source = readScenario(name, { out: () => Promise.resolve(), err: (text) => void errors.push(text.trimEnd()) });
+  const collector: Io = { out: () => Promise.resolve(), err: (text) => void errors.push(text.trimEnd()) };
+  const source = readScenario(name, args, collector);
   if (source === undefined) return { file: name, title: '', seconds: 0, errors, cases: [] };
   const { displayPath, text, scenario } = source;
+  const fail = (error: string): TestedFile => ({
+    file: displayPath,
+    title: scenario.title,
+    seconds: 0,
+    errors: [error],
+    cases: [],
+  });
   if (scenario.world.seed + runs - 1 > MAX_SEED)
-    return {
-      file: displayPath,
-      title: scenario.title,
-      seconds: 0,
-      errors: [`${runs} seeds starting at ${scenario.world.seed} exceed the highest seed, ${MAX_SEED}`],
-      cases: [],
-    };
+    return fail(`${runs} seeds starting at ${scenario.world.seed} exceed the highest seed, ${MAX_SEED}`);
   const cases = [...testSeeds(scenario, runs)];
   const error = cases.find((each) => each.error !== undefined)?.error;
-  if (error !== undefined)
-    return {
-      file: displayPath,
-      title: scenario.title,
-      seconds: 0,
-      errors: [codeProblemText(source, 'error', error)],
-      cases: [],
-    };
-  if (explores && scenario.explore !== undefined)
-    cases.push(
-      await exploredCase(
-        { text, scenario, models: MODELS, files: scenarioFileAccess(source) },
-        searchDriver(io, EXPLORE_TIMEOUT_SECONDS),
-      ),
-    );
+  if (error !== undefined) return fail(codeProblemText(source, 'error', error));
+  if (args.has('explore') && scenario.explore !== undefined) {
+    const draft = draftWithOverrides(source, collector);
+    if (draft === undefined) return fail(errors.at(-1)!);
+    cases.push(await exploredCase(draft, searchDriver(io, EXPLORE_TIMEOUT_SECONDS)));
+  }
   const pathOf = (included: string): string => pathFromWorkingDirectory(source, included);
   return testedFile(displayPath, pathOf, text, scenario, cases, (performance.now() - startMs) / 1000);
 }
@@ -125,7 +118,7 @@ function isReadableFolder(path: string): boolean {
 function findScenarioFiles(folder: string): string[] {
   const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
   return entries.flatMap((entry) => {
-    const path = join(folder, entry.name);
+    const path = joinPath(folder, entry.name);
     if (SKIPPED_FOLDERS.has(entry.name)) return [];
     if (entry.isDirectory()) return isReadableFolder(path) ? findScenarioFiles(path) : [path];
     return entry.name.endsWith('.scenario.yaml') ? [path] : [];
@@ -163,9 +156,4 @@ function summary(tested: readonly TestedFile[]): string {
     '',
     `${countText(tested.length, 'scenario')}, ${countText(cases.length, 'expectation')}: ${parts.join(', ')}`,
   ]);
-}
-
-function inputError(io: Io, message: string): typeof EXIT.wrongInput {
-  reportError(io, message);
-  return EXIT.wrongInput;
 }

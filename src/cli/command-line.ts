@@ -1,0 +1,92 @@
+/** Selects and runs a command. The commands use the same core as the editor. */
+import { skill } from './commands/skill';
+import { newProtocol } from './commands/new';
+import { docs } from './commands/docs';
+import { nearest } from '../base/suggest';
+import { parseArgs } from './args';
+import { version } from './bundled';
+import { check } from './commands/check';
+import type { Command } from './command';
+import { convert } from './commands/convert';
+import { diff } from './commands/diff';
+import { explain } from './commands/explain';
+import { explore } from './commands/explore';
+import { exportPlayer } from './commands/export';
+import { cannotReadText, isFileError } from './file-error';
+import { commandHelp, generalHelp } from './help';
+import { EXIT, inputError, reportError } from './io';
+import type { ExitStatus, Io } from './io';
+import { judge } from './commands/judge';
+import { models } from './commands/models';
+import { notes } from './commands/notes';
+import { withOutFile } from './out-file';
+import { puzzle } from './commands/puzzle';
+import { run } from './commands/run';
+import { scenarios } from './commands/scenarios';
+import { test } from './commands/test';
+import { WriteError } from './write-files';
+
+const COMMANDS: readonly Command[] = [
+  models,
+  scenarios,
+  withOutFile(run, 'format'),
+  test,
+  explore,
+  newProtocol,
+  puzzle,
+  judge,
+  diff,
+  withOutFile(convert, 'to'),
+  exportPlayer,
+  explain,
+  check,
+  notes,
+  docs,
+  skill,
+];
+
+/** Runs `faultline` with these arguments. Never rejects. */
+export async function runCommandLine(argv: readonly string[], io: Io): Promise<ExitStatus> {
+  try {
+    return await runCommand(argv, io);
+  } catch (error) {
+    if (error instanceof WriteError) {
+      reportError(io, error.message);
+      return EXIT.cannotWrite;
+    }
+    if (isFileError(error)) return inputError(io, cannotReadText(error.path ?? 'the input', error));
+    const details = error instanceof Error ? error.stack : String(error);
+    io.err(`faultline: this is a bug in Faultline, not an error in your input:\n${details}\n`);
+    return EXIT.defect;
+  }
+}
+
+async function runCommand(argv: readonly string[], io: Io): Promise<ExitStatus> {
+  const [name, ...rest] = argv;
+  if (name === undefined) {
+    io.err(generalHelp(COMMANDS));
+    return EXIT.wrongInput;
+  }
+  if (name === '--help' || name === '-h' || name === 'help') return print(io, generalHelp(COMMANDS));
+  if (name === '--version') return print(io, `${version()}\n`);
+  const command = COMMANDS.find((each) => each.name === name);
+  if (command === undefined) {
+    const names = COMMANDS.map((each) => each.name);
+    return inputError(io, `unknown command "${name}"; valid: ${names.join(', ')}`, nearest(name, names));
+  }
+  const end = rest.indexOf('--');
+  if ((end < 0 ? rest : rest.slice(0, end)).some((arg) => arg === '--help' || arg === '-h'))
+    return print(io, commandHelp(command));
+  const parsed = parseArgs(rest, command.options, command.files);
+  if (!('args' in parsed)) {
+    reportError(io, parsed.message, parsed.suggestion);
+    io.err(`usage: faultline ${command.usage}\n`);
+    return EXIT.wrongInput;
+  }
+  return command.run(parsed.args, io);
+}
+
+async function print(io: Io, text: string): Promise<ExitStatus> {
+  await io.out(text);
+  return EXIT.ok;
+}
