@@ -3,7 +3,7 @@
 //   node scripts/package.mjs [--tests]    also builds the extension-host suite (which does not ship)
 //   node scripts/package.mjs --install    also installs the VSIX into your VS Code
 // For the Marketplace, set FAULTLINE_REPOSITORY to the address of the repository.
-import { cpSync, existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { extensionReadme } from './build/extension-readme.mjs';
 import { manifestFor, repositoryAddress } from './build/repository.mjs';
 import { ensureDependencies } from './ensure-dependencies.mjs';
-import { fail, findEditor, onWindows, root, run, say } from './shell.mjs';
+import { copyTree, fail, findEditor, onWindows, root, run, say } from './shell.mjs';
 
 export const vsix = join(root, 'faultline.vsix');
 
@@ -81,7 +81,7 @@ export async function runVsce(target, address) {
   const copy = mkdtempSync(join(tmpdir(), 'faultline-package-'));
   try {
     for (const file of ['.vscodeignore', ...(await listFiles({ cwd: root, packageManager: PackageManager.None }))])
-      cpSync(join(root, file), join(copy, file));
+      copyTree(join(root, file), join(copy, file));
     writeFileSync(join(copy, 'package.json'), manifestFor(address));
     writeFileSync(join(copy, 'README.md'), extensionReadme(address));
     return vsce(copy);

@@ -3,13 +3,13 @@
 // `server` needs no display, and is the default if there is none or CI is set. It runs all tests in the Node host and
 // the smoke tests in the web-worker host; with FAULTLINE_SOAK set, all tests in both.
 // `desktop` downloads VS Code through @vscode/test-electron, or uses the executable that FAULTLINE_VSCODE names.
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromiumArgs, ensureChromium } from './ensure-chromium.mjs';
 import { ensureDependencies } from '../ensure-dependencies.mjs';
 import { packageVsix, vsix } from '../package.mjs';
-import { fail, profileDir, root, say } from '../shell.mjs';
+import { copyTree, fail, profileDir, root, say } from '../shell.mjs';
 import { defaultHost } from '../platform.mjs';
 import { createResultParser, sumResults } from './suite-results.mjs';
 import { coarseScreen, startServer, stillSettings } from './server.mjs';
@@ -28,7 +28,7 @@ export async function runSuite({ host = defaultHost(process), kinds = ['node', '
   const extension = join(home, 'extension');
   try {
     unzip(vsix, 'extension/', extension);
-    cpSync(join(root, 'dist', 'test'), join(extension, 'dist', 'test'), { recursive: true });
+    copyTree(join(root, 'dist', 'test'), join(extension, 'dist', 'test'));
     const paths = { home, extension, tests: join(extension, 'dist', 'test', 'index.js') };
     return sumResults(host === 'desktop' ? [await runOnDesktop(paths)] : await runOnServer(paths, kinds));
   } finally {
@@ -49,8 +49,7 @@ export function prepareWorkspace(extension, workspace, scenarios = /./) {
     join(root, 'test', 'vscode', 'workspace'),
   ];
   const filter = (path) => !path.endsWith('.scenario.yaml') || scenarios.test(path);
-  for (const source of sources.filter((path) => existsSync(path)))
-    cpSync(source, workspace, { recursive: true, filter });
+  for (const source of sources.filter((path) => existsSync(path))) copyTree(source, workspace, filter);
 }
 
 /** Creates a separate workspace for one run of the suite. */

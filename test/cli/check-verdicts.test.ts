@@ -1,13 +1,9 @@
 /** Tests that a verdict of `faultline check` follows Jepsen's semantics and names its assumptions. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { buildProgram } from './program';
-import type { Program, Result } from './program';
+import { expect, it } from 'vitest';
+import { faultline, file, installProgram } from './program';
+import type { Result } from './program';
 
-let program: Program;
-beforeAll(async () => {
-  program = await buildProgram();
-});
-afterAll(() => program.remove());
+installProgram();
 
 type Operation = readonly [f: string, argument: string, type?: string, result?: string];
 const LAYOUTS = {
@@ -23,7 +19,8 @@ const history = (operations: readonly Operation[], line = LAYOUTS.edn): string =
       ([f, argument, type = 'ok', result = argument]) => `${line('invoke', f, argument)}\n${line(type, f, result)}\n`,
     )
     .join('');
-const check = (text: string, ...options: string[]): Promise<Result> => program.pipe(text, 'check', '-', ...options);
+const check = (text: string, ...options: string[]): Promise<Result> =>
+  faultline('check', file('history', text), ...options);
 
 it.each(Object.entries(LAYOUTS))('reads keys, failures and stale reads in %s', async (_, line) => {
   const keyed = history(
@@ -56,7 +53,7 @@ it.each([
   expect(await check(history([operation]), '--model', model)).toEqual({
     status: 2,
     out: '',
-    err: `faultline: error: no verdict on <stdin>: ${cause}\n`,
+    err: `faultline: error: no verdict on history: ${cause}\n`,
   });
 });
 

@@ -1,24 +1,14 @@
 /** End-to-end tests of the CLI: its stdout, stderr and exit status. */
 import { spawn } from 'node:child_process';
-import { truncateSync, writeFileSync } from 'node:fs';
+import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../bundled';
-import { buildProgram } from './program';
-import type { Program, Result } from './program';
+import { CLI, faultline, file, installProgram, pathOf, pipe } from './program';
+import type { Result } from './program';
 import { fullTest } from '../full-test';
 
-let program: Program;
-const faultline = (...args: readonly string[]): Promise<Result> => program.faultline(...args);
-const file = (name: string, text: string | Uint8Array): string => {
-  writeFileSync(join(program.folder, name), text);
-  return name;
-};
-
-beforeAll(async () => {
-  program = await buildProgram();
-});
-afterAll(() => program.remove());
+installProgram();
 
 const BASE_LINES = [
   'faultline: 1',
@@ -85,7 +75,13 @@ describe('terminal control characters', { tags: 'slow' }, () => {
         ['run', name],
         ['run', name, '--runs', '2'],
         ['diff', name, '--seed-b', '7'],
-        ['convert', file('evil\u001b[2J.trace.jsonl', 'x'), '--to', 'text'],
+        // Windows allows no escape character in a file name.
+        [
+          'convert',
+          file(`evil${process.platform === 'win32' ? '\u202e' : '\u001b'}[2J.trace.jsonl`, 'x'),
+          '--to',
+          'text',
+        ],
       ].map((args) => faultline(...args)),
     );
     for (const { out, err } of results) expect(out + err).not.toMatch(/[\u001b\u202e]/);
@@ -366,6 +362,20 @@ describe('run', { tags: 'slow' }, () => {
   it.each([
     [['run'], 'FILE is missing'],
     [['run', 'repl-lost'], 'there is no file and no bundled scenario "repl-lost" (did you mean reply-lost?)'],
+    [
+      ['run', 'logs/*.log'],
+      'there is no file and no bundled scenario "logs/*.log"; the shell did not expand the wildcard, so name the folder',
+    ],
+    [['run', 'reply-lost', '--out', 'a.png'], 'run cannot write .png; use .svg, .json, .jsonl or .mmd'],
+    [
+      ['run', 'reply-lost', '--story', '--format', 'svg', '--out', 'a.PDF'],
+      'run cannot write .pdf; use .svg, .json, .jsonl or .mmd',
+    ],
+    [
+      ['run', 'reply-lost', '--out', 'a.html'],
+      'run cannot write .html; use .svg, .json, .jsonl or .mmd, or `faultline export`',
+    ],
+    [['explore', 'reply-lost', '--out', 'a.svg'], '--out is for a scenario, not for .svg; use .scenario.yaml'],
     [['run', 'media'], 'media is a folder'],
     [['run', 'reply-lost', '--sed', '3'], 'unknown option --sed (did you mean --seed?)'],
     [['run', 'reply-lost', '-v'], 'unknown option -v'],
@@ -459,7 +469,7 @@ describe('run --runs', { tags: 'slow' }, () => {
 describe('convert', { tags: 'slow' }, () => {
   it('rejects an oversized trace before reading it', async () => {
     const name = file('large.json', '{"resourceSpans":[]}');
-    truncateSync(join(program.folder, name), 700 * 1024 * 1024);
+    truncateSync(pathOf(name), 700 * 1024 * 1024);
     const { status, err } = await faultline('convert', name, '--to', 'text');
     expect([status, err]).toEqual([
       2,
@@ -728,15 +738,12 @@ describe('top level', { tags: 'slow' }, () => {
   });
 
   it('reports an internal error as a bug and exits with 70', async () => {
-    const corrupted = await buildProgram();
-    try {
-      writeFileSync(join(corrupted.folder, 'dist', 'gallery.json'), '{');
-      const { status, err } = await corrupted.faultline('scenarios');
-      expect(status).toBe(70);
-      expect(err).toContain('this is a bug in Faultline, not an error in your input');
-    } finally {
-      corrupted.remove();
-    }
+    const gallery = readFileSync(pathOf('dist/gallery.json'));
+    onTestFinished(() => void file('dist/gallery.json', gallery));
+    file('dist/gallery.json', '{');
+    const { status, err } = await pipe('', 'scenarios');
+    expect(status).toBe(70);
+    expect(err).toContain('this is a bug in Faultline, not an error in your input');
   });
 
   it('exits cleanly when stdout is closed early', async () => {
@@ -757,8 +764,7 @@ describe('top level', { tags: 'slow' }, () => {
         '',
       ].join('\n'),
     );
-    const child = spawn(process.execPath, [join(program.folder, 'dist', 'cli.js'), 'run', name, '--format', 'jsonl'], {
-      cwd: program.folder,
+    const child = spawn(process.execPath, [CLI, 'run', name, '--format', 'jsonl'], {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     let err = '';

@@ -1,20 +1,9 @@
 /** End-to-end tests of `faultline diff`. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildProgram } from './program';
-import type { Program } from './program';
+import { describe, expect, it } from 'vitest';
+import { faultline, file, installProgram } from './program';
 
-let program: Program;
-beforeAll(async () => {
-  program = await buildProgram();
-});
-afterAll(() => program.remove());
+installProgram();
 
-const file = (name: string, text: string): string => {
-  writeFileSync(join(program.folder, name), text);
-  return name;
-};
 const lines = [
   'faultline: 1',
   'title: One charge',
@@ -27,7 +16,7 @@ const lost = `${lines.join('\n')}\nuntil: 200ms\nfaults: [ { lose: { type: Reply
 
 describe('diff', { tags: 'slow' }, () => {
   it('prints where two runs diverge and exits with 1', async () => {
-    const { status, out, err } = await program.faultline(
+    const { status, out, err } = await faultline(
       'diff',
       file('arrives.scenario.yaml', arrives),
       file('lost.scenario.yaml', lost),
@@ -55,14 +44,14 @@ describe('diff', { tags: 'slow' }, () => {
   });
 
   it('exits with 0 if the runs are identical', async () => {
-    const { status, out } = await program.faultline('diff', 'reply-lost', 'reply-lost');
+    const { status, out } = await faultline('diff', 'reply-lost', 'reply-lost');
     expect(status).toBe(0);
     expect(out).toMatch(/\nThe same: \d+ events\.\n$/);
   });
 
   it('compares one scenario with itself under another seed or parameter', async () => {
     const name = file('arrives.scenario.yaml', arrives);
-    const slow = await program.faultline('diff', name, '--set-b', 'work=30ms', '--json');
+    const slow = await faultline('diff', name, '--set-b', 'work=30ms', '--json');
     expect(slow.status).toBe(1);
     const report = JSON.parse(slow.out) as {
       readonly counts: object;
@@ -77,20 +66,20 @@ describe('diff', { tags: 'slow' }, () => {
       'changed',
       'later',
     ]);
-    expect((await program.faultline('diff', 'raft-election', '--seed-b', '2')).out).toContain(
+    expect((await faultline('diff', 'raft-election', '--seed-b', '2')).out).toContain(
       '+++ media/scenarios/ch8/raft-election.scenario.yaml (seed 2)',
     );
   });
 
   it('compares a run with a recording of it', async () => {
-    const recorded = await program.faultline('run', 'reply-lost', '--format', 'jsonl');
-    const { status, out } = await program.faultline('diff', 'reply-lost', file('reply-lost.trace.jsonl', recorded.out));
+    const recorded = await faultline('run', 'reply-lost', '--format', 'jsonl');
+    const { status, out } = await faultline('diff', 'reply-lost', file('reply-lost.trace.jsonl', recorded.out));
     expect([status, out.split('\n').at(-2)]).toEqual([0, expect.stringMatching(/^The same/)]);
   });
 
   it('exits with 2 and prints the reason for invalid input', async () => {
     const errorOf = async (...args: string[]): Promise<string> => {
-      const { status, out, err } = await program.faultline('diff', ...args);
+      const { status, out, err } = await faultline('diff', ...args);
       expect([status, out]).toEqual([2, '']);
       return err;
     };

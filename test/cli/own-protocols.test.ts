@@ -1,11 +1,12 @@
 /** User-written protocols on the command line: output, locations and exit statuses. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { copyTree } from '../../scripts/shell.mjs';
+import { joinPath } from '../../src/cli/paths';
 import { root } from '../bundled';
-import { buildProgram } from './program';
-import type { Program } from './program';
+import { faultline, file, installProgram, pathOf, shell } from './program';
 
 const LEDGER = `import { Node, parameters, type Rules } from 'faultline';
 const params = parameters({ isBroken: false, waits: true });
@@ -23,14 +24,13 @@ export const atEnd: Rules = { 'is-empty': (world) => world.one(Ledger).files.log
 
 const scenario = (keys: string): string => `faultline: 1\ntitle: Ledger\nmodel: ./ledger.ts\n${keys}\n`;
 
+installProgram();
+
 describe('a protocol in a file', { tags: 'slow' }, () => {
-  let program: Program;
   let outside: string;
-  beforeAll(async () => {
-    program = await buildProgram();
+  beforeAll(() => {
     outside = mkdtempSync(join(tmpdir(), 'faultline-outside-'));
-    cpSync(join(root, 'samples', 'own'), join(program.folder, 'samples'), { recursive: true });
-    mkdirSync(join(program.folder, 'own'));
+    copyTree(join(root, 'samples', 'own'), pathOf('samples'));
     const files = {
       'own/ledger.ts': LEDGER,
       'own/broken.scenario.yaml': scenario('params: { isBroken: true }'),
@@ -40,25 +40,21 @@ describe('a protocol in a file', { tags: 'slow' }, () => {
       ),
       'violated.scenario.yaml': 'faultline: 1\nextend: own/fine.scenario.yaml\nexpect: [{ holds: is-empty }]',
     };
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(program.folder, name), text);
+    for (const [name, text] of Object.entries(files)) file(name, text);
     writeFileSync(join(outside, 'ledger.ts'), '\nconst a = ;');
     writeFileSync(join(outside, 'syntax.scenario.yaml'), scenario(''));
   });
-  afterAll(() => {
-    program.remove();
-    rmSync(outside, { recursive: true });
-  });
+  afterAll(() => rmSync(outside, { recursive: true }));
 
   test('runs code that has a comment in windows-1251', async () => {
     const comment = Buffer.from([0x2f, 0x2f, 0x20, 0xf1, 0xf7, 0xe5, 0xf2, 0x0a]);
-    mkdirSync(join(program.folder, 'legacy'));
-    writeFileSync(join(program.folder, 'legacy/ledger.ts'), Buffer.concat([comment, Buffer.from(LEDGER)]));
-    writeFileSync(join(program.folder, 'legacy/run.scenario.yaml'), scenario(''));
-    expect(await program.faultline('run', 'legacy/run.scenario.yaml')).toMatchObject({ status: 0, err: '' });
+    file('legacy/ledger.ts', Buffer.concat([comment, Buffer.from(LEDGER)]));
+    file('legacy/run.scenario.yaml', scenario(''));
+    expect(await faultline('run', 'legacy/run.scenario.yaml')).toMatchObject({ status: 0, err: '' });
   });
 
   test('runs, with the lines of its events in JSON', async () => {
-    const { status, out } = await program.faultline('run', 'samples/register.scenario.yaml', '--format', 'json');
+    const { status, out } = await faultline('run', 'samples/register.scenario.yaml', '--format', 'json');
     const { events, sources } = JSON.parse(out) as { events: { type?: string }[]; sources: { event: number }[] };
     const event = events.findIndex(({ type }) => type === 'getReply');
     expect([status, sources.find((each) => each.event === event)]).toEqual([
@@ -69,20 +65,20 @@ describe('a protocol in a file', { tags: 'slow' }, () => {
 
   test('makes run exit with 2 after an error, also with --runs and in a table', async () => {
     const error = 'own/ledger.ts:6:5: error: the log is empty';
-    expect(await program.faultline('run', 'own/broken.scenario.yaml')).toEqual({
+    expect(await faultline('run', 'own/broken.scenario.yaml')).toEqual({
       status: 2,
       out: '',
       err: `${error}\n`,
     });
-    const many = await program.faultline('run', 'own/fine.scenario.yaml', '--set', 'isBroken=true', '--runs', '5');
+    const many = await faultline('run', 'own/fine.scenario.yaml', '--set', 'isBroken=true', '--runs', '5');
     expect([many.status, many.err]).toEqual([2, `${error} (with seed 1)\n`]);
-    const table = await program.faultline('run', 'own/table.scenario.yaml');
+    const table = await faultline('run', 'own/table.scenario.yaml');
     expect([table.status, table.err]).toEqual([2, `${error} (in row 2, truncates log)\n`]);
     expect(table.out).toMatch(/truncates log +ERROR/);
   });
 
   test('makes test print ERROR and continue with the next file', async () => {
-    const { status, out } = await program.faultline('test', 'own');
+    const { status, out } = await faultline('test', 'own');
     expect([status, out.match(/^\w+ +own\/\w+/gm)]).toEqual([
       2,
       ['ERROR own/broken', 'ok    own/fine', 'ERROR own/table'],
@@ -91,12 +87,12 @@ describe('a protocol in a file', { tags: 'slow' }, () => {
   });
 
   test('has the lines of the code in the causes of a failed test', async () => {
-    const { status, out } = await program.faultline('test', 'violated.scenario.yaml');
+    const { status, out } = await faultline('test', 'violated.scenario.yaml');
     expect([status, out]).toEqual([1, expect.stringContaining('(own/ledger.ts:10)')]);
   });
 
   test('gets a warning that does not change the exit status', async () => {
-    const { status, err } = await program.faultline('run', 'own/fine.scenario.yaml');
+    const { status, err } = await faultline('run', 'own/fine.scenario.yaml');
     expect([status, err]).toEqual([
       0,
       expect.stringMatching(/^own\/ledger.ts:10:5: warning: the result of disk.write/),
@@ -104,15 +100,27 @@ describe('a protocol in a file', { tags: 'slow' }, () => {
   });
 
   test('has paths that open from the working directory', async () => {
-    const { status, err } = await program.faultline('run', join(outside, 'syntax.scenario.yaml'));
-    expect([status, err]).toEqual([2, `${join(outside, 'ledger.ts')}:2:11: error: SyntaxError: Unexpected token\n`]);
+    const { status, err } = await faultline('run', join(outside, 'syntax.scenario.yaml'));
+    expect([status, err]).toEqual([
+      2,
+      `${joinPath(outside, 'ledger.ts')}:2:11: error: SyntaxError: Unexpected token\n`,
+    ]);
   });
+
+  if (process.platform === 'linux')
+    test('names the cause if the sandbox gets no address space', async () => {
+      const { status, err } = await shell('ulimit -v 3000000; faultline run own/fine.scenario.yaml');
+      expect([status, err]).toEqual([
+        2,
+        expect.stringMatching(/^.*the system refuses the memory for the sandbox.*\n$/),
+      ]);
+    });
 
   if (process.platform !== 'win32')
     test('cannot be a link out of the folder', async () => {
-      symlinkSync(join(outside, 'ledger.ts'), join(program.folder, 'ledger.ts'));
-      writeFileSync(join(program.folder, 'link.scenario.yaml'), scenario(''));
-      const { status, err } = await program.faultline('run', 'link.scenario.yaml');
+      symlinkSync(join(outside, 'ledger.ts'), pathOf('ledger.ts'));
+      file('link.scenario.yaml', scenario(''));
+      const { status, err } = await faultline('run', 'link.scenario.yaml');
       expect([status, err]).toEqual([2, 'link.scenario.yaml:3:8: error: there is no file "./ledger.ts"\n']);
     });
 });

@@ -1,13 +1,18 @@
 /**
- * Builds the CLI into a temporary folder with its installed layout, so that concurrent builds cannot affect the tests.
+ * Installs the CLI into a temporary folder, so that concurrent builds cannot affect the tests. Each worker builds and
+ * loads the bundle once, and runs its commands in-process, because starting Node costs more than most commands.
  */
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
+import { afterAll, beforeAll } from 'vitest';
 import { buildEngine } from '../../scripts/build/engine.mjs';
-import { alias } from '../../scripts/shell.mjs';
+import { alias, copyTree } from '../../scripts/shell.mjs';
+import type * as CommandLine from '../../src/cli/command-line';
 import { bundledGallery, root } from '../bundled';
 
 export interface Result {
@@ -16,43 +21,45 @@ export interface Result {
   readonly err: string;
 }
 
-export interface Program {
-  readonly folder: string;
-  /** Runs the CLI with `folder` as the working directory. */
-  faultline(...args: readonly string[]): Promise<Result>;
-  /** Runs the CLI with text on its standard input. */
-  pipe(input: string | Uint8Array, ...args: readonly string[]): Promise<Result>;
-  remove(): void;
-}
+/** The installation, which is also the working directory. Its path is constant, because the bundle is loaded once. */
+const FOLDER = join(tmpdir(), `faultline-cli-${randomUUID()}`);
+export const pathOf = (name: string): string => join(FOLDER, name);
+export const CLI = pathOf('dist/cli.js');
+
+const ENTRY = `
+if (require.main === module) require('./src/cli/main');
+else module.exports = require('./src/cli/command-line');
+`;
 
 /** Loading extra CA certificates takes Node longer than the CLI runs, and the CLI opens no connections. */
 const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
-/**
- * The tests start hundreds of processes, and compiling the bundle takes half of each. This entry point runs it from
- * V8's code cache, which its first run writes.
- */
-const LAUNCHER = `
-const { existsSync, readFileSync, writeFileSync } = require('node:fs');
-const cache = __dirname + '/bundle.cache';
-const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
-const filename = __dirname + '/bundle.js';
-const script = new (require('node:vm').Script)(readFileSync(filename, 'utf8'), { filename, cachedData });
-if (!cachedData) process.on('exit', () => writeFileSync(cache, script.createCachedData()));
-script.runInThisContext()(require, module, __filename, __dirname);
-`;
+let dist: ReadonlyMap<string, Uint8Array> | undefined;
 
-/** The files of `dist`, which each worker builds once. */
-let built: Promise<ReadonlyMap<string, Uint8Array>> | undefined;
+/** Gives the tests of a file a new installation. */
+export function installProgram(): void {
+  const previous = process.cwd();
+  beforeAll(async () => {
+    for (const path of [
+      'docs',
+      'package.json',
+      ...['api', 'notes', 'puzzles', 'scenarios', 'skills'].map((name) => `media/${name}`),
+    ])
+      copyTree(join(root, path), pathOf(path));
+    if (dist === undefined) dist = await buildDist();
+    else for (const [name, bytes] of dist) file(`dist/${name}`, bytes);
+    process.chdir(FOLDER);
+  });
+  afterAll(() => {
+    process.chdir(previous);
+    rmSync(FOLDER, { recursive: true, force: true });
+  });
+}
 
-async function buildDist(folder: string): Promise<ReadonlyMap<string, Uint8Array>> {
-  const dist = join(folder, 'dist');
+async function buildDist(): Promise<ReadonlyMap<string, Uint8Array>> {
   await build({
-    absWorkingDir: root,
-    entryPoints: ['src/cli/main.ts'],
-    outfile: join(dist, 'bundle.js'),
-    banner: { js: '(function (require, module, __filename, __dirname) {' },
-    footer: { js: '})' },
+    stdin: { contents: ENTRY, resolveDir: root },
+    outfile: CLI,
     supported: { 'dynamic-import': false },
     alias,
     bundle: true,
@@ -63,33 +70,45 @@ async function buildDist(folder: string): Promise<ReadonlyMap<string, Uint8Array
     mainFields: ['module', 'main'],
     logLevel: 'warning',
   });
-  await buildEngine(dist);
-  writeFileSync(join(dist, 'gallery.json'), JSON.stringify(bundledGallery()));
-  writeFileSync(join(dist, 'cli.js'), LAUNCHER);
-  await run(folder, join(dist, 'cli.js'), ['run', 'reply-lost', '--format', 'text']);
-  return new Map(readdirSync(dist).map((name) => [name, readFileSync(join(dist, name))]));
+  await buildEngine(pathOf('dist'));
+  file('dist/gallery.json', JSON.stringify(bundledGallery()));
+  // An export only embeds these files. test/pages runs the real ones.
+  for (const name of ['player.js', 'player.css', 'player-worker.js']) file(`dist/${name}`, '');
+  return new Map(readdirSync(pathOf('dist')).map((name) => [name, readFileSync(pathOf(`dist/${name}`))]));
 }
 
-export async function buildProgram(): Promise<Program> {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-cli-'));
-  const main = join(folder, 'dist', 'cli.js');
-  mkdirSync(join(folder, 'dist'));
-  for (const subfolder of ['api', 'notes', 'puzzles', 'scenarios', 'skills'])
-    cpSync(join(root, 'media', subfolder), join(folder, 'media', subfolder), { recursive: true });
-  cpSync(join(root, 'docs'), join(folder, 'docs'), { recursive: true });
-  cpSync(join(root, 'package.json'), join(folder, 'package.json'));
-  for (const [name, bytes] of await (built ??= buildDist(folder))) writeFileSync(join(folder, 'dist', name), bytes);
-  return {
-    folder,
-    faultline: (...args) => run(folder, main, args),
-    pipe: (input, ...args) => run(folder, main, args, input),
-    remove: () => rmSync(folder, { recursive: true, force: true }),
-  };
+/** Writes a file into the working directory, and returns its name. */
+export function file(name: string, content: string | Uint8Array): string {
+  mkdirSync(dirname(pathOf(name)), { recursive: true });
+  writeFileSync(pathOf(name), content);
+  return name;
 }
 
-function run(folder: string, main: string, args: readonly string[], input: string | Uint8Array = ''): Promise<Result> {
+/** Runs a command in this process. */
+export async function faultline(...args: readonly string[]): Promise<Result> {
+  const { runCommandLine } = createRequire(CLI)(CLI) as typeof CommandLine;
+  const text = { out: '', err: '' };
+  const status = await runCommandLine(args, {
+    out: async (chunk) => void (text.out += chunk),
+    err: (chunk) => void (text.err += chunk),
+  });
+  return { status, ...text };
+}
+
+/** Runs a command in a process of its own, with `input` on its standard input. */
+export function pipe(input: string | Uint8Array, ...args: readonly string[]): Promise<Result> {
+  return runProcess(process.execPath, [CLI, ...args], input);
+}
+
+/** Runs a POSIX shell script in which `faultline` is a command. */
+export function shell(script: string): Promise<Result> {
+  const definition = 'node=$1 cli=$2; faultline() { "$node" "$cli" "$@"; }';
+  return runProcess('sh', ['-c', `${definition}\n${script}`, 'sh', process.execPath, CLI], '');
+}
+
+function runProcess(command: string, args: readonly string[], input: string | Uint8Array): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [main, ...args], { cwd: folder, env: ENV });
+    const child = spawn(command, args, { env: ENV });
     // A command that ignores its standard input may exit before the write.
     child.stdin.on('error', () => {}).end(input);
     let out = '';

@@ -1,35 +1,31 @@
 /** Runs the commands that describe Faultline, and every command and example of the skill for AI assistants. */
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
+import { copyTree } from '../../scripts/shell.mjs';
 import { parseMarkdown } from '../../src/notes/markdown';
 import { root } from '../bundled';
-import { buildProgram } from './program';
-import type { Program } from './program';
+import { faultline, file, installProgram, pathOf } from './program';
 import { fullTest } from '../full-test';
 
 const SKILL = readFileSync(join(root, 'media/skills/faultline/SKILL.md'), 'utf8');
 const MAX_BYTES = 8_192;
 
-let program: Program;
-beforeAll(async () => {
-  program = await buildProgram();
-});
-afterAll(() => program.remove());
+installProgram();
 
 fullTest('every command of the skill works, in its order, and prints at most 8 KB', async () => {
   expect(SKILL.split('\n').length).toBeLessThan(150);
   const trace = gunzipSync(readFileSync(join(root, 'test/fixtures/recorded/checkout-timeout.otlp.jsonl.gz')));
-  writeFileSync(join(program.folder, 'checkout.otlp.json'), trace);
-  cpSync(join(root, 'test/fixtures/clusters/sentinel'), join(program.folder, 'logs'), { recursive: true });
+  file('checkout.otlp.json', trace);
+  copyTree(join(root, 'test/fixtures/clusters/sentinel'), pathOf('logs'));
   let commands = 0;
   for (const { info, content } of parseMarkdown(SKILL).filter(({ type }) => type === 'fence')) {
-    if (info === 'yaml') writeFileSync(join(program.folder, /^# (\S+)/.exec(content)![1]!), content);
+    if (info === 'yaml') writeFileSync(pathOf(/^# (\S+)/.exec(content)![1]!), content);
     for (const line of info === 'sh' ? content.trim().split('\n') : []) {
       const [command, comment] = line.split(' # ');
       const [name, ...args] = command!.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
-      const { status, out, err } = await program.faultline(...args);
+      const { status, out, err } = await faultline(...args);
       expect([name, status], `${line}\n${err}`).toEqual(['faultline', comment?.startsWith('exits with 1') ? 1 : 0]);
       expect(Buffer.byteLength(out), line).toBeLessThan(MAX_BYTES);
       commands++;
@@ -39,16 +35,13 @@ fullTest('every command of the skill works, in its order, and prints at most 8 K
 });
 
 test('prints a section with its subsections only, and names the rest of a long page', { tags: 'slow' }, async () => {
-  const section = (await program.faultline('notes', 'ch8/process-pauses#fencing-tokens')).out;
+  const section = (await faultline('notes', 'ch8/process-pauses#fencing-tokens')).out;
   expect(section.match(/^## .*/gm)).toEqual(['## Fencing tokens']);
-  const [short, all] = [
-    await program.faultline('docs', 'scenarios.md'),
-    await program.faultline('docs', 'scenarios', '--all'),
-  ];
+  const [short, all] = [await faultline('docs', 'scenarios.md'), await faultline('docs', 'scenarios', '--all')];
   expect(all.out).toBe(readFileSync(join(root, 'docs/scenarios.md'), 'utf8'));
   const part = /name a part:\n {2}(scenarios#\S+)/.exec(short.out)![1]!;
-  expect(all.out).toContain((await program.faultline('docs', part, '--all')).out);
-  expect((await program.faultline('notes', '--questions', 'ch8')).out).toMatch(/\*\*Answer\.\*\*[^]*--questions ch8\//);
+  expect(all.out).toContain((await faultline('docs', part, '--all')).out);
+  expect((await faultline('notes', '--questions', 'ch8')).out).toMatch(/\*\*Answer\.\*\*[^]*--questions ch8\//);
 });
 
 test.each([
@@ -58,7 +51,7 @@ test.each([
   [['notes', 'ch8/timeouts#nothing'], 'has no heading'],
   [['new', 'faultline'], 'reserved'],
 ])('refuses %j', async (args, message) => {
-  expect(await program.faultline(...args)).toMatchObject({
+  expect(await faultline(...args)).toMatchObject({
     status: 2,
     out: '',
     err: expect.stringContaining(message) as string,
@@ -66,6 +59,6 @@ test.each([
 });
 
 test('copies the skill into a folder with its name', async () => {
-  await program.faultline('skill', '--out', 'skills');
-  expect(existsSync(join(program.folder, 'skills/faultline/SKILL.md'))).toBe(true);
+  await faultline('skill', '--out', 'skills');
+  expect(existsSync(pathOf('skills/faultline/SKILL.md'))).toBe(true);
 });

@@ -1,35 +1,27 @@
 /** End-to-end tests of `faultline test`, as used in CI. */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { buildProgram } from './program';
-import type { Program } from './program';
+import { beforeAll, expect, test } from 'vitest';
+import { faultline, file, installProgram } from './program';
 
-let program: Program;
-const file = (name: string, text: string): void => {
-  mkdirSync(dirname(join(program.folder, name)), { recursive: true });
-  writeFileSync(join(program.folder, name), text);
-};
+installProgram();
+
 const charge = (expectation: string): string =>
   `faultline: 1\ntitle: One charge\nmodel: request-reply\nworkload: [ { at: 0ms, client: alice, op: charge } ]\nexpect:\n  - ${expectation}\n`;
 
-beforeAll(async () => {
-  program = await buildProgram();
+beforeAll(() => {
   file('all/good.scenario.yaml', charge('holds: charged-at-most-once'));
   file('all/deep/er/bad.scenario.yaml', charge('violated: charged-at-most-once'));
   file('all/node_modules/theirs.scenario.yaml', 'not ours');
 });
-afterAll(() => program.remove());
 
 test('runs all scenarios under a folder and reflects the results in the exit status', { tags: 'slow' }, async () => {
-  const all = await program.faultline('test', 'all');
+  const all = await faultline('test', 'all');
   expect(all.status).toBe(1);
   expect(all.out).toContain('ok    all/good.scenario.yaml: One charge\n');
   expect(all.out).toContain(
     '      violated: charged-at-most-once (all/deep/er/bad.scenario.yaml:6)\n        it is never violated\n',
   );
   expect(all.out).toMatch(/2 scenarios, 2 expectations: 1 met, 1 not met\n$/);
-  expect((await program.faultline('test', 'all/good.scenario.yaml', '--format', 'tap')).status).toBe(0);
+  expect((await faultline('test', 'all/good.scenario.yaml', '--format', 'tap')).status).toBe(0);
 });
 
 test(
@@ -38,12 +30,12 @@ test(
   async () => {
     file('wrong/a.scenario.yaml', 'faultline: 1\ntitle: x\nmodel: rafft\n');
     file('wrong/b.scenario.yaml', charge('holds: charged-at-most-once'));
-    const { status, out, err } = await program.faultline('test', 'wrong', '--format', 'junit');
+    const { status, out, err } = await faultline('test', 'wrong', '--format', 'junit');
     expect([status, err]).toEqual([2, '']);
     expect(out).toContain('tests="2" failures="0" errors="1"');
     expect(out).toContain('did you mean raft?');
-    expect(await program.faultline('test', 'all/node_modules/nothing')).toMatchObject({ status: 2 });
-    expect(await program.faultline('test', '--seeds', 'many')).toMatchObject({
+    expect(await faultline('test', 'all/node_modules/nothing')).toMatchObject({ status: 2 });
+    expect(await faultline('test', '--seeds', 'many')).toMatchObject({
       status: 2,
       err: expect.stringContaining('--seeds must be a number') as string,
     });
@@ -54,7 +46,7 @@ test('--explore reports a counterexample as a failure and prints its scenario', 
   const searched = `${charge('holds: charged-at-most-once')}explore: { faults: 1, only: [lose] }\n`;
   file('searched/naive.scenario.yaml', searched);
   file('searched/keyed.scenario.yaml', `${searched}params: { idempotencyKey: true }\n`);
-  const { status, out } = await program.faultline('test', 'searched', '--explore');
+  const { status, out } = await faultline('test', 'searched', '--explore');
   expect(status).toBe(1);
   expect(out).toContain('ok    searched/keyed.scenario.yaml');
   expect(out).toContain('\n          - lose: { type: Reply, from: shop, to: alice, nth: 1 }\n');
@@ -68,17 +60,17 @@ test.each([
   { tags: 'slow' },
   async (id, option) => {
     const name = `${id}-found.scenario.yaml`;
-    expect(await program.faultline('explore', id, option, '--out', name)).toMatchObject({
+    expect(await faultline('explore', id, option, '--out', name)).toMatchObject({
       status: 1,
       out: expect.stringContaining(`Written: ${name}`) as string,
     });
-    expect((await program.faultline('test', name)).out).toContain('1 met, 0 not met');
+    expect((await faultline('test', name)).out).toContain('1 met, 0 not met');
   },
 );
 
 test('an unfinished search says so, and fails only with --require-complete', { tags: 'slow' }, async () => {
   const args = ['explore', 'raft-failover', '--seconds', '0.01', '--json'];
-  const [lenient, strict] = [await program.faultline(...args), await program.faultline(...args, '--require-complete')];
+  const [lenient, strict] = [await faultline(...args), await faultline(...args, '--require-complete')];
   expect([lenient.status, strict.status]).toEqual([0, 3]);
   expect(JSON.parse(lenient.out)).toMatchObject({ verdict: 'unfinished', complete: false, unfinished: { faults: 1 } });
 });
