@@ -4,7 +4,7 @@ import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../bundled';
-import { CLI, faultline, file, installProgram, pathOf, pipe } from './program';
+import { CLI, ENV, faultline, file, installProgram, pathOf, pipe } from './program';
 import type { Result } from './program';
 import { fullTest } from '../full-test';
 
@@ -747,24 +747,14 @@ describe('top level', { tags: 'slow' }, () => {
   });
 
   it('exits cleanly when stdout is closed early', async () => {
-    const workload = Array.from(
-      { length: 1_500 },
-      (_, i) => `  - { at: ${i}s, client: alice, op: charge, args: { amount: 1 } }`,
-    );
+    // The trace is larger than the buffer of a pipe.
+    const charges = 'op: charge, repeat: { count: 200, every: 1s }';
     const name = file(
       'many.scenario.yaml',
-      [
-        'faultline: 1',
-        'title: Many',
-        'model: request-reply',
-        'params: { balance: 1000000 }',
-        'until: 1h',
-        'workload:',
-        ...workload,
-        '',
-      ].join('\n'),
+      scenario('params: { balance: 1000000 }', 'until: 1h').replace('op: charge', charges),
     );
     const child = spawn(process.execPath, [CLI, 'run', name, '--format', 'jsonl'], {
+      env: ENV,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     let err = '';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { joinPath } from '../../src/cli/paths';
-import { CLI, faultline, file, installProgram, pathOf, pipe, shell } from './program';
+import { CLI, ENV, faultline, file, installProgram, pathOf, pipe, shell } from './program';
 
 installProgram();
 
@@ -28,7 +28,7 @@ describe('input', () => {
 
   it('recognizes a scenario on standard input', async () => {
     const { status, out } = await pipe(FAILING, 'diff', '-', file('same.scenario.yaml', FAILING));
-    expect([status, out]).toEqual([0, expect.stringContaining('The same')]);
+    expect([status, out]).toEqual([0, expect.stringMatching(/^--- <stdin> [^]*The same/)]);
   });
 
   // Creating a symbolic link needs privileges on Windows.
@@ -103,14 +103,15 @@ describe('output', () => {
   }
 
   it('exits with 1 for a failed test if the pipe is closed', async () => {
-    const child = spawn(process.execPath, [CLI, 'test', pathOf(file('a.scenario.yaml', FAILING))]);
+    const child = spawn(process.execPath, [CLI, 'test', file('a.scenario.yaml', FAILING)], { env: ENV });
     child.stdout.destroy();
     expect(await once(child, 'close')).toEqual([1, null]);
   });
 
   it('says if Mermaid cannot hold the whole trace', async () => {
-    const { err } = await pipe(`sequenceDiagram\n${'a->>b: m\n'.repeat(5000)}`, 'convert', '-', '--to', 'mermaid');
-    expect(err).toMatch(/^<stdin>: note: Mermaid accepts .* only [\d,]+ of 5,?000 messages/);
+    const name = file('long.mmd', `sequenceDiagram\n${'a->>b: m\n'.repeat(5000)}`);
+    const { err } = await faultline('convert', name, '--to', 'mermaid');
+    expect(err).toMatch(/^long\.mmd: note: Mermaid accepts .* only [\d,]+ of 5,?000 messages/);
   });
 
   it('locates an inherited expectation in the extended file in JUnit', async () => {

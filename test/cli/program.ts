@@ -32,7 +32,7 @@ else module.exports = require('./src/cli/command-line');
 `;
 
 /** Loading extra CA certificates takes Node longer than the CLI runs, and the CLI opens no connections. */
-const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+export const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
 let dist: ReadonlyMap<string, Uint8Array> | undefined;
 
