@@ -17,7 +17,7 @@ import { recordDelivery, recordLoss } from './sending';
 import type { WorldSpec } from './api/spec';
 import { emitCaused, emitNote, indexOf, isPaused, LimitReached } from './state';
 import type { NodeState, Triggers, WorldState } from './state';
-import { triggeringEvent, isPrevented, NodeCrashed, matchNewEvents } from './triggers';
+import { triggeringEvent, isPrevented, NodeCrashed, matchNewEvents, runAtomically } from './triggers';
 
 const DELIVER_EVENT = KIND.deliver;
 const TIMER_EVENT = KIND.timer;
@@ -101,11 +101,10 @@ export function initialState(
 /** Runs `onStart` of a node that has not run yet. */
 export function startNode(world: WorldState, node: NodeState): void {
   const before = world.current;
-  node.started = true;
   world.current = node.bornAt;
   try {
     if (world.triggers !== undefined) matchNewEvents(world, world.triggers);
-    node.process.setUp?.(node.context);
+    setUp(world, node);
     node.process.onStart?.(node.context);
   } catch (error) {
     endHandler(world, node, 'onStart', error);
@@ -118,18 +117,24 @@ export function runRestart(world: WorldState, node: NodeState, cause: number): v
   const { process } = node;
   // The current event is restored afterwards, because the handler that powered this node on continues.
   const before = world.current;
-  const isFirst = !node.started;
-  node.started = true;
   world.current = cause;
   try {
     if (world.triggers !== undefined) matchNewEvents(world, world.triggers);
-    if (isFirst) process.setUp?.(node.context);
+    if (!node.started) setUp(world, node);
     if (process.onRestart !== undefined) process.onRestart(node.context);
     else process.onStart?.(node.context);
   } catch (error) {
     endHandler(world, node, process.onRestart === undefined ? 'onStart' : 'onRestart', error);
   }
   world.current = before;
+}
+
+/** Loads a node's initial data completely. After a crash before that, the restart loads it. */
+function setUp(world: WorldState, node: NodeState): void {
+  runAtomically(world, () => {
+    node.process.setUp?.(node.context);
+    node.started = true;
+  });
 }
 
 /** Builds the detail of an `invoke` event: `key` is a separate field, and a lone `value` argument is unwrapped. */

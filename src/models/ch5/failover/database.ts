@@ -18,10 +18,8 @@ export const database: Process<DatabaseState, Params, Messages> = {
 
   setUp(ctx) {
     const [first] = ctx.nodes('database');
-    ctx.atomically(() => {
-      ctx.set({ epoch: 1, leader: first! });
-      ctx.set({ role: ctx.self === first ? 'leader' : 'follower' });
-    });
+    ctx.set({ epoch: 1, leader: first! });
+    ctx.set({ role: ctx.self === first ? 'leader' : 'follower' });
   },
 
   onStart: (ctx) => ctx.become(ctx.state.role),

@@ -1,4 +1,5 @@
 /** Guarantees for offline edits: none is lost or applied twice, and the devices converge. */
+import { deepEqual } from '../../../base/plain';
 import type { Invariant, WorldView } from '../../../kernel/api/model';
 import { visibleFields } from './merge';
 import { byChangeId } from './state';
@@ -40,7 +41,7 @@ const devicesAgree: Invariant = {
       const device = state as DeviceState;
       if (!isSynced(device, view)) continue;
       const differing = Object.keys(notes).find(
-        (name) => JSON.stringify(visibleFields(device.notes[name])) !== JSON.stringify(visibleFields(notes[name])),
+        (name) => !deepEqual(visibleFields(device.notes[name]), visibleFields(notes[name])),
       );
       if (differing !== undefined)
         return {
