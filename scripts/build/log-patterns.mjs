@@ -30,7 +30,7 @@ write('media/schema/log-patterns.schema.json', {
 function write(path, value) {
   const [target, generated] = [join(root, path), `${JSON.stringify(value, null, 1)}\n`];
   if (existsSync(target) && readFileSync(target, 'utf8') === generated) say(`${path} is up to date.`);
-  else if (process.argv.includes('--check')) fail(`${path} is out of date: run \`npm run schema\`.`);
+  else if (process.argv.includes('--check')) fail(`${path} is out of date: run \`npm run registry\`.`);
   else {
     writeFileSync(target, generated);
     say(`Wrote ${path}.`);

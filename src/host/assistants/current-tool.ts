@@ -1,6 +1,5 @@
 /** `faultline_current`, the read-only tool that tells an AI assistant what the open diagram shows. */
-import { LanguageModelTextPart, LanguageModelToolResult, lm } from 'vscode';
-import type { Disposable } from 'vscode';
+import { Disposable, LanguageModelTextPart, LanguageModelToolResult, lm } from 'vscode';
 import type { Host } from '../host';
 import { SCENARIO_EDITOR } from '../open';
 import type { View } from '../view/views';
@@ -8,6 +7,8 @@ import type { TerminalCommand } from './terminal-command';
 
 /** The web host has no `command`. */
 export function registerCurrentTool(host: Host, command?: TerminalCommand): Disposable {
+  // Some editors that are based on VS Code lack this API.
+  if ((lm as Partial<typeof lm> | undefined)?.registerTool === undefined) return Disposable.from();
   // A click into the chat leaves the diagram visible, but it may no longer be the active editor.
   const currentView = (): View | undefined =>
     host.views.active() ?? [...host.views.all].find(({ panel }) => panel.visible);

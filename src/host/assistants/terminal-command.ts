@@ -1,4 +1,9 @@
-/** Puts the `faultline` command on the path of VS Code's terminals. Needs the Node host. */
+/**
+ * Puts the `faultline` command on the path of VS Code's terminals. Needs the Node host.
+ *
+ * This is the reason for `onStartupFinished`: VS Code stores these variables per workspace, so a new folder has none,
+ * and after an update the launcher names the folder of the previous version.
+ */
 import { Disposable, Uri, workspace } from 'vscode';
 import type { ExtensionContext } from 'vscode';
 import { readText } from '../files';
@@ -50,6 +55,9 @@ export function registerTerminalCommand(
     }
     variables.description = 'Adds the `faultline` command.';
     variables.append('PATH', `${system.platform === 'win32' ? ';' : ':'}${folder.fsPath}`);
-    return Uri.joinPath(folder, launchers[0]!.name).fsPath;
+    const command = Uri.joinPath(folder, launchers[0]!.name).fsPath;
+    // A login shell on Debian resets `PATH`.
+    variables.replace('FAULTLINE_COMMAND', command);
+    return command;
   }
 }
