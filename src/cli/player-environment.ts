@@ -1,7 +1,7 @@
 /** File access for `faultline export`. An address is a file path. */
 import { webcrypto } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { runToEnd } from '../base/job';
 import { decodeFileText } from '../formats/io/normalize';
 import { MODELS } from '../models/registry';
@@ -27,23 +27,31 @@ import { draftWithOverrides } from './read-scenarios';
 
 const BUNDLED = 'faultline:/';
 
+/** The root of the project is the working directory or, for a file that is not found there, the folder of the input. */
 export function playerEnvironment(args: Args): Environment & DocumentHost {
+  const roots = ['.', isFolder(args.files[0]!) ? args.files[0]! : dirname(args.files[0]!)];
   return {
     gallery: gallery(),
     bundled: bundledPath,
     linked(path, from) {
       if (path.startsWith(BUNDLED)) return bundledPath(`media/${path.slice(BUNDLED.length)}`);
       // A leading slash is the root of the project, as in the editor.
-      return path.startsWith('/') ? joinPath('.', path) : joinPath(dirname(from), path);
+      if (!path.startsWith('/')) return joinPath(dirname(from), path);
+      return joinPath(roots.find((root) => existsSync(join(root, path))) ?? '.', path);
     },
+    isOutside: (path, document) =>
+      [dirname(document), bundledPath('media')].every(
+        (folder) => !realpathSync(path).startsWith(join(realpathSync(folder), sep)),
+      ),
     nameOf: (path) => basename(resolve(path)),
     list: async (path) =>
       isFolder(path)
         ? readdirSync(path).flatMap((name) => (isFolder(join(path, name)) ? [] : [joinPath(path, name)]))
         : undefined,
     readText: async (path) => decodeFileText(readBytes(path)),
-    readBytes: async (path) => readBytes(path),
-    loadRun: (path) => loadRun(path, args),
+    readBytes: async (path, maxBytes) =>
+      existsSync(path) && statSync(path).size > maxBytes ? undefined : readBytes(path),
+    loadRun: (path) => loadRun(path, args, roots),
     complete: async (job) => runToEnd(job),
     readBuilt: async (name) => readFileSync(join(__dirname, name), 'utf8'),
     sha256: (bytes) => webcrypto.subtle.digest('SHA-256', bytes),
@@ -62,7 +70,7 @@ function readBytes(path: string): Uint8Array {
   }
 }
 
-async function loadRun(path: string, args: Args): Promise<LoadedRun> {
+async function loadRun(path: string, args: Args, roots: readonly string[]): Promise<LoadedRun> {
   const bundled = gallery().scenarios.find((each) => bundledPath(each.path) === path);
   // By its id, a bundled scenario may extend the other bundled ones.
   const name = bundled === undefined || existsSync(bundled.id) ? path : bundled.id;
@@ -77,7 +85,9 @@ async function loadRun(path: string, args: Args): Promise<LoadedRun> {
   const { trace, source, notes: missing } = run;
   if (draft !== undefined && source!.overrides.length > 0) return whatIfRun(draft, runName(basename(path)));
   const link = bundled === undefined ? basename(path) : bundled.path.replace('media/', BUNDLED);
-  const own = sideNotesOf(bundled === undefined ? path : basename(path), link).map((note) => pinSideNote(note, trace));
+  const places = bundled === undefined ? [path] : roots.map((root) => join(root, basename(path)));
+  const written = places.map((place) => sideNotesOf(place, link)).find((notes) => notes.length > 0) ?? [];
+  const own = written.map((note) => pinSideNote(note, trace));
   if (draft === undefined) return { trace, missing, notes: own };
   return { trace, draft, notes: [...pinNotes(draft.scenario, trace).notes, ...own] };
 }

@@ -1,6 +1,6 @@
 /**
- * The shared Markdown parser for notes. It produces tokens, never HTML, and treats tags as text. Links are validated
- * later, when tokens become blocks, so that a rejected link still shows its text.
+ * The shared Markdown parser for notes, with the syntax of VS Code's preview. It produces tokens, never HTML. Links are
+ * validated later, when tokens become blocks, so that a rejected link still shows its text.
  */
 import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
@@ -8,9 +8,29 @@ import type { Token } from 'markdown-it';
 /** Maximum nesting depth of quotes and lists. Deeper content is dropped. */
 export const MAX_NESTING = 24;
 
-const parser = new MarkdownIt({ html: false, linkify: false, typographer: false, maxNesting: MAX_NESTING });
+const FORMULA = /\$\$([^$]+)\$\$|(?<![\w$])\$([^$]+)\$(?![\w$])/y;
+
+const parser = new MarkdownIt({ html: true, linkify: true, maxNesting: MAX_NESTING });
 parser.validateLink = () => true;
+// A file name such as `notes.md` would be read as a domain.
+parser.linkify.set({ fuzzyLink: false });
+// A formula is shown as code, so that its `*`, `_` and `\` are kept.
+parser.inline.ruler.after('escape', 'formula', (state, isSilent) => {
+  FORMULA.lastIndex = state.pos;
+  const match = FORMULA.exec(state.src);
+  if (match === null || FORMULA.lastIndex > state.posMax) return false;
+  state.pos = FORMULA.lastIndex;
+  if (!isSilent) state.push('code_inline', 'code', 0).content = (match[1] ?? match[2]!).trim();
+  return true;
+});
+
+const htmlParser = new MarkdownIt('zero', { html: true }).enable(['html_inline', 'entity']);
 
 export function parseMarkdown(text: string): Token[] {
   return parser.parse(text, {});
+}
+
+/** Splits HTML into tokens for its tags and its decoded text. */
+export function parseHtml(html: string): Token[] {
+  return htmlParser.parseInline(html, {})[0]!.children ?? [];
 }

@@ -5,7 +5,7 @@ import { readPage } from './pages';
 export function markdownBlocks(text: string): readonly Block[] | undefined {
   const { blocks } = readPage('', text);
   const [first, ...rest] = blocks;
-  if (first === undefined) return undefined;
-  const isPlain = rest.length === 0 && first.kind === 'paragraph' && first.inline.every(({ kind }) => kind === 'text');
-  return isPlain ? undefined : blocks;
+  const [only, ...others] = first?.kind === 'paragraph' && rest.length === 0 ? first.inline : [];
+  const isPlain = only?.kind === 'text' && others.length === 0 && only.text === text.trim().replace(/\s*\n\s*/g, ' ');
+  return isPlain || text.trim() === '' ? undefined : blocks;
 }

@@ -1,23 +1,28 @@
 /**
  * Converts a note to blocks, which the view renders as DOM elements.
  *
- * Nothing is ever treated as HTML: tags stay text, an image becomes its alt text, and a link that is neither https nor
- * relative becomes its text. An untrusted page therefore cannot run code or load resources.
+ * Blocks contain no HTML, and a link that is neither https nor relative becomes its text. An untrusted page therefore
+ * cannot run code or load resources.
  */
 import type { Token } from 'markdown-it';
 import type { Block, Inline, NotePage } from '../rpc/messages';
 import { anchorMaker, headingTitle } from './anchors';
+import { closedTagsOf, inlineText, readInline } from './inline';
+import type { InlineContext } from './inline';
 import { isSafeHref } from './links';
-import { MAX_NESTING, parseMarkdown } from './markdown';
+import { MAX_NESTING, parseHtml, parseMarkdown } from './markdown';
 import { asQuestion } from './questions';
 
 /** Maximum number of characters parsed. A longer page is truncated, with a notice. */
 export const MAX_PAGE_CHARS = 200_000;
 
-/** Parses the Markdown of `page` (`chapter/page`). Never fails. */
-export function readPage(page: string, text: string): NotePage {
+/** Parses the Markdown of `page` (`chapter/page`). Never fails. A caller that passes `keepsLink` validates the links itself. */
+export function readPage(page: string, text: string, keepsLink = isSafeHref): NotePage {
+  const markdown = text.slice(0, MAX_PAGE_CHARS);
   const blocks = readBlocks({
-    tokens: parseMarkdown(text.slice(0, MAX_PAGE_CHARS)),
+    tokens: parseMarkdown(markdown),
+    keepsLink,
+    closedTags: closedTagsOf(markdown),
     at: 0,
     anchor: anchorMaker(),
     page,
@@ -29,12 +34,7 @@ export function readPage(page: string, text: string): NotePage {
   return { page, title: title ? inlineText(title.inline) : page, blocks };
 }
 
-/** Returns inline content as plain text. */
-export function inlineText(inline: readonly Inline[]): string {
-  return inline.map((part) => ('text' in part ? part.text : 'inline' in part ? inlineText(part.inline) : ' ')).join('');
-}
-
-interface Reader {
+interface Reader extends InlineContext {
   readonly tokens: readonly Token[];
   at: number;
   readonly anchor: (title: string) => string;
@@ -49,8 +49,9 @@ function readBlocks(reader: Reader): Block[] {
   const blocks: Block[] = [];
   for (let token = reader.tokens[reader.at]; token && token.nesting >= 0; token = reader.tokens[reader.at]) {
     reader.at += 1;
+    const wasHidden = reader.hiddenBy !== undefined;
     const block = readBlock(reader, token);
-    if (block) blocks.push(block);
+    if (block && !(wasHidden && reader.hiddenBy !== undefined)) blocks.push(block);
   }
   return blocks;
 }
@@ -66,14 +67,16 @@ function readBlock(reader: Reader, token: Token): Block | undefined {
         kind: 'heading',
         level: Number(token.tag.slice(1)),
         anchor: reader.section,
-        inline: readInline(inline?.children ?? []),
+        inline: readInline(inline?.children ?? [], reader),
       };
     }
     case 'paragraph_open': {
       const inline = reader.tokens[reader.at];
       reader.at += 2;
-      return { kind: 'paragraph', inline: readInline(inline?.children ?? []) };
+      return readParagraph(reader, inline?.children ?? []);
     }
+    case 'html_block':
+      return readHtml(reader, token.content);
     case 'fence':
     case 'code_block':
       return { kind: 'code', language: token.info.trim().split(/\s/, 1)[0] ?? '', text: token.content };
@@ -120,7 +123,7 @@ function readTable(reader: Reader): Block {
   let head = 0;
   for (let token = reader.tokens[reader.at]; token && token.type !== 'table_close'; token = reader.tokens[reader.at]) {
     if (token.type === 'tr_open') rows.push([]);
-    else if (token.type === 'inline') rows.at(-1)?.push(readInline(token.children ?? []));
+    else if (token.type === 'inline') rows.at(-1)?.push(readInline(token.children ?? [], reader));
     else if (token.type === 'thead_close') head = rows.length;
     reader.at += 1;
   }
@@ -128,58 +131,16 @@ function readTable(reader: Reader): Block {
   return { kind: 'table', head: rows[head - 1] ?? [], rows: rows.slice(head) };
 }
 
-function readInline(tokens: readonly Token[]): Inline[] {
-  return readInlineFrom(tokens, { at: 0 });
+function readParagraph(reader: Reader, tokens: readonly Token[]): Block | undefined {
+  const inline = readInline(tokens, reader);
+  return inline.length === 0 ? undefined : { kind: 'paragraph', inline };
 }
 
-function readInlineFrom(tokens: readonly Token[], cursor: { at: number }): Inline[] {
-  const parts: Inline[] = [];
-  const addText = (text: string): void => {
-    const last = parts.at(-1);
-    if (text === '') return;
-    if (last?.kind === 'text') parts[parts.length - 1] = { kind: 'text', text: last.text + text };
-    else parts.push({ kind: 'text', text });
-  };
-  for (let token = tokens[cursor.at]; token && token.nesting >= 0; token = tokens[cursor.at]) {
-    cursor.at += 1;
-    switch (token.type) {
-      case 'code_inline':
-        parts.push({ kind: 'code', text: token.content });
-        break;
-      case 'softbreak':
-        addText(' ');
-        break;
-      case 'hardbreak':
-        parts.push({ kind: 'break' });
-        break;
-      case 'image':
-        addText(altText(token));
-        break;
-      case 'strong_open':
-      case 'em_open':
-      case 'link_open':
-      case 's_open': {
-        const inline = readInlineFrom(tokens, cursor);
-        cursor.at += 1;
-        parts.push(...wrapInline(token, inline));
-        break;
-      }
-      default:
-        addText(token.content);
-    }
-  }
-  return parts;
-}
-
-function wrapInline(open: Token, inline: readonly Inline[]): readonly Inline[] {
-  if (open.type === 'strong_open') return [{ kind: 'strong', inline }];
-  if (open.type === 'em_open') return [{ kind: 'emphasis', inline }];
-  const href = open.type === 'link_open' ? String(open.attrGet('href') ?? '') : '';
-  return isSafeHref(href) ? [{ kind: 'link', href, inline }] : inline;
-}
-
-function altText(image: Token): string {
-  return inlineText(readInline(image.children ?? []));
+function readHtml(reader: Reader, source: string): Block | undefined {
+  // A comment that is not closed ends with its block.
+  const html = source.replace(/<!--.*?(?:-->|$)/gs, '');
+  if (!/^\s*<pre[\s>]/i.test(html)) return readParagraph(reader, parseHtml(html.replace(/\s+/g, ' ').trim()));
+  return { kind: 'code', language: '', text: inlineText(readInline(parseHtml(html), reader)) };
 }
 
 function paragraph(text: string): Block {

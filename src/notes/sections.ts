@@ -4,7 +4,8 @@
  */
 import type { Block } from '../rpc/messages';
 import { hrefsOf, puzzleIdOf } from './links';
-import { inlineText, readPage } from './pages';
+import { inlineText } from './inline';
+import { readPage } from './pages';
 
 export interface Section {
   readonly anchor: string;

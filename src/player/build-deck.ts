@@ -2,9 +2,10 @@
 import { CHAPTERS } from '../notes/chapters';
 import { currentAnchor } from '../notes/moved-anchors';
 import { runName } from '../notes/own/run-name';
-import { inlineText, readPage } from '../notes/pages';
+import { inlineText } from '../notes/inline';
+import { readPage } from '../notes/pages';
 import { pathOf } from '../notes/paths';
-import { blocksHtml } from '../notes/study/blocks';
+import { blocksHtml } from './blocks-html';
 import type { Article, Deck, Page } from './deck';
 import type { Environment } from './environment';
 import { addMarkdown } from './markdown-pages';
@@ -31,7 +32,7 @@ const DATA_FILE = /\.(?:json|ndjson|log|txt|pb|gz|zst)$/i;
 
 export async function buildDeck(input: DeckInput, environment: Environment, hasWhatIfs = true): Promise<BuiltDeck> {
   const list = createPageList(environment, hasWhatIfs);
-  const warnings: string[] = [];
+  const { warnings } = list;
   const [subtitle = '', chapterTitle] = 'chapter' in input ? CHAPTERS.get(input.chapter)! : [];
   const inputs =
     'chapter' in input

@@ -29,6 +29,12 @@ export interface Page {
   readonly html: Html;
   /** Sentences about what the page omits. */
   readonly omissions: readonly string[];
+  /** The page continues the text of an earlier page, so the contents omit it. */
+  readonly isContinued?: boolean;
+  /** The page is part of a section that an earlier page begins, so the contents indent it. */
+  readonly isNested?: boolean;
+  /** The anchors of the document's headings that lead to this page. */
+  readonly anchors?: readonly string[];
   readonly run?: Run;
   readonly timeline?: TimelineSteps;
 }
@@ -89,8 +95,6 @@ export interface WhatIfBase {
 export interface WhatIfRequest {
   readonly scenario: string;
   readonly gesture: Gesture;
-  /** The notes of the run before the change. A note is kept if its event still occurs. */
-  readonly notes: readonly Note[];
 }
 export type WhatIfResponse = { readonly run: Run } | { readonly refusal: string };
 

@@ -24,11 +24,14 @@ export interface Environment {
   bundled(path: string): string;
   /** Resolves the path of a link in the file `from`. */
   linked(path: string, from: string): string;
+  /** Whether a file is neither bundled nor in or below the folder of `document`. */
+  isOutside(address: string, document: string): boolean;
   nameOf(address: string): string;
   /** Resolves to the addresses of a folder's files, or to undefined for a file. */
   list(address: string): Promise<readonly string[] | undefined>;
   readText(address: string): Promise<string>;
-  readBytes(address: string): Promise<Uint8Array>;
+  /** Resolves to undefined, without reading, if the file is larger than `maxBytes`. */
+  readBytes(address: string, maxBytes: number): Promise<Uint8Array | undefined>;
   loadRun(address: string): Promise<LoadedRun>;
   /** Runs a job to its end. It may reject to cancel the export. */
   complete<T>(job: Generator<void, T>): Promise<T>;

@@ -8,48 +8,64 @@ import { paragraphHtml } from './html';
 import { openRun } from './open-run';
 
 const WIDTH_PX = 480;
+const SIDE_PX = 320;
 
+/** The folded answer of a question in a text. */
+const FOLDED_ANSWER = /<details><summary>Answer<\/summary>((?:(?!<details>).)*?)<\/details>/gs;
+
+/** The questions are numbered, and their answers follow the last page. */
 export function* handoutOf({ title, pages }: Deck): Generator<void, Html> {
-  let html = `<h1>${htmlText(title)}</h1>`;
+  const answers: Html[] = [];
+  const addAnswer = (answer: Html): Html => `<p><small>See answer ${answers.push(answer)} at the end.</small></p>`;
+  let html = pages[0]?.title === title ? '' : `<h1>${htmlText(title)}</h1>`;
   for (const page of pages) {
-    html += pageHtml(page);
+    html += pageHtml(page, addAnswer);
     yield;
   }
-  return html;
+  const items = answers.map((answer) => `<li>${answer}</li>`).join('');
+  return items === '' ? html : `${html}<section class="p-answers"><h2>Answers</h2><ol>${items}</ol></section>`;
 }
 
-function pageHtml({ title, html, omissions, run, timeline }: Page): Html {
-  const body = timeline ? timelineHtml(timeline) + html : html + (run ? runHtml(run) : '');
-  return `<section><h2>${htmlText(title)}</h2>${body}${omissions.map(paragraphHtml).join('')}</section>\n`;
+/** Stores an answer, and returns the reference to it. */
+type AddAnswer = (answer: Html) => Html;
+
+function pageHtml({ title, html, omissions, run, timeline, isContinued }: Page, addAnswer: AddAnswer): Html {
+  const text = html.replace(FOLDED_ANSWER, (_, answer: Html) => addAnswer(answer));
+  const body = timeline ? timelineHtml(timeline) + text : text + (run ? runHtml(run, addAnswer) : '');
+  const heading = isContinued ? '' : `<h2>${htmlText(title)}</h2>`;
+  return `<section>${heading}${body}${omissions.map(paragraphHtml).join('')}</section>\n`;
 }
 
-function runHtml(run: Run): Html {
+function runHtml(run: Run, addAnswer: AddAnswer): Html {
   const open = openRun(run, WIDTH_PX);
   const { widthPx, heightPx, steps } = open;
   const { under, over } = open.draw(steps.length - 1);
   const diagram = `${open.heads([])}<g transform="translate(0 ${HEADS_PX})">${under}${over}</g>`;
-  const blockHtml = (name: string, block: FigureBlock | undefined): Html =>
-    block === undefined || block.heightPx === 0 ? '' : svgHtml(name, WIDTH_PX, block.heightPx, block.draw(0));
+  const blockHtml = (name: string, block: FigureBlock | undefined, blockPx: number): Html =>
+    block === undefined || block.heightPx === 0 ? '' : svgHtml(name, blockPx, block.heightPx, block.draw(0));
+  const timeHtml = (step: number): Html => `<p><b>${htmlText(steps[step]!.time || open.captionOf(step))}</b></p>`;
   const notes = run.notes
     .toSorted((a, b) => a.event - b.event)
-    .map((note) => {
-      const step = open.stepOfNote(note);
-      const place = note.event < 0 ? '' : [steps[step]!.time, open.captionOf(step)].filter(Boolean).join(': ');
-      return `<div class="p-note">${place === '' ? '' : `<p><b>${htmlText(place)}</b></p>`}${note.html}</div>`;
-    });
-  return [
-    blockHtml('Overview', open.panels(WIDTH_PX)),
+    .map((note) => `<div class="p-note">${note.event < 0 ? '' : timeHtml(open.stepOfNote(note))}${note.html}</div>`);
+  const questions = run.questions.map(
+    (question) => timeHtml(open.stepOfQuestion(question)) + questionHtml(question, addAnswer),
+  );
+  const pictures = [
     svgHtml('Space-time diagram', widthPx, heightPx + HEADS_PX, diagram),
     paragraphHtml(open.lanesRemark),
-    blockHtml('State at the end', open.figures(steps.length - 1, WIDTH_PX, false)),
+  ];
+  const words = [
+    ...questions.map((question) => `<blockquote>${question}</blockquote>`),
     ...notes,
-    ...run.questions.map(questionHtml),
-  ].join('');
+    blockHtml('State at the end', open.figures(steps.length - 1, SIDE_PX, false), SIDE_PX),
+  ];
+  const overview = blockHtml('Overview', open.panels(WIDTH_PX), WIDTH_PX);
+  return `<div class="p-sheet"><div>${pictures.join('')}</div><div>${words.join('')}${overview}</div></div>`;
 }
 
-function questionHtml({ ask, choices }: Question): Html {
-  const items = choices.map(({ html, right, reason }) => `<li>${right ? `<b>✓ ${html}</b>${reason}` : html}</li>`);
-  return `<blockquote>${ask}<ol>${items.join('')}</ol></blockquote>`;
+function questionHtml({ ask, choices }: Question, addAnswer: AddAnswer): Html {
+  const answer = choices.map(({ html, right, reason }) => (right ? `<p><b>${html}</b></p>${reason}` : ''));
+  return `${ask}<ol>${choices.map(({ html }) => `<li>${html}</li>`).join('')}</ol>${addAnswer(answer.join(''))}`;
 }
 
 function timelineHtml({ heads, headsPx, widthPx, heightPx, steps }: TimelineSteps): Html {

@@ -4,37 +4,39 @@ import type { Problem } from '../base/problem';
 import { formatById } from '../formats/formats';
 import { MODELS } from '../models/registry';
 import { slugOf } from '../notes/anchors';
-import { htmlText } from '../notes/html-text';
 import { parseBlock, resolveBlockRange } from '../notes/own/block';
-import { scenarioOfPicture } from '../notes/own/inserted-picture';
 import { locate, parseRunLocation } from '../notes/own/location';
 import { pinNotes } from '../notes/own/pins';
-import { MAX_PAGE_CHARS } from '../notes/pages';
-import { blocksHtml, inlineHtml } from '../notes/study/blocks';
+import { MAX_PAGE_CHARS, readPage } from '../notes/pages';
 import { openDraft } from '../scenario/edit/draft';
 import { parseDestination } from '../trace/find/go-to';
 import type { Trace } from '../trace/trace';
+import { blocksHtml, inlineHtml, leavesHtml } from './blocks-html';
+import type { Targets } from './blocks-html';
 import type { Html, Note, Question } from './deck';
 import { PageError } from './embed-run';
 import type { LoadedRun } from './environment';
-import { base64Of, paragraphHtml } from './html';
-import { localPathOf, outlineOf } from './outline';
-import type { Image, RunReference, Section, WrittenPrediction } from './outline';
+import { paragraphHtml } from './html';
+import { leavesOf } from './leaves';
+import { outlineOf } from './outline';
+import type { RunReference, Section, WrittenPrediction } from './outline';
 import type { PageList } from './page-list';
+import { paginate } from './paginate';
+import { loadPictures } from './pictures';
 import type { RunPageOptions } from './run-page';
 import { runWithinBudget } from './what-if';
 
-/** A longer text gets a page of its own, before its diagram. */
-const MAX_INTRO_CHARS = 400;
-const MAX_IMAGE_MB = 5;
-const IMAGE_TYPES = new Map([
-  ['png', 'png'],
-  ['jpg', 'jpeg'],
-  ['jpeg', 'jpeg'],
-  ['gif', 'gif'],
-  ['webp', 'webp'],
-  ['svg', 'svg+xml'],
-]);
+const FRONT_MATTER = /^---[ \t]*\r?\n(?:.*?\n)??(?:---|\.\.\.)[ \t]*(?:\r?\n|$)/s;
+
+interface Document {
+  readonly list: PageList;
+  readonly file: string;
+  readonly targets: Targets;
+  /** The paths of the embedded files that are outside the document's folder. */
+  readonly outside: Set<string>;
+  /** The anchors of the headings that have no page yet. */
+  readonly anchors: string[];
+}
 
 /** A run of a document. `address` is absent if its text is in the document. */
 interface Embedded extends Pick<RunPageOptions, 'part' | 'start'> {
@@ -46,66 +48,65 @@ interface Embedded extends Pick<RunPageOptions, 'part' | 'start'> {
 /** Adds the pages of a document, and returns its title. */
 export async function addMarkdown(list: PageList, file: string): Promise<string> {
   const { environment } = list;
-  const name = environment.nameOf(file).replace(/\.\w+$/, '');
+  const fileName = environment.nameOf(file);
   const markdown = await environment.readText(file);
   if (markdown.length > MAX_PAGE_CHARS)
     throw new PageError(`the file has ${grouped(markdown.length)} characters; the limit is ${grouped(MAX_PAGE_CHARS)}`);
-  const sections = outlineOf(markdown);
-  for (const section of sections) await addSection(list, file, section, section.title || name);
+  const leaves = leavesOf(readPage('', markdown.replace(/^\uFEFF/, '').replace(FRONT_MATTER, ''), () => true).blocks);
+  const { pictures, outside, problems } = await loadPictures(environment, file, leaves);
+  const anchors = new Set(leaves.flatMap(({ block }) => (block.kind === 'heading' ? [block.anchor] : [])));
+  const document = { list, file, targets: { pictures, anchors }, outside, anchors: [] };
+  const name = fileName.replace(/\.\w+$/, '');
+  const sections = outlineOf(leaves, pictures);
+  for (const section of sections) await addSection(document, section, section.title || name);
+  const disclosure = `The export contains files from outside the folder of ${fileName}: ${[...outside].join(', ')}.`;
+  list.warnings.push(...(outside.size > 0 ? [disclosure] : []), ...problems);
   return sections.find(({ title }) => title !== '')?.title ?? name;
 }
 
-async function addSection(list: PageList, file: string, section: Section, title: string): Promise<void> {
-  const { text, predictions } = section;
-  const omissions: string[] = [];
-  let html = '';
-  for (const block of text) {
-    html += block.kind === 'image' ? await imageHtml(list, file, block, omissions) : blocksHtml([block]);
-    if (block.kind === 'code' && block.language === 'mermaid')
-      omissions.push('A Mermaid diagram is shown as its source, because only sequence diagrams are drawn.');
-  }
-  const asked = [...new Set(predictions.map(({ path }) => path))];
-  const runs: RunReference[] = [
-    ...section.runs,
-    ...(section.runs.length > 0 ? [] : asked.map((path) => ({ kind: 'link' as const, path, fragment: '' }))),
-  ];
-  const isPlain = omissions.length === 0 && text.every(({ kind }) => kind !== 'question' && kind !== 'image');
-  const isIntro = runs.length > 0 && isPlain && html.length <= MAX_INTRO_CHARS;
-  if (text.length > 0 && !isIntro) list.add({ id: slugOf(title), title, html, omissions });
-
-  const open = new Set(predictions);
-  const addRun = (reference: RunReference, isFirst: boolean): Promise<void> =>
+async function addSection(document: Document, section: Section, sectionTitle: string): Promise<void> {
+  const { list, file, targets, anchors } = document;
+  const unasked = new Set(section.predictions);
+  const addRun = (reference: RunReference, title: string, intro: Html, heading?: string): Promise<void> =>
     list.attempt(title, async () => {
-      const { loaded, address, caption = '', ...range } = await load(list, file, reference);
-      const own = predictions.filter(({ path }) => list.environment.linked(path, file) === address);
-      for (const prediction of own) open.delete(prediction);
-      const notes = [isFirst && isIntro ? html : '', paragraphHtml(caption)].flatMap((each): Note[] =>
-        each === '' ? [] : [{ event: -1, html: each }],
-      );
-      const questions = own.map((prediction) => questionOf(prediction, loaded.trace));
-      const heading = isFirst && section.title !== '' ? title : undefined;
+      const { loaded, address, caption = reference.caption ?? '', ...range } = await load(document, reference);
+      const own = section.predictions.filter(({ path }) => list.environment.linked(path, file) === address);
+      for (const prediction of own) unasked.delete(prediction);
+      const texts = [intro, caption === loaded.trace.header.title ? '' : paragraphHtml(caption)];
+      const notes = texts.flatMap((html): Note[] => (html === '' ? [] : [{ event: -1, html }]));
+      const questions = own.map((prediction) => questionOf(prediction, loaded.trace, targets));
       await list.addRun(loaded, address, { ...range, notes, questions }, heading);
     });
-  for (const [k, reference] of runs.entries()) await addRun(reference, k === 0);
-  for (const prediction of section.runs.length > 0 ? open : [])
-    await addRun({ kind: 'link', path: prediction.path, fragment: '' }, false);
+
+  anchors.push(...section.anchors);
+  for (const [k, slide] of paginate(section.content, sectionTitle, targets.pictures).entries()) {
+    const { title, leaves, run, isContinued } = slide;
+    const html = leavesHtml(leaves, targets);
+    const hasMermaid = leaves.some(({ block }) => block.kind === 'code' && block.language === 'mermaid');
+    const omissions = hasMermaid
+      ? ['A Mermaid diagram is shown as its source, because only sequence diagrams are drawn.']
+      : [];
+    if (run === undefined) list.add({ id: slugOf(title), title, html, omissions, isContinued });
+    else await addRun(run, title, html, isContinued || (k === 0 && section.title === '') ? undefined : title);
+    const headings = [...anchors.splice(0), ...slide.anchors];
+    list.pages.push({ ...list.pages.pop()!, isNested: k > 0, anchors: headings });
+  }
+  for (const { path } of unasked) await addRun({ kind: 'link', path, fragment: '' }, sectionTitle, '');
 }
 
-async function load(list: PageList, file: string, reference: RunReference): Promise<Embedded> {
+async function load({ list, file, outside }: Document, reference: RunReference): Promise<Embedded> {
   const { environment } = list;
   const loadLinked = async (path: string, from = file): Promise<Embedded> => {
     const address = environment.linked(path, from);
-    return { address, loaded: await list.load(address) };
+    const loaded = await list.load(address);
+    if (environment.isOutside(address, file)) outside.add(path);
+    return { address, loaded };
   };
   switch (reference.kind) {
     case 'mermaid':
       return { loaded: readMermaid(reference.text) };
-    case 'picture': {
-      const picture = environment.linked(reference.path, file);
-      const path = scenarioOfPicture(await environment.readText(picture));
-      if (path === undefined) throw new PageError(`${reference.path} names no scenario`);
-      return loadLinked(path, picture);
-    }
+    case 'picture':
+      return loadLinked(reference.scenario, reference.address);
     case 'link': {
       const linked = await loadLinked(reference.path);
       if (reference.fragment === '') return linked;
@@ -152,34 +153,21 @@ function firstError(problems: readonly Problem[]): string | undefined {
   return error && `line ${error.line}: ${error.message}`;
 }
 
-function questionOf({ event, question: { ask, choices, answer } }: WrittenPrediction, trace: Trace): Question {
+function questionOf(
+  { event, question: { ask, choices, answer } }: WrittenPrediction,
+  trace: Trace,
+  targets: Targets,
+): Question {
   const destination = parseDestination(event, trace, trace.header.timed !== false);
   if (!destination.ok) throw new PageError(`the prediction from ${event}: ${destination.message}`);
   return {
     lastShown: Math.max(0, destination.event - 1),
     deciding: destination.event,
-    ask: blocksHtml(ask),
+    ask: blocksHtml(ask, targets),
     choices: choices.map(({ inline, right }) => ({
-      html: inlineHtml(inline),
+      html: inlineHtml(inline, targets),
       right,
-      reason: right ? blocksHtml(answer) : '',
+      reason: right ? blocksHtml(answer, targets) : '',
     })),
   };
-}
-
-/** Embeds a local image. Any other becomes its alt text, and is added to `omissions`. */
-async function imageHtml({ environment }: PageList, file: string, image: Image, omissions: string[]): Promise<Html> {
-  try {
-    const path = localPathOf(image);
-    if (path === undefined) throw new PageError('it is not a local file');
-    const type = IMAGE_TYPES.get(path.slice(path.lastIndexOf('.') + 1).toLowerCase());
-    if (type === undefined) throw new PageError('it is not a PNG, JPEG, GIF, WebP or SVG file');
-    const bytes = await environment.readBytes(environment.linked(path, file));
-    if (bytes.length > MAX_IMAGE_MB * 1e6) throw new PageError(`it is larger than ${MAX_IMAGE_MB} MB`);
-    return `<p><img alt="${htmlText(image.alt)}" src="data:image/${type};base64,${base64Of(bytes)}"></p>`;
-  } catch (error) {
-    if (!(error instanceof PageError)) throw error;
-    omissions.push(`The image “${(image.alt || image.src).slice(0, 80)}” is omitted: ${error.message}.`);
-    return paragraphHtml(image.alt);
-  }
 }

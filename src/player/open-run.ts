@@ -1,6 +1,7 @@
 /** Reads an embedded run, and lays it out for a screen. */
 import { countText } from '../base/count';
 import { runToEnd } from '../base/job';
+import { conclusionOf } from '../diagram/conclusion';
 import { createJsonlReader } from '../formats/jsonl/read';
 import { layOutFigures } from '../formats/svg/figures';
 import type { FigureBlock } from '../formats/svg/figures';
@@ -18,9 +19,13 @@ export interface OpenRun extends SteppedPicture {
   readonly trace: Trace;
   /** Says which nodes have no lane, or is ''. */
   readonly lanesRemark: string;
+  /** The step of the run's verdict or of its first violation. */
+  readonly point: number | undefined;
   captionOf(step: number): string;
   stepOfNote(note: Note): number;
   stepOfQuestion(question: Question): number;
+  /** Returns the step whose picture shows the answer. */
+  stepOfAnswer(question: Question): number;
   /** While a question is open, figures omit what only an observer knows, and the results of other seeds. */
   figures(step: number, widthPx: number, isAsking: boolean): FigureBlock;
   panels(widthPx: number): FigureBlock | undefined;
@@ -34,8 +39,16 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
   const { scene, steps, stepOf, omittedLanes } = picture;
   const source = captionSourceOf(trace);
   const spreads = new Map(run.spreads);
+  const conclusion = conclusionOf(scene);
+  const isConcluded =
+    conclusion !== undefined && conclusion.event >= run.events[0]! && conclusion.event <= steps.at(-1)!.last;
+  const stepOfQuestion = ({ lastShown, deciding }: Question): number => {
+    const step = stepOf(lastShown);
+    return steps[step]!.last >= deciding ? Math.max(0, step - 1) : step;
+  };
   return {
     ...picture,
+    point: isConcluded ? stepOf(conclusion.event) : undefined,
     run,
     trace,
     lanesRemark: omittedLanes === 0 ? '' : `Not drawn: ${countText(omittedLanes, 'other node')}.`,
@@ -44,10 +57,8 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
       return run.folds.find(({ event }) => event === events[0])?.caption ?? stepCaption(source, events);
     },
     stepOfNote: ({ event }) => stepOf(event < 0 ? (run.start ?? -1) : event),
-    stepOfQuestion({ lastShown, deciding }) {
-      const step = stepOf(lastShown);
-      return steps[step]!.last >= deciding ? Math.max(0, step - 1) : step;
-    },
+    stepOfQuestion,
+    stepOfAnswer: (each) => Math.min(steps.length - 1, Math.max(stepOfQuestion(each) + 1, stepOf(each.deciding))),
     figures: (step, pagePx, isAsking) =>
       runToEnd(
         layOutFigures(

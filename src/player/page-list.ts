@@ -11,9 +11,10 @@ import type { RunPageOptions } from './run-page';
 
 export interface PageList {
   readonly environment: Environment;
-  readonly pages: readonly Page[];
+  readonly pages: Page[];
   /** The failures, each with the title of its page. */
   readonly errors: readonly string[];
+  readonly warnings: string[];
   /** The ids of the pages that show a recording. */
   readonly recordings: readonly string[];
   /** Makes the page's id unique. */
@@ -44,6 +45,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     environment,
     pages,
     errors,
+    warnings: [],
     recordings,
     add,
     load(address) {

@@ -5,7 +5,6 @@ import { slugOf } from '../notes/anchors';
 import { htmlText } from '../notes/html-text';
 import { pose } from '../notes/predictions/prediction';
 import type { Prediction } from '../notes/predictions/prediction';
-import { blocksHtml } from '../notes/study/blocks';
 import type { PinnedNote } from '../rpc/messages';
 import type { Draft } from '../scenario/edit/draft';
 import { whatIfText } from '../scenario/edit/what-if';
@@ -18,6 +17,7 @@ import { hasParams, settingsText } from '../why/parameters';
 import { reportFrom, reportOf, whyLines } from '../why/report';
 import type { WhyReport } from '../why/report';
 import { stepsOf } from '../why/steps';
+import { blocksHtml } from './blocks-html';
 import type { Note, Page, Question, WhatIfBase } from './deck';
 import { checkLength, embedRun } from './embed-run';
 import type { Part } from './embed-run';
@@ -89,7 +89,7 @@ export function predictionQuestions(prediction: Prediction | undefined, trace: T
 }
 
 function noteOf({ event, text, blocks, see, lane, was, author, date }: PinnedNote): Note[] {
-  if (text === undefined) return [];
+  if (text === undefined || blocks?.length === 0) return [];
   const location = was === undefined ? lane && `Lane ${lane}` : `Written ${was}, which does not occur in this run`;
   const byline = [location, author, date].filter(Boolean).join(', ');
   const body = blocks === undefined ? paragraphHtml(text) : blocksHtml(blocks);

@@ -262,7 +262,9 @@ export interface Question {
 }
 export type Inline =
   | { readonly kind: 'text' | 'code'; readonly text: string }
-  | { readonly kind: 'strong' | 'emphasis'; readonly inline: readonly Inline[] }
+  | { readonly kind: 'strong' | 'emphasis' | 'strike'; readonly inline: readonly Inline[] }
+  /** Only the player loads `src`. Other views show the alt text. */
+  | { readonly kind: 'image'; readonly src: string; readonly text: string }
   /** `href` is https or relative to the page. The host decides how to open it. */
   | { readonly kind: 'link'; readonly href: string; readonly inline: readonly Inline[] }
   /** A term of the glossary. */

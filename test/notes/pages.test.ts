@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { outlineOf } from '../../src/notes/headings';
 import { hrefsOf, isSafeHref } from '../../src/notes/links';
-import { MAX_PAGE_CHARS, inlineText, readPage } from '../../src/notes/pages';
+import { inlineText } from '../../src/notes/inline';
+import { MAX_PAGE_CHARS, readPage } from '../../src/notes/pages';
 import type { Block, Inline } from '../../src/rpc/messages';
 import { scaled } from '../sampling';
 
@@ -122,7 +123,7 @@ describe('page parsing', () => {
     ]);
   });
 
-  test('replaces an image with its alt text', () => {
+  test('gives an image its alt text', () => {
     expect(textOf(blocksOf('Before ![a *fast* link](https://example.org/x.png "t") after ![](x.png)'))).toBe(
       'Before a fast link after ',
     );
@@ -138,12 +139,12 @@ describe('page parsing', () => {
 
 /** Malicious Markdown, each with the plain text that must be displayed for it. */
 const HOSTILE: readonly (readonly [source: string, seen: string])[] = [
-  ['<script>alert(1)</script>', '<script>alert(1)</script>'],
-  ['<img src=x onerror=alert(1)>', '<img src=x onerror=alert(1)>'],
-  ['text <b onclick="alert(1)">bold</b>', 'text <b onclick="alert(1)">bold</b>'],
-  ['<iframe src="https://example.org"></iframe>', '<iframe src="https://example.org"></iframe>'],
-  ['<!-- comment -->', '<!-- comment -->'],
-  ['<style>body{display:none}</style>', '<style>body{display:none}</style>'],
+  ['<script>alert(1)</script>', ''],
+  ['<img src=x onerror=alert(1)>', ''],
+  ['text <b onclick="alert(1)">bold</b>', 'text bold'],
+  ['<iframe src="https://example.org"></iframe>', ''],
+  ['<!-- comment -->', ''],
+  ['<style>body{display:none}</style>', ''],
   ['&lt;script&gt;alert(1)&lt;/script&gt;', '<script>alert(1)</script>'],
   ['[x](javascript:alert(1))', 'x'],
   ['[x](JaVaScRiPt:alert(1))', 'x'],
@@ -169,11 +170,8 @@ const HOSTILE: readonly (readonly [source: string, seen: string])[] = [
   ['![x](javascript:alert(1))', 'x'],
   ['![<script>](data:image/svg+xml;base64,AAAA)', '<script>'],
   ['[![x](https://example.org/p.png)](command:a)', 'x'],
-  ['# <script>alert(1)</script> {onclick=x}', '<script>alert(1)</script> {onclick=x}'],
-  [
-    '| <script>x</script> | [y](javascript:z) |\n|--|--|\n| <a href="javascript:x">k</a> | v |',
-    '<script>x</script> | y\n<a href="javascript:x">k</a> | v',
-  ],
+  ['# <script>alert(1)</script> {onclick=x}', ' {onclick=x}'],
+  ['| <script>x</script> | [y](javascript:z) |\n|--|--|\n| <a href="javascript:x">k</a> | v |', ' | y\nk | v'],
   ['```<script>\n</code></pre><script>alert(1)</script>\n```', '</code></pre><script>alert(1)</script>\n'],
   ['a\u202Egnp.exe', 'a\u202Egnp.exe'],
   ['${alert(1)} {{constructor}}', '${alert(1)} {{constructor}}'],
@@ -204,6 +202,7 @@ describe('untrusted Markdown', () => {
       expect(depthOf(blocks)).toBeLessThanOrEqual(40);
       expect(textOf(blocks)).toContain('…');
     }
+    expect(depthOf(blocksOf(`${'<b>a'.repeat(3_000)}</b>`))).toBeLessThanOrEqual(40);
     expect(depthOf(blocksOf(`${'*a **b '.repeat(3_000)}`))).toBeLessThanOrEqual(40);
   });
 

@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { readGlossary } from '../../src/notes/glossary';
 import { markTerms } from '../../src/notes/mark-terms';
-import { inlineText, readPage } from '../../src/notes/pages';
+import { inlineText } from '../../src/notes/inline';
+import { readPage } from '../../src/notes/pages';
 import { NO_PROGRESS, tallyOf, progressTallyText, withAnswer, withOpened } from '../../src/notes/progress';
 import { createNoteSearch, searchableSections } from '../../src/notes/search/notes';
 import { seeTitle } from '../../src/notes/see-title';

@@ -19,7 +19,7 @@ beforeAll(() => {
   const link = (id: string) => `[Run](faultline:/scenarios/ch8/${id}.scenario.yaml)`;
   writeFileSync(
     join(folder, 'club.md'),
-    `# Club\n\n${link('lease-pause')}\n\n${link('reply-lost')}\n\n## End\n\n<b>Bye</b>`,
+    `# Club\n\n${link('lease-pause')}\n\n${link('reply-lost')}\n\n## End\n\n<b>Bye</b>, [club](#club)\n\n---\n\n${link('raft-election')}`,
   );
   execFileSync(process.execPath, [CLI, 'export', 'club.md', '--out', 'club.html'], { cwd: folder });
 });
@@ -83,25 +83,34 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   await page.getByRole('slider', { name: 'Step' }).fill('6');
   expect(await page.getByRole('group', { name: 'Question' }).innerText()).toContain('What happens next?');
   expect(await page.locator('.p-diagram').textContent()).not.toContain('2 times');
-  expect(await page.locator('.p-sentence').count()).toBe(0);
+  expect(await page.locator('.p-sentence, .p-caption').count()).toBe(0);
   expect(await axeViolations(page)).toEqual([]);
   expect(await press(page, '2')).toBe('#reply-lost/7');
   expect(await page.getByRole('group', { name: 'Answer' }).innerText()).toContain('Right');
 
   await press(page, 'End');
   await page.getByRole('button', { name: 'Try an idempotency key' }).click();
-  await page.getByRole('button', { name: 'Undo' }).waitFor();
-  await press(page, 'End');
-  expect(await page.getByRole('main').innerText()).toContain('Outcome. No invariant is violated.');
+  expect(await page.getByRole('status', { name: 'Outcome' }).innerText()).toContain('No invariant is violated.');
+  expect(await page.getByRole('slider', { name: 'Step' }).inputValue()).not.toBe('1');
   expect(await axeViolations(page)).toEqual([]);
-  expect(await press(page, 'Escape', 'ArrowLeft')).toBe('#reply-lost/7');
+  // The last step returns to the violation.
+  expect(await press(page, 'Escape')).toBe('#reply-lost/9');
   expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(
     /^order 1 of alice is charged 2 times; /,
   );
   expect(await page.locator('.p-sentence.failure').isVisible()).toBe(true);
   expect(await press(page, 'End', 'ArrowRight')).toBe('#end/1');
-  expect(await page.getByRole('main').innerText()).toBe('<b>Bye</b>');
+  expect(await page.getByRole('main').innerText()).toBe('Bye, club');
+  await page.getByRole('link', { name: 'club' }).click();
+  expect(await press(page)).toBe('#club/1');
   expect(await press(page, 'Escape')).toBe('#contents');
+});
+
+test('a choice leads to the step that shows its answer', async () => {
+  const page = await open(PROJECTOR, '#end-2/1');
+  await press(page, '2');
+  expect(await page.getByRole('group', { name: 'Answer' }).isVisible()).toBe(true);
+  expect(await page.getByRole('region', { name: 'Diagram' }).textContent()).toContain('3 of 5');
 });
 
 test('steps with taps and swipes on a phone, in the dark theme', async () => {
@@ -136,7 +145,7 @@ test('shows every diagram with its notes without scripts, and in print', async (
   const printed = await open(PROJECTOR);
   await printed.emulateMedia({ media: 'print' });
   for (const page of [printed, await open({ ...PHONE, javaScriptEnabled: false })]) {
-    expect(await page.getByRole('img', { name: 'Space-time diagram' }).count()).toBe(2);
+    expect(await page.getByRole('img', { name: 'Space-time diagram' }).count()).toBe(3);
     expect(await page.getByRole('main').innerText()).toContain('The shop has charged alice, but its reply is lost.');
   }
 });

@@ -76,32 +76,16 @@ describe('what-ifs', { tags: 'slow' }, () => {
     ]);
     const event = openRun(run, PHONE_PX).trace.kind.indexOf(KIND.lose);
     for (const gesture of [settings[0]!.gesture, { do: 'undo', event } as const])
-      expect(runWhatIf({ scenario, gesture, notes: [] })).toMatchObject({
+      expect(runWhatIf({ scenario, gesture })).toMatchObject({
         run: { whatIf: { outcome: 'No invariant is violated.' } },
       });
   });
 
-  test('a what-if keeps the notes whose events still occur', async () => {
+  test('a what-if has no note of the original run', async () => {
     const { whatIf, notes } = await runOf('reply-lost');
-    const response = runWhatIf({ scenario: whatIf!.scenario, gesture: whatIf!.settings[0]!.gesture, notes });
-    if ('refusal' in response) throw new Error(response.refusal);
-    const open = openRun(response.run, PHONE_PX);
-    expect(response.run.notes.map((note) => [note.html, open.captionOf(open.stepOfNote(note))])).toEqual([
-      [notes[0]!.html, '“Reply charged” from shop to alice is lost'],
-      [notes[1]!.html, expect.stringContaining('alice times out')],
-    ]);
-  });
-
-  test('a note moves with its event', async () => {
-    const run = await runOf('reply-lost');
-    const { trace } = openRun(run, PHONE_PX);
-    const note = { event: trace.kind.indexOf(KIND.timer), html: 'The timeout' };
-    const gesture = { do: 'pause', node: 'shop', atUs: 1_000, forUs: 1_000 } as const;
-    const response = runWhatIf({ scenario: run.whatIf!.scenario, gesture, notes: [note] });
-    if ('refusal' in response) throw new Error(response.refusal);
-    const event = openRun(response.run, PHONE_PX).trace.kind.indexOf(KIND.timer);
-    expect(event).toBeGreaterThan(note.event);
-    expect(response.run.notes).toEqual([{ ...note, event }]);
+    const response = runWhatIf({ scenario: whatIf!.scenario, gesture: whatIf!.settings[0]!.gesture });
+    expect(notes).not.toEqual([]);
+    expect(response).toMatchObject({ run: { notes: [], questions: [] } });
   });
 
   test('are not offered for a model that the player lacks', async () => {
@@ -116,7 +100,7 @@ describe('what-ifs', { tags: 'slow' }, () => {
 
   test('a run beyond the budget is refused', () => {
     const scenario = 'faultline: 1\ntitle: Long\nmodel: raft\nuntil: 1000s\n';
-    expect(runWhatIf({ scenario, gesture: { do: 'set-seed', value: 2 }, notes: [] })).toEqual({
+    expect(runWhatIf({ scenario, gesture: { do: 'set-seed', value: 2 } })).toEqual({
       refusal: 'the run exceeds 100,000 events',
     });
   });
@@ -191,8 +175,10 @@ describe('Markdown', { tags: 'slow' }, () => {
       'p.scenario.yaml': PLAIN,
     });
     expect(errors).toEqual([]);
-    expect(deck.pages[0]!.html).toBe('<p><img alt="own" src="data:image/png;base64,UE5H"></p><p>far</p>');
-    expect(warnings).toEqual(['Page “A”: The image “far” is omitted: it is not a local file.']);
+    expect(deck.pages[0]!.html).toBe(
+      '<p><img alt="own" src="data:image/png;base64,UE5H"> <span class="p-missing">Image: far</span></p>',
+    );
+    expect(warnings).toEqual(['The image https://example.com/x.png of a.md is omitted: it is not a local file.']);
     expect(deck.pages[1]!.run!.notes).toEqual([]);
     expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends Ping to bob');
   });
@@ -224,6 +210,15 @@ describe('files', { tags: 'slow' }, () => {
     const places = page.run!.notes.map((note) => html.indexOf(note.html));
     expect(places).not.toContain(-1);
     expect(places).toEqual(places.toSorted((a, b) => a - b));
+  });
+
+  test('a handout has the answers after the last page', async () => {
+    const { deck } = await deckOf({ 'a.md': `> **Question.** How many?\n>\n> **Answer.** Two.\n\n[Run](${LOST})` });
+    const [pages, answers] = runToEnd(handoutOf(deck)).split('<h2>Answers</h2>');
+    const { reason } = deck.pages[1]!.run!.questions[0]!.choices.find(({ right }) => right)!;
+    expect([pages!.includes('Two.'), pages!.includes(reason), answers!.includes(reason)]).toEqual([false, false, true]);
+    expect(answers).toContain('<ol><li><p>Two.</p></li><li>');
+    expect(pages!.match(/See answer \d/g)).toEqual(['See answer 1', 'See answer 2']);
   });
 
   fullTest('a long story says what it omits, and a longer trace is refused', async () => {

@@ -22,13 +22,18 @@ export function memoryEnvironment(files: Record<string, string> = {}): Environme
     bundled: (path) => path,
     linked: (path, from) =>
       path.startsWith('faultline:/') ? path.replace('faultline:', 'media') : posix.join(from, '..', path),
+    isOutside: (path, document) =>
+      !path.startsWith('media/') && posix.relative(posix.dirname(document), path).startsWith('../'),
     nameOf: (path) => posix.basename(path),
     async list(folder) {
       const paths = Object.keys(files).filter((path) => path.startsWith(`${folder}/`));
       return paths.length === 0 ? undefined : paths;
     },
     readText: read,
-    readBytes: async (path) => Buffer.from(await read(path)),
+    async readBytes(path, maxBytes) {
+      const bytes = Buffer.from(await read(path));
+      return bytes.length > maxBytes ? undefined : bytes;
+    },
     async loadRun(path) {
       const text = await read(path);
       if (!path.endsWith('.yaml')) {

@@ -3,18 +3,23 @@ import type { Player } from './player';
 
 let shownPage: number | undefined;
 
-export function followFragment(player: Player): void {
-  const [id, step] = currentFragment().slice(1).split('/');
-  const page = player.deck.pages.findIndex((each) => each.id === id);
-  shownPage = page < 0 ? player.home : page;
-  player.showPage(shownPage, page >= 0 && /^\d+$/.test(step ?? '') ? Number(step) - 1 : undefined);
+/** `hash` is `#page/step`, `#page`, or the anchor of a heading. */
+export function followFragment(player: Player, hash: string): void {
+  const [id, step] = decoded(hash).slice(1).split('/');
+  const { pages } = player.deck;
+  const linked = step === undefined ? pages.findIndex(({ anchors }) => anchors?.includes(id!)) : -1;
+  const page = linked >= 0 ? linked : pages.findIndex((each) => each.id === id);
+  const index = page < 0 ? player.home : page;
+  // The browser has already added an entry of the history for its own address.
+  if (hash === location.hash) shownPage = index;
+  player.showPage(index, page >= 0 && /^\d+$/.test(step ?? '') ? Number(step) - 1 : undefined);
 }
 
 /** A page is an entry of the history, and a step is not. A what-if has the address of the step where it began. */
 export function updateFragment({ page, pageIndex, step, whatIf }: Player): void {
   const fragment = page === undefined ? '#contents' : `#${page.id}/${(whatIf?.from ?? step) + 1}`;
   try {
-    if (fragment !== currentFragment())
+    if (fragment !== decoded(location.hash))
       history[pageIndex === shownPage ? 'replaceState' : 'pushState'](null, '', fragment);
   } catch {
     // A browser may limit the rate of these calls, or forbid them in a frame. Stepping does not depend on them.
@@ -22,9 +27,9 @@ export function updateFragment({ page, pageIndex, step, whatIf }: Player): void 
   shownPage = pageIndex;
 }
 
-function currentFragment(): string {
+function decoded(hash: string): string {
   try {
-    return decodeURIComponent(location.hash);
+    return decodeURIComponent(hash);
   } catch {
     return '';
   }

@@ -5,7 +5,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Page } from '../../src/player/deck';
-import { CONTENTS } from './player';
+import { outcomeTemplate } from './offers';
 import type { Dialog, Player } from './player';
 import { omissionsTemplate, runSide, timelineSide } from './side';
 import { runStage, sentenceBar, timelineStage } from './stage';
@@ -25,7 +25,11 @@ function contentsTemplate(player: Player): TemplateResult {
     <p class="p-kicker">${subtitle}</p>
     <h1>${title}</h1>
     <nav aria-label="Contents"><ol>
-      ${pages.map((page, k) => html`<li><a href="#${page.id}/1" data-page=${k}>${titleTemplate(player, page)}</a></li>`)}
+      ${pages.map((page, k) =>
+        page.isContinued
+          ? nothing
+          : html`<li class=${page.isNested ? 'p-nested' : ''}><a href="#${page.id}/1" data-number=${k + 1}>${titleTemplate(player, page)}</a></li>`,
+      )}
     </ol></nav>
   </main>`;
 }
@@ -42,13 +46,14 @@ function headerTemplate(player: Player, page: Page): TemplateResult {
   const { whatIf, pageIndex, deck } = player;
   if (whatIf !== undefined)
     return html`<header class="p-head p-what-if">
-      <h1><b>What if</b> <span>${whatIf.changes.map(({ text }) => text).join(', and ')}?</span></h1>
+      <h1>${whatIf.changes.map(({ action, text }) => action ?? `What if ${text}?`).join(' · ')}</h1>
       <button aria-label="Undo" @click=${() => player.undo()}>Undo</button>
+      ${outcomeTemplate(player)}
     </header>`;
   const position = `${pageIndex + 1}/${deck.pages.length}`;
   return html`<header class="p-head">
     <h1>${titleTemplate(player, page)}</h1>
-    ${deck.pages.length > 1 ? html`<a href="#contents" data-page=${CONTENTS} aria-label="Contents, page ${position}">☰ ${position}</a>` : nothing}
+    ${deck.pages.length > 1 ? html`<a href="#contents" aria-label="Contents, page ${position}">☰ ${position}</a>` : nothing}
   </header>`;
 }
 
@@ -56,7 +61,7 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
   const { open, step, screen } = player;
   const { timeline } = page;
   if (open !== undefined)
-    return html`<main class="p-run"><div class="p-diagram">${keyed(open, runStage(open, step, screen))}${player.whatIf === undefined && player.openQuestionOf(page) ? nothing : sentenceBar(open, step)}</div>${runSide(player, page, open)}</main>`;
+    return html`<main class="p-run"><div class="p-diagram">${keyed(open, runStage(player, open))}${player.whatIf || player.openQuestionOf(page) ? nothing : sentenceBar(open, step)}</div>${runSide(player, page, open)}</main>`;
   if (timeline !== undefined)
     return html`<main class="p-spans">${timelineStage(timeline, step, screen)}${timelineSide(page, timeline, step)}</main>`;
   return html`<main class="p-text" tabindex="0"><div>${unsafeHTML(page.html)}${omissionsTemplate(page.omissions)}</div></main>`;

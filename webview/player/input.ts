@@ -1,4 +1,5 @@
 /** The keys and the touch gestures of the player. */
+import { followFragment } from './address';
 import type { Player } from './player';
 
 const SWIPE_PX = 48;
@@ -40,10 +41,10 @@ export function listenToPointer(player: Player, root: HTMLElement): void {
   root.addEventListener('click', (click) => {
     const target = click.target as Element;
     // A VS Code webview does not follow links to a fragment.
-    const link = target.closest<HTMLElement>('a[data-page]');
+    const link = target.closest('a[href^="#"]');
     if (link !== null && !click.ctrlKey && !click.metaKey) {
       click.preventDefault();
-      return player.showPage(Number(link.dataset['page']));
+      return followFragment(player, link.getAttribute('href')!);
     }
     const stage = target.closest('.p-stage');
     if (stage !== null) player.move(click.clientX < BACK_SHARE * stage.clientWidth ? -1 : 1);

@@ -15,10 +15,10 @@ function start(deck: Deck): void {
   const player = new Player(deck, update);
   const stepBar = createStepBar({ move: (by) => player.move(by), goTo: (step) => player.goTo(step) });
   let shownPosition = '';
-  followFragment(player);
+  followFragment(player, location.hash);
   listenToKeys(player);
   listenToPointer(player, root);
-  addEventListener('hashchange', () => followFragment(player));
+  addEventListener('hashchange', () => followFragment(player, location.hash));
   addEventListener('resize', () => player.resize());
 
   function update(): void {
@@ -27,7 +27,7 @@ function start(deck: Deck): void {
     render(frameTemplate(player, stepBar.element), root);
     stepBar.show({ step, count, hasBack: player.canMove(-1), hasNext: player.canMove(1) });
     const stage = root.querySelector('.p-stage');
-    if (open !== undefined) revealRun(stage!, open, step, screen);
+    if (open !== undefined) revealRun(stage!, open, player.marked, screen);
     else if (page?.timeline !== undefined) revealTimeline(stage!, page.timeline, step, screen);
     const position = `${pageIndex} ${step} ${whatIf?.changes.length}`;
     if (position !== shownPosition) root.querySelector('.p-side, .p-text')?.scrollTo(0, 0);

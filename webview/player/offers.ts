@@ -11,11 +11,11 @@ import type { Change, Player } from './player';
 const MAX_SHOWN = 2;
 
 export function offersTemplate(player: Player, open: OpenRun): TemplateResult | typeof nothing {
-  const { step, attempt } = player;
+  const { step, count, attempt } = player;
   const base = open.run.whatIf;
   if (base === undefined) return nothing;
-  const ofMessages = messageChanges(open, step);
-  const isVerdict = step === open.steps.length - 1 || isViolation(open, step);
+  const ofMessages = step < open.steps.length ? messageChanges(open, step) : [];
+  const isVerdict = step === count - 1 || isViolation(open, step);
   const changes = [...(isVerdict ? base.settings : []), ...ofMessages];
   const button = (change: Change): TemplateResult => {
     const isOnly = ofMessages.length === 1 && change === ofMessages[0];
@@ -37,10 +37,7 @@ export function outcomeTemplate({ whatIf, page }: Player): TemplateResult | type
   if (whatIf === undefined) return nothing;
   const [now, before] = [whatIf.run.whatIf!.outcome, page!.run!.whatIf!.outcome];
   const result = whatIf.changes.length === 1 ? whatIf.changes[0]!.result : undefined;
-  return html`<div class="p-summary">
-    <p><b>Outcome.</b> ${now} ${result}</p>
-    <p>${now === before ? 'The original run has the same outcome.' : html`<b>Original run.</b> ${before}`}</p>
-  </div>`;
+  return html`<p role="status" aria-label="Outcome"><b>${now}</b> ${now === before ? 'The original run has the same outcome.' : result}</p>`;
 }
 
 export function isViolation({ steps, trace }: OpenRun, step: number): boolean {

@@ -2,13 +2,14 @@
 import type { Deck, Page, Question, Run, WhatIfRequest } from '../../src/player/deck';
 import { openRun } from '../../src/player/open-run';
 import type { OpenRun } from '../../src/player/open-run';
+import { KIND } from '../../src/trace/trace';
 import { simulate } from './embedded';
 import { measureScreen } from './screen';
 import type { Screen } from './screen';
 
 export const CONTENTS = -1;
 /** The answer to a question that the reader has passed without a choice. */
-const SKIPPED = -1;
+export const SKIPPED = -1;
 
 export interface Change {
   /** The label of its button. By default, the button asks “What if …?”. */
@@ -57,9 +58,17 @@ export class Player {
     return run && this.#layOut(run);
   }
 
-  /** The number of steps, or 0 on a page without a diagram. */
+  /** The number of steps, or 0 on a page without a diagram. A last step returns to the point of a run. */
   get count(): number {
-    return (this.open ?? this.page?.timeline)?.steps.length ?? 0;
+    const { open, page, whatIf } = this;
+    if (open === undefined) return page?.timeline?.steps.length ?? 0;
+    return open.steps.length + (whatIf === undefined && open.point !== undefined ? 1 : 0);
+  }
+
+  /** The step of the run that is marked in the diagram. */
+  get marked(): number {
+    const { open, step } = this;
+    return step === open?.steps.length ? open.point! : step;
   }
 
   /** The contents, or the only page. */
@@ -112,7 +121,7 @@ export class Player {
     const { question } = this;
     if (question?.choices[choice] === undefined) return;
     this.answers.set(question, choice);
-    this.goTo(this.step + 1);
+    this.goTo(this.open!.stepOfAnswer(question));
   }
 
   showDialog(dialog: Dialog | undefined): void {
@@ -125,8 +134,7 @@ export class Player {
     const before = this.open!;
     const attempt = (this.attempt = {});
     this.#onChange();
-    const { whatIf, notes } = before.run;
-    const response = await simulate({ scenario: whatIf!.scenario, gesture: change.gesture, notes });
+    const response = await simulate({ scenario: before.run.whatIf!.scenario, gesture: change.gesture });
     if (this.attempt !== attempt) return;
     if ('refusal' in response) {
       this.attempt = response;
@@ -157,12 +165,12 @@ export class Player {
   }
 }
 
-/** Returns the step at which the changed message ends, or else the first step that differs. */
+/** Returns the step at which the changed message ends. A changed setting leads to the violation or the last result. */
 function stepOfChange(before: OpenRun, after: OpenRun, { gesture }: Change): number {
   if ('event' in gesture) {
     const send = before.trace.partner[gesture.event]!;
     return after.stepOf(Math.max(send, after.trace.partner[send] ?? -1));
   }
-  const first = after.steps.findIndex((_, k) => k >= before.steps.length || after.captionOf(k) !== before.captionOf(k));
-  return first < 0 ? after.steps.length - 1 : first;
+  const result = after.trace.kind.subarray(0, after.trace.length).lastIndexOf(KIND.return);
+  return after.point ?? after.stepOf(result < 0 ? Infinity : result);
 }

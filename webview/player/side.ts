@@ -1,4 +1,4 @@
-/** The area beside or below the diagram: caption, question, notes, what-ifs and figures. */
+/** The area beside or below the diagram: question, answer, notes, caption, what-ifs and figures. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
@@ -6,22 +6,21 @@ import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Note, Page, Question, TimelineSteps } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/open-run';
-import { isViolation, offersTemplate, outcomeTemplate } from './offers';
+import { isViolation, offersTemplate } from './offers';
+import { SKIPPED } from './player';
 import type { Dialog, Player } from './player';
 
 type View = TemplateResult | typeof nothing;
 
-/** A longer caption gets a smaller font. */
-const LONG_CAPTION_CHARS = 100;
 /** The margin that a block of figures has for a printed page. */
 const FIGURE_MARGIN_PX = 7;
 
 export function runSide(player: Player, page: Page, open: OpenRun): TemplateResult {
-  const { step, question, whatIf } = player;
+  const { step, marked, question, whatIf } = player;
   const { run, steps } = open;
   const pending = whatIf ? undefined : player.openQuestionOf(page);
-  const answered = run.questions.find((each) => open.stepOfQuestion(each) === step - 1);
-  const isLast = step === steps.length - 1;
+  const answered = run.questions.find((each) => open.stepOfAnswer(each) === step);
+  const isLast = step === player.count - 1;
   // A note at the step of a question could give the answer away, so it follows the answer.
   const stepOfNote = (note: Note): number => {
     const own = open.stepOfNote(note);
@@ -30,9 +29,11 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   };
   const notes = run.notes.filter((note) => stepOfNote(note) === step);
   const setup = step === 0 ? (run.questions[0]?.setup ?? '') : '';
-  const isQuiet = notes.length === 0 && !question && !answered && !isLast;
-  const passed = run.notes.filter((note) => stepOfNote(note) < step);
-  const earlier = isQuiet ? passed.sort((a, b) => a.event - b.event).at(-1) : undefined;
+  const passed = run.notes.filter((note) => stepOfNote(note) < step).sort((a, b) => a.event - b.event);
+  // A choice jumps to its answer, so the notes of the steps between them are shown there.
+  const hasJumped = answered !== undefined && player.answers.get(answered) !== SKIPPED;
+  const jumped = hasJumped ? passed.filter((note) => stepOfNote(note) > open.stepOfQuestion(answered)) : [];
+  const earlier = notes.length === 0 && !question && !answered && !isLast ? passed.slice(-1) : jumped;
   const link = (text: string, dialog: Dialog): View =>
     pending ? nothing : html`<button class="p-link" @click=${() => player.showDialog(dialog)}>${text}</button>`;
   const noteTemplate = ({ html: text, see = '' }: Note): View => {
@@ -42,17 +43,15 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   const summary = isLast && !whatIf && notes.length === 0 && !answered ? page.html : setup;
   return html`<aside class="p-side ${question ? 'p-asking' : ''}" tabindex="0" aria-label="Step details">
     <div class="p-words">
-      ${captionTemplate(steps[step]!.time, open.captionOf(step), isViolation(open, step))}
       ${answered && answerTemplate(player, answered)}
-      ${summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`}
       ${notes.map(noteTemplate)}
-      ${earlier && html`<div class="p-note p-earlier">${unsafeHTML(earlier.html)}</div>`}
-      ${question && keyed(question, questionTemplate(player, question))}
-      ${isLast ? outcomeTemplate(player) : nothing}
+      ${summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`}
+      ${question ? keyed(question, questionTemplate(player, question)) : captionTemplate(steps[marked]!.time, open.captionOf(marked), isViolation(open, marked))}
+      ${earlier.map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
       ${step === 0 || isLast ? omissionsTemplate([open.lanesRemark, ...(whatIf ? [] : page.omissions)]) : nothing}
     </div>
     <div class="p-offers">
-      ${run.why !== undefined && (isLast || isViolation(open, step)) ? link('Why?', { is: 'why' }) : nothing}
+      ${run.why !== undefined && (isLast || isViolation(open, marked)) ? link('Why?', { is: 'why' }) : nothing}
       ${run.panels !== undefined && isLast ? link('Overview', { is: 'overview' }) : nothing}
       ${pending || question ? nothing : keyed(step, offersTemplate(player, open))}
     </div>
@@ -74,7 +73,7 @@ export function omissionsTemplate(omissions: readonly string[]): View {
 }
 
 function captionTemplate(heading: string, caption: string, isBad: boolean): View {
-  return html`<p class="p-caption ${isBad ? 'p-bad' : ''} ${caption.length > LONG_CAPTION_CHARS ? 'p-long' : ''}">
+  return html`<p class="p-caption ${isBad ? 'p-bad' : ''}">
     <span class="p-time">${heading}</span> <span role="status" aria-live="polite" aria-label="Caption">${caption}</span></p>`;
 }
 
@@ -98,9 +97,9 @@ function answerTemplate({ answers }: Player, question: Question): View {
   </div>`;
 }
 
-function figuresTemplate({ step, screen: { scale, sidePx } }: Player, open: OpenRun, isAsking: boolean): View {
+function figuresTemplate({ marked, screen: { scale, sidePx } }: Player, open: OpenRun, isAsking: boolean): View {
   const widthPx = Math.floor(sidePx / scale);
-  const block = open.figures(step, widthPx, isAsking);
+  const block = open.figures(marked, widthPx, isAsking);
   const heightPx = block.heightPx - 2 * FIGURE_MARGIN_PX;
   if (heightPx <= 0) return nothing;
   return html`<div class="p-figures"><svg class="p-picture" role="img" aria-label="Figures" width=${widthPx * scale}

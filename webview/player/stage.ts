@@ -8,6 +8,7 @@ import { FONT_PX } from '../../src/formats/svg/page';
 import { HEADS_PX } from '../../src/formats/svg/steps';
 import type { TimelineSteps } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/open-run';
+import type { Player } from './player';
 import type { Screen } from './screen';
 
 const MARKER_PX = 30;
@@ -15,10 +16,12 @@ const MARKER_PX = 30;
 const AHEAD_PX = 26;
 const MARGIN_PX = 40;
 
-export function runStage(open: OpenRun, step: number, { scale }: Screen): TemplateResult {
+/** A what-if states its outcome at once, so its picture hides no future. */
+export function runStage({ step, marked, whatIf, screen: { scale } }: Player, open: OpenRun): TemplateResult {
   const { widthPx, heightPx, laneXs, steps } = open;
-  const { xs, y, veilY } = steps[step]!;
-  const { under, over } = open.draw(step);
+  const drawn = Math.min(whatIf ? Infinity : step, steps.length - 1);
+  const [{ xs, y }, { veilY }] = [steps[marked]!, steps[drawn]!];
+  const { under, over } = open.draw(drawn);
   return html`<div class="p-stage" tabindex="0" role="region" aria-label="Diagram">
     <div class="p-heads"><svg class="p-picture" width=${widthPx * scale} height=${HEADS_PX * scale}
       viewBox="0 0 ${widthPx} ${HEADS_PX}">${unsafeSVG(open.heads(xs))}</svg></div>
@@ -38,7 +41,7 @@ export function runStage(open: OpenRun, step: number, { scale }: Screen): Templa
 /** The player reveals a run step by step, so the sentence appears with its event. */
 export function sentenceBar(open: OpenRun, step: number): TemplateResult | typeof nothing {
   const conclusion = conclusionOf(open.scene);
-  if (conclusion === undefined || step < open.stepOf(conclusion.event)) return nothing;
+  if (conclusion === undefined || step < (open.point ?? Infinity)) return nothing;
   return html`<p class="p-sentence ${conclusion.isFailure ? 'failure' : 'remedy'}" role="status">${conclusion.verdict}</p>`;
 }
 

@@ -86,7 +86,7 @@ async function build(
 function remarksText(remarks: readonly string[]): string {
   const shown = remarks.slice(0, MAX_REMARKS).map((remark) => remark.replace(/\.?$/, '.').replaceAll('](', '] ('));
   const more = remarks.length - shown.length;
-  return [...shown, ...(more > 0 ? [`The pages state ${more} more.`] : [])].join(' ');
+  return [...shown, ...(more > 0 ? [`${more} more are not listed.`] : [])].join(' ');
 }
 
 /** The argument is a file with the selection of the Explorer, a row of the side bar, or the id of a chapter. */

@@ -6,6 +6,7 @@ import type { DocumentHost } from '../../player/document';
 import { PageError, checkLength } from '../../player/embed-run';
 import type { Environment, LoadedRun } from '../../player/environment';
 import { openDraft } from '../../scenario/edit/draft';
+import { isBundled } from '../bundled-files';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { runJob } from '../code/run-job';
 import { isScenario, openSide } from '../compare/compare-sides';
@@ -16,6 +17,7 @@ import { isFolder } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { resultOf } from '../slices';
+import { pathInside } from '../uris';
 import type { LiveRun } from '../view/feed';
 
 /** After cancellation, the methods reject with a `CancellationError`. */
@@ -32,6 +34,10 @@ export async function playerEnvironment(
       if (uri === undefined) throw new PageError(`${path} needs an open folder`);
       return uri.toString();
     },
+    isOutside(address, document) {
+      const uri = Uri.parse(address);
+      return !isBundled(uri) && pathInside(Uri.joinPath(Uri.parse(document), '..'), uri) === undefined;
+    },
     nameOf: (address) => nameOf(Uri.parse(address)),
     async list(address) {
       const folder = Uri.parse(address);
@@ -40,9 +46,10 @@ export async function playerEnvironment(
       return entries.flatMap(([name, type]) => (type & FileType.File ? [Uri.joinPath(folder, name).toString()] : []));
     },
     readText: (address) => textOf(Uri.parse(address)),
-    async readBytes(address) {
+    async readBytes(address, maxBytes) {
       try {
-        return await workspace.fs.readFile(Uri.parse(address));
+        const uri = Uri.parse(address);
+        return (await workspace.fs.stat(uri)).size > maxBytes ? undefined : await workspace.fs.readFile(uri);
       } catch (error) {
         throw error instanceof FileSystemError ? unreadable(Uri.parse(address)) : error;
       }

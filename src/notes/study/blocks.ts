@@ -1,47 +1,14 @@
 /**
- * Renders the blocks of a note as Markdown or HTML. The output is generated from parsed blocks, never from raw text, so
- * tags stay text. Only https links are kept, because relative links would break in the exported document.
+ * Renders the blocks of a note as Markdown. The output is generated from parsed blocks, never from raw text, so it has
+ * no tags. Only https links are kept, because relative links would break in the exported document.
  */
 import type { Block, Inline, Question } from '../../rpc/messages';
-import { htmlText } from '../html-text';
-import { inlineText, readPage } from '../pages';
+import { inlineText } from '../inline';
+import { readPage } from '../pages';
 import { markdownText } from '../markdown-text';
 
 /** Added to the heading levels of a note, so that they nest under the headings of a Markdown document. */
 const HEADING_OFFSET = 3;
-
-export function blocksHtml(blocks: readonly Block[]): string {
-  return blocks.map(blockHtml).join('\n');
-}
-
-function blockHtml(block: Block): string {
-  switch (block.kind) {
-    case 'heading': {
-      // Levels 1 and 2 are the titles of pages.
-      const level = Math.max(2, block.level - 1);
-      return `<h${level}>${inlineHtml(block.inline)}</h${level}>`;
-    }
-    case 'paragraph':
-      return `<p>${inlineHtml(block.inline)}</p>`;
-    case 'code':
-      return `<pre tabindex="0"><code>${htmlText(block.text)}</code></pre>`;
-    case 'list': {
-      const items = block.items.map((item) => `<li>${blocksHtml(item)}</li>`).join('\n');
-      return block.ordered ? `<ol start="${Math.trunc(block.start)}">${items}</ol>` : `<ul>${items}</ul>`;
-    }
-    case 'quote':
-      return `<blockquote>${blocksHtml(block.blocks)}</blockquote>`;
-    case 'table': {
-      const row = (cells: readonly (readonly Inline[])[], tag: 'td' | 'th'): string =>
-        `<tr>${cells.map((cell) => `<${tag}>${inlineHtml(cell)}</${tag}>`).join('')}</tr>`;
-      return `<table tabindex="0"><thead>${row(block.head, 'th')}</thead><tbody>${block.rows.map((cells) => row(cells, 'td')).join('')}</tbody></table>`;
-    }
-    case 'question':
-      return `<blockquote>${blocksHtml(block.ask)}${block.choices.length === 0 ? '' : blockHtml(choicesOf(block))}<details><summary>Answer</summary>${blocksHtml([...rightChoicesOf(block), ...block.answer])}</details></blockquote>`;
-    case 'rule':
-      return '<hr>';
-  }
-}
 
 function choicesOf({ choices }: Question): Block {
   return {
@@ -50,36 +17,6 @@ function choicesOf({ choices }: Question): Block {
     start: 1,
     items: choices.map(({ inline }) => [{ kind: 'paragraph', inline }]),
   };
-}
-
-function rightChoicesOf({ choices }: Question): Block[] {
-  return choices.flatMap(({ inline, right }) =>
-    right ? [{ kind: 'paragraph', inline: [{ kind: 'strong', inline }] }] : [],
-  );
-}
-
-export function inlineHtml(inline: readonly Inline[]): string {
-  return inline
-    .map((part) => {
-      switch (part.kind) {
-        case 'text':
-        case 'term':
-          return htmlText(part.text);
-        case 'code':
-          return `<code>${htmlText(part.text)}</code>`;
-        case 'strong':
-          return `<strong>${inlineHtml(part.inline)}</strong>`;
-        case 'emphasis':
-          return `<em>${inlineHtml(part.inline)}</em>`;
-        case 'link':
-          return isWeb(part.href)
-            ? `<a href="${htmlText(part.href)}" rel="noreferrer">${inlineHtml(part.inline)}</a>`
-            : inlineHtml(part.inline);
-        case 'break':
-          return '<br>';
-      }
-    })
-    .join('');
 }
 
 /** Renders blocks as Markdown, without a trailing newline. */
@@ -144,6 +81,7 @@ function inlineMarkdown(inline: readonly Inline[]): string {
       switch (part.kind) {
         case 'text':
         case 'term':
+        case 'image':
           return escapeKeepingSpaces(part.text);
         case 'code':
           return codeMarkdown(part.text);
@@ -151,6 +89,8 @@ function inlineMarkdown(inline: readonly Inline[]): string {
           return `**${inlineMarkdown(part.inline)}**`;
         case 'emphasis':
           return `*${inlineMarkdown(part.inline)}*`;
+        case 'strike':
+          return `~~${inlineMarkdown(part.inline)}~~`;
         case 'link':
           return isWeb(part.href)
             ? `[${escapeKeepingSpaces(inlineText(part.inline))}](<${part.href.replace(/[<>\s\\]/g, encodeURIComponent)}>)`

@@ -419,7 +419,7 @@ smokeTest('exports study notes as the player, or as a document with pictures', a
   assertEqual(await exported('study.html', 'page'), true, 'page');
   const page = await textOf('study.html');
   assert(
-    page.includes('My &#60;b&#62;own&#60;/b&#62; words.') &&
+    page.includes('My <strong>own</strong> words.') &&
       page.includes('but its reply is lost.') &&
       page.includes('id="worker"'),
     page.slice(page.indexOf('id="handout"')).slice(0, 3000),

@@ -82,6 +82,7 @@ export function renderInline(list: readonly Inline[], options: BlockOptions): (T
   return list.map((inline) => {
     switch (inline.kind) {
       case 'text':
+      case 'image':
         return inline.text;
       case 'code':
         return html`<code>${inline.text}</code>`;
@@ -89,6 +90,8 @@ export function renderInline(list: readonly Inline[], options: BlockOptions): (T
         return html`<strong>${renderInline(inline.inline, options)}</strong>`;
       case 'emphasis':
         return html`<em>${renderInline(inline.inline, options)}</em>`;
+      case 'strike':
+        return html`<s>${renderInline(inline.inline, options)}</s>`;
       case 'break':
         return html`<br />`;
       case 'term':

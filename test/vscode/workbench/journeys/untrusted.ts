@@ -105,10 +105,10 @@ async function showNotesAsComments(workbench: Workbench): Promise<void> {
   const threads = page.locator('.comment-range-glyph.comment-thread');
   await threads.first().waitFor();
   await workbench.command('Comments: Focus on Comments View');
-  await expect.poll(() => page.locator('.comments-panel').innerText()).toContain('script');
+  await expect.poll(() => page.locator('.comments-panel').innerText()).toContain('alert(1)');
   await threads.nth(1).click();
   const comment = page.locator('.review-widget .review-comment-contents').first();
-  await expect.poll(() => comment.innerText()).toContain('<img src=x onerror=');
+  await expect.poll(() => comment.innerText()).toContain('<svg/onload=');
   await workbench.screenshot('untrusted-comments');
   expect(await comment.locator('img, script, svg, input, details').count()).toBe(0);
 }

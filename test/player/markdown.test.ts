@@ -1,0 +1,156 @@
+/** Tests what a reader's Markdown means in the player, and where its pages end. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { pictureMarkdown, withScenarioMarker } from '../../src/notes/own/inserted-picture';
+import { buildDeck } from '../../src/player/build-deck';
+import { root } from '../bundled';
+import { memoryEnvironment } from './environment';
+
+const PLAIN = 'faultline: 1\ntitle: Plain\nmodel: request-reply\n';
+const FILES = {
+  'club/p.scenario.yaml': PLAIN,
+  'club/p.faultline.svg': withScenarioMarker('<svg x="0"></svg>', 'p.scenario.yaml'),
+  'club/own.png': 'PNG',
+};
+const PICTURE = pictureMarkdown('p.faultline.svg', 'Plain');
+const BLOCK = '```faultline\nscenario: p.scenario.yaml\n```';
+const OWN = '<img alt="own" src="data:image/png;base64,UE5H">';
+
+const build = (markdown: string, files: Record<string, string> = {}) =>
+  buildDeck({ files: ['club/a.md'] }, memoryEnvironment({ ...FILES, ...files, 'club/a.md': markdown }), false);
+const pagesOf = async (markdown: string) => (await build(markdown)).deck.pages;
+const prefixed = (prefix: string, text: string): string => text.replace(/^/gm, prefix);
+const items = (count: number, marker: string): string =>
+  Array.from({ length: count }, (_, k) => `${marker} item ${k + 1}`).join('\n');
+
+test.each([
+  ['a <!-- private --> b\n\n<!--\nprivate\n\n# private\n-->', '<p>a  b</p>'],
+  ['- a\n  <!-- private\n\n  private -->\n- b', '<ul><li><p>a</p></li><li><p>b</p></li></ul>'],
+  ['a\n\n<!-- private\n\nprivate', '<p>a</p>'],
+  ['~~a~~ <del>b</del> <B>c</B>', '<p><s>a</s> <s>b</s> <strong>c</strong></p>'],
+  ['a<br>b<br/>c\\\nd\ne', '<p>a<br>b<br>c<br>d e</p>'],
+  ['<details>\n<summary>More</summary>\n\n*a*\n\n</details>', '<p><strong>More</strong></p><p><em>a</em></p>'],
+  ['<kbd>Ctrl</kbd> <span style="color:red">a</span> 2<sup>8</sup>', '<p><code>Ctrl</code> a 2^8</p>'],
+  ['<table><tr><td>a</td><td>b</td></tr>\n<tr><td>*c*</td></tr></table>', '<p> a b<br>  *c*</p>'],
+  ['<pre>\n a &lt; b\n  c</pre>', '<pre tabindex="0"><code>\n a &#60; b\n  c</code></pre>'],
+  ['<script>\na\n\nb\n</script>\n\nc <style>d</style>\n\n<div><style>\ne\n\n- f\n\n</style></div>', '<p>c </p>'],
+  ['List<String> and a < b', '<p>List&#60;String&#62; and a &#60; b</p>'],
+  ['&copy; &#8594; &amp;lt; \\*', '<p>© → &#38;lt; *</p>'],
+  [
+    'https://example.org/a. notes.md',
+    '<p><a href="https://example.org/a" rel="noreferrer">https://example.org/a</a>. notes.md</p>',
+  ],
+  [
+    '<a title="href=x" href="https://example.org/?a&amp;b">a</a> <a href="javascript:x">b</a>',
+    '<p><a href="https://example.org/?a&#38;b" rel="noreferrer">a</a> b</p>',
+  ],
+  ['- [ ] a\n- [x] b', '<ul><li><p>☐ a</p></li><li><p>☑ b</p></li></ul>'],
+  [
+    '$a*b*c$ costs $5 or $6\n\n$$\nx_1 \\\\ y_1\n$$',
+    '<p><code>a*b*c</code> costs $5 or $6</p><p><code>x_1 \\\\ y_1</code></p>',
+  ],
+  ['\uFEFF---\r\n# private\r\n\r\nтема: private\r\n---\r\na', '<p>a</p>'],
+  ['<p align="center"><img width=9 src="own.png" alt=own onerror="x"></p>', `<p>${OWN}</p>`],
+  ['- a ![own](own.png?raw=true) b', `<ul><li><p>a ${OWN} b</p></li></ul>`],
+  ['![own](data:image/png;base64,UE5H)', `<p>${OWN}</p>`],
+])('%j has its meaning of the preview', async (markdown, expected) => {
+  expect((await pagesOf(markdown)).map(({ html }) => html)).toEqual([expected]);
+});
+
+test('a comment in a pinned note is not in the file', async () => {
+  const scenario = `${PLAIN}notes:\n  - text: a <!-- private -->\n  - text: <!-- private -->\n`;
+  const { deck } = await build(BLOCK, { 'club/p.scenario.yaml': scenario });
+  expect(deck.pages[0]!.run!.notes.map(({ html }) => html)).toEqual(['<p>a </p>']);
+});
+
+test('references and links to headings work across pages', async () => {
+  const pages = await pagesOf('# A\n\n[a][r] [b](#итог) [c](#none)\n\n# Итог\n\n## C\n\nc\n\n[r]: https://example.org');
+  expect(pages[0]!.html.match(/href="[^"]*"/g)).toEqual(['href="https://example.org"', `href="#${encodeURI('итог')}"`]);
+  expect(pages.map(({ anchors }) => anchors)).toEqual([['a'], ['итог', 'c']]);
+});
+
+describe('a diagram', () => {
+  const long = 'word '.repeat(80);
+  test.each([
+    ['a picture at a nested bullet', `- a\n  - ${long}\n\n${prefixed('    ', PICTURE)}\n\n  - after`],
+    ['a block at a nested bullet', `1. a\n   - ${long}\n${prefixed('     ', BLOCK)}\n   - after`],
+    ['a picture in the paragraph of a bullet', `- ${long}\n  ![d](p.faultline.svg)\n- after`],
+    ['a block in a quote in a list', `- ${long}\n${prefixed('  > ', BLOCK)}\n  > after`],
+    ['a picture in a table', `| ${long} |\n| - |\n| ![d](p.faultline.svg) |\n\nafter`],
+    ['a block in an answer', `> **Question.** ${long}\n>\n> **Answer.** So:\n${prefixed('> ', BLOCK)}\n\nafter`],
+  ])('steps between the text before and after it: %s', async (_, markdown) => {
+    const pages = await pagesOf(markdown);
+    expect(pages.map(({ run, html }) => run?.notes ?? html.match(/word(?= *<)|after|Plain|faultline/g))).toEqual([
+      ['word'],
+      [],
+      ['after'],
+    ]);
+  });
+
+  test('has its short bullet and an edited caption as notes', async () => {
+    const pages = await pagesOf(`- a\n\n${prefixed('  ', PICTURE.replace('*Plain*', '*Mine*'))}`);
+    expect(pages.map(({ run }) => run?.notes.map(({ html }) => html))).toEqual([
+      ['<ul><li><p>a</p></li></ul>', '<p>Mine</p>'],
+    ]);
+  });
+});
+
+describe('a long list', () => {
+  test('keeps its items, their order and their numbers across pages', async () => {
+    const pages = await pagesOf(`# List\n\n${items(40, '3.')}`);
+    const firsts = pages.map(({ html }) => /^<ol start="(\d+)"><li><p>item (\d+)/.exec(html)!.slice(1).map(Number));
+    expect(firsts.map(([start, item]) => start! - item!)).toEqual([2, 2, 2]);
+    expect(pages.flatMap(({ html }) => html.match(/item \d+/g)).join('\n')).toBe(items(40, '').replace(/^ /gm, ''));
+    expect(pages.map(({ title, isContinued }) => [title, isContinued])).toEqual([
+      ['List', false],
+      ['List', true],
+      ['List', true],
+    ]);
+  });
+
+  test('does not repeat the number of an item that a diagram interrupts', async () => {
+    const pages = await pagesOf(`1. a\n2. b\n${prefixed('   ', BLOCK)}\n   more\n3. c`);
+    expect(pages.at(-1)!.html).toBe('<ol start="2"><li class="p-continued"><p>more</p></li><li><p>c</p></li></ol>');
+  });
+
+  test('keeps an item with its children', async () => {
+    const pages = await pagesOf(`${items(10, '-')}\n- parent\n${items(8, '  -')}`);
+    expect(pages[1]!.html).toMatch(/^<ul><li><p>parent<\/p><ul>/);
+  });
+
+  test('has pages for the headings in its bullets', async () => {
+    const pages = await pagesOf(`# A\n\n1. #### One\n${items(10, '   -')}\n2. #### Two\n${items(10, '   -')}`);
+    expect(pages.map(({ title, html }) => [title, html.slice(0, 25)])).toEqual([
+      ['A', '<h3>1. One</h3><ul><li><p'],
+      ['2. Two', '<ul><li><p>item 1</p></li'],
+    ]);
+  });
+});
+
+test('the notes of a club lose no line, and show no comment', async () => {
+  const markdown = readFileSync(join(root, 'test/fixtures/club-notes.md'), 'utf8');
+  const text = (await pagesOf(markdown)).map(({ title, html }) => title + html).join('');
+  expect(markdown.match(/\p{Script=Cyrillic}+/gu)!.filter((word) => !text.includes(word))).toEqual([
+    ...['Читаем', 'конспект', 'клуба'],
+    // The anchors of the table of contents.
+    ...['главы', 'глава', 'транзакции'],
+  ]);
+  expect(text).not.toContain('fixture');
+});
+
+test('warns of omitted images, and once of the files outside the folder', async () => {
+  const { deck, warnings, errors } = await build(
+    '![gone](gone.faultline.svg) ![](big.png) ![](../x/plan.svg) ![](own.png)\n\n[Run](../x/q.scenario.yaml)',
+    { 'club/big.png': 'x'.repeat(5_000_001), 'x/plan.svg': '<svg/>', 'x/q.scenario.yaml': PLAIN },
+  );
+  expect([errors, warnings]).toEqual([
+    [],
+    [
+      'The export contains files from outside the folder of a.md: ../x/plan.svg, ../x/q.scenario.yaml.',
+      'The image gone.faultline.svg of a.md is omitted: club/gone.faultline.svg is missing.',
+      'The image big.png of a.md is omitted: it is larger than 5 MB.',
+    ],
+  ]);
+  expect(deck.pages[0]!.html).toContain('<span class="p-missing">Image: gone</span>');
+});
