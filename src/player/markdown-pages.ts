@@ -79,15 +79,19 @@ async function addSection(document: Document, section: Section, sectionTitle: st
     });
 
   anchors.push(...section.anchors);
-  for (const [k, slide] of paginate(section.content, sectionTitle, targets.pictures).entries()) {
+  const slides = paginate(section.content, sectionTitle, targets.pictures);
+  const firstRun = slides.find(({ run }) => run !== undefined);
+  for (const [k, slide] of slides.entries()) {
     const { title, leaves, run, isContinued } = slide;
     const html = leavesHtml(leaves, targets);
     const hasMermaid = leaves.some(({ block }) => block.kind === 'code' && block.language === 'mermaid');
     const omissions = hasMermaid
       ? ['A Mermaid diagram is shown as its source, because only sequence diagrams are drawn.']
       : [];
+    // A run has its own title, unless it follows a heading directly or is the first below the section's heading.
+    const isHeaded = title === sectionTitle ? slide === firstRun && section.title !== '' : !isContinued;
     if (run === undefined) list.add({ id: slugOf(title), title, html, omissions, isContinued });
-    else await addRun(run, title, html, isContinued || (k === 0 && section.title === '') ? undefined : title);
+    else await addRun(run, title, html, isHeaded ? title : undefined);
     const headings = [...anchors.splice(0), ...slide.anchors];
     list.pages.push({ ...list.pages.pop()!, isNested: k > 0, anchors: headings });
   }

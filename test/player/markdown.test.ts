@@ -18,7 +18,7 @@ const BLOCK = '```faultline\nscenario: p.scenario.yaml\n```';
 const OWN = '<img alt="own" src="data:image/png;base64,UE5H">';
 
 const build = (markdown: string, files: Record<string, string> = {}) =>
-  buildDeck({ files: ['club/a.md'] }, memoryEnvironment({ ...FILES, ...files, 'club/a.md': markdown }), false);
+  buildDeck({ files: ['club/a.md'] }, memoryEnvironment({ ...FILES, ...files, 'club/a.md': markdown }));
 const pagesOf = async (markdown: string) => (await build(markdown)).deck.pages;
 const prefixed = (prefix: string, text: string): string => text.replace(/^/gm, prefix);
 const items = (count: number, marker: string): string =>
@@ -59,9 +59,10 @@ test.each([
 });
 
 test('a comment in a pinned note is not in the file', async () => {
-  const scenario = `${PLAIN}notes:\n  - text: a <!-- private -->\n  - text: <!-- private -->\n`;
+  const scenario = `${PLAIN}about: b\nnotes:\n  - text: a <!-- private -->\n  - text: <!-- private -->\n`;
   const { deck } = await build(BLOCK, { 'club/p.scenario.yaml': scenario });
   expect(deck.pages[0]!.run!.notes.map(({ html }) => html)).toEqual(['<p>a </p>']);
+  expect(JSON.stringify(deck)).not.toContain('private');
 });
 
 test('references and links to headings work across pages', async () => {

@@ -104,8 +104,8 @@ describe('escapes note text', () => {
         addresses.filter((address) => !/^(https:\/\/example\.com\/|#|data:image\/svg\+xml;base64,)/.test(address)),
       ).toEqual([]);
       expect(tags.filter(({ tag, rest }) => tag === 'img' && !rest.includes('data:image')).length).toBe(0);
-      expect(html).toMatch(/(&lt;|&#60;)script(&gt;|&#62;)alert\(1\)/);
-      expect(html).toMatch(/(&lt;|&#60;)iframe/);
+      expect(html).toMatch(/(&lt;|&#60;)script(&gt;|&#62;)alert\(2\)/);
+      expect(html).toMatch(/(&lt;|&#60;)svg\/onload/);
       expect(html).toContain('Eve');
     });
   }

@@ -12,6 +12,6 @@ const journey = journeysInWindow({ height: 1000, settings: { 'faultline.live.deb
 journey('opens notes and scenarios from the gallery, and keeps a what-if', browseGallery);
 journey('follows every button of the walkthrough', followWalkthrough);
 journey('shows diagrams in the Markdown preview', previewMarkdown);
-journey('goes from a bullet in study notes to an annotated diagram in them', annotateStudyNotes);
+journey('goes from a bullet in study notes to an annotated diagram, and to their export', annotateStudyNotes);
 journey('opens logs and traces from files and from a server', openRecordings);
 journey('receives traces from running programs and from the debugger', receiveLiveTraces);

@@ -1,10 +1,11 @@
 /** From a bullet in a club's notes to its scenario, and back with an annotated diagram. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { Locator } from 'playwright-core';
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { root } from '../../../bundled';
-import { activeTab, statusBarItem, toast } from '../controls';
+import { acceptSaveDialog, activeTab, statusBarItem, toast } from '../controls';
 import { addNote } from '../diagram';
 import type { Workbench } from '../workbench';
 
@@ -48,6 +49,34 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
   await preview.locator('.faultline-steps button[aria-label="Next"]').click();
   expect(await preview.locator('.faultline-words').innerText()).toContain('alice writes “hello”');
   await workbench.screenshot('inserted-diagram');
+  await workbench.reset();
+  await stepThroughExport(workbench);
+}
+
+async function stepThroughExport(workbench: Workbench): Promise<void> {
+  await workbench.openFile(NOTES);
+  const exported = workbench.execute('faultline.exportPlayer');
+  await acceptSaveDialog(workbench.page, /club-notes\.html$/);
+  await exported;
+  const player = await workbench.page
+    .context()
+    .browser()!
+    .newPage({ viewport: { width: 390, height: 844 } });
+  onTestFinished(() => player.close());
+  await player.goto(pathToFileURL(join(workbench.folder, 'club/club-notes.html')).href);
+  const next = player.getByRole('button', { name: 'Next' });
+  const screens: string[] = [];
+  while ((await next.getAttribute('aria-disabled')) === 'false') {
+    await player.keyboard.press('ArrowRight');
+    screens.push(await player.getByRole('main').innerText());
+  }
+  // The bullet of the diagram, a step with the reader's note, and the next bullet.
+  const places = [/read after write/, /^Lag$/m, /монотонное чтение/].map((text) =>
+    screens.findIndex((screen) => text.test(screen)),
+  );
+  expect(places).not.toContain(-1);
+  expect(places).toEqual(places.toSorted((a, b) => a - b));
+  expect(places[2]! - places[0]!).toBeGreaterThan(4);
 }
 
 async function hoverOnBullet(workbench: Workbench): Promise<Locator> {
