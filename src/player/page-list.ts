@@ -56,7 +56,10 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const { trace, draft } = loaded;
       const name =
         address === undefined ? trace.header.title : runName(environment.nameOf(address)).replace(/\..*/, '');
-      const bundled = environment.gallery.scenarios.find(({ path }) => environment.bundled(path) === address);
+      // A what-if has another title, and the question of its original does not apply.
+      const bundled = environment.gallery.scenarios.find(
+        ({ path, title }) => environment.bundled(path) === address && title === draft?.scenario.title,
+      );
       const written = options.questions ?? [];
       const questions =
         written.length > 0 ? written : predictionQuestions(bundled && PREDICTIONS.get(bundled.id), trace);

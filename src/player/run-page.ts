@@ -11,6 +11,7 @@ import { whatIfText } from '../scenario/edit/what-if';
 import { startSpread } from '../scenario/run/spread';
 import type { Scenario } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
+import { titleOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 import { gestureOf } from '../why/gesture';
 import { hasParams, settingsText } from '../why/parameters';
@@ -60,7 +61,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
     : draft && (yield* reportOf(draft.scenario, trace, steps));
   return {
     id: slugOf(name),
-    title: trace.header.title || name,
+    title: titleOf(trace) || name,
     html: paragraphHtml(draft?.scenario.about ?? ''),
     omissions: [...missing, ...omissions],
     run: {
@@ -113,7 +114,7 @@ function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase
   const changes = report.violation ? report.remedies.changes : report.safeguards;
   return {
     // The expectations name the consistency properties that the outcome reports.
-    scenario: whatIfText(draft, 'a scenario', true),
+    scenario: whatIfText(draft, 'What-if'),
     outcome: outcomeText(draft.scenario, trace),
     settings: changes.filter(hasParams).map(({ action, params, text }) => ({
       action,

@@ -116,6 +116,8 @@ export interface DocumentInfo {
   readonly hasCode?: true;
   /** Set for a failing run that a search found, which the scenario's text does not specify. */
   readonly isFailingRun?: true;
+  /** Set if a what-if has changed the run. */
+  readonly isWhatIf?: true;
   /** A short description, shown below the title. */
   readonly about?: string;
   readonly covers: readonly string[];
@@ -392,8 +394,9 @@ export type HostMessage =
   | { readonly type: 'settings'; readonly settings: ViewSettings }
   /** Show the clock skew between these two nodes at every step. An empty list turns this off. */
   | { readonly type: 'skew'; readonly lanes: readonly string[] }
-  /** The result of an edit made on the diagram. Undefined once it is no longer the latest edit. */
-  | { readonly type: 'changed'; readonly change: ChangeMade | undefined }
+  | { readonly type: 'whatIf'; readonly state: WhatIfState }
+  /** The reason why a change on the diagram was rejected. */
+  | { readonly type: 'refused'; readonly reason: string }
   /** The differences from the run before the last edit. Undefined hides them. */
   | { readonly type: 'ghost'; readonly run: number; readonly ghost: Ghost | undefined }
   /** The user chose a trace to compare the run's time table with. */
@@ -409,16 +412,16 @@ export type HostMessage =
   | { readonly type: 'response'; readonly id: number; readonly result: unknown }
   | { readonly type: 'failure'; readonly id: number; readonly message: string };
 
-/** Description of an edit that was made on the diagram. */
-export interface ChangeMade {
+/** The what-if of a view. */
+export interface WhatIfState {
+  /** Describes its steps. Empty if it has none. */
   readonly words: string;
-  /** The 1-based line that was written or removed. Absent if the edit was rejected. */
-  readonly line?: number;
-  /** Set if the edit is in no document, so that only *Keep* saves it. */
-  readonly inMemory?: true;
-  /** Set if only a note or an expectation was edited, which does not change the run. */
-  readonly isAnnotation?: true;
+  readonly canRedo: boolean;
+  /** Where *Keep* writes: into the file, or into a copy. After a conflicting edit of the file, only a variant is possible. */
+  readonly target: 'file' | 'copy' | 'conflict';
 }
+
+export type WhatIfAction = 'undo' | 'redo' | 'keep' | 'compare';
 
 export interface ViewSettings {
   readonly timeDirection: TimeDirection;
@@ -630,7 +633,6 @@ export type ViewMessage =
   | { readonly type: 'fieldCommandDeclined'; readonly command: FieldCommand }
   /** Open the scenario that follows this one. */
   | { readonly type: 'openNext' }
-  | { readonly type: 'copyToWorkspace' }
   | { readonly type: 'seeds'; readonly wish: SeedsRequest }
   | { readonly type: 'table'; readonly wish: TableRequest }
   | { readonly type: 'protocolAction'; readonly action: ProtocolAction }
@@ -667,8 +669,7 @@ export type ViewMessage =
       readonly event?: number;
       readonly note?: NamedNote;
     }
-  /** Act on the last edit: show its line, undo it, compare with the previous run, or save it as a new file. */
-  | { readonly type: 'lastChange'; readonly what: 'show' | 'undo' | 'compare' | 'keep' | 'dismiss' }
+  | { readonly type: 'whatIf'; readonly what: WhatIfAction }
   /** Apply an experiment of *Why* as a what-if. */
   | { readonly type: 'experiment'; readonly run: number; readonly experiment: Experiment }
   /** Run a command of the host, from a menu or a banner of the view. */

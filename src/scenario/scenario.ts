@@ -157,6 +157,7 @@ export interface ChartSpec {
 }
 
 export interface Scenario {
+  /** The title to display. `world.title` is the one as written, which is part of the trace hash. */
   readonly title: string;
   /** A short description for a first-time viewer of the diagram. */
   readonly about?: string;

@@ -6,7 +6,8 @@ import { followNewest } from '../features/live/following';
 import { stepPosition } from '../store/steps/step-position';
 import { connect } from '../store/transport';
 import type { PanelEvents } from '../ui/emit';
-import { keepUndoInFields, runInField } from '../ui/field-undo';
+import { keepUndoInPage } from '../ui/field-undo';
+import type { PageUndo } from '../ui/field-undo';
 import { runCommand } from './commands';
 import { createComponents } from './components';
 import type { Components } from './components';
@@ -18,7 +19,7 @@ import type { Services } from './services';
 
 export function startApp(root: HTMLElement): void {
   // The page starts listening before it is built and sends `ready` last, so no message is missed.
-  const transport = connect((message) => handleMessage(services, components, message));
+  const transport = connect((message) => handleMessage(services, components, undo, message));
   const services = createServices(transport, root.dataset['left']);
   const components = createComponents(root, services, {
     requestRender: () => scheduler.requestRender(),
@@ -31,7 +32,7 @@ export function startApp(root: HTMLElement): void {
   persistViewState(store, (view) => transport.setState(view));
   reportSteps(services);
   followNewest(store, (isHeld) => transport.send({ type: 'hold', isHeld }));
-  keepUndoInFields((isEditing) => transport.send({ type: 'editingField', isEditing }));
+  const undo = keepUndoInPage(changeLine, (isEditing) => transport.send({ type: 'editingField', isEditing }));
   handlePanelEvents(root, services, components);
   handleKeys({
     store,
@@ -77,7 +78,7 @@ function reportSteps({ store, transport }: Services): void {
     });
 }
 
-function handleMessage(services: Services, components: Components, message: HostMessage): void {
+function handleMessage(services: Services, components: Components, undo: PageUndo, message: HostMessage): void {
   const { store, skew } = services;
   const { side, changeLine, runs, exporter } = components;
   // A link to a hidden event asks for the answer.
@@ -93,9 +94,12 @@ function handleMessage(services: Services, components: Components, message: Host
   else if (message.type === 'seeds') side.updateSeeds(message.state, message.open);
   else if (message.type === 'table') runs.update(message.state);
   else if (message.type === 'protocolStatus') components.statusLine.update(message.status);
-  else if (message.type === 'changed') changeLine.show(message.change);
-  else if (message.type === 'fieldCommand') {
-    if (!runInField(message.command)) services.transport.send({ ...message, type: 'fieldCommandDeclined' });
+  else if (message.type === 'refused') changeLine.refuse(message.reason);
+  else if (message.type === 'whatIf') {
+    changeLine.show(message.state);
+    undo.update();
+  } else if (message.type === 'fieldCommand') {
+    if (!undo.run(message.command)) services.transport.send({ ...message, type: 'fieldCommandDeclined' });
   } else store.receive(message);
 }
 

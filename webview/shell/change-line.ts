@@ -1,10 +1,10 @@
 /**
- * The what-if bar: what was changed, the new outcome, *Undo* and *Keep*. It also appears after a manual edit of the text
- * that changes the run. A what-if that is only in memory cannot be dismissed, because nothing else marks its run as changed.
+ * The what-if bar: what was changed, the new outcome, *Undo* and *Keep*. It also appears after an edit of the text that
+ * changes the run. A what-if cannot be dismissed, because nothing else marks its run as changed.
  */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { ChangeMade } from '../../src/rpc/messages';
+import type { FieldCommand, WhatIfState } from '../../src/rpc/messages';
 import type { Ghost } from '../../src/trace/compare/ghost';
 import { shortString } from '../../src/diagram/labels/plain-text';
 import { messageAt } from '../store/steps/step-position';
@@ -16,11 +16,14 @@ import type { Part } from '../ui/part';
 
 export interface ChangeLine extends Part {
   readonly element: HTMLElement;
-  /** Shows the edit that the host reports. Undefined clears it when it is no longer the last edit. */
-  show(change: ChangeMade | undefined): void;
+  show(state: WhatIfState): void;
+  refuse(reason: string): void;
+  /** Whether the what-if has a step for this command. Otherwise the command applies to the document. */
+  can(command: FieldCommand): boolean;
+  run(command: FieldCommand): void;
   /** Requests an edit at the current event. */
   requestEdit(what: 'loseMessage' | 'undoFault'): void;
-  /** Toggles the ghost. The setting is saved in the view state. */
+  /** Toggles the signs of the differences. The setting is saved in the view state. */
   toggleGhost(): void;
   /** Closes the banner and discards the previous run. Returns false if there was neither. */
   dismiss(): boolean;
@@ -28,27 +31,29 @@ export interface ChangeLine extends Part {
 
 /** Time for which the old differences stay after a run completes, so that the new ones replace them without a gap. */
 const LINGER_MS = 400;
+const CONFLICT = 'This what-if conflicts with your edit of the file, so it runs without that edit.';
 
 export function createChangeLine(store: Store, transport: Transport, onChange: () => void): ChangeLine {
   const element = document.createElement('section');
   element.setAttribute('aria-label', 'Last change');
   element.hidden = true;
-  let lastEdit: ChangeMade | undefined;
+  let whatIf: WhatIfState = { words: '', canRedo: false, target: 'file' };
   /** The ghost that the banner describes. It is kept until the next comparison, so that the layout does not jump. */
   let ghost: Ghost | undefined;
   let lingerTimer: ReturnType<typeof setTimeout> | undefined;
   let announcedGhost: Ghost | undefined;
   store.on('annotations', announceGhost);
-  addEventListener('keydown', undoByKey);
   return {
     element,
-    show(change) {
-      if (change !== undefined && change.line === undefined && !change.inMemory)
-        return store.refuse(`Not changed: ${shortString(change.words, 300)}`);
-      lastEdit = change;
-      if (change !== undefined) store.announce(describeEdit(change));
+    show(state) {
+      if (state.words !== '' && state.words !== whatIf.words) store.announce(describeWhatIf(state));
+      if (state.words === '' && whatIf.words !== '') ghost = undefined;
+      whatIf = state;
       onChange();
     },
+    refuse: (reason) => store.refuse(`Not changed: ${shortString(reason, 300)}`),
+    can: (command) => (command === 'undo' ? whatIf.words !== '' : whatIf.canRedo),
+    run: send,
     requestEdit(what) {
       const { run, step } = store;
       if (run === undefined || run.columns.length === 0) return;
@@ -61,23 +66,27 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
         event: what === 'loseMessage' ? messageAt(store, step) : step,
       });
     },
-    toggleGhost() {
-      store.setView({ ghost: !store.view.ghost });
-      store.announce(store.view.ghost ? 'Changes of the last edit are shown' : 'Changes of the last edit are hidden');
-    },
+    toggleGhost,
     dismiss() {
-      if (lastEdit?.inMemory) return false;
-      const wasOpen = lastEdit !== undefined || store.run?.previous !== undefined;
+      if (whatIf.words !== '' || store.run?.previous === undefined) return false;
       close();
-      return wasOpen;
+      return true;
     },
     render() {
       syncGhost();
-      const differs = ghost !== undefined && ghost.first >= 0;
-      setHidden(element, lastEdit === undefined && !(differs && store.view.ghost));
+      setHidden(
+        element,
+        whatIf.words === '' && (ghost === undefined || ghost.first < 0 || store.run?.info.isWhatIf === true),
+      );
       render(element.hidden ? nothing : template(), element);
     },
   };
+
+  function toggleGhost(): void {
+    store.setView({ differences: !store.view.differences });
+    store.announce(store.view.differences ? 'The differences are marked' : 'The differences are not marked');
+    onChange();
+  }
 
   /** Takes the ghost of the current run, or keeps the old one for `LINGER_MS`. */
   function syncGhost(): void {
@@ -102,46 +111,38 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
     const latest = store.run?.previous?.ghost;
     if (latest === announcedGhost) return;
     announcedGhost = latest;
-    if (latest !== undefined && lastEdit !== undefined)
-      store.announce(`${describeEdit(lastEdit)}. ${outcomeOf(latest)}`);
-  }
-
-  /** VS Code's own Undo knows only the edits of documents. */
-  function undoByKey(event: KeyboardEvent): void {
-    const isTyping = event
-      .composedPath()
-      .some((each) => each instanceof HTMLElement && each.matches('input:not([type=range]), textarea'));
-    if (lastEdit?.inMemory && event.code === 'KeyZ' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !isTyping)
-      transport.send({ type: 'lastChange', what: 'undo' });
+    if (latest !== undefined && whatIf.words !== '') store.announce(`${describeWhatIf(whatIf)}. ${outcomeOf(latest)}`);
   }
 
   function template(): TemplateResult {
-    const line = lastEdit?.line;
-    const edit = lastEdit === undefined ? 'The text was edited' : describeEdit(lastEdit);
-    const outcome = ghost === undefined || lastEdit?.isAnnotation ? '' : outcomeOf(ghost);
+    const edit = `${whatIf.words === '' ? 'The text was edited' : describeWhatIf(whatIf)}.`;
+    const outcome = whatIf.target === 'conflict' ? CONFLICT : ghost === undefined ? '' : outcomeOf(ghost);
     return html`<div class="banner change">
       ${icon('edit')}<span class="text"
-        ><span class="edit" title=${edit}><bdi>${edit}</bdi>${line === undefined ? '.' : html` (<button title="Show the line" @click=${() => send('show')}>line ${line}</button>).`}</span>
+        ><span title=${edit}><bdi>${edit}</bdi></span>
         <strong class="outcome" title=${outcome}><bdi>${outcome}</bdi></strong></span
       >
       <span class="buttons">
-        ${lastEdit === undefined ? nothing : html`${button('Undo', 'undo', 'Undo this change (Ctrl+Z)')}${button('Keep', 'keep', 'Save this run as a new scenario')}`}
-        ${lastEdit?.inMemory ? nothing : html`<vscode-button appearance="icon" aria-label="Close this line" title="Close this line and stop showing the changes (Escape)" @click=${close}>${icon('close')}</vscode-button>`}
+        <vscode-button appearance="icon" aria-label="Mark the differences" title="Mark the differences (B)" aria-pressed=${store.view.differences} @click=${toggleGhost}>${icon('diff')}</vscode-button>
+        ${whatIf.words === '' ? html`<vscode-button appearance="icon" aria-label="Close this line" title="Close this line (Escape)" @click=${close}>${icon('close')}</vscode-button>` : whatIfButtons()}
       </span>
     </div>`;
   }
 
-  function button(label: string, what: 'undo' | 'keep', title: string): TemplateResult {
-    return html`<vscode-button appearance="secondary" title=${title} @click=${() => send(what)}>${label}</vscode-button>`;
+  function whatIfButtons(): TemplateResult {
+    const { target } = whatIf;
+    const keepTitle = target === 'file' ? 'Apply this what-if to the file' : 'Save this run as a new scenario';
+    const keepVariant = (): void => transport.send({ type: 'hostCommand', command: 'keepVariant' });
+    return html`<vscode-button appearance="secondary" title="Undo the last change (Ctrl+Z)" @click=${() => send('undo')}>Undo</vscode-button>
+      ${target === 'conflict' ? nothing : html`<vscode-button appearance="secondary" title=${keepTitle} @click=${() => send('keep')}>Keep</vscode-button>`}
+      ${target === 'copy' ? nothing : html`<vscode-button appearance="secondary" class=${target === 'file' ? 'more' : ''} title="Save this run as a new scenario, and leave the file as it is" @click=${keepVariant}>Keep as a Variant…</vscode-button>`}`;
   }
 
-  function send(what: 'show' | 'undo' | 'keep'): void {
-    transport.send({ type: 'lastChange', what });
+  function send(what: FieldCommand | 'keep'): void {
+    transport.send({ type: 'whatIf', what });
   }
 
   function close(): void {
-    if (lastEdit !== undefined) transport.send({ type: 'lastChange', what: 'dismiss' });
-    lastEdit = undefined;
     ghost = undefined;
     const { run } = store;
     if (run?.previous !== undefined) {
@@ -156,7 +157,6 @@ function outcomeOf({ first, outcome }: Ghost): string {
   return first < 0 ? 'The run is the same as before.' : `${shortString(outcome, 300)}.`;
 }
 
-/** Example: `What-if: lose: the first Reply from shop to alice`. */
-function describeEdit({ words, isAnnotation }: ChangeMade): string {
-  return `${isAnnotation ? 'Edit' : 'What-if'}: ${shortString(words, 300).replace(/(^|; )(lose|crash|pause|duplicate): /g, '$1$2 ')}`;
+function describeWhatIf({ words }: WhatIfState): string {
+  return `What-if: ${shortString(words, 300)}`;
 }

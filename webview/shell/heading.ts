@@ -17,7 +17,8 @@ export function createHeading(store: Store): Part & { readonly element: HTMLElem
       if (run === undefined) return void render(html`<h1>Faultline</h1>`, element);
       if (isHidden(run)) return void render(html`<h1>${run.info.modelTitle ?? 'What comes next?'}</h1>`, element);
       if (run.explanation !== undefined) return void render(explanationTitle(run.explanation, store), element);
-      const { title } = run.prediction ?? run.info;
+      // The what-if bar names the change.
+      const title = (run.info.isWhatIf && run.info.modelTitle) ?? (run.prediction ?? run.info).title;
       render(html`<h1 title=${title}>${shortString(title || 'Untitled run', 300)}</h1>${description(run)}`, element);
     },
   };

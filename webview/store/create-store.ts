@@ -164,7 +164,8 @@ export function createStore(options: StoreOptions): Store {
       case 'seeds':
       case 'table':
       case 'protocolStatus':
-      case 'changed':
+      case 'whatIf':
+      case 'refused':
       case 'response':
       case 'failure':
         return;
@@ -175,7 +176,7 @@ export function createStore(options: StoreOptions): Store {
     const previous = state.view;
     state.view = { ...previous, ...change };
     const { run, view } = state;
-    if (run !== undefined) run.ghost = view.ghost ? run.previous : undefined;
+    if (run !== undefined) run.ghost = view.differences ? run.previous : undefined;
     hidden.viewChanged(previous);
     notify('view');
   }

@@ -79,7 +79,7 @@ export function createRunReceiver(
         return state.notify('annotations');
       case 'ghost':
         target.previous = message.ghost && createGhostView(message.ghost);
-        target.ghost = state.view.ghost ? target.previous : undefined;
+        target.ghost = state.view.differences ? target.previous : undefined;
         if (target === state.run) hidden.refreshStory();
         return state.notify('annotations');
     }

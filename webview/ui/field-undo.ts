@@ -1,30 +1,49 @@
-/** Undo and redo inside text fields. VS Code would send the keys and the commands to the document of the custom editor instead. */
+/** Undo and redo of text fields and what-ifs. VS Code would send the keys and the commands to the document of the custom editor instead. */
 import type { FieldCommand } from '../../src/rpc/messages';
 import { shortcutKey } from './shortcut-key';
 
 const INPUTS_WITHOUT_TEXT: readonly string[] = ['checkbox', 'radio', 'range', 'button', 'submit'];
 
-/** The field that is being edited. It stays while the focus is outside the page, for example in the Edit menu. */
-let field: HTMLElement | undefined;
-
-export function keepUndoInFields(onEditing: (isEditing: boolean) => void): void {
-  // The listener captures, because VS Code forwards the keys that bubble up to the window.
-  window.addEventListener('keydown', onKey, { capture: true });
-  const update = (): void => {
-    const [previous, active] = [field, activeElement()];
-    field = isTextField(active) ? (active as HTMLElement) : undefined;
-    if (field !== undefined || previous !== undefined) onEditing(field !== undefined);
-  };
-  // `input` is needed because a change of the focus within one shadow root does not reach the window.
-  for (const type of ['focusin', 'click', 'input']) window.addEventListener(type, update);
+/** The undo history that applies outside text fields. */
+export interface UndoHistory {
+  can(command: FieldCommand): boolean;
+  run(command: FieldCommand): void;
 }
 
-/** Returns false if no field is being edited. */
-export function runInField(command: FieldCommand): boolean {
-  if (field?.isConnected !== true) return false;
-  field.focus();
-  document.execCommand(command);
-  return true;
+export interface PageUndo {
+  /** Returns false if neither a field nor the history has use for the command. */
+  run(command: FieldCommand): boolean;
+  /** Call after the history has changed. */
+  update(): void;
+}
+
+/** `onNeeded` is told whether the page needs the commands `undo` and `redo`. */
+export function keepUndoInPage(history: UndoHistory, onNeeded: (isNeeded: boolean) => void): PageUndo {
+  /** The field that is being edited. It stays while the focus is outside the page, for example in the Edit menu. */
+  let field: HTMLElement | undefined;
+  let wasNeeded = false;
+  const update = (): void => {
+    const active = activeElement();
+    field = isTextField(active) ? (active as HTMLElement) : undefined;
+    const isNeeded = field !== undefined || history.can('undo') || history.can('redo');
+    if (isNeeded || wasNeeded) onNeeded(isNeeded);
+    wasNeeded = isNeeded;
+  };
+  // The listener captures, because VS Code forwards the keys that bubble up to the window.
+  window.addEventListener('keydown', (event) => onKey(event, history), { capture: true });
+  // `input` is needed because a change of the focus within one shadow root does not reach the window.
+  for (const type of ['focus', 'focusin', 'click', 'input']) window.addEventListener(type, update);
+  return {
+    update,
+    run(command) {
+      if (field?.isConnected === true) {
+        field.focus();
+        document.execCommand(command);
+      } else if (history.can(command)) history.run(command);
+      else return false;
+      return true;
+    },
+  };
 }
 
 function activeElement(): Element | undefined {
@@ -33,13 +52,15 @@ function activeElement(): Element | undefined {
   return element ?? undefined;
 }
 
-function onKey(event: KeyboardEvent): void {
+function onKey(event: KeyboardEvent, history: UndoHistory): void {
   const command = commandOf(event);
-  if (command === undefined || !isTextField(event.composedPath()[0])) return;
+  const isInField = isTextField(event.composedPath()[0]);
+  if (command === undefined || !(isInField || history.can(command))) return;
   event.stopPropagation();
   // On macOS, the key has no default action in a webview. `execCommand` has no replacement for the undo stack.
   event.preventDefault();
-  document.execCommand(command);
+  if (isInField) document.execCommand(command);
+  else history.run(command);
 }
 
 function commandOf(event: KeyboardEvent): FieldCommand | undefined {

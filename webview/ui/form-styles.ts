@@ -69,13 +69,6 @@ export const settingsStyles = [
     h3 {
       margin: 4px 0 2px;
     }
-    .locked {
-      display: flex;
-      flex-wrap: wrap;
-      align-items: center;
-      gap: 4px 10px;
-      padding: 4px 0 6px;
-    }
     .setting {
       padding: 4px 0;
       max-width: 640px;

@@ -31,7 +31,9 @@ export async function runMany(named: NamedScenario, runs: string, json: boolean,
     return EXIT.wrongInput;
   }
   await io.out(
-    json ? `${JSON.stringify({ title, model: world.model.id, ...result }, null, 1)}\n` : summary(title, result),
+    json
+      ? `${JSON.stringify({ title: world.title, model: world.model.id, ...result }, null, 1)}\n`
+      : summary(title, result),
   );
   return result.expectations.every(({ held }) => held === count) ? EXIT.ok : EXIT.notHeld;
 }

@@ -1,4 +1,5 @@
 /** `faultline run`: runs each scenario once, or one scenario many times. */
+import { titleOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { formatById } from '../../formats/formats';
 import { storyOptions } from '../../formats/svg/story';
@@ -160,7 +161,7 @@ function summary(displayPath: string, outcome: Outcome, tableResult: TableResult
   const hash = quickHash(trace);
   return (
     formatLines([
-      `${trace.header.title} (${displayPath}, seed ${trace.header.seed})`,
+      `${titleOf(trace)} (${displayPath}, seed ${trace.header.seed})`,
       ...lines,
       `  ${countText(events, 'event')}, ${countText(messages, 'message')}, ${lost} lost, ${formatTime(virtualTime)}${hash === undefined ? '' : `, hash ${hash}`}`,
     ]) + (tableResult === undefined ? '' : tableText(tableResult))

@@ -26,7 +26,7 @@ import { sceneOf } from '../../diagram/scene-of';
 import type { SceneOverlays } from '../../diagram/scene-of';
 import type { Scene } from '../../diagram/scene';
 import { isDifference } from '../../trace/compare/merged';
-import { KIND } from '../../trace/trace';
+import { KIND, titleOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { COMPARISON_LINE_PX } from './comparison';
 import { foldsByEvent } from './folds';
@@ -132,7 +132,7 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const alongPx = (axis.spacing === 'even' || to <= from ? heightOf(axis) : yOf(axis, to - 1) + axis.marginPx) - top;
   // If time runs rightward, the lane headers are on the left and the time labels are below the title.
   const titlePx = headPx - LANE_HEADERS_PX;
-  const title = trace.header.title === '' ? 'Trace' : trace.header.title;
+  const title = titleOf(trace) || 'Trace';
   const facts = summary(trace, shown, lanes, axis, options.story === true);
   // The title and the summary may be wider than a single lane.
   const headerTextPx = Math.min(

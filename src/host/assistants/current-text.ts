@@ -1,5 +1,6 @@
 /** The result of `faultline_current`: the text that `faultline explain` would print for the open diagram. */
 import { workspace } from 'vscode';
+import { titleOf } from '../../trace/trace';
 import { explainedOf } from '../../trace/explanation/explained';
 import { reportMarkdown } from '../../trace/explanation/report';
 import { clusterLogsOf, clusterReportLines } from '../../trace/cluster/report';
@@ -71,5 +72,5 @@ async function explanationOf(
   const report = await resultOf(stepReport(stepped, step), cancellation);
   return report === undefined
     ? 'Cancelled.'
-    : [`${trace.header.title}, step ${step} of ${steps.count}`, ...stepReportLines(stepped, report)].join('\n');
+    : [`${titleOf(trace)}, step ${step} of ${steps.count}`, ...stepReportLines(stepped, report)].join('\n');
 }

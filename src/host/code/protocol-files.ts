@@ -13,7 +13,9 @@ export async function loadScenarioFiles(
   text: string,
   read: (uri: Uri) => Promise<string | undefined> = currentText,
 ): Promise<ExtendedFiles | undefined> {
-  const extended = mayExtend(text) || mayNameCode(text) ? await loadExtendedFiles(uri, text, read) : undefined;
+  // A scenario without a title needs its own path.
+  const needsFiles = mayExtend(text) || mayNameCode(text) || !/^title:/m.test(text);
+  const extended = needsFiles ? await loadExtendedFiles(uri, text, read) : undefined;
   if (extended === undefined || blockedReason(uri) !== undefined) return extended;
   if (![text, ...extended.texts.values()].some(mayNameCode)) return extended;
   return (await import('./load-code')).withCode(uri, text, extended, read);

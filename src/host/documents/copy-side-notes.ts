@@ -1,4 +1,4 @@
-/** Gives a new copy or variant of a scenario the user's notes on the original. */
+/** Gives a new copy of a scenario the user's notes on the original. */
 import { Uri } from 'vscode';
 import { linkPath } from '../../notes/markdown-text';
 import { withOwner } from '../../notes/own/side-owner';

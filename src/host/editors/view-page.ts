@@ -10,7 +10,6 @@ import type { PerspectiveTable } from '../../rpc/messages';
 import type { ProtocolAction } from '../../rpc/protocol-status';
 import { RequestError, openChannel } from '../view/channel';
 import type { Changes } from '../scenario/changes';
-import { copyToWorkspace } from '../documents/copy-to-workspace';
 import { createPictureExport } from '../export/export-picture';
 import type { Feed, LiveRun } from '../view/feed';
 import { runDefault, setEditingField } from '../view/field-undo';
@@ -90,7 +89,7 @@ export function openView(
         view.send({ type: 'settings', settings: viewSettings() });
         resumePrediction(host, view);
         pump.ready();
-        changes?.sendLastChange(view);
+        changes?.sendWhatIf(view);
         seeds?.sendState(view);
         tables?.sendState(view);
         protocols?.sendState(view);
@@ -121,7 +120,6 @@ export function openView(
       table: async ({ wish: request }) => tables?.handle(view, request),
       protocolAction: async ({ action }) => protocols?.handle(view, action),
       showLine: ({ line }) => openSource(uri, undefined, new Range(Math.max(0, line - 1), 0, Math.max(0, line - 1), 0)),
-      copyToWorkspace: async () => void (await copyToWorkspace(uri)),
       showProblems,
       askGoTo: async () => (await import('../view/prompt-go-to')).promptGoTo(view),
       showExecution: ({ execution }) => showExecution?.(execution),
@@ -149,7 +147,7 @@ export function openView(
         panel.reveal();
         await commands.executeCommand(`faultline.${command}`);
       },
-      lastChange: async ({ what }) => changes?.onLastChange(view, what),
+      whatIf: async ({ what }) => changes?.onWhatIf(view, what),
       picture: ({ use, scene }) => pictures.start(shown(scene.run), use, scene),
       raster: ({ answer }) => pictures.answer(answer),
       copied: ({ problem }) =>

@@ -68,7 +68,7 @@ async function build(
     return await window.withProgress(
       { location: ProgressLocation.Notification, title, cancellable: true },
       async (progress, token) => {
-        const environment = await playerEnvironment(host, token, (message) => progress.report({ message }));
+        const environment = await playerEnvironment(host, input, token, (message) => progress.report({ message }));
         const built = await buildDeck(input, environment);
         if (built.errors.length < built.deck.pages.length)
           return { ...built, html: await playerHtml(built.deck, environment) };

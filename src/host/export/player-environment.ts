@@ -2,6 +2,7 @@
 import { CancellationError, FileSystemError, FileType, Uri, workspace } from 'vscode';
 import type { CancellationToken } from 'vscode';
 import { MODELS } from '../../models/registry';
+import type { DeckInput } from '../../player/build-deck';
 import type { DocumentHost } from '../../player/document';
 import { PageError, checkLength } from '../../player/embed-run';
 import type { Environment, LoadedRun } from '../../player/environment';
@@ -9,6 +10,7 @@ import { openDraft } from '../../scenario/edit/draft';
 import { isBundled } from '../bundled-files';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { runJob } from '../code/run-job';
+import { shownWhatIf } from '../code/shown-what-if';
 import { isScenario, openSide } from '../compare/compare-sides';
 import { pinnedSideNotes } from '../documents/pinned-side-notes';
 import { linkedFile } from '../documents/run-address';
@@ -20,9 +22,10 @@ import { resultOf } from '../slices';
 import { pathInside } from '../uris';
 import type { LiveRun } from '../view/feed';
 
-/** After cancellation, the methods reject with a `CancellationError`. */
+/** After cancellation, the methods reject with a `CancellationError`. If `input` is one scenario, its what-if is exported. */
 export async function playerEnvironment(
   host: Host,
+  input: DeckInput,
   token: CancellationToken,
   onProgress: (name: string) => void,
 ): Promise<Environment & DocumentHost> {
@@ -54,7 +57,7 @@ export async function playerEnvironment(
         throw error instanceof FileSystemError ? unreadable(Uri.parse(address)) : error;
       }
     },
-    loadRun: (address) => loadRun(host, Uri.parse(address), token),
+    loadRun: (address) => loadRun(host, Uri.parse(address), 'files' in input && String(input.files) === address, token),
     async complete(job) {
       const result = await resultOf(job, token);
       if (token.isCancellationRequested) throw new CancellationError();
@@ -82,14 +85,16 @@ async function textOf(uri: Uri): Promise<string> {
   return text;
 }
 
-async function loadRun(host: Host, uri: Uri, token: CancellationToken): Promise<LoadedRun> {
+async function loadRun(host: Host, uri: Uri, isOnlyInput: boolean, token: CancellationToken): Promise<LoadedRun> {
+  const whatIf = isOnlyInput ? await shownWhatIf(host.views, uri) : undefined;
   // An open diagram shows the trace and the layout that the user selected. A received trace has no file at all.
   const shown = [...host.views.all].find((view) => view.uri.toString() === uri.toString())?.feed.run;
   const isShown = !isScenario(uri) && shown?.over === true && shown.compared === undefined;
-  const { trace, notes, missing } = isShown ? shown : await readRun(host, uri, token);
+  if (whatIf?.run.over === false) throw new PageError('the what-if is still running');
+  const { trace, notes, missing } = whatIf?.run ?? (isShown ? shown : await readRun(host, uri, token));
   const all = [...notes.filter(({ side }) => side !== true), ...(await pinnedSideNotes(uri, trace))];
   if (!isScenario(uri)) return { trace, notes: all, missing };
-  const text = await textOf(uri);
+  const text = whatIf?.text ?? (await textOf(uri));
   const opened = openDraft(text, MODELS, (await loadScenarioFiles(uri, text))?.files);
   if (!opened.ok) throw new PageError(opened.message);
   const { draft } = opened;

@@ -1,5 +1,6 @@
 /** Draws the story of a scenario file as an SVG, for hovers and for diagrams that are inserted into Markdown. */
 import type { Uri } from 'vscode';
+import { titleOf } from '../../trace/trace';
 import type { SvgOptions } from '../../formats/svg/options';
 import { storyOptions } from '../../formats/svg/story';
 import { writeSvg } from '../../formats/svg/write';
@@ -39,7 +40,7 @@ export async function drawStory(
       pagePx: PAGE_PX,
       ...(thumbnail ? { ...thumbnail, untitled: true } : { notes: notes.sort((a, b) => a.event - b.event) }),
     };
-    return { svg: [...writeSvg(trace, options)].join(''), title: trace.header.title };
+    return { svg: [...writeSvg(trace, options)].join(''), title: titleOf(trace) };
   } finally {
     side.dispose();
   }

@@ -109,11 +109,7 @@ async function notesIn(document: TextDocument, store: ScenarioStore): Promise<No
   if (languages.match(SCENARIO_FILES, document) > 0) {
     const { length } = document.getText();
     // Spans beyond the end of the text belong to an extended file.
-    const open = store.find(document.uri);
-    // The spans of a what-if refer to its own text.
-    const notes = ((open?.whatIf.length === 0 && open.parsed?.scenario?.notes) || []).filter(
-      ({ span }) => span.end <= length,
-    );
+    const notes = (store.find(document.uri)?.written?.scenario?.notes ?? []).filter(({ span }) => span.end <= length);
     return notes.slice(0, MAX_THREADS).flatMap(({ text, span, author, date, ...place }) =>
       text === undefined
         ? []

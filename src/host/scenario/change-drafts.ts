@@ -19,7 +19,6 @@ export interface Drafts {
   draftOrReject(view: View, document: TextDocument, text?: string): Promise<Draft | undefined>;
   /** Parses `text`, or else the document's current text. */
   parse(document: TextDocument, text?: string): Promise<ReturnType<typeof openDraft>>;
-  displayedText(view: View, document: TextDocument): string;
 }
 
 interface ShownRun {
@@ -33,7 +32,7 @@ export function createDrafts(store: ScenarioStore): Drafts {
   /** The draft of the last menu query, cached by run. */
   let cachedDraft: { readonly run: number; readonly draft: Draft } | undefined;
 
-  return { shownRun, draftFor, draftOrReject, parse, displayedText };
+  return { shownRun, draftFor, draftOrReject, parse };
 
   async function shownRun(view: View, number: number, event: number): Promise<ShownRun | undefined> {
     const { run } = view.feed;
@@ -42,7 +41,7 @@ export function createDrafts(store: ScenarioStore): Drafts {
     const document = await workspace.openTextDocument(view.uri);
     if (store.of(document).runText !== store.of(document).currentText) return undefined;
     if (cachedDraft?.run !== number) {
-      const opened = await parse(document, displayedText(view, document));
+      const opened = await parse(document, failingText(view));
       if (!opened.ok) return undefined;
       cachedDraft = { run: number, draft: opened.draft };
     }
@@ -75,15 +74,11 @@ export function createDrafts(store: ScenarioStore): Drafts {
     ]);
     return draft.openDraft(text ?? store.of(document).currentText, MODELS, store.of(document).files);
   }
-
-  function displayedText(view: View, document: TextDocument): string {
-    return failingText(view) ?? store.of(document).currentText;
-  }
 }
 
 /** Shows the reason for a rejected change in the view. */
 export function reject(view: View, why: string): void {
-  view.send({ type: 'changed', change: { words: why } });
+  view.send({ type: 'refused', reason: why });
 }
 
 /** Returns the scenario of the displayed run, if that is a failing run and not the run of the document. */

@@ -1,52 +1,28 @@
-/** Describes what an edit changed in a scenario, and on which line. Independent of VS Code. */
+/** Describes what an edit changed in a scenario. Independent of VS Code. */
 import type { EventRule } from '../../kernel/event-rule';
 import type { FaultSpec, MessageRule, WorkloadItem } from '../../kernel/api/spec';
 import type { PowerCut } from '../../kernel/disk/disk';
 import type { Draft } from '../../scenario/edit/draft';
-import type { TextEdit } from '../../scenario/edit/text-edit';
-import { lineStarts, positionAt } from '../../scenario/parse/lines';
 import { expectationText } from '../../scenario/run/expect';
 import { formatDuration } from '../../scenario/schema/units';
 import { settingsOf } from './scenario-settings';
-import type { ChangeMade } from '../../rpc/messages';
 
-/**
- * Returns a description such as `lose: the first Reply from shop to alice`, and its line: in the new text, or in the
- * old text for a removed fault.
- */
-export function changeMade(before: Draft, after: Draft, edit: TextEdit): ChangeMade & { readonly line: number } {
+/** Returns a description such as `lose the first Reply from shop to alice`. */
+export function describeChange(before: Draft, after: Draft): string {
   const fault = difference(before.scenario.world.faults, after.scenario.world.faults);
-  if (fault !== undefined) {
-    const { at, removed, added } = fault;
-    const description =
-      added === undefined ? describeRemovedFaults(before, after, removed!) : added.map(describeFaultSpec).join('; ');
-    const [draft, span] =
-      added === undefined ? [before, before.scenario.faultSpans[at]!] : [after, after.scenario.faultSpans[at]!];
-    // A fault from an extended file has no line in this text, so use the line of the edit.
-    return {
-      words: description,
-      line:
-        span.start < draft.text.length
-          ? lineOf(draft.text, span.start)
-          : lineOf(after.text, edit.start + leadingSpace(edit.text)),
-    };
-  }
+  if (fault !== undefined)
+    return fault.added?.map(describeFaultSpec).join('; ') ?? describeRemovedFaults(before, after, fault.removed!);
   const operation = difference(before.scenario.world.workload, after.scenario.world.workload);
-  const line = lineOf(after.text, Math.min(after.text.length, edit.start + leadingSpace(edit.text)));
   if (operation !== undefined)
-    return {
-      words:
-        operation.added === undefined
-          ? `remove “${describeOperation(operation.removed!)}”`
-          : describeOperation(operation.added[0]!),
-      line,
-    };
-  const setting = describeRemovedCondition(before, after) ?? describeSetting(before, after);
-  if (setting !== undefined) return { words: setting, line };
-  const annotation = describeExpectation(before, after) ?? describeNote(before, after);
-  return annotation === undefined
-    ? { words: 'a change of the text', line }
-    : { words: annotation, line, isAnnotation: true };
+    return operation.added === undefined
+      ? `remove “${describeOperation(operation.removed!)}”`
+      : describeOperation(operation.added[0]!);
+  return (
+    describeRemovedCondition(before, after) ??
+    describeSetting(before, after) ??
+    describeExpectation(before, after) ??
+    'a change of the text'
+  );
 }
 
 function describeRemovedFaults(before: Draft, after: Draft, first: FaultSpec): string {
@@ -87,30 +63,22 @@ function describeExpectation(before: Draft, after: Draft): string | undefined {
   return added === undefined ? undefined : `expect ${added}`;
 }
 
-function describeNote(before: Draft, after: Draft): string | undefined {
-  const [old = [], now = []] = [before, after].map(({ scenario }) =>
-    scenario.notes.map(({ span: _, ...note }) => note),
-  );
-  if (difference(old, now) === undefined) return undefined;
-  return `${now.length > old.length ? 'add' : now.length < old.length ? 'delete' : 'change'} a note`;
-}
-
 /** Describes a fault in a short phrase. */
 export function describeFaultSpec(fault: FaultSpec): string {
   switch (fault.kind) {
     case 'lose':
-      return `lose: ${describeMessageRule(fault)}`;
+      return `lose ${describeMessageRule(fault)}`;
     case 'delay':
       return `delay by ${formatDuration(fault.byUs)}: ${describeMessageRule(fault)}`;
     case 'duplicate':
-      return `duplicate${fault.afterUs === undefined ? '' : ` after ${formatDuration(fault.afterUs)}`}: ${describeMessageRule(fault)}`;
+      return `duplicate ${describeMessageRule(fault)}${fault.afterUs === undefined ? '' : ` after ${formatDuration(fault.afterUs)}`}`;
     case 'crash':
       if (!('atUs' in fault))
-        return `crash: ${fault.node} ${fault.on} ${describeEventRule(fault.event)}${fault.restartAfterUs === undefined ? '' : `, back after ${formatDuration(fault.restartAfterUs)}`}`;
-      return `crash: ${fault.node} at ${formatDuration(fault.atUs)}${fault.restartUs === undefined ? '' : `, back at ${formatDuration(fault.restartUs)}`}`;
+        return `crash ${fault.node} ${fault.on} ${describeEventRule(fault.event)}${fault.restartAfterUs === undefined ? '' : `, back after ${formatDuration(fault.restartAfterUs)}`}`;
+      return `crash ${fault.node} at ${formatDuration(fault.atUs)}${fault.restartUs === undefined ? '' : `, back at ${formatDuration(fault.restartUs)}`}`;
     case 'pause':
-      if (fault.again !== undefined) return `pause: ${fault.node} again and again ${timesOf(fault)}`;
-      return `pause: ${fault.node} at ${formatDuration(fault.atUs)} for ${formatDuration(fault.forUs)}`;
+      if (fault.again !== undefined) return `pause ${fault.node} again and again ${timesOf(fault)}`;
+      return `pause ${fault.node} at ${formatDuration(fault.atUs)} for ${formatDuration(fault.forUs)}`;
     case 'partition': {
       const { cut } = fault;
       const groups =
@@ -179,23 +147,13 @@ function shortList(names: readonly string[]): string {
 function difference<T>(
   before: readonly T[],
   after: readonly T[],
-): { readonly at: number; readonly removed: T | undefined; readonly added: readonly T[] | undefined } | undefined {
+): { readonly removed: T | undefined; readonly added: readonly T[] | undefined } | undefined {
   const [old, now] = [before, after].map((list) => list.map((item) => JSON.stringify(item))) as [string[], string[]];
   const at = Array.from({ length: Math.max(old.length, now.length) }, (_, k) => k).find((k) => old[k] !== now[k]);
   if (at === undefined) return undefined;
-  if (now.length < old.length) return { at, removed: before[at], added: undefined };
+  if (now.length < old.length) return { removed: before[at], added: undefined };
   return {
-    at,
     removed: undefined,
     added: now.length > old.length ? [after[at]!] : after.filter((_, k) => old[k] !== now[k]),
   };
-}
-
-function lineOf(text: string, offset: number): number {
-  return positionAt(lineStarts(text), offset).line;
-}
-
-function leadingSpace(text: string): number {
-  const at = text.search(/\S/);
-  return at < 0 ? 0 : at;
 }

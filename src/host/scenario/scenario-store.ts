@@ -14,15 +14,18 @@ import { onDidChangeTrust } from '../code/trust';
 import { addressOf, watchScenarios } from '../documents/extended-files';
 import type { ExtendedFiles } from '../documents/extended-files';
 import { openScenario } from './open-scenario';
-import type { OpenScenario, ScenarioSource, WhatIfStep } from './open-scenario';
+import type { OpenScenario } from './open-scenario';
 import { SCENARIO_FILES } from '../documents/scenario-files';
 import { isWritable } from '../writable';
+import { openWhatIfMemory } from './what-if-memory';
+import type { WhatIfMemory } from './what-if-memory';
 
 export interface ScenarioStore extends Disposable {
   /** Returns the entry of an open document, which lives until the document closes. */
   of(document: TextDocument): OpenScenario;
   find(uri: Uri): OpenScenario | undefined;
   readonly codeDiagnostics: CodeDiagnostics;
+  readonly whatIfs: WhatIfMemory;
 }
 
 export function openScenarioStore(memory: Memento, onError: (error: unknown) => void): ScenarioStore {
@@ -35,6 +38,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     for (const [entry, { uris }] of dependencies) if (uris.map(String).includes(uri.toString())) entry.edited();
   });
   const find = (uri: Uri): OpenScenario | undefined => entries.get(uri.toString());
+  const whatIfs = openWhatIfMemory(memory, (uri, steps) => find(uri)?.setWhatIf(steps));
 
   const of = (document: TextDocument): OpenScenario => {
     const known = find(document.uri);
@@ -43,7 +47,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     let loads = 0;
     const entry: OpenScenario = openScenario({
       text: () => document.getText(),
-      whatIf: whatIfMemory(memory, document),
+      whatIf: { stored: whatIfs.of(document.uri), save: (steps) => whatIfs.set(document.uri, steps) },
       async files(text) {
         const load = ++loads;
         const loaded = await loadScenarioFiles(document.uri, text);
@@ -80,6 +84,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     diagnostics,
     codeDiagnostics,
     watcher,
+    whatIfs,
     onDidChangeTrust(() => {
       for (const entry of dependencies.keys()) entry.edited();
     }),
@@ -100,7 +105,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     }),
     languages.registerCodeActionsProvider(
       SCENARIO_FILES,
-      quickFixes(({ uri }) => find(uri)?.parsed?.problems ?? []),
+      quickFixes(({ uri }) => find(uri)?.written?.problems ?? []),
       { providedCodeActionKinds: QUICK_FIX_KINDS },
     ),
   );
@@ -110,22 +115,11 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     of,
     find,
     codeDiagnostics,
+    whatIfs,
     dispose() {
       subscriptions.dispose();
       for (const entry of entries.values()) entry.dispose();
       entries.clear();
     },
-  };
-}
-
-/** A stored what-if applies only to the text that it was made for, which an update of the extension may replace. */
-function whatIfMemory(memory: Memento, document: TextDocument): NonNullable<ScenarioSource['whatIf']> {
-  const key = `faultline.whatIf ${document.uri.toString()}`;
-  return {
-    load() {
-      const stored = memory.get<{ readonly base: string; readonly steps: readonly WhatIfStep[] }>(key);
-      return stored?.base === document.getText() ? stored.steps : [];
-    },
-    save: (steps) => void memory.update(key, steps.length === 0 ? undefined : { base: document.getText(), steps }),
   };
 }

@@ -17,14 +17,14 @@ type Run = Pick<LiveRun, 'scenario' | 'trace'>;
 const REQUEST_MS = 200;
 
 // A job is released with the parsed text. A trial seed keeps the parsed text, and so the results.
-const jobs = new WeakMap<Scenario, Map<number, SpreadJob>>();
+const jobs = new WeakMap<Scenario['world'], Map<number, SpreadJob>>();
 
 /** Returns the job of a run's figure, or undefined if that figure is not the `spread` of a scenario. */
 export function spreadJobOf({ scenario, trace }: Run, index: number): SpreadJob | undefined {
   const figure = trace.header.show?.figures?.[index];
   if (scenario === undefined || figure?.is !== 'spread') return undefined;
-  if (!jobs.has(scenario)) jobs.set(scenario, new Map());
-  const byFigure = jobs.get(scenario)!;
+  if (!jobs.has(scenario.world)) jobs.set(scenario.world, new Map());
+  const byFigure = jobs.get(scenario.world)!;
   if (!byFigure.has(index)) byFigure.set(index, startSpread(scenario, figure));
   return byFigure.get(index);
 }

@@ -50,7 +50,7 @@ export function createTables(host: Host, store: ScenarioStore, changes: Changes)
         const cell = entry.table?.cells[request.run];
         if (cell === undefined) return;
         const why = await changes.make(view, () => ({ do: 'choose', choices: cell.choices }));
-        if (why !== undefined) view.send({ type: 'changed', change: { words: why } });
+        if (why !== undefined) view.send({ type: 'refused', reason: why });
       }
     },
     sendState(view) {

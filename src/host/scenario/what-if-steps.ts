@@ -1,27 +1,32 @@
-/** Tracks the edits in memory that a view shows: those of a read-only file, or of a failing run that a search found. */
+/** The what-if that a view shows: that of its document, or that of a failing run that a search found. */
 import { commands } from 'vscode';
-import type { ChangeMade } from '../../rpc/messages';
+import type { WhatIfState } from '../../rpc/messages';
 import type { Draft } from '../../scenario/edit/draft';
+import type { Gesture } from '../../scenario/edit/gesture';
 import type { LiveRun } from '../view/feed';
 import type { View } from '../view/views';
 import { CHANGED_SINCE, failingText } from './change-drafts';
 import type { DisplayedFeed } from './displayed-feed';
-import type { WhatIfStep } from './open-scenario';
 import type { ScenarioStore } from './scenario-store';
+import { describeSteps } from './what-if';
+import type { WhatIfStep } from './what-if';
 
 export interface WhatIfSteps {
   of(view: View): readonly WhatIfStep[];
-  /** Runs and displays an edit of a failing run. Resolves to the reason for a failure, or to undefined. */
-  editFailure(view: View, failingRun: LiveRun, edited: Draft, step: WhatIfStep): Promise<string | undefined>;
-  /** Removes the last step. */
+  stateOf(view: View): WhatIfState;
+  /** Adds the step of a gesture on the run of `draft`. Resolves to the reason for a failure, or to undefined. */
+  add(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined>;
   undo(view: View): void;
-  /** Sends the steps to a newly opened view, now and whenever they change. */
+  redo(view: View): void;
+  /** Removes all steps. */
+  end(view: View): void;
+  /** Sends the state to a newly opened view, now and whenever it changes. */
   reportTo(view: View): void;
-  /** Compares the displayed run with the run before the edits, whether they are in memory or in the document. */
+  /** Compares the displayed run with the run before the what-if, or before the last edit of the document. */
   compareWithBefore(view: View): Promise<void>;
 }
 
-/** An edited failing run: its edits, and the run before the last of them. */
+/** An edited failing run: its steps, and the run before the last of them. */
 interface EditedFailure {
   readonly steps: readonly WhatIfStep[];
   readonly previous: LiveRun;
@@ -30,62 +35,92 @@ interface EditedFailure {
 
 export function createWhatIfSteps(store: ScenarioStore): WhatIfSteps {
   const editedFailures = new WeakMap<LiveRun, EditedFailure>();
-  /** The what-if that each view has been told about. */
-  const reported = new WeakMap<View, WhatIfStep | undefined>();
+  /** The edited failing run that Redo shows after each failing run. */
+  const undoneFailures = new WeakMap<LiveRun, LiveRun>();
+  /** The state that each view has been told about, as JSON. */
+  const reported = new WeakMap<View, string>();
 
-  return { of: stepsOf, editFailure, undo, reportTo, compareWithBefore };
+  return { of: stepsOf, stateOf, add, undo, redo, end, reportTo, compareWithBefore };
 
-  function stepsOf(view: View): readonly WhatIfStep[] {
-    if (failingText(view) !== undefined) return editedFailures.get(view.feed.run!)?.steps ?? [];
-    return store.find(view.uri)?.whatIf ?? [];
+  function failureOf({ feed: { run } }: View): EditedFailure | undefined {
+    return run && editedFailures.get(run);
   }
 
-  async function editFailure(
-    view: View,
-    failingRun: LiveRun,
-    edited: Draft,
-    step: WhatIfStep,
-  ): Promise<string | undefined> {
-    const { steps = [], original = failingRun } = editedFailures.get(failingRun) ?? {};
-    const run = await (await import('./what-if')).runEditedFailure(edited, original);
-    if (view.feed.run !== failingRun) return CHANGED_SINCE;
-    editedFailures.set(run, { steps: [...steps, step], previous: failingRun, original });
-    (view.feed as DisplayedFeed).pin(run);
+  function stepsOf(view: View): readonly WhatIfStep[] {
+    return (failingText(view) === undefined ? store.find(view.uri)?.whatIf : failureOf(view)?.steps) ?? [];
+  }
+
+  function stateOf(view: View): WhatIfState {
+    const words = describeSteps(stepsOf(view));
+    const scenario = store.find(view.uri);
+    if (scenario === undefined || failingText(view) !== undefined)
+      return { words, canRedo: undoneFailures.has(view.feed.run!), target: 'copy' };
+    const [written, changed] = [scenario.written?.scenario, scenario.parsed?.scenario];
+    // A what-if that removes an inherited setting no longer extends the base file.
+    const isEdit = view.feed.run?.info.readOnly !== true && changed?.extended?.length === written?.extended?.length;
+    const target = scenario.hasConflict ? 'conflict' : isEdit ? 'file' : 'copy';
+    return { words, canRedo: scenario.undone.length > 0, target };
+  }
+
+  async function add(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined> {
+    const { nextStep, runEditedFailure } = await import('./what-if-edits');
+    const [scenario, { run }] = [store.find(view.uri), view.feed];
+    const isFailure = run !== undefined && draft.text === failingText(view);
+    if (scenario === undefined || (!isFailure && draft.text !== scenario.currentText)) return CHANGED_SINCE;
+    const previous = isFailure ? stepsOf(view) : scenario.whatIf;
+    const next = nextStep(previous, draft, gesture, (isFailure ? run : scenario.run)?.trace);
+    if (!next.ok) return next.message;
+    const steps = [...previous, next.step];
+    // Opening another file would replace a preview tab, and so end its what-if.
+    if (view.panel.active) void commands.executeCommand('workbench.action.keepEditor');
+    if (!isFailure) return void scenario.setWhatIf(steps);
+    const original = failureOf(view)?.original ?? run;
+    const edited = await runEditedFailure(next.draft, steps, original);
+    if (view.feed.run !== run) return CHANGED_SINCE;
+    editedFailures.set(edited, { steps, previous: run, original });
+    pin(view, edited);
     return undefined;
   }
 
   function undo(view: View): void {
-    const failure = view.feed.run && editedFailures.get(view.feed.run);
-    if (failure !== undefined) (view.feed as DisplayedFeed).pin(failure.previous);
-    else store.find(view.uri)?.setWhatIf(stepsOf(view).slice(0, -1));
+    const [failure, scenario, steps] = [failureOf(view), store.find(view.uri), stepsOf(view)];
+    if (failure !== undefined) {
+      undoneFailures.set(failure.previous, view.feed.run!);
+      pin(view, failure.previous);
+    } else if (steps.length > 0) scenario?.setWhatIf(steps.slice(0, -1), [steps.at(-1)!, ...scenario.undone]);
+  }
+
+  function redo(view: View): void {
+    const scenario = store.find(view.uri);
+    const [next, ...later] = scenario?.undone ?? [];
+    if (failingText(view) !== undefined) pin(view, undoneFailures.get(view.feed.run!));
+    else if (next !== undefined) scenario?.setWhatIf([...scenario.whatIf, next], later);
+  }
+
+  function end(view: View): void {
+    if (failingText(view) === undefined) store.find(view.uri)?.setWhatIf([]);
+    else pin(view, failureOf(view)?.original);
   }
 
   function reportTo(view: View): void {
     if (!reported.has(view)) {
-      const subscription = view.feed.changed(() => report(view));
+      const subscription = view.feed.changed((change) => change === 'grown' || report(view));
       view.panel.onDidDispose(() => subscription.dispose());
     }
-    reported.set(view, undefined);
+    reported.set(view, '');
     report(view);
   }
 
   function report(view: View): void {
-    const steps = stepsOf(view);
-    if (reported.get(view) === steps.at(-1)) return;
-    reported.set(view, steps.at(-1));
-    const words = steps.map((step) => step.words).join('; ');
-    const change: ChangeMade = {
-      words,
-      inMemory: true,
-      ...(steps.some((step) => step.changesRun) ? {} : { isAnnotation: true }),
-    };
-    view.send({ type: 'changed', change: steps.length === 0 ? undefined : change });
+    const state = stateOf(view);
+    if (reported.get(view) === JSON.stringify(state)) return;
+    reported.set(view, JSON.stringify(state));
+    view.send({ type: 'whatIf', state });
   }
 
   async function compareWithBefore(view: View): Promise<void> {
     const { uri } = view;
-    const original = view.feed.run && editedFailures.get(view.feed.run)?.original;
-    const before = original?.code?.scenarioText ?? store.find(uri)?.textBefore;
+    const before = failureOf(view)?.original.code?.scenarioText ?? store.find(uri)?.textBefore;
     if (before === undefined) return void (await commands.executeCommand('faultline.compareWith', uri));
     const { storePreviousText } = await import('../documents/previous-texts');
     const whatIf = stepsOf(view).at(-1);
@@ -94,4 +129,8 @@ export function createWhatIfSteps(store: ScenarioStore): WhatIfSteps {
       right: { uri: uri.toString(), ...(whatIf && { before: storePreviousText(whatIf.text), isWhatIf: true }) },
     });
   }
+}
+
+function pin({ feed }: View, run: LiveRun | undefined): void {
+  if (run !== undefined) (feed as DisplayedFeed).pin(run);
 }

@@ -1,64 +1,30 @@
-/**
- * What-ifs on a run whose text cannot be edited: a read-only scenario, or a failing run that a search found. The edited
- * text is held in memory and shown in the same view. No file exists until the user keeps it.
- */
-import type { Uri } from 'vscode';
-import type { Draft } from '../../scenario/edit/draft';
-import { editScenario } from '../../scenario/edit/edit-scenario';
-import { selfContainedText, whatIfText, withChapterPage } from '../../scenario/edit/what-if';
-import { chooseScenarioTarget, folderInWorkspace, freeUri, nameOf } from '../documents/copy-to-workspace';
-import { copySideNotes } from '../documents/copy-side-notes';
-import { ghostBetween } from '../documents/ghosts';
-import { NEVER } from '../slices';
-import type { LiveRun } from '../view/feed';
-import { writeVerified } from '../write-file';
-import type { WhatIfStep } from './open-scenario';
-import { runLive } from './scenario-run';
+/** The steps of a what-if, which are held in memory on top of a scenario's text. Independent of VS Code. */
+import type { Patch } from '../../scenario/edit/patch';
 
-/** Runs an edit of a failing run. Its ghost is the `original` failing run. */
-export async function runEditedFailure({ scenario, text }: Draft, original: LiveRun): Promise<LiveRun> {
-  const { title, about } = original.info;
-  const described = {
-    ...scenario,
-    title,
-    ...(about === undefined ? {} : { about }),
-    notes: [],
-    expect: [],
-    verdict: undefined,
-  };
-  const { run } = (await runLive(described, { readOnly: false, bundled: false, isFailingRun: true }, NEVER, () => {}))!;
-  run.scenario = described;
-  run.code = { ...run.code!, scenarioText: text };
-  run.ghost = await ghostBetween(original.trace, run.trace, NEVER);
-  return run;
+export interface WhatIfStep {
+  readonly words: string;
+  /** False for an added expectation. */
+  readonly changesRun: boolean;
+  readonly patch: Patch;
+  /** The whole scenario after this step. */
+  readonly text: string;
+  /** The text of the document from which `text` is derived. */
+  readonly base: string;
 }
 
-/** Writes a what-if of `source` into a new file. Resolves to undefined if the user cancels. */
-export async function keepWhatIf(
-  source: Uri,
-  draft: Draft,
-  steps: readonly WhatIfStep[],
-  givenName?: string,
-): Promise<Uri | undefined> {
-  const id = nameOf(source).replace(/\.scenario\.ya?ml$/, '');
-  const name = givenName ?? `${id}-what-if.scenario.yaml`;
-  // The paths of a protocol's code are relative to the folder of its scenario.
-  const folder = folderInWorkspace(source);
-  const target = await (folder ? freeUri(folder, name) : chooseScenarioTarget(name));
-  if (target === undefined) return undefined;
-  await writeVerified(target, keptText(draft, id, steps));
-  await copySideNotes(source, target);
-  return target;
+const MAX_NAME_WORDS = 5;
+
+export function describeSteps(steps: readonly WhatIfStep[]): string {
+  return steps.map(({ words }) => words).join('; ');
 }
 
-/** Drops the original's claims if the run has changed, but keeps its chapter page and the expectations that the user added. */
-function keptText(draft: Draft, id: string, steps: readonly WhatIfStep[]): string {
-  if (!steps.some(({ changesRun }) => changesRun)) return selfContainedText(draft);
-  const added = steps.filter(({ changesRun }) => !changesRun).length;
-  const inherited = draft.scenario.expect.length - added;
-  const paths = Array.from({ length: inherited }, () => ['expect', 0]);
-  const edited = added > 0 && inherited > 0 ? editScenario(draft, { do: 'remove', paths }) : undefined;
-  const keepsExpectations = added > 0 && edited?.ok !== false;
-  const text = whatIfText(edited?.ok ? edited.draft : draft, id, keepsExpectations);
-  return withChapterPage(text, draft);
+export function changesRun(steps: readonly WhatIfStep[]): boolean {
+  return steps.some((step) => step.changesRun);
+}
+
+/** Returns the name of a file that keeps the steps, such as `reply-lost-timeout-150ms.scenario.yaml`. */
+export function fileNameOf(original: string, steps: readonly WhatIfStep[]): string {
+  const words = describeSteps(steps).match(/[\p{L}\p{N}]+/gu) ?? ['variant'];
+  const change = words.filter((word) => word !== 'the').slice(0, MAX_NAME_WORDS);
+  return `${[original, ...change].join('-').replace(/-(?:from|to|at|by|for|after)$/, '')}.scenario.yaml`;
 }

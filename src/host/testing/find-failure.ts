@@ -28,6 +28,7 @@ import type { Host } from '../host';
 import { openRun } from '../notes/run-locations';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { reportCannotRun } from '../code/cannot-run';
+import { shownWhatIf } from '../code/shown-what-if';
 import { currentText, loadExtendedFiles } from '../documents/extended-files';
 import { searchDriver } from '../code/search-driver';
 import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
@@ -40,6 +41,8 @@ const TIME_LIMIT_MS = 120_000;
 interface SearchInput {
   readonly uri: Uri;
   readonly text: string;
+  /** Set if `text` is not that of the file, so that the result cannot extend the file. */
+  readonly isWhatIf: boolean;
   readonly files: Files | undefined;
   /** The scenario as written, and the one that the search starts from. */
   readonly original: Scenario;
@@ -50,7 +53,8 @@ interface SearchInput {
 
 /** Resolves to the URI of the counterexample, or to undefined if none was found. */
 export async function findFailure(host: Host, uri: Uri, faults?: number): Promise<Uri | undefined> {
-  const text = await currentText(uri);
+  const whatIf = await shownWhatIf(host.views, uri);
+  const text = whatIf?.text ?? (await currentText(uri));
   if (text === undefined) return undefined;
   const files = (await loadScenarioFiles(uri, text))?.files;
   const { scenario: original, problems } = parseScenario(text, MODELS, files);
@@ -64,7 +68,7 @@ export async function findFailure(host: Host, uri: Uri, faults?: number): Promis
   const chosen = await chooseGoals(original);
   if (chosen === undefined) return undefined;
   const scenario = chosen.withoutFaults ? removeFaults(original) : original;
-  return runSearch(host, { uri, text, files, original, scenario, ...chosen }, faults);
+  return runSearch(host, { uri, text, isWhatIf: whatIf !== undefined, files, original, scenario, ...chosen }, faults);
 }
 
 /** Prompts for the goals, unless there is exactly one. */
@@ -170,7 +174,10 @@ async function openFound(
     isTaken,
   );
   const at = (files ?? (await loadExtendedFiles(uri, text))?.files)?.at ?? old;
-  const extend = isSibling ? { path: old, old: at, at: `${at.slice(0, at.lastIndexOf('/') + 1)}${name}` } : undefined;
+  const extend =
+    isSibling && !input.isWhatIf
+      ? { path: old, old: at, at: `${at.slice(0, at.lastIndexOf('/') + 1)}${name}` }
+      : undefined;
   const content = await writeCounterexample(
     { text, scenario: original, files, withoutFaults },
     shrunk,

@@ -1,6 +1,6 @@
 /**
- * Routes the commands `undo` and `redo` to a text field of a view. VS Code sends them to the document of a custom
- * editor, also from the Edit menu, so they are overridden while a field is being edited in the active view.
+ * Routes the commands `undo` and `redo` to a view's text field or what-if. VS Code sends them to the document of a custom
+ * editor, also from the Edit menu, so they are overridden while the active view needs them.
  *
  * Meanwhile the manifest binds the keys to `default:undo` and `default:redo`, so that they still work in the side bar.
  */
@@ -28,7 +28,7 @@ export function setEditingField(view: View, isEditing: boolean): void {
   override = { view, registration };
 }
 
-/** Runs VS Code's own command, because the field no longer exists. */
+/** Runs VS Code's own command, because the view has nothing to undo or redo. */
 export async function runDefault(command: FieldCommand): Promise<void> {
   if (COMMANDS.includes(command)) await commands.executeCommand(`default:${command}`);
 }

@@ -78,7 +78,7 @@ function itemsOf(value: ScenarioValue, section: string): readonly unknown[] {
   return Array.isArray(items) ? items : [];
 }
 
-function valueAtPath(value: unknown, path: Change['path']): unknown {
+export function valueAtPath(value: unknown, path: Change['path']): unknown {
   return path.reduce<unknown>(
     (parent, key) => (parent as { readonly [key: string]: unknown } | undefined)?.[key],
     value,

@@ -66,6 +66,7 @@ function withoutEmpty({ verdict: _verdict, ...value }: ScenarioValue): object {
     ...value,
     params: undefinedIfEmpty(value.params),
     faults: undefinedIfEmpty(value.faults),
+    expect: undefinedIfEmpty(value.expect),
     notes: undefinedIfEmpty(value.notes),
     network: undefinedIfEmpty(network && { ...network, links }),
     workload: undefinedIfEmpty(workload?.map((item) => ({ ...item, args: undefinedIfEmpty(item.args) }))),

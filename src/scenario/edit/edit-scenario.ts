@@ -98,7 +98,8 @@ function differenceOf(before: string, after: string): TextEdit {
   return minimizeEdit(before, { start: 0, end: before.length, text: after });
 }
 
-function applyToDraft(draft: Draft, requested: Change): Edited | Refusal {
+/** Applies one change of the merged scenario to the text of this file. */
+export function applyToDraft(draft: Draft, requested: Change): Edited | Refusal {
   const { value, doc, scenario } = draft;
   const isStandalone = scenario.extended === undefined && valueAt(doc.root, 'also') === undefined;
   const change = isStandalone ? requested : afterInherited(draft, requested);

@@ -3,13 +3,12 @@
  * failure and its fix differ by just the relevant lines.
  *
  * Like an edit, the variant is verified by parsing it: it must be equivalent to the edited text. If that is impossible
- * (a parameter was removed, or a comment would be lost), the caller falls back to a full copy.
+ * (a parameter was removed), the caller falls back to a full copy.
  */
 import * as describe from '../schema/scenario';
 import type { ScenarioValue } from '../schema/scenario';
 import { APPENDABLE_SECTIONS, MERGED_SECTIONS, pathFrom } from '../parse/extend';
 import type { Files } from '../parse/extend';
-import { MAX_TITLE_CHARS } from '../schema/limits';
 import { parseSource } from '../parse/parse';
 import { valueAt } from '../parse/yaml-tree';
 import type { Tree } from '../parse/yaml-tree';
@@ -34,22 +33,12 @@ interface Difference {
 
 /**
  * Returns the text of a variant at path `at` (in the form that `Files` uses) that turns `old` into `edited`, or
- * undefined if only a full copy can. `description` is appended to the title, unless the title was edited.
+ * undefined if only a full copy can.
  */
-export function variantText(
-  old: Draft,
-  edited: Draft,
-  oldPath: string,
-  at: string,
-  description: string,
-): string | undefined {
+export function variantText(old: Draft, edited: Draft, oldPath: string, at: string): string | undefined {
   const differences = differencesOf(old, edited);
-  if (differences === undefined || differences.length === 0 || losesComment(old.text, edited.text)) return undefined;
-  const title =
-    edited.value.title === old.value.title
-      ? variantTitle(old.value.title, description, differences)
-      : edited.value.title;
-  const text = renderVariant(edited, pathFrom(at, oldPath), title, differences);
+  if (differences === undefined || differences.length === 0) return undefined;
+  const text = renderVariant(edited, pathFrom(at, oldPath), edited.scenario.title, differences);
   const files: Files = { ...old.files, at, read: (path) => (path === oldPath ? old.text : old.files?.read(path)) };
   const { source } = parseSource(text, edited.models, files);
   return source !== undefined && isSameScenario(normalize(source.value), normalize(edited.value)) ? text : undefined;
@@ -59,7 +48,7 @@ export function variantText(
 function differencesOf(old: Draft, edited: Draft): readonly Difference[] | undefined {
   const differences: Difference[] = [];
   for (const key of Object.keys(describe.scenario.fields)) {
-    if (['faultline', 'extend', 'title', 'also'].includes(key)) continue;
+    if (['faultline', 'extend', 'title', 'also', 'about', 'verdict', 'panels', 'compare'].includes(key)) continue;
     const [before, after] = [(old.value as Values)[key], (edited.value as Values)[key]];
     if (isEquivalentValue(before, after)) continue;
     if (APPENDABLE_SECTIONS.has(key)) differences.push(listDifference(key, itemsOf(before), itemsOf(after), edited));
@@ -113,6 +102,7 @@ function normalize({
   also: _also,
   about: _about,
   panels: _panels,
+  compare: _compare,
   ...value
 }: ScenarioValue): ScenarioValue {
   return {
@@ -131,13 +121,6 @@ function sortByTime<T>(items: readonly T[]): readonly T[] {
     return typeof at === 'number' ? at : typeof fault?.at === 'number' ? fault.at : -1;
   };
   return [...items].sort((a, b) => timeOf(a) - timeOf(b));
-}
-
-function variantTitle(title: string, description: string, differences: readonly Difference[]): string {
-  const isSingleChange =
-    differences.length === 1 && (!differences[0]!.isAppend || itemsOf(differences[0]!.value).length === 1);
-  const extended = `${title} · ${description}${isSingleChange ? '' : ', and more'}`;
-  return extended.length <= MAX_TITLE_CHARS ? extended : title;
 }
 
 function renderVariant(edited: Draft, extend: string, title: string, differences: readonly Difference[]): string {
@@ -194,14 +177,6 @@ function renderEntry(
     );
   });
   return [head, ...lines].join(style.eol);
-}
-
-/** Whether the edit added a comment, which only a full copy would keep. A `#` inside a string may count as one. */
-function losesComment(before: string, after: string): boolean {
-  const commentsIn = (text: string): readonly string[] =>
-    (text.match(/(?<=^|\s)#.*$/gm) ?? []).map((each) => each.trim());
-  const known = new Set(commentsIn(before));
-  return commentsIn(after).some((each) => !known.has(each));
 }
 
 function itemsOf(value: unknown): readonly unknown[] {

@@ -65,6 +65,9 @@ const KEEPS_VERDICT = [
   'compare',
 ];
 
+/** Keys that keep the run of a variant, but not its verdict. */
+const ABOUT_THE_RUN = ['title', 'expect', 'verdict'];
+
 /** Lists that `also` can append to. */
 export const APPENDABLE_SECTIONS: ReadonlySet<string> = new Set(['workload', 'faults', 'expect', 'notes']);
 
@@ -95,12 +98,13 @@ export function withExtendPath(text: string, path: string): string {
 /**
  * Merges a tree with all files that it extends, and reports errors in `extend` and syntax errors in those files. After
  * such an error, `complete` is false: anything that seems to be missing may be in a file that could not be read.
+ * `isTitleStale` is set if the title is inherited from a file with another run.
  */
 export function mergeLayers(
   root: Tree,
   files: Files | undefined,
   report: Report,
-): { readonly root: Tree; readonly complete: boolean } {
+): { readonly root: Tree; readonly complete: boolean; readonly isTitleStale?: boolean } {
   const own = entryAt(root, 'extend');
   if (root.kind !== 'map' || own === undefined)
     return { root: root.kind === 'map' ? applyAlso(root) : root, complete: true };
@@ -126,7 +130,12 @@ export function mergeLayers(
     if (base?.kind !== 'map' || !complete) break;
     layers.push(withCodePathsFrom(seen[0]!, currentPath, shiftSpans(base, start) as MapTree));
   }
+  const untitled = layers.slice(
+    0,
+    layers.findIndex((layer) => entryAt(layer, 'title') !== undefined),
+  );
   return {
+    isTitleStale: untitled.flatMap(keysOf).some((key) => !KEEPS_VERDICT.includes(key) && !ABOUT_THE_RUN.includes(key)),
     root: layers.reduceRight((base, override) => applyAlso(mergeRoots(base, override)), {
       kind: 'map',
       span: root.span,
@@ -200,12 +209,16 @@ function mergeRoots(base: MapTree, override: MapTree): MapTree {
   };
 }
 
-function isInherited(key: string, { entries }: MapTree): boolean {
-  const own = entries.flatMap((entry) =>
-    entry.key === 'also' && entry.value.kind === 'map' ? entry.value.entries : entry,
-  );
-  if (key === 'verdict') return own.every((entry) => KEEPS_VERDICT.includes(entry.key));
-  return !entries.some((entry) => INVALIDATED_BY.get(key)?.includes(entry.key));
+function isInherited(key: string, variant: MapTree): boolean {
+  if (key === 'verdict') return keysOf(variant).every((each) => KEEPS_VERDICT.includes(each));
+  return !variant.entries.some((entry) => INVALIDATED_BY.get(key)?.includes(entry.key));
+}
+
+/** Returns the keys of a file, with those under `also` in its place. */
+function keysOf({ entries }: MapTree): readonly string[] {
+  return entries
+    .flatMap((entry) => (entry.key === 'also' && entry.value.kind === 'map' ? entry.value.entries : entry))
+    .map(({ key }) => key);
 }
 
 /** Appends the items under `also` to their lists. Invalid entries stay under `also`, where validation rejects them. */

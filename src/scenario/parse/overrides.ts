@@ -1,8 +1,10 @@
 /**
  * Applies `--seed` and `--set` to a scenario. The values are validated like those in the file, with the same messages.
  */
+import { deepEqual } from '../../base/plain';
 import type { PlainObject } from '../../base/plain';
 import type { Problem } from '../../base/problem';
+import { asChangedRun } from '../changed-run';
 import { readShape } from './read-shape';
 import { createReport } from './report';
 import type { Scenario } from '../scenario';
@@ -48,7 +50,15 @@ export function override(scenario: Scenario, { seed, set = [] }: Overrides): Ove
     if (parsed.value === undefined) fail(option, parsed.problems);
     else world = { ...world, params: { ...world.params, ...parsed.value } };
   }
-  return problems.length > 0 ? { problems } : { scenario: { ...scenario, world }, problems };
+  if (problems.length > 0) return { problems };
+  const changes = [
+    ...(deepEqual(world.params, scenario.world.params) ? [] : set),
+    ...(world.seed === scenario.world.seed ? [] : [`seed ${world.seed}`]),
+  ];
+  return {
+    scenario: changes.length === 0 ? scenario : asChangedRun({ ...scenario, world }, changes.join(', ')),
+    problems,
+  };
 }
 
 function readText<T>(

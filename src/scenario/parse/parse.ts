@@ -56,7 +56,7 @@ export function parseSource(
   if (brokenAt !== undefined) report.discardSemanticProblems(brokenAt);
   else if (merged?.complete === false) report.discardSemanticProblems(Infinity);
   else if (root === undefined)
-    report.error('missing-key', start, 'the file is empty; a scenario needs at least "faultline", "title" and "model"');
+    report.error('missing-key', start, 'the file is empty; a scenario needs at least "faultline" and "model"');
   if (
     report.hasErrors ||
     value === undefined ||
@@ -68,10 +68,15 @@ export function parseSource(
     return { problems: report.problems() };
   }
   const { included } = report;
-  const resolved = resolve(value, root, scope.model, scope.nodes);
-  const about = resolved.about ?? aboutOf(text, resolved.notes);
+  const { about: writtenAbout, ...resolved } = resolve(value, root, scope.model, scope.nodes);
+  const isTitleStale = merged?.isTitleStale === true;
+  const about =
+    isTitleStale && entryAt(ownRoot, 'about') === undefined
+      ? aboutOf(text, [])
+      : (writtenAbout ?? aboutOf(text, resolved.notes));
   const scenario = {
     ...resolved,
+    ...((isTitleStale || value.title === undefined) && { title: fileNameOf(files) ?? scope.model.title }),
     ...(about === undefined ? {} : { about }),
     ...(included.length === 0 ? {} : { extended: included }),
   };
@@ -110,6 +115,10 @@ function modelOf(tree: Tree | undefined, models: readonly Model[]): Model | unde
 
 function readAhead<T>(shape: Shape<T>, tree: Tree | undefined, scope: Scope): T | undefined {
   return tree === undefined ? undefined : readShape(shape, tree, '', tree.span, { scope, report: SILENT });
+}
+
+function fileNameOf(files: Files | undefined): string | undefined {
+  return files?.at.replace(/^.*\/|(?:\.scenario)?\.ya?ml$/g, '') || undefined;
 }
 
 function firstKey(root: Tree): Span | undefined {

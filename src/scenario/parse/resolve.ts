@@ -40,7 +40,7 @@ const DEFAULT_SEED = 1;
 export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: ReadonlyMap<string, string>): Scenario {
   const { runs: maxRuns = DEFAULT_TABLE_RUNS, ...limits } = value.limits ?? {};
   const world: WorldSpec = {
-    title: value.title,
+    title: value.title ?? '',
     model,
     params: withDefaults(model.params, value.params),
     seed: value.seed ?? DEFAULT_SEED,
@@ -63,7 +63,7 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
   const { model: _model, ...setup } = world;
   const { verdict } = value;
   return {
-    title: value.title,
+    title: world.title,
     ...(value.about === undefined ? {} : { about: value.about }),
     ...(value.story === undefined ? {} : { storyOmits: value.story.without }),
     covers: value.covers ?? [],

@@ -114,7 +114,7 @@ export function hashOf(outcome: Outcome): string {
 }
 
 /** Returns the trace header of a scenario. */
-export function headerOf({ storyOmits, world }: Scenario): TraceHeader {
+export function headerOf({ title: displayTitle, storyOmits, world }: Scenario): TraceHeader {
   const { title, model, params, seed, nodes, clocks } = world;
   const { regionOf } = world.network;
   const regions: { [region: string]: string[] } = {};
@@ -138,6 +138,7 @@ export function headerOf({ storyOmits, world }: Scenario): TraceHeader {
   return {
     faultline: 1,
     title,
+    ...(displayTitle === title ? {} : { displayTitle }),
     model: model.id,
     seed,
     nodes,

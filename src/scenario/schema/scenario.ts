@@ -273,7 +273,7 @@ export const scenario = record(
       text(300, EXTEND_PATH_PATTERN, 'a path to a file that ends in .scenario.yaml, as seen from this one, with "/"'),
       'The scenario that this one changes. Each key replaces the same key of the other file. In "params" and "network", only the given values are replaced.',
     ),
-    title: required(text(MAX_TITLE_CHARS), 'What happens, in one sentence.'),
+    title: optional(text(MAX_TITLE_CHARS), 'What happens, in one sentence. Default: the name of the file.'),
     about: optional(
       text(MAX_ABOUT_CHARS),
       'One or two sentences below the title, for someone who sees the run for the first time.',

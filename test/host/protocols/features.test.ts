@@ -137,8 +137,7 @@ test('a what-if is kept as a variant that extends the scenario', () => {
   const [old, edited] = [EXAMPLE.scenario, `${EXAMPLE.scenario}seed: 7\n`].map((text) =>
     openDraft(text, MODELS, files),
   );
-  const text =
-    old!.ok && edited!.ok ? variantText(old!.draft, edited!.draft, SCENARIO, 'a/v.scenario.yaml', 'seed') : '';
+  const text = old!.ok && edited!.ok ? variantText(old!.draft, edited!.draft, SCENARIO, 'a/v.scenario.yaml') : '';
   expect(text).toMatch(/^extend: p\.scenario\.yaml$[^]*^seed: 7$/m);
 });
 

@@ -52,7 +52,6 @@ export async function openProtocol(code = EXAMPLE.code, scenario = EXAMPLE.scena
   });
   const change = (path: string, text: string): Promise<void> => {
     texts[path] = text;
-    open.startNewEdit();
     open.edited();
     return open.settled();
   };

@@ -1,6 +1,7 @@
 /** Editing a scenario on its diagram: the messages that keys and drags send, the menu context and the change banner. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Locator } from 'playwright-core';
+import type { WhatIfState } from '../../../src/rpc/messages';
 import { sharedStage } from '../harness';
 import type { Stage } from '../harness';
 import { shapesOf } from '../../shapes';
@@ -48,19 +49,22 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
 
   const banner = page.locator('.banner.change');
   expect(await banner.count()).toBe(0);
-  await page.evaluate(() =>
-    window.fakeHost.send({ type: 'changed', change: { words: 'lose: the first Charge from alice to shop', line: 18 } }),
-  );
-  await expect.poll(() => banner.innerText()).toMatch(/^What-if: lose the first Charge from alice to shop \(line 18\)/);
+  const showWhatIf = (state: WhatIfState): Promise<void> =>
+    page.evaluate((each) => window.fakeHost.send({ type: 'whatIf', state: each }), state);
+  const buttons = (): Promise<string[]> => banner.locator('vscode-button[appearance=secondary]').allInnerTexts();
+  const words = 'lose the first Charge from alice to shop';
+  await showWhatIf({ words, canRedo: true, target: 'conflict' });
+  await expect.poll(buttons).toEqual(['Undo', 'Keep as a Variant…']);
+  expect(await banner.innerText()).toContain('conflicts with your edit');
+  await showWhatIf({ words, canRedo: true, target: 'file' });
+  await expect.poll(buttons).toEqual(['Undo', 'Keep', 'Keep as a Variant…']);
+  expect(await banner.innerText()).toMatch(/^What-if: lose the first Charge from alice to shop\./);
   await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain('What-if: lose');
-  for (const [name, what] of [
-    ['line 18', 'show'],
-    ['Undo', 'undo'],
-    ['Keep', 'keep'],
-  ] as const) {
-    await banner.getByRole('button', { name, exact: true }).click();
-    await expect.poll(async () => (await sent('lastChange')).at(-1)).toEqual({ type: 'lastChange', what });
-  }
+  for (const name of ['Undo', 'Keep']) await banner.getByRole('button', { name, exact: true }).click();
+  for (const key of ['Control+z', 'Control+y']) await diagram.press(key);
+  await expect
+    .poll(() => sent('whatIf'))
+    .toEqual(['undo', 'keep', 'undo', 'redo'].map((what) => ({ type: 'whatIf', what })));
   expect(await view.axe()).toEqual([]);
   await view.screenshot('changed');
   await page.setViewportSize({ width: 400, height: 800 });
@@ -71,18 +75,16 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await banner.evaluate((element) => ((element as HTMLElement).style.width = ''));
   await view.screenshot('changed-narrow');
 
-  await page.evaluate(() =>
-    window.fakeHost.send({ type: 'changed', change: { words: 'this event is not a message' } }),
-  );
+  await page.evaluate(() => window.fakeHost.send({ type: 'refused', reason: 'this event is not a message' }));
   // A rejected edit leaves the bar of the last change in place.
   await expect.poll(() => page.locator('.toast').innerText()).toContain('Not changed: this event is not a message');
-  await banner.getByTitle('Close this line').click();
+  await diagram.press('Escape');
+  expect(await banner.count()).toBe(1);
+  await showWhatIf({ words: '', canRedo: false, target: 'file' });
   await expect.poll(() => banner.count()).toBe(0);
-  // A later edit of the text clears the banner.
-  await page.evaluate(() => window.fakeHost.send({ type: 'changed', change: { words: 'seed 2', line: 5 } }));
-  await banner.waitFor();
-  await page.evaluate(() => window.fakeHost.send({ type: 'changed', change: undefined }));
-  await expect.poll(() => banner.count()).toBe(0);
+  // Without a what-if, the key is left to the document.
+  await diagram.press('Control+z');
+  expect(await sent('whatIf')).toHaveLength(4);
 });
 
 test('shows the previous run as a ghost, goes to the first difference, and sends drags', async () => {
@@ -93,7 +95,9 @@ test('shows the previous run as a ghost, goes to the first difference, and sends
     page.evaluate((wanted) => window.fakeHost.received.filter((message) => message.type === wanted), type);
   await page.evaluate(() => window.fakeHost.ghost('reply-lost'));
   await expect.poll(() => banner.innerText()).toContain('No violation now');
-  expect(await shapesOf(page, '.ghost-bar.of-right')).toHaveLength(1);
+  expect([await shapesOf(page, '.ghost-bar'), await page.locator('.ghost-line').count()]).toEqual([[], 0]);
+  await banner.getByRole('button', { name: 'Mark the differences' }).click();
+  await expect.poll(() => shapesOf(page, '.ghost-bar.of-right')).toHaveLength(1);
   expect(await shapesOf(page, '.ghost-bar.of-moved')).toHaveLength(3);
   expect(await page.locator('.ghost-line').count()).toBeGreaterThan(0);
   expect(await page.locator('.origin-sign.gone').allTextContents()).toContain('−1');

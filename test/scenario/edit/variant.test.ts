@@ -24,19 +24,17 @@ function linesAfter(from: string | RegExp, to: string, text = lost.text): readon
     open(text.replace(from, to), lost.files),
     lost.path,
     'media/scenarios/ch8/mine.scenario.yaml',
-    'the change',
   );
   return variant?.trimEnd().split('\n').slice(3);
 }
 
 describe('variant of an edited scenario', () => {
-  it('names its base file and the change', () => {
+  it('names its base file, and contains only the change', () => {
     const changed = open(lost.text.replace('retries: 1', 'retries: 0'), lost.files);
-    expect(
-      variantText(open(lost.text, lost.files), changed, lost.path, 'media/scenarios/mine.scenario.yaml', 'retries 0'),
-    ).toBe(`faultline: 1
+    expect(variantText(open(lost.text, lost.files), changed, lost.path, 'media/scenarios/mine.scenario.yaml'))
+      .toBe(`faultline: 1
 extend: ch8/reply-lost.scenario.yaml
-title: "Lost reply: the retry charges twice · retries 0"
+title: "Lost reply: the retry charges twice"
 params: { retries: 0 }
 `);
   });
@@ -82,13 +80,12 @@ params: { retries: 0 }
   it('keeps an edited title', () => {
     const changed = open(lost.text.replace(/^title: .*$/m, 'title: My own').replace('seed: 1', 'seed: 5'), lost.files);
     expect(
-      variantText(open(lost.text, lost.files), changed, lost.path, 'media/scenarios/ch8/mine.scenario.yaml', 'seed 5'),
+      variantText(open(lost.text, lost.files), changed, lost.path, 'media/scenarios/ch8/mine.scenario.yaml'),
     ).toContain('\ntitle: My own\nseed: 5\n');
   });
 
   it('is undefined if it cannot represent the change', () => {
     expect(linesAfter('retries: 1, ', ''), 'a removed parameter would be inherited again').toBeUndefined();
-    expect(linesAfter('until: 1s', 'until: 2s # long enough'), 'a comment').toBeUndefined();
     expect(linesAfter('until: 1s', 'until: 1000ms'), 'no effective change').toBeUndefined();
   });
 });
@@ -109,7 +106,7 @@ it('a variant runs like the edited text, for any gestures on any bundled scenari
         if (changed === old) return;
         editedCount++;
         const at = path.replace('.scenario.yaml', '-variant.scenario.yaml');
-        const variant = variantText(old, changed, path, at, 'the change');
+        const variant = variantText(old, changed, path, at);
         if (variant === undefined) return;
         variantCount++;
         const variantFiles: Files = { at, read: (other) => (other === path ? old.text : files.read(other)) };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MODELS } from '../../../src/models/registry';
 import { openDraft } from '../../../src/scenario/edit/draft';
-import { whatIfText, withChapterPage } from '../../../src/scenario/edit/what-if';
+import { keptText } from '../../../src/scenario/edit/what-if';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import { describeOutcomeChange } from '../../../src/trace/compare/outcome';
@@ -14,12 +14,16 @@ test('the what-if copy of every bundled scenario has the same setup, and only th
   for (const { path, text, files: extended } of quarterOf(files)) {
     const opened = openDraft(text, MODELS, extended);
     if (!opened.ok) throw new Error(`${path}: ${opened.message}`);
-    const copy = withChapterPage(whatIfText(opened.draft, idOf(path)), opened.draft);
+    const copy = keptText(opened.draft, 'Kept', [...opened.draft.scenario.expect.keys()]);
     const { scenario, problems } = parseScenario(copy, MODELS);
     expect(problems, path).toEqual([]);
     const pages = opened.draft.scenario.notes.flatMap(({ see }) => (see === undefined ? [] : [{ see }])).slice(0, 1);
     expect([scenario!.expect, scenario!.notes.map(({ span: _, ...note }) => note)], path).toEqual([[], pages]);
-    expect(scenario!.verdict, path).toBeUndefined();
+    expect([scenario!.verdict, scenario!.about, copy.split('\n')[2]!.startsWith('#')], path).toEqual([
+      undefined,
+      undefined,
+      false,
+    ]);
     const { model, ...world } = opened.draft.scenario.world;
     expect({ ...scenario!.world, model: scenario!.world.model.id }, path).toEqual({
       ...world,

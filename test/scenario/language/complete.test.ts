@@ -32,7 +32,7 @@ const HEAD = 'faultline: 1\ntitle: T\nmodel: request-reply\nnodes: { client: [al
 describe('completion', () => {
   test('offers the top-level keys in an empty file, required keys first', () => {
     const found = completionsAt('¦');
-    expect(found.filter(({ rank }) => rank === 0).map(({ label }) => label)).toEqual(['faultline', 'title', 'model']);
+    expect(found.filter(({ rank }) => rank === 0).map(({ label }) => label)).toEqual(['faultline', 'model']);
   });
 
   test('offers models with their title and chapter', () => {

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { writeSvg } from '../../../src/formats/svg/write';
 import { override } from '../../../src/scenario/parse/overrides';
 import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
 import { chat, chatScenario } from '../chat-model';
 
 const scenario = parseScenario(chatScenario('params: { tries: 5 }'), [chat]).scenario!;
@@ -37,4 +39,10 @@ it("reports all invalid overrides with the parser's messages", () => {
     expect.stringContaining('--set strict=[: '),
     expect.stringContaining('--set mode=*x: '),
   ]);
+});
+
+it('gives a changed run a neutral title, and keeps the title that is hashed', () => {
+  const changed = override(scenario, { seed: '7', set: ['tries=4'] }).scenario!;
+  expect([changed.title, changed.world.title]).toEqual([`${chat.title}: tries=4, seed 7`, scenario.title]);
+  expect([...writeSvg(runScenario(changed).trace)].join('')).toContain(`<title id="title">${changed.title}</title>`);
 });

@@ -455,10 +455,10 @@ describe('validation of a scenario with', () => {
 describe('scenario header', () => {
   it('is required', () => {
     expect(problemsOf('')).toEqual([
-      '1:1: error: the file is empty; a scenario needs at least "faultline", "title" and "model"',
+      '1:1: error: the file is empty; a scenario needs at least "faultline" and "model"',
     ]);
     expect(problemsOf('# nothing\n')).toEqual([
-      '1:1: error: the file is empty; a scenario needs at least "faultline", "title" and "model"',
+      '1:1: error: the file is empty; a scenario needs at least "faultline" and "model"',
     ]);
     expect(problemsOf('seed: 1')).toEqual(
       ['faultline', 'title', 'model'].map((key) => `1:1: error: a scenario needs the key "${key}"`),

@@ -158,26 +158,21 @@ test('gives each copy of a bundled scenario the notes on the original', async ()
   for (const name of ['reply-lost.notes.md', 'reply-lost.scenario.yaml', second, secondNotes]) await removeFile(name);
 });
 
-test('keeps the unsaved changes if a full disk truncates their variant', async () => {
+test('keeps a what-if if a full disk truncates its variant', async () => {
   const files = memoryFiles('faultline-short', false);
   try {
     files.write('/run.scenario.yaml', (await vscode.workspace.openTextDocument(bundled(SCENARIO))).getText());
     const uri = vscode.Uri.parse('faultline-short:/run.scenario.yaml');
     await openView(uri);
     await (await extensionApi()).runOf(uri);
-    await vscode.commands.executeCommand('faultline.addNote', { event: LOST, text: 'Not saved yet.' });
+    await vscode.commands.executeCommand('faultline.anotherSeed');
     files.truncateAt(20);
     const failure = await vscode.commands
       .executeCommand('faultline.keepVariant', 'kept.scenario.yaml')
       .then(undefined, String);
     assert(String(failure).includes('kept.scenario.yaml could not be saved: the disk may be full'), String(failure));
-    const document = await vscode.workspace.openTextDocument(uri);
-    assertEqual(
-      [document.getText().includes('Not saved yet.'), files.read('/kept.scenario.yaml')],
-      [true, ''],
-      'texts',
-    );
-    await vscode.commands.executeCommand('workbench.action.files.revert');
+    const run = await (await extensionApi()).runOf(uri);
+    assertEqual([run?.title, files.read('/kept.scenario.yaml')], ['Request and reply: seed 2', '']);
   } finally {
     await closeAll();
     files.dispose();

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { assert, assertEqual, smokeTest, test } from './harness';
 import { memoryFiles } from './memory-files';
 import { discardAll, replaceIn, statusWhen, textOf, viewOf } from './protocol-support';
-import { extensionApi, fileWith, inWorkspace, poll, problemsOf, stepOf, until } from './support';
+import { extensionApi, fileWith, inWorkspace, poll, problemsOf, stepOf, until, keptLines } from './support';
 
 const { commands, workspace } = vscode;
 const AWAIT = 'await this.one(Follower)';
@@ -171,8 +171,9 @@ test('applies a what-if to the scenario, or to a copy of the failing run, and fi
   await focusDiagram(scenario);
   await commands.executeCommand('faultline.first');
   await commands.executeCommand('faultline.loseMessage');
-  assert(document.getText().includes('- lose: { type: write, from: alice'), document.getText());
-  await commands.executeCommand('workbench.action.files.revert');
+  const variant = (await keptLines()).join('\n');
+  assert(/^extend: [^]*- lose: \{ type: write, from: alice/m.test(variant), variant);
+  await focusDiagram(scenario);
   await replaceIn(document, 'faults: 1 }', 'faults: 1, only: [lose] }');
   await document.save();
 
@@ -185,7 +186,9 @@ test('applies a what-if to the scenario, or to a copy of the failing run, and fi
   await stepOf(scenario, (step) => step !== focus?.event);
   await commands.executeCommand('faultline.loseMessage');
   await statusWhen(scenario, (status) => status.failingRun === 'shown' && status.focus === undefined);
-  const copy = await workspace.openTextDocument(await commands.executeCommand<vscode.Uri>('faultline.keepVariant'));
+  const copy = await workspace.openTextDocument(
+    await commands.executeCommand<vscode.Uri>('faultline.keepVariant', 'copy.scenario.yaml'),
+  );
   assert(copy.getText().includes('- lose: { type: write') && !document.getText().includes('- lose'), 'no edited copy');
   assert(await api.runOf(copy.uri), 'the copy does not run');
 

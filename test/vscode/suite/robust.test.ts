@@ -2,12 +2,23 @@
 import * as vscode from 'vscode';
 import { assert, assertEqual, test } from './harness';
 import { memoryFiles } from './memory-files';
-import { bundled, closeAll, extensionApi, fileWith, openView, poll, removeFile, stepOf, until } from './support';
+import {
+  bundled,
+  closeAll,
+  extensionApi,
+  fileWith,
+  keptLines,
+  openView,
+  removeFile,
+  stepOf,
+  typeIn,
+  until,
+} from './support';
 
 const REQUEST = 4;
 const RULE = '- lose: { type: Charge, from: alice, to: shop, nth: 1 }';
 
-test('edits and saves a scenario on a virtual file system, and follows external changes', async () => {
+test('applies a what-if to a file on a virtual file system that another program writes', async () => {
   const text = await scenarioText();
   const files = memoryFiles('faultline-memory', false);
   try {
@@ -16,20 +27,21 @@ test('edits and saves a scenario on a virtual file system, and follows external 
     const api = await extensionApi();
     const document = await vscode.workspace.openTextDocument(uri);
     await openView(uri);
-    const first = await api.runOf(uri);
-    const edited = until(vscode.workspace.onDidChangeTextDocument, () => document.getText().includes(RULE));
+    await api.runOf(uri);
     await vscode.commands.executeCommand('faultline.loseMessage', { event: REQUEST });
-    await edited;
-    const second = await api.runOf(uri);
-    assert(second !== undefined && second.hash !== first?.hash, 'the edit caused no new run');
-    // This does nothing if a save is already in progress.
-    await document.save();
-    await until(vscode.workspace.onDidSaveTextDocument, () => files.read('/virtual.scenario.yaml').includes(RULE));
-    // Another program writes the old text again.
-    const reloaded = until(vscode.workspace.onDidChangeTextDocument, () => document.getText() === text);
-    files.write('/virtual.scenario.yaml', text);
-    await reloaded;
-    assertEqual((await api.runOf(uri))?.hash, first?.hash, 'hash after the external change');
+    const changed = await api.runOf(uri);
+    const external = text.replace('seed: 1', 'seed: 77');
+    files.write('/virtual.scenario.yaml', external);
+    await until(vscode.workspace.onDidChangeTextDocument, () => document.getText() === external);
+    const both = await api.runOf(uri);
+    assertEqual(
+      [both?.title, both?.hash === changed?.hash],
+      [changed?.title, false],
+      'the run after the external change',
+    );
+    await vscode.commands.executeCommand('faultline.keepVariant', 'kept.scenario.yaml');
+    assert(files.read('/kept.scenario.yaml').includes(RULE), files.read('/kept.scenario.yaml'));
+    assertEqual([files.read('/virtual.scenario.yaml'), document.isDirty], [external, false], 'the original');
   } finally {
     await closeAll();
     files.dispose();
@@ -68,33 +80,21 @@ test('shows the latest text in two views when it changes during a run', async ()
   }
   const first = await api.runOf(document.uri);
   const shown = views()[0]!.run!;
-  const edited = until(vscode.workspace.onDidChangeTextDocument, () => document.getText().includes(RULE));
   await vscode.commands.executeCommand('faultline.loseMessage', { event: REQUEST });
-  await edited;
   // Type another seed digit by digit, without waiting for the runs in between.
-  for (const digits of ['9', '97', '971']) {
-    const seed = /^seed: \d+$/m.exec(document.getText())!;
-    const typed = new vscode.WorkspaceEdit();
-    typed.replace(
-      document.uri,
-      new vscode.Range(document.positionAt(seed.index), document.positionAt(seed.index + seed[0].length)),
-      `seed: ${digits}`,
-    );
-    assert(await vscode.workspace.applyEdit(typed), 'the edit was rejected');
-  }
-  assert(document.getText().includes('seed: 971\n') && document.getText().includes(RULE), 'one of the edits is lost');
+  for (const digits of ['9', '97', '971'])
+    await typeIn(document, /^seed: \d+$/m.exec(document.getText())![0], `seed: ${digits}`);
   const last = await api.runOf(document.uri);
   await until(
     (listener) => api.onDidChangeViews(listener),
     () => views().every(({ run, step }) => step !== undefined && run === views()[0]!.run && run !== shown),
   );
-  const alone = await fileWith('alone.scenario.yaml', document.getText());
+  const alone = await fileWith('alone.scenario.yaml', document.getText().replace('until:', `  ${RULE}\nuntil:`));
   assertEqual(last?.hash, (await api.runOf(alone.uri))?.hash, 'hash of the run that both show');
   assert(last!.hash !== first?.hash, 'the edit caused no new run');
   // A request from an outdated run is ignored.
-  const before = document.getText();
   await vscode.commands.executeCommand('faultline.loseMessage', { run: shown, event: 6 });
-  assertEqual(document.getText(), before, 'text after a gesture on an older run');
+  assertEqual((await api.runOf(document.uri))?.hash, last?.hash, 'hash after a gesture on an older run');
   await vscode.window.showTextDocument(document, vscode.ViewColumn.One);
   for (let i = 0; i < 9 && document.getText() !== text; i++) await vscode.commands.executeCommand('undo');
   assertEqual(document.getText(), text, 'text after undo');
@@ -121,16 +121,7 @@ test('writes to neither side when an older version is edited', async () => {
       assert(await api.runOf(uri), `${scheme} does not run`);
       await vscode.commands.executeCommand('vscode.openWith', uri, 'faultline.scenario');
       await stepOf(uri, (step) => step !== undefined);
-      // Dismiss the notification that offers a copy.
-      let settled = false;
-      const refused = Promise.resolve(
-        vscode.commands.executeCommand('faultline.loseMessage', { event: REQUEST }),
-      ).finally(() => (settled = true));
-      await poll(async () => {
-        await vscode.commands.executeCommand('notifications.clearAll');
-        return settled;
-      });
-      await refused;
+      await vscode.commands.executeCommand('faultline.loseMessage', { event: REQUEST });
       assertEqual([left.getText() === older, left.isDirty], [true, false], `${scheme} as it was, and nothing unsaved`);
       await closeAll();
     }
@@ -148,46 +139,7 @@ test('writes to neither side when an older version is edited', async () => {
   }
 });
 
-test('keeps both texts when another program writes a file that has unsaved edits', async () => {
-  const text = await scenarioText();
-  const files = memoryFiles('faultline-shared', false);
-  try {
-    files.write('/shared.scenario.yaml', text);
-    const uri = vscode.Uri.parse('faultline-shared:/shared.scenario.yaml');
-    const api = await extensionApi();
-    const document = await vscode.workspace.openTextDocument(uri);
-    await openView(uri);
-    await api.runOf(uri);
-    const edited = until(
-      vscode.workspace.onDidChangeTextDocument,
-      () => document.isDirty && document.getText().includes(RULE),
-    );
-    await vscode.commands.executeCommand('faultline.loseMessage', { event: REQUEST });
-    await edited;
-    const unsaved = document.getText();
-    const changed = await api.runOf(uri);
-    const external = text.replace(/^seed: \d+$/m, 'seed: 77');
-    files.write('/shared.scenario.yaml', external);
-    // VS Code refuses to overwrite a file that changed on disk.
-    assertEqual(await document.save(), false, 'saved');
-    assertEqual(
-      [document.getText() === unsaved, document.isDirty, files.read('/shared.scenario.yaml') === external],
-      [true, true, true],
-      'both texts are there',
-    );
-    assertEqual((await api.runOf(uri))?.hash, changed?.hash, 'hash of the run on screen');
-    // Reverting loads the external text and runs it.
-    await vscode.commands.executeCommand('workbench.action.files.revert');
-    await until(vscode.workspace.onDidChangeTextDocument, () => document.getText() === external);
-    assert((await api.runOf(uri))?.hash !== changed?.hash, 'the edit caused no new run');
-  } finally {
-    await vscode.commands.executeCommand('notifications.clearAll');
-    await closeAll();
-    files.dispose();
-  }
-});
-
-test('edits one line of a 5,000-line scenario with long non-Latin names, and undoes it', async () => {
+test('adds one fault to a 5,000-line scenario with long non-Latin names', async () => {
   const long = 'n'.repeat(40);
   const [client, server] = [`שרת-${'א'.repeat(30)}`, 'サーバー'];
   // The operations are far enough apart that no queue builds up, which would make the run slow.
@@ -202,22 +154,15 @@ test('edits one line of a 5,000-line scenario with long non-Latin names, and und
   await openView(document.uri);
   const first = await api.runOf(document.uri);
   assert(first, 'it does not run');
-  const edited = until(vscode.workspace.onDidChangeTextDocument, () => document.getText() !== text);
   await vscode.commands.executeCommand('faultline.loseMessage', { event: 5 });
-  await edited;
-  const known = new Set(text.split('\n'));
-  assertEqual(
-    document
-      .getText()
-      .split('\n')
-      .filter((line) => !known.has(line)),
-    [`  - lose: { type: Charge, from: ${client}, to: ${server}, nth: 1 }`],
-    'added lines',
-  );
-  assert((await api.runOf(document.uri))?.hash !== first.hash, 'the edit caused no new run');
-  await vscode.commands.executeCommand('undo');
-  await until(vscode.workspace.onDidChangeTextDocument, () => document.getText() === text);
-  await revertAndCloseAll();
+  assert((await api.runOf(document.uri))?.hash !== first.hash, 'the change caused no new run');
+  assertEqual((await keptLines()).slice(3), [
+    'also:',
+    'faults:',
+    `- lose: { type: Charge, from: ${client}, to: ${server}, nth: 1 }`,
+    '',
+  ]);
+  await closeAll();
   await removeFile('long.scenario.yaml');
 });
 

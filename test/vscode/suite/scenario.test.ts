@@ -83,22 +83,15 @@ test('keeps the last run when the text has errors', async () => {
   await closeAll();
 });
 
-test('changes the seed with one edit', async () => {
+test('tries the next seed as a what-if', async () => {
   const document = await fileWith(
     'seeded.scenario.yaml',
     '# A comment.\nfaultline: 1\ntitle: t\nmodel: request-reply\nseed: 7 # mine\nuntil: 1s\n',
   );
   await openView(document.uri);
-  const edited = until(vscode.workspace.onDidChangeTextDocument, () => document.version > 1);
   await vscode.commands.executeCommand('faultline.anotherSeed');
-  await edited;
-  assertEqual(
-    document.getText(),
-    '# A comment.\nfaultline: 1\ntitle: t\nmodel: request-reply\nseed: 8 # mine\nuntil: 1s\n',
-  );
-  await vscode.commands.executeCommand('undo');
-  assert(document.getText().includes('seed: 7 # mine'), 'undo did not bring the seed back');
-  await vscode.commands.executeCommand('workbench.action.files.revert');
+  assertEqual((await (await extensionApi()).runOf(document.uri))?.title, 'Request and reply: seed 8');
+  assertEqual(document.version, 1, 'version of the document');
   await closeAll();
 });
 

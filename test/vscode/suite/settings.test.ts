@@ -1,9 +1,9 @@
-/** Parameters, seeds and expectations. Each change is one text edit; showing another seed edits nothing. */
+/** Parameters, seeds and expectations. Each change is a step of a what-if, and edits no document. */
 import * as vscode from 'vscode';
 import type { SeedsState } from '../../../src/rpc/seeds';
 import type { SettingResult } from '../../../src/rpc/settings';
 import { assert, assertEqual, smokeTest, test } from './harness';
-import { bundled, closeAll, extensionApi, fileWith, openView, stepOf, until } from './support';
+import { bundled, closeAll, extensionApi, fileWith, keptLines, openView, stepOf } from './support';
 
 const LOST_REPLY = 14;
 
@@ -19,30 +19,12 @@ function set(id: string, value: string): Thenable<SettingResult | undefined> {
   return vscode.commands.executeCommand('faultline.setParameter', { id, value });
 }
 
-function newLines(document: vscode.TextDocument, before: string): readonly string[] {
-  const old = before.split('\n');
-  return document
-    .getText()
-    .split('\n')
-    .filter((line) => !old.includes(line))
-    .map((line) => line.trim());
-}
-
-test('sets a parameter with one undoable edit, and rejects a value out of range', async () => {
-  const api = await extensionApi();
+test('sets a parameter in a what-if, and rejects a value out of range', async () => {
   const { document, before } = await copyOf('set.scenario.yaml');
-  const refused = await set('param.retries', '1000');
-  assertEqual(refused, { problem: 'must be from 0 to 100' });
-  assertEqual(document.getText(), before, 'the text after a value out of range');
-  const hash = (await api.runOf(document.uri))?.hash;
+  assertEqual(await set('param.retries', '1000'), { problem: 'must be from 0 to 100' });
   assertEqual(await set('param.timeout', '150ms'), {});
-  assert(/timeout: 150ms/.test(document.getText()), newLines(document, before).join('\n'));
-  assertEqual(newLines(document, before).length, 1, 'added lines');
-  assert((await api.runOf(document.uri))?.hash !== hash, 'the edit caused no new run');
-  const undone = until(vscode.workspace.onDidChangeTextDocument, () => document.getText() === before);
-  await vscode.commands.executeCommand('undo');
-  await undone;
-  await vscode.commands.executeCommand('workbench.action.files.revert');
+  assertEqual((await keptLines())[3], 'params: { timeout: 150ms }');
+  assertEqual(document.getText(), before, 'the text');
   await closeAll();
 });
 
@@ -51,7 +33,6 @@ smokeTest('runs many seeds and shows a failing seed without editing the text', a
   const { document, before } = await copyOf('seeds.scenario.yaml');
   await set('loss', '0.3');
   await api.runOf(document.uri);
-  const text = document.getText();
   const state = await vscode.commands.executeCommand<SeedsState>('faultline.manySeeds', document.uri, 20);
   assertEqual([state.going, state.done, state.result?.runs, state.stale], [false, 20, 20, false]);
   assert(state.result!.held.length > 2 && state.result!.stats.length >= 4, 'nothing was counted');
@@ -63,29 +44,27 @@ smokeTest('runs many seeds and shows a failing seed without editing the text', a
     'the first seed with which the first expectation fails',
   );
   const after = await api.runOf(document.uri);
-  assert(after!.hash !== shown || /^seed: (\d+)/m.exec(text)?.[1] === String(found), 'the seed is not shown');
-  assertEqual(document.getText(), text, 'the text');
-  assert(text !== before, 'the loss was not set');
-  await vscode.commands.executeCommand('workbench.action.files.revert');
+  assert(after!.hash !== shown || /^seed: (\d+)/m.exec(before)?.[1] === String(found), 'the seed is not shown');
+  assertEqual(document.getText(), before, 'the text');
   await closeAll();
 });
 
 test('adds an event as an expectation that the run meets', async () => {
   const api = await extensionApi();
-  const { document, before } = await copyOf('expected.scenario.yaml');
+  const { document } = await copyOf('expected.scenario.yaml');
   await stepOf(document.uri, (step) => step !== undefined);
-  const edited = until(vscode.workspace.onDidChangeTextDocument, () => document.getText() !== before);
   await vscode.commands.executeCommand('faultline.expectThis', { event: LOST_REPLY });
-  await edited;
-  assertEqual(newLines(document, before), [
-    '- event: { kind: lose, type: Reply, from: shop, to: alice, reason: dropped, count: 1 }',
-  ]);
   const run = await api.runOf(document.uri);
   assertEqual(
     run?.verdicts.filter(({ ok }) => !ok),
     [],
     'expectations that are not met',
   );
-  await vscode.commands.executeCommand('workbench.action.files.revert');
+  assertEqual((await keptLines()).slice(3), [
+    'also:',
+    'expect:',
+    '- event: { kind: lose, type: Reply, from: shop, to: alice, reason: dropped, count: 1 }',
+    '',
+  ]);
   await closeAll();
 });

@@ -27,6 +27,24 @@ export async function fileWith(path: string, text: string): Promise<vscode.TextD
   return vscode.workspace.openTextDocument(uri);
 }
 
+/** Replaces the first occurrence of `from`, as typing in an editor would. */
+export async function typeIn(document: vscode.TextDocument, from: string, to: string): Promise<void> {
+  const at = document.getText().indexOf(from);
+  assert(at >= 0, `the text has no ${from}`);
+  const edit = new vscode.WorkspaceEdit();
+  edit.replace(document.uri, new vscode.Range(document.positionAt(at), document.positionAt(at + from.length)), to);
+  assert(await vscode.workspace.applyEdit(edit), 'the edit was rejected');
+}
+
+/** Keeps the what-if of the active view in a new file. Returns its lines, and deletes the file. */
+export async function keptLines(): Promise<string[]> {
+  const uri = await vscode.commands.executeCommand<vscode.Uri>('faultline.keepVariant', 'variant.scenario.yaml');
+  const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
+  await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
+  await vscode.workspace.fs.delete(uri);
+  return text.split('\n').map((line) => line.trim());
+}
+
 /** Deletes a workspace file if it exists. */
 export async function removeFile(path: string): Promise<void> {
   try {

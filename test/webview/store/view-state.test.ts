@@ -32,7 +32,7 @@ test('round-trips through JSON', () => {
     queries: ['a'],
     minimap: false,
     explained: true,
-    ghost: false,
+    differences: true,
     step: { kind: 1, node: 'a', label: 'Ping', nth: 2, t: 30, index: 7 },
     stepOf: '42/',
     settings: { spacing: 'even' },

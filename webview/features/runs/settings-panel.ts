@@ -4,10 +4,8 @@
  * Properties:
  * - `page`, `run`: the settings, and the run that they belong to; a new run confirms the submitted values
  * - `problems`: validation errors by setting id
- * - `readOnly`: whether the controls are disabled
  *
- * Events: `set-value` {id, value?} (no value restores the default), `forget-problem` {id}, `show-line` {line},
- * `copy-scenario`
+ * Events: `set-value` {id, value?} (no value restores the default), `forget-problem` {id}, `show-line` {line}
  *
  * Enter or blur submits a value, and Escape reverts it. A rejected value stays in its field, with the error below.
  */
@@ -26,12 +24,10 @@ export class SettingsPanel extends LitElement {
     page: { attribute: false },
     run: { type: Number },
     problems: { attribute: false },
-    readOnly: { type: Boolean },
   };
   declare page: SettingsPage | undefined;
   declare run: number;
   declare problems: ReadonlyMap<string, string>;
-  declare readOnly: boolean;
   /** Field values that are not in the scenario text, or not yet. */
   readonly #typed = new Map<string, string>();
   /** Ids of the typed values that have been submitted. */
@@ -42,7 +38,6 @@ export class SettingsPanel extends LitElement {
     this.page = undefined;
     this.run = -1;
     this.problems = new Map();
-    this.readOnly = false;
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -53,14 +48,7 @@ export class SettingsPanel extends LitElement {
 
   protected override render(): TemplateResult {
     if (this.page === undefined) return html`<p class="empty">Reading the scenario…</p>`;
-    return html`${
-      this.readOnly
-        ? html`<div class="locked">
-          <p>This scenario is read-only.</p>
-          <button class="action" @click=${() => this.dispatchEvent(new CustomEvent('copy-scenario'))}>Open a Copy in the Workspace</button>
-        </div>`
-        : nothing
-    }${repeat(
+    return html`${repeat(
       this.page.sections,
       ({ id }) => id,
       (section) => this.#section(section),
@@ -100,7 +88,7 @@ export class SettingsPanel extends LitElement {
       range === '' ? '' : `${range.slice(0, 1).toUpperCase()}${range.slice(1)}.`,
       setting.default === undefined ? '' : `Default: ${setting.default === '' ? 'nothing' : setting.default}.`,
     ].filter((text) => text !== '');
-    const canReset = written && setting.default !== undefined && !this.readOnly;
+    const canReset = written && setting.default !== undefined;
     return html`<div class="setting ${part ? 'part' : ''} ${problem === undefined ? '' : 'wrong'}">
       <div class="line">
         ${control.kind === 'boolean' ? html`${this.#field(setting)}<label for=${name}>${label}</label>` : html`<label for=${name}>${label}</label>${this.#field(setting)}`}
@@ -124,14 +112,14 @@ export class SettingsPanel extends LitElement {
     const invalid = hasProblem ? 'true' : nothing;
     switch (control.kind) {
       case 'boolean':
-        return html`<input type="checkbox" id=${name} .checked=${live(value === 'true')} ?disabled=${this.readOnly} aria-describedby=${describedBy} aria-invalid=${invalid}
+        return html`<input type="checkbox" id=${name} .checked=${live(value === 'true')} aria-describedby=${describedBy} aria-invalid=${invalid}
           @change=${(event: Event) => this.#commit(setting, String((event.target as HTMLInputElement).checked))} />`;
       case 'choice':
-        return html`<select id=${name} ?disabled=${this.readOnly} aria-describedby=${describedBy} aria-invalid=${invalid} @change=${(event: Event) => this.#commit(setting, (event.target as HTMLSelectElement).value)}>
+        return html`<select id=${name} aria-describedby=${describedBy} aria-invalid=${invalid} @change=${(event: Event) => this.#commit(setting, (event.target as HTMLSelectElement).value)}>
           ${control.choices.map((choice) => html`<option value=${choice.value} .selected=${live(choice.value === value)}>${choice.label}</option>`)}
         </select>`;
       default:
-        return html`<input type="text" class=${control.kind} id=${name} .value=${live(value)} ?readonly=${this.readOnly} spellcheck="false" autocomplete="off"
+        return html`<input type="text" class=${control.kind} id=${name} .value=${live(value)} spellcheck="false" autocomplete="off"
           inputmode=${control.kind === 'text' || control.kind === 'duration' ? 'text' : 'decimal'} aria-describedby=${describedBy} aria-invalid=${invalid}
           @input=${(event: Event) => this.#type(id, (event.target as HTMLInputElement).value)}
           @keydown=${(event: KeyboardEvent) => this.#onKey(event, setting)}
@@ -154,7 +142,6 @@ export class SettingsPanel extends LitElement {
   }
 
   #commit({ id, value }: Setting, text: string): void {
-    if (this.readOnly) return;
     // Do not submit the same value again on blur.
     if (this.#sent.has(id) && this.#typed.get(id) === text) return;
     if (text === value) {

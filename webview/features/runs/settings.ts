@@ -23,12 +23,10 @@ export function createSettings(store: Store, transport: Transport, onChange: () 
       return html`<fl-settings-panel
         .page=${page}
         .run=${pageRun}
-        .readOnly=${run?.info.readOnly === true}
         .problems=${problems}
         @set-value=${(event: CustomEvent<{ readonly id: string; readonly value?: string }>) => void set(event.detail)}
         @forget-problem=${(event: CustomEvent<{ readonly id: string }>) => setProblem(event.detail.id, undefined)}
         @show-line=${(event: CustomEvent<{ readonly line: number }>) => transport.send({ type: 'showLine', line: event.detail.line })}
-        @copy-scenario=${() => transport.send({ type: 'copyToWorkspace' })}
       ></fl-settings-panel>`;
     },
   };

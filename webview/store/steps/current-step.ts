@@ -81,7 +81,7 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
       const { moments } = visible;
       const next =
         (moments && rowMoveTarget(run.columns, moments, step, to, notedEvents(run))) ??
-        moveTarget(run.columns, step, to, visible.rows, run.ghost?.groups);
+        moveTarget(run.columns, step, to, visible.rows, run.previous?.groups);
       // A move that stays at a hidden event must not reveal it.
       if (next !== step || visible.hiddenBy(step) === undefined) goTo(moveInFocus(explanation, step, next));
     },

@@ -133,7 +133,7 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
       if (
         view.show !== previous.show ||
         view.settings !== previous.settings ||
-        view.ghost !== previous.ghost ||
+        view.differences !== previous.differences ||
         view.seeAs !== previous.seeAs
       )
         rebuildStory();

@@ -1,8 +1,8 @@
-/** Edits a scenario with the context menu, a key, a drag and a table of runs, and saves the edits as variants. */
+/** Changes a run with the context menu, a key, a drag and a table of runs, and keeps the what-ifs. */
 import type { Frame } from 'playwright-core';
 import { expect } from 'vitest';
 import { clickShape, shapesOf } from '../../../shapes';
-import { activeTab, answerPrompt, chooseMenuItem, quickInput, toast } from '../controls';
+import { activeTab, answerPrompt, chooseMenuItem, quickInput } from '../controls';
 import { LOSS, REPLY_LOST, changeBanner, eventCount, expectEvent } from '../diagram';
 import type { Workbench } from '../workbench';
 
@@ -15,15 +15,15 @@ export async function editOnDiagram(workbench: Workbench): Promise<void> {
   const view = await workbench.webview(LOSS);
   await loseMessageAndUndo(workbench, view);
   await removeFaultWithKeys(workbench, view);
+  await keepInFileAndUndo(workbench, view, path, original);
+  await removeFaultWithKeys(workbench, view);
   await dragDelivery(workbench, view);
   await expectValueAtEnd(workbench, view);
   await stopManySeeds(workbench, view);
 
-  const variant = await keepAsVariant(workbench, view, 'reply-lost-variant.scenario.yaml');
-  expect(variant.split('\n').slice(0, 2)).toEqual(['faultline: 1', 'extend: reply-lost.scenario.yaml']);
-  expect(variant.split('\n').length).toBeLessThan(10);
-  // Auto save, the default in a browser, had written the edits to the original file.
-  await expect.poll(() => workbench.readFile(path)).toBe(original);
+  const variant = await keepAsVariant(workbench, view, 'reply-lost-remove-lose-first-Reply.scenario.yaml');
+  expect(variant).toMatch(/^faultline: 1\nextend: reply-lost.scenario.yaml\n[^]*- delay: [^]*- atEnd: /);
+  expect(workbench.readFile(path)).toBe(original);
   await workbench.screenshot('variant');
 
   await workbench.reset();
@@ -35,8 +35,10 @@ const undo = (view: Frame): Promise<void> => view.locator('.banner.change').getB
 async function loseMessageAndUndo(workbench: Workbench, view: Frame): Promise<void> {
   await clickShape(view, '.mark.deliver', { button: 'right' });
   await chooseMenuItem(workbench.page, 'Lose This Message');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: lose the first Charge from alice to shop \(line \d+/);
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: lose the first Charge from alice to shop\./);
   await expect.poll(() => eventCount(view)).not.toBe(REPLY_LOST.events);
+  await expect.poll(() => changeBanner(view)).toContain('No violation now');
+  expect(await view.locator('.heading').innerText()).toBe('Request and reply');
   await workbench.screenshot('change-made');
   await undo(view);
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.events);
@@ -47,10 +49,32 @@ async function removeFaultWithKeys({ page }: Workbench, view: Frame): Promise<vo
   await page.keyboard.press('F8');
   await expectEvent(view, REPLY_LOST.loss);
   await page.keyboard.press('u');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: remove “lose: the first Reply from shop to alice/);
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: remove “lose the first Reply from shop to alice/);
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.withoutLoss);
   // This text arrives last, and can change the height of the banner.
   await expect.poll(() => changeBanner(view)).toContain('violation');
+}
+
+/** Undo applies to the what-if while there is one, and to the document after *Keep*. Auto Save is on in a browser. */
+async function keepInFileAndUndo(workbench: Workbench, view: Frame, path: string, original: string): Promise<void> {
+  const expectEvents = (count: number): Promise<void> => expect.poll(() => eventCount(view)).toBe(count);
+  await workbench.page.keyboard.press('Control+Z');
+  await expectEvents(REPLY_LOST.events);
+  await workbench.execute('redo');
+  await expectEvents(REPLY_LOST.withoutLoss);
+  expect([workbench.readFile(path), await workbench.page.locator('.tab.dirty').count()]).toEqual([original, 0]);
+  await view.getByRole('button', { name: 'Keep', exact: true }).click();
+  await expect.poll(() => workbench.readFile(path)).toBe(original.replace(/faults:\n.*\n/, ''));
+  await view.locator('.banner.change').waitFor({ state: 'detached' });
+
+  await workbench.execute('faultline.anotherSeed');
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: seed 2/);
+  await view.locator('.diagram .view').press('Control+Z');
+  await view.locator('.banner.change').waitFor({ state: 'detached' });
+  await expectEvents(REPLY_LOST.withoutLoss);
+  await view.locator('.diagram .view').press('Control+Z');
+  await expect.poll(() => workbench.readFile(path)).toBe(original);
+  await expectEvents(REPLY_LOST.events);
 }
 
 async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
@@ -67,7 +91,7 @@ async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
   await view.locator('.drag-sheet text', { hasText: /later$/ }).waitFor();
   await workbench.screenshot('change-drag');
   await mouse.up();
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: delay by \d+ms: the first Charge from alice to shop/);
+  await expect.poll(() => changeBanner(view)).toMatch(/; delay by \d+ms: the first Charge from alice to shop/);
   await expect.poll(() => changeBanner(view)).toContain('violation');
 }
 
@@ -75,7 +99,7 @@ async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void
   await view.locator('.side').getByRole('button', { name: /^More/ }).click();
   await view.locator('fl-state-panel .item[data-path]').first().click({ button: 'right' });
   await chooseMenuItem(workbench.page, 'Expect This Value at the End');
-  await expect.poll(() => changeBanner(view)).toMatch(/^Edit: expect atEnd: /);
+  await expect.poll(() => changeBanner(view)).toMatch(/; expect atEnd: /);
   await workbench.screenshot('expect-at-end');
 }
 
@@ -92,15 +116,14 @@ async function stopManySeeds(workbench: Workbench, view: Frame): Promise<void> {
 /** Accepts the proposed file name, which must be `name`, and returns the text of the new file. */
 async function keepAsVariant(workbench: Workbench, view: Frame, name: string): Promise<string> {
   const { page } = workbench;
-  await view.locator('.banner.change').getByRole('button', { name: 'Keep' }).click();
+  await view.locator('.banner.change').getByRole('button', { name: 'Keep as a Variant…' }).click();
   await expect.poll(() => quickInput(page).inputValue()).toBe(name);
   await quickInput(page).press('Enter');
-  await toast(page, `The changes are in ${name}`).waitFor();
   await activeTab(page, name).waitFor();
   return workbench.readFile(`${FOLDER}/${name}`);
 }
 
-/** Opening a run from a table is an edit like any other: it can be undone or kept. */
+/** Opening a run from a table is a what-if like any other: it can be undone or kept. */
 async function openRunFromTable(workbench: Workbench): Promise<void> {
   await workbench.openFile(await workbench.copyScenario('ch7/list-in-place', FOLDER));
   const view = await workbench.webview('fl-runs-table .cell.current');
@@ -117,6 +140,6 @@ async function openRunFromTable(workbench: Workbench): Promise<void> {
   await expect.poll(currentCell).toContain('mixed');
   await cell.click();
   await expect.poll(currentCell).toBe('new');
-  const variant = await keepAsVariant(workbench, view, 'list-in-place-variant.scenario.yaml');
+  const variant = await keepAsVariant(workbench, view, 'list-in-place-disk-laptop-keeps-no-unsynced.scenario.yaml');
   expect(variant).toContain('extend: list-in-place.scenario.yaml');
 }

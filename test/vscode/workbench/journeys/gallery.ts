@@ -9,7 +9,7 @@ import { LOSS, changeBanner, currentRow } from '../diagram';
 import { scrollToRow } from '../rows';
 import type { Workbench } from '../workbench';
 
-const COPIES = ['reply-lost-what-if.scenario.yaml', 'reply-lost.scenario.yaml'] as const;
+const COPIES = ['reply-lost-idempotencyKey-true.scenario.yaml', 'reply-lost.scenario.yaml'] as const;
 
 export async function browseGallery(workbench: Workbench): Promise<void> {
   onTestFinished(() => COPIES.forEach((name) => rmSync(join(workbench.folder, name), { force: true })));
@@ -68,7 +68,7 @@ async function openReplyLost(workbench: Workbench): Promise<Frame> {
   return workbench.webview(LOSS);
 }
 
-/** A bundled scenario is read-only, so the edit stays in memory, also across a reload. Only keeping it writes a file. */
+/** A what-if stays in memory, also across a reload. Only keeping it writes a file. */
 async function editBundledScenario(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
   await expect.poll(() => view.locator('fl-notes-panel .page').innerText()).toContain('Lost reply');
@@ -100,7 +100,9 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   expect(existsSync(join(workbench.folder, COPIES[0]))).toBe(false);
   await reloaded.getByRole('button', { name: 'Keep' }).click();
   await activeTab(workbench.page, COPIES[0]).waitFor();
-  expect(workbench.readFile(COPIES[0])).toMatch(/^title: "What-if copy of reply-lost"$[^]*idempotencyKey: true/m);
+  expect(workbench.readFile(COPIES[0])).toMatch(
+    /^title: "Request and reply: idempotencyKey true"$[^]*idempotencyKey: true/m,
+  );
   await expect.poll(() => workbench.page.locator('.tab.dirty').count()).toBe(0);
 }
 

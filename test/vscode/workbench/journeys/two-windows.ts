@@ -1,11 +1,7 @@
-/** Two windows on one file: each shows what the other saves, and neither overwrites the other's edits. */
+/** Two windows on one file: each shows what the other saves, and neither loses its what-if. */
 import { expect, onTestFinished } from 'vitest';
-import { clickShape } from '../../../shapes';
-import { toast } from '../controls';
 import { LOSS, REPLY_LOST, changeBanner, eventCount, expectEvent } from '../diagram';
 import type { Workbench } from '../workbench';
-
-const SAVE = 'workbench.action.files.save';
 
 export async function twoWindows(first: Workbench): Promise<void> {
   // With auto save, the default in a browser, neither window would have unsaved edits.
@@ -22,22 +18,20 @@ export async function twoWindows(first: Workbench): Promise<void> {
   await expectEvent(firstView, REPLY_LOST.loss);
   await first.page.keyboard.press('u');
   await expect.poll(() => eventCount(firstView)).toBe(REPLY_LOST.withoutLoss);
-  await first.page.keyboard.press('Control+S');
-  await expect.poll(() => first.readFile(path)).not.toContain('- lose: {');
-  await expect.poll(() => eventCount(secondView)).toBe(REPLY_LOST.withoutLoss);
-
-  // The second window edits without saving; then the first one saves another edit.
   await second.execute('faultline.anotherSeed');
   await expect.poll(() => changeBanner(secondView)).toMatch(/^What-if: seed 2/);
-  await clickShape(firstView, '.mark.deliver');
-  await first.page.keyboard.press('l');
-  await expect.poll(() => changeBanner(firstView)).toMatch(/^What-if: lose /);
-  await first.execute(SAVE);
-  const saved = first.readFile(path);
-  expect(saved).toContain('- lose: {');
-  await second.execute(SAVE);
-  await toast(second.page, /Failed to save/).waitFor();
-  await second.screenshot('two-windows');
-  expect(first.readFile(path)).toBe(saved);
+  await firstView.getByRole('button', { name: 'Keep', exact: true }).click();
+  await first.page.locator('.tab.dirty').waitFor();
+  await first.page.keyboard.press('Control+S');
+  await expect.poll(() => first.readFile(path)).not.toContain('- lose: {');
+
+  // The what-if of the second window now applies to the saved text.
+  await expect.poll(() => eventCount(secondView)).toBe(REPLY_LOST.withoutLoss);
   expect(await changeBanner(secondView)).toMatch(/^What-if: seed 2/);
+  await second.screenshot('two-windows');
+  await secondView.getByRole('button', { name: 'Keep', exact: true }).click();
+  await second.page.locator('.tab.dirty').waitFor();
+  await second.page.keyboard.press('Control+S');
+  await expect.poll(() => first.readFile(path)).toContain('seed: 2');
+  expect(first.readFile(path)).not.toContain('- lose: {');
 }
