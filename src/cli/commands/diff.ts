@@ -155,8 +155,8 @@ function widthsOf({ left, right }: RunComparison): Widths {
 }
 
 function titleOf({ displayPath, trace }: Run): string {
-  const { title, seed } = trace.header;
-  return `${displayPath}${seed === undefined ? '' : ` (seed ${seed})`}: ${title}, ${countText(trace.length, 'event')}`;
+  const { title, displayTitle = title, seed } = trace.header;
+  return `${displayPath}${seed === undefined ? '' : ` (seed ${seed})`}: ${displayTitle}, ${countText(trace.length, 'event')}`;
 }
 
 async function printJson(comparison: RunComparison, runs: readonly Run[], io: Io): Promise<void> {
