@@ -6,7 +6,7 @@ export interface PredictionText {
   /** Replaces the scenario's `about` in the same way. */
   readonly setup: string;
   readonly ask: string;
-  /** Exactly one choice is right. The reasons are shown after the answer. */
+  /** Three different outcomes, of which exactly one is right. Only `reason`, shown after the answer, says why. */
   readonly choices: readonly { readonly text: string; readonly right?: true; readonly reason: string }[];
 }
 

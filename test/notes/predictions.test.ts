@@ -41,10 +41,25 @@ describe.each([...PREDICTIONS])('%s', (id, prediction) => {
   });
 });
 
-test('no position of the right choice is a good guess', () => {
-  const positions = [...PREDICTIONS.values()].map(({ choices }) => choices.findIndex(({ right }) => right));
-  for (const position of new Set(positions))
-    expect(positions.filter((each) => each === position).length / positions.length).toBeLessThan(0.45);
+test('a choice states an outcome, without its reason', () => {
+  const texts = [...PREDICTIONS.values()].flatMap(({ choices }) => choices.map(({ text }) => text));
+  expect(texts.filter((text) => /\b(because|so|since)\b/.test(text))).toEqual([]);
+});
+
+test.each<[string, (text: string, position: number) => number]>([
+  ['longest', (text) => text.length],
+  ['shortest', (text) => -text.length],
+  ['first', (_, position) => -position],
+  ['middle', (_, position) => position % 2],
+  ['last', (_, position) => position],
+])('the %s choice is right in about a third of the questions', (_, score) => {
+  let hits = 0;
+  for (const { choices } of PREDICTIONS.values()) {
+    const scores = choices.map(({ text }, position) => score(text, position));
+    const guesses = choices.filter((_, position) => scores[position] === Math.max(...scores));
+    hits += guesses.filter(({ right }) => right).length / guesses.length;
+  }
+  expect(Math.abs(hits / PREDICTIONS.size - 1 / 3)).toBeLessThan(0.1);
 });
 
 test('a prediction is not posed for a run that lacks its deciding event', () => {

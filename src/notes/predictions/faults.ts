@@ -9,16 +9,16 @@ export const FAULTS: Predictions = {
     ask: 'The retry has reached the shop, with the same order number. What happens next?',
     choices: [
       {
-        text: 'The shop finds order 1 in its ledger, and only repeats its reply.',
+        text: 'The shop only repeats its reply.',
         reason: 'The shop doesn’t check the ledger. An identifier helps only if the server looks it up.',
       },
       {
-        text: 'The shop processes it, so alice is charged 2 times.',
+        text: 'The shop charges alice 2 times in total.',
         right: true,
         reason: 'To the shop, the retry looks like any new request.',
       },
       {
-        text: 'The shop rejects the request as a duplicate.',
+        text: 'The shop rejects the retry as a duplicate.',
         reason: 'The shop doesn’t compare a request with earlier requests, so it detects no duplicate.',
       },
     ],
@@ -33,19 +33,20 @@ export const FAULTS: Predictions = {
     ask: 'What does the shop do with the retry?',
     choices: [
       {
-        text: 'It charges again, because its first reply never arrived.',
+        text: 'It charges alice a second time.',
         reason: 'The shop doesn’t know that the reply was lost, and the key shows that it has charged.',
       },
-      { text: 'It drops the duplicate without a reply.', reason: 'alice would then never learn the outcome.' },
+      { text: 'It drops the retry and sends nothing.', reason: 'alice would then never learn the outcome.' },
       {
-        text: 'It only repeats its reply, because it has already seen the key.',
+        text: 'It only repeats its reply.',
         right: true,
-        reason: 'The shop stored the key with the charge. alice is charged once, and learns the outcome.',
+        reason:
+          'The shop stored the key with the charge, so it recognizes the retry. alice is charged once, and learns the outcome.',
       },
     ],
     lastShown: { kind: 'send', type: 'Charge', nth: 2 },
-    deciding: { kind: 'deliver', type: 'Charge', nth: 2 },
-    fact: 'already seen',
+    deciding: { kind: 'send', type: 'Reply', nth: 2 },
+    fact: 'repl',
   },
   'timeout-short': {
     title: 'Short timeout: a slow node misses a heartbeat',
@@ -53,16 +54,17 @@ export const FAULTS: Predictions = {
       'The dispatcher suspects a node after 1.5 seconds without a heartbeat. node-1 is only slow, but its e-mail job is reassigned to node-2.',
     ask: 'How many times does ann receive the e-mail?',
     choices: [
-      { text: 'Once, because node-1 stops when it is suspected.', reason: 'node-1 doesn’t know that it is suspected.' },
       {
-        text: 'Twice, because node-1 and node-2 both complete the job.',
+        text: 'Once.',
+        reason:
+          'node-1 doesn’t know that it is suspected, and sends the e-mail directly to ann. The dispatcher can’t prevent that.',
+      },
+      {
+        text: 'Twice.',
         right: true,
         reason: 'A timeout can’t distinguish a slow node from a crashed node, and it doesn’t stop the slow node.',
       },
-      {
-        text: 'Once, because the dispatcher ignores the result of node-1.',
-        reason: 'node-1 sends the e-mail directly to ann, so the dispatcher can’t prevent it.',
-      },
+      { text: 'Never.', reason: 'A suspicion cancels nothing. node-1 continues the job, and node-2 has it too.' },
     ],
     lastShown: { kind: 'deliver', type: 'Job', node: 'node-2' },
     deciding: { kind: 'violation', name: 'sent-once' },
@@ -71,7 +73,7 @@ export const FAULTS: Predictions = {
   'adaptive-timeouts': {
     title: 'Adaptive timeouts: a server becomes slow',
     setup:
-      'Three failure detectors evaluate the same pings: a fixed timeout of 150 ms, TCP’s timer and the φ accrual detector. The round-trip time rises from 40 ms to 180 ms.',
+      'A fixed timeout of 150 ms, TCP’s timer and the φ accrual detector evaluate the same pings. The minimum of TCP’s timer is lowered to 10 ms. The round-trip time rises from 40 ms to 180 ms.',
     ask: 'The server is slow, but running. Which detector suspects it first?',
     choices: [
       {
@@ -128,15 +130,15 @@ export const FAULTS: Predictions = {
     ask: 'node-2 has alice’s value, with the timestamp 22 ms. Its own clock shows 12 ms. What does it do with bob’s write?',
     choices: [
       {
-        text: 'It stores the write, because it depends on alice’s write.',
+        text: 'It stores the write and acknowledges it.',
         reason: 'Last write wins compares only timestamps. It doesn’t track dependencies.',
       },
       {
-        text: 'It rejects the write, and returns an error to bob.',
+        text: 'It rejects the write and returns an error.',
         reason: 'A lower timestamp is a normal case for last write wins, not an error.',
       },
       {
-        text: 'It discards the write because of its timestamp, but acknowledges it.',
+        text: 'It discards the write and acknowledges it.',
         right: true,
         reason: '12 ms is less than 22 ms, so the later write loses on every replica.',
       },
@@ -152,16 +154,16 @@ export const FAULTS: Predictions = {
     ask: 'node-1 resumes. What happens to its write of “a”?',
     choices: [
       {
-        text: 'It is not sent, because node-1 sees that its lease has expired.',
+        text: 'node-1 cancels the write.',
         reason: 'node-1 has already checked the lease, and doesn’t notice that time has passed.',
       },
       {
-        text: 'node-1 writes it over “b”, because no node checks the lease again.',
+        text: 'node-1 writes it over “b”.',
         right: true,
-        reason: 'node-1 continues with its next instruction. A lease alone can’t stop a former holder.',
+        reason: 'node-1 continues with its next instruction, and no node checks the lease again.',
       },
       {
-        text: 'The storage rejects it, because the lease has expired.',
+        text: 'The storage rejects the write.',
         reason: 'The storage knows nothing about leases, and doesn’t check tokens here.',
       },
     ],
@@ -176,22 +178,23 @@ export const FAULTS: Predictions = {
     ask: 'node-1 has resumed and sent its write. What does the storage do?',
     choices: [
       {
-        text: 'It accepts the write, because the lock service issued token 1.',
+        text: 'It accepts the write and replaces “b”.',
         reason: 'A token is valid only until the storage sees a higher one.',
       },
       {
-        text: 'It asks the lock service whether the lease has expired.',
+        text: 'It asks the lock service about the lease.',
         reason: 'That response could be stale before the write is applied. A token needs no such request.',
       },
       {
-        text: 'It rejects the write, because it has seen token 2.',
+        text: 'It rejects the write and keeps “b”.',
         right: true,
-        reason: 'The storage compares two numbers. It needs no clock, and node-1 need not detect its pause.',
+        reason:
+          'The storage has seen token 2, which is higher. It needs no clock, and node-1 need not detect its pause.',
       },
     ],
     lastShown: { kind: 'send', type: 'Write', node: 'node-1' },
     deciding: { kind: 'send', type: 'Rejected' },
-    fact: 'has seen token 2',
+    fact: 'reject',
   },
   'raft-election': {
     title: 'Raft leader election: five servers, no leader',
@@ -200,18 +203,15 @@ export const FAULTS: Predictions = {
     ask: 'All four servers will grant their votes. When does s4 become the leader?',
     choices: [
       {
-        text: 'After one response, because it is the only candidate.',
-        reason: 's4 can’t know that. Another candidate could still get the other three votes.',
+        text: 'When it has 2 of 5 votes.',
+        reason: 's4 can’t know that it is the only candidate. Another candidate could still get the other three votes.',
       },
       {
-        text: 'After two responses, because it then has 3 of 5 votes.',
+        text: 'When it has 3 of 5 votes.',
         right: true,
         reason: 'Each server votes once per term, so no other candidate can also get a majority.',
       },
-      {
-        text: 'After all four responses.',
-        reason: 'One crashed server would then prevent every election.',
-      },
+      { text: 'When it has 5 of 5 votes.', reason: 'One crashed server would then prevent every election.' },
     ],
     lastShown: { kind: 'send', type: 'RequestVote', nth: 4 },
     deciding: { kind: 'quorum', reached: true },
@@ -220,19 +220,20 @@ export const FAULTS: Predictions = {
   'generals-three-lieutenant-lies': {
     title: 'Byzantine generals: one traitor among three',
     setup:
-      'The loyal general orders “attack”, but the traitor lieutenant-2 relays “retreat”. Messages are not signed, and without a majority the default order applies.',
+      'The loyal general orders “attack”, but the traitor lieutenant-2 relays “retreat”. Messages are not signed, and the default order is “retreat”.',
     ask: 'lieutenant-1 has received both messages. What does it do?',
     choices: [
       {
-        text: 'It attacks, because it can tell that lieutenant-2 is the traitor.',
-        reason: 'It would receive the same two messages if the general were the traitor.',
+        text: 'It attacks.',
+        reason:
+          'It would receive the same two messages if the general were the traitor, so it can’t give the general priority.',
       },
       {
-        text: 'It attacks, because the general’s message has priority.',
-        reason: 'With that rule, a traitorous general could make two loyal lieutenants disagree.',
+        text: 'It waits for another message.',
+        reason: 'No further message will arrive. The lieutenants decide after one round of relayed orders.',
       },
       {
-        text: 'It retreats, because the two messages give it no majority.',
+        text: 'It retreats.',
         right: true,
         reason:
           'The values are tied, and the default is “retreat”. With three participants, every rule fails in some case.',
@@ -245,25 +246,22 @@ export const FAULTS: Predictions = {
   'generals-four-lieutenant-lies': {
     title: 'Byzantine generals: one traitor among four',
     setup:
-      'The loyal general orders “attack”. Each of three lieutenants relays the order to the other two, but the traitor lieutenant-3 relays “retreat”.',
+      'The loyal general orders “attack”. Each of three lieutenants relays the order to the other two, but the traitor lieutenant-3 relays “retreat”. The default order is “retreat”.',
     ask: 'All messages have arrived. What does lieutenant-1 do?',
     choices: [
       {
-        text: 'It attacks, because 2 of 3 values say so.',
+        text: 'It attacks.',
         right: true,
-        reason: 'One traitor can’t change the majority, so all loyal lieutenants obey the general.',
+        reason: 'Two of its three values are “attack”. One traitor can’t change that majority.',
       },
+      { text: 'It retreats.', reason: 'The default applies only if no order has a majority.' },
       {
-        text: 'It retreats, because its values contradict each other.',
-        reason: 'The default applies only if no order has a majority.',
-      },
-      {
-        text: 'It attacks, because it has identified the traitor.',
-        reason: 'It can’t identify the traitor: the general could have sent “retreat” to lieutenant-3.',
+        text: 'It makes no decision.',
+        reason: 'It can’t identify the traitor, but it doesn’t need to. A majority of its values is enough.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Relay', nth: 6 },
-    deciding: { kind: 'quorum', node: 'lieutenant-1' },
-    fact: '2 of 3',
+    deciding: { kind: 'decide', node: 'lieutenant-1' },
+    fact: 'attacks',
   },
 };

@@ -9,18 +9,15 @@ export const FOUNDATIONS: Predictions = {
     ask: 'alice’s second upload of 20 MB has reached the standby, green. What is the result?',
     choices: [
       {
-        text: 'green accepts it, as blue did.',
+        text: 'green accepts the upload.',
         reason: 'Only blue got the manual change. A failover moves the traffic, not the settings.',
       },
       {
-        text: 'green rejects it as too large, because of its own limit.',
+        text: 'green rejects it as too large.',
         right: true,
         reason: 'green still has the recorded limit of 10 MB. This difference is configuration drift.',
       },
-      {
-        text: 'It times out, because green fails its health checks.',
-        reason: 'green works exactly as it was configured, so it passes its health checks.',
-      },
+      { text: 'The upload times out.', reason: 'green works exactly as it was configured, so it responds.' },
     ],
     lastShown: { kind: 'deliver', type: 'Upload', node: 'green' },
     deciding: { kind: 'return', node: 'alice', nth: 2 },
@@ -33,16 +30,16 @@ export const FOUNDATIONS: Predictions = {
     ask: 'green is now the active server. What does it do with alice’s upload of 20 MB?',
     choices: [
       {
-        text: 'It accepts the upload, because the rebuild has applied the new limit.',
+        text: 'It accepts the upload.',
         right: true,
         reason: 'Every rebuild applies the recipe, and the recipe has the new limit.',
       },
       {
-        text: 'It rejects the upload, because a rebuild resets the limit.',
+        text: 'It rejects the upload as too large.',
         reason: 'A rebuild removes only manual changes. This change is in the recipe.',
       },
       {
-        text: 'It rejects the upload, because it can’t copy the limit from blue.',
+        text: 'It requests the limit from blue.',
         reason: 'The servers don’t copy settings from each other. Both get them from the recipe.',
       },
     ],
@@ -57,18 +54,13 @@ export const FOUNDATIONS: Predictions = {
     ask: 'The canary has received its fifth request. Which report is the most likely?',
     choices: [
       {
-        text: '0 of 5 failed, so all users get the new version.',
+        text: '0 of 5 failed.',
         right: true,
-        reason: 'Five requests all succeed with a probability of 59%. The sample is too small for this bug.',
+        reason:
+          'Five requests all succeed with a probability of 59%. The sample is too small, so all users get the bug.',
       },
-      {
-        text: '1 of 5 failed, so the release is rolled back.',
-        reason: 'Exactly one error has a probability of only 33%.',
-      },
-      {
-        text: '2 of 5 failed, so the release is rolled back.',
-        reason: 'Exactly two errors have a probability of only 7%.',
-      },
+      { text: '1 of 5 failed.', reason: 'Exactly one error has a probability of only 33%.' },
+      { text: '2 of 5 failed.', reason: 'Exactly two errors have a probability of only 7%.' },
     ],
     lastShown: { kind: 'deliver', type: 'Visit', node: 'canary', nth: 5 },
     deciding: { kind: 'deliver', type: 'Report' },
@@ -77,21 +69,22 @@ export const FOUNDATIONS: Predictions = {
   'canary-rolled-back': {
     title: 'Canary release: a decision after ten requests',
     setup:
-      '20% of the users get a new version in which one request in five fails. The manager tolerates one error in ten requests to the canary.',
-    ask: 'The canary reports 2 errors in 10 requests. What does the manager do?',
+      '20% of the users get a new version, which runs on the server “canary”. The release manager tolerates an error rate of 10%.',
+    ask: 'Of 33 requests so far, the canary has served 10, and 2 of those have failed. What does the manager do?',
     choices: [
       {
-        text: 'It continues, because most requests of all users succeed.',
+        text: 'It continues the release.',
         reason: 'The manager evaluates the canary alone. The requests to the other server would hide its error rate.',
       },
       {
-        text: 'It waits for ten more requests to confirm the result.',
+        text: 'It waits for ten more requests.',
         reason: 'The limit is already exceeded, and waiting would cause more errors.',
       },
       {
-        text: 'It installs the old version again, because the limit is exceeded.',
+        text: 'It installs the old version again.',
         right: true,
-        reason: 'Two errors exceed the limit. 80% of the users never got the faulty version.',
+        reason:
+          'The canary’s own error rate is 20%, which exceeds the limit. 80% of the users never got the faulty version.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Report' },
@@ -104,19 +97,9 @@ export const FOUNDATIONS: Predictions = {
       'A page needs a response from each of 100 backends, and normally takes 50 ms. Each backend takes one second for 1% of its requests.',
     ask: 'What is the most likely response time of the page?',
     choices: [
-      {
-        text: '50 ms, because 99% of the responses are fast.',
-        reason: 'All 100 responses are fast for only 37% of the pages.',
-      },
-      {
-        text: '60 ms, because the mean rises by 10 ms.',
-        reason: 'The page waits for the slowest response, so the mean doesn’t matter.',
-      },
-      {
-        text: '1.04 s, because one response is slow.',
-        right: true,
-        reason: 'At least one of 100 responses is slow for 63% of the pages.',
-      },
+      { text: '50 ms', reason: 'All 100 responses are fast for only 37% of the pages.' },
+      { text: '60 ms', reason: 'The mean rises by 10 ms, but the page waits for the slowest response.' },
+      { text: '1.04 s', right: true, reason: 'At least one of 100 responses is slow for 63% of the pages.' },
     ],
     lastShown: { kind: 'deliver', type: 'Request' },
     deciding: { kind: 'return' },
@@ -125,22 +108,20 @@ export const FOUNDATIONS: Predictions = {
   'fan-out-tail-hedged': {
     title: 'Hedged requests: a second request after 40 ms',
     setup:
-      'A page needs 100 backends, and one of them takes a second instead of 30 ms. After 40 ms, the frontend requests the missing part from a replica too.',
-    ask: 'The frontend sends the hedged request now. When does alice get the page?',
+      'A page needs 100 backends. A message takes 10 ms, and so does a backend’s work, but one backend takes a second. After 40 ms, the frontend requests the missing part from a replica too.',
+    ask: 'It is 50 ms, and the frontend sends the hedged request. When does alice get the page?',
     choices: [
       {
-        text: 'At 60 ms, without the missing part.',
-        reason: 'A hedged request doesn’t drop a part. The page is complete.',
+        text: 'At 60 ms.',
+        reason: 'The frontend would have to drop the missing part. It waits for that part, so the page is complete.',
       },
       {
-        text: 'At 90 ms, with the part from the replica.',
+        text: 'At 90 ms.',
         right: true,
-        reason: 'The frontend uses the first response. A part is now slow only if both of its requests are slow.',
+        reason:
+          'The frontend uses the first response, from the replica. A part is now slow only if both of its requests are slow.',
       },
-      {
-        text: 'At 1.04 s, when both responses have arrived.',
-        reason: 'The frontend needs only one of the two responses, and ignores the other.',
-      },
+      { text: 'At 1.04 s.', reason: 'The frontend needs only one of the two responses, and ignores the other.' },
     ],
     lastShown: { kind: 'timer', name: 'hedge' },
     deciding: { kind: 'return' },
@@ -153,18 +134,15 @@ export const FOUNDATIONS: Predictions = {
     ask: 'The old version has read the record. What happens to the photo?',
     choices: [
       {
-        text: 'It stays, because the old version changes only the name.',
+        text: 'It stays in the record.',
         reason: 'The old version writes the whole record back, not only the changed field.',
       },
       {
-        text: 'It is lost, because the old version rewrites the whole record.',
+        text: 'It is lost with the update.',
         right: true,
         reason: 'The old version drops the unknown field when it decodes the record, and then overwrites the record.',
       },
-      {
-        text: 'It stays, because the update fails on the unknown field.',
-        reason: 'The decoder ignores unknown fields, so the update succeeds.',
-      },
+      { text: 'It makes the update fail.', reason: 'The decoder ignores unknown fields, so the update succeeds.' },
     ],
     lastShown: { kind: 'deliver', type: 'Record', node: 'stable' },
     deciding: { kind: 'violation', name: 'no-field-lost' },
@@ -181,9 +159,12 @@ export const FOUNDATIONS: Predictions = {
         right: true,
         reason: 'It keeps the fields that it doesn’t know, and writes them back unchanged.',
       },
-      { text: 'Only the new name.', reason: 'The write replaces the whole record, so this would delete the photo.' },
       {
-        text: 'Nothing: it forwards the request to the new version.',
+        text: 'The new name without the photo.',
+        reason: 'The write replaces the whole record, so this would delete the photo.',
+      },
+      {
+        text: 'Nothing: the update fails with an error.',
         reason: 'Forward compatibility means that old code itself can handle newer data.',
       },
     ],
@@ -197,16 +178,13 @@ export const FOUNDATIONS: Predictions = {
       'The replicas choose availability. A network partition isolates the replica on the right, and alice writes “closed” on the left.',
     ask: 'bob’s read has reached the isolated replica. What does it return?',
     choices: [
+      { text: 'The value “closed”.', reason: 'The partition has stopped the message with that write.' },
       {
-        text: '“closed”, because alice’s write was acknowledged.',
-        reason: 'The partition has stopped the message with that write.',
-      },
-      {
-        text: 'An error, because the replica may be stale.',
+        text: 'An error: the replica is isolated.',
         reason: 'An available system responds without an error, even if it is isolated.',
       },
       {
-        text: 'Nothing, because the replica has no value.',
+        text: 'Nothing: the result is empty.',
         right: true,
         reason: 'The replica responds with its local state. The read succeeds, but it is stale.',
       },
@@ -223,12 +201,12 @@ export const FOUNDATIONS: Predictions = {
     choices: [
       { text: 'The replica returns “closed”.', reason: 'No message with that value can cross the partition.' },
       {
-        text: 'The replica rejects the read after a timeout.',
+        text: 'The replica rejects the read.',
         right: true,
         reason: 'It can’t reach a majority, so it can’t know whether its value is current.',
       },
       {
-        text: 'The replica returns its local state, which has no value.',
+        text: 'The replica returns an empty result.',
         reason: 'That result would be stale, because alice’s write was already acknowledged.',
       },
     ],

@@ -8,19 +8,13 @@ export const PARTITIONING: Predictions = {
       'Each of two machines stores half of the keys on its own disk. A read takes 40 ms on a machine, and a message takes 10 ms.',
     ask: 'The second read started at 1 ms. When does it return?',
     choices: [
+      { text: 'At 61 ms.', right: true, reason: 'The machines share no resource, so the two reads run in parallel.' },
       {
-        text: 'At 61 ms, without any wait.',
-        right: true,
-        reason: 'The machines share no resource, so the two reads run in parallel.',
+        text: 'At 81 ms.',
+        reason:
+          'That would include a request for a lock. Each key belongs to one machine, so the machines need no locks.',
       },
-      {
-        text: 'At 81 ms, after it has requested a lock.',
-        reason: 'Each key belongs to one machine, so the machines need no locks between them.',
-      },
-      {
-        text: 'At 100 ms, after the first read.',
-        reason: 'The reads would queue only if both keys were on the same machine.',
-      },
+      { text: 'At 100 ms.', reason: 'The reads would queue only if both keys were on the same machine.' },
     ],
     lastShown: { kind: 'deliver', type: 'Get', nth: 2 },
     deciding: { kind: 'return', nth: 2 },
@@ -32,18 +26,11 @@ export const PARTITIONING: Predictions = {
     ask: 'Within 6 ms, the router writes the keys 08:08 to 08:11. When is the last write acknowledged?',
     choices: [
       {
-        text: 'At 46 ms, because four shards work in parallel.',
-        reason: 'All four keys are in the same range, so three shards are idle.',
+        text: 'At 46 ms.',
+        reason: 'That needs four shards in parallel. All four keys are in the same range, so three shards are idle.',
       },
-      {
-        text: 'At 60 ms, because an idle shard takes two of the writes.',
-        reason: 'Only the owner of a range can store its keys.',
-      },
-      {
-        text: 'At 100 ms, because one shard handles all four.',
-        right: true,
-        reason: 'Sequential keys are in the same range. Its shard is a hot spot.',
-      },
+      { text: 'At 62 ms.', reason: 'That needs a second shard, but only the owner of a range can store its keys.' },
+      { text: 'At 100 ms.', right: true, reason: 'Sequential keys are in the same range. Its shard is a hot spot.' },
     ],
     lastShown: { kind: 'invoke' },
     deciding: { kind: 'return', nth: 4 },
@@ -56,11 +43,11 @@ export const PARTITIONING: Predictions = {
     ask: 'The key 08:08 goes to shard-4. Where does 08:09 go?',
     choices: [
       {
-        text: 'To shard-4 too, because similar keys have similar hashes.',
+        text: 'To shard-4, like the previous key.',
         reason: 'A good hash function gives unrelated results for similar keys.',
       },
       {
-        text: 'To any shard, such as shard-1, because its hash is unrelated.',
+        text: 'To an unrelated shard, here shard-1.',
         right: true,
         reason: 'The hash spreads sequential keys evenly, so they cause no hot spot.',
       },
@@ -80,11 +67,11 @@ export const PARTITIONING: Predictions = {
     ask: 'Which shards does the router query?',
     choices: [
       {
-        text: 'The one shard that stores the sensor “garden”.',
+        text: 'The one shard of the sensor “garden”.',
         reason: 'The hash covers the time too, so the sensor’s readings are on different shards.',
       },
       {
-        text: 'The two shards that own the bounds of the range.',
+        text: 'The shards of the first and the last key.',
         reason: 'Hashing destroys the order of the keys, so the bounds say nothing about the keys between them.',
       },
       {
@@ -104,14 +91,17 @@ export const PARTITIONING: Predictions = {
     ask: 'The first write goes to shard-1. Where do the other three go?',
     choices: [
       {
-        text: 'To shard-1 too, because they all have the same key.',
+        text: 'All three go to shard-1.',
         right: true,
         reason: 'One key always has the same hash. More shards would not help.',
       },
-      { text: 'To different shards, because their values differ.', reason: 'Only the key is hashed, not the value.' },
       {
-        text: 'To the idle shards, because the first one is busy.',
-        reason: 'The router doesn’t consider load. A read must be able to find the key from its hash.',
+        text: 'Each goes to a different shard.',
+        reason: 'Only the key is hashed, not the value. The router doesn’t consider load.',
+      },
+      {
+        text: 'Each goes to every shard.',
+        reason: 'Partitioning stores each key on one shard. Copies on several nodes would be replication.',
       },
     ],
     lastShown: { kind: 'send', type: 'Put' },
@@ -125,17 +115,17 @@ export const PARTITIONING: Predictions = {
     ask: 'The router sends four writes within 6 ms. At best, when is the last one acknowledged?',
     choices: [
       {
-        text: 'At 100 ms, because writes to one key run in order.',
-        reason: 'For the shards, the four salted keys are unrelated keys.',
+        text: 'At 100 ms.',
+        reason: 'That is the result for one key. For the shards, the four salted keys are unrelated keys.',
       },
       {
-        text: 'At 46 ms, because the writes go to different shards.',
+        text: 'At 46 ms.',
         right: true,
         reason: 'The salt changes the hash. The cost is that a read must query all four keys.',
       },
       {
-        text: 'At 100 ms, because each write goes to all four keys.',
-        reason: 'Each write uses only one salt. Only reads need all four keys.',
+        text: 'At 62 ms.',
+        reason: 'That is the result if the salted keys hash to only two shards. At best, they use all four.',
       },
     ],
     lastShown: { kind: 'invoke' },
@@ -205,7 +195,7 @@ export const PARTITIONING: Predictions = {
         reason: 'Some systems do that. But alice’s map would stay stale, so every request would take an extra hop.',
       },
       {
-        text: 'It applies the write and replicates it to node-2.',
+        text: 'It applies the write to its own copy.',
         reason: 'node-1 no longer has the counter, so it can’t compute the new value.',
       },
       {

@@ -5,20 +5,20 @@ export const REPLICATION: Predictions = {
   'replication-asynchronous': {
     title: 'Asynchronous replication: the primary crashes',
     setup:
-      'The primary acknowledges alice’s write as soon as its own disk has it. It then crashes permanently, with the log entry still in its send buffer.',
+      'The primary replicates asynchronously, and acknowledges alice’s write as soon as its own disk has it. It then crashes permanently, which discards any message that has not arrived yet.',
     ask: 'standby-1 will be promoted. What does alice read from it?',
     choices: [
       {
-        text: '“2 cups of tea”, because the write was acknowledged.',
+        text: 'Her write, “2 cups of tea”.',
         reason: 'The acknowledgement meant only that the primary had stored the write.',
       },
       {
-        text: 'Nothing, because standby-1 never received the log entry.',
+        text: 'Nothing: the result is empty.',
         right: true,
         reason: 'No standby has received the log entry, so the acknowledged write is lost.',
       },
       {
-        text: 'An error, because standby-1 detects the missing entry.',
+        text: 'An error: a log entry is missing.',
         reason: 'standby-1 can’t know about an entry that it has never received.',
       },
     ],
@@ -33,16 +33,16 @@ export const REPLICATION: Predictions = {
     ask: 'The primary has flushed alice’s write and sent it to both standbys. When does it acknowledge the write?',
     choices: [
       {
-        text: 'Now, because its own disk has the write.',
+        text: 'Now, before any confirmation.',
         reason: 'That is asynchronous replication. A crash could then lose an acknowledged write.',
       },
       {
-        text: 'When standby-1 confirms that it has flushed the write.',
+        text: 'When standby-1 has confirmed it.',
         right: true,
         reason: 'One confirmation is enough. The write then survives the crash if that standby is promoted.',
       },
       {
-        text: 'When both standbys have confirmed the write.',
+        text: 'When both standbys have confirmed it.',
         reason: 'That is synchronous replication. One failed standby would then block all writes.',
       },
     ],
@@ -57,16 +57,13 @@ export const REPLICATION: Predictions = {
     ask: 'db-1 learns that db-2 is the leader. What does it do with “honey”?',
     choices: [
       {
-        text: 'It sends the write to db-2, because the write was acknowledged.',
+        text: 'It sends the write to db-2.',
         reason:
           'Log entries go only from the leader to its followers, and db-2 already has another entry at that position.',
       },
+      { text: 'It keeps the write in its own log.', reason: 'The two logs would then differ permanently.' },
       {
-        text: 'It keeps the write and appends “bread” after it.',
-        reason: 'The two logs would then differ permanently.',
-      },
-      {
-        text: 'It truncates its log, because db-2 doesn’t have the write.',
+        text: 'It truncates the write from its log.',
         right: true,
         reason: 'A follower’s log must match the leader’s log, even if that discards an acknowledged write.',
       },
@@ -82,17 +79,14 @@ export const REPLICATION: Predictions = {
     ask: 'db-2 has received the promotion. What do the two databases do now?',
     choices: [
       {
-        text: 'Both accept writes, because each acts as the leader.',
+        text: 'Both accept writes.',
         right: true,
         reason: 'No message tells db-1 that it was replaced. This is split brain, and both will sell the same seat.',
       },
+      { text: 'Only db-2 accepts writes.', reason: 'db-1 can’t learn of the new epoch until the partition heals.' },
       {
-        text: 'db-1 steps down, because db-2 has a higher epoch.',
-        reason: 'db-1 can’t learn of the new epoch until the partition heals.',
-      },
-      {
-        text: 'db-2 waits until db-1 has stepped down.',
-        reason: 'db-2 can’t reach db-1. If it waited, it could never replace a crashed leader.',
+        text: 'Only db-1 accepts writes.',
+        reason: 'db-2 doesn’t wait for db-1 to step down. If it waited, it could never replace a crashed leader.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Promote' },
@@ -106,7 +100,7 @@ export const REPLICATION: Predictions = {
     ask: 'The monitor has asked the switch to power db-1 off. When does it promote db-2?',
     choices: [
       {
-        text: 'Immediately, to keep the outage short.',
+        text: 'Immediately after that request.',
         reason: 'The request to the switch could be lost, and then there would be two leaders.',
       },
       {
@@ -129,18 +123,15 @@ export const REPLICATION: Predictions = {
       'alice writes a post to the leader, and then reads it from a follower. Asynchronous replication to the followers takes 150 ms.',
     ask: 'alice’s read has reached follower-2. What does it return?',
     choices: [
+      { text: 'Her post, “hello”.', reason: 'The leader acknowledged the write without waiting for any follower.' },
       {
-        text: '“hello”, because her write was acknowledged.',
-        reason: 'The leader acknowledged the write without waiting for any follower.',
-      },
-      {
-        text: 'Nothing, because the follower doesn’t have the post.',
+        text: 'Nothing: the result is empty.',
         right: true,
         reason: 'The post is still on its way to the follower, so the read is stale.',
       },
       {
-        text: '“hello”, after the follower has caught up.',
-        reason: 'The follower doesn’t know that it is behind, so it doesn’t wait.',
+        text: 'An error: the follower is behind.',
+        reason: 'The follower doesn’t know that it is behind, so it neither fails nor waits.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Read' },
@@ -154,16 +145,16 @@ export const REPLICATION: Predictions = {
     ask: 'alice will read her post at 50 ms. What does she get?',
     choices: [
       {
-        text: '“hello” at 70 ms, because the leader has stored it.',
+        text: 'Her post, at 70 ms.',
         right: true,
         reason:
           'The leader has every write, so the replication lag doesn’t matter. The cost is more load on the leader.',
       },
       {
-        text: '“hello”, once the followers have it at 160 ms.',
+        text: 'Her post, after the replication.',
         reason: 'The leader doesn’t wait for asynchronous followers, for writes or for reads.',
       },
-      { text: 'Nothing, because the post is not replicated yet.', reason: 'The leader itself has stored the post.' },
+      { text: 'An empty result.', reason: 'The leader itself has stored the post.' },
     ],
     lastShown: { kind: 'return', name: 'put' },
     deciding: { kind: 'return', name: 'get' },
@@ -173,15 +164,12 @@ export const REPLICATION: Predictions = {
     title: 'Replication lag: bob reads from two followers',
     setup:
       'bob reads twice, each time from a random follower. Replication takes 15 ms to follower-2, and 200 ms to follower-1.',
-    ask: 'bob has already read “nice”. What does his second read return?',
+    ask: 'bob has already read “nice”. His second read has reached follower-1. What does it return?',
     choices: [
+      { text: 'The comment “nice” again.', reason: 'Neither his client nor follower-1 tracks what he has read.' },
+      { text: 'An error: follower-1 lags.', reason: 'follower-1 doesn’t know that it is behind.' },
       {
-        text: '“nice”, because he has seen it before.',
-        reason: 'Neither his client nor follower-1 tracks what he has read.',
-      },
-      { text: 'An error, because follower-1 is behind.', reason: 'follower-1 doesn’t know that it is behind.' },
-      {
-        text: 'Nothing, because follower-1 lacks the write.',
+        text: 'Nothing: the result is empty.',
         right: true,
         reason: 'follower-1 has an older state than follower-2. This violates monotonic reads.',
       },
@@ -193,14 +181,11 @@ export const REPLICATION: Predictions = {
   'two-centres-last-write': {
     title: 'Write conflict: two leaders and last write wins',
     setup:
-      'alice adds milk and bob adds eggs to the same cart, in two data centres. The leaders resolve conflicts by last write wins.',
+      'alice adds milk to a cart in one data centre, and 20 ms later bob adds eggs in another. The leaders resolve conflicts by last write wins, and their clocks agree.',
     ask: 'Both writes are acknowledged. What does alice’s cart contain after replication?',
     choices: [
       { text: 'Both items.', reason: 'Last write wins compares whole carts. It doesn’t merge them.' },
-      {
-        text: 'Only the milk, which her own leader has stored.',
-        reason: 'Both leaders apply the same rule, so they converge to the same cart.',
-      },
+      { text: 'Only the milk.', reason: 'Both leaders apply the same rule, so they converge to the same cart.' },
       {
         text: 'Only the eggs.',
         right: true,
@@ -238,20 +223,22 @@ export const REPLICATION: Predictions = {
     title: 'Quorum with w = r = 1: a write, then a read',
     setup:
       'There are three replicas. alice’s write waits for one acknowledgement, and bob’s read then waits for one response.',
-    ask: 'bob’s read will reach replica-2 before alice’s write does, and replica-2 will respond first. What does his read return?',
+    ask: 'alice’s write was acknowledged before bob’s read began, and no message is lost. What is the worst result that he can get?',
     choices: [
       {
-        text: 'Nothing, because he uses only the first response.',
+        text: 'Nothing: the result is empty.',
         right: true,
-        reason: 'Only replica-1 has the write. With w + r ≤ n, the two quorums need not overlap.',
+        reason:
+          'bob uses the first response, and that replica may not have the write yet. With w + r ≤ n, the quorums need not overlap.',
       },
       {
-        text: '“pasta”, because the write was acknowledged first.',
-        reason: 'The acknowledgement meant only that one replica had stored the write.',
+        text: 'The value “pasta”, after a delay.',
+        reason:
+          'The acknowledgement meant only that one replica had stored the write, and bob doesn’t wait for that replica.',
       },
       {
-        text: '“pasta”, after he has also waited for replica-1.',
-        reason: 'With r = 1, bob uses the first response. He can’t tell that it is stale.',
+        text: 'An error: the replicas differ.',
+        reason: 'With r = 1, bob compares no responses. He can’t tell that a response is stale.',
       },
     ],
     lastShown: { kind: 'send', type: 'Get', nth: 3 },
@@ -262,19 +249,19 @@ export const REPLICATION: Predictions = {
     title: 'Quorum with w = r = 2: a write, then a read',
     setup:
       'There are three replicas. alice’s write waits for two acknowledgements, and bob’s read then waits for two responses.',
-    ask: 'alice’s write is acknowledged. What does bob’s read return?',
+    ask: 'alice’s write is acknowledged, but one replica has missed it. Two replicas will respond to bob. What is the worst result that he can get?',
     choices: [
       {
-        text: 'Possibly no value, depending on which replicas respond first.',
+        text: 'Nothing: the result is empty.',
         reason: 'Any two replicas include one of the two that have acknowledged the write.',
       },
       {
-        text: '“pasta”, whichever two replicas respond first.',
+        text: 'The value “pasta”.',
         right: true,
         reason: 'With w + r > n, the quorums overlap, and bob uses the newest version.',
       },
       {
-        text: 'An error, if the two responses differ.',
+        text: 'An error: the replicas differ.',
         reason: 'The responses need not be equal. Their versions show which one is newer.',
       },
     ],

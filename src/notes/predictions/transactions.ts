@@ -5,44 +5,45 @@ export const TRANSACTIONS: Predictions = {
   'list-in-place': {
     title: 'In-place update: a power failure before the sync',
     setup:
-      'The laptop overwrites “pumpkin 200” with “courgette 150”, and then “sum 700” with “sum 650”. Only the first write reaches the disk before the power fails.',
-    ask: 'What does anna read after the restart?',
+      'The laptop overwrites “pumpkin 200” with “courgette 150”, and then “sum 700” with “sum 650”. The power fails before the sync.',
+    ask: 'What can the file contain after the restart?',
     choices: [
       {
-        text: 'The old list: … pumpkin 200, broccoli 400, sum 700.',
+        text: 'Only the old list, with pumpkin 200.',
         reason: 'An unsynced write can still reach the disk, and no copy of the old line exists.',
       },
       {
-        text: 'A mix: … courgette 150, broccoli 400, sum 700.',
+        text: 'Any mix, even courgette 150 with sum 700.',
         right: true,
-        reason: 'Two writes are not atomic. The list has the new item and the old sum.',
+        reason:
+          'Each unsynced write may or may not reach the disk. Here only the first does, so the list has the new item and the old sum.',
       },
       {
-        text: 'The new list: … courgette 150, broccoli 400, sum 650.',
-        reason: 'The second write was only in memory, and no log exists to repeat it.',
+        text: 'Only a whole list, either the old or the new.',
+        reason: 'Two writes are not atomic, and no log exists to complete or undo them.',
       },
     ],
     lastShown: { kind: 'crash' },
     deciding: { kind: 'return', name: 'read' },
-    fact: 'courgette 150, broccoli 400, sum 700',
+    fact: 'courgette 150',
   },
   'list-journal': {
     title: 'Rollback journal: a power failure before the sync',
     setup:
-      'The laptop syncs a rollback journal, and then overwrites two lines of the list. Only the first write reaches the disk before the power fails.',
+      'The laptop syncs a rollback journal. It then overwrites “pumpkin 200” with “courgette 150”, and “sum 700” with “sum 650”. Only the first write reaches the disk before the power fails.',
     ask: 'What does anna read after the restart?',
     choices: [
       {
-        text: 'The old list: … pumpkin 200, broccoli 400, sum 700.',
+        text: '… pumpkin 200, broccoli 400, sum 700',
         right: true,
         reason: 'The journal still exists, so recovery restores the old lines from it.',
       },
       {
-        text: 'A mix: … courgette 150, broccoli 400, sum 700.',
+        text: '… courgette 150, broccoli 400, sum 700',
         reason: 'The disk has this state after the crash, but recovery runs before any read.',
       },
       {
-        text: 'The new list: … courgette 150, broccoli 400, sum 650.',
+        text: '… courgette 150, broccoli 400, sum 650',
         reason: 'A rollback journal has only the old lines. Completing the update would need a write-ahead log.',
       },
     ],
@@ -56,15 +57,15 @@ export const TRANSACTIONS: Predictions = {
     ask: 'bob’s read has reached the database. What does it return?',
     choices: [
       {
-        text: '10, the committed price.',
+        text: 'The committed price: 10.',
         reason: 'That needs read committed, which keeps the committed version of the row.',
       },
       {
-        text: '101, immediately.',
+        text: 'The price that alice has written: 101.',
         right: true,
         reason: 'This is a dirty read. alice will abort, so this price is never valid.',
       },
-      { text: 'It waits until alice’s transaction ends.', reason: 'Without isolation, a read takes no lock.' },
+      { text: 'No price until alice’s transaction ends.', reason: 'Without isolation, a read takes no lock.' },
     ],
     lastShown: { kind: 'deliver', type: 'Read' },
     deciding: { kind: 'send', type: 'Done', to: 'bob' },
@@ -77,13 +78,16 @@ export const TRANSACTIONS: Predictions = {
     ask: 'bob’s read has reached the database. What does it return?',
     choices: [
       {
-        text: 'The old price: 10, immediately.',
+        text: 'The committed price: 10.',
         right: true,
         reason: 'The database keeps the committed version until alice commits, so the read doesn’t wait.',
       },
-      { text: 'The new price, 101.', reason: 'That would be a dirty read, which read committed prevents.' },
       {
-        text: 'It waits until alice releases her row lock.',
+        text: 'The price that alice has written: 101.',
+        reason: 'That would be a dirty read, which read committed prevents.',
+      },
+      {
+        text: 'No price until alice’s transaction ends.',
         reason: 'Her lock blocks only other writers. Readers use the committed version.',
       },
     ],
@@ -97,13 +101,10 @@ export const TRANSACTIONS: Predictions = {
       'The accounts “checking” and “savings” contain 100 and 50. At read committed, alice reads “checking”. Then bob transfers 30 to “savings” and commits.',
     ask: 'alice now reads “savings” in the same transaction. What does she get?',
     choices: [
-      { text: '50, so her total is correct.', reason: 'That needs one snapshot for her whole transaction.' },
+      { text: 'A balance of 50.', reason: 'That needs one snapshot for her whole transaction.' },
+      { text: 'An abort.', reason: 'Read committed doesn’t track what a transaction has read.' },
       {
-        text: 'An abort, because “checking” has changed.',
-        reason: 'Read committed doesn’t track what a transaction has read.',
-      },
-      {
-        text: '80, because bob has committed his transfer.',
+        text: 'A balance of 80.',
         right: true,
         reason:
           'Each statement sees the latest committed data. Her total is 180, because her two values never existed at the same time.',
@@ -120,16 +121,13 @@ export const TRANSACTIONS: Predictions = {
     ask: 'alice now reads “savings” in the same transaction. What does she get?',
     choices: [
       {
-        text: '50, because her transaction started first.',
+        text: 'A balance of 50.',
         right: true,
         reason: 'All her reads use the snapshot from her first statement, so her total is correct.',
       },
+      { text: 'A balance of 80.', reason: 'He committed after her snapshot was taken, so she doesn’t see his writes.' },
       {
-        text: '80, because bob has committed.',
-        reason: 'He committed after her snapshot was taken, so she doesn’t see his writes.',
-      },
-      {
-        text: 'An abort, because her snapshot is stale.',
+        text: 'An abort.',
         reason: 'Snapshot isolation aborts a transaction only for a write conflict, and alice only reads.',
       },
     ],
@@ -144,16 +142,16 @@ export const TRANSACTIONS: Predictions = {
     ask: 'alice commits now. What happens to bob’s write?',
     choices: [
       {
-        text: 'It succeeds, and the counter becomes 44.',
+        text: 'It raises the counter to 44.',
         reason: 'bob has already computed 43. Only an atomic increment would use the new value.',
       },
       {
-        text: 'It overwrites her write, because the lock is free again.',
+        text: 'It overwrites her write with 43.',
         right: true,
         reason: 'The lock only delays his write. The counter stays 43, so one of the two increments is lost.',
       },
       {
-        text: 'It is aborted, because the row has changed.',
+        text: 'It aborts his transaction.',
         reason: 'Read committed doesn’t check whether a row has changed since it was read.',
       },
     ],
@@ -172,7 +170,7 @@ export const TRANSACTIONS: Predictions = {
         reason: 'That lost update occurs at read committed. Snapshot isolation detects it.',
       },
       {
-        text: 'The database repeats it, and the counter becomes 44.',
+        text: 'It is repeated, and the counter becomes 44.',
         reason: 'The database doesn’t know how bob computed 43. His application must retry.',
       },
       {
@@ -192,14 +190,18 @@ export const TRANSACTIONS: Predictions = {
     ask: 'anna has committed. What happens to ben’s commit?',
     choices: [
       {
-        text: 'It succeeds because the rows differ, and neither anna nor ben is on call.',
+        text: 'It succeeds, and neither anna nor ben is on call.',
         right: true,
         reason: 'They wrote different rows, so snapshot isolation detects no conflict.',
       },
-      { text: 'It fails with a write conflict.', reason: 'A write conflict needs two writes to the same row.' },
       {
-        text: 'It fails, because a row that he read has changed.',
-        reason: 'Snapshot isolation doesn’t track reads. A serializable level does.',
+        text: 'It is aborted, and ben stays on call.',
+        reason:
+          'A write conflict needs two writes to the same row. Snapshot isolation doesn’t track reads; a serializable level does.',
+      },
+      {
+        text: 'It succeeds, and anna’s commit is rolled back.',
+        reason: 'A committed transaction is never rolled back.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Commit', nth: 2 },
@@ -213,17 +215,17 @@ export const TRANSACTIONS: Predictions = {
     ask: 'anna has committed. What happens to ben’s commit?',
     choices: [
       {
-        text: 'It succeeds, because they wrote different rows.',
+        text: 'It succeeds, and no doctor is on call.',
         reason: 'SSI also tracks reads. Each transaction has changed a row that the other has read.',
       },
       {
-        text: 'His transaction is aborted, because a row that he read has changed.',
+        text: 'It is aborted, and ben stays on call.',
         right: true,
         reason: 'No serial order lets both doctors see the other on call. If ben retries, he sees anna’s change.',
       },
       {
-        text: 'It causes a deadlock on their read locks.',
-        reason: 'That happens with two-phase locking. In SSI, reads don’t block writes.',
+        text: 'It waits for a lock that anna holds.',
+        reason: 'Two-phase locking makes transactions wait for read locks. In SSI, reads don’t block writes.',
       },
     ],
     lastShown: { kind: 'deliver', type: 'Commit', nth: 2 },
@@ -237,16 +239,16 @@ export const TRANSACTIONS: Predictions = {
     ask: 'When is the outcome of the transaction final?',
     choices: [
       {
-        text: 'Now, because tm has received all three votes.',
+        text: 'Now, with the third vote.',
         reason: 'The votes are only in the memory of tm. After a crash now, it would abort.',
       },
       {
-        text: 'When tm decides, by a write to its own disk.',
+        text: 'When tm decides by a write to its log.',
         right: true,
         reason: 'This write is the commit point. After it, tm sends Commit even if it has to restart first.',
       },
       {
-        text: 'When all three participants have committed.',
+        text: 'When all participants have committed.',
         reason: 'After the decision, no participant may abort, however late it receives Commit.',
       },
     ],
@@ -261,7 +263,7 @@ export const TRANSACTIONS: Predictions = {
     ask: 'What do the participants do?',
     choices: [
       {
-        text: 'They commit, because all votes were Yes.',
+        text: 'They commit after a timeout.',
         reason: 'A participant knows only its own vote. The coordinator could also have aborted after a timeout.',
       },
       {
@@ -269,7 +271,7 @@ export const TRANSACTIONS: Predictions = {
         reason: 'They can’t know that tm has not decided to commit, so an abort could break atomicity.',
       },
       {
-        text: 'They stay in doubt, because they have no decision.',
+        text: 'They stay in doubt indefinitely.',
         right: true,
         reason:
           'After a Yes vote, only the coordinator’s decision can end the transaction. alice’s read is blocked too.',
