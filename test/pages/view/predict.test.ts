@@ -35,17 +35,17 @@ test('stops at the question, hides the result, and leads to the deciding step', 
   expect(await view.axe()).toEqual([]);
 
   await card.getByRole('button', { name: 'only repeats its reply' }).click();
-  await expect.poll(() => card.innerText()).toContain('Wrong, your choice. The shop doesn’t check the ledger.');
+  await expect.poll(() => card.innerText()).toContain('Wrong. The shop doesn’t check the ledger.');
+  expect(await card.getByRole('listitem').allInnerTexts()).toEqual([
+    expect.stringContaining('only repeats'),
+    expect.stringContaining('2 times'),
+  ]);
   await expect.poll(() => page.locator('.reading .what').innerText()).toMatch(/charged 2 times|twice/);
   await expect.poll(title).toBe('Lost reply: the retry charges twice');
   expect(await predicted()).toEqual([{ type: 'predicted', how: 'wrong' }]);
   expect(await view.axe()).toEqual([]);
   // At any other step, the explanation makes room for the notes and for Why.
   await page.locator('.view').press('Home');
-  await expect.poll(() => card.innerText()).not.toContain('ledger');
-  await card.getByRole('button', { name: 'Explanation' }).click();
-  await expect.poll(() => card.innerText()).toContain('doesn’t check the ledger');
-  await card.getByRole('button', { name: 'Close' }).click();
   await card.waitFor({ state: 'detached' });
 });
 

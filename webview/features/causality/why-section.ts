@@ -38,7 +38,7 @@ function keepInView(section: Element | undefined): void {
   resizes = new ResizeObserver(() => {
     scrolled = section.closest('.side');
     // The explanation of a prediction, at the top, must stay in view.
-    if (scrolled === null || scrolled.querySelector('fl-prediction-card:not([collapsed])') !== null) return;
+    if (scrolled === null || scrolled.querySelector('fl-prediction-card') !== null) return;
     const [area, answer] = [scrolled.getBoundingClientRect(), section.getBoundingClientRect()];
     scrolled.scrollBy(0, Math.min(answer.top - area.top, Math.max(0, answer.bottom - area.bottom)));
   });

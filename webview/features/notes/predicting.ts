@@ -1,6 +1,6 @@
 /**
  * Controller of a scenario's prediction. The later events stay hidden until the user answers or skips. An answer leads
- * to the deciding event, and its explanation collapses at the next step.
+ * to the deciding event, and its explanation closes at the next step.
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
@@ -36,9 +36,7 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
   });
   for (const topic of ['run', 'progress'] as const) store.on(topic, update);
   store.on('step', () => {
-    if (explainedStep === undefined || explainedStep === store.step) return;
-    explainedStep = undefined;
-    onChange();
+    if (explainedStep !== undefined && explainedStep !== store.step) close();
   });
 
   return {
@@ -53,8 +51,7 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
         : html`<fl-prediction-card
             .prediction=${prediction}
             .chosen=${chosen}
-            ?collapsed=${chosen >= 0 && explainedStep === undefined}
-            .actions=${{ choose, skip, close, showDeciding }}
+            .actions=${{ choose, skip, close }}
           ></fl-prediction-card>`,
   };
 
@@ -109,11 +106,6 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
     chosen = choice;
     record(prediction.choices[choice]?.right === true ? 'right' : 'wrong');
     reveal();
-    showDeciding();
-  }
-
-  function showDeciding(): void {
-    if (prediction === undefined) return;
     store.goTo(prediction.deciding);
     explainedStep = store.step;
     onChange();
@@ -126,6 +118,7 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
   }
 
   function close(): void {
+    explainedStep = undefined;
     reveal();
     subject = prediction = undefined;
   }

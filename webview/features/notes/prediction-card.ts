@@ -1,8 +1,7 @@
 /**
- * <fl-prediction-card>: the question and choices of a prediction, and after the answer the reason for each choice.
+ * <fl-prediction-card>: the question and choices of a prediction, and after the answer the user's choice and the right one, with their reasons.
  *
- * Properties: `prediction`, `chosen` (the index of the user's choice, or -1), `actions`, and `collapsed`, which shows
- * only the result.
+ * Properties: `prediction`, `chosen` (the index of the user's choice, or -1), and `actions`.
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
@@ -14,42 +13,39 @@ interface PredictionActions {
   choose(choice: number): void;
   skip(): void;
   close(): void;
-  showDeciding(): void;
 }
 
 class PredictionCard extends LitElement {
   static override properties = {
     prediction: { attribute: false },
     chosen: { type: Number },
-    collapsed: { type: Boolean },
     actions: { attribute: false },
   };
   declare prediction: PosedPrediction;
   declare chosen: number;
-  declare collapsed: boolean;
   declare actions: PredictionActions;
 
   protected override render(): TemplateResult {
-    const { prediction, chosen, collapsed, actions } = this;
+    const { prediction, chosen, actions } = this;
     const isAnswered = chosen >= 0;
     const result = prediction.choices[chosen]?.right === true ? 'Right answer' : 'Wrong answer';
     return html`<div role="group" aria-label="Prediction" class=${isAnswered ? 'answered' : ''}>
       <p class="head">
         <strong role="status">${isAnswered ? result : 'Predict first'}</strong>
-        ${collapsed ? html`<button class="link" @click=${actions.showDeciding}>Explanation</button>` : nothing}
         <button class="link" @click=${isAnswered ? actions.close : actions.skip}>${isAnswered ? 'Close' : 'Skip'}</button>
       </p>
-      <p class="ask" ?hidden=${collapsed}>${prediction.ask}</p>
-      <ol role="list" ?hidden=${collapsed}>${prediction.choices.map((choice, i) => this.#choice(choice, i))}</ol>
+      <p class="ask" ?hidden=${isAnswered}>${prediction.ask}</p>
+      <ol role="list">${prediction.choices.map((choice, i) => this.#choice(choice, i))}</ol>
     </div>`;
   }
 
   /** The button stays after the answer, so that it keeps the focus. */
-  #choice({ text, right, reason }: PosedPrediction['choices'][number], index: number): TemplateResult {
+  #choice({ text, right, reason }: PosedPrediction['choices'][number], index: number): TemplateResult | typeof nothing {
     const isAnswered = this.chosen >= 0;
     const isChosen = index === this.chosen;
-    const result = !isAnswered ? '' : right ? 'right' : isChosen ? 'wrong' : 'other';
-    const label = right ? (isChosen ? 'Right, your choice.' : 'Right.') : isChosen ? 'Wrong, your choice.' : 'Wrong.';
+    if (isAnswered && !isChosen && !right) return nothing;
+    const result = !isAnswered ? '' : right ? 'right' : 'wrong';
+    const label = right ? 'Right.' : 'Wrong.';
     return html`<li class=${result}>
       <button class="choice" aria-disabled=${isAnswered ? 'true' : nothing} @click=${() => isAnswered || this.actions.choose(index)}>
         ${isAnswered ? glyph(right ? 'ok' : 'lost') : nothing}<span>${text}</span>
@@ -71,9 +67,6 @@ class PredictionCard extends LitElement {
         padding: 8px 14px 10px;
         border-block-end: 1px solid var(--line);
         line-height: 1.45;
-      }
-      :host([collapsed]) [role='group'] {
-        padding-block: 2px;
       }
       p,
       ol {
@@ -106,7 +99,7 @@ class PredictionCard extends LitElement {
         text-decoration: underline;
         text-underline-offset: 2px;
       }
-      :not(.answered) > .ask {
+      .ask {
         margin-block: 4px 10px;
         font-size: 1.15em;
       }
