@@ -14,7 +14,7 @@ expect:
   - event: { kind: return, node: bob, result: tea, count: 1 }
 verdict:
   at: { kind: return, node: bob, result: tea }
-  text: The predecessor has every write of the crashed tail, so it becomes the tail without data loss.
+  text: The master makes the predecessor of the crashed tail the new tail, so writes and reads continue.
 notes:
   - at: { kind: send, type: BecomeTail }
     see: ch5/chain-replication#failover-in-a-chain

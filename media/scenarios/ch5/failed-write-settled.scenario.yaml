@@ -12,7 +12,7 @@ expect:
   - holds: replicas-converge
 verdict:
   at: { kind: send, type: Repair }
-  text: Read repair copies the partial write to the other replicas, so later reads return the same value.
+  text: Read repair copies the partial write to the other replicas, so all three have the value that bob has read.
 notes:
   - at: { kind: send, type: Repair }
     see: ch5/quorums#partial-writes

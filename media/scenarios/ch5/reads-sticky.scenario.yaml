@@ -9,7 +9,7 @@ expect:
   - session: monotonic-reads
 verdict:
   at: { kind: return, node: bob, status: ok, nth: 2 }
-  text: bob reads from the same follower each time, so his reads never go back in time.
+  text: bob reads from the same follower both times, so his second read doesn’t go back in time.
 notes:
   - at: { kind: send, type: Read, nth: 2 }
     see: ch5/replication-lag#monotonic-reads

@@ -13,7 +13,7 @@ expect:
   - holds: leaders-converge
 verdict:
   at: { kind: deliver, type: Update, from: east, to: west }
-  text: The west applies the update only after the insert that it depends on, so the update is not lost.
+  text: The west buffers the update until the insert arrives, so it applies the two writes in causal order.
 notes:
   - at: { kind: deliver, type: Update, from: east, to: west }
     see: ch5/several-leaders#replication-topologies

@@ -1,14 +1,14 @@
 faultline: 1
 extend: transfer-abandoned.scenario.yaml
 title: "Roll forward: a reader completes a committed transfer"
-about: alice crashes after the commit point, before she resolves her intents. bob finds the committed transaction record and writes the new balances.
+about: alice crashes after her request to commit, before she resolves her intents. bob finds the committed transaction record and writes the new balances.
 topics: [intent resolution, write intent, commit point]
 covers: [T2]
 faults:
   - crash: { node: alice, after: { kind: send, node: alice, type: CompareAndSet, nth: 3 } }
 verdict:
   at: { kind: return, node: bob, status: ok }
-  text: alice crashed after the commit point, so bob completes her transfer and his total is correct.
+  text: alice’s request to commit arrives although she has crashed, so bob completes her transfer.
 notes:
   - at: { kind: crash }
     see: ch7/transfer#intent-resolution

@@ -13,7 +13,7 @@ expect:
   - event: { kind: return, name: read, status: ok, count: 1 }
 verdict:
   at: { kind: return, name: read, status: ok }
-  text: Both keys commit at one timestamp, so bob’s read sees both writes or neither.
+  text: Both keys commit at one timestamp, so bob’s read sees both writes together.
 notes:
   - at: { kind: send, type: Finish }
     see: ch7/distributed-sql#write-intents
