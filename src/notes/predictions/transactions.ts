@@ -6,21 +6,21 @@ export const TRANSACTIONS: Predictions = {
     title: 'In-place update: a power failure before the sync',
     setup:
       'The laptop overwrites “pumpkin 200” with “courgette 150”, and then “sum 700” with “sum 650”. The power fails before the sync.',
-    ask: 'What can the file contain after the restart?',
+    ask: 'What is the worst that the file can contain after the restart?',
     choices: [
       {
-        text: 'Only the old list, with pumpkin 200.',
-        reason: 'An unsynced write can still reach the disk, and no copy of the old line exists.',
+        text: 'The old list, with pumpkin 200 and sum 700.',
+        reason: 'That is possible, but not the worst: an unsynced write can still reach the disk.',
       },
       {
-        text: 'Any mix, even courgette 150 with sum 700.',
+        text: 'A mixed list, with courgette 150 and sum 700.',
         right: true,
         reason:
           'Each unsynced write may or may not reach the disk. Here only the first does, so the list has the new item and the old sum.',
       },
       {
-        text: 'Only a whole list, either the old or the new.',
-        reason: 'Two writes are not atomic, and no log exists to complete or undo them.',
+        text: 'An empty list, without any line.',
+        reason: 'The laptop doesn’t truncate the file, so each line has either its old or its new text.',
       },
     ],
     lastShown: { kind: 'crash' },

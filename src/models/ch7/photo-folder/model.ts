@@ -110,7 +110,7 @@ export const model: Model = {
       params: { names: 'same' },
       opposite: { name: 'a new name for each copy', params: { names: 'fresh' } },
       protects: ['one-copy-each'],
-      effect: 'A second copy replaces the first, so the recovery is idempotent.',
+      effect: 'A retry uses the name of the first copy, so the recovery is idempotent.',
       cost: 'The work still runs twice.',
       see: 'ch7/files-and-crashes#idempotent-recovery',
       scenario: 'ch7/photos-same-names',
