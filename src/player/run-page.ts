@@ -19,6 +19,7 @@ import { reportFrom, reportOf, whyLines } from '../why/report';
 import type { WhyReport } from '../why/report';
 import { stepsOf } from '../why/steps';
 import { blocksHtml } from './blocks-html';
+import type { Steps } from '../why/steps';
 import type { Note, Page, Question, WhatIfBase } from './deck';
 import { checkLength, embedRun } from './embed-run';
 import type { Part } from './embed-run';
@@ -42,7 +43,7 @@ export interface RunPageOptions {
 /** Throws a `PageError` if the run is empty or too large. */
 export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<void, Page> {
   const { trace, draft, experiments, missing = [] } = loaded;
-  const { name, part, start, questions = [] } = options;
+  const { name, start, questions = [] } = options;
   const notes = [...(options.notes ?? []), ...loaded.notes.flatMap(noteOf)];
   const explanation = explainedOf(trace)?.explanation;
   if (explanation !== undefined) {
@@ -52,6 +53,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   checkLength(trace);
   const noted = [...loaded.notes.map(({ event }) => event), ...(start === undefined ? [] : [start])];
   const steps = stepsOf(trace, noted);
+  const part = options.part && withAskingSteps(options.part, questions, steps);
   const { run, omissions } = embedRun(trace, steps, part);
   const [first, last] = [part?.from ?? 0, omissions.length > 0 ? run.events.at(-1)! : (part?.to ?? Infinity)];
   // The report refers to the step numbers of the whole story.
@@ -74,6 +76,14 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
       whatIf: options.hasWhatIfs && draft && report ? whatIfBaseOf(draft, trace, report) : undefined,
     },
   };
+}
+
+/** A question about the first step of a range is asked one step earlier, so the range must include that step. */
+function withAskingSteps(part: Part, questions: readonly Question[], steps: Steps): Part {
+  const starts = questions
+    .filter(({ deciding }) => deciding >= part.from && deciding <= part.to && steps.stepOf(deciding) > 1)
+    .map(({ deciding }) => steps.eventsOf(steps.stepOf(deciding) - 1)[0]!);
+  return { ...part, from: Math.min(part.from, ...starts) };
 }
 
 /** Returns the question of a bundled scenario, or none if its events do not occur. */

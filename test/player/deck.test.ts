@@ -166,6 +166,14 @@ describe('Markdown', { tags: 'slow' }, () => {
     expect(open.captionOf(open.stepOfQuestion(question!) + 1)).toContain('alice times out');
   });
 
+  test('a prediction from the first event of a range is asked at the step before it', async () => {
+    const predict = `> **Predict** from \`timer:2\` in [Lost](${LOST}): what comes next?\n>\n> - [ ] a reply\n> - [x] a timeout\n>\n> **Answer.** She waits.`;
+    const { deck } = await deckOf({ 'a.md': `${block(`scenario: ${LOST}\nfrom: timer:2`)}\n\n${predict}` });
+    const open = openRun(deck.pages[0]!.run!, PHONE_PX);
+    expect(open.run.questions.map((question) => open.stepOfQuestion(question))).toEqual([0]);
+    expect(open.captionOf(1)).toContain('times out');
+  });
+
   test('embeds inserted diagrams, local images and sequence diagrams, and reports other images', async () => {
     const { deck, warnings, errors } = await deckOf({
       'a.md':

@@ -92,7 +92,7 @@ function answerTemplate({ answers }: Player, question: Question): View {
   const right = chosen?.right === true ? chosen : question.choices.find((choice) => choice.right);
   const wrong = chosen === right ? undefined : chosen;
   return html`<div class="p-answer" role="group" aria-label="Answer">
-    ${wrong && html`<div class="p-wrong"><b>✕ Wrong.</b> ${unsafeHTML(wrong.reason)}</div>`}
+    ${wrong && html`<div class="p-wrong"><b>✕ Wrong: ${unsafeHTML(wrong.html)}</b> ${unsafeHTML(wrong.reason)}</div>`}
     <div><b>${chosen?.right === true ? '✓ Right:' : 'Answer:'} ${unsafeHTML(right?.html)}</b> ${unsafeHTML(right?.reason)}</div>
   </div>`;
 }
