@@ -51,9 +51,9 @@ export function formatTime(us: number, form: TimeForm = 'words'): string {
   return hours > 0 ? `${hours}:${twoDigits(minutes)}:${twoDigits(seconds)}` : `${minutes}:${twoDigits(seconds)}`;
 }
 
-/** Formats the time of an event. A trace without timestamps has only an order. */
-export function formatEventTime(us: number, timed: boolean): string {
-  return timed ? formatTime(us) : 'no time given';
+/** Formats a time for a reader, with three significant digits, but at least to the millisecond: `12.3 ms`, `1.002 s`. */
+export function formatMoment(us: number): string {
+  return formatTime(Math.abs(us) < 100_000 ? Number(us.toPrecision(3)) : Math.round(us / 1000) * 1000);
 }
 
 // The fraction is the padded remainder, because division would round.

@@ -3,6 +3,9 @@ import { firstWhere } from '../base/binary-search';
 import type { Columns } from '../trace/trace';
 import type { Moments } from './layout/moments';
 
+/** Scenarios separate events by a few microseconds only to order them. */
+const SAME_INSTANT_US = 5;
+
 /** Returns the time of an event in microseconds. Without `moments`, it is exact. */
 export function roundedTime(moments: Moments | undefined, { t }: Pick<Columns, 't'>, event: number): number {
   const us = t[event]!;
@@ -19,7 +22,7 @@ export function roundedTime(moments: Moments | undefined, { t }: Pick<Columns, '
  * a quarter of the distance to a neighbour, so the labels stay in order and the intervals stay recognizable.
  */
 export function roundBetween(us: number, beforeUs = -Infinity, afterUs = Infinity): number {
-  const toleranceUs = Math.min(us - beforeUs, afterUs - us) / 4;
+  const toleranceUs = Math.max(Math.min(us - beforeUs, afterUs - us) / 4, Math.min(us / 1000, SAME_INSTANT_US));
   for (let unit = 10 ** Math.min(6, String(Math.round(us)).length - 3); unit > 1; unit /= 10) {
     const rounded = Math.round(us / unit) * unit;
     if (Math.abs(rounded - us) <= toleranceUs) return rounded;

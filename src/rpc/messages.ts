@@ -444,10 +444,11 @@ export interface Requests {
   /** Details of events `from` (inclusive) to `to` (exclusive). */
   details: {
     readonly args: { readonly run: number; readonly from: number; readonly to: number };
-    /** `words` holds the model's own descriptions, keyed by index in `details`. Most events have none. */
+    /** `words` and `phrases` hold the model's labels and its words for captions, keyed by index in `details`. */
     readonly result: {
       readonly details: readonly EventDetail[];
       readonly words?: { readonly [index: number]: string } | undefined;
+      readonly phrases?: { readonly [index: number]: string } | undefined;
     };
   };
   /** `omitted` has one byte per event, set to 1 if the story omits it. Undefined if no event is omitted. */

@@ -4,8 +4,8 @@ import type { EventSource } from '../kernel/user-code';
 import { causingFault } from '../scenario/edit/fault-source';
 import { operationOf } from '../scenario/edit/fault-of-event';
 import type { Scenario, Span } from '../scenario/scenario';
-import { formatTime } from '../base/time';
-import { describeWithNode } from '../trace/labels/describe';
+import { formatMoment } from '../base/time';
+import { eventCaption } from '../trace/labels/caption';
 import { detailAs } from '../trace/labels/describe';
 import type { Trace } from '../trace/trace';
 import { whyChains } from '../trace/causality/why';
@@ -21,7 +21,6 @@ export interface CausalFrame {
 }
 
 const MAX_FRAMES = 20;
-const VALUE_CHARS = 60;
 /** Event kinds that can affect a node between two of its steps. */
 const NODE_FAULT_KINDS: ReadonlySet<number> = new Set([
   KIND.pause,
@@ -65,7 +64,7 @@ export function causalStackOf(
       const source = sources.find((each) => each.event === step);
       return {
         event: step,
-        text: `${describeWithNode(trace, step, VALUE_CHARS)} · ${formatTime(trace.t[step]!)}`,
+        text: `${eventCaption(trace, step)} · ${formatMoment(trace.t[step]!)}`,
         ...(span === undefined ? {} : { at: span }),
         ...(source === undefined ? {} : { source: { file: source.file, line: source.line } }),
       };

@@ -3,6 +3,7 @@
  * a flag that such work sets again.
  */
 import { deepEqual } from '../base/plain';
+import { isTimeoutName } from './causality/missed';
 import { KIND, labelOf } from './trace';
 import type { EventDetails, Trace } from './trace';
 
@@ -50,7 +51,7 @@ export function createRepeats(trace: Trace): Repeats {
   /** Whether a timer or a repeated message caused an event. What follows a timeout is a retry, which is not idle. */
   function isIdle(event: number): boolean {
     for (let i = trace.cause[event]!, steps = 0; i >= 0 && steps < MAX_CAUSES; i = trace.cause[i]!, steps++) {
-      if (trace.kind[i] === KIND.timer) return labelOf(trace, i) !== 'timeout';
+      if (trace.kind[i] === KIND.timer) return !isTimeoutName(labelOf(trace, i));
       if (trace.kind[i] === KIND.deliver) return repeated.has(trace.partner[i]!);
       if (trace.kind[i] === KIND.invoke) return false;
     }

@@ -10,7 +10,7 @@ import { formatTime } from '../base/time';
 import type { Cause, Chain, WhySentence } from '../rpc/why';
 import type { Missed } from '../trace/causality/missed';
 import type { WhyChain } from '../trace/causality/why';
-import { captionSourceOf, messageCaption, stepCaption } from '../trace/labels/caption';
+import { captionSourceOf, mainClause, messageCaption } from '../trace/labels/caption';
 import type { CaptionSource } from '../trace/labels/caption';
 import { KIND, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
@@ -83,7 +83,7 @@ export function chainOf(trace: Trace, event: number, { isShown, causes, onlyKnow
     return [
       {
         event: isTarget ? event : (told.find((each) => evidence.includes(each)) ?? told[0]!),
-        text: stepCaption(source, told) + missedText(trace, source, handler, missed ?? []),
+        text: mainClause(source, told) + missedText(trace, source, handler, missed ?? []),
         priority: PRIORITY[role] + 100 / (2 + distance),
         last: inPast.at(-1)!,
         ...(isGuess && { isGuess }),

@@ -67,7 +67,7 @@ export function stepReportLines(run: SteppedRun, { step, why, answer, notes, nod
   ];
 }
 
-export function stepLine({ trace, steps }: SteppedRun, step: number): string {
+export function stepLine({ steps }: SteppedRun, step: number): string {
   const number = String(step).padStart(String(steps.count).length);
-  return `${number}. ${formatTime(trace.t[steps.eventOf(step)]!)}: ${steps.captionOf(step)}`;
+  return `${number}. ${formatTime(steps.timeOf(step))}: ${steps.captionOf(step)}`;
 }

@@ -2,6 +2,7 @@
 import { createFolds } from '../diagram/layout/folds';
 import type { Fold } from '../diagram/layout/folds';
 import { MAX_MOMENT_EVENTS, groupMoments, mainEventOf } from '../diagram/layout/moments';
+import { roundedTime } from '../diagram/row-times';
 import { firstWhere } from '../base/binary-search';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import { storyEvents } from '../trace/story';
@@ -23,6 +24,8 @@ export interface Steps {
   /** Returns the repeated exchange that a step stands for. */
   foldOf(step: number): Fold | undefined;
   captionOf(step: number): string;
+  /** Returns the time of a step, with the digits that tell it apart from its neighbours. */
+  timeOf(step: number): number;
 }
 
 /** A story with this many events has its repeated exchanges folded. */
@@ -50,11 +53,12 @@ export function stepsOf(trace: Trace, noted: readonly number[] = []): Steps {
       const fold = folds.of(eventsOf(step)[0]!);
       return fold < 0 ? undefined : folds.at(fold);
     },
+    timeOf: (step) => roundedTime(moments, trace, eventsOf(step)[0]!),
     captionOf(step) {
       const fold = folds.of(eventsOf(step)[0]!);
       if (fold < 0) return stepCaption(source, eventsOf(step));
       const { label, rounds } = folds.at(fold);
-      return `${trace.labels[label] || labelOf(trace, eventsOf(step)[0]!)} repeats ${rounds} times`;
+      return `${trace.labels[label] || labelOf(trace, eventsOf(step)[0]!)} repeats ${rounds} times.`;
     },
   };
 }

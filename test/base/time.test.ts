@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { grouped } from '../../src/base/count';
-import { formatEventTime, formatTime } from '../../src/base/time';
+import { formatMoment, formatTime } from '../../src/base/time';
 
 test.each([
   [0, '0 s'],
@@ -22,9 +22,8 @@ test.each([
   expect(formatTime(us)).toBe(text);
 });
 
-test('shows a placeholder for a trace without timestamps', () => {
-  expect(formatEventTime(12, true)).toBe('12 µs');
-  expect(formatEventTime(12, false)).toBe('no time given');
+test('rounds a moment to three digits, but keeps its milliseconds', () => {
+  expect([12, 12_345, 270_001, 1_002_400].map(formatMoment)).toEqual(['12 µs', '12.3 ms', '270 ms', '1.002 s']);
 });
 
 test('groups the digits of large numbers', () => {

@@ -26,7 +26,7 @@ describe('diff', { tags: 'slow' }, () => {
       "--- arrives.scenario.yaml (seed 1): One charge, 18 events
       +++ lost.scenario.yaml (seed 1): One charge, 18 events
       21 rows: 14 the same, 3 only in A, 3 only in B, 1 later in B.
-      The first difference: Only in B: alice never gets Reply from shop: dropped on the way (35 ms). In A instead: alice receives Reply from shop {order: 1, status: charged} (40 ms). The last event both runs share before it: shop sends Reply to alice {order: 1, status: charged} (30 ms).
+      The first difference: Only in B: the shop's reply is lost (35 ms). In A instead: alice receives “Reply charged” from the shop (40 ms). The last event both runs share before it: the shop sends “Reply charged” to alice (30 ms).
 
       @@ rows 12 to 21 of 21 @@
          30.000 ms  shop: records charge 1 (sets ledger = [{client: alice, order: 1, amount: 10}])
@@ -60,7 +60,7 @@ describe('diff', { tags: 'slow' }, () => {
     };
     expect(report.counts).toMatchObject({ left: 0, right: 0 });
     expect(report.explanation[0]).toBe(
-      'Different: shop sets timer work for 20 ms (10 ms) in A; shop sets timer work for 30 ms (10 ms) in B.',
+      'Different: the shop starts its “work” timer for 20 ms (10 ms) in A; the shop starts its “work” timer for 30 ms (10 ms) in B.',
     );
     expect(report.differences.filter(({ withCause }) => !withCause).map(({ change }) => change)).toEqual([
       'changed',

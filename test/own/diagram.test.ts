@@ -85,6 +85,6 @@ test('a caption names the arguments of a message, and the label of its arrow doe
   const run = runProtocol(`${IMPORTS}
     export class A extends Node { vote(term: number, log: number[]) {} async run() { await this.one(A).vote(4, []); } }`);
   const { event } = eventsOf(run, 'send')[0]!;
-  expect(eventCaption(run.trace, event)).toContain('“vote(term: 4, log: [])”');
+  expect(eventCaption(run.trace, event)).toContain('sends vote(term: 4, log: []) to');
   expect(phraseTextOf(run.trace, event)).toBe('vote(4, [])');
 });

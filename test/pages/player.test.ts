@@ -96,7 +96,7 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   // The last step returns to the violation.
   expect(await press(page, 'Escape')).toBe('#reply-lost/9');
   expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(
-    /^order 1 of alice is charged 2 times; /,
+    /^The shop charges alice 10 again\. Order 1 of alice is charged 2 times\.$/,
   );
   expect(await page.locator('.p-sentence.failure').isVisible()).toBe(true);
   expect(await press(page, 'End', 'ArrowRight')).toBe('#end/1');
@@ -138,7 +138,7 @@ test('steps with taps and swipes on a phone, in the dark theme', async () => {
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'What if this message arrives?' }).press('Enter');
   await page.getByRole('button', { name: 'Undo' }).waitFor();
-  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toContain('alice receives “Reply charged”');
+  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toContain('alice gets the reply “charged”');
 });
 
 test('shows every diagram with its notes without scripts, and in print', async () => {

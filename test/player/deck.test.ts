@@ -137,7 +137,7 @@ describe('Markdown', { tags: 'slow' }, () => {
       true,
       '<p>The loss</p>',
     ]);
-    expect(open.captionOf(open.stepOfNote(caption!))).toBe('“Reply charged” from shop to alice is lost');
+    expect(open.captionOf(open.stepOfNote(caption!))).toBe("The shop's reply is lost.");
   });
 
   test('a part of a run has no Why, and no question about events outside it', async () => {
@@ -188,7 +188,7 @@ describe('Markdown', { tags: 'slow' }, () => {
     );
     expect(warnings).toEqual(['The image https://example.com/x.png of a.md is omitted: it is not a local file.']);
     expect(deck.pages[1]!.run!.notes).toEqual([]);
-    expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends Ping to bob');
+    expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends Ping to bob.');
   });
 
   test('names the page and the cause of each failure, and keeps the other pages', async () => {

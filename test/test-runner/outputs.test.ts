@@ -45,7 +45,7 @@ test('a failure includes its causal stack with source locations', () => {
   expect(message).toMatch(/^it is violated at 130 ms: /);
   const times = past.map(({ text }) => Number(/· ([\d.]+)(?: ms| s)$/.exec(text)![1]));
   expect(times).toEqual([...times].sort((a, b) => b - a));
-  expect(past.at(-1)).toEqual({ text: 'alice invokes charge(amount: 10) · 0 s', place: 'charges.scenario.yaml:6' });
+  expect(past.at(-1)).toEqual({ text: 'alice calls charge(10) · 0 s', place: 'charges.scenario.yaml:6' });
   expect(mixed.cases[2]!.message).toBe('no event matches');
 });
 
@@ -108,9 +108,7 @@ test('JUnit output is valid XML with correct counts and the full failure text', 
     [1, 0],
     [0, 1],
   ]);
-  expect(first!.testcase[0]!.failure![0]!._).toContain(
-    'alice invokes charge(amount: 10) · 0 s (charges.scenario.yaml:6)',
-  );
+  expect(first!.testcase[0]!.failure![0]!._).toContain('alice calls charge(10) · 0 s (charges.scenario.yaml:6)');
   expect(second!.testcase[0]!.error![0]!._).toBe('broken.scenario.yaml:1:1: error: ? "nonsense"');
 });
 
@@ -133,7 +131,7 @@ test('TAP output has a plan, a subtest per file and a YAML block per failure', (
       parse(yaml!) as { readonly line?: number; readonly past?: readonly string[]; readonly message: string },
   );
   expect(blocks.map(({ line }) => line)).toEqual([11, 13, undefined]);
-  expect(blocks[0]!.past!.at(-1)).toContain('alice invokes charge');
+  expect(blocks[0]!.past!.at(-1)).toContain('alice calls charge');
   expect(text).toContain('ok 4 - rate: { holds: charged-at-most-once, runs: 50, from: 0.5 } # SKIP not checked');
   expect([mixed, broken].map(isFailed)).toEqual([true, true]);
 });

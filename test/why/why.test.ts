@@ -59,7 +59,7 @@ describe('the chain', () => {
     )!;
     const { sentences } = answerWhy(trace, steps.eventOf(step), steps.isShown);
     expect(sentences.at(-1)!.text).toContain(`It waited 100 ms, but ${reason}`);
-    if (fault.startsWith('crash')) expect(sentences.map(({ text }) => text)).toContain('shop crashes');
+    if (fault.startsWith('crash')) expect(sentences.map(({ text }) => text)).toContain('the shop crashes');
   });
 
   it('guesses a cause only in a recording without explicit causes', () => {
@@ -88,7 +88,7 @@ describe('the chain', () => {
 
   it('blames the server that crashed, and not a later message to it', () => {
     const { text } = explain(bundled('commit-in-doubt'));
-    expect(text).toContain('outcome unknown. It waited 1.6 s, but tm had not responded');
+    expect(text).toContain('the outcome. It waited 1.6 s, but tm had not responded');
     expect(text).not.toContain('Inquire');
   });
 
@@ -111,7 +111,7 @@ describe('the chain', () => {
   it('blames no message for a service time', () => {
     const { text } = explain(bundled('reply-lost'));
     expect(text.match(/It waited/g)).toHaveLength(1);
-    expect(text).toMatch(/Step 4: “Reply.*” from shop to alice is lost\. Without this fault: no violation\./);
+    expect(text).toMatch(/Step 4: “Reply.*” from the shop to alice is lost\. Without this fault: no violation\./);
   });
 });
 
@@ -340,6 +340,6 @@ describe('a protocol of the user', () => {
     const answer = "import { Shop } from './p'; export default class extends Shop {}";
     const { text } = explain(scenarioOf({ 'p.ts': code, 'a.ts': answer }, `answer: ./a.ts\n${keys}`));
     expect(text).toContain('Without this fault: no violation');
-    expect(text).not.toMatch(/dedupe|tries/);
+    expect(text).not.toMatch(/dedupe|\btries/);
   });
 });

@@ -8,7 +8,7 @@ import { CLOCK_DESCRIPTIONS } from '../features/clocks/clock-choice';
 import { foldLabel } from '../../src/diagram/labels/fold-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
 import { votesAndVerdict } from '../features/checks/spoken-verdict';
-import { stepSentence } from '../store/steps/step-caption';
+import { omittedSentences, stepSentence } from '../store/steps/step-caption';
 import { stepLabel } from '../ui/step-label';
 
 const DEBOUNCE_MS = 120;
@@ -66,10 +66,9 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
     if (run === undefined || run.columns.length === 0) return;
     const fold = store.visible.foldOf(step);
     const folded = fold === undefined ? '' : `. Folded, ${foldLabel(run, fold)}`;
-    render(
-      html`${prefix}${stepSentence(store, run)}${folded}${votesAndVerdict(store, run)}${currentSpan(store, run)}`,
-      element,
-    );
+    // The parts that follow start with a full stop.
+    const sentences = [stepSentence(store, run), ...omittedSentences(store, run)].join(' ').replace(/\.$/, '');
+    render(html`${prefix}${sentences}${folded}${votesAndVerdict(store, run)}${currentSpan(store, run)}`, element);
     prefix = '';
   }
 }

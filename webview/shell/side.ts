@@ -253,7 +253,7 @@ export function createSideArea({
       explanation === undefined || run.seenBy !== undefined
         ? nothing
         : contentOf('explanation', () => explanationView.template(run, explanation));
-    return html`${isFirstStep(store) ? description(run) : nothing}${predicting.template()}${figures.element}${explained}${clusterView(run)}${readingSection(run, more && run.notes.length === 0)}
+    return html`${isFirstStep(store) ? description(run) : nothing}${predicting.template()}${figures.element}${explained}${clusterView(run)}${isCollapsed('notes', hasNoNotes()) ? contentOf('reading', () => readingSection(run, more && run.notes.length === 0)) : nothing}
       ${hasCompareRuns ? perspectivePane() : nothing}
       ${notesSection(run, node)}
       <section class="more ${more ? 'open' : ''}">
@@ -267,10 +267,10 @@ export function createSideArea({
   }
 
   function readingSection(run: Run, isSteady: boolean): TemplateResult {
-    return html`<section class="reading ${isSteady ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${contentOf('reading', () => html`${run.seenBy?.reader || run.columns.length === 0 ? nothing : whyButton(why)}${currentEventSummary(store, run)}${nextScenario(run)}`)}</section>`;
+    return html`<section slot="caption" class="reading ${isSteady ? 'steady' : ''}" aria-label="Current event"><h2 class="unseen">Event and notes</h2>${run.seenBy?.reader || run.columns.length === 0 ? nothing : whyButton(why)}${currentEventSummary(store, run)}${nextScenario(run)}</section>`;
   }
 
-  /** Renders the event's note, its chapter page and, unless figures replace it, the state table. */
+  /** Renders the event's note, the caption below it, its chapter page and, unless figures replace it, the state table. */
   function notesSection(run: Run, node: string): TemplateResult {
     const table = (): TemplateResult | typeof nothing =>
       run.info.comparison !== undefined || hasNoStates(run) || declaresFigures(run.info.header)
@@ -280,7 +280,7 @@ export function createSideArea({
     // Omit the state table if the full state pane is open directly below it.
     const isRedundant = showsMore(run) && !isCollapsed('state', hasNoStates(run));
     return html`<section class="notes ${collapsed ? 'shut' : ''} ${notes.isEditing ? 'writing' : ''}" data-pane="notes" aria-label="Notes">
-      <div id="pane-notes" class="body">${contentOf('notes', () => (collapsed ? html`${whySection(store, why)}<p class="show-notes"><button @click=${() => reveal('notes')}>${icon('note')} Show notes</button></p>${isRedundant ? nothing : table()}` : notes.template(html`${whySection(store, why)}${table()}`)))}</div>
+      <div id="pane-notes" class="body">${contentOf('notes', () => (collapsed ? html`${whySection(store, why)}<p class="show-notes"><button @click=${() => reveal('notes')}>${icon('note')} Show notes</button></p>${isRedundant ? nothing : table()}` : notes.template(html`${readingSection(run, false)}${whySection(store, why)}${table()}`)))}</div>
     </section>`;
   }
 

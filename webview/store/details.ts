@@ -14,6 +14,8 @@ export interface Details {
   get(i: number): EventDetail | undefined;
   /** Returns the model's label for event `i`, if it has one and it is cached. */
   description(i: number): string | undefined;
+  /** Returns the model's words for the caption of event `i`, if it has some and they are cached. */
+  phrase(i: number): string | undefined;
   /** Fetches the missing pages of [from, to). Resolves when all requests have settled. */
   load(from: number, to: number): Promise<void>;
   /** Prefetches the missing pages of [from, to), unless too many requests are in flight. */
@@ -46,6 +48,10 @@ export function createDetails(
     description(i) {
       const page = Math.floor(i / PAGE_SIZE);
       return pages.get(page)?.words?.[i - page * PAGE_SIZE];
+    },
+    phrase(i) {
+      const page = Math.floor(i / PAGE_SIZE);
+      return pages.get(page)?.phrases?.[i - page * PAGE_SIZE];
     },
     async load(from, to) {
       await Promise.all(missingPages(from, to).map((page) => inFlight.get(page) ?? request(page)));

@@ -2,7 +2,8 @@
 import { ORIGINS } from '../../src/trace/compare/merged';
 import type { Origin } from '../../src/trace/compare/merged';
 import { EVENT_KINDS, KIND } from '../../src/trace/trace';
-import { stepCaption } from '../../src/trace/labels/caption';
+import { mainClause } from '../../src/trace/labels/caption';
+import type { CaptionSource } from '../../src/trace/labels/caption';
 import type { EventRef } from '../../src/diagram/labels/event-labels';
 import type { Run } from './store';
 import { queuedBehind, fateOf } from '../../src/diagram/fate';
@@ -17,16 +18,14 @@ export function eventRef(run: Run, i: number): EventRef {
   const isMessage = kind === KIND.send || kind === KIND.deliver || kind === KIND.lose;
   const fate = fateOf(run, i);
   const behind = queuedBehind(run, i);
-  const said = run.details.description(i);
   const other = isMessage && partner >= 0 ? columns.nodes[columns.node[partner]!]?.id : undefined;
   return {
     index: i,
-    caption: () => captionOf(run, [i]),
+    caption: () => mainClause(captionSource(run), [i]),
     t: columns.t[i]!,
     node: columns.nodes[columns.node[i]!]?.id ?? '',
     kind: EVENT_KINDS[kind]!,
     label: columns.labels[columns.label[i]!] ?? '',
-    ...(said === undefined ? {} : { description: said }),
     ...(other === undefined ? {} : { other }),
     ...(fate === undefined ? {} : { fate }),
     ...(behind > 0 ? { behind } : {}),
@@ -83,16 +82,15 @@ export function isTimed(run: Run): boolean {
   return run.info.header.timed !== false;
 }
 
-/** Returns the caption of the events of a step. Call only for events that the active perspective knows. */
-export function captionOf({ columns, details, info }: Run, events: readonly number[]): string {
-  return stepCaption(
-    {
-      columns,
-      header: info.header,
-      nodeName: (event) => columns.nodes[columns.node[event]!]?.id ?? '',
-      detail: (event) => details.get(event),
-      phrase: (event) => details.description(event),
-    },
-    events,
-  );
+/** Use only for events that the active perspective knows. */
+export function captionSource({ columns, decisive, details, info, seenBy }: Run): CaptionSource {
+  return {
+    columns,
+    header: info.header,
+    nodeName: (event) => columns.nodes[columns.node[event]!]?.id ?? '',
+    detail: (event) => details.get(event),
+    label: (event) => details.description(event),
+    phrase: (event) => details.phrase(event),
+    decisive: () => (seenBy === undefined && info.comparison === undefined ? decisive : undefined),
+  };
 }

@@ -2,7 +2,8 @@
 import { checkComparable, changeOf, differs, isShifted, startCompareJob } from '../../trace/compare/compare';
 import type { Change, RunComparison } from '../../trace/compare/compare';
 import { fieldDifferences } from '../../trace/compare/content';
-import { describeRowChange, describeComparedEvent, describeFirstDifference, isTimed } from '../../trace/compare/labels';
+import { describeWithNode } from '../../trace/labels/describe';
+import { describeRowChange, describeFirstDifference, isTimed } from '../../trace/compare/labels';
 import { orderedEvent } from '../../trace/lines';
 import { formatTime } from '../../base/time';
 import { countText } from '../../base/count';
@@ -146,7 +147,7 @@ function lineOf(comparison: RunComparison, row: number, { time }: Widths): strin
   const change = isShifted(comparison, row) ? 'same' : changeOf(comparison, row);
   const note = describeRowChange(comparison, row);
   const timestamp = isTimed(comparison) ? `${formatTime(trace.t[event]!, 'column').padStart(time)}  ` : '';
-  return `${LINE_PREFIXES[change]}${timestamp}${describeComparedEvent(trace, event)}${note === '' ? '' : `  [${note}]`}`;
+  return `${LINE_PREFIXES[change]}${timestamp}${describeWithNode(trace, event)}${note === '' ? '' : `  [${note}]`}`;
 }
 
 function widthsOf({ left, right }: RunComparison): Widths {

@@ -10,7 +10,7 @@ import { eventsBetween, yOf, yOfTime } from '../layout/axis';
 import { laneX, laneIndexOf } from '../layout/lanes';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import { eventSentence } from '../labels/event-labels';
-import { formatTime } from '../../base/time';
+import { formatMoment } from '../../base/time';
 import type { SceneGhost } from '../scene';
 import type { Scene } from '../scene';
 import { onScreen } from '../frame';
@@ -94,7 +94,7 @@ export function describeRemoved(scene: Scene, { ghost }: SceneGhost, entries: re
       kind: EVENT_KINDS[past.kind[k]!]!,
       label: past.labels[past.label[k]!] ?? '',
     });
-    return `${sentence} (${formatTime(past.t[k]!)})`;
+    return `${sentence} (${formatMoment(past.t[k]!)})`;
   });
   const more = entries.length - named.length;
   return `Before the change: ${named.join('; ')}${more > 0 ? `; and ${more} more` : ''}`;

@@ -21,7 +21,7 @@ import { durationText } from '../duration';
 import { isTimed } from '../scene';
 import { positionOf } from '../placement/row-positions';
 import { timerStartOf } from '../strips/timers';
-import { markText } from '../labels/mark-text';
+import { markText } from '../../trace/labels/mark-text';
 import { hasTick, isSuperseded } from '../quorums/ticks';
 import { roundWord } from '../labels/roles';
 import { roleClassAt } from '../tracks/role';

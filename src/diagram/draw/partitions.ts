@@ -8,7 +8,7 @@ import { detailIn, keyOf } from '../frame';
 import type { Frame } from '../frame';
 import { durationText } from '../duration';
 import { hasTime, isTimed } from '../scene';
-import { markText } from '../labels/mark-text';
+import { markText } from '../../trace/labels/mark-text';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
 import { laneX } from '../layout/lanes';

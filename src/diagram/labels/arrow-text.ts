@@ -7,7 +7,7 @@ import type { Frame } from '../frame';
 import type { MessageRef } from '../layout/messages';
 import { bodyValue } from '../../trace/labels/body-value';
 import { operationOn } from './calls';
-import { markText } from './mark-text';
+import { markText } from '../../trace/labels/mark-text';
 import { shortText } from './plain-text';
 import { vectorOn } from './vector-clocks';
 

@@ -1,7 +1,9 @@
 /** Describes an event in a sentence for the view, using the protocol's own wording if it has any. */
 import { mapKinds } from '../../trace/kinds';
-import type { EventDetail, EventDetails, EventKind } from '../../trace/trace';
-import { sentenceOf } from '../../trace/labels/sentence';
+import { KIND } from '../../trace/trace';
+import type { EventDetail, EventKind } from '../../trace/trace';
+import { mainClause } from '../../trace/labels/caption';
+import type { CaptionSource } from '../../trace/labels/caption';
 import type { EventSummary } from '../../trace/labels/sentence';
 import { isolateRtl } from '../../base/bidi';
 import { oneLine } from '../../trace/labels/text';
@@ -11,8 +13,6 @@ export interface EventRef extends EventSummary {
   readonly index: number;
   /** Returns the event in the words of the diagram. Absent for an event of another run. */
   readonly caption?: () => string;
-  /** The protocol's description of the event. */
-  readonly description?: string;
   /** For a dequeued message: the number of others still in flight on the link, or queued with it at the paused node. */
   readonly behind?: number;
   /** For an operation checked against one object: its linearization point, or that it has none. */
@@ -23,40 +23,38 @@ export interface EventRef extends EventSummary {
   readonly unknownTo?: string;
 }
 
-/** Maximum length of one value in a sentence. */
-const VALUE_CHARS = 60;
-
-/** `alice sends Charge to shop`, `alice: timer timeout fires` */
+/** Returns the caption of an event, followed by what the view knows beyond it: `alice sends Charge to the shop`. */
 export function eventSentence(event: EventRef, detail?: EventDetail): string {
   if (event.unknownTo !== undefined) return isolateRtl(`${oneLine(event.unknownTo)} cannot know of this event`);
-  if (event.caption !== undefined) return withContext(event, detail, `${event.caption()}${fateText(event.fate)}`);
-  const phrase = eventPhrase(event, detail);
-  if (isNetwork(event.kind)) return phrase;
-  const colon = usesDescription(event) || !hasVerb(event.kind, detail);
-  return `${isolateRtl(oneLine(event.node))}${colon ? ':' : ''} ${phrase}`;
+  return withContext(event, detail, `${event.caption?.() ?? summaryCaption(event, detail)}${fateText(event.fate)}`);
 }
 
-// Whether the phrase starts with a verb that continues the node's name, rather than with a noun.
-function hasVerb(kind: EventKind, detail: EventDetail | undefined): boolean {
-  if (kind === 'vote' || kind === 'disk') return detail !== undefined;
-  return (
-    kind !== 'timer' &&
-    kind !== 'clock-set' &&
-    (kind !== 'note' || (detail as EventDetails['note'] | undefined)?.facts?.slow !== undefined)
-  );
+/** Returns the caption of an event without its run. The second row of the columns is the other end of a message. */
+function summaryCaption({ t, node, kind, label, other }: EventRef, detail: EventDetail | undefined): string {
+  const columns = {
+    length: 2,
+    t: Float64Array.of(t, t),
+    node: Uint16Array.of(0, 1),
+    kind: Uint8Array.of(KIND[kind], KIND.note),
+    cause: Int32Array.of(-1, -1),
+    partner: Int32Array.of(other === undefined ? -1 : 1, -1),
+    label: new Uint16Array(2),
+    labels: [label],
+  };
+  const source: CaptionSource = {
+    columns,
+    header: {},
+    nodeName: (row) => (row === 0 ? node : other!),
+    detail: (row) => (row === 0 ? detail : undefined),
+    label: () => undefined,
+    phrase: () => undefined,
+  };
+  return mainClause(source, [0]);
 }
 
-/** Whether an event belongs to the network rather than to a node. Its phrase is a complete sentence. */
+/** Whether an event belongs to the network rather than to a node. */
 export function isNetwork(kind: EventKind): boolean {
   return kind === 'partition' || kind === 'heal';
-}
-
-/** Returns a one-line phrase such as `sends Charge to shop`. With details, it includes amounts, reasons and results. */
-export function eventPhrase(event: EventRef, detail?: EventDetail): string {
-  if (event.unknownTo !== undefined) return isolateRtl(`${oneLine(event.unknownTo)} cannot know`);
-  const base = usesDescription(event) ? event.description! : sentenceOf(event, detail, VALUE_CHARS);
-  const phrase = `${base}${event.description && !usesDescription(event) ? `: ${event.description}` : ''}`;
-  return withContext(event, detail, isolateRtl(oneLine(phrase)));
 }
 
 function fateText(fate: EventRef['fate']): string {
@@ -73,13 +71,6 @@ function withContext(event: EventRef, detail: EventDetail | undefined, text: str
         : `; ${event.behind} more in flight on this link`;
   const context = `${behind}${event.placing === undefined ? '' : `; ${event.placing}`}`;
   return text + isolateRtl(oneLine(event.origin === undefined ? context : `${context} (${event.origin})`));
-}
-
-/**
- * Whether the protocol's description replaces the phrase. For a message, it follows the sender and receiver instead.
- */
-function usesDescription({ description, kind }: EventRef): boolean {
-  return description !== undefined && description !== '' && kind !== 'send' && kind !== 'deliver' && kind !== 'lose';
 }
 
 /** Returns a title of two or three words for an event kind. */

@@ -20,7 +20,7 @@ import type { ArrowText } from './arrow-text';
 import { TYPE_PART, detailIn, keyOf } from '../frame';
 import type { Frame, Label } from '../frame';
 import { laneName } from '../lane-names';
-import { markText } from './mark-text';
+import { markText } from '../../trace/labels/mark-text';
 import { clippedHorizontally, clipped } from '../message-path';
 import type { Segment } from '../message-path';
 import { BOLD_WIDTH_FACTOR } from '../ruler';

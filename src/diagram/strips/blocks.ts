@@ -8,7 +8,7 @@ import type { EventDetails } from '../../trace/trace';
 import { ORIGIN_GLYPHS } from '../glyphs';
 import { statusAt } from '../node-status';
 import { durationText } from '../duration';
-import { markText } from '../labels/mark-text';
+import { markText } from '../../trace/labels/mark-text';
 import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';
 import type { Scene } from '../scene';

@@ -16,7 +16,7 @@ import type { Timeline } from '../../diagram/timeline/timeline';
 import { formatDuration } from '../../trace/explanation/duration';
 import { explainedOf } from '../../trace/explanation/explained';
 import type { Explanation } from '../../trace/explanation/explanation';
-import { describeWithNode } from '../../trace/labels/describe';
+import { eventCaption } from '../../trace/labels/caption';
 import { oneLine } from '../../trace/labels/text';
 import { omittedBySpanStory } from '../../trace/span-story';
 import type { EventDetails, Trace } from '../../trace/trace';
@@ -180,6 +180,6 @@ function factsOf(
 
 function describeTarget(trace: Trace, { explanation, annotations }: Timeline, target: Target | undefined): string {
   if (target === undefined || 'finding' in target) return '';
-  if ('event' in target) return `${formatTime(trace.t[target.event]!)} ${describeWithNode(trace, target.event, 300)}`;
+  if ('event' in target) return `${formatTime(trace.t[target.event]!)} ${eventCaption(trace, target.event)}`;
   return (target.count ?? 1) > 1 ? '' : describeSpan(explanation, target.span, annotations);
 }

@@ -12,7 +12,7 @@ import { foldLabel } from '../../diagram/labels/fold-labels';
 import { splitJsonPointer } from '../../trace/state/field-changes';
 import { ORIGINS } from '../../trace/compare/merged';
 import { eventCaption } from '../../trace/labels/caption';
-import { formatTime } from '../../base/time';
+import { formatMoment } from '../../base/time';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { originLabel } from './comparison';
@@ -40,7 +40,7 @@ export function tooltipsOf(
   const timed = trace.header.timed !== false;
   const cache: string[] = [];
   const eventText = (event: number): string =>
-    (cache[event] ??= xmlText(`${timed ? `${formatTime(trace.t[event]!)} ` : ''}${eventCaption(trace, event)}`));
+    (cache[event] ??= xmlText(`${timed ? `${formatMoment(trace.t[event]!)} ` : ''}${eventCaption(trace, event)}`));
   /** Describes an event together with its partner, in order. */
   const pairText = (from: number, to: number): string =>
     from < 0 || from >= to ? eventText(to) : to < 0 ? eventText(from) : `${eventText(from)} — ${eventText(to)}`;
@@ -145,6 +145,6 @@ export function* drawHoverAreas(frame: Frame): Generator<string> {
     areas = '';
   }
   for (const { y1, y2, us } of breaksBetween(axis, top, bottom, MAX_BREAKS))
-    areas += area(`${formatTime(us)} without events`, frame.left, frame.right, y1, y2);
+    areas += area(`${formatMoment(us)} without events`, frame.left, frame.right, y1, y2);
   if (areas !== '') yield `<g class="page-told">${areas}</g>\n`;
 }

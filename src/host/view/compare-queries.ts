@@ -5,7 +5,8 @@ import { isProcessEvent } from '../../trace/causality/causality';
 import { changeOf, isShifted } from '../../trace/compare/compare';
 import type { RunComparison } from '../../trace/compare/compare';
 import { fieldDifferences } from '../../trace/compare/content';
-import { describeComparedEvent, replacementOf } from '../../trace/compare/labels';
+import { eventCaption } from '../../trace/labels/caption';
+import { replacementOf } from '../../trace/compare/labels';
 import { alignedPerspectives } from '../../trace/causality/perspective';
 import { createStateIndex } from '../../trace/state/state-index';
 import type { StateIndex } from '../../trace/state/state-index';
@@ -82,7 +83,7 @@ export function eventComparison(comparison: RunComparison, row: number): EventCo
     ...(i >= 0 ? { left: { event: i, t: left.t[i]! } } : {}),
     ...(j >= 0 ? { right: { event: j, t: right.t[j]! } } : {}),
     fields: i >= 0 && j >= 0 ? fieldDifferences(left, i, right, j) : [],
-    ...(instead >= 0 ? { instead: describeComparedEvent(i >= 0 ? right : left, instead) } : {}),
+    ...(instead >= 0 ? { instead: eventCaption(i >= 0 ? right : left, instead) } : {}),
   };
 }
 

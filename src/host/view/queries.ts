@@ -50,7 +50,7 @@ export async function detailsOf(run: LiveRun, { from, to }: Args<'details'>): Pr
   const details = Array.from({ length: Math.max(0, last - from) }, (_, i) =>
     eventForView(displayedDetail(run.trace, from + i)),
   );
-  return { details, words: await descriptionsIn(run, from, last) };
+  return { details, ...(await descriptionsIn(run, from, last)) };
 }
 
 /**

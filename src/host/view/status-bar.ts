@@ -1,6 +1,6 @@
 /** Shows the active diagram's current step and time in the status bar, like the line and column of a text editor. */
 import { Disposable, StatusBarAlignment, window } from 'vscode';
-import { formatTime } from '../../base/time';
+import { formatMoment } from '../../base/time';
 import { stepCounter } from '../../base/step-counter';
 import type { Views } from './views';
 
@@ -27,7 +27,7 @@ export function registerStepStatusItem(views: Views): Disposable {
     if (view.step.run !== run.number) return;
     const { event, story } = view.step;
     const { header, length, t } = run.trace;
-    const moment = header.timed === false ? '' : ` · ${formatTime(t[event]!)}`;
+    const moment = header.timed === false ? '' : ` · ${formatMoment(t[event]!)}`;
     item.text = `${stepCounter(story ?? { row: event + 1, rows: length }, run.over).join('')}${moment}`;
     item.tooltip = 'Go to Step or Time…';
     item.show();

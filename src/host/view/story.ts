@@ -2,7 +2,7 @@
 import { compareNodes } from '../../diagram/layout/equal-nodes';
 import { MAX_MOMENT_EVENTS } from '../../diagram/layout/moments';
 import type { Requests } from '../../rpc/messages';
-import { phraseTextOf } from '../../trace/labels/phrases';
+import { captionPhraseOf, phraseTextOf } from '../../trace/labels/phrases';
 import { statesOf } from '../../trace/state/state-index';
 import { createStoryReader } from '../../trace/story';
 import type { Trace } from '../../trace/trace';
@@ -44,17 +44,17 @@ async function readBoth({ comparison }: NonNullable<LiveRun['compared']>): Promi
 }
 
 /**
- * Returns the protocol's descriptions of the events [from, to), keyed by offset from `from`, or undefined if it has
- * none. In a comparison, uses the run that contains the event.
+ * Returns the protocol's labels and caption phrases for the events [from, to), keyed by offset from `from`.
+ * In a comparison, uses the run that contains the event.
  */
 export async function descriptionsIn(
   run: LiveRun,
   from: number,
   to: number,
-): Promise<{ readonly [offset: number]: string } | undefined> {
+): Promise<Omit<Requests['details']['result'], 'details'>> {
   const { comparison } = run.compared ?? {};
   const traces = comparison === undefined ? [run.trace] : [comparison.left, comparison.right];
-  if (traces.every(({ header }) => header.show?.says === undefined)) return undefined;
+  if (traces.every(({ header }) => (header.show?.says ?? header.show?.captions) === undefined)) return {};
   // A description may depend on state that was set much earlier, so index the states first.
   for (const trace of traces)
     await inSlices(
@@ -63,16 +63,18 @@ export async function descriptionsIn(
         statesOf(trace).update(STEPS_PER_SLICE),
       NEVER,
     );
-  const found: { [offset: number]: string } = {};
+  const words: { [offset: number]: string } = {};
+  const phrases: { [offset: number]: string } = {};
   for (let event = from; event < to; event++) {
-    const i = comparison?.ofLeft[event] ?? -1;
-    const description =
+    const [trace, i] =
       comparison === undefined
-        ? phraseTextOf(run.trace, event)
-        : i >= 0
-          ? phraseTextOf(comparison.left, i)
-          : phraseTextOf(comparison.right, comparison.ofRight[event]!);
-    if (description !== undefined) found[event - from] = description;
+        ? [run.trace, event]
+        : comparison.ofLeft[event]! >= 0
+          ? [comparison.left, comparison.ofLeft[event]!]
+          : [comparison.right, comparison.ofRight[event]!];
+    const [label, phrase] = [phraseTextOf(trace, i), captionPhraseOf(trace, i)];
+    if (label !== undefined) words[event - from] = label;
+    if (phrase !== undefined) phrases[event - from] = phrase;
   }
-  return found;
+  return { words, phrases };
 }

@@ -32,6 +32,20 @@ export interface Show {
   /** Labels for events, in the protocol's terms. The first matching phrase applies. */
   readonly says?: readonly Phrase[];
   /**
+   * The words for events in captions, where a label would not make a sentence. The first matching phrase applies. An
+   * event without one uses its label if that starts with a verb, and otherwise default words such as “receives”.
+   *
+   *     { sends: 'Charge', say: 'asks {$receivers} to charge {amount} for order {order}' }
+   *
+   * `say` starts with a verb, which continues the name of the node; any other text is a whole sentence. If it is empty,
+   * the step is about another event. For a violation, it is the short form that follows the cause in a step's caption.
+   * `story` has no effect. Besides the values of a label, `say` and `where` can use:
+   * - `$receivers`: for a send, all receivers of its broadcast
+   * - `$message`, `$type` and `$sender`: the body, type and sender of the message that the node handles or loses
+   * - `$repeated`: whether the node has received an equal message before
+   */
+  readonly captions?: readonly Phrase[];
+  /**
    * Rewordings for the text of violations, which is hashed and so cannot change: each key is a phrase of the stored text,
    * and its value is displayed instead. `{ 'whole again': 'healed' }`
    * A key that equals a whole reason of `ctx.ignore` rewords that reason.
@@ -71,6 +85,7 @@ export interface Show {
  * Braces interpolate values: from the body for `sends`, from the decision for `decides` (`{value}` if it is not a
  * record), from the event's fields for `event`, and otherwise from the node's state. A path may use `.length`, and
  * `.last` for the last item of a list or map. `:time` formats microseconds: `{leases.last.untilUs:time}`.
+ * `:list` joins items with “and”.
  * `:count` adds thousands separators. `:delta` adds a sign, and has no value for a text that is not a signed integer.
  * With `field`, `{added}` and `{removed}` list the items or keys that the event added to that field or removed from it.
  *

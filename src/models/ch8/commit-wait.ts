@@ -197,6 +197,13 @@ export const model: Model = {
       { decides: true, say: 'commits' },
       { timer: 'commit wait', say: 'commit wait ends', story: true },
     ],
+    captions: [
+      { event: 'invoke', where: { f: 'write' }, say: 'writes “{value}”' },
+      { event: 'return', where: { f: 'write', status: 'ok' }, say: 'gets the commit timestamp {result:time}' },
+      { decides: true, say: 'commits “{value}” with timestamp {timestamp:time}' },
+      { field: 'waiting', say: 'assigns the timestamp {added.last.timestamp:time}' },
+      { timer: 'commit wait', say: 'ends its commit wait' },
+    ],
     violations: { 'began after': 'started after', 'write of ': '' },
   },
   designChoices: [

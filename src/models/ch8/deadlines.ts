@@ -244,6 +244,14 @@ export const model: Model = {
       { event: 'return', where: { status: 'fail' }, say: 'request fails' },
       { event: 'clock', story: true },
     ],
+    captions: [
+      { event: 'return', where: { status: 'ok' }, say: 'gets the response in time' },
+      { event: 'return', where: { status: 'fail' }, say: 'gets an error' },
+      { sends: 'Request', say: 'sends a request with the deadline {untilMs} ms' },
+      { sends: 'Request', say: 'sends a request that has {forMs} ms left' },
+      { sends: 'Reply', say: 'responds to request {operation}' },
+      { field: 'refused', say: 'rejects the request as expired' },
+    ],
     violations: { refuses: 'rejects', 'begins to work on': 'starts' },
   },
   designChoices: [

@@ -163,6 +163,10 @@ export const model: Model = {
       { event: 'clock', story: true },
       { event: 'return', say: 'measures {result:time}' },
     ],
+    captions: [
+      { event: 'invoke', where: { f: 'lookup' }, say: 'starts a lookup' },
+      { sends: 'Answer', say: 'responds to lookup {operation}' },
+    ],
     violations: { 'for what took': 'for a lookup that took' },
   },
   designChoices: [

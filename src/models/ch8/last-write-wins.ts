@@ -213,6 +213,27 @@ function show({ order }: PlainObject): Show {
         say: byClock ? 'Replicate {value}, timestamp {timestamp:time}' : 'Replicate {value} ({version})',
       },
     ],
+    captions: [
+      { sends: 'Add', say: 'asks {$receivers} to add {amount}' },
+      { event: 'violation', where: { invariant: 'later-write-survives' }, say: 'the later write is lost' },
+      { event: 'return', where: { f: 'add', status: 'ok' }, say: 'learns that the counter is {result}' },
+      {
+        field: 'dropped',
+        where: { $type: 'Add' },
+        say: "discards {$sender}'s write, because {dropped.last.write.timestamp:time} is before {dropped.last.kept.timestamp:time}",
+      },
+      {
+        field: 'dropped',
+        say: 'discards the value {dropped.last.write.value}, because {dropped.last.write.timestamp:time} is before {dropped.last.kept.timestamp:time}',
+      },
+      { field: 'values', where: { 'values.length': 2 }, say: 'keeps both values, because the writes are concurrent' },
+      {
+        field: 'values',
+        where: { $type: 'Add' },
+        say: "stores {$sender}'s write, so the counter is {values.last.value}",
+      },
+      { field: 'values', say: 'stores the value {values.last.value} from {$sender}' },
+    ],
     violations: {
       ' drops ': ' discards the later write ',
       '(stamped ': '(',

@@ -317,6 +317,17 @@ export const model: Model = {
       { sends: 'Write', say: 'Write “{value}”, token {token}' },
       { sends: 'Rejected', say: 'Rejected: has seen token {highestToken}' },
     ],
+    captions: [
+      { event: 'return', where: { f: 'write', status: 'ok' }, say: 'gets the acknowledgement for “{value}”' },
+      { event: 'return', where: { f: 'write', status: 'fail' }, say: 'learns that its write is rejected' },
+      { sends: 'Acquire', say: 'asks {$receivers} for the lease' },
+      { sends: 'Denied', say: 'denies the lease to {$receivers}, because it is taken' },
+      { sends: 'Write', say: 'writes “{value}” with token {token}' },
+      { sends: 'Rejected', say: 'rejects the write, because it has seen token {highestToken}' },
+      { field: 'token', role: 'lock-service', say: 'grants the lease to {holder}, with token {token}' },
+      { field: 'writes', role: 'storage', say: 'accepts “{writes.last.value}” from {writes.last.by}' },
+      { becomes: 'leader', say: 'becomes leader with token {token}' },
+    ],
     routine: [{ type: 'Acquire' }, { type: 'Granted' }, { type: 'Denied' }],
   },
   designChoices: [

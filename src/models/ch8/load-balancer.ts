@@ -331,6 +331,18 @@ function show({ fall, rise }: PlainObject, nodes: readonly Pick<NodeView, 'id' |
       { event: 'return', where: { status: 'unknown' }, say: 'request times out' },
       { event: 'return', where: { status: 'ok' }, say: 'served by {result}' },
     ],
+    captions: [
+      { event: 'return', where: { status: 'unknown' }, say: 'gives up on a request that has no response' },
+      { event: 'return', where: { status: 'ok' }, say: 'gets the page from {result}' },
+      { sends: 'Get', say: 'routes request {request} to {$receivers}' },
+      { sends: 'Page', say: 'serves request {request}' },
+      { sends: 'Check', say: 'checks the health of {$receivers}' },
+      { sends: 'Healthy', say: 'responds to the health check' },
+      { field: 'rotation', say: 'removes {removed:list} from the rotation' },
+      { field: 'rotation', say: 'returns {added:list} to the rotation' },
+      { field: 'streak', where: { $type: 'Healthy' }, say: 'counts a passed check of {$sender}' },
+      { field: 'streak', say: 'counts a failed health check' },
+    ],
     violations: { 'is down and gets requests': 'is down but still in the rotation' },
     routine: [{ type: 'Check' }, { type: 'Healthy' }],
   };

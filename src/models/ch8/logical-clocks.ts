@@ -376,6 +376,16 @@ export const model: Model = {
       { event: 'return', say: 'timestamp {result.count}', story: false },
       { event: 'return', say: 'timestamp {result.vector}', story: false },
     ],
+    captions: [
+      { event: 'invoke', where: { f: 'post' }, say: '' },
+      { event: 'return', where: { f: 'post' }, say: '' },
+      { sends: 'Post', say: 'posts “{text}” with timestamp ({stamp.time:time}, {stamp.count})' },
+      { sends: 'Post', say: 'posts “{text}” with timestamp {stamp.time:time}' },
+      { sends: 'Post', say: 'posts “{text}” with timestamp {stamp.count}' },
+      { sends: 'Post', say: 'posts “{text}” with the vector ({stamp.vector})' },
+      { field: 'sideBySide', say: 'detects that “{$message.text}” is concurrent with another post' },
+      { field: 'page', where: { $type: 'Post' }, say: 'shows “{$message.text}” from {$sender}' },
+    ],
     violations: {
       ' when writing it': '',
       'is stamped': 'has a timestamp',

@@ -171,6 +171,11 @@ export const model: Model = {
       { becomes: 'reaches some', say: 'reaches only {reachable.length} peers' },
       { becomes: 'reaches all', say: 'marks all peers reachable' },
     ],
+    captions: [
+      { sends: 'Ping', say: 'pings {$receivers}' },
+      { sends: 'Pong', say: 'responds to {$receivers}' },
+      { event: 'deliver', where: { type: 'Pong', ignored: null }, say: 'gets a response from {$sender}' },
+    ],
     violations: { 'thinks that it reaches': 'sees', ', and': ', but', 'that it does not reach': 'does not see' },
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },

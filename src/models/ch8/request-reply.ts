@@ -294,6 +294,27 @@ export const model: Model = {
       { sends: 'Charge', say: 'Charge {amount}, key {key}' },
       { sends: 'Charge', say: 'Charge {amount}, order {order}' },
     ],
+    captions: [
+      { sends: 'Charge', say: 'asks {$receivers} to charge {amount} with the key {key}' },
+      { sends: 'Charge', say: 'asks {$receivers} to charge {amount} for order {order}' },
+      {
+        sends: 'Reply',
+        where: { $repeated: true, status: 'charged' },
+        say: 'recognizes the retry and returns the stored result',
+      },
+      { sends: 'Reply', where: { status: 'refused' }, say: 'refuses the charge' },
+      { event: 'lose', where: { type: 'Reply', reason: 'dropped' }, say: "{$sender}'s reply is lost" },
+      { event: 'lose', where: { type: 'Charge', reason: 'dropped' }, say: "{$sender}'s request is lost" },
+      {
+        field: 'ledger',
+        role: 'server',
+        where: { $repeated: true },
+        say: 'charges {ledger.last.client} {ledger.last.amount} again',
+      },
+      { field: 'ledger', role: 'server', say: 'charges {ledger.last.client} {ledger.last.amount}' },
+      { event: 'return', where: { status: 'ok' }, say: 'gets the reply “{result}”' },
+      { event: 'return', where: { status: 'unknown' }, say: 'does not know whether the charge succeeded' },
+    ],
   },
   designChoices: [
     {

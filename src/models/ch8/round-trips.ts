@@ -183,6 +183,13 @@ function show(_: PlainObject, nodes: readonly { readonly role: string }[]): Show
       { timer: 'timeout', say: 'times out' },
       { event: 'return', where: { status: 'unknown' }, say: 'times out' },
     ],
+    captions: [
+      { event: 'return', where: { status: 'ok' }, say: 'gets the response' },
+      { sends: 'Request', where: { $type: 'Request' }, say: 'forwards request {operation} to {$receivers}' },
+      { sends: 'Request', say: 'sends request {operation}' },
+      { sends: 'Reply', say: 'responds to request {operation}' },
+      { field: 'givenUpTooEarly', say: 'gets response {givenUpTooEarly.last} too late' },
+    ],
     violations: {
       'gave up request': 'timed out on request',
       'and has the answer': 'but got the response',

@@ -214,6 +214,17 @@ export const model: Model = {
       { sends: 'Order', say: 'Order {order}' },
       { sends: 'Confirm', say: 'Confirm {stamp}' },
     ],
+    captions: [
+      { event: 'return', where: { status: 'ok' }, say: 'gets the timestamp {result.shop}' },
+      {
+        event: 'return',
+        where: { status: 'ok' },
+        say: 'gets {result.stepping} from “stepping” and {result.smearing} from “smearing”',
+      },
+      { sends: 'Order', say: 'places order {order}' },
+      { sends: 'Confirm', say: 'gives order {order} the timestamp {stamp}' },
+      { field: 'latestStamp', say: '' },
+    ],
     violations: { ' stamps order': ' timestamps order', ' stamps ': ' shows ' },
   },
   invariants: [timestampsIncrease, serversAgree],

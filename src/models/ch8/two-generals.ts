@@ -152,6 +152,18 @@ export const model: Model = {
       { field: 'received', say: 'has received {received}', story: true },
       { timer: 'dawn', say: 'dawn' },
     ],
+    captions: [
+      { event: 'deliver', where: { type: 'Messenger', ignored: null }, say: 'receives messenger {$message.number}' },
+      { sends: 'Messenger', where: { number: 1 }, say: 'sends a messenger with “attack at dawn”' },
+      { sends: 'Messenger', say: 'sends messenger {number} to confirm' },
+      {
+        event: 'lose',
+        where: { type: 'Messenger', reason: 'dropped' },
+        say: 'messenger {$message.number} is captured',
+      },
+      { field: 'received', say: '' },
+      { timer: 'dawn', say: '' },
+    ],
   },
   invariants: [neverAlone],
   designChoices: [

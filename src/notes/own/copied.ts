@@ -4,7 +4,7 @@
  */
 import { explainedOf } from '../../trace/explanation/explained';
 import { eventCaption } from '../../trace/labels/caption';
-import { formatTime } from '../../base/time';
+import { formatMoment } from '../../base/time';
 import type { Trace } from '../../trace/trace';
 import { ruleFor } from './event-rule';
 import { linkPath, markdownText } from '../markdown-text';
@@ -35,7 +35,7 @@ export function linkTo(path: string, trace: Trace, event: number, execution?: nu
 
 /** Returns an event's caption with its time: `30 ms: Reply from shop to alice is lost`. */
 export function captionOf(trace: Trace, event: number): string {
-  const time = trace.header.timed === false ? '' : `${formatTime(trace.t[event]!)}: `;
+  const time = trace.header.timed === false ? '' : `${formatMoment(trace.t[event]!)}: `;
   return `${time}${eventCaption(trace, event)}`;
 }
 

@@ -1,14 +1,13 @@
 /** Reads the key frames of a finished run. */
 import { KIND } from '../../kernel/event';
 import { figuresOf } from '../../trace/figures/figure-index';
-import { describeWithNode } from '../../trace/labels/describe';
+import { eventCaption } from '../../trace/labels/caption';
 import { find } from '../../trace/match';
 import type { FramesData, KeyFrame } from '../../trace/panels';
 import { statesOf } from '../../trace/state/state-index';
 import type { Trace } from '../../trace/trace';
 import type { FrameSpec } from '../scenario';
 
-const VALUE_CHARS = 24;
 const TRIGGERS: ReadonlySet<number> = new Set([KIND.deliver, KIND.timer, KIND.invoke]);
 
 /** The captions describe the run that the scenario expects. In any other run, each frame describes its event instead. */
@@ -25,7 +24,7 @@ export function readFrames(specs: readonly FrameSpec[], trace: Trace, isAsExpect
     const figure = figuresOf(trace)
       .shownAt(last)
       .find((data) => data !== undefined);
-    const caption = (hasCaptions ? specs[k]!.text : undefined) ?? describeWithNode(trace, event, VALUE_CHARS);
+    const caption = (hasCaptions ? specs[k]!.text : undefined) ?? eventCaption(trace, event);
     return figure === undefined ? [] : [{ event, us: trace.t[event]!, caption, look, figure }];
   });
   return frames.length === 0 ? undefined : { is: 'frames', frames: frames.sort((a, b) => a.event - b.event) };

@@ -17,7 +17,7 @@ export interface Missed {
   readonly role?: 'request' | 'response';
 }
 
-const TIMEOUT_NAME = /time.?out|retry|resend|retransmit|deadline|give.?up|patience|election|silence|suspect|rto/i;
+const TIMEOUT_NAME = /time.?out|retry|resend|retransmi|deadline|give.?up|patience|election|silence|suspect|\brto/i;
 /** Max number of events that are searched from the start of a timer. */
 const MAX_DISTANCE = 20_000;
 const MAX_HANDLER_EVENTS = 300;
@@ -38,9 +38,23 @@ export function missedBy(columns: Columns, timer: number): readonly Missed[] {
   return sender < 0 ? [] : missedSuccessor(columns, sender, timer);
 }
 
+/** Whether a timer with this name limits a wait, unlike a periodic timer or a service time. */
+export function isTimeoutName(name: string): boolean {
+  return TIMEOUT_NAME.test(name);
+}
+
+/** Whether `timer` is a timeout, and `send` repeats the request that started it, to the same node. */
+export function isRetry(columns: Columns, timer: number, send: number): boolean {
+  const { kind, cause, label, labels, node, partner } = columns;
+  if (cause[send] !== timer || kind[timer] !== KIND.timer || partner[timer]! < 0) return false;
+  const isSame = (other: number): boolean =>
+    label[other] === label[send] && node[partner[other]!] === node[partner[send]!];
+  return isTimeoutName(labels[label[timer]!]!) && sendsOfHandler(columns, partner[timer]!).some(isSame);
+}
+
 /** A timeout has a typical name, or is cancelled elsewhere. A periodic timer or a service time is neither. */
 function isTimeout({ kind, label, labels, length }: Columns, set: number, timer: number): boolean {
-  if (TIMEOUT_NAME.test(labels[label[timer]!] ?? '')) return true;
+  if (isTimeoutName(labels[label[timer]!] ?? '')) return true;
   for (let i = Math.max(0, set - MAX_DISTANCE); i < Math.min(length, timer + MAX_DISTANCE); i++)
     if (kind[i] === KIND['timer-cancel'] && label[i] === label[timer]) return true;
   return false;

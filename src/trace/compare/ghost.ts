@@ -8,8 +8,9 @@ import type { Trace } from '../trace';
 import { CHANGE, changeOf, isShifted } from './compare';
 import type { RunComparison } from './compare';
 import { ORIGIN } from './merged';
-import { formatTime } from '../../base/time';
-import { describeComparedEvent, isTimed } from './labels';
+import { formatMoment } from '../../base/time';
+import { eventCaption } from '../labels/caption';
+import { isTimed } from './labels';
 import { describeOutcomeChange } from './outcome';
 
 /** Plain data, so that it can be sent to the view. */
@@ -204,12 +205,12 @@ export function ghostOf(comparison: RunComparison): Ghost {
 function describeDifference(comparison: RunComparison, row: number): string {
   const { left, right, ofLeft, ofRight } = comparison;
   const [i, j] = [ofLeft[row]!, ofRight[row]!];
-  const when = (us: number): string => (isTimed(comparison) ? ` (${formatTime(us)})` : '');
+  const when = (us: number): string => (isTimed(comparison) ? ` (${formatMoment(us)})` : '');
   const change = changeOf(comparison, row);
-  if (change === 'left') return `no longer: ${describeComparedEvent(left, i)}${when(left.t[i]!)}`;
-  if (change === 'right') return `${describeComparedEvent(right, j)}${when(right.t[j]!)}`;
-  if (change === 'changed') return `${describeComparedEvent(right, j)}${when(right.t[j]!)}`;
-  return `${formatTime(Math.abs(right.t[j]! - left.t[i]!))} ${change}: ${describeComparedEvent(right, j)}${when(right.t[j]!)}`;
+  if (change === 'left') return `no longer: ${eventCaption(left, i)}${when(left.t[i]!)}`;
+  if (change === 'right') return `${eventCaption(right, j)}${when(right.t[j]!)}`;
+  if (change === 'changed') return `${eventCaption(right, j)}${when(right.t[j]!)}`;
+  return `${formatMoment(Math.abs(right.t[j]! - left.t[i]!))} ${change}: ${eventCaption(right, j)}${when(right.t[j]!)}`;
 }
 
 function isMessageEnd(trace: Trace, i: number): boolean {

@@ -1,6 +1,6 @@
 /** Describes a comparison in text: a single row, or the first difference with its cause. */
 import { KIND } from '../../kernel/event';
-import { describeWithNode } from '../labels/describe';
+import { eventCaption } from '../labels/caption';
 import { formatTime } from '../../base/time';
 import { oneLine, plainText } from '../labels/text';
 import { nodeOf } from '../trace';
@@ -17,15 +17,9 @@ export interface RunNames {
   readonly right: string;
 }
 
-const MAX_CHARS = 120;
 const MAX_FIELDS = 8;
 /** Maximum number of events searched for the one that replaced an event. */
 const MAX_SIBLINGS = 1000;
-
-/** Describes an event without its time: `alice receives Reply from shop`. */
-export function describeComparedEvent(trace: Trace, i: number): string {
-  return describeWithNode(trace, i, MAX_CHARS);
-}
 
 /**
  * Lists the differing fields and times: `body.amount: 10 → 20; 12.000 ms → 15.000 ms`. Empty for a row in only one run.
@@ -54,11 +48,11 @@ export function describeFirstDifference(comparison: RunComparison, names: RunNam
     case 'right': {
       const [trace, event, runName, otherName] =
         i >= 0 ? ([left, i, names.left, names.right] as const) : ([right, j, names.right, names.left] as const);
-      sentences.push(`Only in ${runName}: ${describeComparedEvent(trace, event)}${timeSuffix(trace, event)}.`);
+      sentences.push(`Only in ${runName}: ${eventCaption(trace, event)}${timeSuffix(trace, event)}.`);
       const replacement = replacementOf(comparison, first);
       if (replacement >= 0)
         sentences.push(
-          `In ${otherName} instead: ${describeComparedEvent(i >= 0 ? right : left, replacement)}${timeSuffix(i >= 0 ? right : left, replacement)}.`,
+          `In ${otherName} instead: ${eventCaption(i >= 0 ? right : left, replacement)}${timeSuffix(i >= 0 ? right : left, replacement)}.`,
         );
       break;
     }
@@ -66,20 +60,23 @@ export function describeFirstDifference(comparison: RunComparison, names: RunNam
     case 'earlier': {
       const shift = right.t[j]! - left.t[i]!;
       sentences.push(
-        `${formatTime(Math.abs(shift))} ${shift > 0 ? 'later' : 'earlier'} in ${names.right}: ${describeComparedEvent(left, i)}${timeSuffix(left, i)}.`,
+        `${formatTime(Math.abs(shift))} ${shift > 0 ? 'later' : 'earlier'} in ${names.right}: ${eventCaption(left, i)}${timeSuffix(left, i)}.`,
       );
       break;
     }
     default:
       sentences.push(
-        `Different: ${describeComparedEvent(left, i)}${timeSuffix(left, i)} in ${names.left}; ${describeComparedEvent(right, j)}${timeSuffix(right, j)} in ${names.right}.`,
+        // A caption omits most fields, so it may not show the difference.
+        eventCaption(left, i) === eventCaption(right, j)
+          ? `Different: ${eventCaption(left, i)}${timeSuffix(left, i)}, with ${describeRowChange(comparison, first)}.`
+          : `Different: ${eventCaption(left, i)}${timeSuffix(left, i)} in ${names.left}; ${eventCaption(right, j)}${timeSuffix(right, j)} in ${names.right}.`,
       );
   }
   const cause = causeRow(comparison, first);
   if (cause >= 0) {
     const causeEvent = ofLeft[cause]!;
     sentences.push(
-      `The last event both runs share before it: ${describeComparedEvent(left, causeEvent)}${timeSuffix(left, causeEvent)}.`,
+      `The last event both runs share before it: ${eventCaption(left, causeEvent)}${timeSuffix(left, causeEvent)}.`,
     );
   } else sentences.push('Nothing in the run caused it. It follows from the setup.');
   return sentences;

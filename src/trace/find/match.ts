@@ -10,7 +10,9 @@ import { attachExplained, explainedOf } from '../explanation/explained';
 import { KINDS } from '../kinds';
 import { eventCaption } from '../labels/caption';
 import { describeWithNode } from '../labels/describe';
+import { markText } from '../labels/mark-text';
 import { displayedDetail } from '../labels/violation';
+import { kindOf, labelOf } from '../trace';
 import type { Trace } from '../trace';
 import { fieldMatches, valueMatches } from './fields';
 import { matchesNumber, matchesGlob } from './query';
@@ -262,8 +264,8 @@ function sendOf({ kind, partner }: Trace, i: number): number {
 }
 
 /**
- * Matches free text against an event's kind and names, then against its caption and its sentence. In a long trace, the
- * event's data replaces those two.
+ * Matches free text against an event's kind and names, then against its caption, its transcript line and the
+ * label of its mark. In a long trace, the event's data replaces those three.
  */
 function textTest(trace: Trace, text: string): (i: number) => boolean {
   const inKind = EVENT_KINDS.map((kind) => kind.includes(text) || KINDS[kind].title.toLowerCase().includes(text));
@@ -281,7 +283,10 @@ function textTest(trace: Trace, text: string): (i: number) => boolean {
 function isInDescription(trace: Trace, i: number, text: string): boolean {
   return (
     describeWithNode(trace, i, VALUE_CHARS).toLowerCase().includes(text) ||
-    eventCaption(trace, i).toLowerCase().includes(text)
+    eventCaption(trace, i).toLowerCase().includes(text) ||
+    markText(kindOf(trace, i), labelOf(trace, i), { ...displayedDetail(trace, i) })
+      .toLowerCase()
+      .includes(text)
   );
 }
 

@@ -1,236 +1,229 @@
 /** The part of a caption that describes one event, or the messages of one broadcast. */
 import { isRecord } from '../../base/plain';
-import { formatTime } from '../../base/time';
-import { KIND, kindOf, labelOf } from '../trace';
-import type { Columns, EventDetail, EventDetails, EventKind, Plain, TraceHeader } from '../trace';
-import { bodyValue } from './body-value';
+import { ALL_FILES } from '../../kernel/event';
+import { isRetry, isTimeoutName } from '../causality/missed';
+import { formatDuration } from '../explanation/duration';
+import { kindOf, labelOf } from '../trace';
+import type { EventDetails, EventKind, Plain } from '../trace';
+import { deliveryText, lossText, peersText, sendText } from './caption-messages';
+import type { CaptionSource } from './caption-source';
 import { fieldLabel } from './field-labels';
+import { PEERS } from './phrases';
 import { diskText, driftText, noteText } from './sentence';
-import { plainText, truncateText } from './text';
-import { listText, proseValue, quoted, startsWithVerb } from './wording';
+import { truncateText } from './text';
+import { listText, nodeText, proseValue, quoted, startsWithVerb } from './wording';
 
-/** The data of a run that captions need. In the view, details and phrases are undefined until they are loaded. */
-export interface CaptionSource {
-  readonly columns: Columns;
-  readonly header: TraceHeader;
-  nodeName(event: number): string;
-  detail(event: number): EventDetail | undefined;
-  phrase(event: number): string | undefined;
-}
+/** The importance of an event within its step. */
+export const RANK = {
+  violation: 9,
+  fault: 8,
+  /** A change of role, a quorum, or another event for which the model has a phrase. */
+  decision: 7,
+  /** A message or a result for which the model has a phrase. */
+  meaning: 6,
+  result: 5,
+  call: 4,
+  arrival: 3,
+  send: 2,
+  mechanics: 1,
+  /** An event whose phrase is empty. */
+  silent: 0,
+} as const;
 
 export interface Clause {
   readonly event: number;
   readonly text: string;
-  /** A `verb` continues the node's name, a `label` follows it after a colon, and a `sentence` stands alone. */
-  readonly form: 'verb' | 'label' | 'sentence';
-  /** The priority within a step. A clause of rank 0 appears only if the node does nothing else. */
   readonly rank: number;
+  /** If false, the text starts with a verb, and continues the name of the node. */
+  readonly hasSubject: boolean;
+  /** Whether the event is the reason for what its node does next. */
+  readonly isCause: boolean;
 }
 
-const MECHANICS: ReadonlySet<EventKind> = new Set([
-  'timer-set',
-  'timer',
-  'timer-cancel',
-  'clock',
-  'vote',
-  'state',
-  'end',
-]);
+type Words = Pick<Clause, 'text' | 'rank' | 'hasSubject'>;
+
+/** The min rank of an event with a phrase, if that does not make it a decision. */
+const PHRASE_RANKS: { readonly [K in EventKind]?: number } = {
+  send: RANK.meaning,
+  deliver: RANK.arrival,
+  lose: RANK.send,
+  invoke: RANK.call,
+  return: RANK.meaning,
+};
+const CAUSES: ReadonlySet<EventKind> = new Set(['timer', 'quorum', 'return', 'restart', 'resume']);
 const MAX_TEXT_CHARS = 300;
 const MAX_FIELDS = 3;
-const MAX_ARGUMENT_CHARS = 48;
-const MAX_CALL_CHARS = 160;
 
-/** `events` are one event, or sends or deliveries of the same message. */
-export function clauseOf(source: CaptionSource, events: readonly number[]): Clause {
+/** `events` are one event, or sends, deliveries or losses of the same message. `mark` has all events of their node. */
+export function clauseOf(source: CaptionSource, events: readonly number[], mark: readonly number[]): Clause {
   const event = events[0]!;
   const kind = kindOf(source.columns, event);
-  if (kind === 'send' || kind === 'deliver') return messageClause(source, events);
-  const phrase = source.phrase(event);
-  if (phrase && kind !== 'violation')
-    return { event, text: phrase, form: startsWithVerb(phrase) ? 'verb' : 'label', rank: 4 };
-  const [form, text] = defaultClause(source, event);
-  const isRoleChange = kind === 'state' && (source.detail(event) as EventDetails['state'])?.role !== undefined;
-  return { event, text, form, rank: phrase === '' || (MECHANICS.has(kind) && !isRoleChange) ? 0 : 3 };
+  const words =
+    kind === 'send' && mark.some((timer) => isRetry(source.columns, timer, event))
+      ? verb('retries', RANK.meaning)
+      : wordsOf(source, events, kind);
+  const isCause = CAUSES.has(kind) && words.rank > RANK.mechanics;
+  return { event, text: words.text, rank: words.rank, hasSubject: words.hasSubject, isCause };
 }
 
-function messageClause(source: CaptionSource, events: readonly number[]): Clause {
+/** Prefers the model's phrase, then a label that starts with a verb, and then the default words. */
+function wordsOf(source: CaptionSource, events: readonly number[], kind: EventKind): Words {
   const event = events[0]!;
-  const name = messageName(source, event);
-  const peers = listText([...new Set(events.flatMap((each) => peerOf(source, each) ?? []))]);
-  if (source.columns.kind[event] === KIND.send)
-    return { event, text: `sends ${name}${peers && ` to ${peers}`}`, form: 'verb', rank: 2 };
-  const { ignored, duplicate, log } = (source.detail(event) ?? {}) as Partial<EventDetails['deliver']>;
-  const logged = typeof log?.['event'] === 'string' && log['event'] !== '' ? log['event'] : undefined;
-  const suffix = `${duplicate ? ' again' : ''}${logged === undefined ? '' : ` – ${truncateText(logged, MAX_TEXT_CHARS)}`}`;
-  const message = `${name}${peers && ` from ${peers}`}${suffix}`;
-  return ignored === undefined
-    ? { event, text: `receives ${message}`, form: 'verb', rank: 1 }
-    : { event, text: `ignores ${message} (${ignored})`, form: 'verb', rank: 3 };
+  const standard = defaultWords(source, events, kind);
+  if (kind === 'violation') return standard;
+  const isMessage = kind === 'send' || kind === 'deliver' || kind === 'lose';
+  const label = isMessage ? undefined : source.label(event);
+  const phrase = source.phrase(event) ?? (label && !startsWithVerb(label) ? undefined : label);
+  if (phrase === '') return standard.rank >= RANK.fault ? standard : { ...standard, rank: RANK.silent };
+  if (phrase !== undefined)
+    return {
+      // The default words may add a value to a label, such as the duration to “times out”.
+      text:
+        phrase === label && standard.text.startsWith(label)
+          ? standard.text
+          : phrase.replaceAll(PEERS, () => peersText(source, events)),
+      rank: Math.max(standard.rank, PHRASE_RANKS[kind] ?? RANK.decision),
+      hasSubject: !startsWithVerb(phrase),
+    };
+  if (label === undefined || standard.rank > RANK.mechanics) return standard;
+  return kind === 'disk' ? verb(standard.text, RANK.result) : verb(`records ${quoted(label)}`, RANK.result);
 }
 
-/** Returns the label of a message's arrow: the protocol's phrase, or else its type and a value of its body. */
-export function messageName(source: CaptionSource, event: number): string {
-  const { columns, header } = source;
-  const send = columns.kind[event] === KIND.send ? event : columns.partner[event]!;
-  const phrase = source.phrase(send < 0 ? event : send);
-  const type = labelOf(columns, event);
-  if (phrase) return quoted(phrase.startsWith(`${type}(`) ? (namedCall(source, send) ?? phrase) : phrase);
-  if (type === '') return 'a message';
-  // The bodies of imported traces are metadata of the recording.
-  const hasPayload = send >= 0 && (header.model !== undefined || header.facts === true);
-  const { body, to } = ((hasPayload && source.detail(send)) || {}) as Partial<EventDetails['send']>;
-  const tags = Object.entries(header.show?.tags ?? {}).filter(([field]) => Object.hasOwn(body ?? {}, field));
-  const value = bodyValue(
-    body,
-    (field, each) =>
-      tags.some(([tag]) => tag === field) ||
-      each === to ||
-      each === source.nodeName(send) ||
-      (tags.length > 0 && typeof each === 'number'),
-  );
-  const tagTexts = tags.map(([field, tag]) =>
-    typeof tag === 'string'
-      ? ` · ${tag} ${proseValue(body![field])}`
-      : ` · ${tag.word} ${proseValue(body![field], 'atUs')}`,
-  );
-  return quoted(`${type}${value && ` ${value}`}${tagTexts.join('')}`);
+function verb(text: string, rank: number): Words {
+  return { text, rank, hasSubject: false };
 }
 
-/**
- * Names the arguments of a user's method, if it has several: `vote(term: 4, granted: true)`. The label of its arrow has
- * room only for the values. `#` is the id of the request.
- */
-function namedCall(source: CaptionSource, send: number): string | undefined {
-  if (send < 0 || source.header.show?.labelsOperations !== true) return undefined;
-  const { type, body = {} } = (source.detail(send) ?? {}) as Partial<EventDetails['send']>;
-  const args = Object.entries(body).filter(([name]) => name !== '#');
-  const texts = args.map(([name, value]) => `${name}: ${plainText(value, MAX_ARGUMENT_CHARS)}`);
-  return args.length < 2 ? undefined : `${type}(${truncateText(texts.join(', '), MAX_CALL_CHARS)})`;
+function sentence(text: string, rank: number): Words {
+  return { text, rank, hasSubject: true };
 }
 
-/** Returns the node at the other end of a message, if it is known. */
-export function peerOf(source: CaptionSource, event: number): string | undefined {
-  const { to, from } = (source.detail(event) ?? {}) as { readonly to?: string; readonly from?: string };
-  const partner = source.columns.partner[event]!;
-  const named = source.columns.kind[event] === KIND.send ? to : from;
-  return named || (partner >= 0 ? source.nodeName(partner) : undefined);
-}
-
-/** Describes an event that is no message and has no phrase. */
-function defaultClause(source: CaptionSource, event: number): readonly [Clause['form'], string] {
+function defaultWords(source: CaptionSource, events: readonly number[], kind: EventKind): Words {
   const { columns } = source;
-  const kind = kindOf(columns, event);
+  const event = events[0]!;
   const label = labelOf(columns, event);
-  const node = source.nodeName(event);
+  const node = nodeText(source.nodeName(event));
   const detail = <K extends EventKind>(_kind: K): EventDetails[K] | undefined =>
     source.detail(event) as EventDetails[K] | undefined;
   switch (kind) {
     case 'send':
+      return verb(sendText(source, events), RANK.send);
     case 'deliver':
+      return verb(deliveryText(source, events), detail(kind)?.ignored === undefined ? RANK.arrival : RANK.result);
     case 'lose':
-      return ['label', label];
+      return sentence(lossText(source, events), detail(kind)?.reason === 'in-flight' ? RANK.send : RANK.fault);
     case 'timer-set': {
       const due = detail(kind)?.due;
-      const duration = due === undefined ? '' : ` for ${formatTime(due - columns.t[event]!)}`;
-      return ['verb', `starts its “${label}” timer${duration}`];
+      const duration = due === undefined ? '' : ` for ${formatDuration(due - columns.t[event]!)}`;
+      return verb(`starts its “${label}” timer${duration}`, RANK.mechanics);
     }
-    case 'timer':
-      return /time.?out/i.test(label) ? ['verb', 'times out'] : ['sentence', `the “${label}” timer of ${node} expires`];
+    case 'timer': {
+      if (!isTimeoutName(label)) return sentence(`the “${label}” timer of ${node} fires`, RANK.mechanics);
+      const set = columns.partner[event]!;
+      const waitedUs = set < 0 || source.header.timed === false ? 0 : columns.t[event]! - columns.t[set]!;
+      return verb(`times out${waitedUs > 0 ? ` after ${formatDuration(waitedUs)}` : ''}`, RANK.result);
+    }
     case 'timer-cancel':
-      return ['verb', `cancels its “${label}” timer`];
+      return verb(`cancels its “${label}” timer`, RANK.mechanics);
     case 'crash': {
       const { by, facts } = detail(kind) ?? {};
-      return ['verb', by === undefined ? (facts?.powerCut ? 'loses power' : 'crashes') : `is switched off by ${by}`];
+      if (by !== undefined) return verb(`is switched off by ${nodeText(by)}`, RANK.fault);
+      return verb(facts?.powerCut ? 'loses power' : 'crashes', RANK.fault);
     }
     case 'restart': {
       const by = detail(kind)?.by;
-      return ['verb', by === undefined ? 'restarts' : `is switched on by ${by}`];
+      return verb(by === undefined ? 'restarts' : `is switched on by ${nodeText(by)}`, RANK.fault);
     }
     case 'pause':
-      return ['verb', 'is paused'];
+      return verb('is paused', RANK.fault);
     case 'resume':
-      return ['verb', 'resumes'];
+      return verb('resumes', RANK.fault);
     case 'partition':
-      return ['sentence', partitionCaption(detail(kind))];
+      return sentence(partitionCaption(detail(kind)), RANK.fault);
     case 'heal':
-      return ['sentence', 'the network partition heals'];
+      return sentence('the network partition heals', RANK.fault);
     case 'clock': {
       const { clock, reading } = detail(kind) ?? {};
       const isTime = clock === 'wall' || clock === 'monotonic';
-      const value = reading === undefined ? '' : `: ${proseValue(reading, isTime ? 'atUs' : '')}`;
-      return ['verb', `reads its ${label} clock${value}`];
+      const value = reading === undefined ? '' : `${proseValue(reading, isTime ? 'atUs' : '')} on `;
+      return verb(`reads ${value}its ${label} clock`, RANK.mechanics);
     }
     case 'clock-set':
-      return ['sentence', `the clock of ${node} ${clockChange(detail(kind))}`];
+      return sentence(`the clock of ${node} ${clockChange(detail(kind))}`, RANK.fault);
     case 'disk': {
       const operation = detail(kind);
-      if (operation?.op === 'lose') return ['verb', `loses the unsynced writes of ${operation.file}`];
-      return operation === undefined ? ['label', label] : ['verb', diskText({ ...operation, durable: true })];
+      if (operation === undefined) return verb('uses its disk', RANK.mechanics);
+      if (operation.op !== 'lose') return verb(diskText({ ...operation, durable: true }), RANK.mechanics);
+      return verb(
+        `loses the unsynced writes of ${operation.file === ALL_FILES ? 'its disk' : operation.file}`,
+        RANK.decision,
+      );
     }
     case 'state':
-      return ['verb', stateChange(detail(kind), columns.t[event] === 0 && columns.cause[event]! < 0)];
+      return stateWords(detail(kind), columns.t[event] === 0 && columns.cause[event]! < 0);
     case 'vote': {
       const vote = detail(kind);
-      if (vote === undefined) return ['verb', 'counts a vote'];
-      return ['sentence', `${vote.voter} ${vote.granted ? 'votes for' : 'refuses to vote for'} ${vote.for}`];
+      if (vote === undefined) return verb('counts a vote', RANK.mechanics);
+      const choice = vote.granted ? 'votes for' : 'refuses to vote for';
+      return sentence(`${nodeText(vote.voter)} ${choice} ${nodeText(vote.for)}`, RANK.mechanics);
     }
     case 'quorum': {
       const count = detail(kind);
-      if (count === undefined) return ['verb', 'counts the votes'];
+      if (count === undefined) return verb('counts the votes', RANK.result);
       const { have, of, need, reached } = count;
-      return ['verb', reached ? `has a quorum (${have} of ${of})` : `has ${have} of ${of} votes (needs ${need})`];
+      return reached
+        ? verb(`has a quorum of ${have} of ${of}`, RANK.decision)
+        : verb(`has ${have} of the ${need} votes that it needs`, RANK.result);
     }
     case 'invoke':
-      return ['verb', `calls ${callCaption(label, detail(kind))}`];
+      return verb(`calls ${callCaption(label, detail(kind))}`, RANK.call);
     case 'return':
-      return ['verb', returnCaption(label, detail(kind))];
-    case 'decide':
-      return ['verb', detail(kind) === undefined ? 'decides' : `decides ${quoted(proseValue(detail(kind)!.value))}`];
-    case 'violation':
-      return ['sentence', truncateText(detail(kind)?.detail || `${label} is violated`, MAX_TEXT_CHARS)];
+      return verb(returnCaption(label, detail(kind)), RANK.result);
+    case 'decide': {
+      const decision = detail(kind);
+      return verb(decision === undefined ? 'decides' : `decides ${quoted(proseValue(decision.value))}`, RANK.decision);
+    }
+    case 'violation': {
+      const text = truncateText(detail(kind)?.detail || `${label} is violated`, MAX_TEXT_CHARS);
+      return sentence(text.replace(/\.$/, ''), RANK.violation);
+    }
     case 'note': {
       const note = detail(kind);
       const text = truncateText(note === undefined ? label : noteText(note), MAX_TEXT_CHARS);
-      return [note?.facts?.slow === undefined ? 'label' : 'verb', text];
+      if (note?.facts?.slow !== undefined) return verb(text, RANK.fault);
+      return verb(note?.log === undefined && startsWithVerb(text) ? text : `logs “${text}”`, RANK.result);
     }
     case 'begin':
-      return ['verb', `begins ${quoted(label)}`];
+      return verb(`begins ${quoted(label)}`, RANK.call);
     case 'end': {
       const { status, detail: error } = detail(kind) ?? {};
       const begin = columns.partner[event]!;
       const work = begin < 0 ? 'its work' : quoted(labelOf(columns, begin));
-      return ['verb', status === 'fail' ? `fails in ${work}${error ? `: ${error}` : ''}` : `ends ${work}`];
+      if (status !== 'fail') return verb(`ends ${work}`, RANK.mechanics);
+      return verb(`fails in ${work}${error ? ` (${error})` : ''}`, RANK.result);
     }
   }
 }
 
 export function partitionCaption(cut: EventDetails['partition'] | undefined): string {
   if (cut === undefined) return 'the network is partitioned';
-  if (!('groups' in cut))
-    return `a one-way partition blocks messages from ${listText(cut.from)} to ${listText(cut.to)}`;
+  const names = (group: readonly string[]): string => listText(group.map(nodeText));
+  if (!('groups' in cut)) return `a one-way partition blocks messages from ${names(cut.from)} to ${names(cut.to)}`;
   const [first = [], ...others] = cut.groups;
-  return `a network partition separates ${listText(first)} from ${others.map(listText).join(', and from ') || 'the others'}`;
+  return `a network partition separates ${names(first)} from ${others.map(names).join(', and from ') || 'the others'}`;
 }
 
 function clockChange(change: EventDetails['clock-set'] | undefined): string {
   if (change === undefined) return 'is changed';
-  if (change.to === undefined) return driftText(change.drift ?? 0).replace(/^clock /, '');
+  if (change.to === undefined) return change.drift ? driftText(change.drift).replace(/^clock /, '') : 'stops drifting';
   const jumpUs = change.to - (change.from ?? 0);
-  return `jumps ${jumpUs < 0 ? 'back' : 'forward'} by ${formatTime(Math.abs(jumpUs))}`;
+  return `jumps ${jumpUs < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(jumpUs))}`;
 }
 
-function stateChange(change: EventDetails['state'] | undefined, isInitial: boolean): string {
-  if (change?.role) return `${isInitial ? 'starts as' : 'becomes'} ${change.role}`;
+function stateWords(change: EventDetails['state'] | undefined, isInitial: boolean): Words {
+  if (change?.role) return verb(`${isInitial ? 'starts as' : 'becomes'} ${change.role}`, RANK.decision);
   const fields = Object.entries(change?.set ?? {}).slice(0, MAX_FIELDS);
-  if (fields.length === 0) return 'updates its state';
-  return listText(
-    fields.map(([field, value]) =>
-      typeof value === 'object' && value !== null
-        ? `updates “${fieldLabel(field)}”`
-        : `sets “${fieldLabel(field)}” to ${proseValue(value, field)}`,
-    ),
-  );
+  const settings = fields.map(([field, value]) => `“${fieldLabel(field)}” to ${proseValue(value, field)}`);
+  return verb(fields.length === 0 ? 'updates its state' : `sets ${listText(settings)}`, RANK.mechanics);
 }
 
 /** `charge(10)`, `write(x, 3)` */

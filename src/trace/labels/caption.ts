@@ -1,24 +1,30 @@
 /**
- * Captions: sentences about an event or a step, in the words of the diagram's labels. The side area, notes, exports and
- * the command line all use them. Transcripts and the event list, which list every field, use sentence.ts instead.
+ * Captions: one sentence about the main event of a step, and a second one for an independent actor. The view, notes,
+ * exports and the command line all use them. Transcripts, which list every field, use sentence.ts instead.
  */
 import { addTo } from '../../base/collections';
 import { isolateRtl } from '../../base/bidi';
-import { KIND, kindOf, nodeOf } from '../trace';
-import type { EventDetails, Trace } from '../trace';
-import { clauseOf, messageName, peerOf } from './caption-clauses';
-import type { CaptionSource, Clause } from './caption-clauses';
-import { phraseTextOf } from './phrases';
+import { decisiveOf } from '../lesson';
+import { KIND, nodeOf } from '../trace';
+import type { Trace } from '../trace';
+import { RANK, clauseOf } from './caption-clauses';
+import type { Clause } from './caption-clauses';
+import { messageKey } from './caption-messages';
+import type { CaptionSource } from './caption-source';
+import { captionPhraseOf, phraseTextOf } from './phrases';
 import { oneLine } from './text';
 import { displayedDetail } from './violation';
-import { listText, pluralVerb } from './wording';
+import { asSentence, listText, nodeText, pluralVerb } from './wording';
 
+export { messageCaption } from './caption-messages';
 export type { CaptionSource };
 
-const MAX_CLAUSES = 3;
-const MAX_SENTENCES = 3;
-/** Max number of events of one step that are described. */
+/** Max number of events of one step that are considered. */
 const MAX_EVENTS = 200;
+/** A second clause is omitted if the sentence would have more words. */
+const MAX_SENTENCE_WORDS = 14;
+/** A second sentence is omitted if the caption would have more words. */
+const MAX_CAPTION_WORDS = 22;
 
 export function captionSourceOf(trace: Trace): CaptionSource {
   return {
@@ -26,136 +32,107 @@ export function captionSourceOf(trace: Trace): CaptionSource {
     header: trace.header,
     nodeName: (event) => nodeOf(trace, event),
     detail: (event) => displayedDetail(trace, event),
-    phrase: (event) => phraseTextOf(trace, event),
+    label: (event) => phraseTextOf(trace, event),
+    phrase: (event) => captionPhraseOf(trace, event),
+    decisive: () => decisiveOf(trace),
   };
 }
 
-/** Returns the caption of one event of a loaded trace: `shop receives “Charge 10, order 1” from alice`. */
+/** Returns the caption of one event as part of a sentence: `the shop charges alice 10`. */
 export function eventCaption(trace: Trace, event: number): string {
-  return stepCaption(captionSourceOf(trace), [event]);
+  return mainClause(captionSourceOf(trace), [event]);
 }
 
-/** Returns the caption of the events of one step, without a final full stop. */
+/** Describes the main event among `events` as part of a sentence, without a capital letter or a full stop. */
+export function mainClause(source: CaptionSource, events: readonly number[]): string {
+  return displayed(statementsOf(source, events)[0]?.text ?? '');
+}
+
+/** Returns the caption of a step: one or two complete sentences. */
 export function stepCaption(source: CaptionSource, events: readonly number[]): string {
-  const { kind, node } = source.columns;
-  const byLane = new Map<number, number[]>();
-  const losses: number[] = [];
-  // Violations come first, so that a truncated caption still has them.
-  const violations: number[][] = [];
-  for (const event of events.slice(0, MAX_EVENTS)) {
-    if (kind[event] === KIND.lose) losses.push(event);
-    else if (kind[event] === KIND.violation) violations.push([event]);
-    else addTo(byLane, node[event]!, event);
-  }
-  const sentences = [...laneSentences(source, [...violations, ...byLane.values()]), ...lossSentences(source, losses)];
-  const omitted = sentences.length > MAX_SENTENCES ? '; …' : '';
-  return isolateRtl(oneLine(sentences.slice(0, MAX_SENTENCES).join('; ') + omitted).replace(/\.$/, ''));
+  const [main, ...others] = statementsOf(source, events);
+  if (main === undefined) return '';
+  if (main.rank === RANK.violation) return displayed(violationCaption(source, events, main, others));
+  const other = others[0];
+  const hasSecond =
+    other !== undefined && other.rank >= Math.min(main.rank, RANK.call) && countWords(main, other) <= MAX_CAPTION_WORDS;
+  const told = hasSecond ? [main, other].sort((a, b) => a.event - b.event) : [main];
+  return displayed(told.map(({ text }) => asSentence(text)).join(' '));
 }
 
-/** Returns one sentence for each mark. Nodes that do the same share a sentence. */
-function laneSentences(source: CaptionSource, marks: readonly (readonly number[])[]): string[] {
-  const groups = new Map<string, { readonly names: string[]; readonly clauses: readonly Clause[] }>();
-  for (const events of marks) {
-    const clauses = clausesOf(source, events);
-    const name = source.nodeName(events[0]!);
-    const isShared = clauses.every(({ form }) => form === 'verb');
-    const key = JSON.stringify([isShared ? '' : name, clauses.map(({ text }) => text)]);
-    groups.set(key, { names: [...(groups.get(key)?.names ?? []), name], clauses });
-  }
-  return [...groups.values()].map(({ names, clauses }) => sentenceOf(names, clauses));
-}
-
-function sentenceOf(names: readonly string[], clauses: readonly Clause[]): string {
-  let sentence = '';
-  for (let from = 0, to = 1; from < clauses.length; from = to++) {
-    const { form, text } = clauses[from]!;
-    while (form === 'verb' && clauses[to]?.form === 'verb') to++;
-    const verbs = clauses.slice(from, to).map((each) => (names.length > 1 ? pluralVerb(each.text) : each.text));
-    if (form === 'label')
-      sentence += `${from === 0 ? names[0] : ''}${clauses[from - 1]?.form === form ? ',' : ':'} ${text}`;
-    else sentence += `${from === 0 ? '' : '; '}${form === 'verb' ? `${listText(names)} ${clauseList(verbs)}` : text}`;
-  }
-  return sentence;
-}
-
-/** Joins clauses. A comma precedes the last one if there are several, or the first has a conjunction itself. */
-function clauseList(clauses: readonly string[]): string {
-  if (clauses.length === 1) return clauses[0]!;
-  const comma = clauses.length > 2 || clauses[0]!.includes(' and ') ? ',' : '';
-  return `${clauses.slice(0, -1).join(', ')}${comma} and ${clauses.at(-1)}`;
-}
-
-/** Returns the clauses of one node's events, in order. The messages of a broadcast share a clause. */
-function clausesOf(source: CaptionSource, events: readonly number[]): readonly Clause[] {
-  const { columns } = source;
-  const groups = new Map<string, number[]>();
-  for (const event of events) addTo(groups, messageKey(source, event) ?? String(event), event);
-  const all = [...groups.values()].map((group) => clauseOf(source, group));
-  const distinct = all.filter(({ text }, k) => all.findIndex((other) => other.text === text) === k);
-  const major = distinct.filter(({ rank }) => rank > 0);
-  // A timer without a phrase says less than any other event of its handler.
-  const minor = distinct.filter(({ event }) => kindOf(columns, event) !== 'timer');
-  const candidates = major.length > 0 ? major : (minor.length > 0 ? minor : distinct).slice(0, 1);
-  const kept = new Set(candidates.toSorted((a, b) => b.rank - a.rank).slice(0, MAX_CLAUSES));
-  return candidates.filter((clause) => kept.has(clause));
-}
-
-/** Returns a key that is equal for the sends, deliveries or losses that one clause can describe. */
-function messageKey(source: CaptionSource, event: number): string | undefined {
-  const kind = kindOf(source.columns, event);
-  if (kind !== 'send' && kind !== 'deliver' && kind !== 'lose') return undefined;
-  const { ignored, reason, duplicate } = (source.detail(event) ?? {}) as { readonly [field: string]: unknown };
-  return JSON.stringify([kind, messageName(source, event), ignored, reason, duplicate]);
-}
-
-function lossSentences(source: CaptionSource, losses: readonly number[]): string[] {
-  const groups = new Map<string, number[]>();
-  for (const event of losses) addTo(groups, `${endsOf(source, event).from} ${messageKey(source, event)}`, event);
-  return [...groups.values()].map((group) => {
-    const event = group[0]!;
-    const receivers = [...new Set(group.flatMap((each) => endsOf(source, each).to ?? []))];
-    const message = routeText(messageName(source, event), endsOf(source, event).from, receivers);
-    return `${message} ${lossText(source.detail(event) as EventDetails['lose'] | undefined, receivers)}`;
-  });
-}
-
-function lossText(detail: EventDetails['lose'] | undefined, receivers: readonly string[]): string {
-  switch (detail?.reason) {
-    case undefined:
-    case 'dropped':
-      return 'is lost';
-    case 'partition':
-      return 'is lost in the network partition';
-    case 'receiver-down':
-      return `is lost because ${receivers.length > 1 ? 'they are' : `${receivers[0]} is`} down`;
-    case 'sender-down':
-      return 'is lost because its sender crashed';
-    case 'queue-full':
-      return 'is dropped because the queue is full';
-    case 'in-flight':
-      return 'is still in flight at the end';
-    case 'not-sent':
-      return `cannot be sent${detail.detail === undefined ? '' : `: ${detail.detail}`}`;
-  }
-}
-
-/** Names the message of a send, a delivery or a loss: `“Reply charged” from shop to alice`. */
-export function messageCaption(source: CaptionSource, event: number): string {
-  const { from, to } = endsOf(source, event);
-  return routeText(messageName(source, event), from, to === undefined ? [] : [to]);
-}
-
-function routeText(name: string, from: string | undefined, to: readonly string[]): string {
-  return `${name}${from === undefined ? '' : ` from ${from}`}${to.length === 0 ? '' : ` to ${listText(to)}`}`;
-}
-
-function endsOf(
+/** States the decision that causes a violation, if there is room. Otherwise, prefers the scenario's own sentence. */
+function violationCaption(
   source: CaptionSource,
-  event: number,
-): { readonly from: string | undefined; readonly to: string | undefined } {
-  const [own, peer] = [source.nodeName(event), peerOf(source, event)];
-  const detail = source.detail(event) as Partial<EventDetails['lose']> | undefined;
-  // A message that never left is lost on the lane of its sender.
-  if (detail?.reason === 'not-sent') return { from: own, to: detail.to };
-  return source.columns.kind[event] === KIND.send ? { from: own, to: peer } : { from: peer, to: own };
+  events: readonly number[],
+  violation: Clause,
+  others: readonly Clause[],
+): string {
+  const short = { ...violation, text: source.phrase(violation.event) || violation.text };
+  const cause = others.find(({ rank, isCause }) => rank === RANK.fault || (rank === RANK.decision && !isCause));
+  const fits = cause !== undefined && countWords(cause, short) <= MAX_CAPTION_WORDS && !short.text.includes('; ');
+  if (fits && cause.text !== short.text) return `${asSentence(cause.text)} ${asSentence(short.text)}`;
+  const decisive = source.decisive?.();
+  const text = decisive?.isFailure === true && events.includes(decisive.event) ? decisive.verdict : short.text;
+  return text.split('; ').map(asSentence).join(' ');
+}
+
+function displayed(text: string): string {
+  return isolateRtl(oneLine(text));
+}
+
+function countWords(...clauses: readonly Clause[]): number {
+  return clauses.reduce((sum, { text }) => sum + text.split(' ').length, 0);
+}
+
+/** Returns what each actor does, with its subject, the most important first. Nodes that do the same share a clause. */
+function statementsOf(source: CaptionSource, events: readonly number[]): Clause[] {
+  const { kind, node } = source.columns;
+  const marks = new Map<number | string, number[]>();
+  for (const event of events.slice(0, MAX_EVENTS)) {
+    if (kind[event] === KIND.lose) addTo(marks, messageKey(source, event)!, event);
+    else addTo(marks, kind[event] === KIND.violation ? `#${event}` : node[event]!, event);
+  }
+  const shared = new Map<string, Clause[]>();
+  for (const mark of marks.values()) {
+    const clause = markClause(source, mark);
+    addTo(shared, clause.text, clause);
+  }
+  return [...shared.values()].map((clauses) => withSubject(source, clauses)).sort((a, b) => b.rank - a.rank);
+}
+
+function withSubject(source: CaptionSource, clauses: readonly Clause[]): Clause {
+  const clause = clauses[0]!;
+  if (clause.hasSubject) return clause;
+  const { node } = source.columns;
+  const names = clauses
+    .toSorted((a, b) => node[a.event]! - node[b.event]!)
+    .map(({ event }) => nodeText(source.nodeName(event)));
+  return { ...clause, text: `${listText(names)} ${names.length > 1 ? pluralVerb(clause.text) : clause.text}` };
+}
+
+/** Returns the main clause of one node's events. A second clause joins it if the sentence stays short. */
+function markClause(source: CaptionSource, events: readonly number[]): Clause {
+  const groups = new Map<number | string, number[]>();
+  for (const event of events) addTo(groups, messageKey(source, event) ?? event, event);
+  const clauses = [...groups.values()].map((group) => clauseOf(source, group, events)).sort((a, b) => b.rank - a.rank);
+  const main = clauses[0]!;
+  const other = clauses.find((clause) => canJoin(main, clause));
+  if (other === undefined) return main;
+  const [first, second] = [main, other].sort((a, b) => a.event - b.event) as [Clause, Clause];
+  const verb = `${first.text.split(' ', 1)[0]} `;
+  const { kind } = source.columns;
+  const rest =
+    kind[first.event] === kind[second.event] && second.text.startsWith(verb)
+      ? second.text.slice(verb.length)
+      : second.text;
+  return { ...main, text: `${first.text}${first.text.includes(',') ? ',' : ''} and ${rest}` };
+}
+
+/** A cause, such as a timeout, joins its effect. Any other clause joins if it is as important, or has a phrase. */
+function canJoin(main: Clause, other: Clause): boolean {
+  if (other.text === main.text || main.hasSubject || other.hasSubject) return false;
+  const [first, second] = main.event < other.event ? [main, other] : [other, main];
+  if (first.text.includes(' and ') || second.text.includes(' and ') || first.text.includes(' because ')) return false;
+  const isRelated = first.isCause ? second.rank >= RANK.send : other.rank >= Math.min(main.rank, RANK.meaning);
+  return isRelated && countWords(main, other) + 2 <= MAX_SENTENCE_WORDS;
 }

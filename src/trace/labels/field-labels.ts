@@ -1,5 +1,5 @@
 /** Formats state fields for display: `votedFor` as “voted for”, and `expiresUs: 10000000` as “expires 10 s”. */
-import { formatTime } from '../../base/time';
+import { formatMoment } from '../../base/time';
 import type { Plain, PlainObject } from '../trace';
 import { plainText, truncatedLine } from './text';
 
@@ -16,7 +16,7 @@ export function fieldLabel(name: string): string {
 
 /** Formats a number as a time if the field name ends in `Us`. Returns undefined for any other value. */
 export function timeOf(name: string, value: Plain): string | undefined {
-  return IN_US.test(name) && typeof value === 'number' ? formatTime(value) : undefined;
+  return IN_US.test(name) && typeof value === 'number' ? formatMoment(value) : undefined;
 }
 
 /** Ten years before the run starts, which is earlier than any skewed clock. */

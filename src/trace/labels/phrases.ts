@@ -5,13 +5,16 @@
 import { KIND } from '../../kernel/event';
 import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
-import type { Phrase, Show } from '../../kernel/api/show';
+import type { Phrase } from '../../kernel/api/show';
+import { addTo } from '../../base/collections';
 import { grouped } from '../../base/count';
 import { deepEqual, isRecord } from '../../base/plain';
 import { statesOf } from '../state/state-index';
-import { formatTime } from '../../base/time';
+import { formatMoment, formatTime } from '../../base/time';
 import { truncateText, oneLine, plainText } from './text';
+import { labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
+import { listText, nodeText } from './wording';
 
 export interface PhraseMatch {
   readonly phrase: Phrase;
@@ -23,25 +26,34 @@ export interface PhraseMatch {
 const VALUE_CHARS = 48;
 const MAX_CHARS = 160;
 
-const PLACEHOLDER = /\{([^{}:]+)(?::(time|count|delta))?\}/g;
+const PLACEHOLDER = /\{([^{}:]+)(?::(time|count|delta|list))?\}/g;
 
 /** Returns the first phrase that matches event `i`. The phrase of a send also applies to its delivery or loss. */
-export function matchPhrase(trace: Trace, i: number): PhraseMatch | undefined {
-  const phrases = phrasesOf(trace.header.show);
+export function matchPhrase(trace: Trace, i: number, timeText = formatMoment): PhraseMatch | undefined {
+  const phrases = phrasesOf(trace.header.show?.says);
   if (phrases === undefined) return undefined;
   let event = i;
   if (trace.kind[i] === KIND.deliver || trace.kind[i] === KIND.lose) {
     const send = trace.partner[i]!;
     if (phrases.has(KIND.send) && send >= 0 && trace.kind[send] === KIND.send) event = send;
   }
-  const ownMatch = event === i ? undefined : firstMatch(trace, i, phrases.get(trace.kind[i]!));
-  return ownMatch ?? firstMatch(trace, event, phrases.get(trace.kind[event]!));
+  const ownMatch = event === i ? undefined : firstMatch(trace, i, phrases.get(trace.kind[i]!), timeText);
+  return ownMatch ?? firstMatch(trace, event, phrases.get(trace.kind[event]!), timeText);
 }
 
-/** Returns the protocol's phrase for event `i`, or undefined if it has none. */
-export function phraseTextOf(trace: Trace, i: number): string | undefined {
+/** Returns the protocol's phrase for event `i`, or undefined if it has none. A transcript needs exact times. */
+export function phraseTextOf(trace: Trace, i: number, timeText = formatMoment): string | undefined {
   // The default label would list the initial values, although the node recovers its data in the same instant.
-  return isReset(trace, i) ? '' : matchPhrase(trace, i)?.words;
+  return isReset(trace, i) ? '' : matchPhrase(trace, i, timeText)?.words;
+}
+
+/** The placeholder that a caption keeps until it is known which messages share the sentence. */
+export const PEERS = '{$peers}';
+
+/** Returns the words that `show.captions` has for event `i`, or undefined if it has none. */
+export function captionPhraseOf(trace: Trace, i: number): string | undefined {
+  const phrases = phrasesOf(trace.header.show?.captions)?.get(trace.kind[i]!);
+  return firstMatch(trace, i, phrases, formatMoment)?.words;
 }
 
 /** Whether event `i` sets the initial state of a node, which includes the changes of its start handler. */
@@ -57,20 +69,16 @@ function isReset(trace: Trace, i: number): boolean {
 }
 
 // Phrases indexed by event kind, so that most events need only one lookup.
-const compiled = new WeakMap<Show, ReadonlyMap<number, readonly Phrase[]>>();
+const compiled = new WeakMap<readonly Phrase[], Map<number, Phrase[]>>();
 
-function phrasesOf(show: Show | undefined): ReadonlyMap<number, readonly Phrase[]> | undefined {
-  if (show?.says === undefined) return undefined;
-  let cached = compiled.get(show);
-  if (cached === undefined) {
-    const byKind = new Map<number, Phrase[]>();
-    for (const phrase of show.says) {
-      const kind = kindOf(phrase);
-      if (kind !== undefined) byKind.set(kind, [...(byKind.get(kind) ?? []), phrase]);
-    }
-    compiled.set(show, (cached = byKind));
+function phrasesOf(phrases: readonly Phrase[] | undefined): ReadonlyMap<number, readonly Phrase[]> | undefined {
+  if (phrases === undefined) return undefined;
+  let byKind = compiled.get(phrases);
+  if (byKind === undefined) {
+    compiled.set(phrases, (byKind = new Map()));
+    for (const phrase of phrases) addTo(byKind, kindOf(phrase) ?? -1, phrase);
   }
-  return cached.size === 0 ? undefined : cached;
+  return byKind;
 }
 
 function kindOf({ field, becomes, timer, sends, decides, event }: Phrase): number | undefined {
@@ -81,7 +89,12 @@ function kindOf({ field, becomes, timer, sends, decides, event }: Phrase): numbe
   return event === undefined ? undefined : KIND[event];
 }
 
-function firstMatch(trace: Trace, i: number, phrases: readonly Phrase[] | undefined): PhraseMatch | undefined {
+function firstMatch(
+  trace: Trace,
+  i: number,
+  phrases: readonly Phrase[] | undefined,
+  timeText: (us: number) => string,
+): PhraseMatch | undefined {
   if (phrases === undefined) return undefined;
   // Initial values and a reset are not changes. A phrase for the role still decides whether the story shows them.
   const isChange = !isInitialState(trace, i) && !isReset(trace, i);
@@ -89,14 +102,15 @@ function firstMatch(trace: Trace, i: number, phrases: readonly Phrase[] | undefi
   for (const phrase of phrases) {
     if (phrase.role !== undefined && phrase.role !== trace.header.nodes[node]!.role) continue;
     if ((!isChange && phrase.field !== undefined) || !appliesTo(phrase, trace, i)) continue;
-    const value = valuesAt(phrase, trace, i);
+    const own = valuesAt(phrase, trace, i);
+    const value: Values = (name) => (CONTEXT_NAMES.has(name) ? contextValue(trace, i, name) : own(name));
     if (
       phrase.where !== undefined &&
       !Object.entries(phrase.where).every(([path, expected]) => deepEqual(valueAtPath(path, value) ?? null, expected))
     )
       continue;
     if (phrase.say === undefined || !isChange) return { phrase };
-    const words = fillTemplate(phrase.say, value);
+    const words = fillTemplate(phrase.say, value, timeText);
     if (words !== undefined) return { phrase, words };
   }
   return undefined;
@@ -153,6 +167,42 @@ function valuesAt(phrase: Phrase, trace: Trace, i: number): Values {
   };
 }
 
+const CONTEXT_NAMES: ReadonlySet<string> = new Set(['$receivers', '$sender', '$type', '$message', '$repeated']);
+/** Max length of the chain of causes from an event to the message that its node handles. */
+const MAX_CAUSES = 8;
+/** Max distance in events between a message and its repetition. */
+const MAX_REPEAT_DISTANCE = 500;
+
+/** Returns the value of a placeholder for the context of an event. */
+function contextValue(trace: Trace, i: number, name: string): Plain | undefined {
+  if (name === '$receivers' || (name === '$sender' && trace.kind[i] === KIND.deliver)) return PEERS;
+  const send = handledSend(trace, i);
+  if (send < 0) return undefined;
+  if (name === '$sender') return nodeText(nodeOf(trace, send));
+  if (name === '$type') return labelOf(trace, send);
+  if (name === '$repeated') return isRepeated(trace, send);
+  return (trace.detail(send) as EventDetails['send']).body;
+}
+
+/** Whether the receiver of a message has recently received another one of the same type and with the same body. */
+function isRepeated(trace: Trace, send: number): boolean {
+  const { kind, label, node, partner } = trace;
+  const bodyOf = (event: number): Plain => (trace.detail(event) as EventDetails['send']).body;
+  const delivery = partner[send]!;
+  for (let i = delivery - 1; i >= Math.max(0, delivery - MAX_REPEAT_DISTANCE); i--) {
+    if (kind[i] !== KIND.deliver || node[i] !== node[delivery] || label[i] !== label[delivery]) continue;
+    if (node[partner[i]!] === node[send] && deepEqual(bodyOf(partner[i]!), bodyOf(send))) return true;
+  }
+  return false;
+}
+
+/** Returns the send of the message that led to event `i` on its node, also through a timer, or -1. */
+function handledSend({ kind, cause, node, partner }: Trace, i: number): number {
+  for (let at = i, steps = 0; node[at] === node[i] && steps < MAX_CAUSES; at = cause[at]!, steps++)
+    if (kind[at] === KIND.deliver || kind[at] === KIND.lose) return partner[at]!;
+  return -1;
+}
+
 /** Returns the items of a list, or the keys of a record, that `other` lacks; undefined if there are none. */
 function itemsOnlyIn(collection: Plain | undefined, other: Plain | undefined): readonly Plain[] | undefined {
   const known = new Set(itemsOf(other).map((item) => JSON.stringify(item)));
@@ -186,13 +236,19 @@ function memberOf(value: PlainObject | readonly Plain[], part: string): Plain | 
 }
 
 /** Fills in a template. Returns undefined if a placeholder has no value. */
-export function fillTemplate(template: string, values: Values): string | undefined {
+export function fillTemplate(
+  template: string,
+  values: Values,
+  timeText: (us: number) => string = formatTime,
+): string | undefined {
   let isComplete = true;
   const text = template.replace(PLACEHOLDER, (_, path: string, format: string | undefined) => {
     const value = format === 'delta' ? asDelta(valueAtPath(path, values)) : valueAtPath(path, values);
     if (value === undefined || value === null || value === '') isComplete = false;
-    if (format === 'time' && typeof value === 'number') return formatTime(value);
+    if (format === 'time' && typeof value === 'number') return timeText(value);
     if (format === 'count' && Number.isInteger(value)) return grouped(value as number);
+    if (format === 'list' && itemsOf(value).length === 0) isComplete = false;
+    if (format === 'list') return listText(itemsOf(value).map(formatValue));
     return truncateText(formatValue(value), VALUE_CHARS);
   });
   return isComplete ? oneLine(truncateText(text, MAX_CHARS)) : undefined;

@@ -1,7 +1,6 @@
 /**
- * Describes an event as a sentence without its subject, which is the node: `sends Charge to shop`. Lists, tooltips,
- * transcripts and exports use this form; the short label next to a mark is built in src/diagram/labels/mark-text.ts.
- * The view may have only the columns, in which case the sentence has less detail.
+ * Describes an event as a sentence without its subject, which is the node: `sends Charge to shop`. Transcripts and
+ * OTLP use this form, which lists every field and must not change. Readers get captions instead (caption.ts).
  */
 import type { Plain, PlainObject } from '../../base/plain';
 import type { Cut, EventDetail, EventDetails, EventKind, LoseReason } from '../../kernel/event';

@@ -12,6 +12,11 @@ export function plainText(value: Plain | undefined, maxChars = 200): string {
   return text.length > maxChars ? truncateText(text, maxChars) : text;
 }
 
+/** Formats a value on one line, in transcript notation. A long string is truncated before it is processed. */
+export function shortText(value: Plain | undefined, maxChars: number): string {
+  return plainText(typeof value === 'string' ? truncateText(value, maxChars + 1) : value, maxChars);
+}
+
 /** Truncates a text to `maxChars` with an ellipsis, without splitting a surrogate pair. */
 export function truncateText(text: string, maxChars: number): string {
   if (text.length <= maxChars) return text;

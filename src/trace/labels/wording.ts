@@ -14,9 +14,28 @@ export function listText(items: readonly string[]): string {
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }
 
-/** Quotes a label, unless it is a capitalized name, such as a message type. */
+/** Quotes a label, unless it is a capitalized name, such as a message type, or a quotation. */
 export function quoted(label: string): string {
-  return /^\p{Lu}\S*$/u.test(label) ? label : `“${label.replaceAll('“', '‘').replaceAll('”', '’')}”`;
+  return /^(?:\p{Lu}\S*|“[^“]*”)$/u.test(label) ? label : `“${label.replaceAll('“', '‘').replaceAll('”', '’')}”`;
+}
+
+/** Names of nodes that are common nouns, and so need an article. */
+const COMMON_NOUNS =
+  /^(?:balancer|bank|cache|camera|canary|client|controller|coordinator|counter|database|directory|disk|dispatcher|edge|follower|general|head|kitchen|laptop|leader|manager|master|monitor|office|operator|phone|planner|primary|router|server|shop|standby|storage|store|switch|tail)$/;
+
+/** Returns the name of a node as a noun phrase: `alice`, `the shop`. */
+export function nodeText(name: string): string {
+  return COMMON_NOUNS.test(name) ? `the ${name}` : name;
+}
+
+/** The first words that are capitalized. Any other word may be a name, which keeps its case, as does the node `a`. */
+const FUNCTION_WORDS =
+  /^(?:an?(?= (?!and |[a-z]*[^s]s\b))|[a-z]+(?= \d)|the|no|not|neither|both|all|each|every|only|one|two|three|four|five|this|it|its|they|there|after|before|with|without|when|while|at|in|on|for|of)(?= )/;
+
+/** Adds the capital letter and the full stop. */
+export function asSentence(text: string): string {
+  const capitalized = text.replace(FUNCTION_WORDS, (word) => word[0]!.toUpperCase() + word.slice(1));
+  return /[.?!…]$/.test(text) ? capitalized : `${capitalized}.`;
 }
 
 /** Words at the start of a phrase that end like a verb. */
@@ -25,14 +44,16 @@ const PLURAL_NOUNS = /^(?:keys|its|this|as|yes|always|status|\w+ss|\w+ies:|\w+s:
 /** Whether a phrase continues the name of its node: “stands for term 3”, but not “charge 1: alice pays 10”. */
 export function startsWithVerb(phrase: string): boolean {
   const [first = ''] = phrase.split(/[ ,]/, 1);
-  return /^(?:[a-z]+s|cannot)$/.test(first) && !PLURAL_NOUNS.test(first);
+  return /^(?:[a-z]+s|cannot|can’t)$/.test(first) && !PLURAL_NOUNS.test(first) && !phrase.endsWith('?');
 }
 
-/** Conjugates the first verb of a clause, and one that follows “and”, for several subjects. */
+/** Rewrites a clause for several subjects: its first verb, a verb after a conjunction, and “its”. */
 export function pluralVerb(clause: string): string {
-  return clause.replace(/(^| and )([a-z]+s)\b(?![^“]*”)/g, (whole, before: string, verb: string) =>
-    startsWithVerb(verb) ? before + baseForm(verb) : whole,
-  );
+  return clause
+    .replace(/(^| and | but )([a-z]+s)\b(?![^“]*”)/g, (whole, before: string, verb: string) =>
+      startsWithVerb(verb) ? before + baseForm(verb) : whole,
+    )
+    .replace(/ its (?![^“]*”)/g, ' their ');
 }
 
 function baseForm(verb: string): string {

@@ -100,7 +100,7 @@ test('renders a block as light and dark images with a caption and a link to the 
     'a%20b.scenario.yaml%23step%3D{}.faultline-place',
   ]);
   expect(rows.every(([, at], k) => at > (rows[k - 1]?.[1] ?? 0) && at < 1)).toBe(true);
-  expect(rows.find(([event]) => event === step)![2]).toBe('35 ms: “Reply charged” from shop to alice is lost');
+  expect(rows.find(([event]) => event === step)![2]).toBe("35 ms: the shop's reply is lost");
   const svg = atob(/faultline-light"[^>]*base64,([^"]+)"/.exec(html!)![1]!);
   expect(svg).toContain('class="message lost"');
 });

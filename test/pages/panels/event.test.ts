@@ -16,7 +16,7 @@ test('shows a lost message with its reason, its body and a link to its cause', a
   await panels.mount('fl-event-panel', lostReply());
   const shown = await text();
   expect(shown).toContain('Message lost');
-  expect(shown).toContain('alice never gets Reply from shop: dropped on the way');
+  expect(shown).toContain('Reply from the shop to alice is lost');
   expect(shown).toContain('The network lost this Reply on its way to alice. shop has no way to know.');
   expect(shown).toContain('#9 of 1,234,567 events');
   expect(shown).toContain('25 ms');
@@ -49,7 +49,7 @@ test('shows steps instead of times for an untimed trace', async () => {
 
 test('describes an event from the columns before its details arrive', async () => {
   await panels.mount('fl-event-panel', { ...lostReply(), detail: undefined, send: undefined });
-  expect(await text()).toContain('alice never gets Reply from shop');
+  expect(await text()).toContain('Reply from the shop to alice is lost');
 });
 
 test('lists met and unmet expectations with links to their events', async () => {

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { openPanels } from './harness';
 import type { Panels } from './harness';
-import { eventPhrase } from '../../../src/diagram/labels/event-labels';
+import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import { syntheticDetail, syntheticEvent } from './samples';
 
 let panels: Panels;
@@ -83,7 +83,7 @@ test('requests details for visible rows, but not for rows that were scrolled pas
   const at = 500_000;
   await panels.page.waitForFunction(
     (words) => window.shownText().includes(words),
-    eventPhrase(syntheticEvent(at + 2), syntheticDetail(at + 2)),
+    eventSentence(syntheticEvent(at + 2), syntheticDetail(at + 2)),
   );
   const requests = await panels.page.evaluate(async () => {
     const before = window.requestedRanges.length;

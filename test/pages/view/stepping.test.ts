@@ -145,7 +145,7 @@ describe('keys', () => {
     for (let to = await press('Control+ArrowUp'); to !== steps.at(-1); to = await press('Control+ArrowUp'))
       steps.push(to);
     expect(steps.length).toBeGreaterThan(3);
-    expect(await list.locator('[aria-selected=true]').innerText()).toContain('invokes charge');
+    expect(await list.locator('[aria-selected=true]').innerText()).toContain('calls charge');
     // The list still has the focus.
     expect(await press('ArrowDown')).toBe(steps.at(-1)! + 1);
   });
@@ -259,7 +259,7 @@ describe('the mouse', () => {
     await press('n');
     const ring = (await view.page.locator('.ring').boundingBox())!;
     await view.page.mouse.move(ring.x + ring.width / 2, ring.y + ring.height / 2);
-    expect(await view.page.locator('.tip').innerText()).toMatch(/Reply.* from shop to alice is lost/);
+    expect(await view.page.locator('.tip').innerText()).toMatch(/the shop's reply is lost/);
   });
 
   test('explains a glossary term in the hover', async () => {
@@ -272,13 +272,13 @@ describe('the mouse', () => {
         await view.page.mouse.move(ring.x + ring.width / 2, ring.y + ring.height / 2);
         return view.page.locator('.tip').innerText();
       })
-      .toMatch(/alice times out\nTimeout: How long somebody waits\. It proves nothing\.$/);
+      .toMatch(/alice times out after 100 ms\nTimeout: How long somebody waits\. It proves nothing\.$/);
   });
 });
 
 test('announces each step to screen readers', async () => {
   await press('n');
-  await expect.poll(() => view.announced()).toMatch(/Step 15 of 31, 35 ms: .*Reply.* from shop to alice is lost/);
+  await expect.poll(() => view.announced()).toMatch(/Step 15 of 31, 35 ms: The shop's reply is lost/);
 });
 
 test('updates the panels on each step', async () => {

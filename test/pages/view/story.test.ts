@@ -37,7 +37,9 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await expect.poll(view.step).toBe(30);
   await expect.poll(currentRow).toBe('Step 8 of 8');
   await expect.poll(() => dimmed.count()).toBe(0);
-  await expect.poll(() => view.announced()).toMatch(/: alice receives .* and gets /);
+  await expect
+    .poll(() => view.announced())
+    .toMatch(/: alice gets the reply “charged”\. alice receives “Reply charged” from the shop/);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
 });

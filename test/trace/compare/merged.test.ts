@@ -96,9 +96,9 @@ describe('descriptions', () => {
   test('describe the first difference, its counterpart and its cause', () => {
     const comparison = compareRuns(traceOfSteps(LOST_REPLY), traceOfSteps(replyDelivered));
     expect(describeFirstDifference(comparison, { left: 'A', right: 'B' })).toEqual([
-      'Only in A: alice never gets Reply from shop: dropped on the way (16 ms).',
-      'In B instead: alice receives Reply from shop {ok: true} (21 ms).',
-      'The last event both runs share before it: shop sends Reply to alice {ok: true} (11 ms).',
+      'Only in A: Reply from the shop to alice is lost (16 ms).',
+      'In B instead: alice receives Reply from the shop (21 ms).',
+      'The last event both runs share before it: the shop sends Reply to alice (11 ms).',
     ]);
     expect(replacementOf(comparison, comparison.rowOfRight[8]!)).toBe(8);
     expect(replacementOf(comparison, comparison.rowOfLeft[17]!)).toBe(-1);
@@ -117,7 +117,7 @@ describe('descriptions', () => {
     const comparison = compareRuns(traceOfSteps(LOST_REPLY), traceOfSteps(other));
     expect(describeRowChange(comparison, 3)).toBe('body.amount: 10 → 12; body.to: absent → [x]; 1 ms → 1.5 ms');
     expect(describeFirstDifference(comparison, { left: 'A', right: 'B' })[0]).toMatch(
-      /^Different: alice sends Charge .* in A; .* in B\.$/,
+      /^Different: alice sends Charge .* body.amount: 10 → 12; /,
     );
   });
 

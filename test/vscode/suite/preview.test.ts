@@ -27,7 +27,7 @@ smokeTest('renders a block with its pictures and step descriptions, and ships th
     ?.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
   const { rows, step, link } = JSON.parse(steps ?? '') as BlockSteps;
   assertEqual([rows.length, step, link], [8, 14, 'ch8/reply-lost.scenario.yaml%23step%3D{}.faultline-place'], 'steps');
-  assert(rows[3]![2].includes('from shop to alice is lost'), String(rows[3]));
+  assert(rows[3]![2].includes('reply is lost'), String(rows[3]));
   const scripts = (
     extension.packageJSON as { readonly contributes: { readonly 'markdown.previewScripts': readonly string[] } }
   ).contributes['markdown.previewScripts'];

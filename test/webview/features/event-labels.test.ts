@@ -3,7 +3,7 @@ import { EVENT_KINDS } from '../../../src/trace/trace';
 import type { EventDetail, EventKind } from '../../../src/trace/trace';
 import { eventFacts } from '../../../webview/features/events/event-facts';
 import { reasonSentence } from '../../../webview/features/events/event-reasons';
-import { eventSentence, eventPhrase, kindTitle } from '../../../src/diagram/labels/event-labels';
+import { eventSentence, kindTitle } from '../../../src/diagram/labels/event-labels';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 
 const ref = (kind: EventKind, label = '', overrides: Partial<EventRef> = {}): EventRef => ({
@@ -17,94 +17,69 @@ const ref = (kind: EventKind, label = '', overrides: Partial<EventRef> = {}): Ev
 
 test.each<[EventRef, EventDetail, columns: string, full: string]>([
   [
-    ref('send', 'Charge', { other: 'shop' }),
-    { msg: 1, to: 'shop', type: 'Charge', body: { amount: 10 } },
-    'alice sends Charge to shop',
-    'alice sends Charge to shop',
-  ],
-  [
     ref('send', 'Charge'),
     { msg: 1, to: 'shop', type: 'Charge', body: {} },
     'alice sends Charge',
-    'alice sends Charge to shop',
+    'alice sends Charge to the shop',
   ],
   [
-    ref('deliver', 'Reply', { other: 'shop' }),
-    { msg: 1, from: 'shop', type: 'Reply', duplicate: true, ignored: 'stale term' },
-    'alice receives Reply from shop',
-    'alice receives Reply again from shop, ignores it: stale term',
-  ],
-  [
-    ref('deliver', 'Forward', { other: 'head' }),
-    { msg: 1, from: 'head', type: 'Forward', waited: 40_000 },
-    'alice receives Forward from head',
-    'alice receives Forward from head, held back 40 ms to keep the order',
+    ref('deliver', 'Reply', { other: 'bob' }),
+    { msg: 1, from: 'bob', type: 'Reply', duplicate: true, ignored: 'stale term' },
+    'alice receives Reply from bob',
+    'alice ignores Reply from bob again (stale term)',
   ],
   [ref('crash'), { by: 'power' }, 'alice crashes', 'alice is switched off by power'],
   [ref('restart'), { by: 'power' }, 'alice restarts', 'alice is switched on by power'],
   [
-    ref('lose', 'Reply', { other: 'shop' }),
+    ref('lose', 'Reply', { other: 'bob' }),
     { msg: 1, to: 'alice', type: 'Reply', reason: 'partition' },
-    'alice never gets Reply from shop',
-    'alice never gets Reply from shop: the network was partitioned',
+    'Reply from bob to alice is lost',
+    'Reply from bob to alice is lost in the network partition',
   ],
   [
     ref('timer-set', 'timeout'),
     { timer: 1, name: 'timeout', due: 125_000 },
-    'alice sets timer timeout',
-    'alice sets timer timeout for 100 ms',
+    'alice starts its “timeout” timer',
+    'alice starts its “timeout” timer for 100 ms',
   ],
-  [ref('timer', 'timeout'), { timer: 1, name: 'timeout' }, 'alice: timer timeout fires', 'alice: timer timeout fires'],
   [
     ref('partition'),
-    { groups: [['alice'], ['shop', 'bank']] },
-    'network partition',
-    'network partition: alice | shop, bank',
+    { groups: [['alice'], ['shop', 'bob']] },
+    'the network is partitioned',
+    'a network partition separates alice from the shop and bob',
   ],
-  [ref('heal'), { from: ['alice'], to: ['shop'] }, 'partition healed', 'partition healed: alice → shop'],
   [
     ref('clock-set', 'wall'),
     { from: 9_000_000, to: 4_000_000 },
-    'alice: clock is changed',
-    'alice: clock jumps back by 5 s, to 4 s',
+    'the clock of alice is changed',
+    'the clock of alice jumps back by 5 s',
   ],
-  [ref('clock-set', 'wall'), { drift: 500 }, 'alice: clock is changed', 'alice: clock drifts by 500 ppm'],
-  [
-    ref('state', 'term, role'),
-    { set: { term: 2 }, role: 'leader' },
-    'alice sets term, role',
-    'alice becomes leader, sets term = 2',
-  ],
+  [ref('state', 'term, role'), { set: { term: 2 }, role: 'leader' }, 'alice updates its state', 'alice becomes leader'],
   [
     ref('vote', 'bob'),
     { round: 2, voter: 'carol', for: 'bob', granted: false },
-    'alice: vote for bob',
-    'alice is told that carol refuses its vote to bob in round 2',
+    'alice counts a vote',
+    'carol refuses to vote for bob',
   ],
   [
     ref('quorum'),
     { round: 2, have: 2, need: 2, of: 3, reached: true },
-    'alice counts votes',
-    'alice has 2 of 3 in round 2, needs 2: quorum reached',
+    'alice counts the votes',
+    'alice has a quorum of 2 of 3',
   ],
   [
     ref('invoke', 'charge'),
     { op: 1, f: 'charge', value: { amount: 10 } },
-    'alice invokes charge',
-    'alice invokes charge(amount: 10)',
+    'alice calls charge',
+    'alice calls charge(10)',
   ],
   [
     ref('return', 'charge'),
     { op: 1, f: 'charge', value: 10, status: 'unknown' },
-    'alice returns from charge',
-    'alice returns from charge(10): outcome unknown',
+    'alice completes charge',
+    'alice does not know the outcome of charge(10)',
   ],
-  [
-    ref('violation', 'once'),
-    { invariant: 'once', detail: 'twice', events: [] },
-    'alice violates once',
-    'alice violates once: twice',
-  ],
+  [ref('violation', 'once'), { invariant: 'once', detail: 'twice', events: [] }, 'once is violated', 'twice'],
 ])('%o', (event, detail, columns, full) => {
   expect(eventSentence(event)).toBe(columns);
   expect(eventSentence(event, detail)).toBe(full);
@@ -112,14 +87,14 @@ test.each<[EventRef, EventDetail, columns: string, full: string]>([
 
 test('has a phrase and a title for every kind without event details', () => {
   for (const kind of EVENT_KINDS) {
-    expect(eventPhrase(ref(kind, 'x'))).not.toBe('');
+    expect(eventSentence(ref(kind, 'x'))).not.toBe('');
     expect(kindTitle(kind)).toMatch(/^[A-Z]/);
     expect(eventFacts(ref(kind, 'x'), undefined, undefined).records).toEqual([]);
   }
 });
 
 test('escapes control characters in names', () => {
-  expect(eventPhrase(ref('send', 'a\nb\u202E', { other: 'c\td' }))).toBe('sends “a\\nb\\u202e” to c\\td');
+  expect(eventSentence(ref('send', 'a\nb\u202E', { other: 'c\td' }))).toBe('alice sends “a\\nb\\u202e” to c\\td');
 });
 
 describe('reasonSentence', () => {

@@ -1,4 +1,4 @@
-/** Summarizes the current event in one sentence. If the event has no note, also shows the last note before it. */
+/** The caption of the current step. Without a note on the step, it is in bold, and the last note follows it. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { shortString } from '../../../src/diagram/labels/plain-text';
@@ -13,17 +13,18 @@ const MAX_CHARS = 300;
 
 export function currentEventSummary(store: Store, run: Run): TemplateResult | typeof nothing {
   const { step } = store;
-  if (step >= run.columns.length) return nothing;
+  // A caption would compete with an open question, and could reveal its answer.
+  if (step >= run.columns.length || run.seenBy?.reader === true) return nothing;
   const timeLabelOf = (event: number): string => (isTimed(run) ? timeText(store, event) : stepLabel(event));
-  return html`<p class="what"><span class="at">${timeLabelOf(step)}</span> <strong>${shortString(currentCaption(store, run), MAX_CHARS)}</strong></p>
-    ${noteBefore(store, run, timeLabelOf)}`;
+  const hasNote = run.notes.some((note) => Boolean(note.text) && noteAppliesTo(note, eventsOfStep(store)));
+  const caption = shortString(currentCaption(store, run), MAX_CHARS);
+  return html`<p class="what"><span class="at">${timeLabelOf(step)}</span> ${hasNote ? html`<span>${caption}</span>` : html`<strong>${caption}</strong>`}</p>
+    ${hasNote ? nothing : noteBefore(store, run, timeLabelOf)}`;
 }
 
 function noteBefore(store: Store, run: Run, timeLabelOf: (event: number) => string): TemplateResult | typeof nothing {
-  if (run.seenBy?.reader === true) return nothing;
   const { step } = store;
   const notes = run.notes.filter(({ event, text }) => event >= 0 && text !== undefined && text !== '');
-  if (notes.length === 0 || notes.some((note) => noteAppliesTo(note, eventsOfStep(store)))) return nothing;
   const before = notes
     .filter(({ event }) => event < step && run.seenBy?.knows(event) !== false)
     .sort((a, b) => b.event - a.event)[0];

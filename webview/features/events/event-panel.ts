@@ -28,7 +28,7 @@ import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { eventNumber, grouped } from '../../../src/base/count';
 import { stepLabel } from '../../ui/step-label';
-import { formatEventTime } from '../../../src/base/time';
+import { formatMoment, formatTime } from '../../../src/base/time';
 import '../../ui/value-tree';
 
 /** Longer texts are truncated for display. */
@@ -99,7 +99,8 @@ export class EventPanel extends LitElement {
         ${violationDetail ? html`<p class="why">${shortString(violationDetail, MAX_SENTENCE_CHARS)}</p>` : nothing}
         <dl>
           <div><dt>Event</dt><dd>${eventNumber(event.index)} of ${grouped(this.total)} events</dd></div>
-          <div><dt>Time</dt><dd>${this.moment ?? formatEventTime(event.t, this.timed)}</dd></div>
+          <div><dt>Time</dt><dd>${this.moment ?? (this.timed ? formatMoment(event.t) : 'no time given')}</dd></div>
+          ${this.moment !== undefined || !this.timed || formatMoment(event.t) === formatTime(event.t) ? nothing : html`<div><dt>Exact time</dt><dd>${formatTime(event.t)}</dd></div>`}
           ${isNetwork(event.kind) || MESSAGE_KINDS.has(event.kind) ? nothing : html`<div><dt>Node</dt><dd><bdi>${event.node}</bdi></dd></div>`}
           ${facts.map(({ name, value }) => html`<div><dt>${name}</dt><dd><bdi>${value}</bdi></dd></div>`)}
         </dl>
@@ -155,7 +156,7 @@ export class EventPanel extends LitElement {
               (event) => html`<li>
                 <button class="row" title=${`Go to ${stepLabel(event.index)}`} @click=${() => emit(this, 'go', { index: event.index })}>
                   ${glyph(glyphName)}<span class="words"><bdi>${shortString(eventSentence(event), 160)}</bdi></span
-                  ><span class="quiet at">${this.timed ? formatEventTime(event.t, true) : stepLabel(event.index)}</span>
+                  ><span class="quiet at">${this.timed ? formatMoment(event.t) : stepLabel(event.index)}</span>
                 </button>
               </li>`,
             )}

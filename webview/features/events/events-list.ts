@@ -23,7 +23,7 @@ import { eventOfRow, rowCount, rowsBefore } from '../../../src/diagram/layout/ro
 import type { Rows } from '../../../src/diagram/layout/rows';
 import type { EventDetail } from '../../../src/trace/trace';
 import { emit } from '../../ui/emit';
-import { eventPhrase } from '../../../src/diagram/labels/event-labels';
+import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
@@ -32,7 +32,7 @@ import { eventsListStyles } from './events-list-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { rowWindow, scrollTopFor } from './row-window';
 import { grouped } from '../../../src/base/count';
-import { formatEventTime } from '../../../src/base/time';
+import { formatMoment } from '../../../src/base/time';
 
 export interface EventsSource {
   ref(index: number): EventRef;
@@ -174,7 +174,7 @@ export class EventsList extends LitElement {
     const found = this.found?.(index) === true;
     const unknown = event.unknownTo !== undefined;
     const glyphName = unknown ? undefined : KIND_GLYPHS[event.kind];
-    const text = shortString(this.source?.folded?.(index) ?? eventPhrase(event, this.source?.detail(index)), 200);
+    const text = shortString(this.source?.folded?.(index) ?? eventSentence(event, this.source?.detail(index)), 200);
     const annotation = shortString(this.source?.annotation?.(index) ?? '', 300);
     return html`<div
       class="item ${isCurrent ? 'chosen' : ''} ${found ? 'found' : ''} ${index > this.current ? 'ahead' : ''}"
@@ -186,7 +186,7 @@ export class EventsList extends LitElement {
       @click=${() => this.#go(index)}
     >
       <span role="gridcell" class="no">${isCurrent ? glyph('right') : nothing}${grouped(index)}${found ? html`<span class="spoken"> found</span>` : nothing}</span>
-      <span role="gridcell" class="time">${this.timed && !unknown ? formatEventTime(event.t, true) : '–'}</span>
+      <span role="gridcell" class="time">${this.timed && !unknown ? formatMoment(event.t) : '–'}</span>
       <span role="gridcell" class="node"><bdi>${shortString(event.node, 60)}</bdi></span>
       <span role="gridcell" class="what ${unknown ? 'unknown' : event.kind}" title=${annotation === '' ? text : `${text}; ${annotation}`}
         ><span class="sign">${glyphName ? glyph(glyphName) : nothing}</span><bdi>${text}</bdi>${annotation === '' ? nothing : html`<span class="aside"><span class="spoken">; </span><bdi>${annotation}</bdi></span>`}</span

@@ -13,7 +13,7 @@ const EXAMPLES: readonly (readonly [string, string])[] = [
   ['is:left', 'of two compared runs: in the left one alone; also right, changed, moved'],
   ['-kind:timer', 'not these'],
   ['kind:crash or kind:pause', 'either; brackets group'],
-  ['"never gets"', 'words in the description of an event or in a note'],
+  ['"is lost"', 'words in the description of an event or in a note'],
 ];
 
 export const HELP_TEXT = [

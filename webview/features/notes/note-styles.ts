@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const noteStyles = css`
   .top {
     flex: none;
-    max-height: var(--top-most, 55%);
+    max-height: var(--top-most, 70%);
     overflow-y: auto;
   }
   /* In a short panel, the expanded list of notes replaces the page until the user picks a note. */
@@ -26,7 +26,7 @@ export const noteStyles = css`
     display: none;
   }
   .pinned {
-    padding: 6px 14px 0;
+    padding: 12px 14px 0;
     text-wrap: pretty;
     overflow-wrap: anywhere;
   }

@@ -127,7 +127,7 @@ export class NotesPanel extends LitElement {
     const currentNotes = this.notes.filter((note) => noteAppliesTo(note, this.#events));
     return html`
       <div class="top">
-        ${this.writing}${currentNotes.map((note) => this.#pinned(note, currentNotes.length === 1))}${this.#list(currentNotes.length === 1 ? currentNotes[0] : undefined)}
+        ${this.writing}${currentNotes.map((note) => this.#pinned(note, currentNotes.length === 1))}<slot name="caption"></slot>${this.#list(currentNotes.length === 1 ? currentNotes[0] : undefined)}
       </div>
       ${this.#page()}<slot name="states"></slot>${this.#tip.box()}
     `;

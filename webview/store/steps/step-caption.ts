@@ -4,25 +4,47 @@ import { stepCounter } from '../../../src/base/step-counter';
 import { formatTime } from '../../../src/base/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import { roundedTime } from '../../../src/diagram/row-times';
-import { captionOf, eventRef, isTimed } from '../event-labels';
+import { stepCaption } from '../../../src/trace/labels/caption';
+import { asSentence } from '../../../src/trace/labels/wording';
+import { captionSource, eventRef, isTimed } from '../event-labels';
 import type { Run, Store } from '../store';
 import { eventsOfStep, stepPosition } from './step-position';
 
+/** Max number of events of one step that a screen reader gets. The Events tab has the others. */
+const MAX_SPOKEN_EVENTS = 20;
+
 export function currentCaption(store: Store, run: Run): string {
-  const { step } = store;
-  const events = eventsOfStep(store).filter((event) => run.seenBy?.knows(event) !== false);
+  const events = knownEvents(store, run);
   // The label of a delivery is in the details of its send.
   for (const event of events.flatMap((each) => [each, run.columns.partner[each]!]))
     if (event >= 0) run.details.want(event, event + 1);
-  return events.length > 1
-    ? captionOf(run, events)
-    : eventSentence(eventRef(run, events[0] ?? step), run.details.get(step));
+  return events.length > 1 || events.includes(run.decisive?.event ?? -1)
+    ? stepCaption(captionSource(run), events)
+    : asSentence(sentenceOf(run, events[0] ?? store.step));
 }
 
-/** Example: `Step 2 of 9, 25 ms: shop receives Charge from alice`. */
+/** Example: `Step 2 of 9, 25 ms: The shop receives Charge from alice.` */
 export function stepSentence(store: Store, run: Run): string {
   const time = isTimed(run) ? `, ${timeText(store, store.step)}` : '';
   return `${stepCounter(stepPosition(store), run.complete).join('')}${time}: ${currentCaption(store, run)}`;
+}
+
+/** Returns a sentence for each event of the step that its caption omits, for those who cannot see the diagram. */
+export function omittedSentences(store: Store, run: Run): string[] {
+  const caption = currentCaption(store, run).toLowerCase();
+  return knownEvents(store, run)
+    .slice(0, MAX_SPOKEN_EVENTS)
+    .map((event) => sentenceOf(run, event))
+    .filter((text) => !caption.includes(text.toLowerCase()))
+    .map(asSentence);
+}
+
+function knownEvents(store: Store, run: Run): number[] {
+  return eventsOfStep(store).filter((event) => run.seenBy?.knows(event) !== false);
+}
+
+function sentenceOf(run: Run, event: number): string {
+  return eventSentence(eventRef(run, event), run.details.get(event));
 }
 
 /** Formats the time of an event: as its log has it, or in a story with the precision of its rows. */

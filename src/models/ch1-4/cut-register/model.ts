@@ -8,6 +8,7 @@
  */
 import type { Invariant, Model, WorldView } from '../../../kernel/api/model';
 import { noStaleRead } from '../../parts/register-history';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import { client } from './client';
 import { replica } from './replica';
 import { params } from './state';
@@ -139,6 +140,23 @@ export const model: Model = {
       { sends: 'Refuse', say: 'Refuse: no quorum' },
       { sends: 'Got', where: { value: null }, say: 'Got: no value' },
       { sends: 'Got', say: 'Got “{value}”' },
+    ],
+    captions: [
+      { sends: 'Gossip', say: 'gossips “{value}” to {$receivers}' },
+      { sends: 'Written', say: 'acknowledges the write' },
+      { sends: 'Read', say: 'reads from {$receivers}' },
+      { sends: 'Write', say: 'writes “{value}” to {$receivers}' },
+      { sends: 'Value', where: { value: null }, say: 'returns no value to {$receivers}' },
+      { sends: 'Value', say: 'returns “{value}” to {$receivers}' },
+      { sends: 'Get', say: 'asks {$receivers} for the current value' },
+      { sends: 'Got', where: { value: null }, say: 'reports no value' },
+      { sends: 'Got', say: 'reports the value “{value}”' },
+      { sends: 'Put', say: 'replicates “{value}” to {$receivers}' },
+      { sends: 'Refuse', say: 'rejects the request' },
+      { field: 'value', where: { $type: 'Gossip' }, say: 'stores “{value}” from {$sender}' },
+      { field: 'value', say: 'stores “{value}”' },
+      { event: 'return', where: { status: 'fail' }, say: 'gets an error for the {f}' },
+      ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Get' }, { type: 'Got' }, { type: 'Put' }, { type: 'Stored' }, { type: 'Gossip' }],
   },

@@ -139,6 +139,16 @@ export const model: Model = {
       { sends: 'Request', say: 'search “{value}”' },
       { sends: 'Response', say: 'page, {slowest} was last' },
     ],
+    captions: [
+      { event: 'deliver', where: { type: 'Part', ignored: null }, say: 'starts to work on its part' },
+      { event: 'deliver', where: { type: 'PartDone', ignored: null }, say: 'collects the parts from {$sender}' },
+      { event: 'invoke', where: { f: 'search' }, say: 'searches for “{value}”' },
+      { event: 'return', where: { f: 'search', status: 'ok' }, say: 'gets the complete page' },
+      { sends: 'Part', where: { $type: 'Request' }, say: 'queries {$receivers}' },
+      { sends: 'PartDone', say: 'returns its part of the page' },
+      { sends: 'Response', say: 'has all parts now that {slowest} has responded' },
+      { timer: 'slow part', say: 'finishes its slow request' },
+    ],
   },
   invariants: [everyPartOnce, asSlowAsTheSlowest],
   stats(view) {

@@ -8,6 +8,7 @@
  * `BeginRecovery`). Catching up after downtime is simplified.
  */
 import type { Model } from '../../../kernel/api/model';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import { invariants } from './invariants';
 import { replica } from './replica';
 import { params } from './state';
@@ -115,6 +116,28 @@ export const model: Model = {
       { decides: true, say: 'commits on the {path} path' },
       { field: 'waitsFor', where: { waitsFor: [] }, say: 'is no longer blocked' },
       { field: 'waitsFor', say: 'waits for “{waitsFor.last}”', story: true },
+    ],
+    captions: [
+      { sends: 'PreAccept', say: 'proposes {args.key} = {args.value} with timestamp {t0.us:time}' },
+      { sends: 'PreAccepted', where: { agrees: true, deps: [] }, say: 'accepts the timestamp of {$receivers}' },
+      {
+        sends: 'PreAccepted',
+        where: { agrees: true },
+        say: 'accepts the timestamp of {$receivers}, after “{deps.last}”',
+      },
+      { sends: 'PreAccepted', say: 'sees a conflict and proposes the timestamp {t.us:time}' },
+      { sends: 'Accept', say: 'takes the slow path with timestamp {t.us:time}' },
+      { sends: 'Accepted', say: 'accepts the timestamp {t.us:time}' },
+      { sends: 'Recover', say: 'starts to recover the write “{args.value}”' },
+      { sends: 'RecoverOk', say: 'reports the write as {found.phase}' },
+      { sends: 'Fetch', say: 'asks {$receivers} for the writes that it missed' },
+      { sends: 'Fetched', say: 'sends the missed write “{txns.last.args.value}” to {$receivers}' },
+      { field: 'values', where: { $type: 'Apply' }, say: 'applies “{$message.args.value}”' },
+      { field: 'values', where: { $type: 'Fetched' }, say: 'applies the missed writes' },
+      { field: 'values', say: '' },
+      { event: 'timer', say: 'stops waiting' },
+      { sends: 'Apply', say: '' },
+      ...READ_WRITE_CAPTIONS,
     ],
     violations: { 'does not know of': 'lacks the dependency' },
     routine: [

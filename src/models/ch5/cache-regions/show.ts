@@ -1,5 +1,6 @@
 /** Figures and labels of the caches. */
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 
 export const show: Show = {
   figures: [
@@ -38,6 +39,30 @@ export const show: Show = {
     { sends: 'Mark', say: 'set marker for {key}' },
     { field: 'leases', where: { leases: {} }, say: 'ends the lease', story: true },
     { field: 'markers', where: { markers: {} }, say: 'removes the marker', story: true },
+  ],
+  captions: [
+    { sends: 'Get', say: 'looks up “{key}” in {$receivers}' },
+    { sends: 'Insert', say: 'writes “{value}” to {$receivers}' },
+    { sends: 'Miss', where: { marked: true }, say: 'reports a miss, with a remote marker' },
+    { sends: 'Miss', say: 'reports a miss and grants lease {lease}' },
+    { sends: 'Miss', say: 'reports a miss' },
+    { sends: 'Wait', say: 'tells {$receivers} to wait, because the lease is taken' },
+    { sends: 'Select', say: 'queries {$receivers} for “{key}”' },
+    { sends: 'Row', where: { value: null }, say: 'returns no row' },
+    { sends: 'Row', say: 'returns “{value}”' },
+    { sends: 'Hit', where: { value: null }, say: 'has a hit, and returns an empty result' },
+    { sends: 'Hit', say: 'has a hit, and returns “{value}”' },
+    { sends: 'Fill', say: 'fills {$receivers}' },
+    { sends: 'Delete', say: 'invalidates “{key}” in {$receivers}' },
+    { sends: 'Deleted', say: 'confirms the invalidation' },
+    { sends: 'Mark', say: 'sets a remote marker for “{key}” in {$receivers}' },
+    { sends: 'Marked', say: 'stores the marker' },
+    { field: 'log', where: { $type: 'Replicate' }, say: 'applies the replicated write “{log.last.value}”' },
+    { field: 'log', say: 'stores “{log.last.value}”' },
+    { field: 'entries', where: { $type: 'Fill' }, say: 'stores “{$message.value}”' },
+    { field: 'entries', where: { $type: 'Fill' }, say: 'stores an empty result' },
+    { field: 'entries', where: { $type: 'Delete' }, say: 'deletes its cached “{$message.key}”' },
+    ...READ_WRITE_CAPTIONS,
   ],
   routine: [{ type: 'Deleted' }, { type: 'Marked' }],
   violations: {

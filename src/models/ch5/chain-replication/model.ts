@@ -6,6 +6,7 @@
  * no new servers join. The paper assumes that the master, which reconfigures the chain, never fails.
  */
 import type { Model } from '../../../kernel/api/model';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import { client } from './client';
 import { invariants } from './invariants';
 import { master } from './master';
@@ -129,6 +130,28 @@ export const model: Model = {
       { sends: 'LastReceived', say: 'last update: {number}' },
       { sends: 'NewSuccessor', say: 'new successor: {server}' },
       { timer: 'timeout', say: 'request timed out', story: true },
+    ],
+    captions: [
+      { sends: 'Update', say: 'writes “{value}” to {$receivers}' },
+      { sends: 'Query', say: 'reads from {$receivers}' },
+      { sends: 'Reply', where: { value: null }, say: 'returns no value' },
+      { sends: 'Reply', say: 'returns “{value}”' },
+      {
+        sends: 'Forward',
+        where: { $type: 'NewSuccessor' },
+        say: 'resends “{value}” to its new successor, {$receivers}',
+      },
+      { sends: 'Done', say: 'acknowledges the write' },
+      { sends: 'NewPredecessor', say: 'tells {$receivers} that {server} is its predecessor' },
+      { sends: 'LastReceived', say: 'reports that it has {number} updates' },
+      { sends: 'NewSuccessor', say: 'tells {$receivers} that {server} is its successor' },
+      { field: 'history', say: 'applies “{history.last.value}”' },
+      { field: 'acked', say: 'learns that the tail has update {acked}' },
+      { field: 'chain', say: 'removes {removed:list} from the chain' },
+      { becomes: 'head', say: 'becomes the head' },
+      { becomes: 'tail', say: 'becomes the tail' },
+      { becomes: 'alone', say: 'becomes both head and tail' },
+      ...READ_WRITE_CAPTIONS,
     ],
     violations: {
       'was told that': 'got an acknowledgement for',

@@ -1,6 +1,7 @@
 /** Figures and labels of the failover model. */
 import type { PlainObject } from '../../../base/plain';
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import type { Params } from './state';
 
 export function show(params: PlainObject): Show {
@@ -52,6 +53,29 @@ export function show(params: PlainObject): Show {
       { sends: 'Alarm', say: 'Alarm: {silent} timed out' },
       { sends: 'Replace', say: 'start the failover' },
       { timer: 'timeout', role: 'client', say: 'request timed out', story: true },
+    ],
+    captions: [
+      { event: 'invoke', where: { f: 'promote' }, say: 'starts the failover' },
+      { event: 'invoke', where: { f: 'insert' }, say: '' },
+      { event: 'return', where: { f: 'insert', status: 'ok' }, say: 'gets the key {result} for “{value}”' },
+      { sends: 'Write', say: 'writes {key} = “{value}” to {$receivers}' },
+      { sends: 'Write', say: 'inserts “{value}” at {$receivers}' },
+      { sends: 'Promote', say: 'promotes {$receivers} to leader of epoch {epoch}' },
+      { sends: 'Follow', say: 'tells {$receivers} to follow {leader}' },
+      { sends: 'Alarm', say: 'alerts {$receivers} that {silent} does not respond' },
+      { sends: 'NotLeader', say: 'redirects {$receivers} to {leader}' },
+      { sends: 'SwitchOff', say: 'requests that {node} is switched off' },
+      { sends: 'IsOff', say: 'confirms that {node} is off' },
+      { sends: 'Fetch', say: 'asks {$receivers} for the missing log entries' },
+      { sends: 'Replicate', say: 'replicates “{entries.last.value}” to {$receivers}' },
+      { sends: 'Ok', say: 'acknowledges the write' },
+      { timer: 'silence', say: 'gets no heartbeat from the leader' },
+      { becomes: 'leader', atRestart: true, say: 'considers itself the leader of epoch {epoch}' },
+      { becomes: 'leader', say: 'becomes leader of epoch {epoch}' },
+      { field: 'discarded', say: 'truncates “{discarded.last.value}” from its log' },
+      { field: 'log', where: { $type: 'Write' }, say: 'appends “{log.last.value}” to its log' },
+      { field: 'log', say: 'copies “{log.last.value}” from the leader' },
+      ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Heartbeat' }, { type: 'Alive' }, { type: 'Promoted' }, { type: 'Fetch' }],
     violations: {

@@ -1,6 +1,7 @@
 /** Figures and labels of log shipping. */
 import type { PlainObject } from '../../../base/plain';
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import type { Params } from './state';
 
 export function show(params: PlainObject): Show {
@@ -53,6 +54,29 @@ export function show(params: PlainObject): Show {
       { sends: 'Start', say: 'Start after entry {after}' },
       { sends: 'TooOld', say: 'WAL already deleted' },
       { timer: 'timeout', say: 'request timed out', story: true },
+    ],
+    captions: [
+      {
+        event: 'deliver',
+        where: { type: 'Wal', ignored: null },
+        say: 'receives “{$message.entries.last.value}” from {$sender}',
+      },
+      { event: 'invoke', where: { f: 'promote' }, say: 'is told to take over' },
+      { sends: 'Ok', say: 'acknowledges the write' },
+      { sends: 'Value', where: { value: null }, say: 'returns no value' },
+      { sends: 'Value', say: 'returns “{value}”' },
+      { sends: 'Wal', say: 'ships “{entries.last.value}” to {$receivers}' },
+      { sends: 'Start', say: 'asks for the WAL after entry {after}' },
+      { sends: 'TooOld', say: 'has already deleted that part of the WAL' },
+      { sends: 'Progress', where: { flushed: 0 }, say: 'reports that it has written entry {written}' },
+      { sends: 'Progress', say: 'reports that it has flushed entry {flushed}' },
+      { field: 'log', where: { $type: 'Write' }, say: 'appends “{log.last.value}” to its WAL' },
+      { field: 'log', where: { $type: 'Wal' }, say: 'writes “{log.last.value}” to its WAL' },
+      { field: 'log', say: 'recovers “{log.last.value}” from its disk' },
+      { field: 'flushed', say: 'flushes entry {flushed} to its disk' },
+      { field: 'applied', role: 'standby', say: 'applies entry {applied}' },
+      { field: 'outdated', say: 'cannot catch up' },
+      ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Progress' }, { type: 'Wal', where: { entries: [] } }],
     violations: {

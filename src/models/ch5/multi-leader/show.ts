@@ -1,6 +1,7 @@
 /** Figures and labels of multi-leader replication. */
 import type { PlainObject } from '../../../base/plain';
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import type { Params } from './state';
 
 const UPDATE = { 'all-to-all': 'Update', ring: 'Update next in ring,', star: 'Update via hub,' } as const;
@@ -43,6 +44,28 @@ export function show(params: PlainObject): Show {
       { sends: 'Refused', say: '{value}' },
       { sends: 'Missed', say: 'missed writes?' },
       { sends: 'State', say: 'missed writes' },
+    ],
+    captions: [
+      { sends: 'Put', say: 'writes {key} = “{value}” at {$receivers}' },
+      { sends: 'Add', say: 'adds “{value}” to “{key}” at {$receivers}' },
+      { sends: 'Increment', say: 'increments “{key}” at {$receivers}' },
+      { sends: 'Get', say: 'reads “{key}” from {$receivers}' },
+      { sends: 'Value', where: { value: null }, say: 'returns no value' },
+      { sends: 'Value', say: 'returns “{value}”' },
+      { sends: 'Missed', say: 'asks {$receivers} for the writes that it missed' },
+      { sends: 'State', say: 'sends its state to {$receivers}' },
+      { event: 'return', where: { f: 'add', status: 'ok' }, say: 'gets the acknowledgement for “{value}”' },
+      { event: 'return', where: { f: 'increment', status: 'ok' }, say: 'gets the acknowledgement' },
+      { field: 'held', where: { held: [] }, say: 'applies the buffered write' },
+      { field: 'held', say: 'buffers “{added.last.value}” until its cause arrives' },
+      { event: 'return', where: { f: 'get', status: 'ok' }, say: 'reads “{result}”' },
+      { field: 'lost', say: 'keeps “{lost.kept}” and discards “{lost.lost}”' },
+      { field: 'tooEarly', say: 'applies “{$message.value}” before its cause' },
+      { field: 'values', where: { $type: 'State' }, say: 'merges the state of {$sender}' },
+      { field: 'values', where: { $type: 'Update' }, say: 'applies “{$message.value}” from {$sender}' },
+      { field: 'values', where: { $type: 'Increment' }, say: 'increments “{$message.key}”' },
+      { field: 'values', say: 'stores “{$message.value}”' },
+      ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Missed' }],
     violations: {

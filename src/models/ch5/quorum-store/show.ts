@@ -2,6 +2,7 @@
 import type { PlainObject } from '../../../base/plain';
 import type { SpreadFigure } from '../../../kernel/api/figures';
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import type { Params } from './state';
 
 const LATENCY: SpreadFigure = {
@@ -66,6 +67,24 @@ export function show(params: PlainObject): Show {
       { sends: 'Taken', say: 'Taken' },
       { timer: 'silence', say: 'uses a fallback replica', story: true },
       { timer: 'timeout', say: 'stops waiting for responses' },
+    ],
+    captions: [
+      { event: 'deliver', where: { type: 'Stored', ignored: null }, say: 'gets an acknowledgement from {$sender}' },
+      { event: 'deliver', where: { type: 'Get', ignored: null }, say: 'gets a read request from {$sender}' },
+      { sends: 'Put', say: 'sends “{value}” to {$receivers} instead of {hint}' },
+      { sends: 'Put', say: 'writes “{value}” to {$receivers}' },
+      { sends: 'Get', say: 'reads “{key}” from {$receivers}' },
+      { sends: 'Value', where: { stored: [] }, say: 'returns no value' },
+      { sends: 'Value', where: { 'stored.length': 2 }, say: 'returns “{stored.0.value}” and “{stored.1.value}”' },
+      { sends: 'Value', say: 'returns “{stored.last.value}”' },
+      { sends: 'Repair', say: 'repairs {$receivers} with “{stored.last.value}”' },
+      { sends: 'Compare', say: 'compares hashes with {$receivers}' },
+      { sends: 'Entries', say: 'sends the keys that differ to {$receivers}' },
+      { sends: 'HandOff', say: 'hands “{stored.last.value}” off to {$receivers}' },
+      { field: 'latest', where: { 'latest.value.length': 2 }, say: 'keeps both values as siblings' },
+      { field: 'latest', say: 'stores “{latest.value}”' },
+      { event: 'return', where: { status: 'unknown' }, say: 'gets no quorum, so the outcome is unknown' },
+      ...READ_WRITE_CAPTIONS,
     ],
     routine: [
       { type: 'Stored' },

@@ -1,5 +1,6 @@
 /** Figures and labels of reads from replicas. */
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 
 export const show: Show = {
   figures: [
@@ -34,5 +35,19 @@ export const show: Show = {
     { sends: 'Position', say: 'position {position}' },
     { timer: 'timeout', say: 'request timed out', story: true },
     { timer: 'gap', say: 'detects a gap in its log', story: true },
+  ],
+  captions: [
+    { sends: 'Write', say: 'writes {key} = “{value}” to {$receivers}' },
+    { sends: 'Read', where: { atLeast: 0 }, say: 'reads “{key}” from {$receivers}' },
+    { sends: 'Read', say: 'reads “{key}” from {$receivers}, at position {atLeast} or later' },
+    { sends: 'Value', where: { value: null }, say: 'returns no value' },
+    { sends: 'Value', say: 'returns “{value}”' },
+    { sends: 'Remember', say: 'stores the position {position} in {$receivers}' },
+    { sends: 'Recall', say: 'asks {$receivers} for the last position of {user}' },
+    { sends: 'Position', say: 'returns the position {position}' },
+    { field: 'held', say: 'holds the read until it reaches position {added.last.atLeast}' },
+    { field: 'log', where: { $type: 'Write' }, say: 'stores “{log.last.value}”' },
+    { field: 'log', say: 'applies “{log.last.value}”' },
+    ...READ_WRITE_CAPTIONS,
   ],
 };

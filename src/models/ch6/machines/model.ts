@@ -5,6 +5,7 @@
  */
 import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import { client } from './client';
 import { disk } from './disk';
 import { invariants, stats } from './invariants';
@@ -115,6 +116,21 @@ export const model: Model = {
       { field: 'cpu', say: '' },
       { timer: 'timeout', say: 'request timed out', story: true },
       { timer: 'lock', say: 'revokes the lock', story: true },
+    ],
+    captions: [
+      { sends: 'Put', say: 'writes {key} = {value} through {$receivers}' },
+      { sends: 'Get', say: 'asks {$receivers} for “{key}”' },
+      { sends: 'Lock', say: 'requests the lock on the block' },
+      { sends: 'Locked', say: 'grants the lock to {$receivers}' },
+      { sends: 'Read', say: 'requests the block from {$receivers}' },
+      { sends: 'Block', say: 'returns the block to {$receivers}' },
+      { sends: 'Write', say: 'writes the whole block back' },
+      { sends: 'Unlock', say: 'releases the lock' },
+      { sends: 'Done', say: 'acknowledges the write' },
+      { sends: 'Value', say: 'returns “{value}”' },
+      { field: 'block', say: 'stores the block “{block}”' },
+      { field: 'disk', say: 'queues the read behind another one' },
+      ...READ_WRITE_CAPTIONS,
     ],
     violations: {
       'nobody could say where': 'the request for',

@@ -29,6 +29,13 @@ export function show(params: Params, nodes: readonly string[]): Show {
       { sends: 'Sent', say: 'sent {keys:count} keys' },
       { field: 'moved', where: { resize: null }, say: '{movedPercent} % of all keys have moved' },
     ],
+    captions: [
+      { event: 'invoke', where: { f: 'resize' }, say: 'resizes the cluster to {value.nodes} nodes' },
+      { event: 'return', where: { f: 'resize', status: 'ok' }, say: 'completes the rebalancing, with {result}' },
+      { sends: 'Keys', say: 'hands keys over to {$receivers}' },
+      { event: 'deliver', where: { type: 'Keys', ignored: null }, say: 'receives keys from {$sender}' },
+      { field: 'moved', where: { resize: null }, say: 'counts that {movedPercent} % of all keys have moved' },
+    ],
     violations: {
       ' moved, and': ' moved, but',
       ' would do': ' would be enough',

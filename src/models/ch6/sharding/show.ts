@@ -1,6 +1,7 @@
 /** Display hints of sharding. The placement is drawn as key ranges, or with hashing as the rows of each shard. */
 import type { Figure } from '../../../kernel/api/figures';
 import type { Show } from '../../../kernel/api/show';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import type { Params } from './state';
 
 const RANGES: Figure = {
@@ -54,6 +55,25 @@ export function show({ by }: Params): Show {
       { sends: 'Taken', say: 'Taken' },
       { sends: 'Map', say: 'keys from {from}: {shard}' },
       { timer: 'timeout', say: 'request timed out', story: true },
+    ],
+    captions: [
+      { event: 'invoke', where: { f: 'scan' }, say: '' },
+      { sends: 'Put', say: 'writes the key “{key}” to {$receivers}' },
+      { event: 'return', where: { f: 'put', status: 'ok' }, say: 'gets the acknowledgement for the key “{key}”' },
+      { event: 'deliver', where: { type: 'Put', ignored: null }, say: 'starts to write “{$message.key}”' },
+      { sends: 'Get', say: 'reads “{key}” from {$receivers}' },
+      { sends: 'Scan', say: 'scans a range of keys on {$receivers}' },
+      { sends: 'Result', where: { rows: [] }, say: 'finishes a request' },
+      { sends: 'Result', where: { 'rows.length': 1 }, say: 'returns “{rows.last.value}”' },
+      { sends: 'Result', say: 'returns {rows.length} rows' },
+      { sends: 'Taken', say: 'takes over the keys' },
+      { sends: 'Map', say: 'tells {$receivers} that {shard} has the keys from {from}' },
+      { field: 'leaving', where: { leaving: null }, say: 'completes the split' },
+      { field: 'leaving', say: 'splits its range at {leaving.from}' },
+      { field: 'served', say: '' },
+      { field: 'ranges', say: 'updates its partition map' },
+      { field: 'waiting', say: 'queues the request for “{$message.key}”' },
+      ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Taken' }, { type: 'Map', where: { part: null } }],
   };

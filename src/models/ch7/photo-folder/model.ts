@@ -82,6 +82,16 @@ export const model: Model = {
       { event: 'disk', where: { op: 'lose' }, say: 'unsynced changes lost: {lost.length}', story: true },
       { event: 'return', where: { f: 'count', status: 'ok' }, say: '{result} birds' },
     ],
+    captions: [
+      { event: 'deliver', where: { type: 'Added', ignored: null }, say: 'notices the new photo' },
+      { event: 'disk', where: { op: 'sync' }, say: 'syncs “{file}”' },
+      { event: 'invoke', where: { f: 'add' }, say: 'adds the photo input/p1' },
+      { event: 'invoke', where: { f: 'count' }, say: 'asks for the number of birds' },
+      { event: 'return', where: { f: 'count', status: 'ok' }, say: 'gets a count of {result} birds' },
+      { sends: 'Birds', say: 'counts {birds} birds' },
+      { event: 'disk', where: { op: 'write', file: 'output/total' }, say: 'writes the total {content}' },
+      { event: 'disk', where: { op: 'lose' }, say: 'loses unsynced changes' },
+    ],
     violations: { 'a whole copy': 'a complete copy', 'counted, and there are': 'counted, but the photo has' },
   },
   designChoices: [

@@ -139,6 +139,16 @@ export const model: Model = {
       { sends: 'Ping', say: 'Ping {ping}' },
       { sends: 'Pong', say: 'Pong {ping}' },
     ],
+    captions: [
+      { timer: 'fixed', say: 'the fixed timeout expires' },
+      { timer: 'tcp', say: "TCP's retransmission timer expires" },
+      { timer: 'phi', say: 'φ passes its threshold' },
+      { field: 'rtoUs', where: { $type: 'Pong' }, say: "sets TCP's timeout to {rtoUs:time}" },
+      { field: 'rtoUs', say: '' },
+      { sends: 'Ping', say: 'pings {$receivers}' },
+      { sends: 'Pong', say: 'responds to ping {ping}' },
+      { event: 'deliver', where: { type: 'Pong', ignored: null }, say: 'gets the response to ping {$message.ping}' },
+    ],
     violations: { 'which runs': 'which is running', 'the answer took': 'the round trip took' },
   },
   designChoices: [

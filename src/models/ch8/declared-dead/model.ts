@@ -8,6 +8,7 @@
  * the request, and steps down when it cannot reach a majority (primary.ts).
  */
 import type { Invariant, Model, Monitor, WorldView } from '../../../kernel/api/model';
+import { READ_WRITE_CAPTIONS } from '../../parts/captions';
 import { client } from './client';
 import type { ClientState, Observation } from './client';
 import { member } from './member';
@@ -197,6 +198,26 @@ export const model: Model = {
       { event: 'invoke', story: false },
       // A member's only note is its reason for stepping down.
       { role: 'member', event: 'note', where: { facts: null }, story: false },
+    ],
+    captions: [
+      { sends: 'Heartbeat', say: 'sends a heartbeat to {$receivers}' },
+      { sends: 'Request', where: { f: 'write' }, say: 'writes “{value}” to {$receivers}' },
+      { sends: 'Request', say: 'reads from {$receivers}' },
+      { sends: 'Suspect', say: 'tells {$receivers} that it suspects the primary' },
+      { sends: 'Vote', say: 'agrees with the suspicion of {$receivers}' },
+      { sends: 'Store', say: 'replicates “{value}” to {$receivers}' },
+      { sends: 'Stored', say: 'stores the write' },
+      { sends: 'NotPrimary', say: 'responds that it is not the primary' },
+      { sends: 'Reply', say: 'responds to {$receivers} with “{value}”' },
+      {
+        event: 'deliver',
+        where: { type: 'Declared', ignored: null },
+        say: 'learns that {$message.primary} is the new primary',
+      },
+      { timer: 'silence', say: 'gets no heartbeat from the primary' },
+      { becomes: 'primary', say: 'becomes primary in epoch {epoch}' },
+      { event: 'quorum', where: { reached: true }, say: 'has {have} of {of} votes against {round.dead}' },
+      ...READ_WRITE_CAPTIONS,
     ],
     violations: { ' was declared dead in': ', replaced in', 'and answers a later': 'serves a' },
     routine: [

@@ -56,7 +56,7 @@ async function presentDocument(workbench: Workbench): Promise<void> {
   await workbench.execute('faultline.present');
   const player = await workbench.webview('#player .p-stage');
   const caption = (): Promise<string> => player.getByRole('status', { name: 'Caption' }).innerText();
-  expect(await caption()).toMatch(/^order 1 of alice is charged 2 times/);
+  expect(await caption()).toMatch(/Order 1 of alice is charged 2 times/);
   await player.getByRole('button', { name: 'Try an idempotency key' }).click();
   await player.getByRole('button', { name: 'Undo' }).waitFor();
   await workbench.screenshot('present');
@@ -69,7 +69,7 @@ const preview = (workbench: Workbench): Promise<Frame> => workbench.webview('.fa
 async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void> {
   const description = (): Promise<string> => view.locator('.faultline-words').first().innerText();
   const forward = view.locator('.faultline-steps button[aria-label="Next"]').first();
-  expect(await description()).toContain('35 ms: “Reply charged” from shop to alice is lost');
+  expect(await description()).toContain("35 ms: the shop's reply is lost");
   await forward.press('Home');
   expect(await description()).toMatch(/^30 ms: /);
   await forward.click();

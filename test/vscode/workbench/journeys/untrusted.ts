@@ -45,7 +45,7 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await page.keyboard.press('Alt+F8');
   await expect.poll(announced).toContain('is charged 2 times');
   await page.keyboard.press('w');
-  await expect.poll(announced).toMatch(/^Why: alice calls/);
+  await expect.poll(announced).toMatch(/^Why: alice (calls|asks)/);
   // VS Code binds this key too, but the diagram must get it.
   await page.keyboard.press('Control+ArrowUp');
   await expect.poll(announced).toMatch(/^Step \d of 8, 130 ms: shop /);
@@ -88,7 +88,7 @@ async function previewDiagram(workbench: Workbench): Promise<void> {
   await workbench.command('Markdown: Open Preview');
   const preview = await workbench.webview('.faultline-steps');
   const description = (): Promise<string> => preview.locator('.faultline-words').first().innerText();
-  await expect.poll(description).toContain('35 ms: “Reply charged” from shop to alice is lost');
+  await expect.poll(description).toContain("35 ms: the shop's reply is lost");
   await preview.locator('.faultline-steps button[aria-label="Next"]').first().click();
   await expect.poll(description).toContain('100 ms: alice times out');
   await preview

@@ -2,9 +2,9 @@
  * The label of an event mark: detailed enough to follow the run, and short enough to fit a lane. Until the details are
  * loaded it is derived from the columns alone, so that a label is extended rather than appearing late.
  */
-import type { EventDetails, EventKind, Plain, PlainObject } from '../../trace/trace';
-import { shortString, shortText } from './plain-text';
-import { diskText, driftText, noteText, statusText } from '../../trace/labels/sentence';
+import type { EventDetails, EventKind, Plain, PlainObject } from '../trace';
+import { shortText, truncatedLine } from './text';
+import { diskText, driftText, noteText, statusText } from './sentence';
 import { formatTime } from '../../base/time';
 
 /** A record or list with a longer text is summarized by its size. */
@@ -72,7 +72,7 @@ export function markText(kind: EventKind, label: string, detail: Fields, roundWo
     case 'note':
       return detail === undefined
         ? label || 'note'
-        : shortString(noteText(detail as EventDetails['note']), SENTENCE_CHARS);
+        : truncatedLine(noteText(detail as EventDetails['note']), SENTENCE_CHARS);
     case 'begin':
       return label;
     case 'end':
@@ -93,7 +93,7 @@ const LOST: { readonly [reason: string]: string } = {
 function inRound(round: unknown, word: string): string {
   if (round === undefined || round === null) return '';
   // A round such as `prepare 0/1` already names its kind.
-  if (typeof round === 'string' && round.includes(' ')) return ` · ${shortString(round, 24)}`;
+  if (typeof round === 'string' && round.includes(' ')) return ` · ${truncatedLine(round, 24)}`;
   // The keys of a record name the kind of round.
   const text = shortText(round as Plain, 24).replace(/^\{(.*)\}$/, '$1');
   return typeof round === 'object' ? ` · ${text.replaceAll(': ', ' ')}` : ` · ${word} ${text}`;
@@ -104,7 +104,7 @@ function stateText(detail: NonNullable<Fields>): string {
   const parts: string[] = [];
   if (typeof detail['role'] === 'string' && detail['role'] !== '') parts.push(`→ ${str(detail['role'])}`);
   for (const [field, value] of Object.entries(set).slice(0, 4))
-    parts.push(`${shortString(field, 24)} ${valueText(value)}`);
+    parts.push(`${truncatedLine(field, 24)} ${valueText(value)}`);
   return parts.join(', ');
 }
 
@@ -165,9 +165,9 @@ function groupsSuffix(detail: Fields): string {
 }
 
 function names(list: unknown): string {
-  return Array.isArray(list) ? list.map((name) => shortString(String(name), 16)).join(', ') : '';
+  return Array.isArray(list) ? list.map((name) => truncatedLine(String(name), 16)).join(', ') : '';
 }
 
 function str(value: unknown, maxChars = 80): string {
-  return typeof value === 'string' ? shortString(value, maxChars) : '';
+  return typeof value === 'string' ? truncatedLine(value, maxChars) : '';
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markText } from '../../../src/diagram/labels/mark-text';
+import { markText } from '../../../src/trace/labels/mark-text';
 
 test.each([
   [{ key: 'x', value: 3 }, 'do(x, 3)'],

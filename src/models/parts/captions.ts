@@ -1,0 +1,10 @@
+/** The captions for the results of reads and writes, which the models of storage systems share. */
+import type { Phrase } from '../../kernel/api/show';
+
+export const READ_WRITE_CAPTIONS: readonly Phrase[] = [
+  ...['put', 'write'].flatMap((f): Phrase[] => [
+    { event: 'return', where: { f, status: 'ok' }, say: 'gets the acknowledgement for “{value}”' },
+    { event: 'return', where: { f, status: 'unknown' }, say: 'does not know whether “{value}” is stored' },
+  ]),
+  { event: 'return', where: { status: 'unknown' }, say: 'gives up without a response' },
+];

@@ -1,0 +1,15 @@
+/** The data of a run that captions need. In the view, an event's data is undefined until it is loaded. */
+import type { Decisive } from '../lesson';
+import type { Columns, EventDetail, TraceHeader } from '../trace';
+
+export interface CaptionSource {
+  readonly columns: Columns;
+  readonly header: Pick<TraceHeader, 'model' | 'facts' | 'show' | 'timed'>;
+  nodeName(event: number): string;
+  detail(event: number): EventDetail | undefined;
+  /** The event's words on the diagram, from `show.says`. */
+  label(event: number): string | undefined;
+  /** The event's words in a caption, from `show.captions`. */
+  phrase(event: number): string | undefined;
+  decisive?(): Decisive | undefined;
+}

@@ -1,0 +1,113 @@
+/** Tests captions: their wording for the flagships, their form in all bundled scenarios, and their default words. */
+import { describe, expect, test } from 'vitest';
+import { MODELS } from '../../../src/models/registry';
+import { pinNote } from '../../../src/notes/own/pins';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
+import { captionSourceOf, stepCaption } from '../../../src/trace/labels/caption';
+import { decisiveOf } from '../../../src/trace/lesson';
+import { traceOf } from '../../../src/trace/trace';
+import type { Show } from '../../../src/trace/trace';
+import { stepsOf } from '../../../src/why/steps';
+import { bundledFiles, idOf, isFlagship } from '../../bundled';
+import type { BundledFile } from '../../bundled';
+import { quarterOf } from '../../sampling';
+import { traceOfSteps } from '../traces';
+import type { Step } from '../traces';
+
+const FILES = bundledFiles('.scenario.yaml');
+
+function storyOf({ text, files }: BundledFile): { captions: string[]; verdict: string | undefined } {
+  const scenario = parseScenario(text, MODELS, files).scenario!;
+  const { trace } = runScenario(scenario);
+  const noted = scenario.notes.map((note) => pinNote(note, trace).event);
+  const steps = stepsOf(trace, noted);
+  const captions = Array.from({ length: steps.count }, (_, k) => steps.captionOf(k + 1));
+  return { captions, verdict: decisiveOf(trace)?.verdict };
+}
+
+const bundledStory = (id: string): ReturnType<typeof storyOf> => storyOf(FILES.find(({ path }) => idOf(path) === id)!);
+
+test.each([
+  ['reply-lost', 1, 'alice asks the shop to charge 10 for order 1.'],
+  ['reply-lost', 3, 'The shop charges alice 10.'],
+  ['reply-lost', 4, "The shop's reply is lost."],
+  ['reply-lost', 5, 'alice times out after 100 ms and retries.'],
+  ['reply-lost', 7, 'The shop charges alice 10 again. Order 1 of alice is charged 2 times.'],
+  ['reply-lost-with-key', 6, 'The shop recognizes the retry and returns the stored result.'],
+  ['isolation-write-skew', 1, 'anna asks who is on call.'],
+  ['isolation-write-skew', 4, 'ben reads that anna and ben are on call.'],
+  ['isolation-write-skew', 7, "db accepts ben's update."],
+  ['last-write-loses', 5, "node-2 discards bob's write, because 12 ms is before 22 ms. The later write is lost."],
+  ['commit-in-doubt', 3, 'a, b and c vote yes, and are now in doubt.'],
+  ['raft-election', 7, 's4 has 3 of 5 votes and becomes leader in term 1.'],
+])('%s, step %d: %s', (id, step, caption) => {
+  expect(bundledStory(id).captions[step - 1]).toBe(caption);
+});
+
+test('a violation without a decision in its step has the verdict as its caption', () => {
+  const { captions, verdict } = bundledStory('isolation-write-skew');
+  expect(captions[10]).toContain(verdict);
+});
+
+const DEFECTS = {
+  'no full stop': /[^.?!…]$/,
+  'a semicolon': /;/,
+  'a third sentence': /\. .*\. /,
+  'a label after a name': /(?:^|\. )\S+: /,
+  'a placeholder': /[{}]|undefined|\bnull\b/,
+  'the name of a field': /(?:sets|updates) “” to (?:empty|\d+ entr)|updates (?:“”|its state)/,
+  'a label without a verb': /\brecords “”/,
+  'a time with microseconds': /\d\d\.\d{3} ms|\.\d{4,} s/,
+  'more than 25 words': /(?:\S+ ){25}/,
+};
+
+test.each(quarterOf(FILES, isFlagship).map((file) => ({ file, id: idOf(file.path) })))(
+  'each caption of $id is one or two short sentences',
+  ({ file }) => {
+    const defects = storyOf(file).captions.flatMap((caption) =>
+      Object.entries(DEFECTS).flatMap(([defect, pattern]) =>
+        pattern.test(caption.replace(/“[^”]*”/g, '“”')) ? [`${defect}: ${caption}`] : [],
+      ),
+    );
+    expect(defects).toEqual([]);
+  },
+);
+
+describe('without phrases for captions', () => {
+  /** Returns the caption of the events from `first` on, as one step. */
+  function captionOf(steps: readonly Step[], first = 0, show: Show = {}): string {
+    const plain = traceOfSteps(steps);
+    const events = steps.map((_, i) => i).slice(first);
+    return stepCaption(captionSourceOf(traceOf({ ...plain.header, show }, plain)), events);
+  }
+  const prepare: Step[] = [
+    { t: 0, node: 's3', kind: 'send', msg: 1, to: 's1', type: 'prepare', body: { ballot: 2 } },
+    { t: 5, node: 's1', kind: 'deliver', cause: 0, msg: 1, from: 's3', type: 'prepare' },
+    { t: 5, node: 's1', kind: 'state', cause: 1, set: { promised: 2 } },
+    { t: 5, node: 's1', kind: 'send', cause: 1, msg: 2, to: 's3', type: 'promise', body: {} },
+  ];
+
+  test('the arrival stands for its handler', () => {
+    const says = [{ sends: 'prepare', say: 'prepare(ballot {ballot})' }];
+    expect(captionOf(prepare, 1, { says })).toBe('s1 receives prepare(ballot 2) from s3.');
+  });
+
+  test.each([
+    ['promises {promised}', 's1 promises 2.'],
+    ['ballot {promised}: promised', 's1 records “ballot 2: promised”.'],
+    ['bookings at noon?', 's1 records “bookings at noon?”.'],
+  ])('the label “%s” of a stored trace becomes a sentence', (say, caption) => {
+    expect(captionOf(prepare, 1, { says: [{ field: 'promised', say }] })).toBe(caption);
+  });
+
+  test('nodes that do the same share a sentence, and a third actor has none', () => {
+    const steps: Step[] = [
+      { t: 1, node: 'x', kind: 'invoke', op: 1, f: 'read' },
+      { t: 1, node: 'a', kind: 'crash' },
+      { t: 1, node: 'b', kind: 'crash' },
+      { t: 1, node: 'server', kind: 'decide', value: 'red' },
+    ];
+    expect(captionOf(steps)).toBe('a and b crash. The server decides “red”.');
+  });
+});
