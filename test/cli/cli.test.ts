@@ -4,7 +4,7 @@ import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../bundled';
-import { CLI, ENV, faultline, file, installProgram, pathOf, pipe } from './program';
+import { CLI, ENV, faultline, file, installProgram, pathOf } from './program';
 import type { Result } from './program';
 import { fullTest } from '../full-test';
 
@@ -738,15 +738,15 @@ describe('top level', { tags: 'slow' }, () => {
   });
 
   it('reports an internal error as a bug and exits with 70', async () => {
-    const gallery = readFileSync(pathOf('dist/gallery.json'));
-    onTestFinished(() => void file('dist/gallery.json', gallery));
-    file('dist/gallery.json', '{');
-    const { status, err } = await pipe('', 'scenarios');
+    const manifest = readFileSync(pathOf('package.json'));
+    onTestFinished(() => void file('package.json', manifest));
+    file('package.json', '{');
+    const { status, err } = await faultline('--version');
     expect(status).toBe(70);
     expect(err).toContain('this is a bug in Faultline, not an error in your input');
   });
 
-  it('exits cleanly when stdout is closed early', async () => {
+  fullTest('exits cleanly when stdout is closed early', async () => {
     // The trace is larger than the buffer of a pipe.
     const charges = 'op: charge, repeat: { count: 200, every: 1s }';
     const name = file(

@@ -1,34 +1,16 @@
 /** `faultline explain` and `faultline convert` on the logs of a cluster. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
-import { parseArgs } from '../../src/cli/args';
-import type { Command } from '../../src/cli/command';
-import { convert } from '../../src/cli/commands/convert';
-import { explain } from '../../src/cli/commands/explain';
-import { readRun } from '../../src/cli/read-run';
-import { clusterLogsOf } from '../../src/trace/cluster/report';
+import { expect, it } from 'vitest';
 import { root } from '../bundled';
+import { faultline, file, installProgram } from './program';
 
-const folder = mkdtempSync(join(tmpdir(), 'faultline-logs-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-
-async function run(command: Command, ...argv: string[]): Promise<{ status: number; out: string; err: string }> {
-  const parsed = parseArgs(argv, command.options, command.files);
-  if (!('args' in parsed)) throw new Error(parsed.message);
-  const text = { out: '', err: '' };
-  const status = await command.run(parsed.args, {
-    out: async (chunk) => void (text.out += chunk),
-    err: (chunk) => void (text.err += chunk),
-  });
-  return { status, ...text };
-}
+installProgram();
 
 it.each(['test/fixtures/clusters/sentinel', 'media/traces/clusters/redis-split-brain.log'])(
   'explains %s',
   async (path) => {
-    const { status, out } = await run(explain, join(root, path), '--json');
+    const { status, out } = await faultline('explain', join(root, path), '--json');
     const { leaders, findings } = JSON.parse(out);
     expect([status, leaders[0], findings[1]]).toMatchObject([
       0,
@@ -44,12 +26,12 @@ it.each(['test/fixtures/clusters/sentinel', 'media/traces/clusters/redis-split-b
 );
 
 it('reads the pattern file beside the logs, or the one that is named', async () => {
-  writeFileSync(join(folder, 'n1.log'), '10:00:00 won 1\n');
-  writeFileSync(join(folder, 'n2.log'), '10:00:01 idle\n');
-  writeFileSync(join(folder, 'a.log-patterns.yaml'), 'rules:\n  - { match: won, role: leader }\n');
-  writeFileSync(join(folder, 'invalid.yaml'), 'rules:\n  - { match: "(", role: leader }\n');
-  expect((await run(explain, folder)).out).toMatch(/Leaders\n {2}n1: [^]*a\.log-patterns\.yaml:2: 1 line/);
-  const { status, out, err } = await run(convert, folder, '--patterns', join(folder, 'invalid.yaml'), '--to', 'jsonl');
+  file('logs/n1.log', '10:00:00 won 1\n');
+  file('logs/n2.log', '10:00:01 idle\n');
+  file('logs/a.log-patterns.yaml', 'rules:\n  - { match: won, role: leader }\n');
+  file('logs/invalid.yaml', 'rules:\n  - { match: "(", role: leader }\n');
+  expect((await faultline('explain', 'logs')).out).toMatch(/Leaders\n {2}n1: [^]*a\.log-patterns\.yaml:2: 1 line/);
+  const { status, out, err } = await faultline('convert', 'logs', '--patterns', 'logs/invalid.yaml', '--to', 'jsonl');
   expect([status, JSON.parse(out.split('\n')[0]!).nodes.length, out.includes('"state"')]).toEqual([0, 2, false]);
   expect(err).toContain('invalid.yaml:2:15: error: this ( is not closed');
 });
@@ -65,24 +47,24 @@ it.each([
   ['c-own-pattern/test.log', [['0', '1'], 1020], { kind: 'stale-leader', ms: 980 }],
   ['c-mongo-journal', [['db-1', 'db-2'], 4300], { ms: 299 }],
 ] as const)('finds the failover in %s', async (name, [nodes, atMs], last) => {
-  const { findings } = JSON.parse((await run(explain, input(name), '--json')).out);
+  const { findings } = JSON.parse((await faultline('explain', input(name), '--json')).out);
   expect([findings[0], findings.at(-1)]).toMatchObject([{ kind: 'failover', nodes, atMs }, last]);
 });
 
 it('reads tenths of a millisecond with the expression of the documentation', async () => {
   const time = /^# (time: .*)$/m.exec(readFileSync(join(root, 'docs', 'logs.md'), 'utf8'))![1]!;
-  const patterns = join(folder, 'tenths.yaml');
-  writeFileSync(patterns, `${time}\n${readFileSync(input('f-tenths/raft.log-patterns.yaml'), 'utf8')}`);
-  const { leaders } = JSON.parse((await run(explain, input('f-tenths'), '--patterns', patterns, '--json')).out);
+  const patterns = file('tenths.yaml', `${time}\n${readFileSync(input('f-tenths/raft.log-patterns.yaml'), 'utf8')}`);
+  const { leaders } = JSON.parse((await faultline('explain', input('f-tenths'), '--patterns', patterns, '--json')).out);
   expect(leaders[0]).toMatchObject({ node: 'S0', fromMs: 313, toMs: 995 });
 });
 
 it.each(['c-own-pattern', 'c-own-pattern/test.log'])(
   'uses the patterns of %s for export, diff and check',
   async (name) => {
-    const args = { files: [input(name)], has: () => false, value: () => undefined, values: () => [] };
-    const { trace } = (await readRun(args, { out: async () => {}, err: () => {} }))!;
-    expect(clusterLogsOf(trace)!.report.leaders.map(({ node }) => node)).toEqual(['0', '1']);
+    // `convert` applies the patterns, and `diff` reads its inputs as `export` and `check` do.
+    const { out } = await faultline('convert', input(name), '--to', 'jsonl');
+    expect(out).toContain('"leader"');
+    expect(await faultline('diff', input(name), file('converted.trace.jsonl', out))).toMatchObject({ status: 0 });
   },
 );
 
@@ -91,10 +73,12 @@ it.each([
   ['the structs of Go', readFileSync(input('c-own-pattern/test.log'), 'utf8')],
   ['JSON lines', '{"level":"info","@message":"entering leader state"}\n'.repeat(2)],
 ])('points to pattern files for a log with %s', async (name, log) => {
-  const logs = mkdtempSync(join(folder, 'unmatched-'));
-  writeFileSync(join(logs, 'n1.log'), log);
-  const file = join(logs, 'n1.log');
-  const results = [await run(explain, file), await run(convert, file, '--to', 'text'), await run(explain, logs)];
+  const path = file(`${name}/n1.log`, log);
+  const results = [
+    await faultline('explain', path),
+    await faultline('convert', path, '--to', 'text'),
+    await faultline('explain', name),
+  ];
   expect(results.map(({ status }) => status)).toEqual([2, 2, 0]);
   for (const { out, err } of results)
     expect((out + err).trimEnd().split('\n'), name).toEqual([

@@ -1,18 +1,11 @@
 /** The output of `faultline explain` for a scenario. */
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseArgs } from '../../src/cli/args';
-import { explain } from '../../src/cli/commands/explain';
-import { root } from '../bundled';
+import { faultline, installProgram } from './program';
+import type { Result } from './program';
 
-async function run(...argv: string[]): Promise<{ status: number; out: string; err: string }> {
-  const file = join(root, 'media/scenarios/ch8/reply-lost.scenario.yaml');
-  const parsed = parseArgs([file, ...argv], explain.options, explain.files);
-  if (!('args' in parsed)) throw new Error(parsed.message);
-  const text = { out: '', err: '' };
-  const io = { out: async (out: string) => void (text.out += out), err: (err: string) => void (text.err += err) };
-  return { status: await explain.run(parsed.args, io), ...text };
-}
+const run = (...args: string[]): Promise<Result> => faultline('explain', 'reply-lost', ...args);
+
+installProgram();
 
 it('prints the steps, the violation, its cause and its remedy as JSON', async () => {
   const json = JSON.parse((await run('--json')).out);

@@ -1,24 +1,17 @@
 /** The output and the exit status of `faultline explain`. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseArgs } from '../../src/cli/args';
-import { explain } from '../../src/cli/commands/explain';
 import { root } from '../bundled';
+import { faultline, installProgram } from './program';
+import type { Result } from './program';
 
 const fixture = (path: string): string => join(root, 'test', 'fixtures', path);
 const TIMEOUT = fixture('recorded/checkout-timeout.otlp.jsonl.gz');
 const OK = fixture('recorded/checkout-ok.otlp.jsonl.gz');
 
-async function run(...argv: string[]): Promise<{ status: number; out: string; err: string }> {
-  const parsed = parseArgs(argv, explain.options, explain.files);
-  if (!('args' in parsed)) throw new Error(parsed.message);
-  const text = { out: '', err: '' };
-  const status = await explain.run(parsed.args, {
-    out: async (chunk) => void (text.out += chunk),
-    err: (chunk) => void (text.err += chunk),
-  });
-  return { status, ...text };
-}
+const run = (...args: string[]): Promise<Result> => faultline('explain', ...args);
+
+installProgram();
 
 it('prints the title, the findings and the time table', async () => {
   const { status, out, err } = await run(TIMEOUT);

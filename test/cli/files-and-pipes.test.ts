@@ -7,6 +7,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { joinPath } from '../../src/cli/paths';
+import { fullTest } from '../full-test';
+import { quarterOf } from '../sampling';
 import { CLI, ENV, faultline, file, installProgram, pathOf, pipe, shell } from './program';
 
 installProgram();
@@ -21,7 +23,7 @@ expect:
 `;
 
 describe('input', () => {
-  it.each(['-', '/dev/stdin'])('reads a compressed trace from %s', async (name) => {
+  it.each(quarterOf(['-', '/dev/stdin']))('reads a compressed trace from %s', async (name) => {
     const { status, out } = await pipe(gzipSync(DIAGRAM), 'convert', name, '--to', 'text');
     expect([status, out]).toEqual([0, expect.stringContaining('Клиент')]);
   });
@@ -81,11 +83,13 @@ describe('output', () => {
   });
 
   if (process.platform !== 'win32') {
-    it.each([
-      ['run.svg', 'run reply-lost --out full/run.svg'],
-      ['run.html', 'export reply-lost --out full/run.html'],
-      ['faultline/SKILL.md', 'skill --out full'],
-    ])('keeps the previous %s if a write fails halfway', { tags: 'slow' }, async (name, command) => {
+    it.each(
+      quarterOf([
+        ['run.svg', 'run reply-lost --out full/run.svg'],
+        ['run.html', 'export reply-lost --out full/run.html'],
+        ['faultline/SKILL.md', 'skill --out full'],
+      ] as const),
+    )('keeps the previous %s if a write fails halfway', { tags: 'slow' }, async (name, command) => {
       file(`full/${name}`, 'previous');
       const before = readdirSync(pathOf('full'), { recursive: true });
       const { status, err } = await shell(`ulimit -f 2; faultline ${command}`);
@@ -94,7 +98,7 @@ describe('output', () => {
       expect(readdirSync(pathOf('full'), { recursive: true })).toEqual(before);
     });
 
-    it('writes into a named pipe', { tags: 'slow' }, async () => {
+    fullTest('writes into a named pipe', async () => {
       const { out } = await shell(
         'mkfifo fifo; faultline run reply-lost --out fifo & cat fifo; wait; test -p fifo && echo kept',
       );
@@ -108,7 +112,7 @@ describe('output', () => {
     expect(await once(child, 'close')).toEqual([1, null]);
   });
 
-  it('says if Mermaid cannot hold the whole trace', async () => {
+  fullTest('says if Mermaid cannot hold the whole trace', async () => {
     const name = file('long.mmd', `sequenceDiagram\n${'a->>b: m\n'.repeat(5000)}`);
     const { err } = await faultline('convert', name, '--to', 'mermaid');
     expect(err).toMatch(/^long\.mmd: note: Mermaid accepts .* only [\d,]+ of 5,?000 messages/);

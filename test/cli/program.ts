@@ -35,6 +35,7 @@ else module.exports = require('./src/cli/command-line');
 export const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
 let dist: ReadonlyMap<string, Uint8Array> | undefined;
+let commandLine: typeof CommandLine | undefined;
 
 /** Gives the tests of a file a new installation. */
 export function installProgram(): void {
@@ -48,6 +49,7 @@ export function installProgram(): void {
       copyTree(join(root, path), pathOf(path));
     if (dist === undefined) dist = await buildDist();
     else for (const [name, bytes] of dist) file(`dist/${name}`, bytes);
+    commandLine ??= createRequire(CLI)(CLI) as typeof CommandLine;
     process.chdir(FOLDER);
   });
   afterAll(() => {
@@ -86,9 +88,8 @@ export function file(name: string, content: string | Uint8Array): string {
 
 /** Runs a command in this process. */
 export async function faultline(...args: readonly string[]): Promise<Result> {
-  const { runCommandLine } = createRequire(CLI)(CLI) as typeof CommandLine;
   const text = { out: '', err: '' };
-  const status = await runCommandLine(args, {
+  const status = await commandLine!.runCommandLine(args, {
     out: async (chunk) => void (text.out += chunk),
     err: (chunk) => void (text.err += chunk),
   });

@@ -1,7 +1,7 @@
 /** Mounts single panels in Chromium under the webview's content security policy, without the shell or a host. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
 import type { Page } from 'playwright-core';
@@ -117,7 +117,9 @@ const PAGE = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>
 
 async function bundle(entry: string): Promise<string> {
   // Use the plugin of the production build, so that the tests cover what ships.
-  const { sequenceDiagramsOnly } = (await import(join(root, 'scripts/build/mermaid-plugin.mjs'))) as {
+  const { sequenceDiagramsOnly } = (await import(
+    pathToFileURL(join(root, 'scripts/build/mermaid-plugin.mjs')).href
+  )) as {
     sequenceDiagramsOnly(): Plugin;
   };
   const result = await build({
