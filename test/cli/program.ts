@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -34,21 +34,16 @@ else module.exports = require('./src/cli/command-line');
 /** Loading extra CA certificates takes Node longer than the CLI runs, and the CLI opens no connections. */
 export const ENV = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
-let dist: ReadonlyMap<string, Uint8Array> | undefined;
+/** The files of the installation, by path. */
+let installed: ReadonlyMap<string, Uint8Array> | undefined;
 let commandLine: typeof CommandLine | undefined;
 
 /** Gives the tests of a file a new installation. */
 export function installProgram(): void {
   const previous = process.cwd();
   beforeAll(async () => {
-    for (const path of [
-      'docs',
-      'package.json',
-      ...['api', 'notes', 'puzzles', 'scenarios', 'skills'].map((name) => `media/${name}`),
-    ])
-      copyTree(join(root, path), pathOf(path));
-    if (dist === undefined) dist = await buildDist();
-    else for (const [name, bytes] of dist) file(`dist/${name}`, bytes);
+    if (installed === undefined) installed = await install();
+    else for (const [name, bytes] of installed) file(name, bytes);
     commandLine ??= createRequire(CLI)(CLI) as typeof CommandLine;
     process.chdir(FOLDER);
   });
@@ -58,7 +53,9 @@ export function installProgram(): void {
   });
 }
 
-async function buildDist(): Promise<ReadonlyMap<string, Uint8Array>> {
+async function install(): Promise<ReadonlyMap<string, Uint8Array>> {
+  const media = ['api', 'notes', 'puzzles', 'scenarios', 'skills'].map((name) => `media/${name}`);
+  for (const path of ['docs', 'package.json', ...media]) copyTree(join(root, path), pathOf(path));
   await build({
     stdin: { contents: ENTRY, resolveDir: root },
     outfile: CLI,
@@ -76,7 +73,10 @@ async function buildDist(): Promise<ReadonlyMap<string, Uint8Array>> {
   file('dist/gallery.json', JSON.stringify(bundledGallery()));
   // An export only embeds these files. test/pages runs the real ones.
   for (const name of ['player.js', 'player.css', 'player-worker.js']) file(`dist/${name}`, '');
-  return new Map(readdirSync(pathOf('dist')).map((name) => [name, readFileSync(pathOf(`dist/${name}`))]));
+  const names = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' });
+  return new Map(
+    names.filter((name) => statSync(pathOf(name)).isFile()).map((name) => [name, readFileSync(pathOf(name))]),
+  );
 }
 
 /** Writes a file into the working directory, and returns its name. */
