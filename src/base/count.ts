@@ -3,6 +3,14 @@ export function countText(count: number, noun: string, none: 0 | 'no' = 0): stri
   return `${count === 0 ? none : count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** `first`, `second`, `third`, `4th`, `11th`, `21st` */
+export function ordinal(n: number): string {
+  const isTeen = n % 100 > 10 && n % 100 < 20;
+  return ORDINAL_WORDS[n - 1] ?? `${n}${isTeen ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
+}
+
+export const ORDINAL_WORDS: readonly string[] = ['first', 'second', 'third'];
+
 /** Formats an event index as in files and on the command line, from 0: `#1,234`. */
 export function eventNumber(index: number): string {
   return `#${grouped(index)}`;

@@ -2,7 +2,7 @@
 import type { ChangeSource } from '../trace/state/track-changes';
 import { KIND } from '../trace/trace';
 import type { EventDetails, TraceClock, TraceHeader } from '../trace/trace';
-import { durationText } from './duration';
+import { formatDuration } from '../trace/explanation/duration';
 import type { Scene } from './scene';
 
 type ClockScene = Pick<Scene, 'info' | 'tracks'>;
@@ -50,11 +50,11 @@ export function clockErrorAt(
   const [offset = 0, drift = 0] = k < 0 ? [declared.offset, declared.drift] : [changes.value(k), changes.value(k, 1)];
   const { uncertainty = 0 } = declared;
   const parts = [
-    ...(offset === 0 ? [] : [`${durationText(Math.abs(offset))} ${offset > 0 ? 'ahead' : 'behind'}`]),
+    ...(offset === 0 ? [] : [`${formatDuration(Math.abs(offset))} ${offset > 0 ? 'ahead' : 'behind'}`]),
     ...(drift === 0 ? [] : [`${rateText(Math.abs(drift))} ${drift > 0 ? 'fast' : 'slow'}`]),
   ];
   if (parts.length > 0) return { text: `clock ${parts.join(', ')}`, isWrong: true };
-  if (uncertainty > 0) return { text: `clock ±${durationText(uncertainty)}`, isWrong: false };
+  if (uncertainty > 0) return { text: `clock ±${formatDuration(uncertainty)}`, isWrong: false };
   const { role } = header.nodes[node]!;
   const isCompared = header.nodes.slice(0, MAX_NODES).some((peer, k) => peer.role === role && isEverWrong(scene, k));
   return { text: isCompared ? 'clock correct' : '', isWrong: false };

@@ -104,24 +104,18 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
       if (rest.length > 0 && (isolated.length === 1 || rest.length > 1))
         candidates.push({
           ...(other === node ? singleNode : common),
-          fault: partitionBetween(isolated, rest, names, atUs),
+          fault: partitionBetween(isolated, rest, atUs),
         });
     }
     const otherServers = servers.filter((each) => each !== node);
     if (servers.includes(node) && otherServers.length > 0 && servers.length < names.length)
-      candidates.push({ ...common, fault: partitionBetween([node], otherServers, names, atUs) });
+      candidates.push({ ...common, fault: partitionBetween([node], otherServers, atUs) });
   }
 }
 
-/** Returns a permanent partition between two groups. `names` lists all nodes. */
-export function partitionBetween(
-  group: readonly string[],
-  rest: readonly string[],
-  names: readonly string[],
-  atUs: number,
-): PartitionFault {
-  const isPartial = group.length + rest.length < names.length;
-  return { kind: 'partition', atUs, cut: { groups: [group, rest] }, ...(isPartial && { isPartial }) };
+/** Returns a permanent partition between two groups. */
+export function partitionBetween(group: readonly string[], rest: readonly string[], atUs: number): PartitionFault {
+  return { kind: 'partition', atUs, cut: { groups: [group, rest] } };
 }
 
 /** Returns the variants of a fault that have an end time. `trace` is the run in which the fault never ends. */

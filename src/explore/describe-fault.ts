@@ -2,8 +2,10 @@
 import type { FaultSpec } from '../kernel/api/spec';
 import { ruleText } from '../kernel/event-rule';
 import { formatDuration } from '../scenario/schema/units';
-import { countText } from '../base/count';
-import { formatTime } from '../base/time';
+import { countText, ordinal } from '../base/count';
+import { formatMoment } from '../base/time';
+import { faultText, restartText } from '../scenario/fault-text';
+import { nodeText } from '../trace/labels/wording';
 import { toFaultSpecs } from './search-fault';
 import type { PowerCutFault, SearchFault } from './search-fault';
 
@@ -62,60 +64,20 @@ function listOf(names: readonly string[]): string {
   return `[${names.map(quoteIfNeeded).join(', ')}]`;
 }
 
-/** Describes a fault: `40 ms to 50 ms: a2 is down, and comes back without its memory`. */
-export function faultSentence(fault: SearchFault): string {
-  const message = (): string => {
-    const { type, from, to, nth } = fault as {
-      readonly type?: string;
-      readonly from?: string;
-      readonly to?: string;
-      readonly nth?: number;
-    };
-    return `the ${ordinal(nth ?? 1)} ${type} from ${from} to ${to}`;
-  };
-  const span = (from: number, to: number | undefined): string =>
-    to === undefined ? `from ${formatTime(from)} on` : `${formatTime(from)} to ${formatTime(to)}`;
-  switch (fault.kind) {
-    case 'lose':
-      return `${message()} is lost`;
-    case 'delay':
-      return `${message()} is ${formatTime(fault.byUs)} late`;
-    case 'duplicate':
-      return `${message()} arrives again ${formatTime(fault.afterUs ?? 0)} later`;
-    case 'crash':
-      return 'atUs' in fault
-        ? `${span(fault.atUs, fault.restartUs)}: ${fault.node} is down${fault.restartUs === undefined ? '' : ', and comes back without its memory'}`
-        : '';
-    case 'power-cut':
-      return powerCutSentence(fault);
-    case 'pause':
-      return `${span(fault.atUs, fault.atUs + fault.forUs)}: ${fault.node} is paused`;
-    case 'partition': {
-      if ('from' in fault.cut)
-        return `${span(fault.atUs, fault.untilUs)}: all messages from ${namesText(fault.cut.from)} to ${namesText(fault.cut.to)} are lost`;
-      const [group = [], rest = []] = fault.cut.groups;
-      const others = fault.isPartial ? namesText(rest) : 'the others';
-      return `${span(fault.atUs, fault.untilUs)}: ${namesText(group)} ${group.length === 1 ? 'is' : 'are'} partitioned from ${others}`;
-    }
-    default:
-      return fault.kind;
-  }
+/** Describes a fault of a schedule. A power cut, which is two faults of a scenario, gets one clause. */
+export function searchFaultText(fault: SearchFault): string {
+  return fault.kind === 'power-cut' ? powerCutText(fault) : faultText(fault);
 }
 
-/** `s1, s2 and alice`. It lists every name, because the groups define the fault. */
-function namesText(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-}
-
-function powerCutSentence({ node, after, keep, restartAfterUs, observed }: PowerCutFault): string {
-  const restart = restartAfterUs === undefined ? '' : `, and restarts ${formatTime(restartAfterUs)} later`;
+function powerCutText({ node, after, keep, restartAfterUs, observed }: PowerCutFault): string {
+  const restart = restartText(restartAfterUs);
   if (observed === undefined)
-    return `${node} loses power after its ${ordinal(after.nth)} ${after.kind} event${restart}`;
+    return `${nodeText(node)} loses power after its ${ordinal(after.nth)} ${after.kind} event${restart}`;
   const { timeUs, label, lost } = observed;
   const trigger = { disk: `“${label}”`, send: `it sends ${label}`, return: `${label} returns` }[after.kind];
   const changes = countText(lost + keep.length, 'unsynced change');
   const loss = lost === 0 ? '' : keep.length === 0 ? ` (${changes} lost)` : ` (${lost} of ${changes} lost)`;
-  return `${formatTime(timeUs)}: ${node} loses power after ${trigger}${loss}${restart}`;
+  return `${nodeText(node)} loses power at ${formatMoment(timeUs)}, after ${trigger}${loss}${restart}`;
 }
 
 /** Quotes text that YAML would not read as a plain value, such as the name `no`. */
@@ -124,10 +86,4 @@ export function quoteIfNeeded(text: string): string {
     !/^(?:y|n|yes|no|on|off|true|false|null)$/i.test(text)
     ? text
     : JSON.stringify(text);
-}
-
-function ordinal(n: number): string {
-  const name = ['first', 'second', 'third'][n - 1];
-  if (name !== undefined) return name;
-  return `${n}${Math.floor((n % 100) / 10) === 1 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 }

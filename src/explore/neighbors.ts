@@ -84,7 +84,7 @@ function outagesOf(
   ] as const;
   const partitions = sides.flatMap(([group, members]) => {
     const rest = members.filter((each) => !group.includes(each));
-    return rest.length === 0 ? [] : [{ ...partitionBetween(group, rest, names, atUs), untilUs: finite(endUs) }];
+    return rest.length === 0 ? [] : [{ ...partitionBetween(group, rest, atUs), untilUs: finite(endUs) }];
   });
   if (clients.includes(node) && endUs === Infinity) return partitions;
   const crashes: SearchFault[] = clients.includes(node)

@@ -3,12 +3,9 @@ import type { FaultSpec } from '../kernel/api/spec';
 import { KIND } from '../kernel/event';
 import type { EventDetails, Trace } from '../trace/trace';
 
-export type SearchFault = Exclude<FaultSpec, { readonly kind: 'partition' }> | PartitionFault | PowerCutFault;
+export type SearchFault = FaultSpec | PowerCutFault;
 
-export type PartitionFault = Extract<FaultSpec, { readonly kind: 'partition' }> & {
-  /** Some nodes are in neither group, and so reach both. */
-  readonly isPartial?: true;
-};
+export type PartitionFault = Extract<FaultSpec, { readonly kind: 'partition' }>;
 
 /** A power cut is one fault of a schedule, and two of a scenario: a `disk` fault and a crash. */
 export interface PowerCutFault {

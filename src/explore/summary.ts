@@ -1,7 +1,7 @@
 /** Progress and result messages of a search. They state exactly what was covered. */
 import { countText, grouped } from '../base/count';
 import { formatTime } from '../base/time';
-import { faultSentence } from './describe-fault';
+import { searchFaultText } from './describe-fault';
 import type { Goal } from './goal';
 import type { SearchFailure, Progress } from './plan';
 import type { InterleavingJob } from './interleavings';
@@ -76,8 +76,8 @@ function variationText({ variation, moved = [] }: ShrinkResult): string {
 export function faultSentences({ faults, variation, moved = [] }: ShrinkResult): string[] {
   return [
     ...(variation?.seed === undefined ? [] : [`the seed is ${variation.seed}`]),
-    ...moved.map(({ atUs, client, op }) => `${formatTime(atUs)}: ${client} invokes ${op}`),
-    ...faults.map(faultSentence),
+    ...moved.map(({ atUs, client, op }) => `${client} calls ${op} at ${formatTime(atUs)}`),
+    ...faults.map(searchFaultText),
   ];
 }
 

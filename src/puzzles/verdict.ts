@@ -6,6 +6,8 @@ import { findViolation } from '../explore/goal';
 import type { Goal } from '../explore/goal';
 import type { SearchFault } from '../explore/search-fault';
 import { faultSentences } from '../explore/summary';
+import { faultText } from '../scenario/fault-text';
+import { listText } from '../trace/labels/wording';
 import type { EventSource } from '../kernel/user-code';
 import type { ExploredFaultKind } from '../scenario/explore-options';
 import { runScenario } from '../scenario/run/run';
@@ -59,7 +61,7 @@ export function coverageText(stages: readonly Stage[], schedules: number, hasAll
   const where = withPairs === stages.length ? '' : ` in ${withPairs} of them`;
   const pairs = withPairs === 0 ? '' : `, and ${hasAllPairs ? 'every pair' : 'some of the pairs'}${where}`;
   const tried = `every single fault in ${countText(stages.length, 'scenario')}${pairs}; also random schedules with more faults`;
-  return `no failure in ${schedulesText(schedules)} with ${listText(kinds)} (${tried})`;
+  return `no failure in ${schedulesText(schedules)} with ${listText(kinds, Infinity)} (${tried})`;
 }
 
 export function failedVerdict(
@@ -69,12 +71,11 @@ export function failedVerdict(
 ): Verdict {
   const outcome = runScenario(scenario);
   const { event, problem } = explain(goal, outcome);
-  const causes = shrunk.faults.map((fault) => faultPhrase(fault, outcome.sources, answer));
   const { location } = outcome.end.error ?? {};
   return {
     kind: 'failed',
     schedules,
-    text: oneLine(`Not yet: ${causes.length === 0 ? '' : `with ${listText(causes)}, `}${problem}`),
+    text: oneLine(`Not yet: ${conditionText(shrunk.faults, outcome.sources, answer)}${problem}`),
     failure: {
       scenario,
       event,
@@ -126,28 +127,23 @@ function operationProblem({ client, f, status, returned, result }: HistoryOperat
   return `${client}’s ${f} must ${expected === 'ok' ? 'succeed' : 'be refused'} in this run, but ${actual[status]}`;
 }
 
-function faultPhrase(fault: SearchFault, sources: readonly EventSource[], answer: string): string {
-  switch (fault.kind) {
-    case 'power-cut': {
-      if (fault.after.kind !== 'disk') return 'a power cut after the response';
-      const source = sources.find(({ event, file }) => event === fault.observed?.event && file === answer);
-      return source === undefined ? 'a power cut' : `a power cut after line ${source.line}`;
-    }
-    case 'lose':
-      return `a lost ${fault.type}`;
-    case 'delay':
-      return `a delayed ${fault.type}`;
-    case 'duplicate':
-      return `a duplicated ${fault.type}`;
-    default:
-      return 'node' in fault ? `a ${fault.kind} of ${fault.node}` : 'a network partition';
-  }
+/** States the faults as the condition of a failure. A power cut is located in the solution's code. */
+function conditionText(faults: readonly SearchFault[], sources: readonly EventSource[], answer: string): string {
+  const powerCuts = faults.flatMap((fault) => {
+    if (fault.kind !== 'power-cut') return [];
+    if (fault.after.kind !== 'disk') return 'a power cut after the response';
+    const source = sources.find(({ event, file }) => event === fault.observed?.event && file === answer);
+    return source === undefined ? 'a power cut' : `a power cut after line ${source.line}`;
+  });
+  const others = faults.flatMap((fault) =>
+    fault.kind === 'power-cut' ? [] : faultText(fault, { withoutStart: true }),
+  );
+  return [
+    ...(powerCuts.length === 0 ? [] : [`with ${listText(powerCuts)}, `]),
+    ...(others.length === 0 ? [] : [`if ${listText(others)}, `]),
+  ].join('and ');
 }
 
 function schedulesText(count: number): string {
   return `${grouped(count)} ${count === 1 ? 'schedule' : 'schedules'}`;
-}
-
-function listText(items: readonly string[]): string {
-  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }

@@ -1,6 +1,6 @@
 /** Finds the remedies of a user's protocol, which declares none: each parameter value is a candidate for a short search. */
 import type { PlainObject } from '../base/plain';
-import { faultSentence } from '../explore/describe-fault';
+import { searchFaultText } from '../explore/describe-fault';
 import { goalForInvariant } from '../explore/goal';
 import type { Goal } from '../explore/goal';
 import type { DesignChange, Remedies } from '../rpc/why';
@@ -84,5 +84,5 @@ function* search(
 }
 
 function conditionText({ faults }: Failure): string {
-  return faults.length === 0 ? 'with one fault fewer' : `with another fault: ${faults.map(faultSentence).join('; ')}`;
+  return faults.length === 0 ? 'with one fault fewer' : `with another fault: ${faults.map(searchFaultText).join('; ')}`;
 }

@@ -3,11 +3,11 @@ import { formatTime } from '../base/time';
 import type { ClockSpec, Distribution, FaultSpec, MessageRule, NetworkSpec, WorldSpec } from '../kernel/api/spec';
 import type { Removal, Suspect } from '../rpc/why';
 import { faultOf } from '../scenario/edit/fault-of-event';
+import { faultText } from '../scenario/fault-text';
 import { captionSourceOf, eventCaption, messageCaption } from '../trace/labels/caption';
-import { partitionCaption } from '../trace/labels/caption-clauses';
 import { phraseTextOf } from '../trace/labels/phrases';
 import { driftText } from '../trace/labels/sentence';
-import { listText } from '../trace/labels/wording';
+import { listText, nodeText } from '../trace/labels/wording';
 import { KIND, labelOf, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
@@ -26,7 +26,7 @@ export function suspectsOf(world: WorldSpec, trace: Trace): Suspect[] {
       starts.set(faultOf(trace, i, world.faults), i);
   const faults = world.faults.map((fault, index): Suspect => {
     const event = eventOf(fault, trace, starts.get(index) ?? -1);
-    return { removal: { of: 'fault', index }, kind: fault.kind, text: faultText(fault, trace, event), event };
+    return { removal: { of: 'fault', index }, kind: fault.kind, text: suspectText(fault, trace, event), event };
   });
   return [...faults, ...clockSuspects(world), ...networkSuspects(world.network)];
 }
@@ -71,45 +71,15 @@ function firstMatch({ type, from, to, nth = 1 }: MessageRule, trace: Trace): num
   return -1;
 }
 
-function faultText(fault: FaultSpec, trace: Trace, event: number): string {
-  switch (fault.kind) {
-    case 'lose':
-      return `${messageText(fault, trace, event)} is lost`;
-    case 'delay':
-      return `${messageText(fault, trace, event)} is delayed by ${formatTime(fault.byUs)}`;
-    case 'duplicate':
-      return `${messageText(fault, trace, event)} is duplicated`;
-    case 'crash': {
-      if (event < 0) return `${fault.node} is set to crash, but does not`;
-      const restart = trace.partner[event]!;
-      const downtime = restart < 0 ? '' : `, and restarts ${formatTime(trace.t[restart]! - trace.t[event]!)} later`;
-      return `${fault.node} crashes${downtime}`;
-    }
-    case 'pause':
-      return `${fault.node} is paused ${fault.again === undefined ? `for ${formatTime(fault.forUs)}` : 'repeatedly'}`;
-    case 'partition':
-      return partitionCaption(fault.cut) + durationText(fault);
-    case 'clock':
-      return event < 0 ? `the clock of ${fault.node} is changed` : eventCaption(trace, event);
-    case 'slow':
-      return `${fault.node} is ${fault.again === undefined ? '' : 'repeatedly '}${fault.factor} times as slow${durationText(fault)}`;
-    case 'lie':
-      return event >= 0 && phraseTextOf(trace, event)
-        ? eventCaption(trace, event)
-        : `${fault.node} deviates from the protocol`;
-    case 'disk':
-      return `the crash of ${fault.node} is a power cut, which can lose unsynced writes`;
-  }
-}
-
-function messageText({ type, from, to, nth }: MessageRule, trace: Trace, event: number): string {
-  if (nth !== undefined && event >= 0) return messageCaption(captionSourceOf(trace), event);
-  const name = `${nth === undefined ? 'every ' : ''}${type ?? 'message'}${nth === undefined ? '' : ` number ${nth}`}`;
-  return `${name}${from === undefined ? '' : ` from ${from}`}${to === undefined ? '' : ` to ${to}`}`;
-}
-
-function durationText({ atUs, untilUs }: { readonly atUs: number; readonly untilUs?: number }): string {
-  return untilUs === undefined ? '' : ` for ${formatTime(untilUs - atUs)}`;
+/** Describes a fault in the words of its run, if it took effect. */
+function suspectText(fault: FaultSpec, trace: Trace, event: number): string {
+  if (event < 0 && fault.kind === 'crash') return `${nodeText(fault.node)} is set to crash, but does not`;
+  if (event >= 0 && fault.kind === 'lie' && phraseTextOf(trace, event)) return eventCaption(trace, event);
+  const isOneMessage = event >= 0 && 'nth' in fault && fault.nth !== undefined;
+  return faultText(fault, {
+    withoutStart: true,
+    message: isOneMessage ? messageCaption(captionSourceOf(trace), event) : undefined,
+  });
 }
 
 function clockSuspects({ clocks }: WorldSpec): Suspect[] {

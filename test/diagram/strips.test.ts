@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { clockErrorAt } from '../../src/diagram/clock-error';
 import { drawWindow } from '../../src/diagram/draw/window';
-import { durationText } from '../../src/diagram/duration';
+import { formatDuration } from '../../src/trace/explanation/duration';
 import { fitStory } from '../../src/diagram/fit';
 import type { Layer } from '../../src/diagram/layer';
 import type { Axis } from '../../src/diagram/layout/axis';
@@ -182,7 +182,7 @@ describe('a block', () => {
   ];
 
   test('has a name and a duration, and a pause interrupts a role', () => {
-    expect(laneOf(recorded(steps), 'a').captions).toEqual(['leader', 'paused 70 s', 'leader', 'crashed 500 ms']);
+    expect(laneOf(recorded(steps), 'a').captions).toEqual(['leader', 'paused 1 min 10 s', 'leader', 'crashed 500 ms']);
   });
 
   test('has no duration if another period interrupts it', () => {
@@ -201,8 +201,8 @@ describe('a block', () => {
       );
       return laneWith(trace, 'a', {}, [1, trace.length - 1]).captions.join();
     });
-    expect(whole).toContain(durationText(80_000_000));
-    expect(interrupted).not.toContain(durationText(80_000_000));
+    expect(whole).toContain(formatDuration(80_000_000));
+    expect(interrupted).not.toContain(formatDuration(80_000_000));
   });
 
   test('shows a lower bound if the run ends first', () => {
@@ -243,11 +243,11 @@ describe('a block', () => {
   test.each([
     [999, '999 µs'],
     [10_949_000, '10.9 s'],
-    [70_000_000, '70 s'],
-    [150_000_000, '2.5 min'],
+    [70_000_000, '1 min 10 s'],
+    [150_000_000, '2 min 30 s'],
     [10_800_000_000, '3 h'],
   ])('of %i µs lasts %s', (us, text) => {
-    expect(durationText(us)).toBe(text);
+    expect(formatDuration(us)).toBe(text);
   });
 });
 
@@ -280,7 +280,7 @@ describe('the block of a timer', () => {
       { ...timer, t: 40_000, kind: 'timer-cancel', cause: 2 },
       { ...timer, timer: 2, t: 40_000, kind: 'timer-set', cause: 2, due: 101_000 },
     ];
-    expect(textOf(waiting(setAgain, 2))).toContain(durationText(100_000));
+    expect(textOf(waiting(setAgain, 2))).toContain(formatDuration(100_000));
   });
 });
 

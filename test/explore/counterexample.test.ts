@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { counterexampleText } from '../../src/explore/counterexample';
 import type { SourceScenario } from '../../src/explore/counterexample';
-import { faultSentence } from '../../src/explore/describe-fault';
 import { goalsOf } from '../../src/explore/goal';
 import type { SearchFault } from '../../src/explore/search-fault';
 import { MODELS } from '../../src/models/registry';
@@ -77,11 +76,4 @@ test('a regression test fails until the bug is fixed, although one of its faults
   expect(text).toContain('expect:\n  - linearizable: register\n  - holds: fine\n');
   expect(verdictsOf(text, REGISTER)).toEqual([false, true]);
   expect(verdictsOf(text, FIXED)).toEqual([true, true]);
-});
-
-test('the nodes of a partition are listed with commas', () => {
-  const groups = [['views', 's2', 'alice', 'bob'], ['s1']];
-  expect(faultSentence({ kind: 'partition', atUs: 1_000, cut: { groups } })).toBe(
-    'from 1 ms on: views, s2, alice and bob are partitioned from the others',
-  );
 });

@@ -74,7 +74,7 @@ until: 1s`,
   expect(searchFailureText(job.found!, shrunk)).toBe(
     'alone is broken without any further fault, with other operation times.',
   );
-  expect(faultSentences(shrunk).at(-1)).toMatch(/^[\d.]+ .s: bob invokes work$/);
+  expect(faultSentences(shrunk).at(-1)).toMatch(/^bob calls work at [\d.]+ .s$/);
   expect(counterexampleText(source, shrunk, job.found!.goal!)).toMatch(/client: bob\n {4}at: [\d.]{1,2}ms\n/);
 });
 

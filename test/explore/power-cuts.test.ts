@@ -45,7 +45,7 @@ test('finds, shrinks and writes the power cut that loses an acknowledged save', 
   while (!shrinking.advance(100));
   expect(goal!.id).toBe('saved-stays-saved');
   expect(faultSentences(shrinking.smallest)).toEqual([
-    expect.stringMatching(/: laptop loses power after it sends Saved \(2 unsynced changes lost\)/),
+    expect.stringMatching(/^the laptop loses power at .*, after it sends Saved \(2 unsynced changes lost\)/),
   ]);
   const written = counterexampleText(
     { text, scenario, models: MODELS, withoutFaults: false },

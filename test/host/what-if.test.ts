@@ -44,7 +44,7 @@ describe('a what-if', () => {
       TEXT,
       expect.stringMatching(/^No violation now/),
     ]);
-    expect(scenario.run!.info.title).toBe('Request and reply: timeout 150ms; remove “lose the first Reply”');
+    expect(scenario.run!.info.title).toBe('Request and reply: timeout 150ms; remove “the first Reply is lost”');
     await setSteps([]);
     expect([scenario.run!.info.title, scenario.run!.ghost]).toEqual(['The retry charges twice', undefined]);
     expect(decisiveOf(scenario.run!.trace)?.verdict).toBe('alice pays twice.');
@@ -111,7 +111,7 @@ describe('a what-if', () => {
   test('names the file that keeps it', async () => {
     const { scenario, change } = await open(TEXT);
     await change(NO_LOSS);
-    expect(fileNameOf('retry', scenario.whatIf)).toBe('retry-remove-lose-first-Reply.scenario.yaml');
+    expect(fileNameOf('retry', scenario.whatIf)).toBe('retry-remove-first-Reply-is-lost.scenario.yaml');
   });
 });
 

@@ -162,14 +162,14 @@ describe('causes', () => {
       shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 900ms, for: 5ms } }]`),
     );
     expect(text.match(/Without this fault/g)).toHaveLength(1);
-    expect(text).toContain('Not needed: shop is paused for 5 ms (at 900 ms).');
+    expect(text).toContain('Not needed: the shop is paused for 5 ms (at 900 ms).');
   });
 
   it('names a pair if each of two faults suffices', () => {
     const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
     const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 900ms, for: 5ms } }]`));
     expect(text.match(/Without both of these faults: no violation/g)).toHaveLength(2);
-    expect(text).toContain('Not needed: shop is paused');
+    expect(text).toContain('Not needed: the shop is paused');
   });
 
   it('says that no fault is needed only after a run without any', () => {

@@ -17,7 +17,7 @@ import { repeatsArrows } from '../labels/repeats';
 import { markAt, sendStandingFor } from '../labels/calls';
 import { mainEventOf } from '../layout/moments';
 import { DOT, MORE } from '../glyphs';
-import { durationText } from '../duration';
+import { formatDuration } from '../../trace/explanation/duration';
 import { isTimed } from '../scene';
 import { positionOf } from '../placement/row-positions';
 import { timerStartOf } from '../strips/timers';
@@ -198,7 +198,7 @@ function waitText({ axis, lanes: { strips }, scene, whole }: Frame, i: number): 
   const isSaid =
     segments.some((each) => each.isBlock && each.from === from && each.to === to) ||
     /\d/.test(scene.details.description(i) ?? '');
-  return isSaid || t[i] === t[start] ? '' : ` after ${durationText(t[i]! - t[start]!)}`;
+  return isSaid || t[i] === t[start] ? '' : ` after ${formatDuration(t[i]! - t[start]!)}`;
 }
 
 /** Whether a vote or a tally came after its round had reached a quorum. */

@@ -6,7 +6,7 @@
 import { KIND } from '../../trace/trace';
 import { detailIn, keyOf } from '../frame';
 import type { Frame } from '../frame';
-import { durationText } from '../duration';
+import { formatDuration } from '../../trace/explanation/duration';
 import { hasTime, isTimed } from '../scene';
 import { markText } from '../../trace/labels/mark-text';
 import { yOf } from '../layout/axis';
@@ -66,7 +66,7 @@ function durationOf({ scene, knowledge }: Frame, start: number): string {
   const { partner, t } = scene.columns;
   const heal = partner[start]!;
   return heal > start && isTimed(scene) && hasTime(scene, start) && hasTime(scene, heal) && knowledge === undefined
-    ? ` for ${durationText(t[heal]! - t[start]!)}`
+    ? ` for ${formatDuration(t[heal]! - t[start]!)}`
     : '';
 }
 

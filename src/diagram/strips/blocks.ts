@@ -7,7 +7,7 @@ import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
 import { ORIGIN_GLYPHS } from '../glyphs';
 import { statusAt } from '../node-status';
-import { durationText } from '../duration';
+import { formatDuration } from '../../trace/explanation/duration';
 import { markText } from '../../trace/labels/mark-text';
 import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';
@@ -122,7 +122,7 @@ function itemsOf(scene: Scene, range: StripRange, period: Period, isWhole: boole
 /** Returns a duration, a bound, or '' if the trace proves neither. */
 function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
   const { t, length, node, eventsOf } = scene.columns;
-  const text = (bound: string, us: number): string => (us > 0 ? `${bound}${durationText(us)}` : '');
+  const text = (bound: string, us: number): string => (us > 0 ? `${bound}${formatDuration(us)}` : '');
   if (!isTimed(scene) || (to >= 0 && !hasTime(scene, to))) return '';
   if (!hasTime(scene, from)) {
     // A crash that nothing recorded lies after the node's last event.

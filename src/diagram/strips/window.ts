@@ -3,6 +3,7 @@
  * a text that does not fit is omitted, and its event keeps its label. Widths and positions do not depend on the scroll
  * position.
  */
+import { memoize } from '../../base/memoize';
 import { KIND } from '../../trace/trace';
 import type { Frame } from '../frame';
 import { nodesIn } from '../frame';
@@ -36,27 +37,18 @@ export function withWindowWidths(options: StripOptions, crowded: boolean): Lanes
   const { scene, axis, clocks } = options;
   const { strips: _strips, ...lanes } = options.lanes;
   const halfPx = stripPxOf(options, crowded) / 2;
-  const isAlwaysWide = memoized(
-    (node) => (clocks.kind !== 'none' && clocks.kind !== 'recorded') || laneFiguresOf(scene, node).length > 0,
+  const isAlwaysWide = memoize(
+    (node: number) => (clocks.kind !== 'none' && clocks.kind !== 'recorded') || laneFiguresOf(scene, node).length > 0,
   );
   const needsWidth = (event: number): boolean =>
     (clocks.kind === 'recorded' && scene.columns.kind[event] === KIND.clock) ||
     hasBlockAt(scene, axis, event) ||
     rejectionOf(scene, event) !== undefined;
-  const isWideAt = memoized((event) => markAt({ axis, scene }, event).some(needsWidth));
+  const isWideAt = memoize((event: number) => markAt({ axis, scene }, event).some(needsWidth));
   return {
     ...lanes,
     halfPx: (node, event) =>
       isAlwaysWide(node) || (event === undefined ? hasBlocks(scene, node) : isWideAt(event)) ? halfPx : 0,
-  };
-}
-
-function memoized(isTrue: (key: number) => boolean): (key: number) => boolean {
-  const results = new Map<number, boolean>();
-  return (key) => {
-    let result = results.get(key);
-    if (result === undefined) results.set(key, (result = isTrue(key)));
-    return result;
   };
 }
 

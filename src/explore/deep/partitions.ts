@@ -34,8 +34,8 @@ export function simplePartitions(
   return servers
     .filter((server) => targets.includes(server) && servers.length > 1)
     .flatMap((server) => [
-      partitionBetween([server], without(servers, [server]), names, atUs),
-      ...clients.map((client) => partitionBetween([server, client], without(names, [server, client]), names, atUs)),
+      partitionBetween([server], without(servers, [server]), atUs),
+      ...clients.map((client) => partitionBetween([server, client], without(names, [server, client]), atUs)),
     ]);
 }
 
@@ -55,7 +55,7 @@ export function drawPartition(
   const between = (side: readonly string[], members: readonly string[]): PartitionFault | undefined => {
     const group = names.filter((each) => side.includes(each) && targets.includes(each));
     const rest = without(members, group);
-    return rest.length === 0 ? undefined : partitionBetween(group, rest, names, atUs);
+    return rest.length === 0 ? undefined : partitionBetween(group, rest, atUs);
   };
   /** Returns between 1 and `max` of the nodes. */
   const someOf = (all: readonly string[], max: number): string[] =>

@@ -11,6 +11,7 @@
  * A value that is not a single plain word is written as JSON in backticks. `at` and `until` are rules, so a heading
  * keeps its meaning after a rerun.
  */
+import { ORDINAL_WORDS, ordinal } from '../../base/count';
 import { FIND_BY } from '../../trace/kinds';
 import { EVENT_KINDS } from '../../trace/trace';
 import type { EventKind, Plain } from '../../trace/trace';
@@ -47,7 +48,6 @@ export const TEXT_RULE_FIELDS = [
   ...Object.values(CLAUSES),
   ...Object.keys(WITH_FIELDS).filter((field) => WITH_FIELDS[field] === 'text'),
 ] as readonly (keyof EventRule)[];
-const ORDINALS = ['first', 'second', 'third'];
 const WORD = /^[\p{L}\p{N}_][\p{L}\p{N}_.:+/-]*$/u;
 const MAX_CHARS = 2_000;
 
@@ -138,13 +138,8 @@ function parseRule(words: readonly string[]): EventRule | { readonly message: st
   return { kind, ...fields, ...(nth === 1 ? {} : { nth }) } as EventRule;
 }
 
-function ordinal(n: number): string {
-  const teen = n % 100 > 10 && n % 100 < 20;
-  return ORDINALS[n - 1] ?? `${n}${teen ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
-}
-
 function parseOrdinal(word: string): number | undefined {
-  const index = ORDINALS.indexOf(word.toLowerCase());
+  const index = ORDINAL_WORDS.indexOf(word.toLowerCase());
   if (index >= 0) return index + 1;
   const digits = /^([1-9]\d{0,8})(?:st|nd|rd|th)$/.exec(word)?.[1];
   return digits === undefined ? undefined : Number(digits);

@@ -9,10 +9,10 @@ import type { EventDetail } from '../../kernel/event';
 import { attachExplained, explainedOf } from '../explanation/explained';
 import { KINDS } from '../kinds';
 import { eventCaption } from '../labels/caption';
-import { describeWithNode } from '../labels/describe';
+import { describe } from '../labels/describe';
 import { markText } from '../labels/mark-text';
 import { displayedDetail } from '../labels/violation';
-import { kindOf, labelOf } from '../trace';
+import { kindOf, labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { fieldMatches, valueMatches } from './fields';
 import { matchesNumber, matchesGlob } from './query';
@@ -282,7 +282,7 @@ function textTest(trace: Trace, text: string): (i: number) => boolean {
 
 function isInDescription(trace: Trace, i: number, text: string): boolean {
   return (
-    describeWithNode(trace, i, VALUE_CHARS).toLowerCase().includes(text) ||
+    `${nodeOf(trace, i)} ${describe(trace, i, VALUE_CHARS)}`.toLowerCase().includes(text) ||
     eventCaption(trace, i).toLowerCase().includes(text) ||
     markText(kindOf(trace, i), labelOf(trace, i), { ...displayedDetail(trace, i) })
       .toLowerCase()

@@ -4,6 +4,7 @@ import { formatTime } from '../../base/time';
 import type { Plain, PlainObject } from '../trace';
 import { fieldLabel, timeOf } from './field-labels';
 import { truncatedLine } from './text';
+import { sizeText } from './wording';
 
 /** Fields that only match a response to its request. */
 const ID_FIELD =
@@ -39,7 +40,7 @@ function firstValue(body: PlainObject, skip: (field: string, value: Plain) => bo
 function nestedValue(value: Plain, skip: (field: string, value: Plain) => boolean, depth: number): string {
   const record: Plain | undefined = Array.isArray(value) && value.length === 1 ? value[0] : value;
   if (isRecord(record)) return firstValue(record, skip, depth - 1);
-  return Array.isArray(value) && value.length > 1 ? `${value.length} entries` : '';
+  return Array.isArray(value) && value.length > 1 ? sizeText(value.length) : '';
 }
 
 function namedValue(field: string, value: Plain): string {

@@ -148,7 +148,7 @@ function defaultWords(source: CaptionSource, events: readonly number[], kind: Ev
       return verb(`reads ${value}its ${label} clock`, RANK.mechanics);
     }
     case 'clock-set':
-      return sentence(`the clock of ${node} ${clockChange(detail(kind))}`, RANK.fault);
+      return sentence(`the clock of ${node} ${clockChangeText(detail(kind))}`, RANK.fault);
     case 'disk': {
       const operation = detail(kind);
       if (operation === undefined) return verb('uses its disk', RANK.mechanics);
@@ -212,7 +212,7 @@ export function partitionCaption(cut: EventDetails['partition'] | undefined): st
   return `a network partition separates ${names(first)} from ${others.map(names).join(', and from ') || 'the others'}`;
 }
 
-function clockChange(change: EventDetails['clock-set'] | undefined): string {
+export function clockChangeText(change: EventDetails['clock-set'] | undefined): string {
   if (change === undefined) return 'is changed';
   if (change.to === undefined) return change.drift ? driftText(change.drift).replace(/^clock /, '') : 'stops drifting';
   const jumpUs = change.to - (change.from ?? 0);

@@ -72,7 +72,7 @@ export function messageCaption(source: CaptionSource, event: number): string {
   return routeText(messageName(source, event), from, to === undefined ? [] : [to]);
 }
 
-function routeText(name: string, from: string | undefined, to: readonly string[]): string {
+export function routeText(name: string, from: string | undefined, to: readonly string[]): string {
   const receivers = listText(to.map(nodeText));
   return `${name}${from === undefined ? '' : ` from ${nodeText(from)}`}${receivers && ` to ${receivers}`}`;
 }

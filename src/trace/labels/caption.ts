@@ -86,6 +86,8 @@ function countWords(...clauses: readonly Clause[]): number {
 
 /** Returns what each actor does, with its subject, the most important first. Nodes that do the same share a clause. */
 function statementsOf(source: CaptionSource, events: readonly number[]): Clause[] {
+  // Find describes every event of a run, so one event skips the grouping.
+  if (events.length === 1) return [withSubject(source, [clauseOf(source, events, events)])];
   const { kind, node } = source.columns;
   const marks = new Map<number | string, number[]>();
   for (const event of events.slice(0, MAX_EVENTS)) {

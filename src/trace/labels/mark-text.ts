@@ -5,7 +5,8 @@
 import type { EventDetails, EventKind, Plain, PlainObject } from '../trace';
 import { shortText, truncatedLine } from './text';
 import { diskText, driftText, noteText, statusText } from './sentence';
-import { formatTime } from '../../base/time';
+import { formatMoment } from '../../base/time';
+import { sizeText } from './wording';
 
 /** A record or list with a longer text is summarized by its size. */
 const NESTED_CHARS = 14;
@@ -114,20 +115,20 @@ function valueText(value: Plain): string {
   const size = Object.keys(value).length;
   if (size === 0) return 'empty';
   const text = shortText(value, NESTED_CHARS + 1);
-  return text.length <= NESTED_CHARS ? text : size === 1 ? '1 entry' : `${size} entries`;
+  return text.length <= NESTED_CHARS ? text : sizeText(size);
 }
 
 function reading(detail: NonNullable<Fields>): string {
   const value = detail['reading'];
   const physical = detail['clock'] === 'wall' || detail['clock'] === 'monotonic';
-  return physical && typeof value === 'number' ? formatTime(value) : shortText(value as Plain, 32);
+  return physical && typeof value === 'number' ? formatMoment(value) : shortText(value as Plain, 32);
 }
 
 function clockSet(detail: Fields): string {
   const from = detail?.['from'];
   const to = detail?.['to'];
   if (typeof from === 'number' && typeof to === 'number')
-    return `clock ${to < from ? '−' : '+'}${formatTime(Math.abs(to - from))}`;
+    return `clock ${to < from ? '−' : '+'}${formatMoment(Math.abs(to - from))}`;
   return typeof detail?.['drift'] === 'number' ? driftText(detail['drift']) : 'clock changed';
 }
 

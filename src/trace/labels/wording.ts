@@ -1,16 +1,15 @@
 /** English grammar and the prose form of values, for captions. */
 import type { Plain } from '../trace';
 import { fieldLabel, timeOf } from './field-labels';
-import { truncateText } from './text';
+import { truncatedLine } from './text';
 
 const MAX_LISTED = 4;
 const MAX_VALUE_CHARS = 48;
 const MAX_DEPTH = 2;
 
 /** `s1, s2 and s3`, or `s1, s2, s3 and 5 more`. */
-export function listText(items: readonly string[]): string {
-  const shown =
-    items.length > MAX_LISTED ? [...items.slice(0, MAX_LISTED - 1), `${items.length - MAX_LISTED + 1} more`] : items;
+export function listText(items: readonly string[], max = MAX_LISTED): string {
+  const shown = items.length > max ? [...items.slice(0, max - 1), `${items.length - max + 1} more`] : items;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }
 
@@ -62,20 +61,41 @@ function baseForm(verb: string): string {
   return verb.replace(/(?<=\w\w)ies$/, 'y').replace(/(?<=ss|sh|ch|x|o)es$|(?<!s)s$/, '');
 }
 
-/** Formats a value without brackets. A long or deeply nested collection is summarized by its size. */
-export function proseValue(value: Plain | undefined, field = '', depth = MAX_DEPTH): string {
+/** Summarizes a collection that is too long to show. */
+export function sizeText(size: number): string {
+  return size === 1 ? '1 entry' : `${size} entries`;
+}
+
+/** Formats a value as prose: `anna, ben`, `alice 2, bob 1`. A long or deeply nested collection gets its size. */
+export function proseValue(
+  value: Plain | undefined,
+  field = '',
+  maxChars = MAX_VALUE_CHARS,
+  depth = MAX_DEPTH,
+): string {
   if (value === undefined || value === null) return 'nothing';
-  if (typeof value !== 'object') return timeOf(field, value) ?? truncateText(String(value), MAX_VALUE_CHARS);
+  if (typeof value !== 'object') return timeOf(field, value) ?? truncatedLine(String(value), maxChars);
   const size = Array.isArray(value) ? value.length : Object.keys(value).length;
   if (size === 0) return 'empty';
-  const summary = size === 1 ? '1 entry' : `${size} entries`;
-  if (depth === 0 || size > MAX_VALUE_CHARS / 3) return summary;
+  if (depth === 0 || size > maxChars / 3) return sizeText(size);
   const text = Object.entries(value)
-    .map(([name, item]: [string, Plain]) =>
-      Array.isArray(value)
-        ? proseValue(item, field, depth - 1)
-        : `${fieldLabel(name)} ${proseValue(item, name, depth - 1)}`,
-    )
+    .map(([name, item]: [string, Plain]) => {
+      const itemText = proseValue(item, timeOf(name, item) === undefined ? field : name, maxChars + 1, depth - 1);
+      return Array.isArray(value) ? itemText : item === true ? fieldLabel(name) : `${fieldLabel(name)} ${itemText}`;
+    })
     .join(', ');
-  return text.length > MAX_VALUE_CHARS ? summary : text;
+  if (text.length > maxChars) return sizeText(size);
+  // A list of numbers would read as a count.
+  return Array.isArray(value) && typeof value[0] === 'number' ? `[${text}]` : text;
+}
+
+/** Ten years before the run starts, which is earlier than any skewed clock. */
+const EARLIEST_US = -10 * 365 * 24 * 3600 * 1e6;
+const MAX_CELL_CHARS = 24;
+
+/** Formats a value for a table of states, with a dash if it is not set. A time of 0 or before any clock is not. */
+export function cellText(field: string, value: Plain): string {
+  const isUnsetTime = timeOf(field, value) !== undefined && (value === 0 || Number(value) < EARLIEST_US);
+  const isEmpty = value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0);
+  return isUnsetTime || isEmpty ? '–' : proseValue(value, field, MAX_CELL_CHARS);
 }

@@ -52,13 +52,13 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   const showWhatIf = (state: WhatIfState): Promise<void> =>
     page.evaluate((each) => window.fakeHost.send({ type: 'whatIf', state: each }), state);
   const buttons = (): Promise<string[]> => banner.locator('vscode-button[appearance=secondary]').allInnerTexts();
-  const words = 'lose the first Charge from alice to shop';
+  const words = 'the first Charge from alice to the shop is lost';
   await showWhatIf({ words, canRedo: true, target: 'conflict' });
   await expect.poll(buttons).toEqual(['Undo', 'Keep as a Variant…']);
   expect(await banner.innerText()).toContain('conflicts with your edit');
   await showWhatIf({ words, canRedo: true, target: 'file' });
   await expect.poll(buttons).toEqual(['Undo', 'Keep', 'Keep as a Variant…']);
-  expect(await banner.innerText()).toMatch(/^What-if: lose the first Charge from alice to shop\./);
+  expect(await banner.innerText()).toMatch(/^What-if: the first Charge from alice to the shop is lost\./);
   await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain('What-if: lose');
   for (const name of ['Undo', 'Keep']) await banner.getByRole('button', { name, exact: true }).click();
   for (const key of ['Control+z', 'Control+y']) await diagram.press(key);

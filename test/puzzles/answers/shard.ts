@@ -29,7 +29,7 @@ export const shard: Answers = {
   wrong: {
     'does nothing': [of('async move() {}'), /the target does not serve a read/],
     'moves no data': [edited('this.data = data;', ''), LOST],
-    'does not retry': [edited(`this.within(200, ${SEND})`, SEND), /with a lost receive, the move never returns/],
+    'does not retry': [edited(`this.within(200, ${SEND})`, SEND), /receive from .* is lost, the move never returns/],
     'gives up after three attempts': [
       edited('for (;;)', 'for (let i = 0; i < 3; i++)'),
       /with a (lost|delayed) receive, a /,

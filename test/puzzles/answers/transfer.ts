@@ -69,18 +69,18 @@ export const transfer: Answers = {
     ],
     'reads each account once': [
       edited("if ((await this.store.get('checking')).version === checking.version) ", ''),
-      /with a pause of \w+, .* no set of complete transfers/,
+      /is paused for .* no set of complete transfers/,
     ],
     'commits without compare-and-set': [
       edited(
         "if (!(await this.store.swap(id, 0, 'committed'))) throw new Refused('aborted');",
         "await this.store.put(id, 'committed');",
       ),
-      /with a pause of \w+, .* reads the balances/,
+      /is paused for .* reads the balances/,
     ],
     'writes an intent without compare-and-set': [
       edited('!(await this.store.swap(account, version, {', '(await this.store.put(account, {'),
-      /with a pause of \w+, .* reads the balances/,
+      /is paused for .* reads the balances/,
     ],
     'reads past a pending intent without aborting it': [
       edited(
@@ -93,7 +93,7 @@ export const transfer: Answers = {
         'await this.store.swap(intent.id',
         'if (!isRead) await this.store.swap(intent.id',
       ),
-      /with a pause of alice, .* no set of complete transfers/,
+      /if alice is paused for .* no set of complete transfers/,
     ],
     'assumes that a transfer has crashed after 3 s': [
       edited(
@@ -102,7 +102,7 @@ export const transfer: Answers = {
         "await this.store.swap(intent.id, 0, 'aborted');",
         'if (!(await this.store.get(intent.id)).value && (await this.clock()) < intent.at + 3000) throw new Refused();',
       ),
-      /with a pause of \w+, auditor reads the balances/,
+      /is paused for .*, auditor reads the balances/,
     ],
     'waits for an unfinished transfer': [
       edited(

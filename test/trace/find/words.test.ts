@@ -9,8 +9,10 @@ import { parseQuery } from '../../../src/trace/find/parse';
 import { nameWord } from '../../../src/trace/find/words';
 import { eventCaption } from '../../../src/trace/labels/caption';
 import { describeWithNode } from '../../../src/trace/labels/describe';
+import { markText } from '../../../src/trace/labels/mark-text';
+import { displayedDetail } from '../../../src/trace/labels/violation';
 import { eventLine, headerLine } from '../../../src/trace/lines';
-import { traceOf } from '../../../src/trace/trace';
+import { kindOf, labelOf, traceOf } from '../../../src/trace/trace';
 import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../traces';
 import type { Step } from '../traces';
@@ -36,7 +38,7 @@ function search(trace: Trace, text: string, events = eventsOf(trace)): number[] 
   return events.filter((i) => matcher.test(i));
 }
 
-/** Returns the words of the events' captions and sentences that do not find their event. */
+/** Returns the words of the events' captions, sentences and marks that do not find their event. */
 function missedWords(trace: Trace, events: readonly number[]): string[] {
   const matchers = new Map<string, (i: number) => boolean>();
   const finds = (word: string, i: number): boolean => {
@@ -44,14 +46,15 @@ function missedWords(trace: Trace, events: readonly number[]): string[] {
     return matchers.get(word)!(i);
   };
   return events.flatMap((i) => {
-    const words = `${eventCaption(trace, i)} ${describeWithNode(trace, i)}`.match(/[\p{L}\p{N}]+/gu) ?? [];
+    const mark = markText(kindOf(trace, i), labelOf(trace, i), { ...displayedDetail(trace, i) });
+    const words = `${eventCaption(trace, i)} ${describeWithNode(trace, i)} ${mark}`.match(/[\p{L}\p{N}]+/gu) ?? [];
     return [...new Set(words)].filter((word) => !finds(word, i)).map((word) => `#${i}: ${word}`);
   });
 }
 
 const eventsOf = (trace: Trace): number[] => Array.from({ length: trace.length }, (_, i) => i);
 
-describe('each word of a caption or sentence finds its event', () => {
+describe('each word of a caption, a sentence or a mark finds its event', () => {
   test('for every kind of event', () => {
     const trace = traceOfSteps(EVERY_KIND);
     expect(missedWords(trace, eventsOf(trace))).toEqual([]);

@@ -5,7 +5,8 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { NodeState } from '../../../src/rpc/messages';
-import { fieldLabel, valueLabel } from '../../../src/trace/labels/field-labels';
+import { fieldLabel } from '../../../src/trace/labels/field-labels';
+import { cellText } from '../../../src/trace/labels/wording';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import type { Plain } from '../../../src/trace/trace';
 import { valuesEqual } from '../../ui/value-diff';
@@ -55,7 +56,7 @@ function row(
   const roleOrStatus = node.status === 'up' ? node.role : node.status;
   const isNew = old !== undefined && (old.role !== node.role || old.status !== node.status);
   const fieldTemplate = (field: string): TemplateResult =>
-    html`<span class=${classNames('field', isChanged(node, old, field))}>${hasHeader ? nothing : html`<span class="name">${fieldLabel(field)}</span> `}${valueLabel(field, node.state[field] ?? null)}</span>`;
+    html`<span class=${classNames('field', isChanged(node, old, field))}>${hasHeader ? nothing : html`<span class="name">${fieldLabel(field)}</span> `}${cellText(field, node.state[field] ?? null)}</span>`;
   return html`<tr class=${current ? 'current' : ''}>
     <th scope="row"><bdi>${shortString(node.id, 24)}</bdi>${roleOrStatus === node.id || roleOrStatus === '' ? nothing : html` <span class=${classNames('role', isNew)}>${shortString(roleOrStatus, 24)}</span>`}</th>
     ${hasHeader ? fields.map((field) => html`<td>${fieldTemplate(field)}</td>`) : html`<td>${fields.map(fieldTemplate)}</td>`}

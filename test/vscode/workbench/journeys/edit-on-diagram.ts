@@ -35,7 +35,7 @@ const undo = (view: Frame): Promise<void> => view.locator('.banner.change').getB
 async function loseMessageAndUndo(workbench: Workbench, view: Frame): Promise<void> {
   await clickShape(view, '.mark.deliver', { button: 'right' });
   await chooseMenuItem(workbench.page, 'Lose This Message');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: lose the first Charge from alice to shop\./);
+  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: the first Charge from alice to the shop is lost\./);
   await expect.poll(() => eventCount(view)).not.toBe(REPLY_LOST.events);
   await expect.poll(() => changeBanner(view)).toContain('No violation now');
   expect(await view.locator('.heading').innerText()).toBe('Request and reply');
@@ -49,7 +49,9 @@ async function removeFaultWithKeys({ page }: Workbench, view: Frame): Promise<vo
   await page.keyboard.press('F8');
   await expectEvent(view, REPLY_LOST.loss);
   await page.keyboard.press('u');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: remove “lose the first Reply from shop to alice/);
+  await expect
+    .poll(() => changeBanner(view))
+    .toMatch(/^What-if: remove “the first Reply from the shop to alice is lost/);
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.withoutLoss);
   // This text arrives last, and can change the height of the banner.
   await expect.poll(() => changeBanner(view)).toContain('violation');
@@ -91,7 +93,7 @@ async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
   await view.locator('.drag-sheet text', { hasText: /later$/ }).waitFor();
   await workbench.screenshot('change-drag');
   await mouse.up();
-  await expect.poll(() => changeBanner(view)).toMatch(/; delay by \d+ms: the first Charge from alice to shop/);
+  await expect.poll(() => changeBanner(view)).toMatch(/; the first Charge from alice to the shop is delayed by \d+/);
   await expect.poll(() => changeBanner(view)).toContain('violation');
 }
 

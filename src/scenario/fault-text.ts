@@ -1,0 +1,86 @@
+/** The one wording of a fault, for Why, what-ifs, the search and the puzzles. */
+import { ordinal } from '../base/count';
+import { formatMoment } from '../base/time';
+import type { FaultSpec, MessageRule } from '../kernel/api/spec';
+import type { PowerCut } from '../kernel/disk/disk';
+import type { EventRule } from '../kernel/event-rule';
+import { clockChangeText, partitionCaption } from '../trace/labels/caption-clauses';
+import { routeText } from '../trace/labels/caption-messages';
+import { listText, nodeText } from '../trace/labels/wording';
+
+interface FaultWords {
+  /** Omits when the fault starts, because the reader sees its step. */
+  readonly withoutStart?: boolean;
+  /** The name that a run has for the message of the fault. */
+  readonly message?: string | undefined;
+}
+
+/** A shorter downtime only orders the restart after the crash. */
+const MIN_DOWNTIME_US = 1_000;
+
+/** Describes a fault as part of a sentence: `a2 crashes at 40 ms, and restarts 10 ms later`. */
+export function faultText(fault: FaultSpec, { withoutStart, message }: FaultWords = {}): string {
+  const node = 'node' in fault ? nodeText(fault.node) : '';
+  const start = withoutStart !== true && 'atUs' in fault ? ` at ${formatMoment(fault.atUs)}` : '';
+  const period = (atUs: number, untilUs: number | undefined): string =>
+    (untilUs === undefined ? '' : ` for ${formatMoment(untilUs - atUs)}`) +
+    (atUs === 0 || withoutStart === true ? '' : `, starting${start}`);
+  switch (fault.kind) {
+    case 'lose':
+      return `${message ?? messageRuleText(fault)} is lost`;
+    case 'delay':
+      return `${message ?? messageRuleText(fault)} is delayed by ${formatMoment(fault.byUs)}`;
+    case 'duplicate': {
+      const later = fault.afterUs ? ` after ${formatMoment(fault.afterUs)}` : '';
+      return `${message ?? messageRuleText(fault)} is duplicated${later}`;
+    }
+    case 'crash': {
+      if ('atUs' in fault)
+        return `${node} crashes${start}${restartText(fault.restartUs && fault.restartUs - fault.atUs)}`;
+      const trigger = withoutStart === true ? '' : ` ${fault.on} ${eventRuleText(fault.event)}`;
+      return `${node} crashes${trigger}${restartText(fault.restartAfterUs)}`;
+    }
+    case 'pause':
+      return fault.again === undefined
+        ? `${node} is paused${period(fault.atUs, fault.atUs + fault.forUs)}`
+        : `${node} is paused repeatedly${period(fault.atUs, undefined)}`;
+    case 'partition':
+      return partitionCaption(fault.cut) + period(fault.atUs, fault.untilUs);
+    case 'clock': {
+      const { jumpUs, driftPpm } = fault;
+      const changes = [
+        ...(jumpUs === undefined ? [] : [clockChangeText({ to: jumpUs })]),
+        ...(driftPpm === undefined ? [] : [clockChangeText({ drift: driftPpm })]),
+      ];
+      return `the clock of ${node} ${listText(changes)}${start}`;
+    }
+    case 'slow':
+      return `${node} is ${fault.again === undefined ? '' : 'repeatedly '}${fault.factor} times as slow${period(fault.atUs, fault.untilUs)}`;
+    case 'lie':
+      return `${node} deviates from the protocol (${fault.behaviour})${period(fault.atUs, fault.untilUs)}`;
+    case 'disk':
+      return `the crash of ${node} is a power cut, which ${keptText(fault.keep)}`;
+  }
+}
+
+export function restartText(downtimeUs: number | undefined): string {
+  if (downtimeUs === undefined) return '';
+  return `, and restarts ${downtimeUs < MIN_DOWNTIME_US ? 'immediately' : `${formatMoment(downtimeUs)} later`}`;
+}
+
+/** `the second disk write wal` */
+export function eventRuleText({ kind, type, name, node, nth = 1 }: EventRule): string {
+  return `the ${[ordinal(nth), kind, type ?? name].filter(Boolean).join(' ')}${node === undefined ? '' : ` on ${node}`}`;
+}
+
+function messageRuleText({ type, from, to, nth }: MessageRule): string {
+  const name = `${nth === undefined ? 'every' : `the ${ordinal(nth)}`} ${type ?? 'message'}`;
+  return routeText(name, from, to === undefined ? [] : [to]);
+}
+
+function keptText(keep: PowerCut['keep']): string {
+  if (keep === undefined) return 'can lose unsynced writes';
+  if ('first' in keep)
+    return `keeps ${Number.isFinite(keep.first) ? `the first ${keep.first}` : 'all'} unsynced writes`;
+  return keep.length === 0 ? 'loses all unsynced writes' : `keeps only the unsynced writes ${keep.join(', ')}`;
+}
