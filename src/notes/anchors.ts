@@ -15,13 +15,13 @@ export function headingTitle(inline: Token | undefined): string {
 }
 
 /** Returns a function that generates unique anchors for one page. A repeated title gets a numeric suffix. */
-export function anchorMaker(): (title: string) => string {
-  const used = new Set<string>();
+export function anchorMaker(firstSuffix = 1): (title: string) => string {
+  const nextSuffix = new Map<string, number>();
   return (title) => {
     const slug = slugOf(title);
-    let anchor = slug;
-    for (let n = 1; used.has(anchor); n++) anchor = `${slug}-${n}`;
-    used.add(anchor);
+    let [anchor, n] = [slug, nextSuffix.get(slug) ?? firstSuffix];
+    while (nextSuffix.has(anchor)) anchor = `${slug}-${n++}`;
+    nextSuffix.set(anchor, firstSuffix).set(slug, n);
     return anchor;
   };
 }

@@ -120,6 +120,7 @@ function formatted({ tag, parts: inline }: OpenElement, { keepsLink }: InlineCon
 
 function append(parts: Inline[], part: Inline): void {
   const last = parts.at(-1);
+  if (last !== undefined && isSpace(part) && isSpace(last)) return;
   if (part.kind === 'text' && last?.kind === 'text') parts[parts.length - 1] = { ...last, text: last.text + part.text };
   else if (part.kind !== 'text' || part.text !== '') parts.push(part);
 }

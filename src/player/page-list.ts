@@ -1,5 +1,5 @@
 /** Collects the pages of a deck. An input that fails gets a page with the cause. */
-import { slugOf } from '../notes/anchors';
+import { anchorMaker, slugOf } from '../notes/anchors';
 import { runName } from '../notes/own/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
 import type { Page } from './deck';
@@ -33,14 +33,9 @@ export interface PageList {
 
 export function createPageList(environment: Environment, hasWhatIfs: boolean): PageList {
   const [pages, errors, recordings]: [Page[], string[], string[]] = [[], [], []];
-  const ids = new Set(['contents']);
-  const add = (page: Page): void => {
-    const base = page.id || 'page';
-    let id = base;
-    for (let n = 2; ids.has(id); n++) id = `${base}-${n}`;
-    ids.add(id);
-    pages.push({ ...page, id });
-  };
+  const uniqueId = anchorMaker(2);
+  uniqueId('contents');
+  const add = (page: Page): void => void pages.push({ ...page, id: uniqueId(page.id || 'page') });
   return {
     environment,
     pages,

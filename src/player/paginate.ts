@@ -20,22 +20,21 @@ const PAGE_LINES = 19.5;
 /** A longer text gets a page of its own, before its diagram. */
 const INTRO_LINES = 4.5;
 const LINE_CHARS = 80;
-const INDENT_CHARS = 3;
+const INDENT_CHARS = 4;
 const GAP_LINES = 0.35;
 const IMAGE_LINES = 12;
 
 export function paginate(content: readonly (Leaf | RunReference)[], title: string, pictures: Pictures): Slide[] {
   const heights = content.map((each) => ('block' in each ? heightOf(each, pictures) : 0));
   const slides: Slide[] = [];
-  let [latestTitle, used] = [title, 0];
+  let [latestTitle, used, hasText] = [title, 0, false];
   const start = (isContinued: boolean): void => {
     slides.push({ title: latestTitle, isContinued, anchors: [], leaves: [] });
-    used = 0;
+    [used, hasText] = [0, false];
   };
   start(false);
   for (const [k, item] of content.entries()) {
     const { leaves, run } = slides.at(-1)!;
-    const hasText = leaves.some(({ block }) => block.kind !== 'heading');
     if (!('block' in item)) {
       if (run !== undefined || used > INTRO_LINES || !leaves.every(fitsBesideRun)) start(true);
       slides.at(-1)!.run = item;
@@ -51,6 +50,7 @@ export function paginate(content: readonly (Leaf | RunReference)[], title: strin
     if (isHeading && isBreak) continue;
     slides.at(-1)!.leaves.push(item);
     used += heights[k]!;
+    hasText ||= !isHeading;
   }
   return content.length === 0 ? [] : slides;
 }

@@ -95,6 +95,9 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   expect(await axeViolations(page)).toEqual([]);
   // The last step returns to the violation.
   expect(await press(page, 'Escape')).toBe('#reply-lost/9');
+  const markerY = () => page.locator('[aria-current="step"]').getAttribute('y');
+  const lastY = await markerY();
+  expect([await press(page, 'ArrowLeft', 'ArrowLeft'), await markerY()]).toEqual(['#reply-lost/7', lastY]);
   expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(
     /^The shop charges alice 10 again\. Order 1 of alice is charged 2 times\.$/,
   );

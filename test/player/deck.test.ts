@@ -57,6 +57,11 @@ describe('steps', { tags: 'slow' }, () => {
     expect(pictures.findIndex(({ under, over }) => /class="[^"]*\blost\b/.test(under + over))).toBe(3);
   });
 
+  test('the end of a lease is hidden until its step', async () => {
+    const open = openRun(await runOf('lease-pause'), PHONE_PX);
+    expect([0, open.steps.length - 2].map((step) => open.draw(step).over.includes('lease-end'))).toEqual([false, true]);
+  });
+
   fullTest('equal nodes share a lane, which does not reveal the answer to a question', async () => {
     const run = await runOf('fan-out-tail');
     expect(openRun(run, PHONE_PX, run.questions[0]).heads([])).toContain('>100 nodes<');

@@ -21,6 +21,7 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   const pending = whatIf ? undefined : player.openQuestionOf(page);
   const answered = run.questions.find((each) => open.stepOfAnswer(each) === step);
   const isLast = step === player.count - 1;
+  const isClosing = step === steps.length;
   // A note at the step of a question could give the answer away, so it follows the answer.
   const stepOfNote = (note: Note): number => {
     const own = open.stepOfNote(note);
@@ -41,12 +42,13 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
     return html`<div class="p-note" role="note">${unsafeHTML(text)}${section && link(`Read: ${section.title}`, { is: 'section', see })}</div>`;
   };
   const summary = isLast && !whatIf && notes.length === 0 && !answered ? page.html : setup;
-  return html`<aside class="p-side ${question ? 'p-asking' : ''}" tabindex="0" aria-label="Step details">
+  return html`<aside class="p-side ${question ? 'p-asking' : ''} ${isClosing ? 'p-closing' : ''}" tabindex="0" aria-label="Step details">
     <div class="p-words">
       ${answered && answerTemplate(player, answered)}
       ${notes.map(noteTemplate)}
       ${summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`}
-      ${question ? keyed(question, questionTemplate(player, question)) : captionTemplate(steps[marked]!.time, open.captionOf(marked), isViolation(open, marked))}
+      ${question && keyed(question, questionTemplate(player, question))}
+      ${question || (isClosing && summary !== '') ? nothing : captionTemplate(steps[marked]!.time, open.captionOf(marked), isViolation(open, marked))}
       ${earlier.map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
       ${step === 0 || isLast ? omissionsTemplate([open.lanesRemark, ...(whatIf ? [] : page.omissions)]) : nothing}
     </div>

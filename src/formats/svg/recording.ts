@@ -114,7 +114,7 @@ function recorder(record: (call: Call) => void): Layer {
   return {
     begin() {},
     path: (key, className, d, x, y) =>
-      record({ key, className, y: y ?? startY(d), replay: (to, as) => to.path(key, as, d, x, y) }),
+      record({ key, className, y: (y ?? 0) + startY(d), replay: (to, as) => to.path(key, as, d, x, y) }),
     glyph(key, className, d, x, y) {
       if (x !== 0 || y !== 0) return record({ key, className, y, replay: (to, as) => to.glyph(key, as, d, x, y) });
       // Plates have absolute coordinates, and belong to no event.
