@@ -32,7 +32,7 @@ test.each([
   ['a<br>b<br/>c\\\nd\ne', '<p>a<br>b<br>c<br>d e</p>'],
   ['<details>\n<summary>More</summary>\n\n*a*\n\n</details>', '<p><strong>More</strong></p><p><em>a</em></p>'],
   ['<kbd>Ctrl</kbd> <span style="color:red">a</span> 2<sup>8</sup>', '<p><code>Ctrl</code> a 2^8</p>'],
-  ['<table><tr><td>a</td><td>b</td></tr>\n<tr><td>*c*</td></tr></table>', '<p> a b<br> *c*</p>'],
+  ['<table><tr><td>a</td><td>b</td></tr>\n<tr><td>*c*</td></tr></table>', '<p> a b<br>  *c*</p>'],
   ['<pre>\n a &lt; b\n  c</pre>', '<pre tabindex="0"><code>\n a &#60; b\n  c</code></pre>'],
   ['<script>\na\n\nb\n</script>\n\nc <style>d</style>\n\n<div><style>\ne\n\n- f\n\n</style></div>', '<p>c </p>'],
   ['List<String> and a < b', '<p>List&#60;String&#62; and a &#60; b</p>'],
