@@ -7,7 +7,7 @@ import { simulate } from './embedded';
 import { measureScreen } from './screen';
 import type { Screen } from './screen';
 
-export const CONTENTS = -1;
+const CONTENTS = -1;
 /** The answer to a question that the reader has passed without a choice. */
 export const SKIPPED = -1;
 
