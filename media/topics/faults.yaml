@@ -9,15 +9,19 @@ partial failure:
   russian: [частичный отказ, частичный сбой, сбои и частичные отказы]
   start: request-lost
 lost reply:
-  aliases: [lost response, lost acknowledgement, response may be lost, response is lost]
+  aliases: [lost response, lost acknowledgement]
   russian: [потеря ответа, потерянный ответ, ответ мог потеряться]
   start: reply-lost
 delayed response:
   aliases: [late reply, late response, delayed message]
   russian: [задержка ответа, опоздавший ответ]
   start: reply-late
+delayed request:
+  aliases: [late request, queued request]
+  russian: [задержка запроса, запрос в очереди]
+  start: queued-and-late
 packet loss:
-  aliases: [lost request, lost message, message loss, dropped packet, request may be lost, request is lost]
+  aliases: [lost request, lost message, message loss, dropped packet]
   russian: [потеря пакетов, потеря запроса, потеря сообщения, запрос мог потеряться]
   start: request-lost
 node crash:
@@ -269,7 +273,7 @@ external consistency:
   russian: [внешняя согласованность]
   start: commit-wait
 process pause:
-  aliases: [GC pause, garbage collection pause, stop-the-world, paused node, VM pause, garbage collection, response time guarantees, node can be paused, impact of garbage collection]
+  aliases: [GC pause, garbage collection pause, stop-the-world, paused node, VM pause, garbage collection, response time guarantees, impact of garbage collection]
   russian: [пауза процесса, пауза сборщика мусора, сборка мусора, паузы при выполнении процессов]
   start: lease-pause
 lease:

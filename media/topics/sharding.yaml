@@ -61,8 +61,9 @@ scatter/gather:
   russian: [запрос ко всем шардам, фрагментированное чтение]
   start: shard-hash-scan
 compound key:
-  aliases: [compound primary key, composite key, concatenated key, partition key, clustering columns]
-  russian: [составной ключ, составной первичный ключ, ключ партиционирования, ключ шардирования]
+  aliases: [compound primary key, composite key, concatenated key, clustering columns]
+  russian: [составной ключ, составной первичный ключ]
+  related: [partition key, ключ партиционирования, ключ шардирования]
   start: shard-prefix-scan
 hot spot:
   aliases:

@@ -2,7 +2,7 @@
 faultline: 1
 title: "Queueing delay: a timeout without any fault"
 about: The shop processes one request at a time, and alice’s request waits behind two others. She times out and retries, so she is charged twice.
-topics: [queueing delay, retry, partial failure]
+topics: [queueing delay, delayed request, retry, partial failure]
 model: request-reply
 covers: [U1]
 params: { timeout: 100ms, retries: 1, work: 35ms }

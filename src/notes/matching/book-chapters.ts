@@ -32,7 +32,7 @@ const FOLDERS: { readonly [chapter: number]: string } = {
   8: 'ch8',
 };
 /** Chapter 9 has no path, but these folders show some of its topics. */
-const CONSENSUS = { chapter: 9, folders: ['ch8', 'ch7', 'ch1-4'] } as const;
+const CONSENSUS = { chapter: 9, folders: ['ch8', 'ch7', 'ch5', 'ch1-4'] } as const;
 
 const NUMBERS =
   /(?<![\p{L}])(?:chapters?|chap\.?|ch\.?|глав[аыеу]?|гл\.)[\s_-]*(\d{1,2})(?:\s*([-–—,&]|and|и)\s*(\d{1,2}))?(?![\d.]*\d)/giu;

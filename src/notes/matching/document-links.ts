@@ -1,9 +1,9 @@
 /** The topic links of a whole Markdown document. Lines are matched on demand, and only once while they are unchanged. */
 import type { Gallery } from '../gallery';
 import type { NamedPuzzle } from './names';
-import { studyOutline } from './study-lines';
+import { isOrganizational, studyOutline } from './study-lines';
 import { tokensOf } from './tokens';
-import { CONTEXT_LINES, createTopicMatcher } from './topic-matcher';
+import { createTopicMatcher } from './topic-matcher';
 import type { TopicLink } from './topic-matcher';
 
 export interface DocumentLinks {
@@ -28,10 +28,10 @@ export function createLinkReader(gallery: Gallery, puzzles: readonly NamedPuzzle
         const line = outline.lineAt(number);
         if (line === undefined) return undefined;
         const { text, isHeading, isChapterHeading, chapters, parents } = line;
-        const key = [text, isHeading, isChapterHeading, chapters, ...parents.slice(0, CONTEXT_LINES)].join('\n');
+        const key = [text, isHeading, isChapterHeading, ...chapters, ...parents].join('\n');
         if (!cache.has(key)) {
           if (cache.size === MAX_CACHED_LINES) cache.clear();
-          const link = match(line);
+          const link = isOrganizational(line) ? undefined : match(line);
           cache.set(key, link?.kind === 'notShown' ? undefined : link);
         }
         return cache.get(key);

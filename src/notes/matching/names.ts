@@ -31,7 +31,7 @@ export interface Name {
 
 /** Decides between names with the same words. A puzzle's label, such as “Task A”, outranks the rest of its line. */
 export const SOURCE_WEIGHTS = {
-  label: 10,
+  label: 20,
   term: 0.1,
   alias: 0.08,
   id: 0.04,

@@ -1,6 +1,6 @@
 /**
- * Finds a name in a line. In a sentence, it must occur word for word. In the subject of the line, its words may also
- * have another order, a small gap or a typo, and the context may supply one of them.
+ * Finds a name in a line. In a sentence, it must occur word for word, apart from articles and auxiliary verbs. In a
+ * subject of the line, its words may also have another order, a small gap or a typo, and the context may supply one.
  */
 import { editDistance } from '../../base/suggest';
 import { isSameWord } from './names';
@@ -19,6 +19,7 @@ export interface Occurrence {
 
 export interface LineWords {
   readonly tokens: readonly Token[];
+  /** The title of the line, and its bold parts. */
   readonly subjects: readonly Subject[];
   /** The words of the nearest enclosing lines. */
   readonly parents: readonly Token[];
@@ -28,6 +29,7 @@ export interface LineWords {
 const MAX_GAP_WORDS = 2;
 const MIN_TYPO_CHARS = 4;
 const MAX_SHORT_WORD_CHARS = 4;
+const ADVERB = /(?:al|nt|ous|e)ly$/;
 const ARTICLES: ReadonlySet<string> = new Set(['a', 'an', 'the']);
 const CONJUNCTIONS: ReadonlySet<string> = new Set(['and', 'or', 'vs', 'versus', 'и', 'или']);
 /** Words that a title adds to its topic, as in “Problems with failover”. */
@@ -42,20 +44,16 @@ const FILLERS: ReadonlySet<string> = new Set(
 );
 
 export function occurrencesOf(name: Name, line: LineWords): Occurrence[] {
-  const exact = line.tokens.flatMap((_, at) => phraseAt(name, line.tokens, at) ?? []);
+  const exact = line.tokens.flatMap(
+    (_, at) => phraseAt(name.tokens, line.tokens, at) ?? clauseAt(name, line.tokens, at) ?? [],
+  );
   if (exact.length > 0 || name.keywords.length < 2 || name.source === 'label') return exact;
   return line.subjects.flatMap((subject) => looseIn(name, subject, line) ?? []);
 }
 
-/** Whether the words are all of a title, or all of one item of it, as in “Clocks, timeouts and pauses”. */
-export function isWholeTitle(words: readonly Token[], { subjects }: LineWords): boolean {
-  return subjects.some(({ tokens, isTitle }) => {
-    let [from, to] = [tokens.indexOf(words[0]!), tokens.indexOf(words.at(-1)!)];
-    if (!isTitle || from < 0 || to < 0) return false;
-    while (from > 0 && !tokens[from]!.startsClause && !isConjunction(tokens[from - 1]!)) from--;
-    while (to + 1 < tokens.length && !tokens[to + 1]!.startsClause && !isConjunction(tokens[to + 1]!)) to++;
-    return tokens.slice(from, to + 1).every((token) => words.includes(token) || !isContent(token));
-  });
+/** Whether the words are most of a subject, or of one item of it, as in “Clocks, timeouts and pauses”. */
+export function isMostOfItem(words: readonly Token[], subject: Subject): boolean {
+  return words.every((word) => subject.includes(word)) && otherWordsOfItem(words, subject).length < words.length;
 }
 
 /** Returns the stem of the known word that is one edit away from an unknown word. */
@@ -67,64 +65,78 @@ export function correctedStem({ stem }: Token, known: Iterable<string>): string 
   return undefined;
 }
 
-function phraseAt(name: Name, tokens: readonly Token[], start: number): Occurrence | undefined {
+function phraseAt(phrase: readonly Token[], tokens: readonly Token[], start: number): Occurrence | undefined {
   const words: Token[] = [];
   let at = start;
-  for (const [i, wanted] of name.tokens.entries()) {
-    if (isArticle(wanted) && i < name.tokens.length - 1) continue;
-    if (words.length > 0 && !isArticle(wanted) && isArticle(tokens[at])) at++;
+  for (const [i, wanted] of phrase.entries()) {
+    if (isSkipped(wanted) && i < phrase.length - 1) continue;
+    while (words.length > 0 && !isSkipped(wanted) && isSkipped(tokens[at]) && !tokens[at]!.startsClause) at++;
     const word = tokens[at++];
     if (word === undefined || !isSameWord(word, wanted)) return undefined;
+    // An adverb describes an action: “to prevent concurrently writing” is not about concurrent writes.
+    if (ADVERB.test(word.text) && !ADVERB.test(wanted.text)) return undefined;
     if (words.length > 0 && word.startsClause && !wanted.startsClause) return undefined;
     words.push(word);
   }
-  return { words, isExact: true };
+  return { words, isExact: !tokens.slice(start, at).some(({ isAuxiliary }) => isAuxiliary) };
+}
+
+/** Finds a name of two words as a clause: “the response has been lost” is a lost response. */
+function clauseAt(name: Name, tokens: readonly Token[], start: number): Occurrence | undefined {
+  const isClause = name.tokens.length === 2 && name.keywords.length === 2 && tokens[start + 1]?.isAuxiliary === true;
+  return isClause ? phraseAt(name.tokens.toReversed(), tokens, start) : undefined;
 }
 
 function looseIn(name: Name, subject: Subject, line: LineWords): Occurrence | undefined {
-  const keywords = subject.tokens.filter(({ isStopWord }) => !isStopWord);
+  const keywords = subject.filter(({ isStopWord }) => !isStopWord);
   const positions: number[] = [];
   const missing = name.keywords.filter((wanted) => {
     const at = keywords.findIndex((word, i) => isSameWord(word, wanted) && !positions.includes(i));
     return at < 0 || positions.push(at) < 0;
   });
-  if (positions.length === 0) return undefined;
+  if (positions.length === 0 || missing.length > 1) return undefined;
   const words = keywords.filter((_, i) => positions.includes(i));
   if (Math.max(...positions) - Math.min(...positions) + 1 - positions.length > MAX_GAP_WORDS) return undefined;
-  // Short words in another order mean something else: “out of time” is not “time out”.
+  // Another order means something else with short words (“out of time” is not “time out”) and across punctuation.
   const isReordered = positions.some((at, i) => at < positions[i - 1]!);
-  if (isReordered && name.keywords.every(({ stem }) => stem.length <= MAX_SHORT_WORD_CHARS)) return undefined;
-  if (missing.length === 0)
-    return words.length * 2 >= keywords.filter(isContent).length ? { words, isExact: false } : undefined;
-  if (
-    missing.length > 1 ||
-    !words.some(isContent) ||
-    !isWholeTitle(words, { ...line, subjects: [{ ...subject, isTitle: true }] })
-  )
-    return undefined;
-  const distance = distanceTo(missing[0]!, words, subject.isTitle, line);
+  const isShort = name.keywords.every(({ stem }) => stem.length <= MAX_SHORT_WORD_CHARS);
+  if (isReordered && (isShort || words.slice(1).some(({ startsClause }) => startsClause))) return undefined;
+  const others = otherWordsOfItem(words, subject).length;
+  if (missing.length === 0) return others <= words.length ? { words, isExact: false } : undefined;
+  const distance = others === 0 && words.some(isContent) ? distanceTo(missing[0]!, words, subject, line) : undefined;
   return distance === undefined ? undefined : { words, isExact: false, borrowed: { distance } };
 }
 
-/** Returns how far away the context has a word. The line itself completes only a name of which it has two words. */
+/**
+ * Returns how far away the context has a word. The line itself completes only a name of which it has two words, and an
+ * enclosing line only a subject at the start of the line.
+ */
 function distanceTo(
   wanted: Token,
   words: readonly Token[],
-  isTitle: boolean,
+  subject: Subject,
   { tokens, parents }: LineWords,
 ): number | undefined {
   const end = tokens.indexOf(words.at(-1)!);
   const distances = tokens.flatMap((word, at) => (isSameWord(word, wanted) ? [Math.abs(at - end)] : []));
   if (words.length > 1 && distances.length > 0) return Math.min(...distances);
-  return isTitle && parents.some((word) => isSameWord(word, wanted)) ? tokens.length : undefined;
+  return subject[0] === tokens[0] && parents.some((word) => isSameWord(word, wanted)) ? tokens.length : undefined;
+}
+
+/** Returns the other content words of the item that has these words. An item ends at punctuation or a conjunction. */
+function otherWordsOfItem(words: readonly Token[], subject: Subject): Token[] {
+  let [from, to] = [subject.indexOf(words[0]!), subject.indexOf(words.at(-1)!)];
+  while (from > 0 && !subject[from]!.startsClause && !isConjunction(subject[from - 1]!)) from--;
+  while (to + 1 < subject.length && !subject[to + 1]!.startsClause && !isConjunction(subject[to + 1]!)) to++;
+  return subject.slice(from, to + 1).filter((token) => !words.includes(token) && isContent(token));
 }
 
 function isContent({ isStopWord, stem }: Token): boolean {
   return !isStopWord && !FILLERS.has(stem) && !/^\d+$/.test(stem);
 }
 
-function isArticle(token: Token | undefined): boolean {
-  return token !== undefined && ARTICLES.has(token.stem);
+function isSkipped(token: Token | undefined): boolean {
+  return token !== undefined && (token.isAuxiliary || ARTICLES.has(token.stem));
 }
 
 function isConjunction({ text }: Token): boolean {

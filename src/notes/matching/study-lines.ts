@@ -3,10 +3,10 @@ import { memoize } from '../../base/memoize';
 import { chaptersNamedIn, chaptersNumberedIn, chaptersOfPath } from './book-chapters';
 
 export interface StudyLine {
-  /** The line, with spaces in place of its markers, tags and link targets. Columns and bold markers are kept. */
+  /** The line, with spaces in place of its markers, tags, link targets and asides. Columns and bold markers are kept. */
   readonly text: string;
   readonly isHeading: boolean;
-  /** The texts of the enclosing bullets, plan lines and headings, innermost first. */
+  /** The texts of the nearest enclosing bullets, plan lines and headings, innermost first. */
   readonly parents: readonly string[];
   /** The chapters that the line belongs to. Empty if they are unknown. */
   readonly chapters: readonly number[];
@@ -17,13 +17,15 @@ export interface StudyLine {
 export interface StudyOutline {
   /** The zero-based lines of the headings. */
   readonly headings: readonly number[];
-  /** Returns undefined for code, for an empty line, and for a line that only organizes the group's meetings. */
+  /** Returns undefined for code and for an empty line. */
   lineAt(line: number): StudyLine | undefined;
 }
 
 const MAX_LINES = 50_000;
 const MAX_LINE_CHARS = 1_000;
 const MAX_PARENTS = 12;
+/** The number of enclosing lines that can complete a name. */
+const CONTEXT_LINES = 2;
 const PARAGRAPH_DEPTH = 7;
 
 const ORGANIZATIONAL_HEADING =
@@ -34,6 +36,8 @@ const MARKERS = /^[\s>]*((?:(?:[-+*]|\d{1,3}[.)])\s+)*)(?:\[[ xX]\]\s+)?(#{1,6}\
 const UNDERLINE = /^ {0,3}(?:={2,}|-{2,})\s*$/;
 const FENCE = /^\s*(?:`{3}|~{3})/;
 const NOT_TEXT = /!\[[^\]]*\]\([^)]*\)|\]\([^)]*\)|<\/?[a-z][^>]*>|<!--.*/g;
+/** A cross-reference, an example or a comparison in parentheses is not what its sentence is about. */
+const ASIDE = /[(;,]\s*(?:see|cf\.|e\.g\.|for example|such as|like|similar to|см\.|например)[ ,][^()]*\)/gi;
 
 // An edit changes few lines, so the results for the others are kept.
 const cachedText = memoize(plainText, MAX_LINES);
@@ -60,13 +64,7 @@ export function studyOutline(markdown: string, path = ''): StudyOutline {
   });
   const fileChapters = chaptersOfPath(path);
   const read = new Map<number, StudyLine>();
-  return {
-    headings,
-    lineAt(at) {
-      const line = (depths[at] ?? 0) === 0 ? undefined : readLine(at, MAX_PARENTS);
-      return line === undefined || isOrganizational(line) ? undefined : line;
-    },
-  };
+  return { headings, lineAt: (at) => ((depths[at] ?? 0) === 0 ? undefined : readLine(at, MAX_PARENTS)) };
 
   function readLine(at: number, maxParents: number): StudyLine {
     const known = read.get(at);
@@ -79,7 +77,7 @@ export function studyOutline(markdown: string, path = ''): StudyOutline {
     const line: StudyLine = {
       text,
       isHeading,
-      parents: parent === undefined ? [] : [parent.text, ...parent.parents],
+      parents: parent === undefined ? [] : [parent.text, ...parent.parents.slice(0, CONTEXT_LINES - 1)],
       chapters: own.length > 0 ? own : inherited,
       isChapterHeading: own.length > 0,
     };
@@ -103,15 +101,17 @@ function chaptersOfHeading(text: string, enclosing: readonly number[]): readonly
   return isSection ? [] : named;
 }
 
-function isOrganizational({ text, isHeading, parents }: StudyLine): boolean {
+/** Whether a line only organizes the group's meetings. */
+export function isOrganizational({ text, isHeading, parents }: StudyLine): boolean {
   if (isHeading) return ORGANIZATIONAL_HEADING.test(text);
   return (ORGANIZATIONAL_LINE.test(text) && text.length < 120) || ORGANIZATIONAL_HEADING.test(parents[0] ?? '');
 }
 
 /** Orders the kinds of line: headings by level, then paragraphs, then bullets by indentation. */
 function depthOf(line: string, next = ''): number {
-  const [markers, bullets, hashes] = MARKERS.exec(line)!;
-  if (markers.length === line.length || line.length > MAX_LINE_CHARS * 10 || UNDERLINE.test(line)) return 0;
+  if (line === '' || line.length > MAX_LINE_CHARS * 10 || UNDERLINE.test(line)) return 0;
+  const { 0: markers, 1: bullets, 2: hashes } = MARKERS.exec(line)!;
+  if (markers.length === line.length) return 0;
   if (hashes !== undefined) return hashes.trimEnd().length;
   if (markers === '' && UNDERLINE.test(next)) return next.includes('=') ? 1 : 2;
   return PARAGRAPH_DEPTH + (bullets === '' ? 0 : 1) + line.length - line.trimStart().length;
@@ -123,6 +123,7 @@ function plainText(line: string): string {
   return line
     .replace(MARKERS, blank)
     .replace(NOT_TEXT, blank)
+    .replace(ASIDE, (aside) => ')'.padStart(aside.length))
     .replace(/https?:\/\/\S+/g, (url) => {
       const [, scheme = '', host = ''] = /^(\w+:\/\/)(\w*)/.exec(url)!;
       const last = /(?<=[^/][/#])[\w-]+(?=(?:\.html?)?\/?$)/.exec(url);

@@ -3,7 +3,8 @@
  *
  * 1. A link needs a whole name of a topic (names.ts, occurrences.ts), in a place where that name is evidence
  *    (name-scope.ts).
- * 2. A phrase beats a word, and the subject of the line beats the rest of it.
+ * 2. The title and the bold parts of the line beat the rest of it. Then a term beats a general word, and a longer
+ *    or an earlier name wins.
  * 3. The line beats its heading, which can only complete a name.
  * 4. The enclosing chapter breaks ties.
  */
@@ -12,10 +13,10 @@ import { pathOf } from '../paths';
 import { pathFoldersOf, topicFoldersOf } from './book-chapters';
 import { SOURCE_WEIGHTS, indexNames } from './names';
 import type { Name, NamedPuzzle } from './names';
-import { correctedStem, isWholeTitle, occurrencesOf } from './occurrences';
+import { correctedStem, isMostOfItem, occurrencesOf } from './occurrences';
 import type { LineWords, Occurrence } from './occurrences';
 import type { StudyLine } from './study-lines';
-import { subjectsOf, tokensOf } from './tokens';
+import { boldPartsOf, titleOf, tokensOf } from './tokens';
 import type { Token } from './tokens';
 
 export interface TopicLink {
@@ -39,15 +40,14 @@ interface Match extends Occurrence {
 
 const SCORES = {
   borrowedWord: -0.2,
+  generalWord: -5,
   typo: -0.5,
-  inSubject: 0.4,
+  inSubject: 10,
   wholeTitle: 0.4,
   inChapter: 0.3,
   perDistance: -0.001,
-  perColumn: -0.0001,
+  perColumn: -0.02,
 } as const;
-/** The number of enclosing lines that can complete a name. */
-export const CONTEXT_LINES = 2;
 const MIN_CORRECTED_CHARS = 8;
 const MAX_SCENARIOS = 12;
 
@@ -63,8 +63,8 @@ export function createTopicMatcher(gallery: Gallery, puzzles: readonly NamedPuzz
 
   /** `folders` is undefined if the line's chapter is unknown. */
   function matchesIn(line: StudyLine, tokens: readonly Token[], folders: readonly string[] | undefined): Match[] {
-    const subjects = subjectsOf(line.text, tokens, line.isHeading);
-    const parents = subjects.length === 0 ? [] : line.parents.slice(0, CONTEXT_LINES).flatMap(titleWordsOf);
+    const subjects = [titleOf(line.text, tokens, line.isHeading), ...boldPartsOf(line.text, tokens)];
+    const parents = line.parents.flatMap((text) => titleOf(text, tokensOf(text), false));
     const words = { tokens, subjects, parents };
     return [...new Set(tokens.flatMap(({ stem }) => names.get(stem) ?? []))].flatMap((name) =>
       occurrencesOf(name, words).flatMap((found) => matchOf(name, found, words, folders) ?? []),
@@ -73,7 +73,7 @@ export function createTopicMatcher(gallery: Gallery, puzzles: readonly NamedPuzz
 
   /** Corrects the words of a title. A typo counts only in a phrase or in a long word. */
   function withTypos(line: StudyLine, tokens: readonly Token[], folders: readonly string[] | undefined): Match[] {
-    if (subjectsOf(line.text, tokens, line.isHeading)[0]?.tokens.length !== tokens.length) return [];
+    if (titleOf(line.text, tokens, line.isHeading) !== tokens) return [];
     const corrected = tokens.map((token) => {
       const stem = token.isStopWord || names.has(token.stem) ? undefined : correctedStem(token, names.keys());
       return stem === undefined ? token : { ...token, stem };
@@ -99,12 +99,6 @@ export function createTopicMatcher(gallery: Gallery, puzzles: readonly NamedPuzz
   }
 }
 
-/** Returns the words of an enclosing line if it is a title. A sentence is no context. */
-function titleWordsOf(text: string): readonly Token[] {
-  const subject = subjectsOf(text, tokensOf(text), false)[0];
-  return subject?.isTitle === true ? subject.tokens : [];
-}
-
 function matchOf(
   name: Name,
   found: Occurrence,
@@ -113,19 +107,21 @@ function matchOf(
 ): Match | undefined {
   const { words, isExact, borrowed } = found;
   const isInChapter = folders?.some((folder) => name.folders.has(folder)) === true;
-  const isInSubject = line.subjects.some(({ tokens }) => tokens.includes(words[0]!));
-  const isTitle = isWholeTitle(words, line);
+  const isInSubject = line.subjects.some((subject) => words.some((word) => subject.includes(word)));
+  const isTitle = line.subjects.some((subject) => isMostOfItem(words, subject));
   const mayBeInChapter = isInChapter || folders === undefined;
   const isEvidence = {
-    anywhere: isExact || mayBeInChapter || name.source === 'notShown',
+    anywhere: mayBeInChapter || (isExact && isInSubject) || name.source === 'notShown',
     chapter: isInChapter || (isInSubject && mayBeInChapter),
     title: isTitle && mayBeInChapter,
   }[name.scope];
   if (!isEvidence) return undefined;
+  const isGeneral = words.length === 1 && (name.scope !== 'anywhere' || borrowed !== undefined);
   const score =
-    words.filter(({ isStopWord }) => !isStopWord).length +
+    Math.log2(words.filter(({ isStopWord }) => !isStopWord).length) +
     SOURCE_WEIGHTS[name.source] +
     (borrowed === undefined ? 0 : SCORES.borrowedWord + SCORES.perDistance * borrowed.distance) +
+    (isGeneral ? SCORES.generalWord : 0) +
     (isInSubject ? SCORES.inSubject : 0) +
     (isTitle ? SCORES.wholeTitle : 0) +
     (isInChapter ? SCORES.inChapter : 0) +

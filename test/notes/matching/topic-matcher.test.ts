@@ -114,6 +114,26 @@ test.each([
 });
 
 test.each([
+  ['Perhaps the **request has been lost** on its way, because a switch in the rack lost power.', 'request-lost'],
+  ['Your **request may be waiting in a queue** somewhere.', 'queued-and-late'],
+  ['The **remote node may have failed**.', 'shop-down'],
+  ['(2) the other node is down', 'shop-down'],
+  ['The **shop may have finished your order, but the response has been lost on the way**.', 'reply-lost'],
+  ['The shop finished the order in time, but its reply was delayed by a busy switch.', 'reply-late'],
+  ['A **short timeout** risks declaring a node dead that is only slow.', 'timeout-short'],
+  ['**A short timeout finds a crash early, at the price of sometimes declaring a node dead**', 'timeout-short'],
+  ['Counters are safer for ordering than quartz (see Detecting Concurrent Writes), says the speaker.', undefined],
+  ['Retry only after an error that goes away by itself (for example a clock jump), never after others.', undefined],
+  ['If the node fails, the others wait for a while, and then one of them can **obtain a lease**.', 'lease-pause'],
+  ['**A quorum is usually more than half of all nodes, so we call it a majority quorum**', 'raft-two-of-five'],
+  ['Only one client may hold the lock, to prevent concurrently writing to the file.', undefined],
+  ['Auditors of the company like to check old backups with the help of a Merkle tree.', undefined],
+])('in chapter 8, the bullet “%s” offers %s first', (bullet, id) => {
+  expect(offersOf(`# Chapter 8\n- ${bullet}`)[0]).toBe(id);
+});
+
+test.each([
+  '- The serialization of an object depends on the language, so other programs cannot read it',
   '- We ran out of time, continue on Friday',
   '- Read chapter 5 by next week',
   '```\nsplit brain',
