@@ -58,7 +58,7 @@ export function createTopicMatcher(gallery: Gallery, puzzles: readonly NamedPuzz
     const tokens = tokensOf(line.text);
     const matches = [...matchesIn(line, tokens, folders), ...withTypos(line, tokens, folders)];
     matches.sort((a, b) => b.score - a.score);
-    return line.isChapterHeading ? chapterLink(line, matches) : topicLink(matches, folders);
+    return line.isChapterHeading ? chapterLink(line, matches) : topicLink(line, matches, folders);
   };
 
   /** `folders` is undefined if the line's chapter is unknown. */
@@ -129,13 +129,17 @@ function matchOf(
   return { ...found, name, score };
 }
 
-function topicLink(matches: readonly Match[], folders: readonly string[] | undefined): TopicLink | undefined {
+function topicLink(
+  line: StudyLine,
+  matches: readonly Match[],
+  folders: readonly string[] | undefined,
+): TopicLink | undefined {
   const rangeOf = ({ words }: Match) => ({ start: words[0]!.start, end: words.at(-1)!.end });
   const notShown = matches.find(({ name, borrowed }) => name.source === 'notShown' && borrowed === undefined);
   if (notShown !== undefined) return { kind: 'notShown', ...rangeOf(notShown), scenarios: [] };
   const shown = matches.filter(({ name }) => name.scenarios.length > 0);
   const puzzle = matches.find(({ name, borrowed }) => name.puzzle !== undefined && borrowed === undefined);
-  const best = shown[0] ?? puzzle;
+  const best = shown[0] ?? (line.isHeading ? puzzle : undefined);
   if (best === undefined) return undefined;
   // A name inside a longer one, such as “snapshot isolation” in “serializable snapshot isolation”, is not a topic here.
   const isPartOfBest = ({ words }: Match): boolean =>

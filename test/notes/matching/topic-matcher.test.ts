@@ -219,6 +219,7 @@ test.each([
   ['#### Задача 2* (Isolation)', 'transfer'],
   ['### Task C (atomic operation on files)', 'photos'],
   ['### Задачи', undefined],
+  ['- Counters that many clients increment at the same time need **atomic operations**', undefined],
   ['# Chapter 5\n### Task A', undefined],
   ['We compared the prices of several databases, and atomicity came up only at the very end.', undefined],
   ...PUZZLES.map(({ id, topics }): [string, string] => [`## ${topics[0]}`, id]),
