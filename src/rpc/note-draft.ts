@@ -16,6 +16,8 @@ export interface NoteOffer {
   readonly lane: string;
   /** The note to edit. Absent for a new note. */
   readonly note?: NamedNote;
+  /** The file that gets a new note, relative to the workspace. */
+  readonly file?: string;
   readonly author: string;
   /** The date as written (2026-11-23), or ''. */
   readonly date: string;

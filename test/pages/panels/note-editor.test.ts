@@ -44,6 +44,28 @@ test('writes, previews and pins a note with the keyboard', async () => {
   await expect.poll(notes).toContain('lane shop');
 });
 
+test('shows the Save button in a short, narrow editor', async () => {
+  await view.page.setViewportSize({ width: 460, height: 590 });
+  await openEditor();
+  const save = view.page.getByRole('button', { name: 'Save', exact: true });
+  await expect.poll(() => save.evaluate((button) => button.getBoundingClientRect().bottom)).toBeLessThanOrEqual(590);
+  await view.page.keyboard.press('Escape');
+  await view.page.setViewportSize({ width: 420, height: 900 });
+});
+
+test('undoes a run of typing in one step', async () => {
+  await openEditor();
+  for (const key of 'retry') {
+    await view.page.keyboard.press(key);
+    await view.page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+    );
+  }
+  await view.page.keyboard.press('Control+Z');
+  expect(await field().inputValue()).toBe('');
+  await view.page.keyboard.press('Escape');
+});
+
 test('keeps a draft after a reload, a new run, a cancel and a rejected save', async () => {
   await openEditor();
   await view.page.keyboard.type('half a thought');
@@ -76,6 +98,6 @@ test('asks for a reload if the host never responds to a save, and keeps the text
   await field().fill('ignore me');
   await field().press('Control+Enter');
   await view.page.clock.fastForward(10_000);
-  await expect.poll(() => editor().getByRole('alert').innerText()).toContain('Reload the window');
+  await expect.poll(() => editor().getByRole('alert').innerText()).toMatch(/^Still saving/);
   expect(await field().inputValue()).toBe('ignore me');
 });

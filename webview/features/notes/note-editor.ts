@@ -6,7 +6,8 @@
  * - `lanes`, `current`: the lane names, and the event of the current step
  * - `words`: descriptions of the draft's first and last event
  * - `blocks`: the parsed text, in response to `preview-note`
- * - `saving`, `problem`: whether a save is in progress, and why the last one failed
+ * - `file`: the file that gets the note, or ''
+ * - `saving`, `warning`: whether a save is in progress, and a message if it is slow or has failed
  *
  * Events: `change-note` {change}, `preview-note` {text}, `save-note`, `cancel-note`, `delete-note`
  */
@@ -35,7 +36,8 @@ export class NoteEditor extends LitElement {
     lanes: { attribute: false },
     words: { attribute: false },
     blocks: { attribute: false },
-    problem: {},
+    file: {},
+    warning: {},
     saving: { type: Boolean },
     current: { type: Number },
     previewing: { state: true },
@@ -44,7 +46,8 @@ export class NoteEditor extends LitElement {
   declare lanes: readonly string[];
   declare words: readonly [string, string];
   declare blocks: readonly Block[] | undefined;
-  declare problem: string;
+  declare file: string;
+  declare warning: string;
   declare saving: boolean;
   declare current: number;
   declare previewing: boolean;
@@ -55,7 +58,8 @@ export class NoteEditor extends LitElement {
     this.lanes = [];
     this.words = ['', ''];
     this.blocks = undefined;
-    this.problem = '';
+    this.file = '';
+    this.warning = '';
     this.saving = false;
     this.current = 0;
     this.previewing = false;
@@ -68,6 +72,7 @@ export class NoteEditor extends LitElement {
     const field = this.renderRoot.querySelector('textarea');
     field?.focus();
     field?.setSelectionRange(field.value.length, field.value.length);
+    this.scrollIntoView({ block: 'end' });
   }
 
   protected override updated(changed: PropertyValues<this>): void {
@@ -75,7 +80,7 @@ export class NoteEditor extends LitElement {
     const isStale =
       changed.has('previewing') || (changed.has('draft') && changed.get('draft')?.text !== this.draft.text);
     if (this.previewing && isStale) emit(this, 'preview-note', { text: this.draft.text });
-    // Typing updates the field directly, so write only text that was changed elsewhere.
+    // Any write to the field ends the browser's undo step, so write only text that was changed elsewhere.
     const field = this.renderRoot.querySelector('textarea');
     if (changed.has('draft') && field && field.value !== this.draft.text) field.value = this.draft.text;
   }
@@ -87,11 +92,10 @@ export class NoteEditor extends LitElement {
       <div class="tabs" role="tablist" aria-label="Text and preview" @keydown=${this.#onTabKey}>${this.#tab('Write', false)}${this.#tab('Preview', true)}</div>
       <div id="write" role="tabpanel" aria-labelledby="tab-write" ?hidden=${this.previewing}>
         <textarea
-          rows="5"
+          rows="3"
           aria-label="Text of the note, in Markdown"
           aria-describedby="help"
           placeholder="Write a note. You can use Markdown."
-          .defaultValue=${draft.text}
           @input=${(event: Event) => this.#change({ text: (event.target as HTMLTextAreaElement).value })}
         ></textarea>
       </div>
@@ -99,12 +103,12 @@ export class NoteEditor extends LitElement {
       <div class="signed">
         <label>Author <input type="text" maxlength="60" autocomplete="off" placeholder="nobody" .value=${draft.author} @change=${(event: Event) => this.#change({ author: (event.target as HTMLInputElement).value })} /></label>
       </div>
-      <p class="problem" role="alert">${this.problem ? html`${glyph('warning')}<span>Not saved: ${this.problem}.</span>` : nothing}</p>
+      <p class="problem" role="alert">${this.warning ? html`${glyph('warning')}<span>${this.warning}</span>` : nothing}</p>
       <div class="buttons">
         <button class="action main" type="submit" ?disabled=${this.saving || draft.text.trim() === ''}>Save</button>
         <button class="action" type="button" @click=${() => emit(this, 'cancel-note', {})}>Cancel</button>
         ${draft.editing ? html`<button class="action" type="button" @click=${() => emit(this, 'delete-note', {})}>Delete the Note</button>` : nothing}
-        <span class="quiet" id="help">Ctrl+Enter saves, Escape cancels</span>
+        <span class="quiet" id="help">Ctrl+Enter saves${this.file && ` in ${this.file}`}</span>
       </div>
     </form>`;
   }
@@ -245,7 +249,6 @@ export class NoteEditor extends LitElement {
     textarea {
       display: block;
       width: 100%;
-      min-height: 90px;
       resize: vertical;
       padding: 5px 7px;
       line-height: 1.45;
@@ -299,6 +302,7 @@ export class NoteEditor extends LitElement {
     }
     #help {
       flex: 1 1 20ch;
+      overflow-wrap: anywhere;
     }
     /* Keep the buttons visible in a short panel. */
     .buttons {

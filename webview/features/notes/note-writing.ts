@@ -22,7 +22,7 @@ import type { Transport } from '../../store/transport';
 import { eventRef } from '../../store/event-labels';
 
 const SAVE_TIMEOUT_MS = 10_000;
-const NO_RESPONSE = 'the extension does not respond. Reload the window; your text stays in this form';
+const STILL_SAVING = 'Still saving. If this does not end, reload the window; your text stays in this form.';
 
 export interface NoteEditorController {
   /** Opens the editor with the host's proposed note, unless there is already a draft with unsaved changes. */
@@ -38,7 +38,9 @@ export function createNoteEditorController(
   reveal: () => void,
 ): NoteEditorController {
   let saving = false;
+  let isSlow = false;
   let problem = '';
+  let file = '';
   let preview: { readonly text: string; readonly blocks: readonly Block[] } | undefined;
   let cancelledDraft: NoteDraft | undefined;
 
@@ -50,6 +52,7 @@ export function createNoteEditorController(
       if (draft !== undefined && isDirty(draft)) store.announce('Save or cancel the note that you are writing first');
       else setDraft(draftOf(run, offer));
       problem = '';
+      file = offer.file ?? '';
       focusEditor();
     },
     template() {
@@ -72,7 +75,8 @@ export function createNoteEditorController(
         .words=${[describeEvent(edited.event), describeEvent(edited.until)]}
         .current=${store.step}
         .blocks=${preview?.text === draft.text ? preview.blocks : undefined}
-        .problem=${problem}
+        .file=${draft.editing ? '' : file}
+        .warning=${isSlow ? STILL_SAVING : problem && `Not saved: ${problem}.`}
         .saving=${saving}
         @change-note=${(event: CustomEvent<{ readonly change: Partial<EditedNote> }>) => updateDraft(event.detail.change)}
         @preview-note=${(event: CustomEvent<{ readonly text: string }>) => void loadPreview(event.detail.text)}
@@ -142,7 +146,7 @@ export function createNoteEditorController(
     onChange();
     // The request stays pending, because a second one could write the note twice if the host is only slow.
     const timeout = setTimeout(() => {
-      problem = NO_RESPONSE;
+      isSlow = true;
       onChange();
     }, SAVE_TIMEOUT_MS);
     try {
@@ -151,7 +155,7 @@ export function createNoteEditorController(
       problem = messageOf(error);
     }
     clearTimeout(timeout);
-    saving = false;
+    saving = isSlow = false;
     if (problem !== '') return onChange();
     cancelledDraft = undefined;
     setDraft(undefined);

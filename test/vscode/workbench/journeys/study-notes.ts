@@ -24,15 +24,17 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
   await workbench.screenshot('topic-hover');
   await hover.getByText('Open', { exact: true }).first().click();
   await activeTab(page, 'own-write-vanishes.scenario.yaml').first().waitFor();
-  await addNote(await workbench.webview('.diagram path.mark'), OWN_NOTE);
-  await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Create the File' }).click();
+  const view = await workbench.webview('.diagram path.mark');
+  await view.locator('.diagram .view').press('a');
+  await view.getByText('saves in own-write-vanishes.notes.md').waitFor();
+  await addNote(view, OWN_NOTE);
   await expect.poll(() => workbench.readFile('own-write-vanishes.notes.md')).toContain(OWN_NOTE);
 
   await workbench.reset();
   await (await hoverOnBullet(workbench)).getByText('Insert Diagram').first().click();
   await page.locator('.view-line', { hasText: PICTURE }).waitFor();
   await workbench.execute('workbench.action.files.save');
-  expect(workbench.readFile(NOTES)).toContain(`${BULLET}\n\n      ![Space-time diagram: `);
+  await expect.poll(() => workbench.readFile(NOTES)).toContain(`${BULLET}\n\n      ![Space-time diagram: `);
   expect(workbench.readFile(`club/${PICTURE}`)).toContain(OWN_NOTE);
   expect(workbench.readFile(FOREIGN.path)).toBe(FOREIGN.text);
 
