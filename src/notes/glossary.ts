@@ -8,15 +8,18 @@ import { anchorMaker, headingTitle } from './anchors';
 import { parseMarkdown } from './markdown';
 import type { Token } from 'markdown-it';
 
+const LABELLED_LINE = /^\*(Also|Related|Found as|Russian): (.+?)\.?\*$/;
+
 /**
  * Each level-2 heading is a term, optionally followed by lines in italics. `*Also: primary.*` adds synonyms, and
  * `*Related: jitter.*` adds other terms that the entry covers, both with their plurals. `*Found as: term, ballot.*`
- * lists the exact forms to match, for an ambiguous word. The remaining paragraphs are the definition.
+ * lists the exact forms to match, for an ambiguous word. `*Russian: кворум.*` gives the Russian term. The remaining
+ * paragraphs are the definition.
  */
 export function readGlossary(text: string): Term[] {
   const tokens = parseMarkdown(text);
   const anchorFor = anchorMaker();
-  const terms: { anchor: string; title: string; forms: readonly string[]; text: string }[] = [];
+  const terms: { -readonly [K in keyof Term]: Term[K] }[] = [];
   let term: (typeof terms)[number] | undefined;
   tokens.forEach((token, i) => {
     const inline = tokens[i + 1];
@@ -26,21 +29,14 @@ export function readGlossary(text: string): Term[] {
       term = token.tag === 'h2' ? { anchor, title, forms: withPlural(title.toLowerCase()), text: '' } : undefined;
       if (term) terms.push(term);
     } else if (token.type === 'paragraph_open' && term) {
-      const paragraph = inlinePlainText(inline);
-      const forms = parseForms(inline, paragraph, term.forms);
-      if (forms) term.forms = forms;
-      else term.text = term.text === '' ? paragraph : `${term.text} ${paragraph}`;
+      const [, label, value = ''] = LABELLED_LINE.exec(inline?.content ?? '') ?? [];
+      const listed = value.split(',').map((form) => form.trim().toLowerCase());
+      if (label === undefined) term.text = `${term.text} ${inlinePlainText(inline)}`.trimStart();
+      else if (label === 'Russian') term.russian = value;
+      else term.forms = label === 'Found as' ? listed : [...term.forms, ...listed.flatMap(withPlural)];
     }
   });
   return terms;
-}
-
-function parseForms(inline: Token | undefined, paragraph: string, known: Term['forms']): Term['forms'] | undefined {
-  const firstType = inline?.children?.find(({ type, content }) => type !== 'text' || content !== '')?.type;
-  const line = firstType === 'em_open' ? /^(Also|Related|Found as): (.+?)\.?$/.exec(paragraph) : null;
-  if (line === null) return undefined;
-  const listed = line[2]!.split(',').map((form) => form.trim().toLowerCase());
-  return line[1] === 'Found as' ? listed : [...known, ...listed.flatMap(withPlural)];
 }
 
 function inlinePlainText(inline: Token | undefined): string {

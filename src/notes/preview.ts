@@ -5,6 +5,7 @@
  */
 import type MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
+import { termTitle } from '../trace/labels/terms';
 import type { TermFinder } from '../trace/labels/terms';
 import { anchorMaker, headingTitle } from './anchors';
 import { puzzleIdOf } from './links';
@@ -137,7 +138,7 @@ function markTermsIn(tokens: readonly Token[], { find, glossary }: PreviewedPage
         const open = createToken('link_open', 'a', 1);
         open.attrs = [
           ['href', `${glossary}#${term.anchor}`],
-          ['title', `${term.title}: ${term.text}`],
+          ['title', `${termTitle(term)}: ${term.text}`],
           ['class', 'faultline-term'],
         ];
         parts.push(

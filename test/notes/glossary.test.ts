@@ -2,18 +2,19 @@ import { describe, expect, test } from 'vitest';
 import { readGlossary } from '../../src/notes/glossary';
 import { markTerms } from '../../src/notes/mark-terms';
 import { readPage } from '../../src/notes/pages';
-import { termFinder } from '../../src/trace/labels/terms';
+import { termFinder, termTitle } from '../../src/trace/labels/terms';
 import type { Block, Inline } from '../../src/rpc/messages';
-import { bundledFiles } from '../bundled';
+import { bundledFiles, bundledGallery } from '../bundled';
 
 const TEXT =
-  '# Glossary\n\nWhat words mean.\n\n## Lease\n\n*Also: leader lease.*\n\n*Related: timer.*\n\nA lock with an [end](#end). Until `t`.\n\n*Really.*\n\n## Term\n\n*Found as: term, currentTerm.*\n\nA number.\n';
+  '# Glossary\n\nWhat words mean.\n\n## Lease\n\n*Russian: аренда.*\n\n*Also: leader lease.*\n\n*Related: timer.*\n\nA lock with an [end](#end). Until `t`.\n\n*Really.*\n\n## Term\n\n*Found as: term, currentTerm.*\n\nA number.\n';
 
 test('parses glossary terms with their word forms and definitions', () => {
   expect(readGlossary(TEXT)).toEqual([
     {
       anchor: 'lease',
       title: 'Lease',
+      russian: 'аренда',
       forms: ['lease', 'leases', 'leader lease', 'leader leases', 'timer', 'timers'],
       text: 'A lock with an end. Until t. Really.',
     },
@@ -78,6 +79,12 @@ describe('bundled glossary', () => {
     ).toEqual([]);
     const forms = terms.flatMap((term) => term.forms);
     expect(forms.filter((form, i) => forms.indexOf(form) !== i)).toEqual([]);
+  });
+
+  test('gives Russian terms that the search knows too', () => {
+    const names = new Set(bundledGallery().topics.flatMap(({ aliases }) => aliases));
+    expect(terms.filter(({ russian }) => russian !== undefined && !names.has(russian))).toEqual([]);
+    expect(terms.map(termTitle)).toEqual(expect.arrayContaining(['Quorum (кворум)', 'NTP']));
   });
 
   test('is in alphabetical order', () => {

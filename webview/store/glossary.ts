@@ -1,5 +1,5 @@
 /** The glossary, requested once, and the lookup of its terms in labels and sentences. */
-import { termFinder } from '../../src/trace/labels/terms';
+import { termFinder, termTitle } from '../../src/trace/labels/terms';
 import type { Term, TermFinder } from '../../src/trace/labels/terms';
 import type { Transport } from './transport';
 
@@ -40,7 +40,7 @@ export function createGlossary(transport: Transport): Glossary {
       if (terms === undefined || terms.length === 0) return '';
       findTerms ??= termFinder(terms);
       const [first] = findTerms(text);
-      return first === undefined ? '' : `${first.term.title}: ${leadingSentences(first.term.text)}`;
+      return first === undefined ? '' : `${termTitle(first.term)}: ${leadingSentences(first.term.text)}`;
     },
     onChange: (listener) => void listeners.push(listener),
   };

@@ -8,10 +8,16 @@ export interface Term {
   /** The anchor of its heading on the glossary page. */
   readonly anchor: string;
   readonly title: string;
+  readonly russian?: string;
   /** The lower-case forms that match the term, including plurals. */
   readonly forms: readonly string[];
   /** The explanation as plain text, two to four sentences. */
   readonly text: string;
+}
+
+/** Returns the title of a term in a hover: `Lease (аренда)`. */
+export function termTitle({ title, russian }: Term): string {
+  return russian === undefined ? title : `${title} (${russian})`;
 }
 
 /** An occurrence of a term at [start, end). */

@@ -76,7 +76,7 @@ test('explains a glossary term on hover, even in a comment', async () => {
   const markdown = hover.contents
     .map((content) => (content instanceof vscode.MarkdownString ? content.value : ''))
     .join('');
-  assert(markdown.startsWith('**Lease** '), markdown);
+  assert(markdown.startsWith('**Lease (аренда)** '), markdown);
 });
 
 test('provides an outline and folding ranges', async () => {

@@ -4,6 +4,7 @@
  */
 import { css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { termTitle } from '../../../src/trace/labels/terms';
 import type { Term } from '../../../src/trace/labels/terms';
 
 const BOX_ID = 'term';
@@ -75,7 +76,7 @@ export function createTermTip(onChange: () => void, openGlossary: (anchor: strin
           button.focus();
         }}
       >
-        <p><strong>${term.title}.</strong> ${term.text}</p>
+        <p><strong>${termTitle(term)}.</strong> ${term.text}</p>
         ${
           pinned
             ? html`<p><button class="see" @click=${() => {
