@@ -1,5 +1,6 @@
 /** Builds the deck of a chapter, or of files and folders. */
 import { CHAPTERS } from '../notes/chapters';
+import { TEXT_FILE, renameAdvice } from '../notes/matching/study-notes';
 import { currentAnchor } from '../notes/moved-anchors';
 import { runName } from '../notes/own/run-name';
 import { inlineText } from '../notes/inline';
@@ -7,6 +8,7 @@ import { readPage } from '../notes/pages';
 import { pathOf } from '../notes/paths';
 import { blocksHtml } from './blocks-html';
 import type { Article, Deck, Page } from './deck';
+import { PageError } from './embed-run';
 import type { Environment } from './environment';
 import { addMarkdown } from './markdown-pages';
 import { createPageList } from './page-list';
@@ -76,12 +78,18 @@ async function addFile(list: PageList, file: string): Promise<string> {
   await list.attempt(title, async () => {
     if (MARKDOWN_FILE.test(file)) title = await addMarkdown(list, file);
     else {
-      await list.addRun(await list.load(file), file);
+      await list.addRun(await list.load(file).catch((error: unknown) => rethrowWithAdvice(error, title)), file);
       const page = list.pages.at(-1)!;
       title = page.run?.questions[0]?.title ?? page.title;
     }
   });
   return title;
+}
+
+/** A `.txt` file that is not a log is probably study notes. */
+function rethrowWithAdvice(error: unknown, name: string): never {
+  if (!(error instanceof PageError && TEXT_FILE.test(name))) throw error;
+  throw new PageError(`${renameAdvice(name)}. It cannot be read as a log: ${error.message}`);
 }
 
 function disclosureOf({ timeline }: Page): string {

@@ -263,3 +263,9 @@ describe('files', { tags: 'slow' }, () => {
     expect(warnings.at(-1)).toContain('contains the attribute values');
   });
 });
+
+test('a .txt file is a log if it can be read as one, and otherwise gets the advice to rename it', async () => {
+  expect((await deckOf({ 'run.txt': notesTrace(3) })).errors).toEqual([]);
+  const { errors } = await deckOf({ 'notes.txt': '# Chapter 8\n\n- Timeouts\n' });
+  expect(errors.join()).toContain('Rename notes.txt to notes.md');
+});

@@ -37,7 +37,8 @@ export function memoryEnvironment(files: Record<string, string> = {}): Environme
     async loadRun(path) {
       const text = await read(path);
       if (!path.endsWith('.yaml')) {
-        const reader = detectFormat(text)!.read!({ fileName: path });
+        const reader = detectFormat(text)?.read?.({ fileName: path });
+        if (reader === undefined) throw new PageError(`${path} has an unknown format`);
         reader.feed(text);
         reader.finish();
         while (!reader.step());

@@ -3,7 +3,14 @@ import { Position, ProgressLocation, Uri, WorkspaceEdit, window, workspace } fro
 import type { TextDocument } from 'vscode';
 import { writeVerified } from '../write-file';
 import { countText } from '../../base/count';
-import { pictureMarkdown, picturesIn, scenarioOfPicture, withScenarioMarker } from '../../notes/own/inserted-picture';
+import { TEXT_FILE, renameAdvice } from '../../notes/matching/study-notes';
+import {
+  insertionPoint,
+  pictureMarkdown,
+  picturesIn,
+  scenarioOfPicture,
+  withScenarioMarker,
+} from '../../notes/own/inserted-picture';
 import { runName } from '../../notes/own/run-name';
 import { exists, readText } from '../files';
 import { uriOf } from '../gallery';
@@ -29,7 +36,12 @@ export async function insertDiagram(host: Host, args: InsertDiagramArgs): Promis
       ? await workspace.openTextDocument(Uri.parse(args.document, true))
       : editor?.document;
   if (document?.languageId !== 'markdown' || document.isUntitled) {
-    void window.showInformationMessage('Open a saved Markdown file first. The picture is written next to it.');
+    const name = document?.uri.path.replace(/.*\//, '') ?? '';
+    void window.showInformationMessage(
+      TEXT_FILE.test(name)
+        ? `${renameAdvice(name)}.`
+        : 'Open a saved Markdown file first. The picture is written next to it.',
+    );
     return undefined;
   }
   const line = typeof args.line === 'number' ? args.line : (editor?.selection.active.line ?? document.lineCount);
@@ -101,10 +113,9 @@ async function writePicture(host: Host, target: Uri, scenario: Uri): Promise<str
   return title;
 }
 
-/** Inserts paragraphs after a line. Below a list item they are indented, so that the list continues after them. */
 async function insertBelow(document: TextDocument, line: number, markdown: string): Promise<void> {
-  const { text, range, lineNumber } = document.lineAt(Math.max(0, Math.min(line, document.lineCount - 1)));
-  const indent = ' '.repeat(/^\s*(?:[-+*]|\d{1,9}[.)]) +/.exec(text.replaceAll('\t', '    '))?.[0].length ?? 0);
+  const point = insertionPoint(document.getText(), Math.max(0, Math.min(line, document.lineCount - 1)));
+  const { text, range, lineNumber } = document.lineAt(point.line);
   const isNextBlank = lineNumber + 1 < document.lineCount && document.lineAt(lineNumber + 1).isEmptyOrWhitespace;
   const isPreviousBlank = lineNumber === 0 || document.lineAt(lineNumber - 1).isEmptyOrWhitespace;
   const before = text.trim() !== '' ? '\n\n' : isPreviousBlank ? '' : '\n';
@@ -112,7 +123,7 @@ async function insertBelow(document: TextDocument, line: number, markdown: strin
   edit.insert(
     document.uri,
     new Position(lineNumber, range.end.character),
-    `${before}${markdown.replace(/^(?=.)/gm, indent)}${isNextBlank ? '' : '\n'}`,
+    `${before}${markdown.replace(/^(?=.)/gm, point.indent)}${isNextBlank ? '' : '\n'}`,
   );
   if (!(await workspace.applyEdit(edit))) throw new Error('VS Code rejected the edit');
 }

@@ -2,6 +2,7 @@
 import { CancellationError, ProgressLocation, Uri, ViewColumn, commands, env, window, workspace } from 'vscode';
 import { countText } from '../../base/count';
 import { CHAPTERS } from '../../notes/chapters';
+import { TEXT_FILE, studyKindOf } from '../../notes/matching/study-notes';
 import { runName } from '../../notes/own/run-name';
 import { buildDeck } from '../../player/build-deck';
 import type { BuiltDeck, DeckInput } from '../../player/build-deck';
@@ -106,7 +107,10 @@ async function inputOf(host: Host, argument: unknown, selected: unknown): Promis
 function presentableFile({ views }: Host): Uri | undefined {
   const file = activeFile(views);
   const isDiagram = file !== undefined && (isScenario(file) || file === views.active()?.uri);
-  return isDiagram || window.activeTextEditor?.document.languageId === 'markdown' ? file : undefined;
+  const document = window.activeTextEditor?.document;
+  // Study notes in a `.txt` file get the advice to rename it.
+  const isNotes = document && TEXT_FILE.test(document.uri.path) && studyKindOf(document.getText(), document.uri.path);
+  return isDiagram || isNotes || document?.languageId === 'markdown' ? file : undefined;
 }
 
 function chooseTarget(input: DeckInput): Thenable<Uri | undefined> {

@@ -1,6 +1,7 @@
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
 import {
+  insertionPoint,
   pictureMarkdown,
   picturesIn,
   scenarioOfPicture,
@@ -34,4 +35,15 @@ test('lists only local pictures outside code, each once', () => {
   const markdown =
     '![](a.faultline.svg) ![](a.faultline.svg) ![](b.svg) `![](c.faultline.svg)` ![](https://example.com/d.faultline.svg)';
   expect(picturesIn(markdown)).toEqual(['a.faultline.svg']);
+});
+
+test.each([
+  ['a nested bullet', '- a\n    - b\n        - c', 1, 1, 6],
+  ['a bullet of two lines', '- a\n  b\n- c', 0, 1, 2],
+  ['the second line of a bullet', '1. a\n   b\n2. c', 1, 1, 3],
+  ['a wrapped paragraph', 'a\nb\n\nc', 0, 1, 0],
+  ['a table', '| a |\n| - |\n| b |\n| c |', 2, 3, 0],
+  ['an empty line', 'a\n\nb', 1, 1, 0],
+])('a picture does not split %s', (_, markdown, line, last, indent) => {
+  expect(insertionPoint(markdown, line)).toEqual({ line: last, indent: ' '.repeat(indent) });
 });
