@@ -1,11 +1,32 @@
-/** Parses the text of a note into blocks. Returns undefined for plain text, which needs none. */
-import type { Block } from '../rpc/messages';
+/** Converts the Markdown of a note into blocks or into plain text. */
+import type { Block, PinnedNote } from '../rpc/messages';
+import { inlineText } from './inline';
 import { readPage } from './pages';
 
+/** Returns undefined for plain text, which needs no blocks. */
 export function markdownBlocks(text: string): readonly Block[] | undefined {
   const { blocks } = readPage('', text);
   const [first, ...rest] = blocks;
   const [only, ...others] = first?.kind === 'paragraph' && rest.length === 0 ? first.inline : [];
   const isPlain = only?.kind === 'text' && others.length === 0 && only.text === text.trim().replace(/\s*\n\s*/g, ' ');
   return isPlain || text.trim() === '' ? undefined : blocks;
+}
+
+/** Returns the notes that have a text, without its Markdown markup, for a picture that lists them. */
+export function plainNotes(notes: readonly PinnedNote[]): { event: number; text: string }[] {
+  return notes.flatMap(({ event, text }) =>
+    text === undefined ? [] : { event, text: plainText(readPage('', text).blocks) },
+  );
+}
+
+function plainText(blocks: readonly Block[]): string {
+  return blocks.map(blockText).join(' ');
+}
+
+function blockText(block: Block): string {
+  if ('inline' in block) return inlineText(block.inline);
+  if (block.kind === 'code') return block.text;
+  if (block.kind === 'table') return [block.head, ...block.rows].flat().map(inlineText).join(' ');
+  if (block.kind === 'question') return plainText(block.ask);
+  return plainText(block.kind === 'list' ? block.items.flat() : block.kind === 'quote' ? block.blocks : []);
 }

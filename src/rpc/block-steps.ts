@@ -1,7 +1,7 @@
 /** Event data for stepping through a diagram in the Markdown preview. It is stored as JSON in `data-faultline`. */
 export interface BlockSteps {
-  /** The rows in order: the main event, the vertical position as a fraction of the height, and a description. */
-  readonly rows: readonly (readonly [event: number, at: number, words: string])[];
+  /** The rows in order: the main event, its vertical position in each image as a fraction of the height, and a description. */
+  readonly rows: readonly (readonly [event: number, at: readonly number[], words: string])[];
   /** The highlighted event, or -1. */
   readonly step: number;
   /** Link template for an event, with `{}` in place of its index. '' if there is nothing to open. */
@@ -12,7 +12,11 @@ export function readBlockSteps(json: string | undefined): BlockSteps | undefined
   try {
     const { rows, step, link } = JSON.parse(json ?? '') as Partial<BlockSteps>;
     const isRow = (row: unknown): boolean =>
-      Array.isArray(row) && Number.isFinite(row[0]) && Number.isFinite(row[1]) && typeof row[2] === 'string';
+      Array.isArray(row) &&
+      Number.isFinite(row[0]) &&
+      Array.isArray(row[1]) &&
+      row[1].every(Number.isFinite) &&
+      typeof row[2] === 'string';
     return Array.isArray(rows) &&
       rows.length > 0 &&
       rows.every(isRow) &&

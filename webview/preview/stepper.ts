@@ -19,6 +19,8 @@ export function attachStepper(
   const { rows, step, link } = parsed;
   /** Index of the current row, or -1 before the first step. */
   let current = rows.findIndex(([number]) => number === (event ?? step));
+  /** The positions of the rows in the image that the style sheet shows at the current width. */
+  let ys: readonly number[] = [];
   const openLink = figure.querySelector('a[data-href]');
 
   const ahead = createElement('div', 'faultline-ahead');
@@ -31,7 +33,9 @@ export function attachStepper(
   const caption = createElement('div', 'faultline-words');
   caption.setAttribute('role', 'status');
   caption.setAttribute('aria-label', 'Caption');
-  figure.querySelector('figcaption')?.before(bar.element, caption);
+  const controls = createElement('div', 'faultline-controls');
+  controls.append(bar.element, caption);
+  figure.querySelector('figcaption')?.before(controls);
   figure.classList.add('faultline-live');
 
   bar.element.addEventListener('keydown', (keyEvent) => {
@@ -54,6 +58,7 @@ export function attachStepper(
     tip.style.top = `${mouse.clientY - top + 14}px`;
   });
   diagram.addEventListener('pointerleave', () => (tip.hidden = true));
+  new ResizeObserver(render).observe(diagram);
   render();
 
   function go(to: number): void {
@@ -61,21 +66,26 @@ export function attachStepper(
     current = to;
     onStep(rows[current]![0]);
     render();
+    now.scrollIntoView({ block: 'nearest' });
   }
 
   function render(): void {
+    const image = Math.max(
+      0,
+      [...diagram.querySelectorAll('img')].findIndex(({ offsetWidth }) => offsetWidth > 0),
+    );
+    ys = rows.map(([, at]) => at[image] ?? 0);
     const row = rows[current];
     now.hidden = row === undefined;
     ahead.hidden = row === undefined || current === rows.length - 1;
     caption.textContent = row?.[2] ?? '';
     bar.show({ step: current, count: rows.length, hasBack: current > 0, hasNext: current < rows.length - 1 });
     if (row === undefined) return;
-    const last = rows.at(-1)![1];
-    const half = halfRow();
-    now.style.top = percent(row[1] - half);
+    const [y, half] = [ys[current]!, halfRow()];
+    now.style.top = percent(y - half);
     now.style.height = percent(2 * half);
-    ahead.style.top = percent(row[1] + half);
-    ahead.style.height = percent(Math.max(0, last - row[1]));
+    ahead.style.top = percent(y + half);
+    ahead.style.height = percent(Math.max(0, ys.at(-1)! - y));
     if (openLink !== null && link !== '') {
       const target = link.replace('{}', String(row[0]));
       openLink.setAttribute('href', target);
@@ -86,7 +96,7 @@ export function attachStepper(
 
   /** Returns half the smallest distance between two rows. */
   function halfRow(): number {
-    return rows.length < 2 ? 0.02 : Math.min(...rows.slice(1).map(([, at], k) => at - rows[k]![1])) / 2;
+    return rows.length < 2 ? 0.02 : Math.min(...ys.slice(1).map((y, k) => y - ys[k]!)) / 2;
   }
 
   /** Returns the index of the row under the pointer, or -1. */
@@ -94,8 +104,8 @@ export function attachStepper(
     const { top, height } = diagram.getBoundingClientRect();
     const fraction = (clientY - top) / height;
     const half = halfRow();
-    if (fraction < rows[0]![1] - half) return -1;
-    return rows.findIndex(([, at], k) => fraction <= (k + 1 < rows.length ? (at + rows[k + 1]![1]) / 2 : at + half));
+    if (fraction < ys[0]! - half) return -1;
+    return ys.findIndex((y, k) => fraction <= (k + 1 < ys.length ? (y + ys[k + 1]!) / 2 : y + half));
   }
 }
 

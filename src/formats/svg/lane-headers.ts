@@ -13,6 +13,8 @@ const ROLE_PX = 11;
 /** Width of a header box: the maximum for vertical lanes, and the fixed width for horizontal lanes. */
 const MAX_PX = 150;
 const RIGHTWARD_PX = 128;
+/** A narrower lane needs all of its width for its name. */
+const NARROW_LANE_PX = 100;
 
 /** Draws the header boxes, which end at `edge`. If time runs rightward, the lanes start at `top`. */
 export function* drawLaneHeaders(
@@ -24,19 +26,23 @@ export function* drawLaneHeaders(
   clockOf: (node: number) => string = () => '',
 ): Generator<string> {
   const { nodes } = header;
-  const width = rightward ? RIGHTWARD_PX : Math.min(MAX_PX, lanes.lanePx - 16);
+  const isNarrow = !rightward && lanes.lanePx < NARROW_LANE_PX;
+  const width = rightward ? RIGHTWARD_PX : Math.min(MAX_PX, lanes.lanePx - (isNarrow ? 2 : 16));
+  const [textPx, namePx, nameClass] = isNarrow
+    ? [width, ROLE_PX * 1.1, 'page-name narrow']
+    : [width - 8, NAME_PX, 'page-name'];
   for (let index = 0; index < lanes.count; index++) {
     const node = nodeAt(lanes, index);
-    const { lines, role } = laneHead(header, lanes, index, width - 8, NAME_PX);
+    const { lines, role } = laneHead(header, lanes, index, textPx, namePx);
     const [x, bottom] = rightward ? [edge - width / 2 - 6, top + laneX(lanes, node) + 22] : [laneX(lanes, node), edge];
     const subtitle = [regionOf(header, nodes[node]!.id), clockOf(node) || role].filter(Boolean).join(' · ');
     const [name, second = subtitle] = lines;
     const text = (className: string, content: string, y: number, fontPx: number): string =>
-      `<text class="${className}" x="${px(x)}" y="${px(y)}">${xmlText(fitText(content, width - 8, fontPx))}</text>`;
+      `<text class="${className}" x="${px(x)}" y="${px(y)}">${xmlText(fitText(content, textPx, fontPx))}</text>`;
     yield (
       `<rect class="page-box" x="${px(x - width / 2)}" y="${px(bottom - 40)}" width="${px(width)}" height="36" rx="5"/>` +
-      text('page-name', name!, bottom - (second === '' ? 18 : 24), NAME_PX) +
-      (second === '' ? '' : text(lines.length > 1 ? 'page-name' : 'page-role', second, bottom - 10, ROLE_PX)) +
+      text(nameClass, name!, bottom - (second === '' ? 18 : 24), namePx) +
+      (second === '' ? '' : text(lines.length > 1 ? nameClass : 'page-role', second, bottom - 10, ROLE_PX)) +
       '\n'
     );
   }

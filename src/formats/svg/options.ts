@@ -83,7 +83,7 @@ export interface SvgOptions extends PartOfTrace {
   readonly timeDirection?: TimeDirection;
   /** Width over which the lanes are spread, within the limits for a readable lane width. */
   readonly pagePx?: number;
-  /** Fits the lanes to a screen: replaces the limits of a printed page, and leaves no space after the last lane. */
+  /** Fits the lanes to a screen, whose page shows the title and the notes. The picture omits them and the summary. */
   readonly screen?: LaneOptions;
   /** Omits the title, for embedding in a document that already shows it. */
   readonly untitled?: boolean;

@@ -50,6 +50,8 @@ const STORY_ROW_PX = 40;
 const PAGE_PX = 900;
 /** Space after the last lane or event, for its labels. */
 const RIGHT_PX = 170;
+/** Space after the last lane on a screen, for the number of a note. */
+export const BADGE_PX = 16;
 /** Left margin of the title and the lines below it. */
 export const LEFT_PX = 16;
 /** With compressed spacing, an idle period longer than this is collapsed. */
@@ -113,7 +115,7 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const numbers = noteBadges(notes);
   const display = { kind: clocks, readings };
   const lanes = withStrips({ scene, axis: unfitted, lanes: plainLanes, ruler: RULER, rightward, clocks: display });
-  const rightPx = options.screen === undefined ? RIGHT_PX : 0;
+  const rightPx = options.screen === undefined ? RIGHT_PX : notes.length === 0 ? 0 : BADGE_PX;
   const content = {
     scene,
     lanes,
@@ -126,7 +128,8 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const axis = fitStory({ ...content, axis: unfitted, printed: { numbers, beyondPx: RIGHT_PX } });
 
   const factsPx = options.untitled === true ? 44 - TITLE_PX : 44;
-  const headPx = HEAD_PX - 44 + factsPx + (compared === undefined ? 0 : COMPARISON_LINE_PX);
+  const printedHeadPx = HEAD_PX - 44 + factsPx + (compared === undefined ? 0 : COMPARISON_LINE_PX);
+  const headPx = options.screen === undefined ? printedHeadPx : LANE_HEADERS_PX;
   const top = momentsOf(axis) === undefined ? yOf(axis, from) - axis.marginPx : 0;
   // With even spacing the axis holds exactly the exported rows. To scale, the diagram may end before the trace does.
   const alongPx = (axis.spacing === 'even' || to <= from ? heightOf(axis) : yOf(axis, to - 1) + axis.marginPx) - top;

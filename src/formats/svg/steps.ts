@@ -68,12 +68,10 @@ export function layOutSteps(
   hiddenFrom?: number,
 ): SteppedPicture {
   const { events } = part;
-  const laneOwners = ownersOf(trace, { ...part, story: true }, hiddenFrom);
-  const names = trace.header.nodes.flatMap(({ id }, node) => ((laneOwners[node] ?? node) === node ? [id] : []));
-  const screen = laneOptions(names, timesPx(trace, events), availablePx);
-  const page = runToEnd(layOutPage(trace, { ...part, story: true, laneOwners, pagePx: availablePx, screen }));
+  const options = forScreen(trace, { ...part, story: true }, availablePx, hiddenFrom);
+  const page = runToEnd(layOutPage(trace, options));
   const { axis, lanes, scene, top } = page.window;
-  const recording = recordWindow(page.window, screen.gutterPx > 0);
+  const recording = recordWindow(page.window, options.screen.gutterPx > 0);
   const moments = momentsOf(axis);
   const rows = moments?.all ?? events.map((event) => ({ events: [event], to: event + 1 }));
   const ys = rows.map((row) => yOf(axis, row.events[0]!) - top);
@@ -113,12 +111,21 @@ export function layOutSteps(
   };
 }
 
-/** If the lanes do not fit at their min width, the picture pans. */
-function laneOptions(names: readonly string[], timePx: number, availablePx: number): LaneOptions {
+/** Adds the options that fit the lanes to a screen. If they do not fit at their min width, the picture pans. */
+export function forScreen(
+  trace: Trace,
+  options: SvgOptions,
+  availablePx: number,
+  hiddenFrom?: number,
+): SvgOptions & { readonly screen: LaneOptions } {
+  const laneOwners = ownersOf(trace, options, hiddenFrom);
+  const names = trace.header.nodes.flatMap(({ id }, node) => ((laneOwners[node] ?? node) === node ? [id] : []));
+  const timePx = timesPx(trace, options.events);
   const timedGutterPx = timePx === 0 ? 0 : Math.ceil(timePx) + 20;
   const hasTimes = availablePx >= TIMED_SCREEN_PX && (availablePx - timedGutterPx) / names.length >= TIMED_LANE_PX;
   const minLanePx = minLanePxFor(names, (word) => textWidthPx(word, FONT_PX * BOLD_WIDTH_FACTOR) + 2);
-  return { gutterPx: hasTimes ? timedGutterPx : 0, minLanePx, maxLanePx: MAX_LANE_PX };
+  const screen = { gutterPx: hasTimes ? timedGutterPx : 0, minLanePx, maxLanePx: MAX_LANE_PX };
+  return { ...options, laneOwners, pagePx: availablePx, screen };
 }
 
 /** The veil begins below the labels of a row. */

@@ -13,6 +13,7 @@ const PAGE = `.page { fill: var(--paper); }
 .page-facts, .page-role { fill: var(--quiet); }
 .page-box { fill: var(--paper); stroke: var(--lane); }
 .page-name { font-size: 12px; font-weight: 600; text-anchor: middle; }
+.page-name.narrow { font-size: 11px; }
 .page-role { text-anchor: middle; }
 .page-now { fill: var(--yellow); fill-opacity: 0.16; }
 .page-note, .page-number { font-size: 12px; }

@@ -4,6 +4,7 @@ import { titleOf } from '../../trace/trace';
 import type { SvgOptions } from '../../formats/svg/options';
 import { storyOptions } from '../../formats/svg/story';
 import { writeSvg } from '../../formats/svg/write';
+import { plainNotes } from '../../notes/note-blocks';
 import { openSide } from '../compare/compare-sides';
 import { pinnedSideNotes } from '../documents/pinned-side-notes';
 
@@ -31,14 +32,15 @@ export async function drawStory(
     if (run === undefined || run.trace.length === 0) throw new Error('the scenario has errors or no events');
     const { trace } = run;
     const pinned = [...run.notes, ...(thumbnail ? [] : await pinnedSideNotes(uri, trace))];
-    const notes = pinned.flatMap(({ event, text }) => (text === undefined ? [] : [{ event, text }]));
     const options: SvgOptions = {
       ...storyOptions(
         trace,
         pinned.map(({ event }) => event),
       ),
       pagePx: PAGE_PX,
-      ...(thumbnail ? { ...thumbnail, untitled: true } : { notes: notes.sort((a, b) => a.event - b.event) }),
+      ...(thumbnail
+        ? { ...thumbnail, untitled: true }
+        : { notes: plainNotes(pinned).sort((a, b) => a.event - b.event) }),
     };
     return { svg: [...writeSvg(trace, options)].join(''), title: titleOf(trace) };
   } finally {

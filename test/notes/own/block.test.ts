@@ -4,6 +4,7 @@ import { blocksIn, fragmentOf, parseBlock, resolveBlockRange } from '../../../sr
 import { blockHtml } from '../../../src/host/export/block-picture';
 import { readBlockSteps } from '../../../src/rpc/block-steps';
 import { htmlText } from '../../../src/notes/html-text';
+import { plainNotes } from '../../../src/notes/note-blocks';
 import { bundledRun } from '../runs';
 
 const NOT_CANCELLED = { isCancellationRequested: false };
@@ -84,13 +85,13 @@ test('finds blocks at the top level and inside lists', () => {
   ]);
 });
 
-test('renders a block as light and dark images with a caption and a link to the diagram', async () => {
+test('renders a block as an image for each width, with a caption and a link to the diagram', async () => {
   const html = await blockHtml(
     'scenario: a.scenario.yaml\nfrom: 2\nto: 20\nstep: lose:1\ncaption: "The <b>retry</b>"',
     fetch,
     NOT_CANCELLED,
   );
-  expect(html?.match(/<img /g)).toHaveLength(2);
+  expect(html?.match(/<img /g)).toHaveLength(3);
   expect(html).toContain('The &#60;b&#62;retry');
   expect(html).toContain('href="a%20b.scenario.yaml%23event%3Dlose%3A1.faultline-place"');
   const { rows, step, link } = readBlockSteps(attribute(html!, 'data-faultline'))!;
@@ -99,10 +100,19 @@ test('renders a block as light and dark images with a caption and a link to the 
     14,
     'a%20b.scenario.yaml%23step%3D{}.faultline-place',
   ]);
-  expect(rows.every(([, at], k) => at > (rows[k - 1]?.[1] ?? 0) && at < 1)).toBe(true);
+  expect(rows.every(([, ys], k) => ys.every((y, i) => y > (rows[k - 1]?.[1][i] ?? 0) && y < 1))).toBe(true);
   expect(rows.find(([event]) => event === step)![2]).toBe("35 ms: the shop's reply is lost");
-  const svg = atob(/faultline-light"[^>]*base64,([^"]+)"/.exec(html!)![1]!);
+  const svg = atob(/faultline-narrow"[^>]*base64,([^"]+)"/.exec(html!)![1]!);
   expect(svg).toContain('class="message lost"');
+  expect(Number(/ width="([\d.]+)"/.exec(svg)![1])).toBeLessThanOrEqual(290);
+  expect(svg).not.toContain('class="page-facts"');
+});
+
+test('shows no Markdown markup of a note, in the preview and in a picture', async () => {
+  const notes = [{ event: 14, text: 'A **double**\ncharge\n\n- no `key`<!-- draft -->' }];
+  const source = async () => ({ text, path: '', ownNotes: async () => notes });
+  expect(await blockHtml('scenario: a.scenario.yaml', source, NOT_CANCELLED)).toContain('<strong>double</strong>');
+  expect(plainNotes(notes)).toEqual([{ event: 14, text: 'A double charge no key' }]);
 });
 
 test('renders every event on request, or if the story has none in the range', async () => {
@@ -157,7 +167,7 @@ test('escapes all text from a block', async () => {
     for (const page of pages) {
       expect(
         page!.replaceAll(
-          /<div class="faultline-picture" data-faultline="[^"<>]*">|<img class="faultline-(?:light|dark)" alt="[^"<>]*" src="data:image\/svg\+xml;base64,[\w+/=]*">|<\/?(?:figcaption|span|div|strong|ul|li)(?: class="faultline-[a-z]+")?(?: role="note")?>/g,
+          /<div class="faultline-picture" data-faultline="[^"<>]*">|<img class="faultline-(?:narrow|medium|wide)" alt="[^"<>]*" src="data:image\/svg\+xml;base64,[\w+/=]*">|<\/?(?:figcaption|span|div|strong|ul|ol|li|p|code)(?: class="faultline-[a-z]+")?(?: role="note")?>/g,
           '',
         ),
         payload,

@@ -21,7 +21,7 @@ smokeTest('renders a block with its pictures and step descriptions, and ships th
   // The extension signals completion by refreshing the preview, and none is open here.
   await poll(() => !render().includes('faultline-wait'));
   const html = render();
-  assertEqual(html.match(/<img /g)?.length, 2, 'pictures for light and dark');
+  assertEqual(html.match(/<img /g)?.length, 3, 'a picture for each width');
   const steps = /data-faultline="([^"]+)"/
     .exec(html)?.[1]
     ?.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));

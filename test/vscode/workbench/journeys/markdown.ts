@@ -64,7 +64,7 @@ async function presentDocument(workbench: Workbench): Promise<void> {
 }
 
 /** Finds the preview again on each call, because VS Code replaces its frame on every refresh. */
-const preview = (workbench: Workbench): Promise<Frame> => workbench.webview('.faultline-block img');
+const preview = (workbench: Workbench): Promise<Frame> => workbench.webview('.faultline-picture');
 
 async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void> {
   const description = (): Promise<string> => view.locator('.faultline-words').first().innerText();
@@ -88,13 +88,10 @@ async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void
 }
 
 async function redrawAfterChange(workbench: Workbench, scenario: string): Promise<void> {
-  const svg = async (): Promise<string> => {
-    const source = await (await preview(workbench)).locator('img.faultline-light').first().getAttribute('src');
-    return atob(source!.split(',')[1]!);
-  };
-  expect(await svg()).not.toContain('Another title');
+  const title = async (): Promise<string> => (await preview(workbench)).locator('.faultline-title').first().innerText();
+  expect(await title()).not.toBe('Another title');
   await workbench.writeFile(scenario, workbench.readFile(scenario).replace(/^title: .*$/m, 'title: Another title'));
-  await expect.poll(svg).toContain('Another title');
+  await expect.poll(title).toBe('Another title');
 }
 
 async function followLinkToEvent(workbench: Workbench): Promise<void> {
@@ -106,18 +103,19 @@ async function followLinkToEvent(workbench: Workbench): Promise<void> {
 }
 
 async function followTheme(workbench: Workbench): Promise<void> {
-  const visibleImages = async (): Promise<{ className: string; isFullSize: boolean }[]> =>
-    (await preview(workbench))
-      .locator('.faultline-block img:visible')
-      .evaluateAll((images: HTMLImageElement[]) =>
-        images.map(({ className, naturalHeight }) => ({ className, isFullSize: naturalHeight > 200 })),
-      );
+  const visibleImages = async (): Promise<{ scheme: string; isFullSize: boolean }[]> =>
+    (await preview(workbench)).locator('.faultline-block img:visible').evaluateAll((images: HTMLImageElement[]) =>
+      images.map((image) => ({
+        scheme: getComputedStyle(image).colorScheme,
+        isFullSize: image.height === image.naturalHeight,
+      })),
+    );
   await workbench.openFile('markdown/club.md');
   await workbench.execute('markdown.showPreview');
   onTestFinished(() => workbench.setTheme('dark'));
   for (const theme of ['dark', 'light'] as const) {
     await workbench.setTheme(theme);
-    await expect.poll(visibleImages).toEqual([{ className: `faultline-${theme}`, isFullSize: true }]);
+    await expect.poll(visibleImages).toEqual([{ scheme: theme, isFullSize: true }]);
     await workbench.screenshot(`markdown-${theme}`);
   }
 }
