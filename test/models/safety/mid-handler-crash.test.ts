@@ -79,8 +79,8 @@ expect: [atEnd: { node: db-1, state: { role: follower } }]`,
     'shard-2',
     `params: { ranges: 'x', data: 'a=1, b=2', splitAt: 2 }
 nodes: { router: [router], shard: [shard-1, shard-2] }
-workload: [{ at: 0s, client: router, op: put, args: { key: c } }, { at: 5s, client: router, op: scan }]
-expect: [holds: scan-complete]`,
+workload: [{ at: 0s, client: router, op: put, args: { key: c } }, { at: 3s, client: router, op: scan }, { at: 6s, client: router, op: scan }]
+expect: [holds: scan-complete, event: { kind: return, name: scan, status: ok }]`,
   ],
 ] as const;
 
