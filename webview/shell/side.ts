@@ -218,7 +218,7 @@ export function createSideArea({
     if (run === undefined) return nothing;
     // Figures, notes and panes can all give away the answer of a prediction.
     if (run.seenBy?.reader === true)
-      return html`${description(run)}${predicting.template()}${readingSection(run, false)}`;
+      return html`${description(run)}${predicting.template()}${contentOf('reading', () => readingSection(run, false))}`;
     const { comparison } = run.info;
     const node = run.columns.length > 0 ? (run.columns.nodes[run.columns.node[store.step]!]?.id ?? '') : '';
     // Some panes need a global view of a single run, so they are hidden in a perspective and in a comparison.
