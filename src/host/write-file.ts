@@ -27,11 +27,12 @@ export async function writeVerified(uri: Uri, content: string | Uint8Array): Pro
 
 /** Saves a document. `truncated` means that the file now has only a part of the text. */
 export async function saveVerified(document: TextDocument): Promise<'saved' | 'rejected' | 'truncated'> {
-  if (!(await document.save())) return 'rejected';
+  // This is also false if Auto Save has already written the text, so the content of the file decides.
+  const isAccepted = await document.save();
   const { uri } = document;
   const bytes = await bytesOf(uri);
   const isComplete = bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
-  return isComplete ? 'saved' : 'truncated';
+  return isComplete ? 'saved' : isAccepted ? 'truncated' : 'rejected';
 }
 
 /** Compares two texts, ignoring the style of their line endings. */
