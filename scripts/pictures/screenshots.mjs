@@ -9,30 +9,42 @@ import { chromium } from 'playwright-core';
 import { chromiumArgs, ensureChromium } from '../vscode/ensure-chromium.mjs';
 import { vsix } from '../package.mjs';
 import { profileDir, root, say } from '../shell.mjs';
-import { shrinkPng } from './small-png.mjs';
+import { smallPng } from './small-png.mjs';
 import { prepareWorkspace } from '../vscode/suite.mjs';
 import { startServer } from '../vscode/server.mjs';
 import { waitForStableDom, openFile } from '../vscode/workbench-page.mjs';
 
-const SCENARIO = 'reply-lost.scenario.yaml';
+const DARK = 'Default Dark Modern';
+const LIGHT = 'Default Light Modern';
+const STEPS_TO_VIOLATION = 7;
+const LAPTOP = { width: 1280, height: 720 };
+
+/** `play` operates the view, and calls `frame` for each frame of the picture. */
 const SHOTS = [
-  // The initial view, which shows the whole story.
-  { name: 'reply-lost-dark', theme: 'Default Dark Modern', size: { width: 1280, height: 800 } },
-  // The fault event with its notes.
-  { name: 'stepping-light', theme: 'Default Light Modern', size: { width: 1280, height: 800 }, press: 'Next fault' },
-  // The first screen of a recorded trace.
+  { name: 'reply-lost', theme: DARK, size: { width: 1100, height: 660 }, file: 'ch8/reply-lost', play: playStory },
+  { name: 'clocks', theme: LIGHT, size: LAPTOP, file: 'ch8/last-write-loses', play: showOutcome },
+  { name: 'votes', theme: LIGHT, size: LAPTOP, file: 'ch8/raft-election', play: showOutcome },
   {
     name: 'trace-dark',
-    theme: 'Default Dark Modern',
+    theme: DARK,
     size: { width: 1280, height: 800 },
     recording: 'checkout-timeout.otlp.jsonl',
+    async play(view, frame) {
+      await view.locator('.timeline-footer .omitted').waitFor();
+      await frame();
+    },
   },
-  // The split brain in the bundled logs of a cluster.
   {
     name: 'failover-light',
-    theme: 'Default Light Modern',
+    theme: LIGHT,
     size: { width: 1440, height: 900 },
     log: 'redis-split-brain.log',
+    async play(view, frame) {
+      await view.locator('.finding.two-leaders .select').click();
+      await waitForStableDom(view);
+      await view.locator('.side').evaluate((side) => side.scrollTo(0, 0));
+      await frame();
+    },
   },
 ];
 
@@ -45,7 +57,7 @@ try {
   await browser.close();
 }
 
-async function capture({ name, theme, size, press, recording, log }) {
+async function capture({ name, theme, size, file, recording, log, play }) {
   const home = profileDir('runs', `screenshots-${process.pid}-${name}`);
   const folder = join(home, 'workspace');
   prepareWorkspace(root, folder);
@@ -66,22 +78,43 @@ async function capture({ name, theme, size, press, recording, log }) {
   try {
     const page = await (await browser.newContext({ viewport: size, reducedMotion: 'reduce' })).newPage();
     await page.goto(server.url);
-    const view = await openFile(page, recording ?? log ?? `ch8/${SCENARIO}`);
+    const view = await openFile(page, recording ?? log ?? `${file}.scenario.yaml`);
     // Use the mouse, so that no element shows a keyboard focus ring.
     await view.locator('.where').click();
-    if (press !== undefined)
-      for (const name of ['More controls', press]) await view.getByRole('button', { name }).click();
-    if (log !== undefined) await view.locator('.finding.two-leaders .select').click();
-    else await view.locator(recording === undefined ? 'fl-notes-panel .page' : '.timeline-footer .omitted').waitFor();
-    await page.mouse.move(size.width / 2, 3);
-    await waitForStableDom(view);
-    if (log !== undefined) await view.locator('.side').evaluate((side) => side.scrollTo(0, 0));
-    await page.screenshot({ path: join(target, `${name}.png`), animations: 'disabled', caret: 'hide' });
-    shrinkPng(join(target, `${name}.png`));
+    const frames = [];
+    await play(view, async (seconds) => {
+      await page.mouse.move(size.width / 2, 3);
+      await waitForStableDom(view);
+      frames.push({ png: await page.screenshot({ animations: 'disabled', caret: 'hide' }), seconds });
+    });
+    writeFileSync(join(target, `${name}.png`), smallPng(frames));
     say(`${name}.png`);
     await page.context().close();
   } finally {
     await server.stop();
     rmSync(home, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   }
+}
+
+/** Shows the whole run, steps to the violation, where Why appears, and tries the remedy. */
+async function playStory(view, frame) {
+  const { keyboard } = view.page();
+  const remedy = view.getByRole('button', { name: /^Try/ }).first();
+  await view.locator('fl-notes-panel .page').waitFor();
+  await keyboard.press('Home');
+  for (let step = 1; step < STEPS_TO_VIOLATION; step++) {
+    await frame(1.6);
+    await keyboard.press('ArrowRight');
+  }
+  await remedy.waitFor();
+  await frame(5);
+  await remedy.click();
+  await view.getByRole('button', { name: 'Undo' }).waitFor();
+  await frame(5);
+}
+
+async function showOutcome(view, frame) {
+  await view.locator('fl-notes-panel .page').waitFor();
+  await view.page().keyboard.press('End');
+  await frame();
 }

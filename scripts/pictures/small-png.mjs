@@ -1,38 +1,60 @@
-// Shrinks a screenshot by converting it to a palette of its 256 most frequent colours, at maximum compression.
+// Writes screenshots as small PNG files: a palette of the most frequent colours, at maximum compression.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { crc32, deflateSync, inflateSync } from 'node:zlib';
 
+/** The palette entry of a pixel that is the same as in the previous frame. */
+const TRANSPARENT = 0;
+
 export function shrinkPng(path) {
-  const { width, height, channels, pixels } = decodePng(readFileSync(path));
-  const colourAt = (offset) => pixels.readUIntBE(offset, 3);
+  writeFileSync(path, smallPng([{ png: readFileSync(path) }]));
+}
+
+/**
+ * Encodes frames of one size. Several frames become an animated PNG that repeats. A viewer without animation shows the
+ * first frame.
+ * @param {{ png: Buffer, seconds?: number }[]} frames
+ */
+export function smallPng(frames) {
+  const images = frames.map(({ png }) => decodePng(png));
+  const { width, height } = images[0];
+  const pixels = images.map(coloursOf);
   const counts = new Map();
-  for (let offset = 0; offset < pixels.length; offset += channels)
-    counts.set(colourAt(offset), (counts.get(colourAt(offset)) ?? 0) + 1);
-  const palette = [...counts]
-    .sort((a, b) => b[1] - a[1])
-    .slice(0, 256)
-    .map(([colour]) => colour);
-  const paletteIndex = new Map([...counts.keys()].map((colour) => [colour, nearest(colour, palette)]));
-  // Each row starts with its filter type, here 0 (none).
-  const indexed = Buffer.alloc((width + 1) * height);
-  for (let y = 0; y < height; y++)
-    for (let x = 0; x < width; x++)
-      indexed[y * (width + 1) + 1 + x] = paletteIndex.get(colourAt((y * width + x) * channels));
-  const header = Buffer.alloc(13);
-  header.writeUInt32BE(width, 0);
-  header.writeUInt32BE(height, 4);
-  header.set([8, 3, 0, 0, 0], 8);
-  const colours = Buffer.from(palette.flatMap((colour) => [colour >> 16, (colour >> 8) & 255, colour & 255]));
-  writeFileSync(
-    path,
-    Buffer.concat([
-      SIGNATURE,
-      chunk('IHDR', header),
-      chunk('PLTE', colours),
-      chunk('IDAT', deflateSync(indexed, { level: 9, memLevel: 9 })),
-      chunk('IEND', Buffer.alloc(0)),
+  for (const colours of pixels) for (const colour of colours) counts.set(colour, (counts.get(colour) ?? 0) + 1);
+  const palette = [...counts.keys()].sort((a, b) => counts.get(b) - counts.get(a)).slice(0, 255);
+  const entries = new Map([...counts.keys()].map((colour) => [colour, 1 + nearest(colour, palette)]));
+  const data = pixels.map((colours, frame) => {
+    // Each row starts with its filter type, here 0 (none).
+    const rows = Buffer.alloc((width + 1) * height);
+    colours.forEach((colour, i) => {
+      rows[i + Math.floor(i / width) + 1] = colour === pixels[frame - 1]?.[i] ? TRANSPARENT : entries.get(colour);
+    });
+    return deflateSync(rows, { level: 9, memLevel: 9 });
+  });
+  return Buffer.concat([
+    SIGNATURE,
+    chunk('IHDR', words(width, height), Buffer.from([8, 3, 0, 0, 0])),
+    chunk('PLTE', Buffer.from([0, ...palette].flatMap((colour) => [colour >> 16, (colour >> 8) & 255, colour & 255]))),
+    ...(frames.length === 1 ? [chunk('IDAT', data[0])] : animationChunks(frames, data, width, height)),
+    chunk('IEND'),
+  ]);
+}
+
+/** Returns the chunks of APNG (https://www.w3.org/TR/png-3/#animation-information). */
+function animationChunks(frames, data, width, height) {
+  let sequence = 0;
+  return [
+    chunk('tRNS', Buffer.from([0])),
+    chunk('acTL', words(frames.length, 0)),
+    ...frames.flatMap(({ seconds }, i) => [
+      // The delay is in tenths of a second. Each frame is drawn over the previous one.
+      chunk('fcTL', words(sequence++, width, height, 0, 0), Buffer.from([0, Math.round(seconds * 10), 0, 10, 0, 1])),
+      i === 0 ? chunk('IDAT', data[i]) : chunk('fdAT', words(sequence++), data[i]),
     ]),
-  );
+  ];
+}
+
+function coloursOf({ width, height, channels, pixels }) {
+  return Uint32Array.from({ length: width * height }, (_, i) => pixels.readUIntBE(i * channels, 3));
 }
 
 function nearest(colour, palette) {
@@ -43,12 +65,15 @@ function nearest(colour, palette) {
 
 const SIGNATURE = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
 
-function chunk(type, data) {
-  const body = Buffer.concat([Buffer.from(type, 'latin1'), data]);
-  const lengthAndCrc = Buffer.alloc(8);
-  lengthAndCrc.writeUInt32BE(data.length, 0);
-  lengthAndCrc.writeUInt32BE(crc32(body), 4);
-  return Buffer.concat([lengthAndCrc.subarray(0, 4), body, lengthAndCrc.subarray(4)]);
+function chunk(type, ...parts) {
+  const body = Buffer.concat([Buffer.from(type, 'latin1'), ...parts]);
+  return Buffer.concat([words(body.length - 4), body, words(crc32(body))]);
+}
+
+function words(...values) {
+  const bytes = Buffer.alloc(4 * values.length);
+  values.forEach((value, i) => bytes.writeUInt32BE(value, 4 * i));
+  return bytes;
 }
 
 /** Decodes the PNG variant that Chromium writes: 8 bits per channel, RGB or RGBA, not interlaced. */
