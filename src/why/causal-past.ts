@@ -17,10 +17,18 @@ interface PastEvent {
   readonly distance: number;
 }
 
+/** An event whose chain is followed. */
+interface Start {
+  readonly event: number;
+  readonly distance: number;
+}
+
 export interface CausalPast {
   readonly events: ReadonlyMap<number, PastEvent>;
   /** What each timeout missed. */
   readonly missed: ReadonlyMap<number, readonly Missed[]>;
+  /** The last writes of the state that the targets depend on. */
+  readonly writes: ReadonlySet<number>;
 }
 
 /** Max length of one chain, and max number of events in all. */
@@ -29,21 +37,30 @@ const MAX_EVENTS = 2_000;
 /** Max number of timers that are examined, and max distance of a fault, in events. */
 const MAX_TIMERS = 40;
 const MAX_DISTANCE = 20_000;
-/** Max number of earlier writes for each target, and the distance that each adds. */
+/** Max number of other writes for each target, and the distance that each adds. */
 const MAX_WRITES = 4;
 const WRITE_DISTANCE = 4;
 
 /**
- * `depth` selects the recorded `causes` only, also missed messages and `faults`, or also the earlier writes of the
- * `state` that a target's handler changes.
+ * `depth` selects the recorded `causes` only, or also missed messages and `faults`. For the evidence of a `violation`,
+ * the past also has the last writes, before that event, of the state that the evidence changes or has read.
  */
-export function causalPast(trace: Trace, targets: readonly number[], depth: 'causes' | 'faults' | 'state'): CausalPast {
+export function causalPast(
+  trace: Trace,
+  targets: readonly number[],
+  depth: 'causes' | 'faults',
+  violation?: number,
+): CausalPast {
   // Most imported traces record no causes within a node, so those are guessed.
   const guess = trace.header.model === undefined && !recordsLocalCauses(trace);
   const events = new Map<number, PastEvent>();
   const missed = new Map<number, readonly Missed[]>();
   const queue = targets.map((event) => ({ event, distance: 0 }));
-  if (depth === 'state') queue.push(...targets.flatMap((target) => earlierWrites(trace, target)));
+  const writes =
+    violation === undefined
+      ? []
+      : targets.flatMap((each) => [...otherWrites(trace, each, violation), ...writesRead(trace, each, violation)]);
+  queue.push(...writes);
   let timers = 0;
   for (const start of queue) {
     const { steps } = whyChain(trace, start.event, { guess, maxSteps: MAX_LINKS });
@@ -60,11 +77,11 @@ export function causalPast(trace: Trace, targets: readonly number[], depth: 'cau
         if (other >= 0) queue.push({ event: other, distance: distance + 1 });
     }
   }
-  return { events, missed };
+  return { events, missed, writes: new Set(writes.map(({ event }) => event)) };
 }
 
-/** Returns the last changes, in earlier handlers, of the fields that the handler of an event changes. */
-function earlierWrites(trace: Trace, event: number): { readonly event: number; readonly distance: number }[] {
+/** Returns the last changes before `end`, in other handlers, of the fields that the handler of an event changes. */
+function otherWrites(trace: Trace, event: number, end: number): Start[] {
   const { kind, node, cause } = trace;
   const fieldsOf = (state: number): string[] => Object.keys((trace.detail(state) as EventDetails['state']).set ?? {});
   const isWrite = (i: number): boolean => kind[i] === KIND.state && node[i] === node[event] && cause[i]! >= 0;
@@ -73,10 +90,22 @@ function earlierWrites(trace: Trace, event: number): { readonly event: number; r
   for (let i = handler + 1; handler >= 0 && i < trace.length && trace.t[i] === trace.t[event]; i++)
     if (isWrite(i) && cause[i] === handler) for (const field of fieldsOf(i)) fields.add(field);
   const writes = new Map<number, number>();
-  for (let i = handler - 1; i > Math.max(-1, handler - MAX_DISTANCE) && writes.size < MAX_WRITES; i--)
-    if (isWrite(i) && !writes.has(cause[i]!) && fieldsOf(i).some((field) => fields.has(field)))
+  for (let i = end - 1; i > Math.max(-1, end - MAX_DISTANCE) && writes.size < MAX_WRITES; i--)
+    if (isWrite(i) && cause[i] !== handler && !writes.has(cause[i]!) && fieldsOf(i).some((field) => fields.has(field)))
       writes.set(cause[i]!, i);
   return [...writes.values()].map((write, k) => ({ event: write, distance: (k + 1) * WRITE_DISTANCE }));
+}
+
+/** Returns the last writes of the other nodes on the chain of an event: before their delivery, and before `end`. */
+function writesRead(trace: Trace, event: number, end: number): Start[] {
+  const { kind, node, cause } = trace;
+  return whyChain(trace, event, { guess: false, maxSteps: MAX_LINKS })
+    .steps.map((step) => step.event)
+    .filter((each) => kind[each] === KIND.deliver && node[each] !== node[event])
+    .slice(-MAX_WRITES)
+    .flatMap((request) => [request, end].map((before) => lastOn(trace, node[request]!, KIND.state, -1, before)))
+    .filter((write) => write >= 0 && cause[write]! >= 0)
+    .map((write) => ({ event: write, distance: WRITE_DISTANCE }));
 }
 
 /** Returns the crashes, pauses and partitions that explain a loss, a held message or a timer. -1 stands for none. */

@@ -35,9 +35,11 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
     if (verdict === 'holds') needed.push(causeOf(suspect, [suspect], trial!, violation));
     else (verdict === 'violated' ? notNeeded : undecided).push(suspect);
   }
-  const undecidedRemarks = listRemark('Not decided, because the run without it gives no verdict', undecided, lab.trace);
-  if (needed.length > 0)
-    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded, lab.trace), ...undecidedRemarks] };
+  const remarks = [
+    ...unneededRemark(notNeeded, lab.trace),
+    ...listRemark('The run gives no result without', undecided, lab.trace),
+  ];
+  if (needed.length > 0) return { needed, notNeeded, remarks };
 
   let removed = suspects;
   let trial = yield* run(removed);
@@ -46,8 +48,7 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
     const remark = `No fault is needed: ${violation.id} is also violated without ${namesOf(suspects)}.`;
     return { needed, notNeeded, remarks: [remark] };
   }
-  if (verdict === 'unknown')
-    return { needed, notNeeded, remarks: [...listRemark('Not needed', notNeeded, lab.trace), ...undecidedRemarks] };
+  if (verdict === 'unknown') return { needed, notNeeded, remarks };
   for (const suspect of suspects) {
     const fewer = removed.filter((each) => each !== suspect);
     const next = yield* run(fewer);
@@ -57,7 +58,7 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
   return {
     needed: removed.map((suspect) => causeOf(suspect, removed, trial!, violation)),
     notNeeded: others,
-    remarks: ['Removing any single fault is not enough.', ...listRemark('Not needed', others, lab.trace)],
+    remarks: ['Removing any single fault is not enough.', ...unneededRemark(others, lab.trace)],
   };
 }
 
@@ -93,6 +94,12 @@ function namesOf(suspects: readonly Suspect[]): string {
   return listText([...new Set(suspects.map(name))]);
 }
 
+/** Omits links and disks: they describe the setup, and a reader doesn't take them for the cause. */
+function unneededRemark(suspects: readonly Suspect[], trace: Trace): string[] {
+  const faults = suspects.filter(({ kind }) => kind !== 'link' && kind !== 'disk');
+  return listRemark('The violation also occurs without', faults, trace);
+}
+
 const MAX_LISTED = 3;
 
 function listRemark(heading: string, suspects: readonly Suspect[], { t }: Trace): string[] {
@@ -100,5 +107,7 @@ function listRemark(heading: string, suspects: readonly Suspect[], { t }: Trace)
     .slice(0, MAX_LISTED)
     .map(({ text, event }) => (event < 0 ? text : `${text} (at ${formatTime(t[event]!)})`));
   if (suspects.length > MAX_LISTED) texts.push(`and ${suspects.length - MAX_LISTED} more`);
-  return texts.length === 0 ? [] : [`${heading}: ${texts.join('; ')}.`];
+  return texts.length === 0
+    ? []
+    : [`${heading} ${texts.length === 1 ? 'this' : 'any one of these'}: ${texts.join('; ')}.`];
 }

@@ -2,11 +2,10 @@
  * The chain of causes of an event in a few sentences, one for each mark of the story.
  *
  * If there are too many, the needed faults come first, then the evidence of a violation, then timeouts and other
- * faults, and then the marks nearest to the event. A mark that only receives a message adds nothing to the mark that
+ * faults, then the last writes of its data, and then the marks nearest to the event. A mark that only receives a message adds nothing to the mark that
  * sent it.
  */
 import { addTo } from '../base/collections';
-import { formatTime } from '../base/time';
 import type { Cause, Chain, WhySentence } from '../rpc/why';
 import type { Missed } from '../trace/causality/missed';
 import type { WhyChain } from '../trace/causality/why';
@@ -35,7 +34,7 @@ const MAX_HANDLER_EVENTS = 100;
 /** A longer path between two sentences is not highlighted. */
 const MAX_PATH_LINKS = 12;
 
-const PRIORITY = { target: 400, evidence: 300, timeout: 200, fault: 200, action: 100, message: 0 } as const;
+const PRIORITY = { target: 400, evidence: 300, timeout: 200, fault: 200, write: 150, action: 100, message: 0 } as const;
 const FAULT_KINDS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND.partition]);
 const OWN_MARK: ReadonlySet<number> = new Set([...FAULT_KINDS, KIND.restart, KIND.resume, KIND.heal, KIND.violation]);
 
@@ -49,11 +48,9 @@ export function chainOf(trace: Trace, event: number, { isShown, causes, onlyKnow
   const source = captionSourceOf(trace);
   const isViolation = trace.kind[event] === KIND.violation;
   const evidence = isViolation ? evidenceOf(trace, event) : [];
-  const past = causalPast(
-    trace,
-    isViolation ? evidence : [event],
-    onlyKnown ? 'causes' : isViolation ? 'state' : 'faults',
-  );
+  const past = onlyKnown
+    ? causalPast(trace, isViolation ? evidence : [event], 'causes')
+    : causalPast(trace, isViolation ? evidence : [event], 'faults', isViolation ? event : undefined);
   const proven = causes
     .filter((cause) => cause.event >= 0 && cause.event < event)
     .slice(0, MAX_SENTENCES - RESERVED_SENTENCES)
@@ -77,13 +74,14 @@ export function chainOf(trace: Trace, event: number, { isShown, causes, onlyKnow
     if (events.length === 0 && !isTarget && (!isEvidence || isInitialState)) return [];
     if (!isTarget && !isEvidence && events.every((each) => isPlainDelivery(trace, each))) return [];
     const told = events.length > 0 ? events : inPast.filter((each) => each === event || evidence.includes(each));
-    const role = isTarget ? 'target' : isEvidence ? 'evidence' : missed ? 'timeout' : roleOf(source, told);
+    const isWrite = inPast.some((each) => past.writes.has(each));
+    const role = isTarget ? 'target' : isEvidence ? 'evidence' : missed ? 'timeout' : roleOf(source, told, isWrite);
     const distance = Math.min(...inPast.map((each) => past.events.get(each)!.distance));
     const isGuess = inPast.some((each) => past.events.get(each)!.link === 'heard');
     return [
       {
         event: isTarget ? event : (told.find((each) => evidence.includes(each)) ?? told[0]!),
-        text: mainClause(source, told) + missedText(trace, source, handler, missed ?? []),
+        text: mainClause(source, told) + missedText(trace, source, missed ?? []),
         priority: PRIORITY[role] + 100 / (2 + distance),
         last: inPast.at(-1)!,
         ...(isGuess && { isGuess }),
@@ -100,7 +98,7 @@ export function chainOf(trace: Trace, event: number, { isShown, causes, onlyKnow
   };
 }
 
-/** Returns the first and the last events that prove a violation, or else the event after which it was detected. */
+/** Returns the first and the last events that prove a violation, and the event that triggered it. */
 function evidenceOf(trace: Trace, violation: number): number[] {
   const { events } = trace.detail(violation) as Partial<EventDetails['violation']>;
   const valid = [...new Set(Array.isArray(events) ? (events as readonly number[]) : [])]
@@ -111,10 +109,13 @@ function evidenceOf(trace: Trace, violation: number): number[] {
       return trace.kind[each] === KIND.invoke && end > each && end < violation ? end : each;
     })
     .sort((a, b) => a - b);
-  if (valid.length > 0) return valid.length > MAX_EVIDENCE ? [valid[0]!, ...valid.slice(1 - MAX_EVIDENCE)] : valid;
+  const kept = valid.length > MAX_EVIDENCE ? [valid[0]!, ...valid.slice(1 - MAX_EVIDENCE)] : valid;
+  // The last event of a run did not trigger the invariants that are checked at its end.
+  const isAtEnd = trace.kind.subarray(violation, trace.length).every((kind) => kind === KIND.violation);
+  if (isAtEnd && kept.length > 0) return kept;
   let cause = trace.cause[violation]!;
   while (cause >= 0 && trace.kind[cause] === KIND.violation && trace.cause[cause]! < cause) cause = trace.cause[cause]!;
-  return cause >= 0 && cause < violation ? [cause] : [];
+  return cause >= 0 && cause < violation ? [...new Set([...kept, cause])] : kept;
 }
 
 /** Returns the first event of a mark: the earliest cause on the same node at the same time. */
@@ -147,23 +148,27 @@ function isPlainDelivery(trace: Trace, event: number): boolean {
   return ignored === undefined && duplicate === undefined;
 }
 
-function roleOf({ columns: { kind } }: CaptionSource, events: readonly number[]): keyof typeof PRIORITY {
+function roleOf(
+  { columns: { kind } }: CaptionSource,
+  events: readonly number[],
+  isWrite: boolean,
+): keyof typeof PRIORITY {
   if (events.some((each) => FAULT_KINDS.has(kind[each]!))) return 'fault';
+  if (isWrite) return 'write';
   return events.some((each) => kind[each] !== KIND.send && kind[each] !== KIND.deliver) ? 'action' : 'message';
 }
 
-/** Says how long a timeout waited, and for which message. */
-function missedText(trace: Trace, source: CaptionSource, timer: number, missed: readonly Missed[]): string {
+/** Says which message a timeout waited for. */
+function missedText(trace: Trace, source: CaptionSource, missed: readonly Missed[]): string {
   const [first] = missed;
   if (first === undefined) return '';
-  const waited = formatTime(Number((trace.t[timer]! - trace.t[trace.partner[timer]!]!).toPrecision(3)));
   const message = first.role === undefined ? messageCaption(source, first.event) : `the ${first.role}`;
   const reason = {
     lost: `${message} was lost`,
     late: `${message} had not been received yet`,
     unanswered: `${nodeOf(trace, first.event)} had not responded`,
   }[first.how];
-  return `. It waited ${waited}, but ${reason}`;
+  return `, because ${reason}`;
 }
 
 /** Keeps the first of several sentences with the same text, unless they are evidence, such as two equal charges. */

@@ -4,6 +4,7 @@ import type { Goal } from '../explore/goal';
 import { judge } from '../scenario/run/expect';
 import type { Expectation, Scenario } from '../scenario/scenario';
 import { eventCaption } from '../trace/labels/caption';
+import { find } from '../trace/match';
 import { KIND, labelOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 
@@ -12,6 +13,8 @@ export interface Violation {
   readonly id: string;
   readonly event: number;
   readonly text: string;
+  /** The scenario's notes that lead up to it, in order. Empty unless the scenario was written to show it. */
+  readonly notes: readonly { readonly event: number; readonly text: string }[];
   /** Undefined if the model does not declare the invariant. */
   readonly goal: Goal | undefined;
   /** For a checker's property: the expectations that it holds, and that it does not. A check can leave both unmet. */
@@ -28,7 +31,11 @@ export function violationEvents(trace: Trace): number[] {
 
 export function violationAt(scenario: Scenario, trace: Trace, event: number): Violation {
   const id = labelOf(trace, event);
-  return { id, event, text: eventCaption(trace, event), goal: goalForInvariant(scenario, id) };
+  const isExpected = scenario.expect.some((each) =>
+    each.kind === 'violated' ? each.invariant === id : checkerOf(each)?.fails.kind === each.kind,
+  );
+  const notes = isExpected ? notesUntil(scenario, trace, event) : [];
+  return { id, event, text: eventCaption(trace, event), notes, goal: goalForInvariant(scenario, id) };
 }
 
 /**
@@ -38,19 +45,29 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
 export function firstViolation(scenario: Scenario, trace: Trace): Violation | undefined {
   const events = violationEvents(trace);
   const expected = scenario.expect.flatMap((each) =>
-    each.kind === 'violated' ? events.filter((at) => labelOf(trace, at) === each.invariant) : [],
+    each.kind === 'violated' ? events.filter((event) => labelOf(trace, event) === each.invariant) : [],
   );
-  const event = expected[0] ?? events[0];
-  if (event !== undefined) return violationAt(scenario, trace, event);
+  const first = expected[0] ?? events[0];
+  if (first !== undefined) return violationAt(scenario, trace, first);
   for (const expectation of scenario.expect) {
     const checker = checkerOf(expectation);
     const [verdict] = checker === undefined ? [] : judge([checker.fails], trace);
     if (checker === undefined || verdict?.ok !== true) continue;
     const { id, text } = checker;
     const goal = { ...expectationGoal(checker.holds, id, undefined), needsEnd: false };
-    return { id, event: verdict.event < 0 ? trace.length - 1 : verdict.event, text, goal, checker };
+    const event = verdict.event < 0 ? trace.length - 1 : verdict.event;
+    return { id, event, text, notes: notesUntil(scenario, trace, event), goal, checker };
   }
   return undefined;
+}
+
+/** Only a note that cites the chapter notes explains the run. Any other note may be a reader's remark. */
+function notesUntil({ world, notes }: Scenario, trace: Trace, violation: number): Violation['notes'] {
+  if (world.model.sources !== undefined || (trace.header.seed ?? world.seed) !== world.seed) return [];
+  return notes
+    .flatMap(({ at, see, text }) => (at && see && text ? [{ event: find(trace, at), text }] : []))
+    .filter(({ event }) => event >= 0 && trace.t[event]! <= trace.t[violation]!)
+    .sort((a, b) => a.event - b.event);
 }
 
 function checkerOf(each: Expectation): (Pick<Violation, 'id' | 'text'> & Violation['checker']) | undefined {

@@ -1,6 +1,7 @@
 /** The complete explanation of a scenario's run, for the command line and for exports. */
-import type { Causes, DesignChange, Remedies, WhyAnswer } from '../rpc/why';
+import type { DesignChange, Remedies, WhyAnswer, WhySentence } from '../rpc/why';
 import type { Scenario } from '../scenario/scenario';
+import { asSentence } from '../trace/labels/wording';
 import type { Trace } from '../trace/trace';
 import { findCauses } from './causes';
 import { createLab } from './experiment';
@@ -10,10 +11,9 @@ import type { Violation } from './property';
 import { findRemedies, findSafeguards } from './remedies';
 import type { Steps } from './steps';
 import { answerWhy } from './why';
+import type { Proven } from './why';
 
-interface Explained {
-  readonly violation: Violation;
-  readonly causes: Causes;
+interface Explained extends Proven {
   readonly remedies: Remedies;
 }
 
@@ -26,7 +26,7 @@ interface Safe {
 export type Experiments = Explained | Safe;
 export type WhyReport = (Explained & { readonly answer: WhyAnswer }) | Safe;
 
-/** Explains `violation`, by default the first one. */
+/** Explains `violation`, by default the one that the scenario is about. */
 export function* reportOf(
   scenario: Scenario,
   trace: Trace,
@@ -46,7 +46,7 @@ export function* runExperiments(
 
 export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyReport {
   if (found.violation === undefined) return found;
-  return { ...found, answer: answerWhy(trace, found.violation.event, steps.isShown, found.causes) };
+  return { ...found, answer: answerWhy(trace, found.violation.event, steps.isShown, found) };
 }
 
 export function whyLines(report: WhyReport, steps: Steps): string[] {
@@ -55,19 +55,24 @@ export function whyLines(report: WhyReport, steps: Steps): string[] {
   const { violation, answer, remedies } = report;
   return [
     `Step ${steps.stepOf(violation.event)} violates ${violation.id}: ${violation.text}.`,
-    '',
     ...answerLines(answer, steps),
     ...changeLines('What prevents it', remedies.changes),
     ...remedies.remarks,
   ];
 }
 
-export function answerLines({ sentences, otherCauses, remarks }: WhyAnswer, steps: Steps): string[] {
+/** Returns no lines if the chain has only the step itself. */
+export function answerLines(answer: WhyAnswer, steps: Steps): string[] {
+  const { sentences, otherCauses, remarks } = answer;
+  const isInStep = ({ event }: WhySentence): boolean => steps.stepOf(event) === steps.stepOf(answer.event);
+  if (otherCauses.length + remarks.length === 0 && sentences.every(isInStep)) return [];
   return [
+    '',
     'Why',
-    ...otherCauses.map(({ text, proof }) => `- ${text}. ${proof}.`),
+    ...otherCauses.map(({ text, proof }) => `- ${asSentence(text)} ${proof}.`),
     ...sentences.map(
-      ({ event, text, cause }) => `- Step ${steps.stepOf(event)}: ${text}.${cause ? ` ${cause.proof}.` : ''}`,
+      ({ event, text, cause }) =>
+        `- Step ${steps.stepOf(event)}: ${asSentence(text)}${cause ? ` ${cause.proof}.` : ''}`,
     ),
     ...remarks,
   ];

@@ -56,8 +56,7 @@ export function stepReportLines(run: SteppedRun, { step, why, answer, notes, nod
   return [
     stepLine(run, step).trimStart(),
     ...notes.flatMap((note) => ['', ...note.trim().split('\n')]),
-    '',
-    ...(why === undefined ? answerLines(answer, run.steps) : whyLines(why, run.steps)),
+    ...(why === undefined ? answerLines(answer, run.steps) : ['', ...whyLines(why, run.steps)]),
     '',
     'State',
     ...nodes.map(({ id, role, status, state }) => {

@@ -10,7 +10,7 @@ test('Why names the last change of each field that the rule reads', () => {
   const { event, events } = eventsOf(run, 'violation')[0]!;
   expect(events.map((each) => run.trace.t[each])).toEqual([10_000, 110_000, 510_000]);
   const why = answerWhy(run.trace, event, () => true).sentences.map(({ text }) => text);
-  expect(why.join('\n')).toMatch(/^r1 receives “append[^]*^r2 receives “append[^]*^r3 receives “commit/m);
+  expect(why.join('\n')).toMatch(/^r1 receives append[^]*^r2 receives append[^]*^r3 receives “commit/m);
 });
 
 test('the evidence is not part of the hash', () => {

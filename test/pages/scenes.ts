@@ -62,6 +62,8 @@ export function sceneOf(name: string): Scene {
       return plain(intervals());
     case 'hostile':
       return hostile();
+    case 'with-remedy':
+      return withRemedy();
     case 'spread':
       return spread();
     case 'bursts':
@@ -161,6 +163,15 @@ function spread(): Scene {
     'faultline: 1\ntitle: Fan-out\nmodel: fan-out\nparams: { slowPer10000: 1500 }\nuntil: 2s\n' +
     'workload: [ { at: 0ms, client: alice, op: search } ]\n';
   const scenario = parseScenario(text, [{ ...fanOut, show: { figures } }]).scenario!;
+  return { ...plain(runScenario(scenario).trace), scenario };
+}
+
+/** A lost reply with its scenario, which the experiments of *Why* need. */
+function withRemedy(): Scene {
+  const text =
+    'faultline: 1\ntitle: Lost reply\nmodel: request-reply\nfaults: [ { lose: { type: Reply, nth: 1 } } ]\n' +
+    'workload: [ { at: 0ms, client: alice, op: charge } ]\n';
+  const scenario = parseScenario(text, [requestReply]).scenario!;
   return { ...plain(runScenario(scenario).trace), scenario };
 }
 

@@ -8,6 +8,7 @@ import type { Draft } from '../../src/scenario/edit/draft';
 import { editScenario } from '../../src/scenario/edit/edit-scenario';
 import { selfContainedText } from '../../src/scenario/edit/what-if';
 import { runScenario } from '../../src/scenario/run/run';
+import { FAILURE_KINDS } from '../../src/scenario/scenario';
 import type { Scenario } from '../../src/scenario/scenario';
 import { findCauses } from '../../src/why/causes';
 import { createLab } from '../../src/why/experiment';
@@ -61,9 +62,11 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
     }
     const causes = runToEnd(findCauses(lab, violation));
     const { changes } = runToEnd(findRemedies(lab, violation));
-    const { sentences, otherCauses } = answerWhy(trace, violation.event, steps.isShown, causes);
-    expect(sentences.length, id).toBeLessThanOrEqual(7);
+    const { sentences, otherCauses } = answerWhy(trace, violation.event, steps.isShown, { violation, causes });
     expect(sentences.filter(({ cause }) => cause).length + otherCauses.length, id).toBe(causes.needed.length);
+    // The table of isolation levels has no single run that notes could describe.
+    if (id !== 'isolation-table' && scenario.expect.some(({ kind }) => FAILURE_KINDS.includes(kind)))
+      expect(violation.notes.length, id).toBeGreaterThanOrEqual(2);
     explained.push(causes.needed.length + changes.length > 0);
     if (violation.checker !== undefined) continue;
     for (const { remove } of causes.needed) expect(violatedWith({ remove }), id).not.toContain(violation.id);

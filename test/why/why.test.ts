@@ -10,12 +10,13 @@ import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
+import { nodeOf } from '../../src/trace/trace';
 import { causalPast } from '../../src/why/causal-past';
 import { createLab, verdictOf } from '../../src/why/experiment';
 import { checkLuck } from '../../src/why/luck';
 import { otherValues, withParams } from '../../src/why/parameters';
 import { firstViolation, violationEvents } from '../../src/why/property';
-import { reportOf, whyLines } from '../../src/why/report';
+import { answerLines, reportOf, whyLines } from '../../src/why/report';
 import { stepsOf } from '../../src/why/steps';
 import { suspectsOf } from '../../src/why/suspects';
 import { answerWhy } from '../../src/why/why';
@@ -28,6 +29,11 @@ import { fullTest } from '../full-test';
 function bundled(id: string): Scenario {
   const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
   return parseScenario(text, MODELS, files).scenario!;
+}
+
+/** A what-if has no notes, so its chain is generated. */
+function withoutNotes(id: string): Scenario {
+  return { ...bundled(id), notes: [] };
 }
 
 function shop(keys: string, workload = '{ at: 0ms, client: alice, op: charge, args: { amount: 10 } }'): Scenario {
@@ -58,7 +64,7 @@ describe('the chain', () => {
       /times out/.test(steps.captionOf(k)),
     )!;
     const { sentences } = answerWhy(trace, steps.eventOf(step), steps.isShown);
-    expect(sentences.at(-1)!.text).toContain(`It waited 100 ms, but ${reason}`);
+    expect(sentences.at(-1)!.text).toContain(`, because ${reason}`);
     if (fault.startsWith('crash')) expect(sentences.map(({ text }) => text)).toContain('the shop crashes');
   });
 
@@ -87,8 +93,8 @@ describe('the chain', () => {
   });
 
   it('blames the server that crashed, and not a later message to it', () => {
-    const { text } = explain(bundled('commit-in-doubt'));
-    expect(text).toContain('the outcome. It waited 1.6 s, but tm had not responded');
+    const { text } = explain(withoutNotes('commit-in-doubt'));
+    expect(text).toContain('the outcome, because tm had not responded');
     expect(text).not.toContain('Inquire');
   });
 
@@ -109,10 +115,68 @@ describe('the chain', () => {
   });
 
   it('blames no message for a service time', () => {
-    const { text } = explain(bundled('reply-lost'));
-    expect(text.match(/It waited/g)).toHaveLength(1);
+    const { text } = explain(withoutNotes('reply-lost'));
+    expect(text.match(/, because /g)).toHaveLength(1);
     expect(text).toMatch(/Step 4: “Reply.*” from the shop to alice is lost\. Without this fault: no violation\./);
   });
+});
+
+describe('the chain of a violation', () => {
+  const chainOf = (scenario: Scenario) => {
+    const { report } = explain(scenario);
+    return report.violation === undefined ? [] : report.answer.sentences;
+  };
+
+  it('is the notes of the scenario, with the needed faults among them', () => {
+    expect(chainOf(bundled('leader-fails')).map(({ text, cause }) => [text, cause?.kind])).toEqual([
+      [expect.stringContaining('only db-1 has it'), undefined],
+      [expect.stringContaining('db-1 crashes'), 'crash'],
+      [expect.stringContaining('starts the failover'), undefined],
+      [expect.stringContaining('never received “honey”'), undefined],
+    ]);
+  });
+
+  it('names a fault once if a note is about it', () => {
+    const causes = chainOf(bundled('reply-lost')).filter(({ cause }) => cause);
+    expect(causes.map(({ text }) => text)).toEqual(['The shop has charged alice, but its reply is lost.']);
+  });
+
+  it('ignores the notes of a reader', () => {
+    const scenario = bundled('reply-lost');
+    const notes = scenario.notes.map(({ see: _, ...note }) => ({ ...note, text: 'Ask about this.' }));
+    expect(chainOf({ ...scenario, notes })).toEqual(chainOf(withoutNotes('reply-lost')));
+  });
+
+  it.each([
+    ['transfer-naive', 'alice', 'store'],
+    ['machines-change-lost', 'machine-2', 'disk'],
+  ])('has, without notes, the last write of the data: in %s from %s to %s', (id, from, to) => {
+    const { trace } = explain(withoutNotes(id));
+    const writers = chainOf(withoutNotes(id))
+      .filter(({ event }) => nodeOf(trace, event) === to)
+      .flatMap(({ event }) => [...causalPast(trace, [event], 'causes').events.keys()])
+      .map((event) => nodeOf(trace, event));
+    expect(writers).toContain(from);
+  });
+
+  it('has, without notes, the step at which the invariant stops holding', () => {
+    const { trace } = explain(withoutNotes('leader-fails'));
+    expect(nodeOf(trace, chainOf(withoutNotes('leader-fails')).at(-1)!.event)).toBe('db-2');
+  });
+
+  it.each([
+    ['serial-no-order', 'no-deadlock'],
+    ['photos-fresh-names', 'one-copy-each'],
+    ['timeout-short', 'sent-once'],
+  ])('explains the one that %s is about', (id, invariant) => {
+    expect(explain(bundled(id)).report.violation?.id).toBe(invariant);
+  });
+});
+
+it('gives a step without an earlier cause no heading', () => {
+  const { trace, steps } = explain(bundled('lease-pause'));
+  const linesAt = (step: number) => answerLines(answerWhy(trace, steps.eventOf(step), steps.isShown), steps);
+  expect([linesAt(6), linesAt(7).includes('Why')]).toEqual([[], true]);
 });
 
 describe('the faults in the causal past', () => {
@@ -162,14 +226,14 @@ describe('causes', () => {
       shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 900ms, for: 5ms } }]`),
     );
     expect(text.match(/Without this fault/g)).toHaveLength(1);
-    expect(text).toContain('Not needed: the shop is paused for 5 ms (at 900 ms).');
+    expect(text).toContain('also occurs without this: the shop is paused for 5 ms (at 900 ms).');
   });
 
   it('names a pair if each of two faults suffices', () => {
     const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
     const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 900ms, for: 5ms } }]`));
     expect(text.match(/Without both of these faults: no violation/g)).toHaveLength(2);
-    expect(text).toContain('Not needed: the shop is paused');
+    expect(text).toContain('also occurs without this: the shop is paused');
   });
 
   it('says that no fault is needed only after a run without any', () => {
@@ -181,7 +245,7 @@ describe('causes', () => {
     expect(explain(bundled('last-write-loses')).text).toMatch(/is \d+ ms ahead\. With exact clocks: no violation/);
     const lossy = 'params: { retries: 1 }\nnetwork: { links: [{ from: shop, to: alice, loss: 1 }] }';
     expect(explain(shop(lossy)).text).toContain(
-      'the link from shop to alice loses 100 % of messages. With the default',
+      'The link from shop to alice loses 100 % of messages. With the default',
     );
   });
 
@@ -314,7 +378,7 @@ describe('a protocol of the user', () => {
     const { report, text } = explain(scenarioOf(code, keys));
     expect(report.violation && report.remedies.changes.map(({ lead }) => lead)).toEqual(['dedupe: true.', 'tries: 1.']);
     expect(text).toContain('That is no proof.');
-    expect(text).toContain('but the response was lost');
+    expect(text).toContain('because the response was lost');
   });
 
   it('is told if a remedy breaks another invariant after a different fault', { tags: 'slow' }, () => {

@@ -16,6 +16,12 @@ expect:
 verdict:
   text: The canary is judged on only five requests, so the bug is released to all users.
 notes:
+  - at: { kind: invoke, node: manager, name: release }
+    see: ch1-4/old-and-new-code#canary-releases
+    text: Only 20% of the users get the new version. The canary will be evaluated after five requests.
   - at: { kind: deliver, type: Report }
     see: ch1-4/old-and-new-code#canary-releases
     text: The canary reports no errors in five requests, so the release continues. With a 10% error rate, this happens in 59% of releases.
+  - at: { kind: return, node: users, name: visit, nth: 32 }
+    see: ch1-4/old-and-new-code#canary-releases
+    text: All users now get the new version, so its bug can affect any request.

@@ -23,6 +23,9 @@ verdict:
   text: Both sides accept a write during the partition, so alice’s later write is overwritten.
   remedy: false
 notes:
+  - at: { kind: deliver, type: Write, from: alice }
+    see: ch1-4/consistent-or-available#write-conflicts
+    text: Both sides of the network partition have now accepted a write, and neither has seen the other.
   - at: { kind: deliver, type: Gossip, from: right, to: left }
     see: ch1-4/consistent-or-available#write-conflicts
     text: Both values have version 1, so the replica name breaks the tie. “open” from the replica `right` overwrites “closed”.

@@ -15,6 +15,9 @@ expect:
 verdict:
   text: The partition separates bob’s follower from the leader, so his read is stale and his write fails.
 notes:
+  - at: { kind: lose, type: Gossip, from: left-1, to: right }
+    see: ch1-4/consistent-or-available#neither-consistent-nor-available
+    text: The leader has acknowledged “closed”, but the network partition keeps the write from bob’s follower.
   - at: { kind: violation }
     see: ch1-4/consistent-or-available#neither-consistent-nor-available
     text: bob’s follower has not received the value “closed”, so his read is stale. The system is not consistent.

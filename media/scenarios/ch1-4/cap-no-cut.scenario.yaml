@@ -15,6 +15,9 @@ expect:
 verdict:
   text: bob’s replica responds without asking the others, so his read is fast but stale.
 notes:
+  - at: { kind: return, node: alice, name: write }
+    see: ch1-4/consistent-or-available#consistency-and-latency
+    text: The write is acknowledged when only alice’s replica has stored it.
   - at: { kind: violation }
     see: ch1-4/consistent-or-available#consistency-and-latency
     text: No fault has occurred, but bob’s read is stale. His replica receives the new value only at 1.61 s.

@@ -16,6 +16,9 @@ expect:
 verdict:
   text: The old version writes back only the fields that it knows, so the photo is lost.
 notes:
+  - at: { kind: deliver, type: Store, from: canary }
+    see: ch1-4/old-and-new-code#forward-compatibility
+    text: The new version stores a record with the new field `photo`.
   - at: { kind: deliver, type: Record, to: stable }
     see: ch1-4/old-and-new-code#forward-compatibility
     text: The old version reads a record with the field `photo`, which it doesn’t know.

@@ -28,6 +28,9 @@ notes:
   - at: { kind: return, node: bob, nth: 1 }
     see: ch5/several-leaders#consistent-prefix-reads
     text: bob has read the question. The answer that he writes next depends on it causally.
+  - at: { kind: deliver, type: Update, from: south, to: west }
+    see: ch5/several-leaders#consistent-prefix-reads
+    text: The answer reaches the west before the question, and the west applies it immediately.
   - at: { kind: return, node: clara, nth: 1 }
     see: ch5/several-leaders#consistent-prefix-reads
     text: clara reads the answer, but the question has not reached the west yet. She sees an effect before its cause.

@@ -19,6 +19,9 @@ expect:
 verdict:
   text: All three web servers miss the cache, so each sends the same query to the database.
 notes:
+  - at: { kind: deliver, type: Get, from: web-1, to: cache }
+    see: ch5/caches-in-two-regions#thundering-herd
+    text: The write has invalidated the key, so every reader misses the cache until one of them fills it.
   - at: { kind: violation }
     see: ch5/caches-in-two-regions#thundering-herd
     text: Several web servers send the same query concurrently. With thousands of readers, these queries can overload the database.

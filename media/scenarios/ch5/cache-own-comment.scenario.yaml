@@ -23,6 +23,9 @@ expect:
 verdict:
   text: The read goes to the lagging database in the west, so the author misses their own comment.
 notes:
+  - at: { kind: return, node: web-west, name: put }
+    see: ch5/caches-in-two-regions#remote-markers
+    text: The leader in the east has acknowledged the write. Replication to the west takes 200 ms.
   - at: { kind: violation }
     see: ch5/caches-in-two-regions#remote-markers
     text: The leader has stored the comment, but the west’s database has not received it. The author reads a stale page.

@@ -17,6 +17,9 @@ expect:
 verdict:
   text: The standby has flushed the write but not applied it, so alice’s read is stale.
 notes:
+  - at: { kind: send, type: Progress, from: standby, to: primary, nth: 2 }
+    see: ch5/leaders-and-followers#commit-durability
+    text: The standby confirms the write when it is on disk. It will apply the write later.
   - at: { kind: return, name: read }
     see: ch5/leaders-and-followers#commit-durability
     text: The standby has the write on disk but has not applied it yet. The read is stale, although no data is lost.

@@ -20,6 +20,9 @@ expect:
 verdict:
   text: The write waits for all three replicas, so one paused replica delays it to 631 ms.
 notes:
+  - at: { kind: deliver, type: Stored, from: replica-1, to: alice, nth: 2 }
+    see: ch5/quorums#slow-replicas-and-tail-latency
+    text: Two replicas have stored the write. With w = 3, alice must also wait for replica-2.
   - at: { kind: violation }
     see: ch5/quorums#slow-replicas-and-tail-latency
     text: Two replicas responded within 10 ms, but the write had to wait for the paused replica-2.

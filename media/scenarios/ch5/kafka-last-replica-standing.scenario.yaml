@@ -23,6 +23,9 @@ notes:
   - at: { kind: return }
     see: ch5/kafka#the-last-replica-standing
     text: All three brokers have the record in memory. None has called `fsync` for it.
+  - at: { kind: state, node: controller, nth: 5 }
+    see: ch5/kafka#the-last-replica-standing
+    text: Both followers have left the ISR, because a network partition stops their heartbeats.
   - at: { kind: restart }
     see: ch5/kafka#the-last-replica-standing
     text: broker-1 restarts with an empty log. It is still the only ISR member, so the controller elects it.

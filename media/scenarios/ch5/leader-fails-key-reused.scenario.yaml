@@ -15,6 +15,9 @@ notes:
   - at: { kind: return, nth: 1 }
     see: ch5/failover#reused-primary-keys
     text: The row “honey” gets key 1. Other systems, such as a cache, may now store this key.
+  - at: { kind: deliver, type: Promote, from: monitor, to: db-2 }
+    see: ch5/failover#reused-primary-keys
+    text: db-2 is the new leader and never received the row, so its key counter is behind.
   - at: { kind: violation, name: key-used-once }
     see: ch5/failover#reused-primary-keys
     text: The row “bread” also gets key 1. A system that stored the key of “honey” now refers to the wrong row.

@@ -12,6 +12,9 @@ expect:
 verdict:
   text: db-1 crashes before it replicates “honey”, so the failover loses an acknowledged write.
 notes:
+  - at: { kind: return, node: alice, name: put, nth: 1 }
+    see: ch5/failover#leader-failure
+    text: “honey” is acknowledged, but only db-1 has it, because replication is asynchronous.
   - at: { kind: timer, name: silence }
     see: ch5/failover#leader-failure
     text: The leader has not responded to heartbeats for 3 seconds. The monitor declares it dead and starts the failover.

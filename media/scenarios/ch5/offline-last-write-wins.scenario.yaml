@@ -26,6 +26,9 @@ notes:
   - at: { kind: partition }
     see: ch5/offline-clients#last-write-wins
     text: Both devices go offline. Each device continues to accept edits on its local copy.
+  - at: { kind: invoke, node: laptop, name: edit, nth: 2 }
+    see: ch5/offline-clients#last-write-wins
+    text: The laptop edits the title of the note. Its clock is two minutes ahead, so the edit gets a late timestamp.
   - at: { kind: return, node: phone }
     see: ch5/offline-clients#last-write-wins
     text: The phone edits the note 30 seconds after the laptop. But its timestamp is lower, because the laptop’s clock is two minutes ahead.

@@ -23,6 +23,9 @@ verdict:
   text: Only the phone knows the position of the post, so the laptop reads from a lagging follower.
   remedy: false
 notes:
+  - at: { kind: return, node: alice-phone, name: put }
+    see: ch5/replication-lag#cross-device-read-after-write-consistency
+    text: The phone stores the log position of the post. The follower has not received the post yet.
   - at: { kind: send, type: Read }
     see: ch5/replication-lag#cross-device-read-after-write-consistency
     text: The laptop does not know the position of the post. It requires no minimum position, so a stale follower may respond.

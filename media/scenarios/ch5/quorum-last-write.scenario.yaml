@@ -18,6 +18,9 @@ expect:
 verdict:
   text: The replicas keep only the higher timestamp, so the acknowledged write “pasta” is lost.
 notes:
+  - at: { kind: invoke, node: bob, name: put }
+    see: ch5/quorums#concurrent-writes
+    text: alice and bob write the same key concurrently. bob’s write gets the higher timestamp.
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/quorums#concurrent-writes
     text: alice wrote “pasta” but reads “sushi”. bob’s write had the higher timestamp and replaced a value that he had never seen.

@@ -17,6 +17,9 @@ expect:
 verdict:
   text: The only path to the west is through the crashed south, so the west never gets the write.
 notes:
+  - at: { kind: deliver, type: Put, from: alice, to: east }
+    see: ch5/several-leaders#replication-topologies
+    text: The east applies the write and forwards it only to the next leader in the ring, the south.
   - at: { kind: lose, type: Update }
     see: ch5/several-leaders#replication-topologies
     text: The update is lost because the south is down. In this ring, the only path to the west is through the south.

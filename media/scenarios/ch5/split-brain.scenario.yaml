@@ -21,9 +21,15 @@ verdict:
   text: db-2 is promoted while db-1 is still running, so two leaders sell the same seat.
   remedy: false
 notes:
+  - at: { kind: lose, type: Heartbeat, from: monitor, to: db-1, nth: 1 }
+    see: ch5/failover#split-brain
+    text: The network partition stops the heartbeats between the monitor and db-1, which is still the leader.
   - at: { kind: timer, name: silence }
     see: ch5/failover#split-brain
     text: The monitor can’t distinguish an unreachable leader from a crashed one. It starts a failover although db-1 is running.
+  - at: { kind: violation, name: one-leader }
+    see: ch5/failover#split-brain
+    text: db-2 becomes the leader. Nothing has stopped db-1, so there are now two leaders.
   - at: { kind: return, node: alice }
     see: ch5/failover#split-brain
     text: db-1 still acts as the leader, and confirms seat 12A for alice.

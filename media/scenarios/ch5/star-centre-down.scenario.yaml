@@ -17,6 +17,9 @@ expect:
 verdict:
   text: All replication passes through the crashed hub, so the west never gets the write.
 notes:
+  - at: { kind: deliver, type: Put, from: bob, to: east }
+    see: ch5/several-leaders#replication-topologies
+    text: The east applies the write and sends it only to the hub.
   - at: { kind: lose, type: Update }
     see: ch5/several-leaders#replication-topologies
     text: The update is lost because the hub is down. The east and the west are both running, but they can’t replicate to each other.

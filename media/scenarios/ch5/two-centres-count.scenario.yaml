@@ -25,6 +25,12 @@ verdict:
   text: Each leader writes the value 1 and only one write is kept, so two likes count as one.
   remedy: false
 notes:
+  - at: { kind: deliver, type: Increment, from: alice, to: east }
+    see: ch5/several-leaders#crdts
+    text: The east increments its counter from 0 to 1, and replicates the new value instead of the increment.
+  - at: { kind: deliver, type: Increment, from: bob, to: west }
+    see: ch5/several-leaders#crdts
+    text: The west has not received that write, so it also increments from 0 to 1.
   - at: { kind: return, name: get }
     see: ch5/several-leaders#crdts
     text: Two increments were acknowledged, but the counter is 1. Each leader wrote the value 1, and one write replaced the other.

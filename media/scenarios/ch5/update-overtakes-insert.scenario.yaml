@@ -21,6 +21,9 @@ expect:
 verdict:
   text: The link from the east is slow, so the west receives the update before the insert.
 notes:
+  - at: { kind: deliver, type: Put, from: bob, to: south }
+    see: ch5/several-leaders#replication-topologies
+    text: The south has received the row, and applies bob’s update. The insert is still on its way to the west.
   - at: { kind: deliver, type: Update, from: south, to: west }
     see: ch5/several-leaders#replication-topologies
     text: The west receives an update for a row that it does not have. A relational database could not apply this update.

@@ -13,6 +13,9 @@ expect:
 verdict:
   text: Both machines use the same disk, so the second read waits for the first.
 notes:
+  - at: { kind: deliver, type: Read, from: machine-1, to: disk }
+    see: ch6/machines#bottlenecks-and-throughput
+    text: The shared disk starts the read of “anna”. It serves one request at a time.
   - at: { kind: violation }
     see: ch6/machines#bottlenecks-and-throughput
     text: The read of “ben” waits at the shared disk. A second machine adds a CPU, but the disk is still the bottleneck.

@@ -22,3 +22,6 @@ notes:
   - at: { kind: crash }
     see: ch6/machines#single-points-of-failure
     text: machine-1 crashes. Its data is still on its disk, but no other machine can read that disk.
+  - at: { kind: return, node: web, name: get }
+    see: ch6/machines#single-points-of-failure
+    text: The read times out, because all data is on the crashed machine.

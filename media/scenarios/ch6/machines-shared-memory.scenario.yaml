@@ -17,6 +17,9 @@ expect:
 verdict:
   text: Both CPUs use the same disk, so the second read waits for the first.
 notes:
+  - at: { kind: deliver, type: Get, from: web, to: machine-1, nth: 2 }
+    see: ch6/machines#bottlenecks-and-throughput
+    text: Each read gets its own CPU, but both need the machine’s only disk.
   - at: { kind: violation }
     see: ch6/machines#bottlenecks-and-throughput
     text: The read of “ben” waits for the disk. The disk is the bottleneck, so more CPUs would not help.

@@ -20,6 +20,9 @@ notes:
   - at: { kind: lose }
     see: ch6/request-routing#deduplication-during-a-migration
     text: node-1 has applied the write, but the response is lost. alice can’t know whether the write succeeded.
+  - at: { kind: deliver, type: Keys, from: node-1, to: node-2 }
+    see: ch6/request-routing#deduplication-during-a-migration
+    text: The key moves to node-2, but without a record of the requests that node-1 has applied.
   - at: { kind: return, name: add }
     see: ch6/request-routing#deduplication-during-a-migration
     text: The counter was 10 and alice added 5, but the result is 20. The write was applied twice.

@@ -14,6 +14,9 @@ expect:
 verdict:
   text: A key’s node depends on the number of nodes, so adding one node moves 75% of the keys.
 notes:
+  - at: { kind: invoke, node: planner, name: resize }
+    see: ch6/rebalancing#hash-mod-n
+    text: A key’s node is its hash modulo the number of nodes. That number now changes from 3 to 4.
   - at: { kind: send, type: Keys }
     see: ch6/rebalancing#hash-mod-n
     text: Every old node sends keys to all other nodes, not only to the new node-4.

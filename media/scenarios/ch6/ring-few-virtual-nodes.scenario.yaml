@@ -14,6 +14,9 @@ expect:
 verdict:
   text: Each node has only one position on the ring, so node-1 stores almost twice its share.
 notes:
+  - at: { kind: invoke, node: planner, name: resize }
+    see: ch6/rebalancing#consistent-hashing
+    text: Each node has one position on the ring, so the segments have very different sizes.
   - at: { kind: deliver, type: Keys }
     see: ch6/rebalancing#consistent-hashing
     text: node-4 takes keys only from its neighbour, node-3. node-1 stays overloaded.

@@ -17,6 +17,9 @@ expect:
 verdict:
   text: partition-1 waits for the coordinator’s decision, so a queued deposit can’t start.
 notes:
+  - at: { kind: deliver, type: Run, from: alice, to: partition-1 }
+    see: ch6/serial-partitions#multi-partition-transactions
+    text: The deposit queues behind the transfer, because a partition runs one transaction at a time.
   - at: { kind: violation }
     see: ch6/serial-partitions#multi-partition-transactions
     text: partition-1 has executed its fragment in 5 ms. It now waits 20 ms for the decision, although a deposit is queued.

@@ -21,6 +21,9 @@ expect:
 verdict:
   text: Each partition starts a different transfer first, so the two transfers deadlock.
 notes:
+  - at: { kind: deliver, type: Fragment, from: alice, to: partition-1 }
+    see: ch6/serial-partitions#deadlocks-and-global-ordering
+    text: partition-1 starts alice’s transfer, and partition-2 starts bob’s. No coordinator has ordered the two transfers.
   - at: { kind: violation, name: no-deadlock }
     see: ch6/serial-partitions#deadlocks-and-global-ordering
     text: partition-1 waits for alice’s decision, which needs the vote of partition-2. partition-2 waits for bob’s decision, which needs the vote of partition-1.

@@ -19,6 +19,9 @@ expect:
 verdict:
   text: Consecutive keys are in the same range, so all writes queue at one shard.
 notes:
+  - at: { kind: deliver, from: router, to: shard-2, nth: 1 }
+    see: ch6/sharding#hot-spots
+    text: The key is the current time. Consecutive times are in the same key range, which shard-2 owns.
   - at: { kind: deliver, type: Put, nth: 2 }
     see: ch6/sharding#hot-spots
     text: This write must wait, because shard-2 serves one request at a time.

@@ -14,6 +14,12 @@ verdict:
   text: All new keys are in the upper half of the range, so the split only moves the hot spot.
   remedy: false
 notes:
+  - at: { kind: invoke, node: router, name: put, nth: 1 }
+    see: ch6/sharding#hot-spots
+    text: The key is the current time. Consecutive times are in the same key range, which shard-2 owns.
+  - at: { kind: send, type: Result, from: shard-2, to: router, nth: 1 }
+    see: ch6/sharding#hot-spots
+    text: The other writes queue at shard-2, while three shards are idle.
   - at: { kind: send, type: Split }
     see: ch6/sharding#hot-spots
     text: shard-3 takes the keys from “08:10” onwards, and the queued write of “08:11”.

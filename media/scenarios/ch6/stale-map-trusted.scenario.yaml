@@ -19,6 +19,9 @@ notes:
   - at: { kind: send, type: Add }
     see: ch6/request-routing#stale-partition-maps
     text: alice’s partition map is stale, so she sends the write to node-1.
+  - at: { kind: send, from: node-1, to: alice }
+    see: ch6/request-routing#stale-partition-maps
+    text: node-1 doesn’t check that it owns the key, so it starts a second counter.
   - at: { kind: return, name: add }
     see: ch6/request-routing#stale-partition-maps
     text: node-1 now has the value 5, and node-2 has 10. Neither node has the correct value, 15.

@@ -10,6 +10,9 @@ expect:
 verdict:
   text: No participant knows the decision, so all three stay in doubt and keep their locks.
 notes:
+  - at: { kind: deliver, type: Prepare, from: tm, to: a }
+    see: ch7/atomic-commit#cooperative-termination
+    text: Each participant votes Yes. It is now in doubt, and must keep its locks until it knows the decision.
   - at: { kind: crash }
     see: ch7/atomic-commit#cooperative-termination
     text: The coordinator may have logged a decision just before this crash. The participants can’t find out, so they must wait.

@@ -15,6 +15,9 @@ expect:
 verdict:
   text: The coordinator crashed before it decided, so a, b and c keep their locks and alice’s read waits.
 notes:
+  - at: { kind: deliver, type: Prepare, from: tm, to: a }
+    see: ch7/atomic-commit#in-doubt-transactions
+    text: Each participant votes Yes. It must now keep its locks until it knows the decision.
   - at: { kind: crash }
     see: ch7/atomic-commit#in-doubt-transactions
     text: The coordinator has crashed without sending a decision. The three participants are up, but they can neither commit nor abort.

@@ -19,6 +19,9 @@ expect:
 verdict:
   text: bob reads alice’s uncommitted write, so he sees a price that she then rolls back.
 notes:
+  - at: { kind: deliver, type: Update, from: alice, to: db }
+    see: ch7/isolation#dirty-reads
+    text: alice changes the price but has not committed. Without isolation, the database overwrites the old value.
   - at: { kind: violation }
     see: ch7/isolation#dirty-reads
     text: bob reads 101, which alice has not committed. She will abort, so this price is never valid.

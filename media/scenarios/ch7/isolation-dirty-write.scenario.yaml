@@ -20,6 +20,12 @@ expect:
 verdict:
   text: The uncommitted writes overwrite each other, so bob gets the car and alice gets the invoice.
 notes:
+  - at: { kind: deliver, type: Update, from: bob, to: db, nth: 1 }
+    see: ch7/isolation#dirty-writes
+    text: bob overwrites alice’s uncommitted write to “car”, because no row lock makes him wait.
+  - at: { kind: deliver, type: Update, from: alice, to: db, nth: 2 }
+    see: ch7/isolation#dirty-writes
+    text: bob has committed both rows. alice now overwrites his “invoice”.
   - at: { kind: violation }
     see: ch7/isolation#dirty-writes
     text: The row “car” has bob’s write, and the row “invoice” has alice’s. No serial order gives this result.

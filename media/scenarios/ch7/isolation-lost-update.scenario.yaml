@@ -20,6 +20,15 @@ expect:
 verdict:
   text: Both transactions read 42 and write 43, so one of the two increments is lost.
 notes:
+  - at: { kind: return, node: alice, name: read }
+    see: ch7/isolation#lost-updates
+    text: alice reads 42 likes. The read takes no lock.
+  - at: { kind: return, node: bob, name: read }
+    see: ch7/isolation#lost-updates
+    text: bob also reads 42, so both clients compute 43.
+  - at: { kind: deliver, type: Commit, from: alice, to: db }
+    see: ch7/isolation#lost-updates
+    text: alice commits 43 and releases her row lock.
   - at: { kind: violation }
     see: ch7/isolation#lost-updates
     text: bob waited for alice’s lock, but he computed 43 from a stale read. His write overwrites her increment.

@@ -19,6 +19,12 @@ expect:
 verdict:
   text: bob inserts a row between alice’s two searches, so the same search gives two results.
 notes:
+  - at: { kind: return, node: alice, name: read, nth: 1 }
+    see: ch7/isolation#phantoms
+    text: alice’s first search finds no booking at noon, so there is no row to lock.
+  - at: { kind: deliver, type: Commit, from: bob, to: db }
+    see: ch7/isolation#phantoms
+    text: bob commits a new booking that matches alice’s search.
   - at: { kind: violation }
     see: ch7/isolation#phantoms
     text: alice’s second search returns the new row “choir”. Row locks can’t prevent this, because the row didn’t exist at her first search.

@@ -20,6 +20,12 @@ expect:
 verdict:
   text: bob’s transfer commits between alice’s two reads, so her total is 180 instead of 150.
 notes:
+  - at: { kind: return, node: alice, name: read, nth: 1 }
+    see: ch7/isolation#read-skew
+    text: alice reads 100 from “checking”, before bob’s transfer.
+  - at: { kind: deliver, type: Commit, from: bob, to: db }
+    see: ch7/isolation#read-skew
+    text: bob commits his transfer of 30 while alice’s transaction is still open.
   - at: { kind: violation }
     see: ch7/isolation#read-skew
     text: alice has read 100 and 80. Both balances are committed values, but they never existed at the same time.

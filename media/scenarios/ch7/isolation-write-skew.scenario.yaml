@@ -21,6 +21,15 @@ expect:
 verdict:
   text: Each doctor sees the other on call and updates a different row, so no doctor stays on call.
 notes:
+  - at: { kind: return, node: anna, name: read }
+    see: ch7/isolation#write-skew
+    text: anna reads from her snapshot that two doctors are on call, so she may leave.
+  - at: { kind: return, node: ben, name: read }
+    see: ch7/isolation#write-skew
+    text: ben’s snapshot also shows two doctors on call, so he may leave too.
+  - at: { kind: deliver, type: Update, from: ben, to: db }
+    see: ch7/isolation#write-skew
+    text: anna has updated her own row, and ben now updates his. Each update invalidates what the other doctor has read.
   - at: { kind: violation }
     see: ch7/isolation#write-skew
     text: Both transactions commit, and no doctor is on call. They updated different rows, so the database detected no write conflict.

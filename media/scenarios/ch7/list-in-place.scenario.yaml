@@ -23,6 +23,9 @@ expect:
 verdict:
   text: Only one of the two writes reaches the disk, so the list has the new item and the old sum.
 notes:
+  - at: { kind: disk, node: laptop, nth: 1 }
+    see: ch7/files-and-crashes#in-place-updates
+    text: The laptop overwrites the old line in the same file. The new sum needs a second write.
   - at: { kind: crash }
     see: ch7/files-and-crashes#in-place-updates
     text: The power fails before the laptop syncs the two writes. Only the first write has reached the disk.

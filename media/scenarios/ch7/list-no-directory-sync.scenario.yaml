@@ -12,6 +12,9 @@ expect:
 verdict:
   text: The directory is not synced, so a power failure undoes the rename of an acknowledged save.
 notes:
+  - at: { kind: disk, node: laptop, nth: 7 }
+    see: ch7/files-and-crashes#atomic-rename
+    text: The laptop renames the file and acknowledges the save, without syncing the directory.
   - at: { kind: crash }
     see: ch7/files-and-crashes#atomic-rename
     text: The power fails before the rename is durable. File names are stored in the directory, which was not synced.

@@ -11,6 +11,9 @@ expect:
 verdict:
   text: The rename is durable before the contents are, so a power failure leaves an empty file.
 notes:
+  - at: { kind: disk, node: laptop, nth: 6 }
+    see: ch7/files-and-crashes#atomic-rename
+    text: The laptop replaces the list with the new file, whose contents it has not synced.
   - at: { kind: crash }
     see: ch7/files-and-crashes#atomic-rename
     text: The directory was synced, so the rename survives. The contents of the file were not synced, and are lost.

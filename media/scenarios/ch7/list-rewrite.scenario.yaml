@@ -11,6 +11,9 @@ expect:
 verdict:
   text: Only the truncation reaches the disk, so a power failure leaves an empty file.
 notes:
+  - at: { kind: disk, node: laptop, nth: 1 }
+    see: ch7/files-and-crashes#in-place-updates
+    text: The laptop truncates the only copy of the list before it writes the new lines.
   - at: { kind: crash }
     see: ch7/files-and-crashes#in-place-updates
     text: Only the truncation has reached the disk. Both the old list and the new lines are lost.

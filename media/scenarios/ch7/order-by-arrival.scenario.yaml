@@ -22,6 +22,9 @@ verdict:
   text: The shards execute the transactions in different orders, so the total is 250 instead of 200.
   remedy: false
 notes:
+  - at: { kind: deliver, type: Propose, from: bank, to: rome }
+    see: ch7/distributed-sql#deterministic-transactions
+    text: Each shard executes a transaction as soon as it has the data for it. Nothing fixes a common order.
   - at: { kind: violation }
     see: ch7/distributed-sql#deterministic-transactions
     text: rome executed the doubling first, and oslo executed the transfer first. Either order is valid, but both shards must use the same one.

@@ -14,6 +14,12 @@ expect:
 verdict:
   text: Each copy gets a new name, so recovery doesn’t recognize the first copy and makes a second.
 notes:
+  - at: { kind: disk, node: counter, nth: 5 }
+    see: ch7/files-and-crashes#idempotent-recovery
+    text: The first copy is durable, but the original is not deleted yet.
   - at: { kind: restart }
     see: ch7/files-and-crashes#idempotent-recovery
     text: A copy already exists, but its name doesn’t identify the original. The service can’t detect that the work is done.
+  - at: { kind: disk, node: counter, nth: 6 }
+    see: ch7/files-and-crashes#idempotent-recovery
+    text: The service processes the original again, and gives the second copy a new name.

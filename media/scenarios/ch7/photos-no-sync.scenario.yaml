@@ -25,3 +25,6 @@ notes:
   - at: { kind: disk, name: delete input/p1 }
     see: ch7/files-and-crashes#directory-sync
     text: The service deletes the original while the copy exists only in memory. A power failure can now lose both.
+  - at: { kind: disk, node: counter, nth: 5 }
+    see: ch7/files-and-crashes#directory-sync
+    text: The deletion is durable now, but the copy is still not synced.

@@ -11,6 +11,9 @@ expect:
 verdict:
   text: The directory of the copy is not synced, so a power failure loses the only copy.
 notes:
+  - at: { kind: disk, node: counter, nth: 6 }
+    see: ch7/files-and-crashes#directory-sync
+    text: The service deletes the original, although it has not synced the directory of the copy.
   - at: { kind: crash }
     see: ch7/files-and-crashes#directory-sync
     text: The contents of the copy are on disk, but its name is not. The original is already deleted, so the photo is lost.

@@ -15,6 +15,9 @@ expect:
 verdict:
   text: Recovery processes the photo again, so its three birds are added to the total twice.
 notes:
+  - at: { kind: disk, node: counter, nth: 8 }
+    see: ch7/files-and-crashes#idempotent-recovery
+    text: The total of three birds is durable, but the original is not deleted yet.
   - at: { kind: restart }
     see: ch7/files-and-crashes#idempotent-recovery
     text: The photo is still in `input`, so the service adds its birds again. A total computed from the copies would be correct.

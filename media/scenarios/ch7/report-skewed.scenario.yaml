@@ -20,6 +20,12 @@ expect:
 verdict:
   text: bob’s transfer commits while the report is running, so the report counts the 30 twice.
 notes:
+  - at: { kind: deliver, type: Done, from: db, to: alice, nth: 1 }
+    see: ch7/isolation#long-running-reads
+    text: The report reads 100 from the first account.
+  - at: { kind: deliver, type: Commit, from: bob, to: db }
+    see: ch7/isolation#long-running-reads
+    text: bob commits a transfer of 30 from the first account to the last, which the report has not read yet.
   - at: { kind: violation }
     see: ch7/isolation#long-running-reads
     text: The report read the first account before bob’s transfer and the last account after it. It counts the 30 twice.

@@ -15,6 +15,12 @@ expect:
 verdict:
   text: bob sees a booking that alice’s saga later cancels, so neither client gets the seat.
 notes:
+  - at: { kind: deliver, type: Do, from: trip, to: flight, nth: 1 }
+    see: ch7/sagas#lack-of-isolation
+    text: alice’s saga books the last seat. The step commits, so other sagas see it immediately.
+  - at: { kind: deliver, type: Do, from: trip, to: flight, nth: 2 }
+    see: ch7/sagas#lack-of-isolation
+    text: The flight refuses bob, because alice’s unfinished saga holds the seat.
   - at: { kind: violation }
     see: ch7/sagas#lack-of-isolation
     text: The seat is free again, but bob has already been refused. He saw an intermediate state of alice’s saga.

@@ -20,6 +20,9 @@ expect:
 verdict:
   text: The commit doesn’t sync the log, so a power failure loses an acknowledged write.
 notes:
+  - at: { kind: disk, node: db, nth: 1 }
+    see: ch7/files-and-crashes#sqlite-durability
+    text: The database appends the commit to the log. With `synchronous=normal`, it doesn’t sync the log.
   - at: { kind: crash }
     see: ch7/files-and-crashes#sqlite-durability
     text: anna’s commit is acknowledged, but the log is not synced. The power failure loses “tea” without corrupting the database.

@@ -21,6 +21,9 @@ expect:
 verdict:
   text: The transfer commits between bob’s two reads, so his total is 180 instead of 150.
 notes:
+  - at: { kind: deliver, type: Get, from: bob, to: store, nth: 1 }
+    see: ch7/transfer#intents-and-the-transaction-record
+    text: bob reads 100 from “checking”, before the transfer commits.
   - at: { kind: state, node: store, name: records, nth: 2 }
     see: ch7/transfer#intents-and-the-transaction-record
     text: "The commit point: one write to the transaction record makes both intents valid."

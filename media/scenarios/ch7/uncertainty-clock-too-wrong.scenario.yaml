@@ -10,6 +10,9 @@ expect:
 verdict:
   text: berlin’s clock exceeds the maximum offset, so bob’s read misses a completed write.
 notes:
+  - at: { kind: deliver, type: Read, from: bob, to: berlin }
+    see: ch7/distributed-sql#maximum-clock-offset
+    text: berlin’s clock is 80 ms behind, so the read gets the timestamp 40 ms. The post has 105 ms.
   - at: { kind: send, type: Value }
     see: ch7/distributed-sql#maximum-clock-offset
     text: The post is more than 50 ms newer than the read timestamp. tokyo treats it as a later write and doesn’t return it.

@@ -26,6 +26,9 @@ notes:
   - at: { kind: timer, name: timeout }
     see: ch8/unreliable-networks#late-reply
     text: alice times out and retries. The first reply is not lost, but still in the network.
+  - at: { kind: violation }
+    see: ch8/unreliable-networks#late-reply
+    text: The shop treats the retry as a new order, and charges alice again.
   - at: { kind: deliver, node: alice, nth: 1 }
     see: ch8/unreliable-networks#late-reply
     text: The reply to the retry arrives before the reply to the first attempt.

@@ -16,8 +16,8 @@ faults:
   - slow: { node: node-1, at: 1.05s, factor: 4 }
 until: 5s
 expect:
-  - violated: strong-accuracy
   - violated: sent-once
+  - violated: strong-accuracy
   - holds: some-node-left
   - event: { kind: return, status: ok, count: 1 }
 verdict:
@@ -31,6 +31,9 @@ notes:
   - at: { kind: state, node: dispatcher, name: "suspected, jobs", nth: 1 }
     see: ch8/timeouts#heartbeats-and-false-suspicions
     text: The dispatcher suspects node-1 and reassigns its e-mail to node-2. But node-1 is still working on that e-mail.
+  - at: { kind: send, type: Email, from: node-1, to: ann }
+    see: ch8/timeouts#heartbeats-and-false-suspicions
+    text: node-1 doesn’t know that it was replaced, so it also sends the e-mail.
   - at: { kind: violation, name: sent-once }
     see: ch8/timeouts#heartbeats-and-false-suspicions
     text: Both nodes have sent the e-mail, although no node has crashed and no message was lost.

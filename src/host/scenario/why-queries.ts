@@ -42,7 +42,8 @@ export async function whyOf(run: LiveRun, feed: Pick<Feed, 'run'>, request: WhyR
     violation &&
     (await cached(found.causes, violation, () => runJob('causes', found.subject, violation, untilReplaced(run, feed))));
   const noted = run.notes.map((note) => note.event);
-  return answerWhy(run.trace, event, await storyOf(run.trace, noted, untilReplaced(run, feed)), causes, onlyKnown);
+  const isShown = await storyOf(run.trace, noted, untilReplaced(run, feed));
+  return answerWhy(run.trace, event, isShown, violation && causes && { violation, causes }, onlyKnown);
 }
 
 export async function remediesOf(run: LiveRun, feed: Pick<Feed, 'run'>, event: number): Promise<Remedies> {

@@ -446,6 +446,7 @@ export const model: Model = {
       params: { transport: 'udp' },
       protects: ['steady-delay'],
       effect: 'A lost packet is not retransmitted, so it delays no later frame.',
+      condition: 'A pause of the sender or the receiver still delays frames.',
       cost: 'Each lost packet leaves a gap in the audio.',
       see: 'ch8/tcp-and-udp#loss-versus-delay',
       scenario: 'ch8/voice-over-udp',

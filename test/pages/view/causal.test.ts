@@ -1,5 +1,6 @@
 /** Causality in the view: cones, causal chains, navigation along causes, and the single-node view. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { resolveLink } from '../../../src/notes/links';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 import { DIVERGING_LOGS, DIVERGING_WORKLOAD } from '../../own/diverging-logs';
@@ -77,7 +78,7 @@ test('navigates to causes and effects, and lists the causal chain and dims the r
   await expect.poll(dimmed).toBe(0);
   // A violation is explained without a key press, and the lost reply is part of its chain.
   await view.page.keyboard.press('v');
-  await expect.poll(() => why.innerText()).toMatch(/from shop to alice is lost[^]*the response was lost/);
+  await expect.poll(() => why.innerText()).toMatch(/from the shop to alice is lost[^]*the response was lost/);
   expect(await dimmed()).toBe(0);
   await why.locator('.chain li').first().hover();
   await expect.poll(dimmed).toBeGreaterThan(0);
@@ -85,6 +86,23 @@ test('navigates to causes and effects, and lists the causal chain and dims the r
   await expect.poll(dimmed).toBe(0);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
+  await view.close();
+});
+
+test('a remedy can be tried, and links to its scenario', async () => {
+  const view = await stage.open({ scene: 'with-remedy' });
+  await view.page.keyboard.press('v');
+  const remedy = view.page.locator('.why-answer .remedies li');
+  expect(await remedy.innerText()).toMatch(/^An idempotency key\. The shop recognizes the retry/);
+  await remedy.getByText('Try', { exact: true }).click();
+  await remedy.getByText('Open the scenario').click();
+  const [tried, opened] = await view.page.evaluate(() =>
+    window.fakeHost.received.filter(({ type }) => type === 'experiment' || type === 'openLink'),
+  );
+  expect(tried).toMatchObject({ experiment: { params: { idempotencyKey: true } } });
+  expect(opened?.type === 'openLink' && resolveLink(opened.href, opened.base)).toMatchObject({
+    path: 'media/scenarios/ch8/reply-lost-with-key.scenario.yaml',
+  });
   await view.close();
 });
 

@@ -4,6 +4,7 @@ import type { TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { grouped } from '../../../src/base/count';
 import type { Cause, DesignChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
+import { asSentence } from '../../../src/trace/labels/wording';
 import { eventsOfStep, stepPosition } from '../../store/steps/step-position';
 import type { Store } from '../../store/store';
 import { emit } from '../../ui/emit';
@@ -51,7 +52,7 @@ function chainTemplate(store: Store, why: Why, { event, sentences, otherCauses, 
     const step = grouped(stepPosition(store, at).row);
     return html`<li class=${cause === undefined ? '' : 'needed'}>
       <button class="step" aria-current=${current.includes(at) ? 'step' : nothing} aria-label=${`Go to step ${step}`} title=${`Go to step ${step}`} @click=${() => why.goTo(at)}>${step}</button>
-      <p><bdi class="text">${text}.</bdi>${isGuess ? html` <span class="quiet">The log records no cause, so this is a guess from the last message received.</span>` : nothing}${proofTemplate(why, cause)}</p>
+      <p><bdi class="text">${asSentence(text)}</bdi>${isGuess ? html` <span class="quiet">The log records no cause, so this is a guess from the last message received.</span>` : nothing}${proofTemplate(why, cause)}</p>
     </li>`;
   };
   const hasEarlierStep = otherCauses.length > 0 || sentences.some((each) => each.event !== event);
@@ -60,7 +61,7 @@ function chainTemplate(store: Store, why: Why, { event, sentences, otherCauses, 
       <button class="close" aria-label="Close Why" title="Close (Escape)" @click=${() => why.dismiss()}>${icon('close')}</button>
     </h3>
     <ol class="chain" @pointermove=${() => why.point(true)} @pointerleave=${() => why.point(false)}>
-      ${otherCauses.map((cause) => html`<li class="needed"><span class="step" aria-hidden="true">•</span><p><bdi class="text">${cause.text}.</bdi>${proofTemplate(why, cause)}</p></li>`)}
+      ${otherCauses.map((cause) => html`<li class="needed"><span class="step" aria-hidden="true">•</span><p><bdi class="text">${asSentence(cause.text)}</bdi>${proofTemplate(why, cause)}</p></li>`)}
       ${sentences.map(item)}
     </ol>
     ${hasEarlierStep ? nothing : html`<p class="quiet">${NO_CAUSE}.</p>`}${remarksTemplate(remarks)}`;

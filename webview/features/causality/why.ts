@@ -5,6 +5,7 @@
  */
 import type { Experiment, Remedies, WhyAnswer, WhyOverview } from '../../../src/rpc/why';
 import { markOf } from '../../../src/diagram/layout/moments';
+import { asSentence } from '../../../src/trace/labels/wording';
 import { KIND } from '../../../src/trace/trace';
 import type { Causal } from '../../store/causal';
 import { eventsOfStep, isLastStep } from '../../store/steps/step-position';
@@ -156,7 +157,8 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
 
   function show(response: WhyAnswer): void {
     answer = response;
-    if (shouldAnnounce) store.announce(`Why: ${response.sentences.map(({ text }) => text).join('. ') || NO_CAUSE}`);
+    if (shouldAnnounce)
+      store.announce(`Why: ${response.sentences.map(({ text }) => asSentence(text)).join(' ') || NO_CAUSE}`);
     shouldAnnounce = false;
     highlight();
     notify();

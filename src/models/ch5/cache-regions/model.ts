@@ -109,7 +109,7 @@ export const model: Model = {
       opposite: { name: 'invalidation by the web server', params: { invalidate: 'by-web' } },
       protects: ['cache-catches-up'],
       effect: 'Each database invalidates its region’s cache after it has applied the write.',
-      condition: 'A fill that arrives after the invalidation can still be stale.',
+      condition: 'The invalidation must arrive, and a fill that arrives after it can still be stale.',
       cost: 'The cache is stale during the replication lag.',
       see: 'ch5/caches-in-two-regions#invalidation-and-replication-lag',
       scenario: 'ch5/cache-invalidated-by-stream',

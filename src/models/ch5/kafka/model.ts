@@ -344,6 +344,7 @@ export const model: Model = {
       name: 'eligible leader replicas',
       params: { eligible: true },
       protects: ['committed-survives', 'acknowledged-survives'],
+      applies: ({ params: { minInsync, truncateBy } }) => Number(minInsync) >= 2 && truncateBy === 'epoch',
       effect: 'The controller prefers a replica with all committed records to one that lost power.',
       condition: 'It needs min.insync.replicas of at least 2, and an eligible replica that keeps its data.',
       see: 'ch5/kafka#the-last-replica-standing',

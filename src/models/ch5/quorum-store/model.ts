@@ -156,7 +156,7 @@ export const model: Model = {
       params: { repair: true },
       protects: ['replicas-converge'],
       effect: 'A reader sends the newest value to the replicas that returned a stale one.',
-      condition: 'It repairs only keys that are read, on replicas that respond.',
+      condition: 'It repairs only keys that are read, on replicas that respond in time.',
       see: 'ch5/quorums#read-repair-and-anti-entropy',
       scenario: 'ch5/read-repair',
     },

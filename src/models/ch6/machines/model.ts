@@ -145,6 +145,7 @@ export const model: Model = {
       params: { locking: true },
       protects: ['one-writer-per-block', 'no-change-lost'],
       effect: 'Only one machine at a time may modify a block.',
+      condition: 'No write may reach the disk after its machine has released the lock.',
       cost: 'Locking adds messages, and all machines depend on the lock manager.',
       see: 'ch6/machines#locking-on-a-shared-disk',
       scenario: 'ch6/machines-change-locked',

@@ -183,7 +183,7 @@ export const model: Model = {
       params: { oneOrder: true },
       protects: ['no-deadlock'],
       effect: 'One coordinator orders all multi-partition transactions, so they can’t wait in a cycle.',
-      condition: 'The coordinator must be running, and its messages must arrive.',
+      condition: 'A crash or a lost message can still block a transaction.',
       see: 'ch6/serial-partitions#deadlocks-and-global-ordering',
       scenario: 'ch6/serial-one-order',
     },
