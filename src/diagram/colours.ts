@@ -1,11 +1,12 @@
 /** Colour classes. A message has the colour of the client whose operation caused it. The style sheet sets `--hue`. */
 import { KIND } from '../trace/trace';
-import type { Columns, EventDetails } from '../trace/trace';
+import type { Columns, EventDetails, PlainObject } from '../trace/trace';
 import type { Scene } from './scene';
 
 type ColouredScene = Pick<Scene, 'columns' | 'info'>;
 type OperationScene = ColouredScene & Pick<Scene, 'details'>;
 
+const NO_BODY: PlainObject = {};
 const CLIENT_COLOURS = 3;
 /** A node is a client if it has a call within this many events. */
 const MAX_SCANNED = 20_000;
@@ -31,29 +32,55 @@ export function clientClass(scene: ColouredScene, node: number): string {
 export function operationClass(scene: OperationScene, event: number): string {
   const { columns } = scene;
   if (clientsOf(scene).size === 0) return '';
-  const client = transactionClient(scene, event);
-  if (client >= 0) return clientClass(scene, client);
-  const returned = columns.kind[event] === KIND.send ? returnCausedBy(columns, columns.partner[event]!) : -1;
+  const isSend = columns.kind[event] === KIND.send;
+  const cause = columns.cause[event]!;
+  const send = isSend ? event : columns.kind[cause] === KIND.deliver ? columns.partner[cause]! : -1;
+  const client = send < 0 ? undefined : (waitingClient(scene, send) ?? namedClient(scene, send));
+  if (client !== undefined) return clientClass(scene, client);
+  const returned = isSend ? returnCausedBy(columns, columns.partner[event]!) : -1;
   const owner = returned >= 0 ? returned : callBehind(columns, event);
-  if (owner < 0) return endClientClass(scene, event) || 'protocol';
+  if (owner < 0) return endClientClass(scene, isSend ? event : sendAfter(columns, event)) || 'protocol';
   const node = columns.node[owner]!;
   return clientClass(scene, node) || `client-${node % CLIENT_COLOURS}`;
 }
 
+/** Returns the client at one end of a message that has an open call, if the other end has another role. */
+function waitingClient(scene: ColouredScene, send: number): number | undefined {
+  const { eventsOf, kind, node, nodes, partner } = scene.columns;
+  const ends = [send, partner[send]!];
+  if (ends[1]! < 0 || nodes[node[send]!]!.role === nodes[node[ends[1]!]!]!.role) return undefined;
+  const isWaiting = (end: number): boolean => {
+    const events = eventsOf(node[end]!);
+    for (let k = events.before(end) - 1, steps = 0; k >= 0 && steps < MAX_HANDLER_EVENTS; k--, steps++)
+      if (kind[events.at(k)] === KIND.invoke) return partner[events.at(k)]! < 0 || partner[events.at(k)]! > end;
+    return false;
+  };
+  const clients = clientsOf(scene);
+  const waiting = ends.filter((end) => clients.has(node[end]!) && isWaiting(end)).map((end) => node[end]!);
+  return waiting.sort((a, b) => clients.get(a)! - clients.get(b)!)[0];
+}
+
 /**
- * Returns the client that first sent the transaction id `tx` of an event's message, or -1. Causes cannot tell the
- * transactions of one batch apart.
+ * Returns the client that a message belongs to by its `digest`, or by its transaction id `tx`. Causes cannot
+ * tell the requests of one batch apart.
  */
-function transactionClient({ columns, details }: OperationScene, event: number): number {
-  const { cause, kind, length, node, partner } = columns;
-  if (length > MAX_MATCHED) return -1;
-  const idOf = (send: number): unknown => (details.get(send) as EventDetails['send'] | undefined)?.body?.['tx'];
-  const send = kind[event] === KIND.send ? event : kind[cause[event]!] === KIND.deliver ? partner[cause[event]!]! : -1;
-  const id = send < 0 ? undefined : idOf(send);
-  if (typeof id !== 'number') return -1;
-  for (let i = 0; i <= send; i++)
-    if (kind[i] === KIND.send && kind[cause[i]!] === KIND.invoke && idOf(i) === id) return node[i]!;
-  return -1;
+function namedClient(scene: OperationScene, send: number): number | undefined {
+  const { cause, kind, length, node, nodes } = scene.columns;
+  const bodyOf = (event: number): PlainObject =>
+    (scene.details.get(event) as EventDetails['send'] | undefined)?.body ?? NO_BODY;
+  const { digest, tx } = length > MAX_MATCHED ? NO_BODY : bodyOf(send);
+  if (typeof digest === 'string')
+    return [...clientsOf(scene).keys()].find((each) => digest.startsWith(`${nodes[each]!.id}-`));
+  for (let i = 0; typeof tx === 'number' && i <= send; i++)
+    if (kind[i] === KIND.send && kind[cause[i]!] === KIND.invoke && bodyOf(i)['tx'] === tx) return node[i]!;
+  return undefined;
+}
+
+/** Returns the next send of an event's handler, such as the response to a write, or else the event. */
+function sendAfter({ cause, kind, length }: Columns, event: number): number {
+  for (let i = event + 1; i < length && cause[i] === cause[event] && i < event + MAX_HANDLER_EVENTS; i++)
+    if (kind[i] === KIND.send) return i;
+  return event;
 }
 
 /** Returns the class of the client at one end of a message, or ''. Between two clients, only a declared one counts. */

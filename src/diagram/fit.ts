@@ -18,7 +18,7 @@ import { reserveRowSpaces, rowYs, withRowYs } from './placement/row-space';
 import { isShortStory } from './placement/short-story';
 import { BOLD_WIDTH_FACTOR } from './ruler';
 import { isTimed } from './scene';
-import { fitStrips } from './strips/place';
+import { fitStrips, gapsBelowTexts } from './strips/place';
 
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
@@ -41,8 +41,6 @@ const GROWTH = 1.5;
 const MAX_LABEL_ROWS = [2.5, 3.5];
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
-/** A longer story scrolls in most windows. */
-const MAX_FITTING_ROWS = 32;
 const BISECTIONS = 5;
 
 const NOWHERE: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
@@ -103,7 +101,18 @@ export function minLanePxFor(names: readonly string[], headPx: (word: string) =>
 export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   if (!isShortStory(options.axis, options.lanes)) return options.axis;
   const { frame } = draw(options, options.axis, false);
-  let labelGaps: LabelGaps = new Map();
+  // Arrows avoid the texts of strips only if the story then still fits.
+  const belowTexts = gapsBelowTexts(frame);
+  if (belowTexts.size > 0 && heightOf(spaceRows(frame, belowTexts, 0)) <= maxPx) {
+    const axis = fitLabels(options, frame, belowTexts, maxPx);
+    if (heightOf(axis) <= maxPx) return axis;
+  }
+  return fitLabels(options, frame, new Map(), maxPx);
+}
+
+/** Grows the rows around the labels that find no clear position. */
+function fitLabels(options: FitOptions, frame: Frame, minGaps: LabelGaps, maxPx: number): Axis {
+  let labelGaps = minGaps;
   let axis = fitRows(frame, labelGaps, maxPx);
   for (const maxGapPx of MAX_LABEL_ROWS.map((rows) => rows * minRowPx(frame))) {
     const gaps = rowYs(axis).map((y, row, ys) => y - (ys[row - 1] ?? -Infinity));
@@ -116,7 +125,7 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
       return new Map([...labelGaps, ...rows.map((row) => [row, Math.min(maxGapPx, gaps[row]! * GROWTH)] as const)]);
     };
     // A label that covers only a lane is legible on its plate, so it must not make a story scroll.
-    const hasSpace = gaps.length > MAX_FITTING_ROWS || heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx;
+    const hasSpace = heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx;
     labelGaps = grownFor(hasSpace ? misfits : misfits.filter(({ isMinor }) => !isMinor));
     axis = fitRows(frame, labelGaps, maxPx);
   }

@@ -36,6 +36,15 @@ const ROUND = [
 ];
 
 describe('moments', () => {
+  it('puts the responses to simultaneous requests of one type in one mark', () => {
+    const steps = [
+      ...[send(0, 1, 'b', 'a'), send(0, 2, 'c', 'a')],
+      ...[deliver(10, 1, 'b', 'a', 0), send(10, 3, 'a', 'b', 2), deliver(10, 2, 'c', 'a', 1), send(10, 4, 'a', 'c', 4)],
+      ...[deliver(20, 3, 'a', 'b', 3), deliver(20, 4, 'a', 'c', 5)],
+    ];
+    expect(rowsOf(steps)[1]).toEqual([2, 3, 4, 5]);
+  });
+
   it('puts a handler in one mark, and simultaneous nodes in one row', () => {
     expect(rowsOf([note(0, 'd'), note(0, 'e')])).toEqual([[0, 1]]);
     const trace = traceOf(ROUND);

@@ -62,14 +62,39 @@ function seenBy(name: string, { length }: Trace): Partial<Scene> {
   return { seenBy: { name, event: length - 1, knows: () => true, last: () => length - 1 } };
 }
 
+test.each([
+  ['reply-lost', /charge \d|times out/, 0],
+  ['commit-local', /flushes/, 0],
+  ['shop-down', /receiver down/, 0],
+  ['fencing-unreachable', /partitioned/, 1],
+  ['chain-update', /^(?:head|tail)$/, 0],
+  ['chat-vector-clocks', /concurrent/, 3],
+])('no label of %s repeats a box, a block or a wall', (id, pattern, count) => {
+  const { texts } = drawStory(bundled(id), [], VIEWPORT);
+  expect(texts.filter(({ text }) => pattern.test(text))).toHaveLength(count);
+});
+
 describe('a strip', () => {
   test('has the colour of the client that wrote its value, also on a replica', () => {
     const trace = bundled('two-centres-last-write');
     expect(laneOf(trace, 'east')).toMatchObject({
-      captions: ['cart', 'milk', 'eggs'],
-      segments: ['strip safe neutral', 'strip safe client-0', 'strip safe client-1'],
+      captions: ['milk', 'eggs'],
+      segments: ['strip safe client-0', 'strip safe client-1'],
     });
     expect(laneOf(trace, 'alice').segments).toEqual([]);
+  });
+
+  test('of a queue lasts from its first entry until it is empty', () => {
+    const { lanes, axis } = storyWindow(bundled('shard-hash-hot-key'), [], VIEWPORT);
+    const timeAt = (row: number): number => axis.columns.t[axis.moments!.all[row]!.events[0]!]!;
+    const segments = lanes.strips!.lanes.flatMap((strip) => strip.segments);
+    expect(segments.map(({ from, to }) => [timeAt(from), timeAt(to)])).toEqual([[10_000, 90_000]]);
+  });
+
+  test('takes the colour of the request that a digest names', () => {
+    const trace = bundled('pbft-two-liars');
+    const boxes = ['replica-1', 'replica-2'].flatMap((name) => laneOf(trace, name).boxes);
+    expect(boxes).toEqual(['figure-box safe client-0', 'figure-box safe client-1']);
   });
 
   test('takes the colour of its own transaction in a batch', () => {
@@ -81,7 +106,7 @@ describe('a strip', () => {
 
   test('has no client’s colour for siblings', () => {
     const { segments } = laneOf(bundled('two-centres-siblings'), 'east');
-    expect(segments.map((name) => name.includes('client'))).toEqual([false, true, false]);
+    expect(segments.map((name) => name.includes('client'))).toEqual([true, false]);
   });
 
   test('does not show the messages in flight in the perspective of a node', () => {
@@ -98,7 +123,7 @@ describe('a strip', () => {
   test('takes the colour of the client that writes an earlier value again', () => {
     const { captions, segments } = laneOf(bundled('leap-second-repeated'), 'shop');
     expect(captions.slice(1, 4)).toEqual(['23:59:59.600', '23:59:59.300', '23:59:59.600']);
-    expect(segments.slice(2, 5)).toEqual(['client-0', 'client-1', 'client-1'].map((hue) => `strip safe ${hue}`));
+    expect(segments.slice(1, 4)).toEqual(['client-0', 'client-1', 'client-1'].map((hue) => `strip safe ${hue}`));
   });
 
   test('looks the same on a leader and on a follower', () => {
@@ -119,6 +144,7 @@ describe('a strip', () => {
       'ISR: broker-1',
       'ISR: none',
     ]);
+    expect(laneOf(bundled('kafka-isr-shrinks-and-grows'), 'broker-3').captions).toEqual(['not in the ISR']);
     expect(laneOf(bundled('follower-too-far-behind'), 'primary').captions.at(-1)).toBe('tea bread deleted');
   });
 

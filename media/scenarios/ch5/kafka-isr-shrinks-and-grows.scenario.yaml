@@ -10,7 +10,7 @@ nodes: { producer: [shop], consumer: [], broker: [broker-1, broker-2, broker-3],
 workload:
   - { at: 3s, client: shop, op: enqueue, args: { value: tea } }
 faults:
-  - partition: { at: 2s, groups: [[broker-1], [broker-3]] }
+  - partition: { at: 2.8s, groups: [[broker-1], [broker-3]] }
 until: 11s
 expect:
   - event: { kind: deliver, type: AlterPartition, count: 1 }

@@ -19,15 +19,15 @@ network:
   latency: 10ms
 workload:
   - { at: 0ms, client: alice, op: put, args: { key: x, value: 1 } }
-  - { at: 215ms, client: bob, op: put, args: { key: x, value: 2 } }
+  - { at: 195ms, client: bob, op: put, args: { key: x, value: 2 } }
 faults:
-  - partition: { at: 5ms, until: 60ms, from: [s1], to: [s3, s4, s5] }
+  - lose: { type: AppendEntries, from: s1, to: s3, nth: 1 }
+  - lose: { type: AppendEntries, from: s1, to: s4, nth: 1 }
+  - lose: { type: AppendEntries, from: s1, to: s5 }
   - crash: { node: s1, at: 45ms, restart: 150ms }
-  - partition: { at: 215ms, until: 262ms, from: [s5], to: [s1, s2, s3, s4] }
-  - crash: { node: s5, at: 262ms, restart: 270ms }
-  - partition: { at: 262ms, until: 520ms, groups: [[s5], [s1, s2, s3, s4]] }
-  - crash: { node: s1, at: 520ms }
-until: 700ms
+  - crash: { node: s5, at: 210ms, restart: 220ms, loseSent: 5ms }
+  - crash: { node: s1, at: 400ms }
+until: 500ms
 expect:
   - event: { kind: state, node: s5, role: leader, count: 2 }
   - event: { kind: decide, count: 0 }
@@ -40,7 +40,7 @@ verdict:
 notes:
   - at: { kind: deliver, node: s2, type: AppendEntries, nth: 1 }
     see: ch8/consensus#the-commit-rule-figure-8
-    text: s2 receives the entry of alice from term 1. A network partition keeps it from s3, s4 and s5.
+    text: s2 receives the entry of alice from term 1. The messages to s3, s4 and s5 are lost.
   - at: { kind: deliver, node: s3, type: AppendEntries, from: s1, nth: 2 }
     see: ch8/consensus#the-commit-rule-figure-8
     text: s1 has restarted and leads term 3. It replicates the entry of alice from term 1 to s3 and s4.

@@ -19,15 +19,15 @@ network:
   latency: 10ms
 workload:
   - { at: 0ms, client: alice, op: put, args: { key: x, value: 1 } }
-  - { at: 215ms, client: bob, op: put, args: { key: x, value: 2 } }
+  - { at: 195ms, client: bob, op: put, args: { key: x, value: 2 } }
 faults:
-  - partition: { at: 5ms, until: 60ms, from: [s1], to: [s3, s4, s5] }
+  - lose: { type: AppendEntries, from: s1, to: s3, nth: 1 }
+  - lose: { type: AppendEntries, from: s1, to: s4, nth: 1 }
+  - lose: { type: AppendEntries, from: s1, to: s5 }
   - crash: { node: s1, at: 45ms, restart: 150ms }
-  - partition: { at: 215ms, until: 262ms, from: [s5], to: [s1, s2, s3, s4] }
-  - crash: { node: s5, at: 262ms, restart: 270ms }
-  - partition: { at: 262ms, until: 520ms, groups: [[s5], [s1, s2, s3, s4]] }
-  - crash: { node: s1, at: 520ms }
-until: 700ms
+  - crash: { node: s5, at: 210ms, restart: 220ms, loseSent: 5ms }
+  - crash: { node: s1, at: 400ms }
+until: 500ms
 expect:
   - event: { kind: return, node: alice, status: ok, count: 1 }
   - event: { kind: state, node: s5, role: leader, count: 2 }
@@ -39,7 +39,7 @@ panels:
   frames:
     - { at: { kind: crash, node: s1, nth: 1 }, text: "s1 leads term 1. Its entry reaches only s2, and s1 crashes." }
     - { at: { kind: crash, node: s5 }, text: "s5 leads term 2, stores its own entry, and crashes." }
-    - { at: { kind: return, node: alice }, text: s1 leads term 3 and commits the entry of term 1. }
+    - { at: { kind: send, node: s1, type: ClientReply }, text: s1 leads term 3 and commits the entry of term 1. }
     - { at: { kind: violation, name: leader-completeness }, text: "s5 wins term 4, because its last entry has a later term." }
     - { at: { kind: violation, name: state-machine-safety }, text: s5 overwrites the committed entry. }
 verdict:
@@ -49,7 +49,7 @@ verdict:
 notes:
   - at: { kind: deliver, node: s2, type: AppendEntries, nth: 1 }
     see: ch8/consensus#the-commit-rule-figure-8
-    text: s2 receives the entry of alice from term 1. A network partition keeps it from s3, s4 and s5.
+    text: s2 receives the entry of alice from term 1. The messages to s3, s4 and s5 are lost.
   - at: { kind: crash, node: s1, nth: 1 }
     see: ch8/consensus#the-commit-rule-figure-8
     text: The leader s1 crashes. Only two of five servers have the entry of alice, so it is not committed.

@@ -63,6 +63,8 @@ export function drawFocus(layer: Layer, frame: OverlayFrame, step: number): void
   if (seenBy?.knows(step) === false) return;
   if (seenBy !== undefined) return layer.path(0, 'ring', RING, at.x, at.y - frame.base);
   drawOwnMessage(layer, frame, step);
+  // A story has only its twelve signs, and an arrow for each cause on another node.
+  if (frame.axis.moments !== undefined) return layer.path(0, 'ring', RING, at.x, at.y - frame.base);
   const cause = columns.cause[step]!;
   if (cause >= 0 && !isHidden(frame.axis.rows, cause) && !isMessageOf(frame, cause, step)) {
     if (columns.node[cause] === columns.node[step])

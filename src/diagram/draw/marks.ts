@@ -6,7 +6,7 @@ import { isLastLane, laneHalfPx, laneX } from '../layout/lanes';
 import { MAX_RIGHTWARD_LABEL_PX } from '../layout/rightward';
 import { changeAt } from '../../trace/state/track-changes';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
-import type { EventDetails, EventKind } from '../../trace/trace';
+import type { EventKind } from '../../trace/trace';
 import { hasSmallFigure } from '../tracks/figures';
 import { fateNames } from '../fate';
 import { TEXT_PART, detailIn, keyOf, labelAt } from '../frame';
@@ -101,8 +101,7 @@ function isBlockEdge(frame: Frame, i: number): boolean {
   const { columns, details, seenBy } = frame.scene;
   if (!frame.whole || !STATUS_KINDS.has(columns.kind[i]!)) return false;
   if (details.description(i) || (seenBy !== undefined && seenBy.reader !== true)) return false;
-  const { by, facts } = detailIn(frame, i) ?? {};
-  return by === undefined && (facts as EventDetails['crash']['facts'])?.powerCut !== true;
+  return detailIn(frame, i)?.['by'] === undefined;
 }
 
 function requestMarkLabel(
@@ -117,7 +116,8 @@ function requestMarkLabel(
   const { lanes, scene } = frame;
   if (kind === 'quorum' && (isSuperseded(frame, i) || isToldByTicks(frame, i, y))) return;
   // A story has one sentence, below the diagram. The other violations have a ring, a tooltip and a caption.
-  if (kind === 'violation' && frame.whole && conclusionOf(scene) !== undefined) return;
+  const isRinged = kind === 'violation' && frame.whole && conclusionOf(scene) !== undefined;
+  if (isRinged && !isFinalCheck(frame, i)) return;
   // Every node has an initial role; only label role changes.
   const shownDetail = kind === 'state' && scene.columns.cause[i]! < 0 ? { ...detail, role: '' } : detail;
   const late = isLate(frame, i);
@@ -129,7 +129,7 @@ function requestMarkLabel(
   if (frame.whole && (kind === 'state' || kind === 'disk') && customLabel === undefined && hasSmallFigure(scene, i))
     return;
   const base =
-    customLabel ??
+    (isRinged ? 'end of the run' : customLabel) ??
     markText(
       kind,
       labelAt(frame, i),
@@ -142,13 +142,13 @@ function requestMarkLabel(
   if (label === '') return;
   const fullText = late ? `${label}, late` : label;
   const lane = laneX(lanes, scene.columns.node[i]!);
-  const className = `label ${kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
+  const className = `label ${isRinged ? 'quiet' : kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
   const request = {
     label: { key: keyOf(i, TEXT_PART), className, text: fullText, event: i },
     priority: customLabel === undefined ? IMPORTANCE[kind] : Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]),
   };
   if (frame.whole) {
-    const at = kind === 'heal' ? { x } : { x: lane, node: scene.columns.node[i]! };
+    const at = kind === 'heal' ? { x } : { x: lane, node: scene.columns.node[i]!, markPx: x - lane };
     frame.labelRequests.push({ ...request, candidates: [], subject: { text: fullText, y: y - frame.base, ...at } });
     return;
   }
@@ -177,6 +177,13 @@ function requestMarkLabel(
   if (text !== fullText && onRight && !frame.rightward && crowd + 16 + fullPx < frame.right - EDGE_PX)
     candidates.unshift({ ...right, widthPx: fullPx, text: fullText, clear: true });
   frame.labelRequests.push({ label: { ...request.label, text }, priority: request.priority, candidates });
+}
+
+/** Whether a violation has the last row to itself, because its invariant is checked when the run ends. */
+function isFinalCheck({ axis, scene: { columns } }: Frame, violation: number): boolean {
+  const { events } = axis.moments!.all.at(-1)!;
+  const isLast = events.at(-1) === violation && columns.t[violation] === columns.t[columns.length - 1];
+  return isLast && events.every((event) => columns.kind[event] === KIND.violation);
 }
 
 /** Whether a count needs no label, because its ticks show it and its mark has the label of the resulting decision. */

@@ -9,7 +9,7 @@ import type { Frame } from '../frame';
 import { operationClass } from '../colours';
 import { markX } from '../mark-positions';
 import { TICK_PX, hasTick } from '../quorums/ticks';
-import { faultyRoleAt } from '../labels/roles';
+import { liarOf } from '../labels/roles';
 import { round } from '../round';
 import { SELF_ARC_PX, headGap, messagePath } from '../message-path';
 import { requestArrowLabels, requestLossLabel, requestUnknownFateLabel } from '../labels/message-labels';
@@ -77,9 +77,8 @@ function drawMessage(frame: Frame, line: MessageLine): string {
   return classes;
 }
 
-/** The trace does not say which messages of a Byzantine node are false, so all of them are marked. */
 function ownerClass({ scene }: Frame, send: number): string {
-  return faultyRoleAt(scene, send) === '' ? operationClass(scene, send) : 'faulty';
+  return liarOf(scene, send) === '' ? operationClass(scene, send) : 'faulty';
 }
 
 /** Keeps the labels of a story off a glyph. */
@@ -101,6 +100,7 @@ function drawEnd(frame: Frame, line: MessageLine, event: number, classes: string
   const dy = line.self ? 0.3 : line.y2 - line.y1;
   if (line.fate === 'lost' || line.fate === 'in-flight') {
     reserveAround(frame, line.x2, line.y2);
+    frame.signs.push({ event, x: line.x2, y: line.y2 });
     if (line.fate === 'lost') layers.marks.glyph(keyOf(event, 0), 'mark lose', CROSS, line.x2, y);
     else layers.marks.glyph(keyOf(event, 0), `stub ${classes}`, OPEN_END, line.x2, y);
     return requestLossLabel(frame, line, event);

@@ -4,7 +4,7 @@
  * where it heals.
  */
 import { KIND } from '../../trace/trace';
-import { detailIn, keyOf } from '../frame';
+import { detailIn, keyOf, nodesIn } from '../frame';
 import type { Frame } from '../frame';
 import { formatDuration } from '../../trace/explanation/duration';
 import { hasTime, isTimed } from '../scene';
@@ -13,7 +13,7 @@ import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
 import { laneX } from '../layout/lanes';
 import { isHidden } from '../layout/rows';
-import { oneWayGlyph, partitionGaps, partitionSides } from '../layout/partitions';
+import { isBetweenNeighbours, oneWayGlyph, partitionGaps, partitionSides } from '../layout/partitions';
 import type { PartitionGap, PartitionSide } from '../layout/partitions';
 import { markX } from '../mark-positions';
 import { pathAt } from '../relative-path';
@@ -54,8 +54,9 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
     if (!frame.whole)
       frame.layers.bands.path(keyOf(start, 5), 'bracket', d, lanes.gutterPx + 4, extent.y1 - frame.base);
   }
-  // A wall shows the sides by itself, unless some lanes are on neither.
-  const groups = frame.whole && wallX !== undefined && sides.length === lanes.count ? undefined : detail;
+  // A wall shows the sides by itself, unless some lanes are on neither. So does a bracket that joins two lanes.
+  const isEvident = wallX === undefined ? sides.length === 2 && gaps[0]?.direction === 0 : sides.length === lanes.count;
+  const groups = frame.whole && isEvident ? undefined : detail;
   if (extent.begins)
     requestLabel(frame, start, markText('partition', '', groups).replace(/^[^:]*/, `$&${durationOf(frame, start)}`), x);
   if (showsHeal) requestLabel(frame, heal, markText('heal', '', undefined), x);
@@ -70,19 +71,20 @@ function durationOf({ scene, knowledge }: Frame, start: number): string {
     : '';
 }
 
-/** Returns the x of the wall in a gap. In a story, returns undefined if a delivered message would cross it anywhere. */
-function wallIn(frame: Frame, start: number, { x1, x2, direction }: PartitionGap): number | undefined {
+/** Returns the x of the wall in a gap. In a story, returns undefined if the gap has a lane, or a delivered message crosses it. */
+function wallIn(frame: Frame, start: number, gap: PartitionGap): number | undefined {
   const { lanes } = frame;
-  if (!frame.whole) return round(x1 + lanes.lanePx / 2);
-  if (direction !== 0) return undefined;
+  const x = round(gap.x1 + lanes.lanePx / 2);
+  if (!frame.whole) return x;
   const { kind, node, partner } = frame.scene.columns;
   const heal = partner[start]! > start ? partner[start]! : Infinity;
-  const delivered = frame.events.filter(
-    (i) => kind[i] === KIND.deliver && i > start && partner[i]! >= 0 && partner[i]! < heal,
-  );
-  for (let x = x1 + lanes.lanePx / 2; x < x2; x += lanes.lanePx)
-    if (!delivered.some((i) => laneX(lanes, node[i]!) < x !== laneX(lanes, node[partner[i]!]!) < x)) return round(x);
-  return undefined;
+  const crosses = (i: number): boolean =>
+    kind[i] === KIND.deliver &&
+    i > start &&
+    partner[i]! >= 0 &&
+    partner[i]! < heal &&
+    laneX(lanes, node[i]!) < x !== laneX(lanes, node[partner[i]!]!) < x;
+  return gap.direction === 0 && isBetweenNeighbours(lanes, gap) && !frame.events.some(crosses) ? x : undefined;
 }
 
 function drawWall(
@@ -110,6 +112,10 @@ function drawBracket(frame: Frame, event: number, sides: readonly PartitionSide[
   const [left, right] = [sides[0]!.x, sides.at(-1)!.x];
   const towards = frame.scene.columns.kind[event] === KIND.heal ? -TICK_PX : TICK_PX;
   const ticks = sides.map(({ x }) => `M${x} 0v${towards}`).join('');
+  for (const node of nodesIn(frame)) {
+    const x = laneX(frame.lanes, node);
+    if (left <= x && x <= right) frame.signs.push({ event, x, y: y + frame.base });
+  }
   frame.obstacles.push({ left, right, top: y - 1.5, bottom: y + 1.5 });
   frame.layers.lines.path(keyOf(event, 2), 'bracket', `M${left} 0H${right}${ticks}`, 0, y);
 }

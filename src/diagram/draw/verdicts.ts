@@ -44,5 +44,6 @@ function drawRing(frame: Frame, event: number, look: string): void {
     return;
   }
   frame.layers.labels.glyph(key, className, RING, x, top);
+  frame.signs.push({ event, x, y });
   frame.obstacles.push({ left: x - RING_PX, right: x + RING_PX, top: top - RING_PX, bottom: top + RING_PX });
 }

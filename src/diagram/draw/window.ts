@@ -155,6 +155,7 @@ export function* drawInSlices(
     arrowInsets: new Map(),
     spots: [],
     ticks: new Set(),
+    signs: [],
     strokes: [],
     texts: new Map(),
     labelBounds: [],

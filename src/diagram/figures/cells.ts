@@ -1,13 +1,13 @@
 /** The large form of `cells`: a table of keys and nodes, or the history of a single cell. */
 import type { Box, CellsData, Heading } from '../../trace/figures/data';
-import { findDistinctParts } from '../layout/names';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { boxWidthPx, drawBox, drawHeading, headingsPx, roundedRect, smallPx } from './pen';
+import { boxWidthPx, detailOf, drawBox, drawHeading, fitSmall, headingsPx, roundedRect, smallPx } from './pen';
 import type { Pen, Rect } from './pen';
 
 const BOX_PX = 28;
-/** Height of a box with a second line. */
+/** Heights of a box with a note, below one line of text and below two. */
 const TALL_BOX_PX = 34;
+const WRAPPED_BOX_PX = 46;
 const GAP_PX = 6;
 const ARROW_PX = 16;
 const ROOMY_COLUMN_PX = 120;
@@ -51,24 +51,22 @@ function drawTable(pen: Pen, table: Table, top: number, widthPx: number): number
   const { rows, columns, cell } = table;
   const left = headingsPx(pen, rows, widthPx);
   const px = Math.min(columnPx(pen, table, widthPx), Math.max(ROOMY_COLUMN_PX, neededPx(pen, table)));
-  const headerPx = columns.some(({ detail }) => detail) ? 30 : 18;
-  // Names that are too long for their columns keep the part in which they differ.
-  const parts = findDistinctParts(columns.map(({ name }) => name));
+  const headerPx = columns.some((heading) => detailOf(pen, heading, px - 2)) ? 30 : 18;
+  // Numbered names that are too long for their columns state their stem once, above the row headings.
+  const stems = new Set(columns.map(({ name }) => name.replace(/\d+$/, '')));
+  const isLong = columns.some(({ name }) => pen.ruler.widthPx(name) * BOLD_WIDTH_FACTOR > px - 2);
+  const stem = isLong && stems.size === 1 && columns.length > 1 ? [...stems][0]! : '';
+  pen.text('figure-note', fitSmall(pen, stem.replace(/[-_. ]$/, ''), left - 8), left - 8, top + 11, 'end');
   columns.forEach((heading, k) => {
-    const { at } = parts[k]!;
-    const isCut =
-      at < heading.name.length &&
-      at > 1 &&
-      pen.ruler.widthPx(`${heading.name.slice(0, at + 1)}…`) * BOLD_WIDTH_FACTOR > px - 2 &&
-      pen.ruler.widthPx(heading.name) * BOLD_WIDTH_FACTOR > px - 2;
-    const name = isCut ? `${heading.name[0]}…${heading.name.slice(at)}` : heading.name;
-    const y = top + (heading.detail ? 13 : 7);
-    drawHeading(pen, { ...heading, name }, left + (k + 0.5) * px - GAP_PX / 2, y, px - 2, 'middle');
+    const [name, x] = [heading.name.slice(stem.length), left + (k + 0.5) * px - GAP_PX / 2];
+    drawHeading(pen, { ...heading, name }, x, top + (detailOf(pen, heading, px - 2) ? 13 : 7), px - 2, 'middle');
   });
   let y = top + headerPx;
   rows.forEach((heading, row) => {
     const cells = columns.map((_, column) => cell(row, column));
-    const height = cells.some(({ boxes }) => boxes.some(({ note }) => note)) ? TALL_BOX_PX : BOX_PX;
+    const noted = cells.flatMap(({ boxes }) => boxes).filter(({ note }) => note);
+    const wraps = noted.some((box) => boxWidthPx(pen, box) > px && box.text.includes(' '));
+    const height = wraps ? WRAPPED_BOX_PX : noted.length > 0 ? TALL_BOX_PX : BOX_PX;
     drawHeading(pen, heading, 0, y + height / 2, left - 8);
     cells.forEach(({ boxes, isDown }, k) =>
       drawCell(pen, boxes, { x: left + k * px, y, width: px - GAP_PX, height }, isDown),

@@ -28,6 +28,7 @@ const OWNER_COLOURS = 6;
 const PADDING_PX = 6;
 /** Height of a box that has room for two lines. */
 const TWO_LINES_PX = 28;
+const LINE_PX = 12;
 const LOCK_PX = 11;
 export const LOCK = 'M-3.5 -1h7v5.5h-7zM-2.2 -1v-1.6a2.2 2.2 0 0 1 4.4 0v1.6h-1v-1.6a1.2 1.2 0 0 0 -2.4 0v1.6z';
 /** Width of small text relative to regular text. */
@@ -89,12 +90,18 @@ export function drawBox(pen: Pen, box: Box, { x, y, width, height }: Rect, isDow
   pen.shape(boxClass(pen, look, colour) + (isDown ? ' down' : ''), roundedRect(width, height), x, y);
   const inner = width - (lock === undefined ? 0 : LOCK_PX);
   const maxPx = (inner - PADDING_PX) / (look === 'safe' ? BOLD_WIDTH_FACTOR : 1);
-  const lines = wrapped(pen.ruler, text, maxPx, note === '' && height >= TWO_LINES_PX ? 2 : 1);
+  const lines = wrapped(pen.ruler, text, maxPx, height >= TWO_LINES_PX + (note === '' ? 0 : LINE_PX) ? 2 : 1);
   const classes = `${look}${isDown ? ' down' : ''}`;
-  const baseline = middle + (note === '' && lines.length === 1 ? 4 : -2);
-  lines.forEach((line, k) => pen.text(`figure-text ${classes}`, line, x + inner / 2, baseline + 12 * k, 'middle'));
+  const baseline = middle + 4 - ((lines.length - (note === '' ? 1 : 0)) * LINE_PX) / 2;
+  lines.forEach((line, k) => pen.text(`figure-text ${classes}`, line, x + inner / 2, baseline + LINE_PX * k, 'middle'));
   if (note !== '')
-    pen.text(`figure-text small ${classes}`, fitSmall(pen, note, inner - 4), x + inner / 2, middle + 11, 'middle');
+    pen.text(
+      `figure-text small ${classes}`,
+      fitSmall(pen, note, inner - 4),
+      x + inner / 2,
+      baseline + LINE_PX * lines.length + 1,
+      'middle',
+    );
   if (lock !== undefined) pen.shape(`figure-lock ${look}`, LOCK, x + width - LOCK_PX + 2, middle);
 }
 
@@ -107,13 +114,19 @@ export function headingsPx(pen: Pen, headings: readonly Heading[], widthPx: numb
   return Math.min(MAX_HEADING_PX, widthPx / 3, Math.max(0, ...widths)) + 10;
 }
 
+/** Returns the detail of a heading, its first clause, or '' if neither fits below a name. */
+export function detailOf(pen: Pen, { name, detail = '' }: Heading, maxPx: number): string {
+  const fitting = [detail, detail.split(', ')[0]!].find((text) => smallPx(pen, text) <= maxPx);
+  return fitting ?? (name === '' ? fitSmall(pen, detail, maxPx) : '');
+}
+
 /** Draws a name with its detail below it, centred vertically on `y`. */
 export function drawHeading(pen: Pen, heading: Heading, x: number, y: number, maxPx: number, anchor?: Anchor): void {
-  const { name, detail = '', down = false, colour } = heading;
+  const { name, down = false, colour } = heading;
+  const detail = detailOf(pen, heading, maxPx);
   const hasBoth = name !== '' && detail !== '';
   const className = `figure-name${down ? ' down' : ''}${colour === undefined ? '' : ` coloured ${hueClass(pen, colour)}`}`;
   if (name !== '')
     pen.text(className, pen.ruler.fit(name, maxPx / BOLD_WIDTH_FACTOR), x, y + (hasBoth ? -2 : 4), anchor);
-  if (detail !== '')
-    pen.text(`figure-note${down ? ' down' : ''}`, fitSmall(pen, detail, maxPx), x, y + (hasBoth ? 11 : 4), anchor);
+  if (detail !== '') pen.text(`figure-note${down ? ' down' : ''}`, detail, x, y + (hasBoth ? 11 : 4), anchor);
 }

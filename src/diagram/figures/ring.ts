@@ -5,12 +5,14 @@ import { round } from '../round';
 import { boxClass, fitSmall, hueClass } from './pen';
 import type { Pen } from './pen';
 
-const OUTER_PX = 78;
-const INNER_PX = 62;
-const BEFORE_PX = { outer: 57, inner: 52 };
+const OUTER_PX = 72;
+const INNER_PX = 58;
+const BEFORE_PX = { outer: 54, inner: 50 };
+const NAMES_PX = OUTER_PX + 14;
+const NAME_GAP_PX = 3;
 /** Space above and below the ring, for names. */
 const MARGIN_PX = 20;
-const LINE_PX = 13;
+const LINE_PX = 14;
 /** With more positions than this, the ring lists each owner's share instead of naming each position. */
 const MAX_NAMED = 12;
 
@@ -69,33 +71,26 @@ function drawArcs(
   for (const [colour, d] of paths) pen.shape(`${boxClass(pen, 'safe', colour)} thin${look}`, d, centre.x, centre.y);
 }
 
-/** Draws a tick and a name at each position. Names on one side of the ring keep a line's distance. */
+/** Draws a tick at each position, which leads to its name. Names on one side of the ring keep a line's distance. */
 function drawPositions(
   pen: Pen,
   positions: readonly Segment[],
   centre: Point,
   nameOf: (owner: string) => string,
 ): void {
-  let previous: (Point & { readonly isRight: boolean }) | undefined;
+  let previous: { readonly y: number; readonly isRight: boolean } | undefined;
   for (const { to, owner, colour } of positions) {
-    const [start, end, label] = [pointAt(to, INNER_PX - 2), pointAt(to, OUTER_PX + 6), pointAt(to, OUTER_PX + 12)];
-    pen.shape('figure-rule strong-rule', `M${start.x} ${start.y}L${end.x} ${end.y}`, centre.x, centre.y);
+    const [start, end, wanted] = [pointAt(to, INNER_PX - 2), pointAt(to, OUTER_PX + 3), pointAt(to, NAMES_PX)];
     const isRight = to < 0.5;
-    const y =
-      previous?.isRight !== isRight
-        ? label.y
-        : isRight
-          ? Math.max(label.y, previous.y + LINE_PX)
-          : Math.min(label.y, previous.y - LINE_PX);
-    previous = { x: label.x, y, isRight };
-    const text = pen.ruler.fit(nameOf(owner), centre.x - Math.abs(label.x));
-    pen.text(
-      `figure-name coloured ${hueClass(pen, colour)}`,
-      text,
-      centre.x + label.x,
-      centre.y + y + 4,
-      isRight ? 'start' : 'end',
-    );
+    const side = isRight ? 1 : -1;
+    const y = previous?.isRight === isRight ? side * Math.max(side * wanted.y, side * previous.y + LINE_PX) : wanted.y;
+    const x = round(side * Math.sqrt(Math.max(0, NAMES_PX ** 2 - y ** 2)));
+    previous = { y, isRight };
+    pen.shape('figure-rule strong-rule', `M${start.x} ${start.y}L${end.x} ${end.y}`, centre.x, centre.y);
+    pen.shape('figure-rule', `M${end.x} ${end.y}L${x} ${y}`, centre.x, centre.y);
+    const text = pen.ruler.fit(nameOf(owner), centre.x - Math.abs(x) - NAME_GAP_PX);
+    const className = `figure-name coloured ${hueClass(pen, colour)}`;
+    pen.text(className, text, centre.x + x + side * NAME_GAP_PX, centre.y + y + 4, isRight ? 'start' : 'end');
   }
 }
 

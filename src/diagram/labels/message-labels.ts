@@ -1,7 +1,7 @@
 /** Labels on message lines: the message type, a hidden sender or receiver, and the reason for a loss. */
 import { IMPORTANCE } from '../layout/importance';
 import { leftOf, messageLabelCandidates, slantedLabelCandidates } from '../layout/labels';
-import type { LabelBox } from '../layout/labels';
+import type { LabelBox, LabelRequest } from '../layout/labels';
 import { laneHalfPx } from '../layout/lanes';
 import type { MessageLine } from '../layout/messages';
 import {
@@ -23,8 +23,9 @@ import { laneName } from '../lane-names';
 import { markText } from '../../trace/labels/mark-text';
 import { clippedHorizontally, clipped } from '../message-path';
 import type { Segment } from '../message-path';
+import { statusAt } from '../node-status';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { faultyRoleAt } from './roles';
+import { liarOf } from './roles';
 
 /** Minimum width at which a truncated message body is still useful. */
 const MIN_BODY_PX = 40;
@@ -47,6 +48,7 @@ export function requestUnknownFateLabel(frame: Frame, event: number, x: number, 
 
 export function requestLossLabel(frame: Frame, line: MessageLine, event: number): void {
   const text = markText('lose', '', detailIn(frame, event));
+  if (frame.whole && isReasonShown(frame, line, text)) return;
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
   const y = line.y2 - frame.base;
   const right: LabelBox = { x: line.x2 + 15, y: y + 4, anchor: 'start', widthPx };
@@ -64,6 +66,18 @@ export function requestLossLabel(frame: Frame, line: MessageLine, event: number)
     rightward: candidatesAround(y, line.x2, 14, widthPx, line.reason === 'receiver-down'),
     subject: { text, x: line.x2, y },
   });
+}
+
+/** Whether the cross is on the block of a crashed node, or a cross of the same row or partition has the word. */
+function isReasonShown(
+  { base, labelRequests, scene: { columns, seenBy } }: Frame,
+  line: MessageLine,
+  text: string,
+): boolean {
+  const isRepeated = ({ subject }: LabelRequest<Label>): boolean =>
+    subject?.text === text && (line.reason === 'partition' || ('y' in subject && subject.y === line.y2 - base));
+  const isOnBlock = seenBy === undefined && statusAt(columns, columns.node[line.end]!, line.end) === 'crashed';
+  return (line.reason === 'receiver-down' && isOnBlock) || labelRequests.some(isRepeated);
 }
 
 /** Labels a message to or from a hidden node with its type and that node: `Vote → n3`, `Vote ← n3`. */
@@ -128,7 +142,7 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
   lines.forEach((line, k) => {
     if (line.away !== undefined)
       return requestHiddenPeerLabel(frame, line, line.end >= 0 ? line.end : line.send, classes[k]!);
-    const [plain, faultyRole] = [arrowText(frame, line), faultyRoleAt(frame.scene, line.send)];
+    const [plain, faultyRole] = [arrowText(frame, line), liarOf(frame.scene, line.send)];
     const text = faultyRole === '' ? plain : { ...plain, suffix: `${plain.suffix} (${faultyRole})` };
     const labelled = { line, text, className: `label type ${classes[k]}${text.isResult ? ' result' : ''}` };
     // A node's perspective may contain only some arrows of a fan.

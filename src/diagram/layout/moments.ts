@@ -3,7 +3,8 @@
  *
  * All that a node does in response to one delivery, timer or call is one mark, and nodes that act at the same time share
  * a row. A new row begins at a new time, at the delivery of a message that was sent in the row, or when a node acts for
- * a second time. y never decreases with the event index. Moments depend only on the columns, so rows do not move when details are loaded.
+ * a second time, except to respond to the same request of another peer. y never decreases with the event index.
+ * Moments depend only on the columns, so rows do not move when details are loaded.
  */
 import { firstWhere } from '../../base/binary-search';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
@@ -94,7 +95,7 @@ export function mainEventOf({ kind }: Columns, events: readonly number[]): numbe
 }
 
 function groupEvents(columns: Columns, events: readonly number[], isAlone: (event: number) => boolean): number[][] {
-  const { t, node, kind, partner } = columns;
+  const { t, node, kind, label, partner } = columns;
   const groups: number[][] = [];
   const rowOfSend = new Map<number, number>();
   const marks = new Map<number, Mark>();
@@ -103,6 +104,8 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
   const active = new Set(handlers.filter((_, k) => kind[events[k]!] !== KIND.deliver));
   /** The handlers that count votes. Their ticks lie on other lanes, so no other node shares their row. */
   const counting = new Set(handlers.filter((_, k) => kind[events[k]!] === KIND.quorum));
+  /** The handlers with a visible effect other than a response to their sender. */
+  const busy = new Set(handlers.filter((handler, k) => events[k] !== handler && !isResponse(events[k]!, handler)));
   let isClosed = true;
   for (const [k, event] of events.entries()) {
     const needsRow = ACROSS_LANES.has(kind[event]!) || isAlone(event);
@@ -126,7 +129,9 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
     if (mark === undefined) return false;
     if (mark.hasCounted && kind[event] === KIND.quorum) return true;
     if (STATUS.has(kind[event]!) || (isDelivery && mark.origins.has(originOf(event)))) return true;
-    if (handler !== mark.handler && mark.hasActed && active.has(handler)) return true;
+    const isAlike = !busy.has(handler) && !busy.has(mark.handler) && label[handler] === label[mark.handler];
+    if (handler !== mark.handler && mark.hasActed && active.has(handler) && !(isAlike && mark.labelled === 0))
+      return true;
     return isLabelled(event) && mark.labelled >= MAX_LABELLED;
   }
 
@@ -146,6 +151,11 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
     if (kind[event] === KIND.send) rowOfSend.set(event, groups.length - 1);
     if (kind[event] === KIND.quorum) mark.hasCounted = true;
     else if (isLabelled(event)) mark.labelled++;
+  }
+
+  function isResponse(event: number, handler: number): boolean {
+    const isExchange = kind[handler] === KIND.deliver && kind[event] === KIND.send;
+    return isExchange && node[partner[event]!] === node[partner[handler]!];
   }
 
   function originOf(delivery: number): string {

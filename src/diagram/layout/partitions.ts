@@ -58,6 +58,10 @@ export function partitionGaps(
   });
 }
 
+export function isBetweenNeighbours({ lanePx }: Lanes, { x1, x2 }: PartitionGap): boolean {
+  return Math.round((x2 - x1) / lanePx) === 1;
+}
+
 /** A barred arrow to the right (1) or to the left (-1), around (0, 0). */
 export function oneWayGlyph(direction: 1 | -1): string {
   return `M${-9 * direction} 0H${9 * direction}M${4 * direction} -4.5L${9 * direction} 0L${4 * direction} 4.5M-3 5L3 -5`;

@@ -178,7 +178,12 @@ function offerDistant(frame: Frame, sink: PositionSink, block: WrappedLabels, su
   around(sink, block, onScreen(frame, x, y), COST.distant);
 }
 
-function offerAtPoint(frame: Frame, sink: PositionSink, block: WrappedLabels, { x, y, node }: PointSubject): void {
+function offerAtPoint(
+  frame: Frame,
+  sink: PositionSink,
+  block: WrappedLabels,
+  { x, y, node, markPx = 0 }: PointSubject,
+): void {
   const { lanes, rightward } = frame;
   const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
   const gapPx = halfPx > 0 ? halfPx + STRIP_GAP_PX : rightward ? RIGHTWARD_GAP_PX : MARK_GAP_PX;
@@ -186,16 +191,15 @@ function offerAtPoint(frame: Frame, sink: PositionSink, block: WrappedLabels, { 
   const anchor: Anchor = {
     x: at.x,
     y: at.y,
-    beforePx: gapPx,
-    afterPx: gapPx,
+    gapPx,
     slidePx: node === undefined ? 14 : Math.min(SLIDE_PX, lanes.lanePx / 2),
   };
   if (rightward) aboveOrBelow(sink, block, anchor);
-  else besideLane(sink, block, anchor);
+  else besideLane(sink, block, anchor, markPx);
   if (node !== undefined) return;
   // A point between the lanes has space on all four sides.
   if (rightward) besideLane(sink, block, anchor);
-  else aboveOrBelow(sink, block, { ...anchor, beforePx: RIGHTWARD_GAP_PX, afterPx: RIGHTWARD_GAP_PX }, 6);
+  else aboveOrBelow(sink, block, { ...anchor, gapPx: RIGHTWARD_GAP_PX }, 6);
 }
 
 /** Returns an event of the row at y, or undefined between two rows. */

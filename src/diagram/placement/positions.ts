@@ -1,5 +1,6 @@
 /** Enumerates the positions of a block of text around a point or along an arrow, in screen coordinates. */
 import { LABEL_PX } from '../layout/labels';
+import { COST } from './obstacles';
 import type { WrappedLabels } from './wrapped-labels';
 import type { Shape } from './shapes';
 
@@ -17,9 +18,8 @@ export interface PositionSink {
 export interface Anchor {
   readonly x: number;
   readonly y: number;
-  /** The distance to keep from the anchor, across the lane: before it (left or above) and after it. */
-  readonly beforePx: number;
-  readonly afterPx: number;
+  /** The distance to keep from the anchor, across the lane. */
+  readonly gapPx: number;
   /** How far across the lane the block may move away. */
   readonly slidePx: number;
 }
@@ -56,8 +56,9 @@ function shiftCost(shiftPx: number): number {
   return px * 0.6 + Math.max(0, px - LABEL_PX) * 0.9;
 }
 
-/** Offers positions right and left of a point on a vertical lane. */
-export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anchor): void {
+/** Offers positions right and left of a point on a vertical lane. The side away from the mark costs more. */
+export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anchor, markPx = 0): void {
+  const [rightCost, leftCost] = [Math.max(0, -markPx) * SLIDE_COST, 1 + Math.max(0, markPx) * SLIDE_COST];
   const extraPx = (block.heightPx - block.lines[0]!.heightPx) / 2;
   const shifts = extraPx === 0 ? SHIFTS_PX : [...SHIFTS_PX, -extraPx - 12, extraPx + 12, -extraPx - 20, extraPx + 20];
   for (let slide = 0; slide <= anchor.slidePx && slide * SLIDE_COST < sink.limit; slide += SLIDE_STEP_PX) {
@@ -65,8 +66,8 @@ export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anc
       const cost = block.breaks * BREAK_COST + shiftCost(shift) + slide * SLIDE_COST;
       if (cost >= sink.limit) continue;
       const [y, reach] = [anchor.y + shift, slide + block.widthPx / 2];
-      sink.offer(block, level(block, anchor.x + anchor.afterPx + reach, y), 'start', cost, 0);
-      sink.offer(block, level(block, anchor.x - anchor.beforePx - reach, y), 'end', cost + 1, 0);
+      sink.offer(block, level(block, anchor.x + anchor.gapPx + reach, y), 'start', cost + rightCost, 0);
+      sink.offer(block, level(block, anchor.x - anchor.gapPx - reach, y), 'end', cost + leftCost, 0);
     }
   }
 }
@@ -93,8 +94,8 @@ export function aboveOrBelow(sink: PositionSink, block: WrappedLabels, anchor: A
       if (cost >= sink.limit) return;
       const alignment = k === 0 ? 'middle' : shift > 0 ? 'start' : 'end';
       const [x, reach] = [anchor.x + shift, slide + block.heightPx / 2];
-      sink.offer(block, level(block, x, anchor.y + anchor.afterPx + reach), alignment, cost, 0);
-      sink.offer(block, level(block, x, anchor.y - anchor.beforePx - reach), alignment, cost + 1, 0);
+      sink.offer(block, level(block, x, anchor.y + anchor.gapPx + reach), alignment, cost, 0);
+      sink.offer(block, level(block, x, anchor.y - anchor.gapPx - reach), alignment, cost + 1, 0);
     });
   }
 }
@@ -116,7 +117,7 @@ export function around(
   }
 }
 
-/** Offers positions along an arrow, above and below it, and level positions beside it. */
+/** Offers positions along an arrow, above and below it, and level positions beside it. Many lines are hard to read. */
 export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arrow, baseCost: number): void {
   const [dx, dy] = [arrow.x2 - arrow.x1, arrow.y2 - arrow.y1];
   const length = Math.sqrt(dx * dx + dy * dy);
@@ -124,7 +125,7 @@ export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arr
   // The direction of the text, which reads from left to right.
   const [cos, sin] = [Math.abs(dx) / length, (dy / length) * (dx < 0 ? -1 : 1)];
   const isEasy = Math.abs(sin) <= EASY_SIN;
-  const blockCost = baseCost + block.breaks * BREAK_COST;
+  const blockCost = baseCost + block.breaks * BREAK_COST + (block.breaks > 2 ? COST.lane : 0);
   const [halfWidth, halfHeight] = [block.widthPx / 2, block.heightPx / 2];
 
   if (Math.abs(sin) <= MAX_SIN) {
@@ -133,7 +134,8 @@ export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arr
     const freePx = Math.abs(length / 2 - halfWidth);
     const overhang = halfWidth > length / 2 ? 30 : 0;
     for (let step = 0; step <= freePx; step = step > 0 ? -step : ARROW_STEP_PX - step) {
-      const cost = blockCost + overhang + (isEasy ? 0 : 16) + (Math.abs(step) / length) * 16;
+      const cost =
+        blockCost + overhang + (block.breaks > 1 ? 30 : 0) + (isEasy ? 0 : 16) + (Math.abs(step) / length) * 16;
       if (cost >= sink.limit) break;
       const [x, y] = [arrow.x1 + dx / 2 + step * cos, arrow.y1 + dy / 2 + step * sin];
       sink.offer(

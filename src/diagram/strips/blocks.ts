@@ -38,6 +38,9 @@ export interface Block {
 /** The names of the timers that a node waits for. Any other timer has only a label where it fires. */
 const WAITS = /timeout|timer|wait|delay|backoff|deadline|lease/i;
 
+/** A phrase that says no more than the end of a timer's block. */
+const ONLY_EXPIRY = /^(?:the )?(?:request )?time[sd] out$/;
+
 export function blocksOf(scene: Scene, range: StripRange, node: number): readonly Block[] {
   const periods = [
     ...faultPeriods(scene, range, node).map((period) => ({ period, track: '' })),
@@ -137,7 +140,8 @@ function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
 function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {
   const { kind, to, lines, replaces } = period;
   const { description, get } = scene.details;
-  const isSaid = (event: number): boolean => lines.includes(description(event) ?? '');
+  const isSaid = (event: number): boolean =>
+    lines.includes(description(event) ?? '') || (kind === 'timer' && ONLY_EXPIRY.test(description(event) ?? ''));
   // A restart that another node causes keeps its label.
   const isCaused = kind === 'down' && to >= 0 && (get(to) as EventDetails['restart'] | undefined)?.by !== undefined;
   const ends = ['down', 'paused', 'slow', 'timer'].includes(kind) ? [period.from, isCaused ? -1 : to] : [];

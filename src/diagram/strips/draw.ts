@@ -53,7 +53,7 @@ export function drawStrips(frame: Frame): readonly Placed[] {
       const [left, innerPx] = [laneX(lanes, node) + x - widthPx / 2, widthPx - (x === 0 ? 0 : 1)];
       const outline = roundedRect(innerPx, heightPx, 2.5);
       // A block is transparent, so it needs a plate where no strip hides the bars of operations.
-      if (isBlock && !segments.some((each) => !each.isBlock && each.from <= from && from < each.to))
+      if (isBlock && !frame.whole && !segments.some((each) => !each.isBlock && each.from <= from && from < each.to))
         layers.lanes.path(--key, 'strip-plate', outline, left, top);
       (isBlock ? layers.bars : layers.lanes).path(--key, className, outline, left, top);
       if (isHatched === true)

@@ -1,6 +1,8 @@
 /** Turns the blocks, states and cards of one lane into its segments and typeset texts. */
+import { figuresIn } from '../../trace/figures/declared';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
+import { eventsAtMark } from '../placement/row-positions';
 import type { Ruler } from '../ruler';
 import type { Scene } from '../scene';
 import type { Block } from './blocks';
@@ -59,33 +61,26 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
   };
   for (const { event, from, to, kind, items, track, replaced } of blocks)
     addCaption({ event, from, to, isOfPeriod: kind !== 'role', track, replaced }, items, 0, widthPx);
-  // A strip shows through every block, except while its node is down.
-  const down = blocks.filter(({ kind }) => kind === 'down').map(({ from, to }): Range => [from, to]);
+  // A strip shows through the blocks, except while its node is down. A gray one would only darken the hatching.
+  const hiddenAt = (style: string): Range[] =>
+    blocks
+      .filter(({ kind }) => kind === 'down' || (isWhole && LOOKS[kind] === 'waits' && style.endsWith('neutral')))
+      .map(({ from, to }) => [from, to]);
   strips.forEach((states, index) => {
     const stripPx = widthPx / strips.length;
     const x = (index + 0.5) * stripPx - widthPx / 2;
-    states.forEach(({ event, at, style, items }, k) => {
+    states.forEach(({ event, at, style, items, entered }, k) => {
+      if (style === undefined) return;
       const until = states[k + 1]?.at ?? end;
       const className = `strip ${style}`;
-      for (const [from, to] of freeRanges(at, until, down)) {
+      for (const [from, to] of freeRanges(at, until, hiddenAt(style))) {
         const last = segments.at(-1);
         if (last?.className === className && last.to === from && last.x === x && style.endsWith('neutral'))
           segments[segments.length - 1] = { ...last, to };
         else segments.push({ from, to, className, style, x, widthPx: stripPx });
       }
-      addCaption(
-        {
-          event,
-          from: at,
-          to: until,
-          isOfPeriod: false,
-          track: '',
-          replaced: isWrite(options.scene, event) ? [event] : [],
-        },
-        items,
-        x,
-        stripPx,
-      );
+      const replaced = entered.flatMap((each) => toldByBox(options.scene, range, each));
+      addCaption({ event, from: at, to: until, isOfPeriod: false, track: '', replaced }, items, x, stripPx);
     });
   });
   for (const { from, to, kind } of blocks) {
@@ -109,9 +104,29 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
   };
 }
 
-/** The box of a sector repeats the label of its write. */
-function isWrite({ columns, details }: Scene, event: number): boolean {
-  return columns.kind[event] === KIND.disk && (details.get(event) as EventDetails['disk'] | undefined)?.op === 'write';
+/**
+ * Returns the events whose labels only repeat the box of an entry: its write, or the changes of its list. The outcome of a
+ * vote keeps its label, and so does an event with a phrase for another field.
+ */
+function toldByBox(
+  { columns: { kind }, details, info }: Scene,
+  { axis, isWhole }: StripRange,
+  event: number,
+): number[] {
+  if (kind[event] === KIND.disk)
+    return (details.get(event) as EventDetails['disk'] | undefined)?.op === 'write' ? [event] : [];
+  const mark = isWhole ? eventsAtMark(axis, event) : [];
+  if (mark.some((each) => kind[each] === KIND.quorum)) return [];
+  const drawn = figuresIn(info.header).flatMap((figure) => (figure.is === 'boxes' ? [figure.list, figure.safe] : []));
+  const isPhrased = (name: string): boolean =>
+    info.header.show?.says?.some(({ field, story }) => field === name && story) === true;
+  return mark.filter((each) => {
+    const fields = Object.keys((details.get(each) as Partial<EventDetails['state']> | undefined)?.set ?? {});
+    return (
+      fields.some((field) => drawn.includes(field)) &&
+      !fields.some((field) => !drawn.includes(field) && isPhrased(field))
+    );
+  });
 }
 
 /** `texts` are the captions and cards that are drawn. */

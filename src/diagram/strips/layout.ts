@@ -21,7 +21,7 @@ import type { CardContent } from './readings';
 import { rejectionCards } from './rejections';
 import { roleStateOf, statesOf } from './state';
 import type { RoleState } from './state';
-import type { Item, LaneStrip, Position } from '../layout/strips';
+import type { Item, LaneStrip } from '../layout/strips';
 import { widthsOf } from './typeset';
 import { valueChangesOf } from './values';
 import type { ValueChange } from './values';
@@ -101,18 +101,15 @@ function layOutRole(
 ): { readonly contents: readonly LaneContent[]; readonly widthPx: number } {
   const blocks = nodes.map((node) => blocksOf(scene, range, node));
   const role = roleStateOf(nodes.flatMap((node) => values.get(node) ?? []));
-  // A list that stays empty needs no strip.
-  const hasStrip = (node: number): boolean =>
-    role?.figures.some(({ is }) => is !== 'boxes') || (values.get(node) ?? []).some(({ boxes }) => boxes.length > 0);
   const contentsOf = (keys: readonly (string | undefined)[]): LaneContent[] =>
     nodes.map((node, k) => ({
       node,
       blocks: blocks[k]!,
       cards: cards.filter(({ event }) => scene.columns.node[event] === node),
       strips:
-        role === undefined || !hasStrip(node)
+        role === undefined
           ? []
-          : keys.map((key) => statesOf(role, values.get(node) ?? [], startOf(scene, range, node), key)),
+          : keys.map((key) => statesOf(role, values.get(node) ?? [], rangeOf(scene, range, node), key)),
     }));
   // Keys do not stand side by side in a horizontal lane, which has too few lines.
   if (rightward) return { contents: contentsOf([undefined]), widthPx: rightwardStripPx(lanePx) };
@@ -140,9 +137,10 @@ function layOutRole(
 }
 
 /** The strip of a simulated node that joins during the run starts there. */
-export function startOf({ columns, info }: Scene, range: StripRange, node: number): Position {
+export function rangeOf({ columns, info }: Scene, range: StripRange, node: number): StripRange {
   const birth = columns.birthOf(node);
-  return info.header.model === undefined || birth < 0 || columns.t[birth] === 0 ? range.start : range.positionOf(birth);
+  const joins = info.header.model !== undefined && birth >= 0 && columns.t[birth] !== 0;
+  return joins ? { ...range, start: range.positionOf(birth) } : range;
 }
 
 function standSideBySide({ keys, declaresKeys }: RoleState): boolean {

@@ -4,7 +4,7 @@
  *
  * In a short story, rows grow until these texts fit. In a window, a text that does not fit is omitted.
  */
-import type { Frame } from '../frame';
+import type { Frame, Spot } from '../frame';
 import type { Axis } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { moveRows, rowYs, withRowYs } from '../placement/row-space';
@@ -36,6 +36,8 @@ const GAP_PX = 2;
 const SIGN_HALF_PX = 8;
 /** A card of a window starts at most this far below its event, because rows do not grow for a stack. */
 const MAX_STACK_PX = 20;
+/** An arrow that would have to fall further to clear a text passes behind it. */
+const MAX_FALL_PX = 120;
 /** The rounding error of a row's position. */
 const TOLERANCE_PX = 0.05;
 
@@ -51,7 +53,7 @@ export function placeStrips(frame: Frame): readonly Placed[] {
       const [a, b] = [left, right].map((each) => y1 + ((y2 - y1) * (each - x1)) / (x2 - x1));
       return left < right ? [[Math.min(a!, b!), Math.max(a!, b!)]] : [];
     });
-    return placeLane(strip, { x, yOf: (at) => yOfPosition(axis, ys, at), signs: signsOf(frame, x), arrows });
+    return placeLane(strip, { x, yOf: (at) => yOfPosition(axis, ys, at), signs: signsOf(frame, strip), arrows });
   });
 }
 
@@ -67,7 +69,7 @@ export function fitStrips(axis: Axis, drawn: Frame): Axis {
     if (slackPx(gap) < px - TOLERANCE_PX) moveRows(ys, row, (px - slackPx(gap)) / share);
   };
   const lanes = (drawn.lanes.strips?.lanes ?? []).map((strip) => {
-    const stops = stopsOf(strip, [START, ys.length - 1], signsOf(drawn, laneX(drawn.lanes, strip.node)));
+    const stops = stopsOf(strip, [START, ys.length - 1], signsOf(drawn, strip));
     return { strip, gaps: stops.slice(1).map((stop, k) => [stops[k]!, stop] as const) };
   });
   // Short gaps come first, because their growth also serves the longer ones.
@@ -82,8 +84,33 @@ export function fitStrips(axis: Axis, drawn: Frame): Axis {
   return ys.at(-1) === end ? axis : withRowYs(axis, ys);
 }
 
-function signsOf({ axis, spots }: Frame, x: number): readonly Position[] {
-  return spots.filter((spot) => spot.x === x).map(({ event }) => positionOf(axis, event));
+function signsOf({ axis, lanes, signs, spots }: Frame, { node, widthPx, cards }: LaneStrip): readonly Position[] {
+  const x = laneX(lanes, node);
+  const positionsOf = (list: readonly Spot[], withinPx: number): Position[] =>
+    list.filter((spot) => Math.abs(spot.x - x) <= withinPx).map(({ event }) => positionOf(axis, event));
+  return [
+    ...positionsOf(spots, 0),
+    ...positionsOf(signs, widthPx / 2).filter((at) => cards.every((card) => card.at !== at)),
+  ];
+}
+
+/** Returns the distances from the previous row at which arrows pass below the texts in the row of their send. */
+export function gapsBelowTexts(drawn: Frame): ReadonlyMap<number, number> {
+  const gaps = new Map<number, number>();
+  for (const strip of drawn.lanes.strips?.lanes ?? []) {
+    const x = laneX(drawn.lanes, strip.node);
+    for (const { at, belowPx, texts } of stopsOf(strip, [], signsOf(drawn, strip))) {
+      if (texts.length === 0) continue;
+      const halfPx = Math.max(...texts.map(({ content }) => Math.abs(content.x) + content.acrossPx / 2));
+      for (const { from, to, x1, x2 } of drawn.strokes) {
+        if (from < 0 || to < 0 || x1 < x === x2 < x || positionOf(drawn.axis, from) !== at) continue;
+        const fallPx = ((belowPx + GAP_PX) * Math.abs(x2 - x1)) / (Math.abs(x - x1) - halfPx);
+        if (fallPx > 0 && fallPx <= MAX_FALL_PX && positionOf(drawn.axis, to) === at + 1)
+          gaps.set(at + 1, Math.max(fallPx, gaps.get(at + 1) ?? 0));
+      }
+    }
+  }
+  return gaps;
 }
 
 export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows }: LaneSpace): readonly Placed[] {
@@ -120,7 +147,9 @@ export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows 
       freeRanges(yOf(content.from), yOf(content.to), [...takenFor(content), ...more]).filter(
         ([from, to]) => to - from >= content.alongPx + 2 * GAP_PX - 2 * TOLERANCE_PX,
       );
-    const range = freeOf(arrows ?? [])[0] ?? freeOf([]).at(-1);
+    const clear = freeOf(arrows ?? []);
+    if (arrows !== undefined) clear.sort(([a, b], [c, d]) => d - c - (b - a));
+    const range = clear[0] ?? freeOf([]).at(-1);
     if (range === undefined) continue;
     put(content, arrows === undefined ? range[0] + GAP_PX : (range[0] + range[1] - content.alongPx) / 2);
   }

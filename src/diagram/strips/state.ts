@@ -12,9 +12,11 @@ import type { ValueChange } from './values';
 export interface StripState {
   readonly event: number;
   readonly at: Position;
-  /** The classes of the strip's look and colour. */
-  readonly style: string;
+  /** The classes of the strip's look and colour. Undefined while the node stores nothing, so that its lane is a line. */
+  readonly style: string | undefined;
   readonly items: readonly Item[];
+  /** The events that store an entry of a list. */
+  readonly entered: readonly number[];
 }
 
 /** What the lanes of one role have in common. */
@@ -40,21 +42,27 @@ export function roleStateOf(changes: readonly ValueChange[]): RoleState | undefi
   return { figures, keys, declaresKeys: declared.length === keys.length && keys.length > 0 };
 }
 
-/** Returns the states of a lane's only strip or, with `ownKey`, of the strip of that key. */
+/**
+ * Returns the states of a lane's only strip or, with `ownKey`, of the strip of that key. The strip of a short story
+ * (`isWhole`) lasts only while its node stores something.
+ */
 export function statesOf(
   { figures, keys }: RoleState,
   changes: readonly ValueChange[],
-  start: Position,
+  { start, isWhole }: { readonly start: Position; readonly isWhole: boolean },
   ownKey?: string,
 ): readonly StripState[] {
   const key = ownKey ?? (keys.length === 1 ? keys[0] : undefined);
   // The key of a map heads its strip. The name of a field precedes each value.
   const heading = ownKey ?? (figures[0]!.is === 'cells' && figures[0]!.map !== undefined ? key : undefined);
-  const byPosition = new Map<Position, ValueChange[]>([[start, []]]);
-  for (const change of changes)
-    if (figures.includes(change.figure) && (key ?? change.key) === change.key)
-      addTo(byPosition, Math.max(start, change.at), change);
+  const stored = changes.filter(({ figure }) => figures.includes(figure));
+  const first = isWhole ? Math.max(start, stored.find(({ boxes }) => boxes.length > 0)?.at ?? Infinity) : start;
+  if (first === Infinity) return [];
+  const byPosition = new Map<Position, ValueChange[]>([[first, []]]);
+  for (const change of stored)
+    if ((key ?? change.key) === change.key) addTo(byPosition, Math.max(first, change.at), change);
   let style = UNTINTED;
+  const filledParts = new Set<string>();
   return [...byPosition].map(([at, own]) => {
     const values = own.filter(({ figure }) => figure.is !== 'boxes');
     const last = values.flatMap(({ boxes }) => boxes).findLast(isCurrent);
@@ -65,8 +73,22 @@ export function statesOf(
       if (change.figure.is !== 'boxes') return valueItems(change.boxes, name, key !== undefined);
       return change.boxes.length === 0 ? [] : [{ boxes: change.boxes }];
     });
-    const head = at === start && heading ? [{ text: heading, className: 'title' }] : [];
-    return { event: own.at(-1)?.event ?? -1, at, style, items: [...head, ...items] };
+    for (const { figure, part, boxes } of own)
+      if (boxes.length > 0) filledParts.add(`${figure.title} ${part}`);
+      else if (figure.is === 'boxes' && figure.queue === true) filledParts.delete(`${figure.title} ${part}`);
+    const isEmpty = isWhole && ownKey === undefined && filledParts.size === 0;
+    // The request that writes the only key has named it.
+    const head =
+      at === (ownKey === undefined ? start : first) && heading ? [{ text: heading, className: 'title' }] : [];
+    return {
+      event: own.at(-1)?.event ?? -1,
+      at,
+      style: isEmpty ? undefined : style,
+      items: [...head, ...items],
+      entered: own
+        .filter(({ figure, boxes }) => figure.is === 'boxes' && boxes.some(isCurrent))
+        .map(({ event }) => event),
+    };
   });
 }
 

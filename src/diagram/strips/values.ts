@@ -19,6 +19,7 @@ export interface ValueChange {
   readonly event: number;
   readonly at: Position;
   readonly figure: Figure;
+  readonly part: number;
   /** The key of a cell, or ''. */
   readonly key: string;
   readonly boxes: readonly HuedBox[];
@@ -54,14 +55,14 @@ export function valueChangesOf(
   const entries = found.flatMap(({ figure, boxes }) => (figures[figure]!.is === 'boxes' ? boxes : []));
   const hasOneTerm = range.isWhole && new Set(entries.flatMap(({ note }) => note ?? [])).size === 1;
   for (const change of found) {
-    const { event, at, key } = change;
+    const { event, at, part, key } = change;
     const hasNotes = !hasOneTerm || figures[change.figure]!.is !== 'boxes';
     const boxes = change.boxes.map((box) => ({
       ...box,
       note: hasNotes ? box.note : undefined,
       hue: hueOf(change, box),
     }));
-    addTo(byNode, scene.columns.node[event]!, { event, at, figure: figures[change.figure]!, key, boxes });
+    addTo(byNode, scene.columns.node[event]!, { event, at, figure: figures[change.figure]!, part, key, boxes });
   }
   return byNode;
 }

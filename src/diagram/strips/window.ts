@@ -13,7 +13,7 @@ import { laneX } from '../layout/lanes';
 import type { Lanes } from '../layout/lanes';
 import { blocksOf, hasBlockAt, hasBlocks } from './blocks';
 import { PAD_PX, rightwardStripPx, stripOf, stripsOf } from './lane';
-import { startOf } from './layout';
+import { rangeOf } from './layout';
 import type { StripOptions } from './layout';
 import { placeLane } from './place';
 import type { Range } from './place';
@@ -78,7 +78,7 @@ export function withWindowStrips(frame: Frame, folds: readonly number[]): Lanes 
       node,
       blocks: crowded ? blocks.map((block) => ({ ...block, items: [] })) : blocks,
       cards: cards.filter(({ event }) => scene.columns.node[event] === node),
-      strips: figures.length === 0 ? [] : [statesOf(role, values.get(node) ?? [], startOf(scene, range, node))],
+      strips: figures.length === 0 ? [] : [statesOf(role, values.get(node) ?? [], rangeOf(scene, range, node))],
     };
     return stripOf(frame, range, content, widthPx);
   });

@@ -127,9 +127,7 @@ function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period
     changes.text(k, 1),
   ];
   const lane = columns.node[from]!;
-  // The lane's head already names a role that never changes.
-  if (look === 'rests' || (changes.length === 1 && name === columns.nodes[lane]?.role && inRound === ''))
-    return undefined;
+  if (look === 'rests' || isNamedByHead(scene, changes)) return undefined;
   const setsRole = (event: number): boolean =>
     columns.kind[event] === KIND.state &&
     (event === from || (details.get(event) as EventDetails['state'] | undefined)?.role === name);
@@ -145,6 +143,14 @@ function periodAt(scene: Scene, axis: Axis, changes: Changes, k: number): Period
     hasDuration: false,
     replaces: isName ? said : undefined,
   };
+}
+
+/** Whether a node has only the role that its head names, or none while it is down. */
+function isNamedByHead({ columns }: Scene, changes: Changes): boolean {
+  const { id, role: assigned } = columns.nodes[columns.node[changes.event(0)]!]!;
+  for (let k = 0; k < changes.length; k++)
+    if (k === MAX_MERGED || changes.text(k, 1) !== '' || !['', id, assigned].includes(changes.text(k))) return false;
+  return true;
 }
 
 /** Returns the first of the changes at the position of change `k`. Only the last of them is drawn. */
@@ -180,8 +186,7 @@ function needsLabel(frame: Frame, lane: number, changes: Changes, k: number): bo
   const event = changes.event(k);
   if (!changesBand(frame, changes, k) || frame.lanes.strips?.isNamed(role.id, event) === true) return false;
   if (!frame.whole) return isHidden(axis.rows, event) || cause[event]! < 0;
-  // The lane's head already names the scenario's role.
-  if (changes.text(k) === scene.columns.nodes[lane]?.role && changes.text(k, 1) === '') return false;
+  if (isNamedByHead(scene, changes)) return false;
   // Between the rows of a story, only a new leader is worth a label.
   const row = axis.moments!.all[axis.moments!.rowAt(event)];
   if (row !== undefined && event >= row.to && lookOf(scene, changes, k) !== 'leads') return false;

@@ -118,15 +118,11 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     emit({ event, part, boxes: name === undefined || boxes.length === 0 ? boxes : [plain(name), ...boxes], isNew });
   }
 
-  /** Names the entry that has left a queue, or the mark that has moved. */
+  /** Names the mark that has moved, or the length of a queue. Only an empty queue has no box. */
   function otherChange(before: Lists, now: Lists): readonly Box[] {
-    const left = figure.queue === true && before.length <= LARGE_ENTRIES ? changedBoxes(now, before).at(-1) : undefined;
     const moved = now.marks.find(({ at }, k) => at !== before.marks[k]!.at);
-    return left !== undefined
-      ? [plain(`${left.text} removed`)]
-      : moved === undefined
-        ? []
-        : [plain(`${moved.word} ${moved.at}`)];
+    if (moved !== undefined) return [plain(`${moved.word} ${moved.at}`)];
+    return figure.queue === true && now.length > 0 ? [plain(`length ${now.length}`)] : [];
   }
 
   /** Returns the last entries that are new or have become safe. An entry that only moves has not changed. */

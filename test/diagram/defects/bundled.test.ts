@@ -14,6 +14,9 @@ import type { Defects } from './measure';
 
 const stories: { readonly id: string; readonly trace: Trace; readonly noted: readonly number[] }[] = [];
 
+/** The flagships are denser than average, so a share is measured without those that the sample lacks. */
+const SAMPLE = new Set(quarterOf(bundledFiles('.scenario.yaml')).map(({ path }) => idOf(path)));
+
 beforeAll(() => {
   for (const { path, text, files } of quarterOf(bundledFiles('.scenario.yaml'), isFlagship)) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
@@ -23,20 +26,13 @@ beforeAll(() => {
   }
 });
 
-/** `onLanes` and `onStrips` are the shares of texts that may cover a lane's line and a strip, each on a plate. */
-const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number; readonly onStrips: number })[] =
-  [
-    { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.01, onStrips: 0.03 },
-    { name: 'half a window, with narrow lanes', ...downward(640, 520), onLanes: 0.03, onStrips: 0.1 },
-    {
-      name: 'a rightward diagram',
-      timeDirection: 'right',
-      size: { acrossPx: 700, alongPx: 860 },
-      onLanes: 0.01,
-      onStrips: 0.01,
-    },
-    { name: 'an export', timeDirection: 'down', onLanes: 0.01, onStrips: 0.03 },
-  ];
+/** `onLanes` is the share of texts that may cover a lane's line or strip, each on a plate. */
+const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number })[] = [
+  { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.035 },
+  { name: 'half a window, with narrow lanes', ...downward(640, 520), onLanes: 0.13 },
+  { name: 'a rightward diagram', timeDirection: 'right', size: { acrossPx: 700, alongPx: 860 }, onLanes: 0.02 },
+  { name: 'an export', timeDirection: 'down', onLanes: 0.04 },
+];
 
 function downward(acrossPx: number, alongPx: number): Viewport {
   return { timeDirection: 'down', size: { acrossPx, alongPx } };
@@ -44,10 +40,10 @@ function downward(acrossPx: number, alongPx: number): Viewport {
 
 describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
   let measured: readonly (readonly [id: string, defects: Defects])[];
-  const all = (kind: keyof Defects): string[] =>
-    measured.flatMap(([id, defects]) => defects[kind].map((each) => `${id} ${each}`));
+  const all = (kind: keyof Defects, ids?: ReadonlySet<string>): string[] =>
+    measured.flatMap(([id, defects]) => (ids?.has(id) === false ? [] : defects[kind].map((each) => `${id} ${each}`)));
   const expectShare = (kind: keyof Defects, of: keyof Defects, share: number): void =>
-    expect(all(kind).length, all(kind).join('\n')).toBeLessThanOrEqual(share * all(of).length);
+    expect(all(kind, SAMPLE).length, all(kind, SAMPLE).join('\n')).toBeLessThanOrEqual(share * all(of, SAMPLE).length);
 
   beforeAll(() => {
     // Outside a soak run, each story is drawn in the first layout and in one of the others.
@@ -72,11 +68,12 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
     expect(all('struck')).toEqual([]);
   });
 
+  test('at most 3 % of the arrows pass behind the text of a strip', () => {
+    expectShare('behindText', 'arrows', 0.03);
+  });
+
   test('few texts lie on a lane or bar, and those have a plate', () => {
-    // The limits hold for all scenarios. A sample has a larger share of the flagships, which are dense.
-    const allowance = IS_FULL ? 1 : 2;
-    expectShare('onLane', 'texts', allowance * layout.onLanes);
-    expectShare('onStrip', 'texts', allowance * layout.onStrips);
+    expectShare('onLane', 'texts', layout.onLanes);
     expect(all('onLaneWithoutPlate')).toEqual([]);
   });
 

@@ -114,6 +114,18 @@ test('a message of a Byzantine node is marked from the start of that role', () =
   expect(texts).toContain('Second (byzantine)');
 });
 
+test('a message of a Byzantine node is not marked if a correct node sends the same', () => {
+  const run = script('a', 'b', 'c');
+  const liar = run.add({ t: 0, node: 'a', kind: 'state', set: {}, role: 'byzantine' });
+  const correct = run.add({ t: 0, node: 'c', kind: 'state', set: {} });
+  const sends = [liar, liar, correct].map((cause, k) =>
+    run.send(cause, 'b', 'Vote', { value: k === 0 ? 'no' : 'yes' }),
+  );
+  for (const send of sends) run.deliver(send, 10 + send);
+  const arrows = run.draw().shapes('message');
+  expect(arrows.map(({ classes }) => classes.includes('faulty'))).toEqual([true, false, false]);
+});
+
 test('the colour of a client does not depend on the order of the calls', () => {
   const run = script('alice', 'db', 'bob');
   for (const [op, node] of ['bob', 'alice'].entries())

@@ -112,9 +112,11 @@ it('shows the newest entries of a queue, and does not treat a served entry as lo
   const trace = traceWith({ show: { figures: [figure] } }, [
     sets(1, 'cpu', { works: ['a'], waits: ['b', 'c', 'd'] }),
     sets(2, 'cpu', { works: ['b'], waits: [] }),
-    sets(3, 'cpu', { works: [] }),
+    sets(3, 'cpu', { works: ['b', 'c'] }),
+    sets(4, 'cpu', { works: ['c'] }),
+    sets(5, 'cpu', { works: [] }),
   ]);
-  expect(small(trace)).toEqual({ 0: '(c) (d)', 1: '[b]', 2: 'b removed' });
+  expect(small(trace)).toEqual({ 0: '(c) (d)', 1: '[b]', 2: '[c]', 3: 'length 1' });
 });
 
 it('shows the messages on a link to an observer, but not to a node', () => {

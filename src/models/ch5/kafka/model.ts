@@ -132,6 +132,7 @@ export const model: Model = {
         looks: { leader: 'leads', follower: 'rests', waits: 'rests' },
       },
     },
+    tracks: { span: { broker: [{ while: 'isr', lacksSelf: true, word: 'not in the ISR' }] } },
     figures: [
       {
         is: 'boxes',

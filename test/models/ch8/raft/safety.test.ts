@@ -117,7 +117,18 @@ describe('a vote is binding for the whole term, even across a restart', () => {
 describe('figure 8: a leader does not commit entries of earlier terms by counting (§5.4.2)', () => {
   const withoutRule = bundled('raft-figure-8');
   const withRule = bundled('raft-figure-8-rule');
-  const seeded = (spec: WorldSpec) => (seed: number) => ({ ...spec, seed });
+  /** The scenario's faults suit only its own seed. These last long enough for other election timeouts too. */
+  const [s1, s2, s3, s4, s5] = ['s1', 's2', 's3', 's4', 's5'];
+  const faults: FaultSpec[] = [
+    { kind: 'partition', atUs: 5_000, untilUs: 60_000, cut: { from: [s1], to: [s3, s4, s5] } },
+    { kind: 'crash', node: s1, atUs: 45_000, restartUs: 150_000 },
+    { kind: 'partition', atUs: 215_000, untilUs: 262_000, cut: { from: [s5], to: [s1, s2, s3, s4] } },
+    { kind: 'crash', node: s5, atUs: 262_000, restartUs: 270_000 },
+    { kind: 'partition', atUs: 262_000, untilUs: 520_000, cut: { groups: [[s5], [s1, s2, s3, s4]] } },
+    { kind: 'crash', node: s1, atUs: 520_000 },
+  ];
+  const workload = withRule.workload.map((call) => (call.atUs > 0 ? { ...call, atUs: 215_000 } : call));
+  const seeded = (spec: WorldSpec) => (seed: number) => ({ ...spec, faults, workload, untilUs: 700_000, seed });
 
   test('both scenarios have the same faults and differ in one parameter', () => {
     expect(withRule.faults).toEqual(withoutRule.faults);
