@@ -1,7 +1,3 @@
-type ServerContext = Context<ServerState, Params, Messages>;
-
-const byNote = indexBy((change: Change) => change.note);
-
 /** The server orders the changes of all devices and merges them. Devices adopt its result. */
 import { indexBy } from '../../../base/list-index';
 import { appended } from '../../../base/persistent';
@@ -10,6 +6,10 @@ import { applyChange, conflictsIn, conflictsOf } from './merge';
 import type { Change, Notes } from './merge';
 import { byChangeId, MAX_BATCH_SIZE } from './state';
 import type { Messages, Params, ServerState } from './state';
+
+type ServerContext = Context<ServerState, Params, Messages>;
+
+const byNote = indexBy((change: Change) => change.note);
 
 export const server: Process<ServerState, Params, Messages> = {
   init: () => ({ log: [], notes: {}, conflicts: [], discarded: [] }),
