@@ -19,7 +19,11 @@ const onlyInFullRun = isFull
       'test/pages/view/{causal,clocks,compare,long,motion,persistence,rightward,rounds,scale,settings,side}.test.ts',
     ];
 
+/** A suite is empty if all its tests use `fullTest`. Vitest reads this option per project, although its types omit it. */
+const allowEmptySuites: object = { passWithNoTests: !isFull };
+
 const inBrowser = {
+  ...allowEmptySuites,
   environment: 'node' as const,
   fileParallelism: false,
   testTimeout: 180_000,
@@ -60,8 +64,7 @@ export default defineConfig({
           isolate: false,
           // Simulations make much garbage that dies young, and no core is free to help collect it.
           execArgv: ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=64'],
-          // A suite is empty if all its tests are registered with `fullTest`.
-          passWithNoTests: !isFull,
+          ...allowEmptySuites,
           environment: 'node',
           setupFiles: ['test/seed.ts'],
           tags: [{ name: 'slow', description: 'Takes over 0.25 s outside a soak run. `npm run check` skips it.' }],

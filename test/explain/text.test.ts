@@ -28,7 +28,9 @@ it.each(Object.entries(FINDING_KINDS).map(([kind, { lesson }]) => [kind, lesson]
 
 it('rounds durations', () =>
   expect(
-    [0, 15.2, 999.7, 3352, 291_103, 999_800, 1_424_900, 12_340_000, 123_400_000].map(formatDuration).join('|'),
+    [0, 15.2, 999.7, 3352, 291_103, 999_800, 1_424_900, 12_340_000, 123_400_000]
+      .map((us) => formatDuration(us))
+      .join('|'),
   ).toBe('0 ms|15 µs|1 ms|3.4 ms|291 ms|1 s|1.42 s|12.3 s|2 min 3 s'));
 
 it('keeps recorded text as text in Markdown', () => {

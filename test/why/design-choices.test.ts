@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
 import { boundsOf } from '../../src/explore/choices';
-import { faultSentence } from '../../src/explore/describe-fault';
+import { searchFaultText } from '../../src/explore/describe-fault';
 import { startExploring } from '../../src/explore/explore';
 import type { Goal } from '../../src/explore/goal';
 import { goalForInvariant } from '../../src/explore/goal';
@@ -116,5 +116,5 @@ function failuresOf({ scenario, goal }: Case, kind: ExploredFaultKind): string[]
   while (!job.advance(1) && job.progress.schedules < MAX_SCHEDULES);
   return job.found === undefined
     ? []
-    : [`${scenario.title}: ${kind}: ${job.found.faults.map(faultSentence).join('; ')}`];
+    : [`${scenario.title}: ${kind}: ${job.found.faults.map(searchFaultText).join('; ')}`];
 }
