@@ -69,7 +69,6 @@ const VARIABLE_ALIASES = {
   '--vscode-badge-foreground': 'ink',
   '--vscode-editorLineNumber-foreground': 'quiet',
   '--vscode-button-foreground': 'paper',
-  '--tint': '12%',
   '--vscode-diffEditor-removedLineBackground': 'lost',
   '--vscode-diffEditor-insertedLineBackground': 'good',
 };
@@ -125,12 +124,12 @@ function replaceColours(body) {
   });
 }
 function resolveMix(text, theme) {
-  const [, a, percent, b] = /^color-mix\(in srgb, var\(--([\w-]+)\) (?:(\d+)%|var\(--tint\)), (.+)\)$/.exec(text) ?? [];
+  const [, a, percent, b] = /^color-mix\(in srgb, var\(--([\w-]+)\) (\d+)%, (.+)\)$/.exec(text) ?? [];
   if (a === undefined || THEMES[theme][a] === undefined)
     throw new Error(
       `scripts/build/picture-style.mjs cannot resolve ${text}: add its colours to THEMES or VARIABLE_ALIASES.`,
     );
-  const p = Number(percent ?? 12) / 100;
+  const p = Number(percent) / 100;
   const rgb = (hex) => [1, 3, 5].map((offset) => parseInt(hex.slice(offset, offset + 2), 16));
   const first = rgb(THEMES[theme][a]);
   if (b === 'transparent') return `rgba(${first.join(', ')}, ${p})`;

@@ -21,13 +21,6 @@ export function createDigest(seed = 0, bufferBytes = 1024): Digest {
   return new Murmur128(seed, bufferBytes);
 }
 
-/** The digest of one text, as 32 hex digits. */
-export function hashText(text: string): string {
-  const digest = createDigest();
-  digest.update(text);
-  return digest.hex();
-}
-
 const C1 = 0x239b961b;
 const C2 = 0xab0e9789 | 0;
 const C3 = 0x38b34ae5;

@@ -31,8 +31,6 @@ export interface Behaviour {
 }
 
 export interface Specification extends Behaviour {
-  /** The name used in scenario files and on the command line. */
-  readonly id: SpecificationId;
   /** Display name, including the article. */
   readonly title: string;
   /** The supported operations, each with a description of its fields. */
@@ -48,7 +46,6 @@ const READ = 'Its result is what the register holds.';
 const WRITE = 'The register holds `value` from then on.';
 
 const register: Specification = {
-  id: 'register',
   title: 'a register',
   operations: { read: READ, write: WRITE },
   initial: null,
@@ -58,7 +55,6 @@ const register: Specification = {
 };
 
 const casRegister: Specification = {
-  id: 'cas-register',
   title: 'a register with compare-and-set',
   operations: {
     read: READ,
@@ -72,7 +68,6 @@ const casRegister: Specification = {
 };
 
 const lock: Specification = {
-  id: 'lock',
   title: 'a lock',
   operations: {
     acquire: 'The lock is free, and then held by the client.',
@@ -89,7 +84,6 @@ const lock: Specification = {
 };
 
 const kv: Specification = {
-  id: 'kv',
   title: 'a key-value store',
   operations: {
     get: 'Its result is the value of the key, or null.',
@@ -120,7 +114,6 @@ const kv: Specification = {
 };
 
 const queue: Specification = {
-  id: 'queue',
   title: 'a queue',
   operations: {
     enqueue: '`value` is put at the end.',
@@ -138,7 +131,6 @@ const queue: Specification = {
 };
 
 const list: Specification = {
-  id: 'list',
   title: 'a list',
   operations: {
     get: 'Its result is the whole list.',
@@ -163,6 +155,7 @@ const list: Specification = {
   describeState: (state) => ((state as readonly Plain[]).length === 0 ? 'is empty' : `holds ${plainText(state)}`),
 };
 
+/** By the name used in scenario files and on the command line. */
 export const SPECIFICATIONS: { readonly [K in SpecificationId]: Specification } = {
   register,
   'cas-register': casRegister,

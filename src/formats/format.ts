@@ -128,9 +128,3 @@ export function readAll(reader: TraceReader, text: string | Uint8Array): TraceRe
   while (!reader.step());
   return reader;
 }
-
-/** Writes a whole trace synchronously. */
-export function writeAll(format: Format, trace: Trace, options: WriteOptions = {}): string {
-  if (format.write === undefined) throw new Error(`format ${format.id} cannot be written`);
-  return [...format.write(trace, options)].join('');
-}

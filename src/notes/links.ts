@@ -2,7 +2,7 @@
  * Resolves the links in notes to a web page, another note, a bundled scenario or a puzzle. All other targets are
  * rejected, so a link cannot escape the bundled content.
  */
-import type { Block, Inline, NotePage } from '../rpc/messages';
+import type { Block, Inline } from '../rpc/messages';
 
 export type LinkTarget =
   | { readonly kind: 'web'; readonly url: string }
@@ -62,29 +62,9 @@ export function puzzleIdOf(path: string): string | undefined {
   return /\/puzzles\/([\w-]+)\/\1\.scenario\.yaml$/.exec(path)?.[1];
 }
 
-/** Parses a `see:` value, `chapter/page#heading`. Returns undefined if it is malformed. */
-export function parseSee(see: string): { readonly page: string; readonly anchor: string } | undefined {
-  const [page = '', anchor = '', ...extra] = see.split('#');
-  return SEE.test(page) && extra.length === 0 ? { page, anchor } : undefined;
-}
-
 /** Returns the path of a page, relative to the project root. */
 export function pathOfPage(page: string): string {
   return `${NOTES}${page}.md`;
-}
-
-/** Returns the distinct paths of the scenarios that a page links to, in order. */
-export function linkedScenarioPaths(page: NotePage): string[] {
-  const paths = hrefsOf(page.blocks).flatMap((href) => {
-    const target = resolveLink(href, page.page);
-    return target?.kind === 'scenario' ? [target.path] : [];
-  });
-  return [...new Set(paths)];
-}
-
-/** Returns the pages that link to the scenario at `path`. */
-export function pagesLinkingTo(path: string, pages: readonly NotePage[]): NotePage[] {
-  return pages.filter((page) => linkedScenarioPaths(page).includes(path));
 }
 
 /** Returns the raw targets of all links in the blocks, in order. */

@@ -86,7 +86,6 @@ export interface Vary {
   readonly columns?: Axis;
   /** Maximum number of runs. */
   readonly maxRuns: number;
-  readonly span: Span;
 }
 
 /** An expectation on all runs of `vary`, or on at least one of them. */

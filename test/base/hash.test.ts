@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createDigest, hashText } from '../../src/base/hash';
+import { createDigest } from '../../src/base/hash';
+import { hashText } from './hash-text';
 
 const utf8 = new TextEncoder();
 

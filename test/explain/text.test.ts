@@ -5,7 +5,7 @@ import MarkdownIt from 'markdown-it';
 import { expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
 import { analyzeSpans } from '../../src/explain/analyze';
-import { linkedScenarioPaths, pathOfPage, resolveLink } from '../../src/notes/links';
+import { pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
 import { formatDuration } from '../../src/trace/explanation/duration';
 import { FINDING_KINDS } from '../../src/trace/explanation/finding-kinds';
@@ -13,6 +13,7 @@ import { reportMarkdown } from '../../src/trace/explanation/report';
 import { parseStack, throwSite } from '../../src/trace/explanation/stack';
 import { root } from '../bundled';
 import { span } from './spans';
+import { linkedScenarioPaths } from '../notes/linked-scenarios';
 
 it.each(Object.entries(FINDING_KINDS).map(([kind, { lesson }]) => [kind, lesson] as const))(
   'links a finding of kind %s to a note and a scenario',

@@ -1,8 +1,8 @@
 /** Tests common variations in how editors and tools save a trace. Each must parse like the canonical file. */
 import { describe, expect, it } from 'vitest';
-import { writeAll } from '../../src/formats/format';
 import type { TraceReader } from '../../src/formats/format';
 import { formatById } from '../../src/formats/formats';
+import { writeAll } from './write-all';
 
 const jsonl = formatById('jsonl')!;
 const HEADER = '{"faultline":1,"title":"The bakery","nodes":[{"id":"Bär"},{"id":"Bör"}],"unit":"ms"}';

@@ -2,12 +2,13 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readAll, writeAll } from '../../src/formats/format';
+import { readAll } from '../../src/formats/format';
 import { detectFormat, formatById, explainNoFormat } from '../../src/formats/formats';
 import { headOf } from '../../src/formats/io/sniff';
 import { root } from '../bundled';
 import { fixture } from './drawn';
 import { scaled } from '../sampling';
+import { writeAll } from './write-all';
 
 const FOLDERS = ['spans', 'reported', 'vendors', 'histories'];
 const files = FOLDERS.flatMap((folder) =>

@@ -4,18 +4,19 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { readAll, writeAll } from '../../src/formats/format';
+import { readAll } from '../../src/formats/format';
 import type { TraceReader } from '../../src/formats/format';
 import { FORMATS, formatById } from '../../src/formats/formats';
 import { createJsonlReader } from '../../src/formats/jsonl/read';
 import { createShivizReader } from '../../src/formats/shiviz/read';
-import { createCausality } from '../../src/trace/causality/causality';
 import { describe as inWords } from '../../src/trace/labels/describe';
 import { perspective } from '../../src/trace/causality/perspective';
 import { createStateIndex } from '../../src/trace/state/state-index';
 import type { Trace } from '../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../trace/traces';
 import { freshSeeds, scaled, seeds } from '../sampling';
+import { createCausality } from '../trace/causality/reference';
+import { writeAll } from './write-all';
 
 const JSONL = [EVERY_KIND, LOST_REPLY].map((steps) => writeAll(formatById('jsonl')!, traceOfSteps(steps, [], 'fuzz')));
 const LOGS = ['own-pattern.log', 'holes.log', 'contradiction.log'].map((name) =>
@@ -157,7 +158,6 @@ function useTrace(trace: Trace): void {
   causality.update();
   if (trace.length > 0) {
     causality.past(trace.length - 1).events();
-    causality.chain(0, trace.length - 1);
   }
   for (const { id } of trace.header.nodes.slice(0, 5)) perspective(trace, id);
   for (const format of FORMATS) {

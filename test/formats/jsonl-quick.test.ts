@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeAll } from '../../src/formats/format';
 import { formatById } from '../../src/formats/formats';
 import { repairFields } from '../../src/formats/jsonl/fields';
 import { createQuickReader } from '../../src/formats/jsonl/quick';
@@ -9,6 +8,7 @@ import { decodeUtf8, encodeUtf8 } from '../../src/base/utf8';
 import type { EventKind } from '../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../trace/traces';
 import { scaled } from '../sampling';
+import { writeAll } from './write-all';
 
 const LINES = [EVERY_KIND, LOST_REPLY].flatMap((steps) =>
   writeAll(formatById('jsonl')!, traceOfSteps(steps)).trimEnd().split('\n').slice(1),

@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { readAll, writeAll } from '../../src/formats/format';
+import { readAll } from '../../src/formats/format';
 import type { TraceReader } from '../../src/formats/format';
 import { formatById } from '../../src/formats/formats';
 import { JSONL_LIMITS, createJsonlReader } from '../../src/formats/jsonl/read';
 import { createQueryMatcher } from '../../src/trace/find/match';
 import { parseQuery } from '../../src/trace/find/parse';
 import { hashTrace } from '../../src/trace/hash';
-import { eventAt } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../trace/traces';
+import { writeAll } from './write-all';
+import { eventAt } from '../trace/event-at';
 
 const HEADER = '{"faultline":1,"title":"x","nodes":[{"id":"a"},{"id":"b"}],"unit":"us"}';
 const read = (...lines: string[]): TraceReader => readAll(createJsonlReader(), lines.join('\n'));

@@ -1,10 +1,11 @@
 /** Tests common layouts of logs with vector clocks. */
 import { describe, expect, it } from 'vitest';
-import { readAll, writeAll } from '../../src/formats/format';
+import { readAll } from '../../src/formats/format';
 import type { TraceReader } from '../../src/formats/format';
 import { detectFormat, formatById } from '../../src/formats/formats';
 import { createShivizReader } from '../../src/formats/shiviz/read';
 import { arrows, lanes } from './drawn';
+import { writeAll } from './write-all';
 
 const EVENTS = [
   ['mill', '{"mill":1}', 'asks for flour'],

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { startCheck } from '../../src/check/check';
 import { historyOf } from '../../src/check/history';
 import { checkSessions } from '../../src/check/sessions';
-import { writeAll } from '../../src/formats/format';
 import { detectFormat, formatById } from '../../src/formats/formats';
 import { KIND, kindOf, nodeOf } from '../../src/trace/trace';
 import { LOST_REPLY, traceOfSteps } from '../trace/traces';
 import { arrows, fixture, lanes, messages, open } from './drawn';
+import { writeAll } from './write-all';
 
 it.each(['datadog', 'xray', 'elastic', 'app-insights', 'sentry', 'google', 'skywalking'])(
   'reads a request and its response from a %s export',

@@ -1,7 +1,7 @@
 /** Checks that a simulated trace is identical after it is written to JSONL and read back. */
 import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
-import { readAll, writeAll } from '../../src/formats/format';
+import { readAll } from '../../src/formats/format';
 import { formatById } from '../../src/formats/formats';
 import { createJsonlReader } from '../../src/formats/jsonl/read';
 import { sequenceOf } from '../../src/formats/mermaid/write';
@@ -15,6 +15,7 @@ import { bundledFiles, idOf } from '../bundled';
 import type { BundledFile } from '../bundled';
 import { xmlErrors } from './xml-check';
 import { quarterOf, sampleOf } from '../sampling';
+import { writeAll } from './write-all';
 
 const BUNDLED = quarterOf(bundledFiles('.scenario.yaml'));
 /**

@@ -9,11 +9,11 @@ import { LAYOUTS, isProblem, matcherFor } from '../../src/formats/shiviz/layouts
 import { parseClock } from '../../src/formats/shiviz/clock';
 import { createShivizReader, looksLikeShiviz } from '../../src/formats/shiviz/read';
 import type { ShivizReader } from '../../src/formats/shiviz/read';
-import { createCausality } from '../../src/trace/causality/causality';
 import { describe as inWords } from '../../src/trace/labels/describe';
 import { KIND, nodeOf } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { scaled } from '../sampling';
+import { createCausality } from '../trace/causality/reference';
 
 const fixture = (name: string): string => readFileSync(new URL(`../fixtures/shiviz/${name}`, import.meta.url), 'utf8');
 const read = (text: string | Uint8Array, options: ReadOptions = {}): ShivizReader =>

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { readAll, writeAll } from '../../src/formats/format';
+import { readAll } from '../../src/formats/format';
 import { detectFormat, formatById } from '../../src/formats/formats';
 import { KIND } from '../../src/trace/trace';
 import type { EventDetails } from '../../src/trace/trace';
 import { fixture, lanes, messages, open } from './drawn';
 import { quarterOf } from '../sampling';
 import { fullTest } from '../full-test';
+import { writeAll } from './write-all';
 
 const spans = (name: string): Uint8Array => fixture(`spans/${name}`);
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { writeAll } from '../../src/formats/format';
 import { FORMATS, detectFormat, formatById } from '../../src/formats/formats';
 import { LOST_REPLY, traceOfSteps } from '../trace/traces';
 import type { Step } from '../trace/traces';
+import { writeAll } from './write-all';
 
 describe('text export', () => {
   it('writes one event per line in aligned columns', () => {

@@ -9,10 +9,10 @@ import { runScenario } from '../../src/scenario/run/run';
 import type { Trace } from '../../src/trace/trace';
 import { linearizationMarksOf } from '../../webview/store/placings';
 import { bundledFiles } from '../bundled';
-import { compareRuns } from '../../src/trace/compare/compare';
 import { traceOfSteps } from '../trace/traces';
 import type { Step } from '../trace/traces';
 import { fullTest } from '../full-test';
+import { compareRuns } from '../trace/compare/run-jobs';
 
 function runOver(trace: Trace): LiveRun {
   return newRun({ title: '', kind: 'trace', header: trace.header, covers: [], readOnly: true, bundled: false }, trace);

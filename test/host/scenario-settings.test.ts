@@ -5,10 +5,11 @@ import type { Setting } from '../../src/rpc/settings';
 import { openDraft } from '../../src/scenario/edit/draft';
 import type { Draft } from '../../src/scenario/edit/draft';
 import { editScenario } from '../../src/scenario/edit/edit-scenario';
-import { applyEdit, inverseOf } from '../../src/scenario/edit/text-edit';
+import { applyEdit } from '../../src/scenario/edit/text-edit';
 import { bundledFiles, idOf } from '../bundled';
 import { quarterOf } from '../sampling';
 import { fullTest } from '../full-test';
+import { inverseOf } from '../scenario/edit/inverse';
 
 const HEAD = ['faultline: 1', 'title: t', 'model: request-reply'];
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { hashText } from '../../src/base/hash';
 import type { WorldSpec } from '../../src/kernel/api/spec';
 import {
   cloneWorld,
@@ -17,6 +16,7 @@ import { eventsOf, modelOf, pick, puppets, ringProcess, specOf } from './models'
 import type { Act } from './models';
 import { textOf } from './log-facts';
 import { chatter } from './worlds';
+import { hashText } from '../base/hash-text';
 
 /** A run that combines all latency distributions with loss, duplication, clock drift and faults. */
 const eventful: WorldSpec = specOf(modelOf(chatter), {

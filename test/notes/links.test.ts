@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { pagesLinkingTo, parseSee, pathOfPage, resolveLink, linkedScenarioPaths } from '../../src/notes/links';
+import { pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
+import { linkedScenarioPaths } from './linked-scenarios';
 
 const BASE = 'ch8/unreliable-networks';
 
@@ -72,18 +73,11 @@ describe('link resolution', () => {
   });
 });
 
-test('parses `see:` as a page with an optional anchor', () => {
-  expect(parseSee('ch8/unreliable-networks#lost-reply')).toEqual({
-    page: 'ch8/unreliable-networks',
-    anchor: 'lost-reply',
-  });
-  expect(parseSee('ch1-4/tail-latency')).toEqual({ page: 'ch1-4/tail-latency', anchor: '' });
-  for (const bad of ['', 'page', '../x', 'a/b/c', 'a/b#c#d', '/a/b', 'a/b.md', 'ch8/..'])
-    expect(parseSee(bad)).toBeUndefined();
+test('returns the path of a page', () => {
   expect(pathOfPage('ch8/clocks')).toBe('media/notes/ch8/clocks.md');
 });
 
-test('finds the scenarios that a page links to and the pages that link to a scenario', () => {
+test('finds the scenarios that a page links to', () => {
   const networks = readPage(
     BASE,
     '[a](../../scenarios/ch8/a.scenario.yaml)\n\n- > [b](../../scenarios/ch8/b.scenario.yaml) and **[a](../../scenarios/ch8/a.scenario.yaml)**\n\n| x |\n|--|\n| [c](../../scenarios/ch5/c.scenario.yaml) |\n\n`[d](../../scenarios/ch8/d.scenario.yaml)`',
@@ -95,7 +89,4 @@ test('finds the scenarios that a page links to and the pages that link to a scen
     'media/scenarios/ch5/c.scenario.yaml',
   ]);
   expect(linkedScenarioPaths(clocks)).toEqual(['media/scenarios/ch8/b.scenario.yaml']);
-  const linkingPages = (path: string): string[] => pagesLinkingTo(path, [networks, clocks]).map(({ page }) => page);
-  expect(linkingPages('media/scenarios/ch8/b.scenario.yaml')).toEqual([BASE, 'ch8/clocks']);
-  expect(linkingPages('media/scenarios/ch8/d.scenario.yaml')).toEqual([]);
 });

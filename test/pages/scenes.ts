@@ -19,7 +19,6 @@ import { createJsonlReader } from '../../src/formats/jsonl/read';
 import { otlp } from '../../src/formats/otlp/otlp';
 import { jaeger } from '../../src/formats/vendors/jaeger';
 import { createTraceBuilder } from '../../src/trace/builder';
-import { compareRuns } from '../../src/trace/compare/compare';
 import type { RunComparison } from '../../src/trace/compare/compare';
 import { startMergedTraceJob } from '../../src/trace/compare/merged';
 import { describeFirstDifference } from '../../src/trace/compare/labels';
@@ -30,6 +29,7 @@ import { find } from '../../src/trace/match';
 import { intervals, lastWriteLoses } from './clock-scenes';
 import { traceOf } from '../../src/trace/trace';
 import type { Figure, Trace, TraceHeader } from '../../src/trace/trace';
+import { compareRuns } from '../trace/compare/run-jobs';
 
 export interface Scene {
   readonly trace: Trace;

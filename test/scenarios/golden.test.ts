@@ -6,13 +6,13 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { formatById } from '../../src/formats/formats';
-import { writeAll } from '../../src/formats/format';
 import { MODELS } from '../../src/models/registry';
 import { find } from '../../src/trace/match';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { hashOf, runScenario } from '../../src/scenario/run/run';
 import type { Outcome } from '../../src/scenario/run/run';
 import { bundledFiles, idOf, root } from '../bundled';
+import { writeAll } from '../formats/write-all';
 
 const folder = join(root, 'test', 'scenarios', 'golden');
 const update = process.env['UPDATE_GOLDEN'] === '1';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { hashText } from '../../src/base/hash';
 import { createTraceHasher, hashTrace } from '../../src/trace/hash';
 import { eventLine, headerLine } from '../../src/trace/lines';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from './traces';
+import { hashText } from '../base/hash-text';
 
 describe('JSONL serialization', () => {
   it('writes fields in canonical order', () => {

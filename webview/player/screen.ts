@@ -11,7 +11,6 @@ const MAX_SIDE_SHARE = 0.42;
 export interface Screen {
   /** The factor from the units of a picture to pixels. */
   readonly scale: number;
-  readonly widthPx: number;
   readonly stagePx: number;
   readonly sidePx: number;
 }
@@ -20,9 +19,9 @@ export function measureScreen(): Screen {
   const widthPx = document.documentElement.clientWidth;
   if (!matchMedia('(min-aspect-ratio: 5/4)').matches) {
     const scale = (widthPx < PHONE_PX ? PHONE_LABEL_PX : LABEL_PX) / FONT_PX;
-    return { scale, widthPx, stagePx: widthPx, sidePx: widthPx };
+    return { scale, stagePx: widthPx, sidePx: widthPx };
   }
   const remPx = parseFloat(getComputedStyle(document.documentElement).fontSize);
   const sidePx = Math.min(MAX_SIDE_SHARE * widthPx, SIDE_REM * remPx);
-  return { scale: Math.max(PHONE_LABEL_PX, LABEL_REM * remPx) / FONT_PX, widthPx, stagePx: widthPx - sidePx, sidePx };
+  return { scale: Math.max(PHONE_LABEL_PX, LABEL_REM * remPx) / FONT_PX, stagePx: widthPx - sidePx, sidePx };
 }

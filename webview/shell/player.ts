@@ -5,7 +5,6 @@ import type { Store } from '../store/store';
 export interface Player {
   readonly playing: boolean;
   toggle(): void;
-  stop(): void;
   onChange(listener: () => void): void;
 }
 
@@ -32,7 +31,6 @@ export function createPlayer(store: Store): Player {
       schedule();
       notifyListeners();
     },
-    stop,
     onChange: (listener) => listeners.push(listener),
   };
 

@@ -1,10 +1,8 @@
 /** Measures and caches text widths in the diagram's font. */
 import { fitText } from '../../src/diagram/layout/labels';
+import type { Ruler as DiagramRuler } from '../../src/diagram/ruler';
 
-export interface Ruler {
-  widthPx(text: string): number;
-  /** Truncates the text with an ellipsis so that it fits. */
-  fit(text: string, maxPx: number): string;
+export interface Ruler extends DiagramRuler {
   /** Sets the font and clears the cache. */
   reset(font: string): void;
 }

@@ -45,10 +45,6 @@ export const panelStyles = css`
   .quiet {
     color: var(--vscode-descriptionForeground);
   }
-  .mono {
-    font-family: var(--mono);
-    font-size: 0.95em;
-  }
   .empty {
     padding: 12px;
     color: var(--vscode-descriptionForeground);

@@ -10,7 +10,6 @@ import { stateKey } from '../specification';
 
 export interface Transaction {
   readonly invoke: number;
-  readonly returned: number;
   readonly status: OperationStatus;
   readonly steps: readonly Step[];
   /** Display text, e.g. `process 3: txn([[append, 8, 1], [r, 9, null]])`. */
@@ -32,7 +31,7 @@ export function hasTransactions({ operations }: { readonly operations: object })
 /** Includes failed transactions, because another transaction may have read their writes. */
 export function transactionsIn(history: History): readonly Transaction[] {
   return history.flatMap((operation): Transaction[] => {
-    const { f, value, result, status, invoke, returned } = operation;
+    const { f, value, result, status, invoke } = operation;
     const steps =
       f === TRANSACTION
         ? stepsIn(status === 'ok' && Array.isArray(result) ? (result as readonly Plain[]) : value)
@@ -42,7 +41,6 @@ export function transactionsIn(history: History): readonly Transaction[] {
       : [
           {
             invoke,
-            returned,
             status,
             steps,
             label: operationText({

@@ -13,13 +13,6 @@ const ROUNDS = 24;
 /** Up to this many lanes, local search tries every position for each lane. */
 const MAX_TRIED = 64;
 
-/** Counts the messages between the nodes of a trace. */
-export function trafficOf(columns: Columns, nodes: number): Traffic {
-  const traffic = emptyTraffic(nodes);
-  addTraffic(traffic, columns, 0, columns.length);
-  return traffic;
-}
-
 export function emptyTraffic(nodes: number): Map<number, number>[] {
   return Array.from({ length: nodes }, () => new Map<number, number>());
 }

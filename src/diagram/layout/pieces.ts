@@ -23,15 +23,9 @@ export interface TrackSegment {
 const MIN_PX = 2;
 
 /** Returns the segments in [top, bottom] that have a value, from top to bottom. */
-export function trackSegments(
-  axis: Axis,
-  changes: Changes,
-  top: number,
-  bottom: number,
-  minPx?: number,
-): TrackSegment[] {
+export function trackSegments(axis: Axis, changes: Changes, top: number, bottom: number): TrackSegment[] {
   const segments: TrackSegment[] = [];
-  forEachVisibleChange(axis, changes, top, bottom, minPx, (k, y1, y2, hasNext) => {
+  forEachVisibleChange(axis, changes, top, bottom, MIN_PX, (k, y1, y2, hasNext) => {
     if (changes.value(k) > -Infinity)
       segments.push({
         k,

@@ -27,7 +27,6 @@ export interface JsonStream {
   readonly moreErrors: number;
   /** The containers still open at the end of the file, outermost first. Empty unless the file is truncated. */
   readonly truncated: ReadonlySet<unknown>;
-  readonly finished: boolean;
   readonly fraction: number;
   feed(chunk: Uint8Array): void;
   finish(): void;
@@ -85,9 +84,6 @@ export function createJsonStream(revive: JsonReviver = (item) => item): JsonStre
       return moreErrors;
     },
     truncated,
-    get finished() {
-      return done;
-    },
     get fraction() {
       return input.fraction;
     },

@@ -17,15 +17,7 @@ type Raw = { readonly [field: string]: unknown };
 
 export interface LineReporter {
   /** Reports a problem at 0-based offsets of a line. */
-  at(
-    line: ObjectLine | number,
-    severity: Severity,
-    code: string,
-    message: string,
-    start?: number,
-    end?: number,
-    suggestion?: string,
-  ): void;
+  at(line: ObjectLine | number, severity: Severity, code: string, message: string, start?: number, end?: number): void;
   /** Reports a problem at a member's value or key, or at the whole line if the member is absent. */
   atKey(
     line: ObjectLine,

@@ -16,7 +16,7 @@ export interface Drafts {
   /** Returns the document's draft if the view shows its latest run. Otherwise reports the reason to the view. */
   draftFor(view: View, document: TextDocument): Promise<Draft | undefined>;
   /** Parses like `parse`, and reports an error to the view. */
-  draftOrReject(view: View, document: TextDocument, text?: string): Promise<Draft | undefined>;
+  draftOrReject(view: View, document: TextDocument): Promise<Draft | undefined>;
   /** Parses `text`, or else the document's current text. */
   parse(document: TextDocument, text?: string): Promise<ReturnType<typeof openDraft>>;
 }

@@ -52,7 +52,7 @@ interface SearchInput {
 }
 
 /** Resolves to the URI of the counterexample, or to undefined if none was found. */
-export async function findFailure(host: Host, uri: Uri, faults?: number): Promise<Uri | undefined> {
+export async function findFailure(host: Host, uri: Uri): Promise<Uri | undefined> {
   const whatIf = await shownWhatIf(host.views, uri);
   const text = whatIf?.text ?? (await currentText(uri));
   if (text === undefined) return undefined;
@@ -68,7 +68,7 @@ export async function findFailure(host: Host, uri: Uri, faults?: number): Promis
   const chosen = await chooseGoals(original);
   if (chosen === undefined) return undefined;
   const scenario = chosen.withoutFaults ? removeFaults(original) : original;
-  return runSearch(host, { uri, text, isWhatIf: whatIf !== undefined, files, original, scenario, ...chosen }, faults);
+  return runSearch(host, { uri, text, isWhatIf: whatIf !== undefined, files, original, scenario, ...chosen });
 }
 
 /** Prompts for the goals, unless there is exactly one. */

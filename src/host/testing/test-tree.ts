@@ -2,7 +2,6 @@
 import { Range, Uri, workspace } from 'vscode';
 import type { Disposable, TestController, TestItem, TestItemCollection } from 'vscode';
 import type { Problem } from '../../base/problem';
-import type { Files } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { onDidChangeTrust } from '../code/trust';
@@ -12,7 +11,6 @@ import { titleOf } from '../workspace-view';
 export interface ParsedTest {
   readonly text: string;
   readonly scenario: Scenario;
-  readonly files: Files | undefined;
 }
 
 export interface TestTree extends Disposable {
@@ -146,7 +144,7 @@ export function createTestTree(controller: TestController): TestTree {
         return child;
       }),
     );
-    return { text, scenario, files: dependencies?.files };
+    return { text, scenario };
   }
 
   async function shown(uri: Uri): Promise<void> {

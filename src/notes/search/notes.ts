@@ -18,8 +18,6 @@ export interface NoteSection {
   readonly of: string;
   /** The section's text on one line, excluding subsections. */
   readonly text: string;
-  /** Heading level, starting at 1. */
-  readonly level: number;
 }
 
 export interface NoteHit {
@@ -50,7 +48,6 @@ export function searchableSections(page: string, markdown: string): NoteSection[
     title,
     of: pageTitle,
     text: texts[k]!.join(' ').replace(/\s+/g, ' ').trim(),
-    level,
   }));
 }
 
@@ -60,7 +57,6 @@ export function searchableTerms(terms: readonly Term[]): NoteSection[] {
     title,
     of: 'Glossary',
     text,
-    level: 2,
   }));
 }
 
@@ -83,7 +79,6 @@ export function searchableNote(markdown: string, location: string): NoteSection 
     title,
     of: location,
     text: title === first ? rest.join(' ') : [first, ...rest].join(' '),
-    level: 2,
   };
 }
 

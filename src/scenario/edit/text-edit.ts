@@ -1,5 +1,5 @@
 /**
- * A single text replacement, with functions to apply, invert and minimize it.
+ * A single text replacement, with functions to apply and minimize it.
  *
  * Edits should be minimal, because replacing unchanged text would move unrelated cursors and markers in the editor.
  */
@@ -13,11 +13,6 @@ export interface TextEdit {
 
 export function applyEdit(text: string, edit: TextEdit): string {
   return text.slice(0, edit.start) + edit.text + text.slice(edit.end);
-}
-
-/** Returns the edit that restores `text` after `edit` was applied to it. */
-export function inverseOf(text: string, { start, end, text: replacement }: TextEdit): TextEdit {
-  return { start, end: start + replacement.length, text: text.slice(start, end) };
 }
 
 /** Removes the unchanged prefix and suffix from an edit. Never splits a CRLF or a surrogate pair. */

@@ -4,7 +4,7 @@ import { eventFields } from '../schema/rules';
 import type { Scope } from '../schema/scope';
 import type { FieldData, ShapeData } from '../schema/shape';
 import { scenario } from '../schema/scenario';
-import type { Entry, MapTree, ScalarTree, Tree } from '../parse/yaml-tree';
+import type { Entry, ScalarTree, Tree } from '../parse/yaml-tree';
 import { scalarAt } from './draft';
 import type { AnalyzedText } from './draft';
 
@@ -14,7 +14,6 @@ export interface KeyLocation {
   readonly is: 'key';
   readonly path: Path;
   readonly entry: Entry;
-  readonly map: MapTree;
   /** The shape of the map: a record, or a dictionary keyed by roles or nodes. */
   readonly shape: ShapeData;
   readonly field: FieldData | undefined;
@@ -52,8 +51,7 @@ function visitTree(
   else {
     for (const entry of tree.entries) {
       const entryPath = [...path, entry.key];
-      if (shape !== undefined)
-        visit({ is: 'key', path: entryPath, entry, map: tree, shape, field: fieldOf(shape, entry.key) });
+      if (shape !== undefined) visit({ is: 'key', path: entryPath, entry, shape, field: fieldOf(shape, entry.key) });
       // Sections under `also` have the same shape as top-level sections.
       if (path.length === 0 && entry.key === 'also' && ancestors.length === 0 && entry.value.kind === 'map') {
         visitTree(entry.value, shapeAtKey(shape, entry.key), [], [], scope, visit);

@@ -82,9 +82,7 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     }),
     ...(value.panels && { panels: panelsOf(value.panels, { nodes, regions: value.regions ?? {} }) }),
     ...(value.sessions === undefined ? {} : { sessions: value.sessions }),
-    ...(value.vary === undefined
-      ? {}
-      : { vary: varyOf(value.vary, world, maxRuns, valueAt(root, 'vary')?.span ?? root.span) }),
+    ...(value.vary === undefined ? {} : { vary: varyOf(value.vary, world, maxRuns) }),
     notes: (value.notes ?? []).map((item, i) => noteOf(item, spanOf(root, 'notes', i))),
     ...(value.explore === undefined ? {} : { explore: value.explore }),
     ...(value.compare === undefined ? {} : { compare: { node: value.compare.node, with: value.compare.with } }),
@@ -351,7 +349,7 @@ function expectationOf(
   return { kind: 'event', rule: { ...rule } as EventRule, ...(count === undefined ? {} : { count }), span };
 }
 
-function varyOf({ rows, columns }: VaryValue, world: WorldSpec, maxRuns: number, span: Span): Vary {
+function varyOf({ rows, columns }: VaryValue, world: WorldSpec, maxRuns: number): Vary {
   const crashed = rows.crash ?? world.faults.flatMap((fault) => (fault.kind === 'crash' ? [fault.node] : []))[0];
   const axisOf = ({ param, values, crash, after = 'disk', restart }: VaryValue['rows']): Axis => {
     if (crash !== undefined)
@@ -369,7 +367,7 @@ function varyOf({ rows, columns }: VaryValue, world: WorldSpec, maxRuns: number,
       values: values?.map((value) => paramValue(spec, value)!) ?? valuesOf(spec) ?? [spec.default],
     };
   };
-  return { rows: axisOf(rows), ...(columns === undefined ? {} : { columns: axisOf(columns) }), maxRuns, span };
+  return { rows: axisOf(rows), ...(columns === undefined ? {} : { columns: axisOf(columns) }), maxRuns };
 }
 
 function panelsOf({ frames, runs, chart }: PanelsValue, scope: Pick<Scope, 'nodes' | 'regions'>): PanelsSpec {

@@ -41,10 +41,10 @@ export interface Comparison {
 export interface PerspectiveOptions {
   /** Maximum number of rows; further rows are omitted. */
   readonly maxRows?: number;
-  readonly maxChars?: number;
 }
 
 const DEFAULT_MAX_ROWS = 10_000;
+const MAX_VALUE_CHARS = 160;
 
 /**
  * Returns the observations of node `id` in order, or none for an unknown node. Timers and operations are renumbered by
@@ -60,7 +60,7 @@ export function perspective(trace: Trace, id: string, options: PerspectiveOption
   let startUs = -1;
   for (let i = 0; i < trace.length && observations.length < maxRows; i++) {
     if (trace.node[i] !== node) continue;
-    const description = observed(trace, i, numbers, options.maxChars ?? 160);
+    const description = observed(trace, i, numbers, MAX_VALUE_CHARS);
     if (description === undefined) continue;
     // A restart resets the monotonic clock.
     if (startUs < 0 || kindOf(trace, i) === 'restart') startUs = trace.t[i]!;

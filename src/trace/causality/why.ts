@@ -40,7 +40,7 @@ const MAX_STEPS = 20_000;
 export function whyChain(
   columns: Columns,
   to: number,
-  { guess = false, maxSteps: maxSteps = MAX_STEPS }: WhyOptions = {},
+  { guess = false, maxSteps = MAX_STEPS }: WhyOptions = {},
 ): WhyChain {
   const steps: WhyStep[] = [];
   let current = to;
@@ -54,16 +54,11 @@ export function whyChain(
 }
 
 /** Returns one chain for each evidence event of a violation, or the event's own chain if there is no evidence. */
-export function whyChains(
-  columns: Columns,
-  event: number,
-  evidence: readonly number[],
-  options: WhyOptions = {},
-): WhyChain[] {
+export function whyChains(columns: Columns, event: number, evidence: readonly number[]): WhyChain[] {
   const targets = [...new Set(evidence)]
     .filter((target) => target >= 0 && target < columns.length && target !== event)
     .sort((a, b) => a - b);
-  return (targets.length > 0 ? targets : [event]).map((to) => whyChain(columns, to, options));
+  return (targets.length > 0 ? targets : [event]).map((to) => whyChain(columns, to));
 }
 
 /**

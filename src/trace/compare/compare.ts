@@ -151,13 +151,6 @@ export function startCompareJob(left: Trace, right: Trace): CompareJob {
   }
 }
 
-/** Compares synchronously, for tests and short runs. */
-export function compareRuns(left: Trace, right: Trace): RunComparison {
-  const job = startCompareJob(left, right);
-  while (!job.advance(Infinity));
-  return job.result!;
-}
-
 export function changeOf(comparison: RunComparison, row: number): Change {
   return CHANGES[comparison.change[row]!]!;
 }

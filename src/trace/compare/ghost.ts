@@ -5,12 +5,9 @@
 import { firstWhere } from '../../base/binary-search';
 import { KIND } from '../trace';
 import type { Trace } from '../trace';
-import { CHANGE, changeOf, isShifted } from './compare';
+import { CHANGE, isShifted } from './compare';
 import type { RunComparison } from './compare';
 import { ORIGIN } from './merged';
-import { formatMoment } from '../../base/time';
-import { eventCaption } from '../labels/caption';
-import { isTimed } from './labels';
 import { describeOutcomeChange } from './outcome';
 
 /** Plain data, so that it can be sent to the view. */
@@ -26,10 +23,6 @@ export interface Ghost {
    * the runs are equal.
    */
   readonly first: number;
-  /**
-   * Description of the first difference, or '' if there is none: `no longer: alice receives Reply from shop (25 ms)`.
-   */
-  readonly words: string;
   /** How the violations changed. */
   readonly outcome: string;
 }
@@ -122,7 +115,7 @@ export function startGhost(comparison: RunComparison): GhostJob {
           now: Int32Array.from(now),
         },
         counts,
-        ...firstOf(comparison),
+        first: firstOf(comparison),
         outcome: describeOutcomeChange(left, right),
       };
       return true;
@@ -186,31 +179,11 @@ export function startGhost(comparison: RunComparison): GhostJob {
     return index;
   }
 
-  function firstOf({ first }: RunComparison): Pick<Ghost, 'first' | 'words'> {
-    if (first < 0) return { first: -1, words: '' };
+  function firstOf({ first }: RunComparison): number {
+    if (first < 0) return -1;
     const [i, j] = [ofLeft[first]!, ofRight[first]!];
-    const words = describeDifference(comparison, first);
-    if (j >= 0) return { first: j, words };
-    return { first: Math.max(0, Math.min(firstAfter(right, left.t[i]!), right.length - 1)), words };
+    return j >= 0 ? j : Math.max(0, Math.min(firstAfter(right, left.t[i]!), right.length - 1));
   }
-}
-
-/** Computes the ghost synchronously, for tests and short runs. */
-export function ghostOf(comparison: RunComparison): Ghost {
-  const job = startGhost(comparison);
-  while (!job.advance(Infinity));
-  return job.result!;
-}
-
-function describeDifference(comparison: RunComparison, row: number): string {
-  const { left, right, ofLeft, ofRight } = comparison;
-  const [i, j] = [ofLeft[row]!, ofRight[row]!];
-  const when = (us: number): string => (isTimed(comparison) ? ` (${formatMoment(us)})` : '');
-  const change = changeOf(comparison, row);
-  if (change === 'left') return `no longer: ${eventCaption(left, i)}${when(left.t[i]!)}`;
-  if (change === 'right') return `${eventCaption(right, j)}${when(right.t[j]!)}`;
-  if (change === 'changed') return `${eventCaption(right, j)}${when(right.t[j]!)}`;
-  return `${formatMoment(Math.abs(right.t[j]! - left.t[i]!))} ${change}: ${eventCaption(right, j)}${when(right.t[j]!)}`;
 }
 
 function isMessageEnd(trace: Trace, i: number): boolean {

@@ -3,7 +3,7 @@
  * cannot decide, because those of a recorded trace must be parsed. If the trace is stored as text, only the lines that
  * contain the name or word are parsed.
  */
-import { grown } from '../../base/collections';
+import { memoize } from '../../base/memoize';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventDetail } from '../../kernel/event';
 import { attachExplained, explainedOf } from '../explanation/explained';
@@ -322,16 +322,4 @@ function nodeFilter(trace: Trace, matches: (name: string) => boolean): (node: nu
 
 function labelFilter(trace: Trace, matches: (label: string) => boolean): (label: number) => boolean {
   return memoize((label) => matches(trace.labels[label]!.toLowerCase()));
-}
-
-function memoize(compute: (index: number) => boolean): (index: number) => boolean {
-  /** 0: not computed, 1: false, 2: true. */
-  let results = new Uint8Array(256);
-  return (index) => {
-    if (index >= results.length) {
-      results = grown(results, Math.max(index + 1, results.length * 2));
-    }
-    if (results[index] === 0) results[index] = compute(index) ? 2 : 1;
-    return results[index] === 2;
-  };
 }

@@ -97,10 +97,3 @@ export function tallyAt({ counts, crossed }: LedgerRound, step: number): TallyAt
   }
   return { have: last?.have ?? 0, reached: crossed >= 0 && crossed <= step, event: last?.event ?? -1 };
 }
-
-/** Returns the members that formed the quorum, or undefined if none was reached. */
-export function quorumOf({ crossed, members }: Pick<LedgerRound, 'crossed' | 'members'>): string[] | undefined {
-  return crossed < 0
-    ? undefined
-    : members.filter(({ counted }) => counted >= 0 && counted <= crossed).map(({ name }) => name);
-}

@@ -54,8 +54,6 @@ export function createPosixHistory(
 /** Replays a node's disk events in order. */
 export interface PosixReplay {
   apply(detail: EventDetails['disk']): void;
-  /** Number of changes that a power cut could undo. */
-  readonly unsynced: number;
   files(): readonly Omit<FileAt, 'event'>[];
 }
 
@@ -63,9 +61,6 @@ export function createPosixReplay(initial: { readonly [file: string]: Sectors })
   const files = createPosixFiles(initial);
   return {
     apply: (detail) => replay(files, detail),
-    get unsynced() {
-      return files.unsynced.length;
-    },
     files: () => listFiles(files),
   };
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
 import { GrowingLog } from '../../../src/kernel/log';
-import { crossings, minimizeCrossings, trafficOf } from '../../../src/diagram/layout/min-crossings';
+import { addTraffic, crossings, emptyTraffic, minimizeCrossings } from '../../../src/diagram/layout/min-crossings';
 import { laneOrder, orderedNodes } from '../../../src/diagram/layout/lane-order';
 import {
   isLastLane,
@@ -65,7 +65,9 @@ describe('crossing minimization', () => {
       const send = log.append(0, from, KIND.send, -1, -1, '', {} as never);
       log.append(0, to, KIND.deliver, send, send, '', {} as never);
     }
-    return trafficOf(log, nodes);
+    const traffic = emptyTraffic(nodes);
+    addTraffic(traffic, log, 0, log.length);
+    return traffic;
   };
   test('keeps the same lanes and never adds crossings', () => {
     fc.assert(

@@ -8,9 +8,9 @@ import { readAll } from '../../../src/formats/format';
 import type { TraceReader } from '../../../src/formats/format';
 import { parsePatterns } from '../../../src/log-patterns/parse';
 import { clusterLogsOf } from '../../../src/trace/cluster/report';
-import { eventAt } from '../../../src/trace/trace';
 import { root } from '../../bundled';
 import { open } from '../drawn';
+import { eventAt } from '../../trace/event-at';
 
 export type Logs = { [path: string]: string };
 

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { joinedPart } from '../../../src/formats/files/joined';
-import { writeAll } from '../../../src/formats/format';
 import { formatById } from '../../../src/formats/formats';
 import { outlineOf } from '../../../src/notes/headings';
 import { CLUSTER_LESSONS } from '../../../src/trace/cluster/report';
@@ -13,6 +12,7 @@ import { open } from '../drawn';
 import { from, openLogs, recording, shifted } from './clusters';
 import type { Logs } from './clusters';
 import { fullTest } from '../../full-test';
+import { writeAll } from '../write-all';
 
 const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: [number, string[]] } } = {
   'etcd-json': {

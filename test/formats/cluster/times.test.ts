@@ -1,9 +1,9 @@
 /** Tests that the axis and the findings show the times of day that the logs have. */
 import { expect, it } from 'vitest';
-import { writeAll } from '../../../src/formats/format';
 import { formatById } from '../../../src/formats/formats';
 import { open } from '../drawn';
 import { openLogs } from './clusters';
+import { writeAll } from '../write-all';
 
 const RULES = String.raw`rules: [{ match: 'now (?<role>\w+) (?<term>\d+)', role: $role, term: $term }]`;
 

@@ -6,14 +6,24 @@ import {
   keyDestinations,
   reassigned,
   ringOf,
-  ringShares,
+  RING_SIZE,
 } from '../../../src/models/ch6/rebalancing/placement';
-import type { Placement, Strategy } from '../../../src/models/ch6/rebalancing/placement';
+import type { Placement, Ring, Strategy } from '../../../src/models/ch6/rebalancing/placement';
 import type { NodeState, PlannerState } from '../../../src/models/ch6/rebalancing/state';
 import { bundledWorld } from '../bundled-world';
 import { runToEnd } from '../run';
 import { scaledTolerance, seeds } from '../../sampling';
 import { fullTest } from '../../full-test';
+
+/** Returns the fraction of the ring that each node owns. */
+function ringShares({ at, node }: Ring): ReadonlyMap<string, number> {
+  const shares = new Map<string, number>();
+  at.forEach((position, i) => {
+    const before = i === 0 ? at.at(-1)! - RING_SIZE : at[i - 1]!;
+    shares.set(node[i]!, (shares.get(node[i]!) ?? 0) + (position - before) / RING_SIZE);
+  });
+  return shares;
+}
 
 const names = (count: number, prefix = 'node'): string[] =>
   Array.from({ length: count }, (_, i) => `${prefix}-${i + 1}`);

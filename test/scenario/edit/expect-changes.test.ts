@@ -4,7 +4,7 @@ import type { Files } from '../../../src/scenario/parse/extend';
 import { openDraft } from '../../../src/scenario/edit/draft';
 import { editScenario } from '../../../src/scenario/edit/edit-scenario';
 import type { Gesture } from '../../../src/scenario/edit/gesture';
-import { applyEdit, inverseOf } from '../../../src/scenario/edit/text-edit';
+import { applyEdit } from '../../../src/scenario/edit/text-edit';
 import { judge } from '../../../src/scenario/run/expect';
 import { runScenario } from '../../../src/scenario/run/run';
 import { createStateIndex } from '../../../src/trace/state/state-index';
@@ -13,6 +13,7 @@ import type { EventDetails, Plain } from '../../../src/trace/trace';
 import { bundledFiles, idOf } from '../../bundled';
 import { chatFixture } from './chatting';
 import { sampleOf, scaled } from '../../sampling';
+import { inverseOf } from './inverse';
 
 const bundled = bundledFiles('.scenario.yaml');
 /** Resolves `extend` among the bundled scenarios. */

@@ -10,7 +10,7 @@ import type { Draft } from '../../../src/scenario/edit/draft';
 import { editScenario } from '../../../src/scenario/edit/edit-scenario';
 import type { Gesture } from '../../../src/scenario/edit/gesture';
 import { arrivalOf, messageOf } from '../../../src/scenario/edit/messages';
-import { applyEdit, inverseOf } from '../../../src/scenario/edit/text-edit';
+import { applyEdit } from '../../../src/scenario/edit/text-edit';
 import type { TextEdit } from '../../../src/scenario/edit/text-edit';
 import type { Files } from '../../../src/scenario/parse/extend';
 import { judge } from '../../../src/scenario/run/expect';
@@ -24,6 +24,7 @@ import type { GestureSeed } from './asking';
 import { FORMS } from './forms';
 import { sampleOf, scaled } from '../../sampling';
 import { fullTest } from '../../full-test';
+import { inverseOf } from './inverse';
 
 const all = bundledFiles('.scenario.yaml');
 const bundled = all.filter(({ text }) => !/^extend:/m.test(text)).map(({ path, text }) => ({ id: idOf(path), text }));

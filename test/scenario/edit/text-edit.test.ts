@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { applyEdit, inverseOf, minimizeEdit } from '../../../src/scenario/edit/text-edit';
+import { applyEdit, minimizeEdit } from '../../../src/scenario/edit/text-edit';
+import { inverseOf } from './inverse';
 
 const fragments = fc
   .array(fc.constantFrom('a', 'b', '\n', '\r\n', '\r', '😀', '\ud83d'), { maxLength: 8 })

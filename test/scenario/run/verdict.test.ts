@@ -5,7 +5,7 @@ import { parseScenario } from '../../../src/scenario/parse/parse';
 import { hashOf, runScenario, startRun } from '../../../src/scenario/run/run';
 import { decisiveOf } from '../../../src/trace/lesson';
 import { storyEvents } from '../../../src/trace/story';
-import { eventAt } from '../../../src/trace/trace';
+import { eventAt } from '../../trace/event-at';
 
 const RUN = `faultline: 1
 title: Retry

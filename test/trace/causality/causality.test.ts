@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
-import { createCausality, rootCauses } from '../../../src/trace/causality/causality';
 import type { Trace } from '../../../src/trace/trace';
 import { LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import { scaled } from '../../sampling';
+import { createCausality, rootCauses } from './reference';
 
 const DISPLAY_ONLY_KINDS = new Set([KIND.lose, KIND.partition, KIND.heal, KIND.violation]);
 
@@ -31,7 +31,7 @@ function closure(trace: Trace): Set<number>[] {
 
 const ascending = (events: Iterable<number>): number[] => [...events].sort((a, b) => a - b);
 
-describe('causality', () => {
+describe('reference implementation of happened-before', () => {
   it('computes past, future and concurrency like the transitive closure', () => {
     fc.assert(
       fc.property(randomTrace, fc.nat(249), fc.nat(249), (trace, x, y) => {
@@ -57,31 +57,6 @@ describe('causality', () => {
     );
   });
 
-  it('finds a valid causal chain with the fewest messages', () => {
-    fc.assert(
-      fc.property(randomTrace, fc.nat(249), fc.nat(249), (trace, x, y) => {
-        fc.pre(trace.length > 1);
-        const from = Math.min(x, y) % trace.length;
-        const to = Math.max(x, y) % trace.length;
-        fc.pre(from < to);
-        const reach = closure(trace);
-        const causality = createCausality(trace);
-        causality.update();
-        const chain = causality.chain(from, to);
-        if (!reach[to]!.has(from)) {
-          expect(chain).toEqual([]);
-          return;
-        }
-        expect(chain[0]).toBe(from);
-        expect(chain[chain.length - 1]).toBe(to);
-        for (let k = 1; k < chain.length; k++) expect(reach[chain[k]!]!.has(chain[k - 1]!)).toBe(true);
-        const hops = chain.slice(1).filter((event, k) => trace.node[event] !== trace.node[chain[k]!]).length;
-        expect(hops).toBe(fewestHops(trace, from, to));
-      }),
-      { numRuns: scaled(150) },
-    );
-  });
-
   it('does not let a loss influence the lane it is drawn on', () => {
     const trace = traceOfSteps(LOST_REPLY);
     const causality = createCausality(trace);
@@ -89,7 +64,6 @@ describe('causality', () => {
     expect(causality.past(9).has(8)).toBe(false);
     expect(causality.concurrent(7, 9)).toBe(true);
     expect(causality.past(8).events()).toContain(7);
-    expect(causality.chain(6, 16)).toEqual([6, 14, 15, 16]);
   });
 
   it('can be built incrementally', () => {
@@ -108,23 +82,3 @@ describe('causality', () => {
     expect(rootCauses(trace, 0)).toEqual([0]);
   });
 });
-
-/** Returns the minimum number of lane changes on any path between two events, by dynamic programming. */
-function fewestHops(trace: Trace, from: number, to: number): number {
-  const hops = new Array<number>(trace.length).fill(Infinity);
-  hops[from] = 0;
-  const last = new Map<number, number>();
-  for (let i = 0; i < trace.length; i++) {
-    const edges = [trace.cause[i]!];
-    if (trace.kind[i] === KIND.deliver || trace.kind[i] === KIND.lose) edges.push(trace.partner[i]!);
-    if (!DISPLAY_ONLY_KINDS.has(trace.kind[i]!)) {
-      edges.push(last.get(trace.node[i]!) ?? -1);
-      last.set(trace.node[i]!, i);
-    }
-    if (i <= from) continue;
-    for (const edge of edges) {
-      if (edge >= 0) hops[i] = Math.min(hops[i]!, hops[edge]! + (trace.node[edge] === trace.node[i] ? 0 : 1));
-    }
-  }
-  return hops[to]!;
-}

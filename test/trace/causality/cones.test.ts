@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createCausality } from '../../../src/trace/causality/causality';
 import { startCones } from '../../../src/trace/causality/cones';
 import type { Cones } from '../../../src/trace/causality/cones';
 import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import { scaled } from '../../sampling';
+import { createCausality } from './reference';
 
 function conesOf(trace: Trace, event: number, sliceSize = Infinity): Cones {
   const walk = startCones(trace, trace.header.nodes.length, event);

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { EventDetails, EventKind } from '../../../src/kernel/event';
 import { createTraceBuilder } from '../../../src/trace/builder';
-import { createCausality } from '../../../src/trace/causality/causality';
 import { ownEventAt, startKnowledge } from '../../../src/trace/causality/knowledge';
 import type { Knowledge } from '../../../src/trace/causality/knowledge';
 import { KIND, kindOf, nodeOf } from '../../../src/trace/trace';
 import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import { scaled } from '../../sampling';
+import { createCausality } from './reference';
 
 function knowledgeAt(trace: Trace, node: number, step: number): Knowledge {
   const own: number[] = [];

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createCausality, rootCauses } from '../../../src/trace/causality/causality';
 import { recordsLocalCauses, whyChain, whyChains } from '../../../src/trace/causality/why';
 import { EVERY_KIND, LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import type { Step } from '../traces';
 import { scaled } from '../../sampling';
+import { createCausality, rootCauses } from './reference';
 
 describe('why', () => {
   it('returns the chain of causes from the root to the event', () => {

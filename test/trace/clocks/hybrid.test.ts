@@ -4,7 +4,7 @@ import type { EventDetails } from '../../../src/kernel/event';
 import { KIND } from '../../../src/kernel/event';
 import type { WorldSpec } from '../../../src/kernel/api/spec';
 import { createWorld, runSlice } from '../../../src/kernel/world';
-import { createCausality, isProcessEvent } from '../../../src/trace/causality/causality';
+import { isProcessEvent } from '../../../src/trace/causality/causality';
 import { afterEvent, afterReceive, compareHybrid, createHybridClocks } from '../../../src/trace/clocks/hybrid';
 import type { HybridTime } from '../../../src/trace/clocks/hybrid';
 import { clockChanges, wallClocks } from '../../../src/trace/clocks/wall';
@@ -14,6 +14,7 @@ import { chatter, worldSpecs } from '../../kernel/worlds';
 import { traceOfSteps } from '../traces';
 import type { Step } from '../traces';
 import { scaled } from '../../sampling';
+import { createCausality } from '../causality/reference';
 
 function runOf(spec: WorldSpec): Trace {
   const world = createWorld({ ...spec, limits: { ...spec.limits, events: 600 } });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
 import { createWorld, runSlice } from '../../../src/kernel/world';
-import { createCausality, isProcessEvent } from '../../../src/trace/causality/causality';
+import { isProcessEvent } from '../../../src/trace/causality/causality';
 import { compareLamport, createLamportClocks } from '../../../src/trace/clocks/lamport';
 import { relationOf } from '../../../src/trace/clocks/order';
 import { createVectorClocks, isBefore, vectorAt } from '../../../src/trace/clocks/vector';
@@ -12,6 +12,7 @@ import { worldSpecs } from '../../kernel/worlds';
 import { randomTrace, traceOfSteps } from '../traces';
 import type { Step } from '../traces';
 import { scaled } from '../../sampling';
+import { createCausality } from '../causality/reference';
 
 /** Generates kernel runs with every kind of fault. */
 const runs: fc.Arbitrary<Trace> = worldSpecs().map((spec) => {

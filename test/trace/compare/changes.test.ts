@@ -1,6 +1,5 @@
 import { CHANGES } from '../../../src/diagram/tracks/all';
 import { expect, test } from 'vitest';
-import { compareRuns } from '../../../src/trace/compare/compare';
 import { lastEventAt, ledgerInRows, sideOf } from '../../../src/trace/compare/of-side';
 import { comparedChanges } from '../../../src/trace/compare/changes';
 import { createLedger } from '../../../src/trace/quorums/ledger';
@@ -9,6 +8,7 @@ import { traceOf } from '../../../src/trace/trace';
 import type { Show, Trace } from '../../../src/trace/trace';
 import { traceOfSteps } from '../traces';
 import type { Step } from '../traces';
+import { compareRuns } from './run-jobs';
 
 const SHOW: Show = {
   leases: { node: { until: 'until', clock: 'monotonic', label: { field: 'token', word: 'token' } } },

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  compareRuns,
   changeOf,
   checkComparable,
   causeRow,
@@ -18,6 +17,7 @@ import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import type { Step } from '../traces';
 import { scaled } from '../../sampling';
+import { compareRuns } from './run-jobs';
 
 describe('comparing a run with itself', () => {
   test('finds no difference', () => {

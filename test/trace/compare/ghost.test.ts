@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { compareRuns } from '../../../src/trace/compare/compare';
-import { ghostOf, startGhost } from '../../../src/trace/compare/ghost';
+import { startGhost } from '../../../src/trace/compare/ghost';
 import { ORIGINS } from '../../../src/trace/compare/merged';
 import { EVENT_KINDS } from '../../../src/trace/trace';
 import { LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import type { Step } from '../traces';
 import { scaled } from '../../sampling';
+import { compareRuns, ghostOf } from './run-jobs';
 
 const replyDelivered: readonly Step[] = [
   ...LOST_REPLY.slice(0, 8),
@@ -23,7 +23,6 @@ describe('ghost', () => {
         expect(ghost).toMatchObject({
           from: trace.length,
           first: -1,
-          words: '',
           counts: { added: 0, gone: 0, changed: 0, moved: 0, shifted: 0 },
         });
         expect([ghost.codes.length, ghost.past.t.length]).toEqual([0, 0]);
@@ -50,7 +49,6 @@ describe('ghost', () => {
     const send = Array.from(past.kind, (kind) => EVENT_KINDS[kind]).indexOf('send');
     expect(Array.from(past.start)).toContain(-2 - send);
     expect(ghost.first).toBe(8);
-    expect(ghost.words).toMatch(/^no longer: .*Reply.* \(\d+ ms\)$/);
   });
 
   test('keeps the previous time of a delivery that moved', () => {
@@ -62,7 +60,6 @@ describe('ghost', () => {
     Array.from(ghost.past.now).forEach((now, k) => {
       expect(ghost.past.t[k]).toBe(late[now]!.t - 500);
     });
-    expect(ghost.words).toMatch(/later: /);
   });
 
   test('is complete and ordered, with the same result when run in slices', () => {

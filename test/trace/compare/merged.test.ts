@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
-import { compareRuns } from '../../../src/trace/compare/compare';
 import { ORIGINS, hasTwoTimes, withOriginPrefixes, startMergedTraceJob } from '../../../src/trace/compare/merged';
 import { describeRowChange, describeFirstDifference, replacementOf } from '../../../src/trace/compare/labels';
 import { describe as words } from '../../../src/trace/labels/describe';
 import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../traces';
 import type { Step } from '../traces';
+import { compareRuns } from './run-jobs';
 
 const replyDelivered: readonly Step[] = [
   ...LOST_REPLY.slice(0, 8),

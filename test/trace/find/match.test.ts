@@ -6,10 +6,11 @@ import { ORIGIN } from '../../../src/trace/compare/merged';
 import { completionsAt } from '../../../src/trace/find/complete';
 import { parseQuery } from '../../../src/trace/find/parse';
 import { vocabularyOf } from '../../../src/trace/find/vocabulary';
-import { eventAt, kindOf, nodeOf } from '../../../src/trace/trace';
+import { kindOf, nodeOf } from '../../../src/trace/trace';
 import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, randomTrace, traceOfSteps } from '../traces';
 import { scaled } from '../../sampling';
+import { eventAt } from '../event-at';
 
 function search(trace: Trace, text: string): number[] {
   const { query, problems } = parseQuery(text);

@@ -5,7 +5,7 @@ import type { EventDetails } from '../../../src/kernel/event';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import { createLedger } from '../../../src/trace/quorums/ledger';
-import { markAt, markEvent, quorumOf, tallyAt } from '../../../src/trace/quorums/ledger-round';
+import { markAt, markEvent, tallyAt } from '../../../src/trace/quorums/ledger-round';
 import type { LedgerRound } from '../../../src/trace/quorums/ledger-round';
 import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles } from '../../bundled';
@@ -33,7 +33,8 @@ describe('election', () => {
   test('is one round with its candidate, threshold and quorum', () => {
     expect(roundsOf(trace)).toHaveLength(1);
     expect([term!.round, term!.candidate, term!.counter, term!.need, term!.of]).toEqual(['term 1', 's4', 's4', 3, 5]);
-    expect(quorumOf(term!)).toEqual(['s3', 's4', 's5']);
+    const quorum = term!.members.filter(({ counted }) => counted >= 0 && counted <= term!.crossed);
+    expect(quorum.map(({ name }) => name)).toEqual(['s3', 's4', 's5']);
   });
   test('updates at each step and marks votes after the quorum as late', () => {
     expect(marks(term!, 0)).toBe('s1 none, s2 none, s3 none, s4 none, s5 none');

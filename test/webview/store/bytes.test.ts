@@ -1,10 +1,16 @@
 import { expect, test } from 'vitest';
-import { bytesInView } from '../../../webview/store/bytes';
 import { createFind } from '../../../webview/store/find/find';
+import type { Find } from '../../../webview/store/find/find';
+import type { Store } from '../../../webview/store/store';
 import { createStore } from '../../../webview/store/create-store';
 import { DEFAULT_VIEW } from '../../../webview/store/view-state';
 import { sceneOf } from '../../pages/scenes';
 import { chunksOf } from '../chunks';
+
+/** Returns the allocated size of the run's typed arrays: columns, indices, visibility and search matches. */
+function bytesInView(store: Store, find: Find): number {
+  return (store.run?.columns.bytes ?? 0) + store.visible.bytes + store.filterBytes + find.bytes;
+}
 
 // Lists double in capacity when full, so a length just above a power of two is the worst case.
 test.each([30_000, 33_000])(

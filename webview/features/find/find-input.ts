@@ -25,8 +25,8 @@ export interface FindInput {
   readonly isListOpen: boolean;
   fieldTemplate(problem: FindProblem | undefined): TemplateResult;
   listTemplate(): TemplateResult;
-  /** Replaces the query and focuses the field. The caret defaults to the end of the text. */
-  setText(text: string, caret?: number): void;
+  /** Replaces the query and focuses the field, with the caret at the end. */
+  setText(text: string): void;
   /** Drops the completions without rendering. */
   clearCompletions(): void;
 }

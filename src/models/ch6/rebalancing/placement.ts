@@ -25,16 +25,6 @@ function ownerOnRing({ at, node }: Ring, hash: number): string {
   return node[next % node.length]!;
 }
 
-/** Returns the fraction of the ring that each node owns. */
-export function ringShares({ at, node }: Ring): ReadonlyMap<string, number> {
-  const shares = new Map<string, number>();
-  at.forEach((position, i) => {
-    const before = i === 0 ? at.at(-1)! - RING_SIZE : at[i - 1]!;
-    shares.set(node[i]!, (shares.get(node[i]!) ?? 0) + (position - before) / RING_SIZE);
-  });
-  return shares;
-}
-
 export function assignRoundRobin(partitions: number, nodes: readonly string[]): readonly string[] {
   return Array.from({ length: partitions }, (_, i) => nodes[i % nodes.length]!);
 }
