@@ -82,5 +82,6 @@ function keptText(keep: PowerCut['keep']): string {
   if (keep === undefined) return 'can lose unsynced writes';
   if ('first' in keep)
     return `keeps ${Number.isFinite(keep.first) ? `the first ${keep.first}` : 'all'} unsynced writes`;
-  return keep.length === 0 ? 'loses all unsynced writes' : `keeps only the unsynced writes ${keep.join(', ')}`;
+  if (keep.length === 0) return 'loses all unsynced writes';
+  return `keeps only the ${listText(keep.map(ordinal))} of the unsynced writes`;
 }

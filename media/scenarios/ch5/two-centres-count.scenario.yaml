@@ -30,7 +30,7 @@ notes:
     text: The east increments its counter from 0 to 1, and replicates the new value instead of the increment.
   - at: { kind: deliver, type: Increment, from: bob, to: west }
     see: ch5/several-leaders#crdts
-    text: The west has not received that write, so it also increments from 0 to 1.
+    text: The leader west has not received that write, so it also increments from 0 to 1.
   - at: { kind: return, name: get }
     see: ch5/several-leaders#crdts
     text: Two increments were acknowledged, but the counter is 1. Each leader wrote the value 1, and one write replaced the other.

@@ -28,7 +28,7 @@ notes:
     text: The local leader acknowledges the write after 10 ms. It does not wait for the other data centre, which is 75 ms away.
   - at: { kind: deliver, type: Add, from: bob, to: west }
     see: ch5/several-leaders#write-conflicts
-    text: The west has not received alice’s milk yet, so bob’s cart contains only the eggs.
+    text: The leader west has not received alice’s milk yet, so bob’s cart contains only the eggs.
   - at: { kind: violation, name: no-write-vanishes }
     see: ch5/several-leaders#write-conflicts
     text: The two carts conflict. Last write wins keeps the cart with the later timestamp, and discards the other.

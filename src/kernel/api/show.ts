@@ -48,6 +48,7 @@ export interface Show {
   /**
    * Rewordings for the text of violations, which is hashed and so cannot change: each key is a phrase of the stored text,
    * and its value is displayed instead. `{ 'whole again': 'healed' }`
+   * A key that begins with ^ matches only at the start.
    * A key that equals a whole reason of `ctx.ignore` rewords that reason.
    */
   readonly violations?: { readonly [stored: string]: string };

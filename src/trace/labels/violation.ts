@@ -25,11 +25,12 @@ export function displayedDetail(trace: Trace, i: number): EventDetail {
   }
   if (rewordings === undefined || trace.kind[i] !== KIND.violation) return detail;
   const violation = detail as EventDetails['violation'];
-  let text = violation.detail;
+  // The ^ lets a key match the start of the text.
+  let text = `^${violation.detail}`;
   for (const [stored, displayed] of Object.entries(rewordings)) {
     const reworded = stored === '' ? text : text.split(stored).join(displayed);
     // A trace file can supply rewordings that multiply the text.
     if (reworded.length <= MAX_REWORDED_CHARS) text = reworded;
   }
-  return { ...violation, detail: text };
+  return { ...violation, detail: text.replace(/^\^/, '') };
 }

@@ -66,6 +66,7 @@ export const show: Show = {
   ],
   routine: [{ type: 'Deleted' }, { type: 'Marked' }],
   violations: {
+    '^reads ': 'the client reads ',
     'goes on saying': 'still returns',
     'and the database beside it has': 'but its database has',
     'two ask': 'two web servers query',

@@ -94,6 +94,7 @@ export function show(params: PlainObject): Show {
       { type: 'Compare' },
     ],
     violations: {
+      '^of ': 'for the key ',
       ', and “': ', but “',
       'was written before': 'was already acknowledged',
       'was written ok, and no replica has it': 'was acknowledged, but no replica has it',
