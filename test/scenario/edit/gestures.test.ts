@@ -202,11 +202,9 @@ function expectOnlyRequestedChange(before: Draft, after: Draft, gesture: Gesture
   }
   const { expect: expectations, notes, title, covers, compare } = old;
   const plain = (items: readonly object[]): unknown => items.map((item) => ({ ...item, span: 0 }));
-  expect({ title: edited.title, covers: edited.covers, compare: edited.compare }, label).toEqual({
-    title,
-    covers,
-    compare,
-  });
+  expect({ covers: edited.covers, compare: edited.compare }, label).toEqual({ covers, compare });
+  // A variant that changes the run no longer inherits the title, which states the original's outcome.
+  if (/^\s*"?title"?:/m.test(before.text) || !before.text.includes('extend')) expect(edited.title, label).toBe(title);
   // A new expectation is appended, and it holds for this run.
   const addedCount = gesture.do.startsWith('expect') ? 1 : 0;
   expect(plain(edited.expect.slice(0, edited.expect.length - addedCount)), label).toEqual(plain(expectations));
