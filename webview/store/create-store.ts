@@ -178,6 +178,7 @@ export function createStore(options: StoreOptions): Store {
     const { run, view } = state;
     if (run !== undefined) run.ghost = view.differences ? run.previous : undefined;
     hidden.viewChanged(previous);
+    if (view.differences !== previous.differences) notify('annotations');
     notify('view');
   }
 }
