@@ -158,7 +158,7 @@ test('announces each cause on the way from a violation to its root', async () =>
   }
   expect(causes.length).toBeGreaterThan(2);
   expect(causes).toContainEqual(expect.stringMatching(/shop receives “Charge.*” from alice/));
-  expect(causes).toContainEqual(expect.stringMatching(/alice sends “Charge.*” to shop/));
+  expect(causes).toContainEqual(expect.stringMatching(/alice sends “Charge.*” to the shop/));
   expect(causes.at(-1)).toContain('alice calls charge');
   await view.close();
 });
@@ -203,10 +203,10 @@ test('reveals nothing that the node cannot know in the single-node view', async 
   const rows = view.page.locator('fl-events-list [role=row]');
   await rows.nth(3).waitFor();
   const texts = await rows.allInnerTexts();
-  expect(texts.some((text) => text.includes('sends Charge'))).toBe(true);
-  expect(texts.filter((text) => /shop|Reply/.test(text) && !/Charge to shop/.test(text))).toEqual([]);
+  expect(texts.some((text) => text.includes('sends “Charge'))).toBe(true);
+  expect(texts.filter((text) => /shop|Reply/.test(text) && !/“Charge.*” to the shop/.test(text))).toEqual([]);
   expect(texts.filter((text) => text.includes('cannot know'))).toEqual([]);
-  expect(texts.find((text) => text.includes('sends Charge'))).toContain('fate unknown');
+  expect(texts.find((text) => text.includes('sends “Charge'))).toContain('fate unknown');
   // The number of hidden events stays hidden, even with a filter.
   const line = view.page.locator('.hidden-line');
   expect(await line.innerText()).toBe('Showing only events that alice can know about.');
@@ -222,7 +222,7 @@ test('reveals nothing that the node cannot know in the single-node view', async 
   await view.page.locator('.banner.filtered').getByRole('button', { name: 'Show All' }).click();
   expect(await view.axe()).toEqual([]);
   await view.page.click('.banner.seen-as vscode-button');
-  await expect.poll(async () => (await rows.allInnerTexts()).some((text) => text.includes('sends Reply'))).toBe(true);
+  await expect.poll(async () => (await rows.allInnerTexts()).some((text) => text.includes('sends “Reply'))).toBe(true);
   expect(await view.errors()).toEqual([]);
   await view.close();
 });
@@ -236,7 +236,7 @@ test('compares the perspectives of two nodes, and links each row to its event', 
     .poll(() => panel.locator('.verdict').innerText())
     .toContain('alice and shop saw different things from row 1 on');
   await panel.locator('td .go', { hasText: 'sends Charge' }).first().click();
-  await expect.poll(() => shadow(view, 'fl-event-panel')).toMatch(/alice sends “Charge.*” to shop/);
+  await expect.poll(() => shadow(view, 'fl-event-panel')).toMatch(/alice sends “Charge.*” to the shop/);
   expect(await view.errors()).toEqual([]);
   await view.close();
 });

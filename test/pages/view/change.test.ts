@@ -59,7 +59,7 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await showWhatIf({ words, canRedo: true, target: 'file' });
   await expect.poll(buttons).toEqual(['Undo', 'Keep', 'Keep as a Variant…']);
   expect(await banner.innerText()).toMatch(/^What-if: the first Charge from alice to the shop is lost\./);
-  await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain('What-if: lose');
+  await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain(`What-if: ${words}`);
   for (const name of ['Undo', 'Keep']) await banner.getByRole('button', { name, exact: true }).click();
   for (const key of ['Control+z', 'Control+y']) await diagram.press(key);
   await expect

@@ -39,7 +39,7 @@ test('opens at the first difference, and navigates to and describes each differe
   await page.getByRole('button', { name: 'The first difference in words' }).click();
   await expect.poll(() => banner.innerText()).toContain('First difference');
   expect(await banner.innerText()).toMatch(
-    /only in seed 1: 7[^]*only in seed 2: 1[^]*the same: 15[^]*First difference. Different: alice sends Charge/,
+    /only in seed 1: 7[^]*only in seed 2: 1[^]*the same: 15[^]*First difference. Different: alice asks the shop to charge/,
   );
   // Each difference has a glyph in the gutter and a highlighted row.
   await expect

@@ -123,7 +123,7 @@ test('shows an active partition in the event list and the pending pane', async (
   await page.locator('fl-events-list [role=grid]').focus();
   const row = (): Promise<string> => page.locator('fl-events-list [aria-selected=true]').innerText();
   await page.keyboard.press('n');
-  await expect.poll(row).toContain('network partition');
+  await expect.poll(row).toContain('a one-way partition blocks messages from berlin to tokyo');
   await page.keyboard.press('ArrowDown');
   await expect.poll(row).toMatch(/the network is partitioned: berlin → tokyo, since #\d+/);
   await page.locator('.pane.underWay h2 button').click();

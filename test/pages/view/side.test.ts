@@ -15,7 +15,9 @@ test('initially shows event, note, page and states, with the other panes under �
   view = await stage.open({ scene: 'reply-lost', first: true });
   const { page } = view;
   await page.keyboard.press('n');
-  await expect.poll(() => page.locator('.reading .what').innerText()).toMatch(/35 ms\s+The shop's reply is lost/);
+  await expect
+    .poll(() => page.locator('.reading .what').innerText())
+    .toMatch(/35 ms\s+“Reply charged” from the shop to alice is lost/);
   await expect.poll(() => page.locator('.states').innerText()).toMatch(/ledger 1 entry/);
   expect(await page.locator('fl-notes-panel').getByText('Only its answer died').isVisible()).toBe(true);
   const more = page.locator('.more > h2 button');

@@ -130,7 +130,7 @@ const SPAN_END_LABELS: { readonly [kind: number]: { readonly until: string; read
   [KIND.invoke]: { until: 'returns', never: 'never returns' },
   [KIND.begin]: { until: 'ends', never: 'its end is not recorded' },
   [KIND.crash]: { until: 'restarts', never: 'stays down' },
-  [KIND.pause]: { until: 'goes on', never: 'never goes on' },
+  [KIND.pause]: { until: 'resumes', never: 'never resumes' },
   [KIND.partition]: { until: 'heals', never: 'never heals' },
 };
 
