@@ -99,7 +99,7 @@ export interface Context<S extends object = PlainObject, P = PlainObject, M exte
   set(change: Partial<S>): void;
   /** Runs several effects as one local transaction: a crash that is due between two of them happens after the last. */
   atomically(effects: () => void): void;
-  /** Sets the node's current role (leader, follower, candidate…), which is drawn as a band on its lane. */
+  /** Sets the node's current role (leader, follower, candidate…), which is drawn as a block on its lane. */
   become(role: string): void;
 
   /** Sends a message. The body may be omitted if it has no required field. */
