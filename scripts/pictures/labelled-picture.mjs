@@ -15,7 +15,7 @@ const LABELS = [
   { side: 'left', at: '=leader', text: 'A block is a period. This one is a role.' },
   { side: 'left', at: '=paused', text: 'The process is paused, for 16 s.' },
   { side: 'right', at: '=Granted token 2', edge: 'top', text: 'A message. The line leans because it takes time.' },
-  { side: 'right', at: '.strip.safe.client-1', text: 'A strip is the state of a node, in the color of its writer.' },
+  { side: 'right', at: '.strip.safe.client-1', text: 'A strip is the state of a node, in the colour of its writer.' },
   { side: 'right', at: '.strip-card', text: 'The comparison that rejects a message.' },
   {
     side: 'right',

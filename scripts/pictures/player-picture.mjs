@@ -17,7 +17,7 @@ execFileSync(process.execPath, [join(root, 'dist', 'cli.js'), 'export', 'ch8', '
 const browser = await chromium.launch({ executablePath: ensureChromium(), args: chromiumArgs });
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
-  await page.goto(`${pathToFileURL(file).href}#reply-lost/8`);
+  await page.goto(`${pathToFileURL(file).href}#reply-lost/9`);
   await page.getByRole('button', { name: 'Why?' }).waitFor();
   await page.screenshot({ path: target });
 } finally {

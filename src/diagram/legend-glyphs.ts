@@ -28,7 +28,7 @@ export const SIGNS: readonly LegendSign[] = [
   },
   {
     name: 'message',
-    description: 'in the color of its client',
+    description: 'in the colour of its client',
     shapes: [shape('message client-0', 'M-26 -5L24 5'), shape('arrow client-0', arrowHead(5, 1, 9), 26, 5.4)],
   },
   {
@@ -38,7 +38,7 @@ export const SIGNS: readonly LegendSign[] = [
   },
   {
     name: 'state',
-    description: 'in the color of its writer',
+    description: 'in the colour of its writer',
     shapes: [shape('strip safe neutral', 'M-18 -14h36v10h-36z'), shape('strip safe client-0', 'M-18 -3h36v17h-36z')],
   },
   {

@@ -69,7 +69,7 @@ export function pictureRows(
   const colors: PictureRow = {
     label: `Colors: ${THEMES[theme]}`,
     description: 'select to change',
-    ...(theme === 'follow' ? { detail: 'A PNG has the colors of this window.' } : {}),
+    ...(theme === 'follow' ? { detail: 'A PNG has the colours of this window.' } : {}),
     value: 'colors',
   };
   return [...rows, { label: '', kind: HEADING }, colors];

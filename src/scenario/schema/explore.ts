@@ -7,7 +7,7 @@ export const exploration = record('"explore"', {
   faults: optional(integer(1, 5), 'Maximum number of faults at a time. Default: 2.'),
   only: optional(
     list(choice('kind of fault', EXPLORED_FAULT_KINDS), 'a kind of fault', 1, EXPLORED_FAULT_KINDS.length),
-    'The kinds of fault that may happen. Default: all; `power-cut` only for a protocol in a file that uses a disk.',
+    'The kinds of fault that may happen. Default: all; `power-cut` only for your own protocol with a disk, or a table of power cuts.',
   ),
   nodes: optional(
     list(name('node'), 'a node', 1, 256),

@@ -151,10 +151,10 @@ const lie = record(
   '"lie"',
   {
     node,
-    behaviour: required(name('lie'), 'One of the behaviors of the model.'),
+    behaviour: required(name('lie'), 'One of the behaviours of the model.'),
     at: startTime,
     until: endTime,
-    args: optional(lieArgs, 'The arguments of the behavior.'),
+    args: optional(lieArgs, 'The arguments of the behaviour.'),
   },
   { check: checkLie },
 );
