@@ -111,7 +111,7 @@ describe('a what-if', () => {
   test('names the file that keeps it', async () => {
     const { scenario, change } = await open(TEXT);
     await change(NO_LOSS);
-    expect(fileNameOf('retry', scenario.whatIf)).toBe('retry-remove-first-Reply-is-lost.scenario.yaml');
+    expect(fileNameOf('retry', scenario.whatIf)).toBe('retry-remove-first-Reply-lost.scenario.yaml');
   });
 });
 

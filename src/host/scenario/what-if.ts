@@ -13,6 +13,7 @@ export interface WhatIfStep {
 }
 
 const MAX_NAME_WORDS = 5;
+const STOP_WORD = /^(?:the|a|is|of|from|to|at|by|for|after|and|which)$/;
 
 export function describeSteps(steps: readonly WhatIfStep[]): string {
   return steps.map(({ words }) => words).join('; ');
@@ -25,6 +26,6 @@ export function changesRun(steps: readonly WhatIfStep[]): boolean {
 /** Returns the name of a file that keeps the steps, such as `reply-lost-timeout-150ms.scenario.yaml`. */
 export function fileNameOf(original: string, steps: readonly WhatIfStep[]): string {
   const words = describeSteps(steps).match(/[\p{L}\p{N}]+/gu) ?? ['variant'];
-  const change = words.filter((word) => word !== 'the').slice(0, MAX_NAME_WORDS);
-  return `${[original, ...change].join('-').replace(/-(?:from|to|at|by|for|after)$/, '')}.scenario.yaml`;
+  const change = words.filter((word) => !STOP_WORD.test(word)).slice(0, MAX_NAME_WORDS);
+  return `${[original, ...change].join('-')}.scenario.yaml`;
 }

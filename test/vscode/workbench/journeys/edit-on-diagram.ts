@@ -21,7 +21,7 @@ export async function editOnDiagram(workbench: Workbench): Promise<void> {
   await expectValueAtEnd(workbench, view);
   await stopManySeeds(workbench, view);
 
-  const variant = await keepAsVariant(workbench, view, 'reply-lost-remove-lose-first-Reply.scenario.yaml');
+  const variant = await keepAsVariant(workbench, view, 'reply-lost-remove-first-Reply-shop-alice.scenario.yaml');
   expect(variant).toMatch(/^faultline: 1\nextend: reply-lost.scenario.yaml\n[^]*- delay: [^]*- atEnd: /);
   expect(workbench.readFile(path)).toBe(original);
   await workbench.screenshot('variant');
@@ -136,12 +136,12 @@ async function openRunFromTable(workbench: Workbench): Promise<void> {
   await expect.poll(currentCell).toBe('new');
   await expect
     .poll(() => changeBanner(view))
-    .toMatch(/^What-if: disk: laptop keeps no unsynced write; crash laptop after /);
+    .toMatch(/^What-if: the crash of laptop is a power cut, which loses all unsynced writes; laptop crashes after /);
   await workbench.screenshot('table-run');
   await undo(view);
   await expect.poll(currentCell).toContain('mixed');
   await cell.click();
   await expect.poll(currentCell).toBe('new');
-  const variant = await keepAsVariant(workbench, view, 'list-in-place-disk-laptop-keeps-no-unsynced.scenario.yaml');
+  const variant = await keepAsVariant(workbench, view, 'list-in-place-crash-laptop-power-cut-loses.scenario.yaml');
   expect(variant).toContain('extend: list-in-place.scenario.yaml');
 }

@@ -5,7 +5,7 @@ import type { Frame, Locator } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { clickShape } from '../../../shapes';
 import { activeTab, chooseMenuItem, quickPickItem } from '../controls';
-import { LOSS, changeBanner, currentRow } from '../diagram';
+import { LOSS, REPLY_LOST, changeBanner, currentRow, eventCount } from '../diagram';
 import { scrollToRow } from '../rows';
 import type { Workbench } from '../workbench';
 
@@ -87,6 +87,8 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   await workbench.screenshot('what-if');
   await view.getByRole('button', { name: 'Undo' }).click();
   await view.locator('.banner.change').waitFor({ state: 'detached' });
+  // The original run arrives after the bar has closed.
+  await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.events);
 
   await view.locator('.view').press('v');
   await view.locator('.why-answer').getByText('Without this fault: no violation').waitFor();

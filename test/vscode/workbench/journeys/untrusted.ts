@@ -45,10 +45,10 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await page.keyboard.press('Alt+F8');
   await expect.poll(announced).toContain('is charged 2 times');
   await page.keyboard.press('w');
-  await expect.poll(announced).toMatch(/^Why: alice (calls|asks)/);
+  await expect.poll(announced).toMatch(/^Why: The shop has charged alice/);
   // VS Code binds this key too, but the diagram must get it.
   await page.keyboard.press('Control+ArrowUp');
-  await expect.poll(announced).toMatch(/^Step \d of 8, 130 ms: shop /);
+  await expect.poll(announced).toMatch(/^Step \d of 8, 130 ms: The shop /);
   await page.keyboard.press('Escape');
 
   await addNote(view, 'Written where nothing is trusted.');
@@ -95,7 +95,7 @@ async function previewDiagram(workbench: Workbench): Promise<void> {
     .locator('.faultline-picture')
     .first()
     .hover({ position: { x: 200, y: 140 } });
-  await expect.poll(() => preview.locator('.faultline-tip').first().innerText()).toMatch(/^\d+ m?s: (alice|shop) /);
+  await expect.poll(() => preview.locator('.faultline-tip').first().innerText()).toMatch(/^\d+ m?s: (alice|the shop)/);
   await workbench.screenshot('untrusted-preview');
 }
 
