@@ -23,6 +23,7 @@ test('formats state fields as labels and durations with their unit', () => {
     cellText('votes', { a: true, b: true }),
     cellText('leader', null),
   ]).toEqual(['–', '[1]', 'a, b', '–']);
+  expect(cellText('ledger', [{ client: 'alice', order: 1, amount: 10 }])).toBe('1 entry');
   expect([
     cellText('clock', { alice: 2, bob: 1 }),
     cellText('page', ['pizza', 'sushi']),

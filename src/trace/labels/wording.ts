@@ -67,24 +67,24 @@ export function sizeText(size: number): string {
 }
 
 /** Formats a value as prose: `anna, ben`, `alice 2, bob 1`. A long or deeply nested collection gets its size. */
-export function proseValue(
-  value: Plain | undefined,
-  field = '',
-  maxChars = MAX_VALUE_CHARS,
-  depth = MAX_DEPTH,
-): string {
-  if (value === undefined || value === null) return 'nothing';
+export function proseValue(value: Plain | undefined, field = '', maxChars = MAX_VALUE_CHARS): string {
+  return wholeText(value ?? null, field, maxChars, MAX_DEPTH) ?? sizeText(Object.keys(value as object).length);
+}
+
+/** Returns undefined for a collection that does not fit. The size of an item would read as that of its collection. */
+function wholeText(value: Plain, field: string, maxChars: number, depth: number): string | undefined {
+  if (value === null) return 'nothing';
   if (typeof value !== 'object') return timeOf(field, value) ?? truncatedLine(String(value), maxChars);
   const size = Array.isArray(value) ? value.length : Object.keys(value).length;
   if (size === 0) return 'empty';
-  if (depth === 0 || size > maxChars / 3) return sizeText(size);
-  const text = Object.entries(value)
-    .map(([name, item]: [string, Plain]) => {
-      const itemText = proseValue(item, timeOf(name, item) === undefined ? field : name, maxChars + 1, depth - 1);
-      return Array.isArray(value) ? itemText : item === true ? fieldLabel(name) : `${fieldLabel(name)} ${itemText}`;
-    })
-    .join(', ');
-  if (text.length > maxChars) return sizeText(size);
+  if (depth === 0 || size > maxChars / 3) return undefined;
+  const items = Object.entries(value).map(([name, item]: [string, Plain]) => {
+    const text = wholeText(item ?? null, timeOf(name, item) === undefined ? field : name, maxChars + 1, depth - 1);
+    if (text === undefined || Array.isArray(value)) return text;
+    return item === true ? fieldLabel(name) : `${fieldLabel(name)} ${text}`;
+  });
+  const text = items.join(', ');
+  if (items.includes(undefined) || text.length > maxChars) return undefined;
   // A list of numbers would read as a count.
   return Array.isArray(value) && typeof value[0] === 'number' ? `[${text}]` : text;
 }
