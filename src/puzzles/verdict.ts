@@ -140,7 +140,7 @@ function conditionText(faults: readonly SearchFault[], sources: readonly EventSo
   );
   return [
     ...(powerCuts.length === 0 ? [] : [`with ${listText(powerCuts)}, `]),
-    ...(others.length === 0 ? [] : [`if ${listText(others)}, `]),
+    ...(others.length === 0 ? [] : [`if ${others.join(', and ')}, `]),
   ].join('and ');
 }
 

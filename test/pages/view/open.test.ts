@@ -151,7 +151,7 @@ test('describes every glyph of the diagram in the event list', async () => {
   await asNode.page.keyboard.press('End');
   const known = async (): Promise<string> =>
     (await asNode.page.locator('fl-events-list [role=row]').allInnerTexts()).join();
-  await expect.poll(known).toContain('timer timeout fires');
+  await expect.poll(known).toContain('alice times out');
   expect(await known()).not.toMatch(/dropped|lost/);
   expect(await asNode.errors()).toEqual([]);
   await asNode.close();

@@ -43,9 +43,9 @@ export const commit: Answers = {
         "if (commits) this.log[id] = 'commit';",
         "this.log[id] = commits ? 'commit' : 'abort';",
       ),
-      /crash of coordinator, \w+ stays in doubt/,
+      /coordinator crashes.*, \w+ stays in doubt/,
     ],
-    'has no recovery': [edited('Object.keys(this.log)', '[]'), /crash of coordinator/],
+    'has no recovery': [edited('Object.keys(this.log)', '[]'), /coordinator crashes/],
     'aborts everything in its recovery': [
       edited('async run() {', "async run() {\nfor (const id in this.log) this.log[id] = 'abort';"),
       DISAGREES,

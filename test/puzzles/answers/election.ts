@@ -39,7 +39,7 @@ export const election: Answers = {
     'remembers only the last term': [edited(CHECK, 'term === this.records.term'), TWO_LEADERS],
     'keeps its vote in memory': [
       edited('this.records.term ??', 'this.term ??', 'this.records.term =', 'this.term ='),
-      /crash of s\d.*both elected/,
+      /s\d crashes.*both elected/,
     ],
   },
 };

@@ -41,7 +41,7 @@ export const lease: Answers = {
     ],
     'keeps the token in memory': [
       edited('this.records.token ??', 'this.token ??', 'this.records.token =', 'this.token ='),
-      /crash of storage.*accepts token/,
+      /storage crashes.*accepts token/,
     ],
     'rejects an equal token': [edited('lease.token <', 'lease.token <='), /alice’s write must succeed/],
     'drops a stale write silently': [

@@ -7,7 +7,7 @@ const PAY = "async pay({ order = '', amount = 0 }) {";
 
 export const payment: Answers = {
   id: 'payment',
-  starter: /with a (lost chargeReply|duplicated charge), the bank has charged \d+ for orders of \d+/,
+  starter: /(chargeReply .* is lost|charge .* is duplicated.*), the bank has charged \d+ for orders of \d+/,
   correct: {
     'a key from the name and a counter': edited(PAY, `count = 0;\n${PAY}\norder = this.name + ++this.count;`),
     'exponential backoff': edited(
@@ -23,13 +23,13 @@ export const payment: Answers = {
       edited('this.within(200, this.bank.charge(amount, order))', 'this.bank.charge(amount, order)'),
       /never returns/,
     ],
-    'gives up after three attempts': [edited('for (;;)', 'for (let i = 0; i < 3; i++)'), /crash of bank.* as paid/],
+    'gives up after three attempts': [edited('for (;;)', 'for (let i = 0; i < 3; i++)'), /bank crashes.* as paid/],
     'sends three copies at once': [
       edited(
         'this.within(200, this.bank.charge(amount, order))',
         'Promise.race([1, 2, 3].map(() => this.bank.charge(amount, order)))',
       ),
-      /crash of bank.* never returns/,
+      /bank crashes.* never returns/,
     ],
     'uses a new key for each retry': [
       edited('charge(amount, order)', 'charge(amount, `${this.random(1e6)}`)'),
@@ -49,7 +49,7 @@ export const payment: Answers = {
         'this.records[key] =',
         'this.seen[key] =',
       ),
-      /crash of bank.* has charged \d+ for orders/,
+      /bank crashes.* has charged \d+ for orders/,
     ],
     'remembers only the last key': [
       edited('this.records[key])', 'this.records.last === key)', 'this.records[key] = true', 'this.records.last = key'),

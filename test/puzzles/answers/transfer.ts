@@ -26,7 +26,7 @@ async #read() {
 
 export const transfer: Answers = {
   id: 'transfer',
-  starter: /with a (crash|pause) of \w+, \w+ reads the balances \[\d+,\d+\], which no set of complete transfers gives/,
+  starter: /if \w+ (crashes|is paused).*, \w+ reads the balances \[\d+,\d+\], which no set of complete transfers gives/,
   correct: {
     'public helper methods and a counter for the id': edited(
       '${this.random(1e6)}',
@@ -109,7 +109,7 @@ export const transfer: Answers = {
         "await this.store.swap(intent.id, 0, 'aborted');",
         'while (!(await this.store.get(intent.id)).value) await this.sleep(200);',
       ),
-      /with a (crash|pause) of \w+, the auditor’s \w+ never returns/,
+      /if \w+ (crashes|is paused).*, the auditor’s \w+ never returns/,
     ],
     'derives the second balance from the first': [
       of(`async transfer({ from = '', to = '', amount = 0 }) {
