@@ -461,7 +461,7 @@ describe('scenario header', () => {
       '1:1: error: the file is empty; a scenario needs at least "faultline" and "model"',
     ]);
     expect(problemsOf('seed: 1')).toEqual(
-      ['faultline', 'title', 'model'].map((key) => `1:1: error: a scenario needs the key "${key}"`),
+      ['faultline', 'model'].map((key) => `1:1: error: a scenario needs the key "${key}"`),
     );
     expect(problemsOf('just a text')[0]).toMatch(/^1:1: error: a scenario must be a map /);
   });
