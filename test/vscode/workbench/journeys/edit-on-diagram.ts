@@ -136,7 +136,9 @@ async function openRunFromTable(workbench: Workbench): Promise<void> {
   await expect.poll(currentCell).toBe('new');
   await expect
     .poll(() => changeBanner(view))
-    .toMatch(/^What-if: the crash of laptop is a power cut, which loses all unsynced writes; laptop crashes after /);
+    .toMatch(
+      /^What-if: the crash of the laptop is a power cut, which loses all unsynced writes; the laptop crashes after /,
+    );
   await workbench.screenshot('table-run');
   await undo(view);
   await expect.poll(currentCell).toContain('mixed');
