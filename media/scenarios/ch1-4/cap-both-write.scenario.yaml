@@ -8,7 +8,7 @@ params: { mode: answer, gossip: 1.6s }
 seed: 1
 nodes: { client: [alice, bob], replica: [left, right] }
 workload:
-  - { at: 1.7s, client: bob, op: write, args: { value: open } }
+  - { at: 1.5s, client: bob, op: write, args: { value: open } }
   - { at: 2s, client: alice, op: write, args: { value: closed } }
   - { at: 3.5s, client: alice, op: read }
 faults:

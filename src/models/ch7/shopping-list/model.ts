@@ -104,6 +104,7 @@ export const model: Model = {
       { event: 'disk', where: { op: 'lose' }, say: 'loses {lost.length} unsynced writes' },
     ],
     violations: {
+      ' says: nothing': ' is empty',
       ' says: ': ' contains: ',
       'the items come to': 'the items add up to',
       ', and the list says': ', but the last line is',
