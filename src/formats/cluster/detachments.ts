@@ -52,12 +52,14 @@ export function detachmentsOf(
         cluster: undefined,
       });
     }
+    // A lost connection to the old leader proves nothing if the log does not show which leader the node followed.
+    if (!system.splitBrain && own.every(({ about, term }) => isPeer(about) && term === undefined)) continue;
     let open: Detachment | undefined;
     let contact = -Infinity;
     /** The standing suspicions: the name of the leader, or the pattern file of a suspicion without a name. */
     const reasons = new Set<string | undefined>();
     for (const { at, kind, about, source, term } of own) {
-      const isNamed = about !== ANY_LEADER && about !== MAJORITY;
+      const isNamed = isPeer(about);
       if (open !== undefined && open.to < at.t) open = undefined;
       if (open === undefined) reasons.clear();
       if (isNamed && (about !== old?.lane.name || lane === old.lane)) continue;
@@ -102,6 +104,10 @@ export function detachmentsOf(
     const term = signals.find((signal) => signal.at === at)?.term;
     return leader !== undefined && (system.splitBrain || term === undefined || term === leader.term);
   }
+}
+
+export function isPeer(about: Signal['about']): boolean {
+  return about !== ANY_LEADER && about !== MAJORITY;
 }
 
 /** True if the leader, or a peer that was not detached, was running in the middle of this time. */

@@ -43,6 +43,9 @@ function takesOver(
   system: System,
 ): boolean {
   if (current === undefined) return true;
+  // Delayed votes can elect a node after a majority has elected another in a higher term. No majority follows it.
+  const isElected = !system.splitBrain && next.origin === 'promoted' && next.reportedBy === undefined;
+  if (isElected && after !== undefined && after.term! > next.term! && after.start.t < next.start.t) return false;
   if (!system.splitBrain && next.term !== undefined && current.term !== undefined)
     return next.term > current.term || (next.lane === current.lane && next.start.t <= (after?.start.t ?? Infinity));
   if (!system.splitBrain && current.reportedBy !== undefined && next.term !== undefined) return true;

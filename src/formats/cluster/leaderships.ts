@@ -35,11 +35,19 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
   for (const each of run.leaderships.toSorted(order)) listOf(clusterOf(each.lane.name)).push(each);
   /** The logs that the remarks have identified, by the name that the other nodes use. */
   const aliases = new Map<string, string>();
-  for (const remark of isTimed ? run.leaderRemarks.sort((a, b) => a.at.t - b.at.t) : []) {
-    const { node, at } = remark;
+  const remarks = isTimed ? run.leaderRemarks.sort((a, b) => a.at.t - b.at.t) : [];
+  let ambiguous: LogEvent | undefined;
+  for (const [n, remark] of remarks.entries()) {
+    const { node, at, isFormer } = remark;
     const list = listOf(clusterOf(node ?? at.node, at.node));
+    const owner = node === undefined ? undefined : ownerOf(remark, node, list, aliases);
+    // A line that names both leaders can be late. A log that begins in that role and keeps it can belong to either.
+    const namesBoth = isFormer && remarks[n + 1]?.at === at;
+    if (namesBoth && owner?.origin === 'before' && owner.end?.kind !== 'stepped-down') ambiguous = at;
+    if (at === ambiguous) continue;
+    if (owner !== undefined) aliases.set(node!, owner.lane.name);
     if (node === undefined) nameTerm(remark, list, run, system);
-    else if (apply(remark, identify(remark, node, list, aliases), list, run, system)) list.sort(order);
+    else if (apply(remark, aliases.get(node) ?? node, list, run, system)) list.sort(order);
   }
   const signals = new Map<string, Signal[]>();
   for (const signal of isTimed ? run.signals.sort((a, b) => a.at.t - b.at.t) : []) {
@@ -98,15 +106,14 @@ function precedes(later: Leadership, other: Leadership, splitBrain: boolean): bo
   return later.origin === 'before' && later.end?.kind === 'stepped-down' && other.origin === 'promoted' && outlasts;
 }
 
-/** Returns the node that a remark names. A log without its own name is that node if it leads at the time. */
-function identify(
+/** Returns the leadership that an unknown name refers to: that of a log without its own name that leads at the time. */
+function ownerOf(
   { at, owners, isFormer }: LeaderRemark,
   name: string,
   list: readonly Leadership[],
-  aliases: Map<string, string>,
-): string {
-  if (owners.length === 0 || aliases.has(name) || list.some(({ lane }) => lane.name === name))
-    return aliases.get(name) ?? name;
+  aliases: ReadonlyMap<string, string>,
+): Leadership | undefined {
+  if (owners.length === 0 || aliases.has(name) || list.some(({ lane }) => lane.name === name)) return undefined;
   const taken = new Set(aliases.values());
   const leading = list.filter(({ lane, start, end, origin }) => {
     if (!owners.includes(lane.name) || taken.has(lane.name) || lane.name === at.node) return false;
@@ -115,9 +122,7 @@ function identify(
     const isNew = Math.abs(start.t - at.t) < START_UP_US;
     return start.t <= at.t + LATE_REMARK_US && (isNew || (end?.event.t ?? lastLineOf(lane)) >= at.t);
   });
-  const match = isFormer ? (leading.length === 1 ? leading[0] : undefined) : leading.at(-1);
-  if (match !== undefined) aliases.set(name, match.lane.name);
-  return match?.lane.name ?? name;
+  return isFormer && leading.length > 1 ? undefined : leading.at(-1);
 }
 
 function setTerm(leadership: Leadership, term: number | undefined, { leaderRole }: System): void {
@@ -204,6 +209,9 @@ function reported(
   // The first change in the leader's own log ends the role, unless the process has started since.
   const [change] = lane.changes;
   if (change === undefined || change.t < t || lane.starts.some((each) => each.t <= change.t)) return leadership;
+  // The node may have been re-elected before its log begins. The change then ends only its last leadership.
+  if (lane.events.some((each) => each.rank < change.rank && termAfter(each)! > term!)) return leadership;
+  for (const each of list) if (each.end?.event === change) Object.assign(each, { held: each.start, end: undefined });
   const isStop = change.kind === 'crash' && change.detail['untimed'] !== true;
   const isStepDown =
     change.kind === 'state' &&

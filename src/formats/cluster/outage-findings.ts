@@ -149,7 +149,8 @@ function failover(next: Leadership, interval: Interval, { system, isTimed }: Fac
   const change = `${isPlanned ? 'Handover' : 'Failover'} ${old === undefined ? '' : `from ${old.lane.name} `}to ${next.lane.name}${termText(next, system)}.`;
   const minUs = gap === undefined ? 0 : lengthOf(gap, interval);
   const { elections, text } = electionsOf(gap, interval, system);
-  const outageText = gap === undefined ? '' : `${gapText(gap, interval, system)}.`;
+  const isUnmeasured = gap === undefined || (minUs === 0 && next.reportedBy !== undefined);
+  const outageText = isUnmeasured ? '' : `${gapText(gap, interval, system)}.`;
   const mayHideLeader = !isComplete && !system.splitBrain && old !== undefined && isTimed && !isPlanned;
   return {
     kind: 'failover',

@@ -6,7 +6,7 @@
  * Anything less is claimed only for the nodes that saw it, and only if no other log contradicts them.
  */
 import { firstWhere } from '../../base/binary-search';
-import { SAME_EVENT_US, SAME_LINE_US, detachmentsOf, isContradicted } from './detachments';
+import { SAME_EVENT_US, SAME_LINE_US, detachmentsOf, isContradicted, isPeer } from './detachments';
 import type { Detachment, Ends } from './detachments';
 import { logsContact } from './interpret';
 import { endingOf, isLogged } from './leaderships';
@@ -104,7 +104,7 @@ export function intervalOf(
     if (us >= MIN_GAP_US && !isCovered && !reachesNext(gap)) chosen.push(gap);
   }
   const isComplete =
-    isSuccessor(ends, system) || coveredUntil(closing?.from.t ?? end, evidence, cluster, system) >= end - SAME_EVENT_US;
+    isSuccessor(ends, system) || coveredUntil(old?.start.t ?? end, evidence, cluster, system) >= end - SAME_EVENT_US;
   return { ...evidence, closing, others: chosen.filter((gap) => gap !== closing), isComplete };
 }
 
@@ -169,7 +169,7 @@ function merged(gaps: readonly Gap[]): Gap[] {
 
 /** Returns the time until which the logs that begin by `from` would show a new leader. */
 function coveredUntil(from: number, evidence: Evidence, cluster: Cluster, system: System): number {
-  const { old, next, detachments } = evidence;
+  const { old, next, signals, detachments } = evidence;
   const { lanes, unlogged } = cluster;
   if (lanes.length < 2) return -Infinity;
   const { kind } = (old ?? next)?.lane ?? lanes[0]!;
@@ -183,10 +183,19 @@ function coveredUntil(from: number, evidence: Evidence, cluster: Cluster, system
   // A leader needs a majority, so one of its followers has a log and reports it, unless it did so before that log begins.
   const wouldReport = (lane: Lane): boolean =>
     lane === old?.lane ||
-    lane === next?.lane ||
+    (lane === next?.lane && isStartLogged(next)) ||
     (old?.origin === 'promoted' && lane.signs[0]!.t <= old.start.t + SAME_LINE_US) ||
     detachments.some((each) => each.lane === lane && each.from.t <= from + SAME_EVENT_US && each.to >= from);
-  return latest(covering.filter(wouldReport), majorityOf(kind, evidence, cluster));
+  // If no rule names the leader, as for ZooKeeper, any contact after the election may be with a node without a log.
+  const later = between(signals, (old?.start.t ?? 0) + SAME_EVENT_US, (next?.start.t ?? Infinity) - SAME_EVENT_US);
+  const namesLeader = system.rules.some(({ leader }) => leader !== undefined);
+  const contact = namesLeader ? undefined : later.find((each) => each.kind === 'reaches' && each.about === ANY_LEADER);
+  return Math.min(latest(covering.filter(wouldReport), majorityOf(kind, evidence, cluster)), contact?.at.t ?? Infinity);
+}
+
+/** True if the leader's own log shows its start. Otherwise it can have started at any earlier time. */
+function isStartLogged({ reportedBy, origin }: Leadership): boolean {
+  return reportedBy === undefined && origin !== 'before';
 }
 
 /** Returns the time after the old leader gave up its role or stalled, as far as no other node can have led. */
@@ -196,7 +205,7 @@ function vacancyOf(evidence: Evidence, cluster: Cluster, system: System): Gap | 
   const end = next?.start.t ?? Infinity;
   const from = (next && stallAt(old, end)?.from) ?? quorumLossOf(old, evidence, cluster) ?? endingOf(old);
   if (from === undefined || from.t > end) return undefined;
-  if (isSuccessor(evidence, system) && next!.reportedBy === undefined) return { from, to: end, witnesses: [] };
+  if (isSuccessor(evidence, system) && isStartLogged(next!)) return { from, to: end, witnesses: [] };
   // A node can reach a leader that no line names.
   const ending = endingOf(old)?.t ?? Infinity;
   const contact = signals.find(
@@ -231,7 +240,7 @@ function quorumLossOf(old: Leadership, evidence: Evidence, cluster: Cluster): Lo
 export function unreachablePeers({ name }: Lane, signals: readonly Signal[]): Map<string, LogEvent> {
   const peers = new Map<string, LogEvent>();
   for (const { at, kind, about, source } of signals) {
-    if (at.node !== name || source === undefined || about === ANY_LEADER || about === MAJORITY) continue;
+    if (at.node !== name || source === undefined || !isPeer(about)) continue;
     if (kind === 'reaches') peers.delete(about);
     else if (kind === 'suspects' && !peers.has(about)) peers.set(about, at);
   }

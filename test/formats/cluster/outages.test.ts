@@ -140,6 +140,21 @@ describe('a role needs evidence', () => {
     expect(readLogs(window).findings).toEqual(['failover etcd1 etcd2 1.0', 'stale-leader etcd1 etcd2 9.0']);
   });
 
+  it.each([/T18:47:42/, /T18:47:(3[6-9]|4)/])('claims no outage if the election precedes the window %s', (window) => {
+    const { findings } = readLogs(filtered(recording('etcd-json'), (line) => window.test(line))).report;
+    expect(findings.map(({ headline }) => headline)).toEqual(['Failover from etcd1 to etcd2 in term 3.']);
+  });
+
+  it('claims no outage while a follower has a leader that no line names', () =>
+    expect(readLogs(only(recording('zookeeper'), 'zk1', 'zk3')).findings).toEqual(['no-leader zk3 zk1 0.9']));
+
+  it('does not take the log of the new master for that of the old one if a sentinel reports the switch late', () => {
+    const { 'redis3.log': master, 'sentinel1.log': sentinel } = recording('sentinel-partition');
+    const logs = { 'redis3.log': from(master!, '00:12:32.458'), 'sentinel1.log': from(sentinel!, '00:12:38.340') };
+    const { leaders, findings } = readLogs(logs);
+    expect([leaders, findings]).toEqual([['redis3'], ['diverged 10.77.0.1:6379 0.0']]);
+  });
+
   it('takes no line of Patroni or of initdb for a running PostgreSQL', () => {
     const { events } = readLogs(recording('patroni-crash'));
     expect(events.filter(({ kind }) => kind === 'crash').map(({ node, untimed }) => [node, untimed])).toEqual([

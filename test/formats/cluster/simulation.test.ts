@@ -15,8 +15,8 @@ type Random = (below: number) => number;
 
 /** The times in the logs and in the findings are rounded. */
 const ROUNDING_MS = 2;
-/** Seeds whose cuts once gave a false restart, a false predecessor or a false clock skew. */
-const REGRESSIONS = [371, 578, 1888];
+/** Seeds whose cuts once gave a false restart, predecessor, clock skew, stale leader or outage. */
+const REGRESSIONS = [371, 578, 1888, 48628, 50678, 50938];
 
 function logsOf(lines: readonly SimulatedLine[]): Logs {
   const logs: Logs = {};
@@ -100,7 +100,9 @@ fullTest('finds the leaders and the outages of 1,000 runs in their whole logs', 
     const { leaderships, lines } = simulation;
     expect([seed, falseClaims(simulation, result)]).toEqual([seed, []]);
     expect([seed, result.leaders]).toEqual([seed, leaderships.map(({ node, term }) => `${node} ${term}`)]);
+    // No majority follows a leader that is elected after the leader of a higher term.
     const changes = leaderships
+      .filter(({ term, from }) => !leaderships.some((other) => other.term > term && other.from < from))
       .toSorted((a, b) => a.term - b.term)
       .filter(({ node }, n, all) => n > 0 && node !== all[n - 1]!.node);
     expect([seed, result.report.findings.filter(({ kind }) => kind === 'failover').length]).toEqual([
