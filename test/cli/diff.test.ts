@@ -29,7 +29,7 @@ describe('diff', { tags: 'slow' }, () => {
       The first difference: Only in B: the shop's reply is lost (35 ms). In A instead: alice receives “Reply charged” from the shop (40 ms). The last event both runs share before it: the shop sends “Reply charged” to alice (30 ms).
 
       @@ rows 12 to 21 of 21 @@
-         30.000 ms  shop: records charge 1 (sets ledger = [{client: alice, order: 1, amount: 10}])
+         30.000 ms  shop: charge 1: alice pays 10 (sets ledger = [{client: alice, order: 1, amount: 10}])
          30.000 ms  shop sends Reply to alice {order: 1, status: charged}
          30.000 ms  shop sets queue = []
       +  35.000 ms  alice never gets Reply from shop: dropped on the way

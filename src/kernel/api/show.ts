@@ -52,6 +52,8 @@ export interface Show {
    * A key that equals a whole reason of `ctx.ignore` rewords that reason.
    */
   readonly violations?: { readonly [stored: string]: string };
+  /** Further rewordings, which apply before `violations` and not to the transcript. */
+  readonly violationCaptions?: Show['violations'];
   /**
    * Operations keep their own label in the story, unless their request has the same name. By default, the first request
    * stands for its operation.
@@ -115,6 +117,8 @@ export interface Phrase {
   readonly role?: string;
   /** The label: the default label if omitted, and none if empty. If empty, a clock reading also has no card. */
   readonly say?: string;
+  /** The words in the transcript of `faultline run`, which users compare across releases. By default, `say`. */
+  readonly transcript?: string;
   /**
    * Whether the event belongs to the story. By default, faults, operations, decisions, violations, messages and role
    * changes do; timers, clocks, disk operations, votes and other state changes do not. A message with `false` is still

@@ -287,6 +287,7 @@ export const model: Model = {
         role: 'server',
         field: 'ledger',
         say: 'records charge {ledger.length}',
+        transcript: 'charge {ledger.length}: {ledger.last.client} pays {ledger.last.amount}',
         story: true,
       },
       { timer: 'timeout', say: 'times out', story: true },

@@ -1,6 +1,5 @@
 /** Describes an event of a fully loaded trace, for transcripts and exports: `sends Charge to shop {amount: 10}`. */
 import type { PlainObject } from '../../base/plain';
-import { formatTime } from '../../base/time';
 import type { EventDetails, EventKind } from '../../kernel/event';
 import { KIND } from '../../kernel/event';
 import { phraseTextOf } from './phrases';
@@ -17,16 +16,16 @@ import { displayedDetail } from './violation';
  */
 export function describe(trace: Trace, i: number, maxChars = 120): string {
   const plain = oneLine(
-    `${sentenceOf(summaryOf(trace, i), displayedDetail(trace, i), maxChars, messageBody(trace, i))}${loggedText(trace, i)}`,
+    `${sentenceOf(summaryOf(trace, i), displayedDetail(trace, i, true), maxChars, messageBody(trace, i))}${loggedText(trace, i)}`,
   );
-  const phrase = phraseTextOf(trace, i, formatTime);
+  const phrase = phraseTextOf(trace, i, true);
   if (phrase === undefined || phrase === '') return plain;
   return isMessageKind(trace.kind[i]!) ? `${plain}: ${phrase}` : `${phrase} (${plain})`;
 }
 
 /** Describes an event with its node: `shop sends Reply to alice`, `node-1: leads until 22 s (becomes leader)`. */
 export function describeWithNode(trace: Trace, i: number, maxChars = 120): string {
-  const phrase = isMessageKind(trace.kind[i]!) ? undefined : phraseTextOf(trace, i, formatTime);
+  const phrase = isMessageKind(trace.kind[i]!) ? undefined : phraseTextOf(trace, i, true);
   return `${nodeOf(trace, i)}${phrase === undefined || phrase === '' ? '' : ':'} ${describe(trace, i, maxChars)}`;
 }
 

@@ -29,7 +29,7 @@ const MAX_CHARS = 160;
 const PLACEHOLDER = /\{([^{}:]+)(?::(time|count|delta|list))?\}/g;
 
 /** Returns the first phrase that matches event `i`. The phrase of a send also applies to its delivery or loss. */
-export function matchPhrase(trace: Trace, i: number, timeText = formatMoment): PhraseMatch | undefined {
+export function matchPhrase(trace: Trace, i: number, isTranscript = false): PhraseMatch | undefined {
   const phrases = phrasesOf(trace.header.show?.says);
   if (phrases === undefined) return undefined;
   let event = i;
@@ -37,14 +37,14 @@ export function matchPhrase(trace: Trace, i: number, timeText = formatMoment): P
     const send = trace.partner[i]!;
     if (phrases.has(KIND.send) && send >= 0 && trace.kind[send] === KIND.send) event = send;
   }
-  const ownMatch = event === i ? undefined : firstMatch(trace, i, phrases.get(trace.kind[i]!), timeText);
-  return ownMatch ?? firstMatch(trace, event, phrases.get(trace.kind[event]!), timeText);
+  const ownMatch = event === i ? undefined : firstMatch(trace, i, phrases.get(trace.kind[i]!), isTranscript);
+  return ownMatch ?? firstMatch(trace, event, phrases.get(trace.kind[event]!), isTranscript);
 }
 
-/** Returns the protocol's phrase for event `i`, or undefined if it has none. A transcript needs exact times. */
-export function phraseTextOf(trace: Trace, i: number, timeText = formatMoment): string | undefined {
+/** Returns the protocol's phrase for event `i`, or undefined if it has none. A transcript has exact times. */
+export function phraseTextOf(trace: Trace, i: number, isTranscript = false): string | undefined {
   // The default label would list the initial values, although the node recovers its data in the same instant.
-  return isReset(trace, i) ? '' : matchPhrase(trace, i, timeText)?.words;
+  return isReset(trace, i) ? '' : matchPhrase(trace, i, isTranscript)?.words;
 }
 
 /** The placeholder that a caption keeps until it is known which messages share the sentence. */
@@ -53,7 +53,7 @@ export const PEERS = '{$peers}';
 /** Returns the words that `show.captions` has for event `i`, or undefined if it has none. */
 export function captionPhraseOf(trace: Trace, i: number): string | undefined {
   const phrases = phrasesOf(trace.header.show?.captions)?.get(trace.kind[i]!);
-  return firstMatch(trace, i, phrases, formatMoment)?.words;
+  return firstMatch(trace, i, phrases, false)?.words;
 }
 
 /** Whether event `i` sets the initial state of a node, which includes the changes of its start handler. */
@@ -93,7 +93,7 @@ function firstMatch(
   trace: Trace,
   i: number,
   phrases: readonly Phrase[] | undefined,
-  timeText: (us: number) => string,
+  isTranscript: boolean,
 ): PhraseMatch | undefined {
   if (phrases === undefined) return undefined;
   // Initial values and a reset are not changes. A phrase for the role still decides whether the story shows them.
@@ -109,8 +109,9 @@ function firstMatch(
       !Object.entries(phrase.where).every(([path, expected]) => deepEqual(valueAtPath(path, value) ?? null, expected))
     )
       continue;
-    if (phrase.say === undefined || !isChange) return { phrase };
-    const words = fillTemplate(phrase.say, value, timeText);
+    const template = isTranscript ? (phrase.transcript ?? phrase.say) : phrase.say;
+    if (template === undefined || !isChange) return { phrase };
+    const words = fillTemplate(template, value, isTranscript ? formatTime : formatMoment);
     if (words !== undefined) return { phrase, words };
   }
   return undefined;

@@ -111,7 +111,7 @@ export const model: Model = {
   },
   objects: ['register'],
   show: {
-    violations: { 'had ended before': 'had already completed' },
+    violationCaptions: { 'had ended before': 'had already completed' },
     figures: [
       {
         is: 'cells',

@@ -138,6 +138,8 @@ export const model: Model = {
       { timer: 'hedge', say: 'sends a hedged request', story: true },
       { sends: 'Request', say: 'search “{value}”' },
       { sends: 'Response', say: 'page, {slowest} was last' },
+      { sends: 'Part', transcript: 'Part {part}' },
+      { sends: 'PartDone', transcript: '{part}' },
     ],
     captions: [
       { event: 'deliver', where: { type: 'Part', ignored: null }, say: 'starts to work on its part' },

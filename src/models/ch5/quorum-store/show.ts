@@ -93,8 +93,8 @@ export function show(params: PlainObject): Show {
       { type: 'HandOff' },
       { type: 'Compare' },
     ],
+    violationCaptions: { '^of ': 'for the key ' },
     violations: {
-      '^of ': 'for the key ',
       ', and “': ', but “',
       'was written before': 'was already acknowledged',
       'was written ok, and no replica has it': 'was acknowledged, but no replica has it',

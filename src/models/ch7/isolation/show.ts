@@ -127,11 +127,11 @@ export function showFor(params: Params, nodes: readonly Pick<NodeView, 'id' | 'r
       { sends: 'Sum', say: 'returns the sum {sum}' },
       { field: 'issued', say: '' },
     ],
+    violationCaptions: { ' from before ': ' from before the commit of ' },
     violations: {
       'no order of the transactions explains what they have read and left':
         'no serial order gives these reads and this result',
       'and has not seen what': 'without reading the update that',
-      ' from before ': ' from before the commit of ',
       'made of it': 'committed',
       'looks again, and there is': 'repeats the search and finds the new row',
       'is as': 'is stored as',

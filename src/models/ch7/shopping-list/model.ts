@@ -103,8 +103,8 @@ export const model: Model = {
       { event: 'disk', where: { op: 'lose', 'lost.length': 1 }, say: 'loses one unsynced write' },
       { event: 'disk', where: { op: 'lose' }, say: 'loses {lost.length} unsynced writes' },
     ],
+    violationCaptions: { ' says: nothing': ' is empty' },
     violations: {
-      ' says: nothing': ' is empty',
       ' says: ': ' contains: ',
       'the items come to': 'the items add up to',
       ', and the list says': ', but the last line is',

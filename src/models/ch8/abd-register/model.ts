@@ -177,10 +177,10 @@ export const model: Model = {
       { type: 'Answer', ignored: 'no longer waiting' },
       { type: 'Ack', ignored: 'no longer waiting' },
     ],
+    violationCaptions: { 'had ended before': 'had already completed' },
     violations: {
       'which nobody has written': 'which no client has written',
       'has no write it could come from': 'matches no write',
-      'had ended before': 'had already completed',
       'operations on nothing': 'operations on the initial value',
       'cannot be put in one order': 'are not linearizable',
       'have not ended, the first is': 'have not returned; the first is',

@@ -128,7 +128,12 @@ export const model: Model = {
       { becomes: 'backup', say: 'backup in view {view}', story: false },
       { becomes: 'changing view', say: 'starts a view change' },
       { becomes: 'faulty', say: 'becomes Byzantine' },
-      { event: 'quorum', where: { reached: true }, say: 'quorum: {have} of {of}' },
+      {
+        event: 'quorum',
+        where: { reached: true },
+        say: 'quorum: {have} of {of}',
+        transcript: '{round}: {have} of {of}',
+      },
       { event: 'quorum', say: '{have} of {of}, needs {need}' },
       { timer: 'request', say: 'request timer expires' },
       { timer: 'retry', say: 'request timed out', story: true },
