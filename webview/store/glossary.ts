@@ -5,6 +5,8 @@ import type { Transport } from './transport';
 
 export interface Glossary {
   readonly terms: readonly Term[];
+  /** Requests the terms, unless that has been done. */
+  load(): void;
   /** Defines the first term in the text, such as `Lease: a lock with an end…`. Returns '' if there is none. */
   explain(text: string): string;
   onChange(listener: () => void): void;
@@ -31,6 +33,7 @@ export function createGlossary(transport: Transport): Glossary {
   };
 
   return {
+    load,
     get terms() {
       load();
       return terms ?? [];

@@ -172,8 +172,8 @@ test('shows the minimap for a trace taller than the window, and scrolls with it'
   await page.evaluate(() => window.fakeHost.show('reply-lost'));
   await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'toggleMinimap' }));
   await page.setViewportSize({ width: 1200, height: 1400 });
-  await frame(view);
-  expect(await map.isVisible()).toBe(false);
+  await expect.poll(() => page.locator('.picture').textContent()).toContain('Charge');
+  await expect.poll(() => map.isVisible()).toBe(false);
   // “Go to” asks the host to prompt in VS Code's input box.
   await page.locator('.diagram .view').focus();
   await press(view, 'g');

@@ -75,6 +75,7 @@ test('shows a lease that expires during a pause of its holder', async () => {
   const at = boxes.reduce((left, box) => (box.x < left.x ? box : left));
   // The block is on the lane, left of the label.
   await page.mouse.move(at.x - 18, at.y - 60);
+  await page.evaluate(() => window.whenIdle());
   await page.mouse.move(at.x - 17, at.y - 61);
   await expect
     .poll(() => page.locator('.tip').innerText())
