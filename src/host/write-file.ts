@@ -10,6 +10,8 @@ export class WriteError extends Error {}
 
 /** Larger files are not kept in memory as a backup. They are exports, which can be repeated. */
 const MAX_BACKUP_BYTES = 16 * 1024 * 1024;
+/** Longer than a running Auto Save takes. */
+const SAVE_TIMEOUT_MS = 3_000;
 
 /**
  * Writes a file, or throws a `WriteError`. After a failure, an existing file gets its previous content back, and a new
@@ -27,12 +29,28 @@ export async function writeVerified(uri: Uri, content: string | Uint8Array): Pro
 
 /** Saves a document. `truncated` means that the file now has only a part of the text. */
 export async function saveVerified(document: TextDocument): Promise<'saved' | 'rejected' | 'truncated'> {
-  // This is also false if Auto Save has already written the text, so the content of the file decides.
+  // `save` also returns false if Auto Save is writing the text or has written it, so the content of the file decides.
   const isAccepted = await document.save();
+  if (!isAccepted && document.isDirty) await waitForSave(document);
   const { uri } = document;
   const bytes = await bytesOf(uri);
   const isComplete = bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
   return isComplete ? 'saved' : isAccepted ? 'truncated' : 'rejected';
+}
+
+/** Resolves when the document is saved, or after a timeout. */
+function waitForSave(document: TextDocument): Promise<void> {
+  return new Promise((resolve) => {
+    const done = (): void => {
+      clearTimeout(timeout);
+      subscription.dispose();
+      resolve();
+    };
+    const subscription = workspace.onDidSaveTextDocument((saved) => {
+      if (saved === document) done();
+    });
+    const timeout = setTimeout(done, SAVE_TIMEOUT_MS);
+  });
 }
 
 /** Compares two texts, ignoring the style of their line endings. */

@@ -88,10 +88,10 @@ export function untilSaved(document: vscode.TextDocument): Promise<boolean> {
   );
 }
 
-/** Enables auto save with a short delay, or disables it. The suite otherwise runs without auto save. */
+/** Enables Auto Save with a delay so short that it races with other saves, or disables it, which is the default. */
 export async function autoSave(when: 'afterDelay' | 'off'): Promise<void> {
   const files = vscode.workspace.getConfiguration('files');
-  await files.update('autoSaveDelay', when === 'afterDelay' ? 50 : undefined, vscode.ConfigurationTarget.Global);
+  await files.update('autoSaveDelay', when === 'afterDelay' ? 1 : undefined, vscode.ConfigurationTarget.Global);
   await files.update('autoSave', when, vscode.ConfigurationTarget.Global);
 }
 
