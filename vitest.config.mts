@@ -12,7 +12,8 @@ const onlyInFullRun = isFull
   ? []
   : [
       'test/cli/{puzzles,own-protocols}.test.ts',
-      'test/models/{ranges,ch8/abd-register/table}.test.ts',
+      'test/formats/cluster/exports.test.ts',
+      'test/models/{ranges,ch8/abd-register/table,ch8/raft/election-time}.test.ts',
       'test/scenario/{edit/long-files,schema/dependent}.test.ts',
       'test/scenarios/figures.test.ts',
       'test/pages/{pictures,same-hash}.test.ts',

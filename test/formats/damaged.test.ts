@@ -7,7 +7,7 @@ import { detectFormat, formatById, explainNoFormat } from '../../src/formats/for
 import { headOf } from '../../src/formats/io/sniff';
 import { root } from '../bundled';
 import { fixture } from './drawn';
-import { scaled } from '../sampling';
+import { quarterOf, scaled } from '../sampling';
 import { writeAll } from './write-all';
 
 const FOLDERS = ['spans', 'reported', 'vendors', 'histories'];
@@ -17,7 +17,7 @@ const files = FOLDERS.flatMap((folder) =>
 const ITERATIONS = scaled(40, 4);
 
 describe('corrupt file', () => {
-  it.each(files)('%s', { tags: 'slow' }, (name) => {
+  it.each(quarterOf(files))('%s', { tags: 'slow' }, (name) => {
     const original = fixture(name);
     const originalFormat = detectFormat(original);
     let seed = 7;

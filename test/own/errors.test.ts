@@ -6,6 +6,7 @@ import { parseScenario } from '../../src/scenario/parse/parse';
 import { startSeedSearch } from '../../src/scenario/run/find-seed';
 import { runScenario } from '../../src/scenario/run/run';
 import { createTestEngine, errorOf, IMPORTS, parseProtocol, scenarioOf } from './protocols';
+import { quarterOf } from '../sampling';
 
 const WORKLOAD = 'workload: [{ at: 0ms, client: user, op: go }]';
 
@@ -35,16 +36,18 @@ function errorWithClock(body: string, tickMs: number): string {
   return `${error?.location.line}: ${error?.message}`;
 }
 
-test.for([
-  ['a loop', 'let n = 0;\nwhile (true) n++;', 8],
-  [
-    'an outer loop',
-    'const f = () => { for (let i = 0; i < 9; i++); };\nwhile (true) {\nfor (const _ of [1]) f();\n}',
-    8,
-  ],
-  ['a chain of promises', 'const f = (): any => Promise.resolve().then(f);\nawait f();', 7],
-  ['a regular expression', "const text = 'a'.repeat(50) + 'b';\n/^(a+)+$/.test(text);", 8],
-] as const)('stops %s by counting steps', { tags: 'slow' }, ([, body, line]) => {
+test.for(
+  quarterOf([
+    ['a loop', 'let n = 0;\nwhile (true) n++;', 8],
+    [
+      'an outer loop',
+      'const f = () => { for (let i = 0; i < 9; i++); };\nwhile (true) {\nfor (const _ of [1]) f();\n}',
+      8,
+    ],
+    ['a chain of promises', 'const f = (): any => Promise.resolve().then(f);\nawait f();', 7],
+    ['a regular expression', "const text = 'a'.repeat(50) + 'b';\n/^(a+)+$/.test(text);", 8],
+  ] as const),
+)('stops %s by counting steps', { tags: 'slow' }, ([, body, line]) => {
   expect(errorWithClock(body, 0)).toMatch(new RegExp(`^${line}: .*${ENDLESS}`));
 });
 
@@ -60,19 +63,23 @@ test.each([
 
 const SCAN = 'Array.prototype.includes.call({ length: 2 ** 50 }, 1);';
 
-test.for([
-  ['includes', `try { ${SCAN} } catch {} finally { return 1; }`],
-  ['indexOf', "'a'.repeat(4e5).indexOf('a'.repeat(2e5) + 'b');"],
-])('stops a loop inside the built-in %s', { tags: 'slow' }, ([name, call]) => {
+test.for(
+  quarterOf([
+    ['includes', `try { ${SCAN} } catch {} finally { return 1; }`],
+    ['indexOf', "'a'.repeat(4e5).indexOf('a'.repeat(2e5) + 'b');"],
+  ]),
+)('stops a loop inside the built-in %s', { tags: 'slow' }, ([name, call]) => {
   expect(errorWithClock(`let n = 0;\n${call}`, 0)).toBe(
     `8: this code ${ENDLESS}: the built-in function ${name}() runs for too long`,
   );
 });
 
-test.for([
-  ['while loading', `\n${SCAN}\nexport class A extends Node {}`],
-  ['in a rule', `export class A extends Node {}\nexport const atEnd = { a() { return ${SCAN} } };`],
-])('stops a loop inside a built-in %s', { tags: 'slow' }, ([, code]) => {
+test.for(
+  quarterOf([
+    ['while loading', `\n${SCAN}\nexport class A extends Node {}`],
+    ['in a rule', `export class A extends Node {}\nexport const atEnd = { a() { return ${SCAN} } };`],
+  ]),
+)('stops a loop inside a built-in %s', { tags: 'slow' }, ([, code]) => {
   const { scenario, problems } = parseProtocol(`${IMPORTS}\n${code}`, '', loaderWithClock(0));
   const error = scenario && runScenario(scenario).end.error;
   expect(error?.location.line ?? problems[0]?.inFile?.line).toBe(3);

@@ -5,12 +5,11 @@ import { clusterLogsOf } from '../../../src/trace/cluster/report';
 import { from, openLogs, recording, shifted } from './clusters';
 import { EXPORTS, byTime, joined, journal } from './exports';
 import type { Line } from './exports';
-import { quarterOf } from '../../sampling';
 
 const RECORDINGS = ['etcd-crash', 'etcd-text', 'sentinel', 'valkey-crash', 'mongodb', 'postgresql', 'postgresql-crash'];
 const ADVICE = 'Give each node its own file, oldest line first.';
 
-describe.each(quarterOf(RECORDINGS))('%s', (name) => {
+describe.each(RECORDINGS)('%s', (name) => {
   const logs = recording(name);
 
   it('has the same result in each export', () => {

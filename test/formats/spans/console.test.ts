@@ -7,6 +7,7 @@ import { detectFormat, explainNoFormat, formatById } from '../../../src/formats/
 import { headOf } from '../../../src/formats/io/sniff';
 import { KIND, nodeOf } from '../../../src/trace/trace';
 import { fixture, lanes, messages, open } from '../drawn';
+import { quarterOf } from '../../sampling';
 
 const EXPORTERS = ['python', 'node', 'go', 'go-pretty', 'dotnet', 'java', 'collector'];
 const MESSAGES = ['kiosk → bank (0 → 5)', 'bank → mailer (10 → 50)', 'bank → kiosk (35 → 40)'];
@@ -53,7 +54,7 @@ describe.each(EXPORTERS)('the console exporter %s', (name) => {
     ]);
   });
 
-  it.each(Object.entries(PREFIXES))('is read with the prefix of %s', (_, prefixed) => {
+  it.each(quarterOf(Object.entries(PREFIXES)))('is read with the prefix of %s', (_, prefixed) => {
     const reader = open(linesOf(name).map(prefixed).join('\n'));
     expect([messages(reader), reader.problems]).toEqual([MESSAGES, []]);
     expect(details(reader, KIND.note)).toEqual(details(open(output(name)), KIND.note));

@@ -6,6 +6,7 @@ import { headOf } from '../../../src/formats/io/sniff';
 import { lanes, messages, open } from '../drawn';
 import { ENCODERS } from './encoders';
 import type { Encoder, TestSpan } from './encoders';
+import { quarterOf } from '../../sampling';
 
 interface Case {
   readonly rule: string;
@@ -127,7 +128,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-describe.each(Object.entries(ENCODERS))('%s', (_, { format, encode, lacks = [] }) => {
+describe.each(quarterOf(Object.entries(ENCODERS)))('%s', (_, { format, encode, lacks = [] }) => {
   it.each(CASES.filter(({ needs }) => needs === undefined || !lacks.includes(needs)))('$rule', (expected) => {
     const file = encode(expected.spans);
     expect(detectFormat(file)?.id).toBe(format);

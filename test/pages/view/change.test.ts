@@ -6,6 +6,7 @@ import { sharedStage } from '../harness';
 import type { Stage } from '../harness';
 import { shapesOf } from '../../shapes';
 import { CRASHES } from '../panels/samples';
+import { fullTest } from '../../full-test';
 
 let stage: Stage;
 beforeAll(async () => {
@@ -87,7 +88,7 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   expect(await sent('whatIf')).toHaveLength(4);
 });
 
-test('shows the previous run as a ghost, goes to the first difference, and sends drags', async () => {
+fullTest('shows the previous run as a ghost, goes to the first difference, and sends drags', async () => {
   const view = await stage.open({ scene: 'reply-arrives', width: 1000, height: 800 });
   const { page } = view;
   const banner = page.locator('.banner.change');
@@ -181,7 +182,7 @@ async function clippedParts(banner: Locator): Promise<string[]> {
   });
 }
 
-test('navigates a table of runs with keys, and opens a run with Enter', async () => {
+fullTest('navigates a table of runs with keys, and opens a run with Enter', async () => {
   const view = await stage.open({ scene: 'reply-lost', width: 900, height: 800 });
   const { page } = view;
   await page.evaluate((state) => window.fakeHost.send({ type: 'table', state }), CRASHES);

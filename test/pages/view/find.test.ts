@@ -4,6 +4,7 @@ import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 import { THEME_NAMES } from '../themes';
 import { shapesOf } from '../../shapes';
+import { fullTest } from '../../full-test';
 
 /** Index of the lost reply in the scene `reply-lost`. */
 const LOST = 14;
@@ -116,7 +117,7 @@ test('finds, navigates, highlights and filters events with the keyboard', async 
   await view.close();
 });
 
-test('shows the minimap for a trace taller than the window, and scrolls with it', async () => {
+fullTest('shows the minimap for a trace taller than the window, and scrolls with it', async () => {
   const view = await stage.open({ scene: 'many:20000:5', width: 1200, height: 700 });
   const { page } = view;
   const map = page.locator('.minimap');
@@ -182,7 +183,7 @@ test('shows the minimap for a trace taller than the window, and scrolls with it'
   await view.close();
 });
 
-test('fits the find bar and its help into a narrow column', async () => {
+fullTest('fits the find bar and its help into a narrow column', async () => {
   const view = await stage.open({ scene: 'everything', width: 400, height: 700, theme: 'light' });
   const { page } = view;
   await page.locator('.diagram .view').focus();

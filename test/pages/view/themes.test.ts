@@ -20,8 +20,8 @@ beforeAll(async () => {
 afterAll(() => stage?.close());
 
 describe.each(THEME_NAMES)('%s', (theme) => {
-  // The first two scenes use the most colours. With --full, the theme that differs most from dark runs all scenes too.
-  const runsAllScenes = theme === 'dark' || (IS_FULL && theme === 'high-contrast-light');
+  // The first two scenes use the most colours. With --full, the two most different themes run all scenes.
+  const runsAllScenes = IS_FULL && (theme === 'dark' || theme === 'high-contrast-light');
   test.each(runsAllScenes ? SCENES : SCENES.slice(0, IS_FULL ? 2 : 1))(
     '$scene at $width',
     async ({ scene, width, height, keys }) => {

@@ -7,6 +7,7 @@ import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles } from '../../bundled';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
+import { fullTest } from '../../full-test';
 
 let stage: Stage;
 beforeAll(async () => {
@@ -56,7 +57,7 @@ test('shows the elected leader at the last event', async () => {
   await view.close();
 });
 
-test('shows a lease that expires during a pause of its holder', async () => {
+fullTest('shows a lease that expires during a pause of its holder', async () => {
   const view = await stage.open({
     trace: runOf('lease-pause'),
     query: '&track-work',

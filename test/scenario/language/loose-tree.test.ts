@@ -5,7 +5,7 @@ import { SILENT } from '../../../src/scenario/parse/report';
 import { readYaml } from '../../../src/scenario/parse/yaml-tree';
 import type { Tree } from '../../../src/scenario/parse/yaml-tree';
 import { bundledFiles } from '../../bundled';
-import { scaled } from '../../sampling';
+import { quarterOf, scaled } from '../../sampling';
 
 const scenarios = bundledFiles('.scenario.yaml');
 
@@ -18,7 +18,7 @@ function comparable(tree: Tree | undefined): unknown {
 }
 
 describe('loose parser', () => {
-  test.each(scenarios)('parses $path like the strict parser', { tags: 'slow' }, ({ text }) => {
+  test.each(quarterOf(scenarios))('parses $path like the strict parser', { tags: 'slow' }, ({ text }) => {
     expect(comparable(readLoosely(text))).toEqual(comparable(readYaml(text, SILENT).root));
     const crlf = text.replaceAll('\n', '\r\n');
     expect(comparable(readLoosely(crlf))).toEqual(comparable(readYaml(crlf, SILENT).root));

@@ -4,6 +4,7 @@ import { createReport } from '../../../src/scenario/parse/report';
 import { entryAt, readYaml, valueAt } from '../../../src/scenario/parse/yaml-tree';
 import type { YamlResult } from '../../../src/scenario/parse/yaml-tree';
 import type { Problem } from '../../../src/base/problem';
+import { quarterOf } from '../../sampling';
 
 function read(text: string): YamlResult & { readonly problems: readonly Problem[] } {
   const report = createReport(text);
@@ -68,30 +69,32 @@ describe('readYaml', () => {
   });
 
   const half = MAX_TEXT_CHARS / 2;
-  it.each([
-    ['brackets', '['.repeat(MAX_TEXT_CHARS)],
-    ['closing brackets', ']'.repeat(MAX_TEXT_CHARS)],
-    ['braces with keys', '{a: '.repeat(MAX_TEXT_CHARS / 4)],
-    ['dashes', '- '.repeat(half)],
-    ['question marks', '? '.repeat(half)],
-    ['anchors', '& '.repeat(half)],
-    ['tags', '! '.repeat(half)],
-    ['commas', `[${','.repeat(MAX_TEXT_CHARS - 1)}`],
-    ['quotes', '"'.repeat(MAX_TEXT_CHARS)],
-    ['backslashes', `"${'\\'.repeat(MAX_TEXT_CHARS - 1)}`],
-    ['documents', '---\n'.repeat(MAX_TEXT_CHARS / 4)],
-    ['directives', '%YAML 1.2\n'.repeat(MAX_TEXT_CHARS / 10 - 1)],
-    ['duplicate keys', 'a: 1\n'.repeat(MAX_TEXT_CHARS / 5 - 1)],
-    ['increasing indentation', Array.from({ length: 1_400 }, (_, i) => `${' '.repeat(i)}a:\n`).join('')],
-    [
-      'an alias bomb',
-      ['a: &a [x, x]', ...Array.from({ length: 20 }, (_, i) => `b${i}: &b${i} [${'*a, '.repeat(9)}*a]`)].join('\n'),
-    ],
-    ['whitespace', ' \n'.repeat(half)],
-    ['an empty block scalar', `a: |\n${' \n'.repeat(half - 3)}`],
-    ['NUL characters', '\0'.repeat(MAX_TEXT_CHARS)],
-    ['lone surrogates', '\ud800'.repeat(MAX_TEXT_CHARS)],
-  ])('terminates on a megabyte of %s', { tags: 'slow' }, (_, text) => {
+  it.each(
+    quarterOf([
+      ['brackets', '['.repeat(MAX_TEXT_CHARS)],
+      ['closing brackets', ']'.repeat(MAX_TEXT_CHARS)],
+      ['braces with keys', '{a: '.repeat(MAX_TEXT_CHARS / 4)],
+      ['dashes', '- '.repeat(half)],
+      ['question marks', '? '.repeat(half)],
+      ['anchors', '& '.repeat(half)],
+      ['tags', '! '.repeat(half)],
+      ['commas', `[${','.repeat(MAX_TEXT_CHARS - 1)}`],
+      ['quotes', '"'.repeat(MAX_TEXT_CHARS)],
+      ['backslashes', `"${'\\'.repeat(MAX_TEXT_CHARS - 1)}`],
+      ['documents', '---\n'.repeat(MAX_TEXT_CHARS / 4)],
+      ['directives', '%YAML 1.2\n'.repeat(MAX_TEXT_CHARS / 10 - 1)],
+      ['duplicate keys', 'a: 1\n'.repeat(MAX_TEXT_CHARS / 5 - 1)],
+      ['increasing indentation', Array.from({ length: 1_400 }, (_, i) => `${' '.repeat(i)}a:\n`).join('')],
+      [
+        'an alias bomb',
+        ['a: &a [x, x]', ...Array.from({ length: 20 }, (_, i) => `b${i}: &b${i} [${'*a, '.repeat(9)}*a]`)].join('\n'),
+      ],
+      ['whitespace', ' \n'.repeat(half)],
+      ['an empty block scalar', `a: |\n${' \n'.repeat(half - 3)}`],
+      ['NUL characters', '\0'.repeat(MAX_TEXT_CHARS)],
+      ['lone surrogates', '\ud800'.repeat(MAX_TEXT_CHARS)],
+    ]),
+  )('terminates on a megabyte of %s', { tags: 'slow' }, (_, text) => {
     const { problems } = read(text);
     expect(problems.length).toBeLessThanOrEqual(501);
   });
