@@ -31,7 +31,7 @@ expect: [{ violated: charged-at-most-once }]
 verdict: { text: alice pays twice. }
 `;
 const TIMEOUT: Gesture = { do: 'set-param', name: 'timeout', value: 150_000 };
-const NO_LOSS: Gesture = { do: 'remove-fault', fault: 0 };
+const NO_LOSS: Gesture = { do: 'remove', paths: [['faults', 0]] };
 const PAUSE: Gesture = { do: 'pause', node: 'shop', atUs: 500_000, forUs: 1_000 };
 const bundled = bundledFiles('.scenario.yaml');
 

@@ -18,7 +18,7 @@ import type { Draft } from './draft';
 import { expectChange } from './expect-changes';
 import { choiceChanges } from './choice-changes';
 import type { ChoiceGesture, Gesture, RemoveGesture } from './gesture';
-import { faultChange, laneChange } from './lane-changes';
+import { laneChange, undoChange } from './lane-changes';
 import { messageChange } from './message-changes';
 import { noteChange } from './note-changes';
 import { changeToEdit } from './change-to-edit';
@@ -186,12 +186,11 @@ function planChange(
     case 'partition':
       return laneChange(draft, gesture);
     case 'undo':
-    case 'remove-fault':
-    case 'change-fault':
-      return faultChange(draft, gesture, trace);
+      return trace === undefined
+        ? refuse('no-trace', 'there is no run to look the event up in')
+        : undoChange(draft, gesture, trace);
     case 'add-operation':
     case 'move-operation':
-    case 'set-argument':
     case 'remove-operation':
       return operationChange(draft, gesture);
     case 'add-note':

@@ -1,7 +1,7 @@
 /**
  * The edits that a user can make on the diagram, as data. Events are indices into the trace of the edited scenario.
- * Times and durations are in microseconds, and drifts in parts per million. Faults and operations are zero-based
- * indices in file order.
+ * Times and durations are in microseconds, and drifts in parts per million. Operations are zero-based indices in
+ * file order.
  */
 import type { Plain } from '../../base/plain';
 import type { Cut } from '../../kernel/event';
@@ -13,7 +13,7 @@ import type { Path } from './written';
 export type Gesture =
   | MessageGesture
   | LaneGesture
-  | FaultGesture
+  | UndoGesture
   | OperationGesture
   | SettingGesture
   | NoteGesture
@@ -53,12 +53,11 @@ export type LaneGesture =
   | { readonly do: 'clock-drift'; readonly node: string; readonly atUs: number; readonly driftPpm: number }
   | { readonly do: 'partition'; readonly atUs: number; readonly untilUs?: number; readonly cut: Cut };
 
-export type FaultGesture =
-  /** Removes the fault that caused the event; see `causingFault`. */
-  | { readonly do: 'undo'; readonly event: number }
-  | { readonly do: 'remove-fault'; readonly fault: number }
-  /** Sets one field of a fault (`at`, `until`, `for`, `by`, `factor`, …). Undefined removes the field. */
-  | { readonly do: 'change-fault'; readonly fault: number; readonly field: string; readonly value: Plain | undefined };
+/** Removes the fault that caused the event; see `causingFault`. */
+export interface UndoGesture {
+  readonly do: 'undo';
+  readonly event: number;
+}
 
 export type OperationGesture =
   | {
@@ -69,13 +68,6 @@ export type OperationGesture =
       readonly args?: { readonly [name: string]: Plain };
     }
   | { readonly do: 'move-operation'; readonly operation: number; readonly atUs: number }
-  /** Undefined resets the argument to its default. */
-  | {
-      readonly do: 'set-argument';
-      readonly operation: number;
-      readonly name: string;
-      readonly value: Plain | undefined;
-    }
   | { readonly do: 'remove-operation'; readonly operation: number };
 
 /** Notes are identified by their zero-based index in file order. */

@@ -7,7 +7,7 @@ import { refuse } from './change';
 import type { Change, Refusal } from './change';
 import type { Draft } from './draft';
 import { causingFault } from './fault-source';
-import type { FaultGesture, LaneGesture } from './gesture';
+import type { LaneGesture, UndoGesture } from './gesture';
 
 export function laneChange(draft: Draft, gesture: LaneGesture): Change | Refusal {
   switch (gesture.do) {
@@ -39,19 +39,11 @@ export function laneChange(draft: Draft, gesture: LaneGesture): Change | Refusal
   }
 }
 
-export function faultChange(draft: Draft, gesture: FaultGesture, trace: Trace | undefined): Change | Refusal {
-  if (gesture.do === 'undo') {
-    if (trace === undefined) return refuse('no-trace', 'there is no run to look the event up in');
-    const fault = causingFault(trace, gesture.event, draft.scenario.world.faults);
-    return fault === undefined
-      ? refuse('no-fault', 'no fault of this scenario caused this event')
-      : { do: 'remove', path: ['faults', fault] };
-  }
-  const value = draft.value.faults?.[gesture.fault];
-  if (value === undefined) return refuse('no-fault', `the scenario has no fault number ${gesture.fault + 1}`);
-  if (gesture.do === 'remove-fault') return { do: 'remove', path: ['faults', gesture.fault] };
-  const path = ['faults', gesture.fault, kindOf(value), gesture.field];
-  return gesture.value === undefined ? { do: 'remove', path } : { do: 'set', path, value: gesture.value };
+export function undoChange(draft: Draft, { event }: UndoGesture, trace: Trace): Change | Refusal {
+  const fault = causingFault(trace, event, draft.scenario.world.faults);
+  return fault === undefined
+    ? refuse('no-fault', 'no fault of this scenario caused this event')
+    : { do: 'remove', path: ['faults', fault] };
 }
 
 function restart(draft: Draft, node: string, atUs: number): Change | Refusal {

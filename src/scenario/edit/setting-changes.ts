@@ -25,8 +25,6 @@ export function operationChange({ value }: Draft, gesture: OperationGesture): Ch
         path: [...path, workload[gesture.operation]!.after === undefined ? 'at' : 'wait'],
         value: gesture.atUs,
       };
-    case 'set-argument':
-      return setOrRemove([...path, 'args', gesture.name], gesture.value);
     case 'remove-operation':
       return { do: 'remove', path };
   }

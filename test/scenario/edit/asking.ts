@@ -28,11 +28,9 @@ const GESTURES: readonly Gesture['do'][] = [
   'clock-drift',
   'partition',
   'undo',
-  'remove-fault',
-  'change-fault',
+  'remove',
   'add-operation',
   'move-operation',
-  'set-argument',
   'remove-operation',
   'set-param',
   'set-seed',
@@ -101,17 +99,6 @@ export function gestureOf({ what, a, b, c }: GestureSeed, draft: Draft, trace: T
       };
     case 'undo':
       return { do: what, event };
-    case 'remove-fault':
-      return { do: what, fault: a % (faults.length + 1) };
-    case 'change-fault': {
-      const field = pick(['at', 'until', 'for', 'by', 'after', 'restart', 'factor', 'nth'], b)!;
-      return {
-        do: what,
-        fault: a % (faults.length + 1),
-        field,
-        value: c % 5 === 0 ? undefined : field === 'factor' || field === 'nth' ? 1 + (c % 9) : atUs,
-      };
-    }
     case 'add-operation': {
       const op = pick(Object.keys(model.operations), a) ?? 'none';
       const client =
@@ -128,12 +115,6 @@ export function gestureOf({ what, a, b, c }: GestureSeed, draft: Draft, trace: T
       return { do: what, operation: a % (workload.length + 1), atUs };
     case 'remove-operation':
       return { do: what, operation: a % (workload.length + 1) };
-    case 'set-argument': {
-      const operation = a % (workload.length + 1);
-      const specs = model.operations[workload[operation]?.op ?? '']?.args ?? {};
-      const name = pick(Object.keys(specs), b) ?? 'none';
-      return { do: what, operation, name, value: c % 4 === 0 ? undefined : valueFor(specs[name], c) };
-    }
     case 'set-param': {
       const name = pick(Object.keys(model.params), a) ?? 'none';
       return { do: what, name, value: c % 4 === 0 ? undefined : valueFor(model.params[name], c) };

@@ -215,49 +215,49 @@ const faultCases: readonly Case[] = [
   {
     name: 'removes a section with its last item',
     lines: ['faults:', '  - lose: { nth: 1 } # gone', 'until: 2s'],
-    gesture: { do: 'remove-fault', fault: 0 },
+    gesture: { do: 'remove', paths: [['faults', 0]] },
     expected: ['until: 2s'],
   },
   {
     name: 'keeps an emptied section that has a trailing comment',
     lines: ['faults: # what goes wrong', '  - lose: { nth: 1 }', 'until: 2s'],
-    gesture: { do: 'remove-fault', fault: 0 },
+    gesture: { do: 'remove', paths: [['faults', 0]] },
     expected: ['faults: # what goes wrong', 'until: 2s'],
   },
   {
     name: 'keeps an emptied section that contains a comment',
     lines: ['faults:', '  # the first', '  - lose: { nth: 1 }', 'until: 2s'],
-    gesture: { do: 'remove-fault', fault: 0 },
+    gesture: { do: 'remove', paths: [['faults', 0]] },
     expected: ['faults:', '  # the first', 'until: 2s'],
   },
   {
     name: 'removes one adjacent blank line with a section',
     lines: ['seed: 1', '', 'faults:', '  - lose: { nth: 1 }', '', 'until: 2s'],
-    gesture: { do: 'remove-fault', fault: 0 },
+    gesture: { do: 'remove', paths: [['faults', 0]] },
     expected: ['seed: 1', '', 'until: 2s'],
   },
   {
     name: 'removes a multi-line item',
     lines: ['faults:', '  - lose:', '      nth: 1 # first', '  # now', '  - lose: { nth: 2 }'],
-    gesture: { do: 'remove-fault', fault: 0 },
+    gesture: { do: 'remove', paths: [['faults', 0]] },
     expected: ['faults:', '  # now', '  - lose: { nth: 2 }'],
   },
   {
     name: 'removes the first item of a flow sequence',
     lines: ['faults: [ { lose: { nth: 1 } }, { lose: { nth: 2 } } ]'],
-    gesture: { do: 'remove-fault', fault: 0 },
+    gesture: { do: 'remove', paths: [['faults', 0]] },
     expected: ['faults: [ { lose: { nth: 2 } } ]'],
   },
   {
     name: 'removes the last item of a flow sequence',
     lines: ['faults: [ { lose: { nth: 1 } }, { lose: { nth: 2 } } ]'],
-    gesture: { do: 'remove-fault', fault: 1 },
+    gesture: { do: 'remove', paths: [['faults', 1]] },
     expected: ['faults: [ { lose: { nth: 1 } } ]'],
   },
   {
     name: 'removes the last item of a multi-line flow sequence',
     lines: ['faults: [', '  { lose: { nth: 1 } }, # one', '  { lose: { nth: 2 } } # two', ']'],
-    gesture: { do: 'remove-fault', fault: 1 },
+    gesture: { do: 'remove', paths: [['faults', 1]] },
     expected: ['faults: [', '  { lose: { nth: 1 } } # one', ']'],
   },
   {
@@ -289,7 +289,7 @@ const faultCases: readonly Case[] = [
   {
     name: 'removes a restart',
     lines: ['faults:', '  - crash: { node: ann, at: 1s, restart: 3s }'],
-    gesture: { do: 'change-fault', fault: 0, field: 'restart', value: undefined },
+    gesture: { do: 'remove', paths: [['faults', 0, 'crash', 'restart']] },
     expected: ['faults:', '  - crash: { node: ann, at: 1s }'],
   },
   {
@@ -405,28 +405,9 @@ const otherCases: readonly Case[] = [
     expected: ['workload:', "  - { at: '0.5s', client: ann, op: say }"],
   },
   {
-    name: 'changes an argument',
-    lines: ['workload:', '  - { at: 0ms, client: ann, op: say, args: { words: hello } }'],
-    gesture: { do: 'set-argument', operation: 0, name: 'words', value: 'bye' },
-    expected: ['workload:', '  - { at: 0ms, client: ann, op: say, args: { words: bye } }'],
-  },
-  {
-    name: 'adds the first argument',
-    lines: ['workload:', '  - at: 0ms', '    client: ann', '    op: say # she', '    # and'],
-    gesture: { do: 'set-argument', operation: 0, name: 'loud', value: true },
-    expected: [
-      'workload:',
-      '  - at: 0ms',
-      '    client: ann',
-      '    op: say # she',
-      '    args: { loud: true }',
-      '    # and',
-    ],
-  },
-  {
     name: 'removes the last argument',
     lines: ['workload:', '  - { at: 0ms, client: ann, op: say, args: { words: hello } }'],
-    gesture: { do: 'set-argument', operation: 0, name: 'words', value: undefined },
+    gesture: { do: 'remove', paths: [['workload', 0, 'args', 'words']] },
     expected: ['workload:', '  - { at: 0ms, client: ann, op: say }'],
   },
   {
@@ -595,14 +576,14 @@ describe('rejected gestures', () => {
     [
       'removing a required field',
       ['faults:', '  - crash: { node: ann, at: 2s }'],
-      { do: 'change-fault', fault: 0, field: 'node', value: undefined },
+      { do: 'remove', paths: [['faults', 0, 'crash', 'node']] },
       'invalid: "crash" needs the key "node"',
     ],
     ['an event without a run', [], { do: 'lose', event: 3 }, 'no-trace: there is no run to look the message up in'],
     [
       'explicit YAML keys',
       ['? faults', ': - lose: { nth: 1 }'],
-      { do: 'remove-fault', fault: 0 },
+      { do: 'remove', paths: [['faults', 0]] },
       'form: this change doesn’t fit the way the file is written. Edit its text instead',
     ],
   ];

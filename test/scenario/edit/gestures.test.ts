@@ -303,19 +303,11 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: Gesture, tr
     case 'remove':
       expect(edited.faults, label).toEqual(old.faults.filter((_, i) => i !== gesture.paths[0]![1]));
       break;
-    case 'remove-fault':
-      expect(edited.faults, label).toEqual(old.faults.filter((_, i) => i !== gesture.fault));
-      break;
     case 'restart':
       expect(added, label).toMatchObject([{ kind: 'crash', node: gesture.node, restartUs: gesture.atUs }]);
       break;
     case 'duplicate':
       expect(added.length, label).toBe(1);
-      break;
-    case 'change-fault':
-      // The edit may only make a default explicit.
-      expect(added.length, label).toBeLessThan(2);
-      expect(edited.faults.length, label).toBe(old.faults.length);
       break;
     case 'add-operation':
       expect(without(edited.workload, old.workload), label).toMatchObject([
@@ -329,11 +321,6 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: Gesture, tr
       expect(edited.workload, label).toEqual(
         old.workload.map((item, i) => (i === gesture.operation ? { ...item, atUs: gesture.atUs } : item)),
       );
-      break;
-    case 'set-argument':
-      if (gesture.value !== undefined)
-        expect(edited.workload[gesture.operation]!.args[gesture.name], label).toEqual(gesture.value);
-      expect(edited.workload.length, label).toBe(old.workload.length);
       break;
     case 'set-param':
       // Removing the value restores the one from the extended file.
@@ -377,12 +364,9 @@ const AFFECTED_PART: { readonly [K in Gesture['do']]: keyof Scenario['world'] } 
   'clock-drift': 'faults',
   partition: 'faults',
   undo: 'faults',
-  'remove-fault': 'faults',
-  'change-fault': 'faults',
   choose: 'faults',
   'add-operation': 'workload',
   'move-operation': 'workload',
-  'set-argument': 'workload',
   'remove-operation': 'workload',
   'set-param': 'params',
   'set-seed': 'seed',

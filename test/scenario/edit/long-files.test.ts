@@ -43,7 +43,7 @@ it(
     const gestures: readonly Gesture[] = [
       { do: 'lose', event: last },
       { do: 'arrive', event: last, atUs: 1_900_000 },
-      { do: 'remove-fault', fault: 200 },
+      { do: 'remove', paths: [['faults', 200]] },
       { do: 'add-operation', client: 'ann', op: 'say', atUs: 500_500 },
       { do: 'set-seed', value: 3 },
     ];

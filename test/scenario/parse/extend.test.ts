@@ -247,7 +247,7 @@ describe('gestures on a variant', () => {
       { do: 'move-operation', operation: 0, atUs: 5_000 },
       'workload:\n  - { at: 5ms, client: ann, op: say }\n',
     ],
-    ['removing the last inherited fault', { do: 'remove-fault', fault: 0 }, 'faults: []\n'],
+    ['removing the last inherited fault', { do: 'remove', paths: [['faults', 0]] }, 'faults: []\n'],
   ])('edit only the open file: %s', (_, gesture, added) => {
     expect(edited(VARIANT, gesture)).toBe(VARIANT + added);
   });
@@ -260,7 +260,7 @@ describe('gestures on a variant', () => {
         'also:\n  faults:\n    - pause: { node: ben, at: 0.5s, for: 1ms }\n    - crash: { node: ann, at: 1s }\n',
       ],
       [
-        { do: 'change-fault', fault: 2, field: 'restart', value: 2_000_000 },
+        { do: 'restart', node: 'ann', atUs: 2_000_000 },
         'also:\n  faults:\n    - pause: { node: ben, at: 0.5s, for: 1ms }\n    - crash: { node: ann, at: 1s, restart: 2s }\n',
       ],
       [
@@ -271,8 +271,8 @@ describe('gestures on a variant', () => {
         { do: 'remove-operation', operation: 1 },
         'also:\n  faults:\n    - pause: { node: ben, at: 0.5s, for: 1ms }\n    - crash: { node: ann, at: 1s, restart: 2s }\n',
       ],
-      [{ do: 'remove-fault', fault: 1 }, 'also:\n  faults:\n    - crash: { node: ann, at: 1s, restart: 2s }\n'],
-      [{ do: 'remove-fault', fault: 0 }, 'faults:\n  - crash: { node: ann, at: 1s, restart: 2s }\n'],
+      [{ do: 'remove', paths: [['faults', 1]] }, 'also:\n  faults:\n    - crash: { node: ann, at: 1s, restart: 2s }\n'],
+      [{ do: 'remove', paths: [['faults', 0]] }, 'faults:\n  - crash: { node: ann, at: 1s, restart: 2s }\n'],
     ];
     let text = VARIANT;
     for (const [gesture, added] of steps) {
