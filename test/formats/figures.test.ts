@@ -1,9 +1,12 @@
 /** Tests figures in trace headers and in SVG exports. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { drawBars } from '../../src/diagram/figures/bars';
+import type { Pen } from '../../src/diagram/figures/pen';
 import { readShow } from '../../src/formats/jsonl/show';
 import { storyOptions } from '../../src/formats/svg/story';
 import { writeSvg } from '../../src/formats/svg/write';
+import type { BarsData } from '../../src/trace/figures/data';
 import type { Figure, PlainObject, Trace } from '../../src/trace/trace';
 import { sets, traceWith } from '../trace/figures/support';
 
@@ -105,4 +108,17 @@ it('wraps a long title and caption instead of truncating them', () => {
   expect(linesOf('figure-name').join(' ')).toContain(title);
   expect(linesOf('figure-note').join(' ')).toContain(caption);
   expect(linesOf('figure-name')).not.toContain(title);
+});
+
+it('keeps the value of the longest bar inside a narrow figure', () => {
+  const text = '150 ms, unknown';
+  const ends: number[] = [];
+  const ruler = { widthPx: (each: string) => 6.5 * each.length, fit: (each: string) => each };
+  const pen = {
+    ruler,
+    shape: () => {},
+    text: (_: string, each: string, x: number) => ends.push(x + ruler.widthPx(each)),
+  };
+  drawBars(pen as unknown as Pen, { bars: [{ name: 'carol: ask', value: 150, text }] } as unknown as BarsData, 0, 270);
+  expect(Math.max(...ends)).toBeLessThanOrEqual(270);
 });

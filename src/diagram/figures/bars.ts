@@ -17,7 +17,7 @@ export function drawBars(pen: Pen, { bars, limitText }: BarsData, top: number, w
   const { ruler } = pen;
   const left = Math.min(widthPx * 0.4, Math.max(...bars.map(({ name }) => ruler.widthPx(name)))) + 8;
   const textPx =
-    Math.min(widthPx * 0.3, Math.max(...bars.map(({ text }) => ruler.widthPx(text))) * BOLD_WIDTH_FACTOR) + 8;
+    Math.min(widthPx * 0.45, Math.max(...bars.map(({ text }) => ruler.widthPx(text))) * BOLD_WIDTH_FACTOR) + 8;
   const amounts = bars.flatMap(({ value, before = 0, total = 0, limit = 0 }) => [value, before, total, limit]);
   const [min, max] = [Math.min(0, ...amounts), Math.max(0, ...amounts)];
   const xOf = (value: number): number =>
