@@ -4,7 +4,7 @@ import type { QuorumRow } from '../../trace/quorums/quorum-row';
 import { KIND } from '../../trace/trace';
 import { operationClass } from '../colours';
 import { conclusionOf } from '../conclusion';
-import { isLaneIn, keyOf } from '../frame';
+import { isLaneIn, keyOf, requestFixedLabel } from '../frame';
 import type { Frame } from '../frame';
 import { momentsOf, yOf } from '../layout/axis';
 import { IMPORTANCE } from '../layout/importance';
@@ -103,16 +103,14 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
       const key = keyOf(event, PART) + (node + 1) * LANE_KEY;
       layers.marks.glyph(key, `tick ${vote} ${look}`, TICK_SHAPES[vote], x, top);
       if (vote === 'granted') layers.chips.glyph(key, 'tick-check', CHECK, x, top);
-      frame.ticks.add(`${x} ${y}`);
-      frame.spots.push({ event, x, y, halfPx: TICK_PX + 1 });
-      frame.obstacles.push({ left: x - TICK_PX, right: x + TICK_PX, top: top - TICK_PX, bottom: top + TICK_PX });
+      reserveTick(frame, event, x, TICK_PX);
     }
   // Next to the ticks of other lanes, a shared lane without one would seem to have no vote.
   const partly = (names: readonly string[]): ReturnType<typeof lanesPartlyWithin> =>
     lanesPartlyWithin(lanes, names.map(scene.columns.nodeIndex));
   for (const { owner, count, of } of xs.length > 1 ? partly(row.granted) : []) {
     xs.push(laneX(lanes, owner));
-    requestLabel(frame, event, 0.3 + owner * LANE_KEY, 'quorum', `${count} of these ${of}`, owner, top);
+    drawShare(frame, event, owner, `${count} of ${of}`);
   }
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   if (right > left) {
@@ -125,6 +123,32 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
   if (row.text !== '' && !isToldByTicks && (row.granted.length > 0 || partly(row.refused).length === 0))
     requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
   if (row.state === 'reached') drawOverlap(frame, event, row, top);
+}
+
+/** Draws how many nodes of a shared lane were counted, in place of a tick. */
+function drawShare(frame: Frame, event: number, owner: number, text: string): void {
+  const [x, top] = [laneX(frame.lanes, owner), yOf(frame.axis, event) - frame.base];
+  const key = keyOf(event, PART) + (owner + 1) * LANE_KEY;
+  const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
+  const flat = round(widthPx / 2 - 3);
+  frame.layers.marks.glyph(
+    key,
+    'tick missing',
+    `M${-flat} -8H${flat}a8 8 0 0 1 0 16H${-flat}a8 8 0 0 1 0 -16z`,
+    x,
+    top,
+  );
+  requestFixedLabel(frame, { key, className: 'tick-count', text, event }, x, top, widthPx);
+  reserveTick(frame, event, x, flat + TICK_PX);
+}
+
+/** Keeps arrows and texts off a tick. */
+function reserveTick(frame: Frame, event: number, x: number, halfWidthPx: number): void {
+  const y = yOf(frame.axis, event);
+  const top = y - frame.base;
+  frame.ticks.add(`${x} ${y}`);
+  frame.spots.push({ event, x, y, halfPx: TICK_PX + 1 });
+  frame.obstacles.push({ left: x - halfWidthPx, right: x + halfWidthPx, top: top - TICK_PX, bottom: top + TICK_PX });
 }
 
 /** Outlines the nodes that are also in the previous quorum, if this quorum is where a remedy takes effect. */

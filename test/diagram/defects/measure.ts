@@ -97,9 +97,12 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
       .filter((arrow) => is(arrow, 'delivered', 'duplicate'))
       .filter(({ edges }) => walls.some((wall) => edges.some((edge) => intersect(edge, wall.edges[0]!))))
       .map(name),
-    // The number of a note is on an opaque badge, and the text of a strip is on a plate (see `behindText`).
+    // Note numbers and tick counts are on opaque shapes, and the text of a strip is on a plate (see `behindText`).
     struck: texts
-      .filter((text) => !is(text, 'badge-number') && !captions.includes(text) && lines.some((line) => hits(text, line)))
+      .filter(
+        (text) =>
+          !is(text, 'badge-number', 'tick-count') && !captions.includes(text) && lines.some((line) => hits(text, line)),
+      )
       .map(quote),
     behindText: arrows.filter((arrow) => captions.some((text) => hits(text, arrow))).map(name),
     onLane: [...new Set([...onLanes, ...onStrips])].map(quote),

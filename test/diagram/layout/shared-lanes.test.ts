@@ -166,7 +166,7 @@ describe('the picture of a shared lane', () => {
     expect(svgOf(paxos())).toContain('2 of 3');
     expect(count(svgOf(paxos()), 'tick ')).toBe(0);
     expect(count(svgOf(bundled('commit-all-yes')), 'tick granted')).toBe(1);
-    expect(svgOf(bundled('register-masking'))).toContain('3 of these 4');
+    expect(svgOf(bundled('register-masking'))).toContain('>3 of 4<');
     expect(svgOf(bundled('paxos-duel'))).not.toContain('1 refused');
   });
 });
