@@ -1,7 +1,7 @@
 /** Formatting of the times that a clock shows, as opposed to the time since the start of a run. */
 
 const DAY_S = 86_400;
-/** A log without dates begins in 1970, and one without years in 2004 (src/formats/shiviz/timestamps.ts). */
+/** A log without dates begins in 1970, and one without years in 2004 (src/formats/io/timestamps.ts). */
 const [YEAR_2004_US, YEAR_2005_US] = [1_072_915_200_000_000, 1_104_537_600_000_000];
 
 /**

@@ -6,7 +6,7 @@
  */
 import type { Plain } from '../base/plain';
 import { countText } from '../base/count';
-import { plainText } from '../trace/labels/text';
+import { plainText } from '../base/text';
 import { operationText } from './history';
 import type { History, HistoryOperation } from './history';
 import { startFirstViolationSearch } from './object';

@@ -10,7 +10,7 @@ import type { Plain } from '../base/plain';
 import type { EventDetails, OperationStatus } from '../kernel/event';
 import { nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
-import { plainText } from '../trace/labels/text';
+import { plainText } from '../base/text';
 
 export interface HistoryOperation {
   /** The client that invoked the operation. */

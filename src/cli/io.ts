@@ -1,7 +1,7 @@
 /** CLI output: results go to standard output, diagnostics to standard error. */
 import { nearest } from '../base/suggest';
 import type { Problem } from '../base/problem';
-import { oneLine } from '../trace/labels/text';
+import { oneLine } from '../base/text';
 import { fileErrorCause } from './file-error';
 
 export interface Io {

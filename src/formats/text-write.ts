@@ -3,7 +3,7 @@
  */
 import { describe } from '../trace/labels/describe';
 import { formatTime } from '../base/time';
-import { truncateText, oneLine } from '../trace/labels/text';
+import { truncateText, oneLine } from '../base/text';
 import { nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 

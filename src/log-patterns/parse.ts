@@ -6,7 +6,7 @@ import type { Expression } from '../formats/cluster/expression';
 import { INDEX_VARIABLE } from '../formats/cluster/patterns';
 import type { LogPatterns } from '../formats/cluster/patterns';
 import { variablesIn } from '../formats/cluster/template';
-import { countLines } from '../formats/files/joined';
+import { countLines } from '../formats/io/joined';
 import { readShape } from '../scenario/parse/read-shape';
 import { createReport } from '../scenario/parse/report';
 import type { Report } from '../scenario/parse/report';

@@ -9,7 +9,7 @@ import { FONT_PX, TIMELINE_LAYERS } from '../diagram/timeline/frame';
 import { layOutLanes } from '../diagram/timeline/lane-layout';
 import { opensCompressed, timeScaleOf } from '../diagram/timeline/time-scale';
 import { CRITICAL_PATH_LEGEND, buildTimeline, omittedText, overlapText } from '../diagram/timeline/timeline';
-import { formatDuration } from '../trace/explanation/duration';
+import { formatDuration } from '../base/duration';
 import type { Explanation } from '../trace/explanation/explanation';
 import { reportLines } from '../trace/explanation/report';
 import { findingSelection, rowSelection } from '../trace/explanation/selection';

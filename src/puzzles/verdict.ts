@@ -13,7 +13,7 @@ import type { ExploredFaultKind } from '../scenario/explore-options';
 import { runScenario } from '../scenario/run/run';
 import type { Outcome } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
-import { oneLine, plainText } from '../trace/labels/text';
+import { oneLine, plainText } from '../base/text';
 import type { EventDetails } from '../trace/trace';
 import type { MinimalFailure } from './failure';
 import type { Stage } from './stages';

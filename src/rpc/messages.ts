@@ -24,7 +24,7 @@ import type { Viewer } from '../trace/figures/reader';
 import type { Drag, DragLimit } from './drag';
 import type { PicturePart, PictureScene, PictureUse, RasterResponse, RasterRequest } from './picture';
 import type { ChangesChunk } from '../trace/state/track-changes';
-import type { PendingAt } from '../trace/state/pending';
+import type { PendingAt } from '../trace/labels/pending';
 import type { ExplanationChunk } from './packed-explanation';
 import type { ProtocolAction, ProtocolStatus } from './protocol-status';
 import type { SpanDetail } from '../trace/explanation/explained';

@@ -3,7 +3,7 @@
  * a flag that such work sets again.
  */
 import { deepEqual } from '../base/plain';
-import { isTimeoutName } from './causality/missed';
+import { isTimeoutName } from './missed';
 import { KIND, labelOf } from './trace';
 import type { EventDetails, Trace } from './trace';
 

@@ -2,8 +2,8 @@
  * The events that explain an event: its chain of causes, and what that chain cannot contain. These are the messages
  * that a timeout missed, the faults that dropped or held a message, and the earlier writes of the state that is wrong.
  */
-import { missedBy, watchedNode } from '../trace/causality/missed';
-import type { Missed } from '../trace/causality/missed';
+import { missedBy, watchedNode } from '../trace/missed';
+import type { Missed } from '../trace/missed';
 import { recordsLocalCauses, whyChain } from '../trace/causality/why';
 import type { WhyLink } from '../trace/causality/why';
 import { KIND } from '../trace/trace';

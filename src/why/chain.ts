@@ -7,7 +7,7 @@
  */
 import { addTo } from '../base/collections';
 import type { Cause, Chain, WhySentence } from '../rpc/why';
-import type { Missed } from '../trace/causality/missed';
+import type { Missed } from '../trace/missed';
 import type { WhyChain } from '../trace/causality/why';
 import { captionSourceOf, mainClause, messageCaption } from '../trace/labels/caption';
 import type { CaptionSource } from '../trace/labels/caption';

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { headerOf } from '../../src/formats/files/joined';
+import { headerOf } from '../../src/formats/io/joined';
 import { readAll } from '../../src/formats/format';
 import type { ReadOptions } from '../../src/formats/format';
 import { formatById } from '../../src/formats/formats';

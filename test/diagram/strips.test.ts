@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { clockErrorAt } from '../../src/diagram/clock-error';
 import { drawWindow } from '../../src/diagram/draw/window';
-import { formatDuration } from '../../src/trace/explanation/duration';
+import { formatDuration } from '../../src/base/duration';
 import { fitStory } from '../../src/diagram/fit';
 import type { Layer } from '../../src/diagram/layer';
 import type { Axis } from '../../src/diagram/layout/axis';

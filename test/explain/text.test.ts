@@ -7,7 +7,7 @@ import { runToEnd } from '../../src/base/job';
 import { analyzeSpans } from '../../src/explain/analyze';
 import { pathOfPage, resolveLink } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
-import { formatDuration } from '../../src/trace/explanation/duration';
+import { formatDuration } from '../../src/base/duration';
 import { FINDING_KINDS } from '../../src/trace/explanation/finding-kinds';
 import { reportMarkdown } from '../../src/trace/explanation/report';
 import { parseStack, throwSite } from '../../src/trace/explanation/stack';

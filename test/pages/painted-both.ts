@@ -9,7 +9,7 @@ import { writeSvg } from '../../src/formats/svg/write';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
-import { createDiagramSurface } from '../../webview/diagram/picture';
+import { createDiagramSurface } from '../../webview/diagram/surface/picture';
 
 export type { SvgOptions };
 

@@ -1,6 +1,6 @@
 /** The answers of `faultline explain` for scenarios, and the experiments behind them. */
 import { describe, expect, it } from 'vitest';
-import { missedBy } from '../../src/trace/causality/missed';
+import { missedBy } from '../../src/trace/missed';
 import { runToEnd } from '../../src/base/job';
 import { goalForInvariant } from '../../src/explore/goal';
 import { runLive } from '../../src/host/scenario/scenario-run';

@@ -1,7 +1,7 @@
 import type { Frame } from '../../src/diagram/frame';
 import type { Lanes } from '../../src/diagram/layout/lanes';
 import type { Run } from '../store/store';
-import type { ViewAxis } from './scale';
+import type { ViewAxis } from './viewport/scale';
 
 /** Mutable state shared by the modules of the diagram. */
 export interface DiagramState {

@@ -15,11 +15,11 @@ import { isFirstStep } from '../store/steps/step-position';
 import type { Skew } from '../store/skew';
 import { isTimed } from '../store/event-labels';
 import type { Run, Store } from '../store/store';
-import type { Camera } from './camera';
+import type { Camera } from './viewport/camera';
 import type { DiagramState } from './diagram-state';
-import type { Edges } from './edges';
-import type { DiagramSurface } from './picture';
-import type { ViewAxis } from './scale';
+import type { Edges } from './overlays/edges';
+import type { DiagramSurface } from './surface/picture';
+import type { ViewAxis } from './viewport/scale';
 
 export interface StepDrawingOptions {
   readonly surface: DiagramSurface;

@@ -15,14 +15,14 @@ import type { Causal } from '../store/causal';
 import type { ClockStore } from '../store/clocks';
 import type { Find } from '../store/find/find';
 import type { Run, Store } from '../store/store';
-import type { Camera } from './camera';
+import type { Camera } from './viewport/camera';
 import type { DiagramState } from './diagram-state';
 import type { Elements } from './elements';
-import type { LaneSizer } from './lane-widths';
+import type { LaneSizer } from './viewport/lane-widths';
 import type { Ruler } from '../ui/measure';
-import { createStoryFit } from './story-fit';
-import { drawRangeOf, wholeRangeOf } from './reach';
-import type { ViewAxis } from './scale';
+import { createStoryFit } from './viewport/story-fit';
+import { drawRangeOf, wholeRangeOf } from './viewport/reach';
+import type { ViewAxis } from './viewport/scale';
 
 export interface DrawnWindow {
   /** Updates the drawing for the current viewport. */

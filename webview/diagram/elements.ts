@@ -1,9 +1,9 @@
 /** Creates the DOM elements of the diagram: the lane heads, the scrolling viewport with its surface, and a hint. */
 import type { LaneActions } from '../store/lane-actions';
-import { createHeads } from './heads';
-import type { Heads } from './heads';
-import { createDiagramSurface } from './picture';
-import type { DiagramSurface } from './picture';
+import { createHeads } from './heads/heads';
+import type { Heads } from './heads/heads';
+import { createDiagramSurface } from './surface/picture';
+import type { DiagramSurface } from './surface/picture';
 
 export interface Elements {
   readonly element: HTMLElement;

@@ -5,8 +5,8 @@
 import { html, nothing, render, svg } from 'lit';
 import type { TemplateResult } from 'lit';
 import { LEGEND_KEYS, SIGNS } from '../../src/diagram/legend-glyphs';
-import { LEGEND_VIEWS } from '../diagram/legend-views';
-import type { LegendView } from '../diagram/legend-views';
+import { LEGEND_VIEWS } from '../diagram/overlays/legend-views';
+import type { LegendView } from '../diagram/overlays/legend-views';
 import type { Store } from '../store/store';
 import { icon } from '../ui/icon';
 import { shortcutKey } from '../ui/shortcut-key';

@@ -2,7 +2,7 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Diagram } from '../diagram/diagram';
-import { createSentenceBar } from '../diagram/sentence-bar';
+import { createSentenceBar } from '../diagram/overlays/sentence-bar';
 import '../features/events/events-list';
 import type { EventsSource } from '../features/events/events-list';
 import type { Causal } from '../store/causal';

@@ -16,7 +16,7 @@ import type { Plain } from '../../base/plain';
 import { countText } from '../../base/count';
 import { formatTime } from '../../base/time';
 import { nearest } from '../../base/suggest';
-import { oneLine } from '../../trace/labels/text';
+import { oneLine } from '../../base/text';
 import type { Trace } from '../../trace/trace';
 import { JSON_OPTION } from '../command';
 import type { Args } from '../args';

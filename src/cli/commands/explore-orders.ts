@@ -5,7 +5,7 @@ import { startInterleavingSearch } from '../../explore/interleavings';
 import type { Input, InterleavingJob } from '../../explore/interleavings';
 import { interleavingResultText } from '../../explore/summary';
 import type { Scenario } from '../../scenario/scenario';
-import { plainText } from '../../trace/labels/text';
+import { plainText } from '../../base/text';
 import { statusAfterWrite } from './explore-output';
 import type { WriteResult } from './explore-output';
 import type { Args } from '../args';

@@ -17,7 +17,7 @@ import { repeatsArrows } from '../labels/repeats';
 import { markAt, sendStandingFor } from '../labels/calls';
 import { mainEventOf } from '../layout/moments';
 import { DOT, MORE } from '../glyphs';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { isTimed } from '../scene';
 import { positionOf } from '../placement/row-positions';
 import { timerStartOf } from '../strips/timers';

@@ -6,7 +6,7 @@
 import { KIND } from '../../trace/trace';
 import { detailIn, keyOf, nodesIn } from '../frame';
 import type { Frame } from '../frame';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { hasTime, isTimed } from '../scene';
 import { markText } from '../../trace/labels/mark-text';
 import { yOf } from '../layout/axis';

@@ -6,7 +6,7 @@ import { mainClause } from '../../trace/labels/caption';
 import type { CaptionSource } from '../../trace/labels/caption';
 import type { EventSummary } from '../../trace/labels/sentence';
 import { isolateRtl } from '../../base/bidi';
-import { oneLine } from '../../trace/labels/text';
+import { oneLine } from '../../base/text';
 
 /** The data that the view has about an event without loading its details. */
 export interface EventRef extends EventSummary {

@@ -7,7 +7,7 @@ import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
 import { ORIGIN_GLYPHS } from '../glyphs';
 import { statusAt } from '../node-status';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { markText } from '../../trace/labels/mark-text';
 import type { Axis } from '../layout/axis';
 import { hasTime, isTimed } from '../scene';

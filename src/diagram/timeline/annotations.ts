@@ -1,10 +1,10 @@
 /** What the findings add to a timeline: brackets for repeated calls, attempt numbers, errors and late responses. */
 import { grouped } from '../../base/count';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { SPAN_FLAG } from '../../trace/explanation/explanation';
 import type { Explanation, Finding, RepeatedFinding, Write } from '../../trace/explanation/explanation';
 import { errorLine } from '../../trace/explanation/text';
-import { oneLine } from '../../trace/labels/text';
+import { oneLine } from '../../base/text';
 import { SENDS, SLICE, barOfSpan, hasOwnBar } from './bars';
 import type { Bars } from './bars';
 

@@ -1,6 +1,6 @@
 /** Draws the time axis with its grid, the breaks of removed idle time, and the lines of the lanes. */
 import { formatTime } from '../../base/time';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { niceStep } from '../gutter';
 import { round } from '../round';
 import { drawRect, keyFor, xAt } from './frame';

@@ -2,9 +2,9 @@
  * Regular expressions of pattern files. They run on the bounded matcher, because they are untrusted. That matcher is
  * slow, so it sees only the lines that contain a literal part of the expression.
  */
-import { createMatcher } from '../shiviz/regex/match';
-import { isPatternError, parsePattern } from '../shiviz/regex/parse';
-import type { Node, PatternError } from '../shiviz/regex/parse';
+import { createMatcher } from '../../base/regex/match';
+import { isPatternError, parsePattern } from '../../base/regex/parse';
+import type { Node, PatternError } from '../../base/regex/parse';
 
 /** The text of each named group. It is empty for a group that did not participate. */
 export type Groups = { readonly [name: string]: string };

@@ -4,7 +4,7 @@
  * 2. An old leader overlaps with a new one only until its last line that only a running leader writes.
  * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import type { Facts, Finding } from './finding';
 import { endOf } from './leaderships';
 import type { Cluster } from './leaderships';

@@ -1,7 +1,7 @@
 /** Groups the streams of a run into one log per node, in time order. */
 import { addTo } from '../../base/collections';
-import { formatDuration } from '../../trace/explanation/duration';
-import { nodeNamesOf, podOf, segmentsOf } from '../files/joined';
+import { formatDuration } from '../../base/duration';
+import { nodeNamesOf, podOf, segmentsOf } from '../io/joined';
 import type { ReadContext } from '../io/reader';
 import { AMBIGUOUS_ZONES, offsetOf } from '../logs/line-time';
 import { MAX_REORDERING_US } from './scan';

@@ -1,7 +1,7 @@
 /** Words the times without a leader, and the changes of leader that end them. */
 import { firstWhere } from '../../base/binary-search';
 import { countText } from '../../base/count';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { listText } from '../../trace/labels/wording';
 import { UNKNOWN_NODE } from '../events/raw-event';
 import { SAME_EVENT_US } from './detachments';

@@ -6,9 +6,9 @@
  */
 import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';
-import { truncateText } from '../../trace/labels/text';
-import { storedFiles, storedInput } from '../files/stored';
-import type { StoredFile } from '../files/stored';
+import { truncateText } from '../../base/text';
+import { storedFiles, storedInput } from '../io/stored';
+import type { StoredFile } from '../io/stored';
 import type { FileHead, Format } from '../format';
 import { isBinary } from '../io/binary';
 import { createReader } from '../io/reader';

@@ -1,7 +1,7 @@
 /** Builds the report of a run, and adds the events that show its findings. */
 import { clockTime } from '../../base/clock-time';
 import { countText } from '../../base/count';
-import { formatDuration, formatOffset } from '../../trace/explanation/duration';
+import { formatDuration, formatOffset } from '../../base/duration';
 import type { ClusterReport, Leader } from '../../trace/cluster/report';
 import { listText } from '../../trace/labels/wording';
 import { divergenceFindings, intervalsOf, leaderFindings } from './findings';

@@ -1,8 +1,8 @@
 /** Reads the time of each line and applies the rules to it. */
 import { memoize } from '../../base/memoize';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8';
-import { textOf } from '../files/stored';
-import type { StoredFile } from '../files/stored';
+import { textOf } from '../io/stored';
+import type { StoredFile } from '../io/stored';
 import { cleanLine } from '../io/line-prefix';
 import type { ReadContext } from '../io/reader';
 import { QUICK_BYTES } from '../io/sniff';

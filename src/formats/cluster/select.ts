@@ -1,8 +1,8 @@
 /** Selects the patterns for a log: the user's, and the bundled one that its content indicates. */
 import { addTo } from '../../base/collections';
-import { headerOf } from '../files/joined';
-import { textOf } from '../files/stored';
-import type { StoredFile } from '../files/stored';
+import { headerOf } from '../io/joined';
+import { textOf } from '../io/stored';
+import type { StoredFile } from '../io/stored';
 import { splitLines } from '../io/line-prefix';
 import { QUICK_BYTES } from '../io/sniff';
 import { fieldLogLikelihood } from '../logs/field-log';

@@ -18,9 +18,9 @@ import { fieldRecords } from '../logs/field-records';
 import { firstItems } from '../logs/log-lines';
 import { looksLikeShiviz } from '../shiviz/read';
 import { hasMessages } from './has-messages';
-import { NOT_TEXT, countLines, headerOf, isJoined } from './joined';
-import { linesOf, storedInput, textOf } from './stored';
-import type { StoredFile } from './stored';
+import { NOT_TEXT, countLines, headerOf, isJoined } from '../io/joined';
+import { linesOf, storedInput, textOf } from '../io/stored';
+import type { StoredFile } from '../io/stored';
 
 /** The functions of the format registry, which itself imports this file. */
 export interface Registry {

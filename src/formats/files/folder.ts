@@ -1,5 +1,5 @@
 /** Selects and joins the logs of a folder. The editor and the command line each supply the file access. */
-import { MAX_JOINED_MB, ROTATION, joinedPart } from './joined';
+import { MAX_JOINED_MB, ROTATION, joinedPart } from '../io/joined';
 
 interface FolderEntry {
   readonly name: string;

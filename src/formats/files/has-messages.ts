@@ -9,9 +9,9 @@ import type { Format, TraceReader } from '../format';
 import { firstItems } from '../logs/log-lines';
 import { MESSAGE_MARKER } from '../logs/message-patterns';
 import { createNodeNames } from '../logs/node-names';
-import { headerOf, nodeNamesOf } from './joined';
-import { linesOf } from './stored';
-import type { StoredFile } from './stored';
+import { headerOf, nodeNamesOf } from '../io/joined';
+import { linesOf } from '../io/stored';
+import type { StoredFile } from '../io/stored';
 
 /** The sample has this many lines from the start of the files, and as many that look like messages. */
 const SAMPLE_LINES = 2000;

@@ -13,7 +13,7 @@ import { createLogReader, firstItems, logFiles, logLines } from '../logs/log-lin
 import type { LogSource } from '../logs/log-lines';
 import { isJsonObject, jsonObjectsIn, plainOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import { createMicrosecondParser } from '../shiviz/timestamps';
+import { createMicrosecondParser } from '../io/timestamps';
 import { maelstromLines, messageKey, messageOf } from './maelstrom-lines';
 import type { MaelstromLine, Message } from './maelstrom-lines';
 

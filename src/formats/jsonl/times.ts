@@ -4,7 +4,7 @@
  */
 
 import { dateText } from '../../base/clock-time';
-import { createTimestamps } from '../shiviz/timestamps';
+import { createTimestamps } from '../io/timestamps';
 
 /** Microseconds per unit. */
 const UNITS: { readonly [unit: string]: number } = { ns: 0.001, us: 1, ms: 1000, s: 1_000_000 };

@@ -10,7 +10,7 @@ import { splitLoggerPrefix } from '../io/line-prefix';
 import type { ReadContext } from '../io/reader';
 import { plainOf } from '../plain';
 import { createShivizReader, looksLikeShiviz } from '../shiviz/read';
-import { createMicrosecondParser } from '../shiviz/timestamps';
+import { createMicrosecondParser } from '../io/timestamps';
 import { fieldEvents, mainName } from './field-messages';
 import type { FieldEvent } from './field-messages';
 import { fieldRecords, parseFields } from './field-records';

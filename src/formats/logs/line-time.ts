@@ -1,6 +1,6 @@
 /** Finds the time of a log line in any layout: in a prefix, or in a field of JSON or logfmt. */
 import { splitLoggerPrefix } from '../io/line-prefix';
-import { createMicrosecondParser } from '../shiviz/timestamps';
+import { createMicrosecondParser } from '../io/timestamps';
 
 export interface LineTime {
   /** Microseconds since 1970, or since an arbitrary origin if the time has no date. */

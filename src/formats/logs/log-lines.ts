@@ -1,7 +1,7 @@
 /** The lines of a log, or of the joined logs of several nodes, with the container or file that each comes from. */
 import { grouped } from '../../base/count';
-import { nodeNamesOf, splitJoined } from '../files/joined';
-import type { JoinedFile } from '../files/joined';
+import { nodeNamesOf, splitJoined } from '../io/joined';
+import type { JoinedFile } from '../io/joined';
 import type { ReadOptions, TraceReader } from '../format';
 import { outputLines } from '../io/line-prefix';
 import { createReader, textInput } from '../io/reader';

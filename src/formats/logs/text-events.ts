@@ -5,7 +5,7 @@ import type { RawEvent } from '../events/raw-event';
 import type { Reporter } from '../io/accounting';
 import { splitLoggerPrefix } from '../io/line-prefix';
 import type { LoggerPrefix } from '../io/line-prefix';
-import { createMicrosecondParser } from '../shiviz/timestamps';
+import { createMicrosecondParser } from '../io/timestamps';
 import { isComposeStatus } from './log-lines';
 import type { LogLine, LogSource } from './log-lines';
 import { parsePhrases } from './message-patterns';

@@ -3,7 +3,7 @@
  * become character codes, which Mermaid decodes after parsing.
  */
 import { isolateRtl } from '../../base/bidi';
-import { truncateText, oneLine } from '../../trace/labels/text';
+import { truncateText, oneLine } from '../../base/text';
 
 /** Letters, digits, spaces and the punctuation that has no meaning in Mermaid or HTML. */
 const SAFE = /^[\p{L}\p{N} _.,=()[\]{}/+*|→…✗“”‘’-]$/u;

@@ -3,7 +3,7 @@ import { minimalSkew } from '../events/clock-skew';
 import type { ShivizContext } from './context';
 import type { LogEvents } from './events';
 import type { LogEventTimes } from './rows';
-import { createTimestamps } from './timestamps';
+import { createTimestamps } from '../io/timestamps';
 
 export type LogTimes = LogEventTimes & { readonly ns: readonly bigint[] };
 

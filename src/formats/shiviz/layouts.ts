@@ -3,9 +3,9 @@
  * the ShiViz logging libraries and their examples use.
  */
 import { nodeName } from '../../trace/names';
-import { createMatcher } from './regex/match';
-import type { Matcher } from './regex/match';
-import { isPatternError, parsePattern } from './regex/parse';
+import { createMatcher } from '../../base/regex/match';
+import type { Matcher } from '../../base/regex/match';
+import { isPatternError, parsePattern } from '../../base/regex/parse';
 import { parseClock } from './clock';
 import { hasClock } from './clock-line';
 import { recordsOf } from './records';

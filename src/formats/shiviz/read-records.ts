@@ -7,7 +7,7 @@ import type { ShivizContext } from './context';
 import { nameInClock } from './layouts';
 import { recordsOf } from './records';
 import type { Execution, LogRecord } from './records';
-import type { Matcher } from './regex/match';
+import type { Matcher } from '../../base/regex/match';
 
 export function* readRecords(
   text: string,

@@ -4,7 +4,7 @@
  * Records are matched one at a time, in a window of as many lines as the expression can cover, so the cost stays linear
  * even for a hostile expression or log. The generators yield after a few milliseconds of work.
  */
-import type { Matcher } from './regex/match';
+import type { Matcher } from '../../base/regex/match';
 
 /** Maximum size of a record. The line limit applies to expressions that can cover any number of lines. */
 export const MAX_RECORD_CHARS = 65_536;

@@ -6,7 +6,7 @@ import type { ShivizContext } from './context';
 import { DEFAULT_DELIMITER, detectLayout, isProblem, looksLikePattern, matcherFor } from './layouts';
 import type { PatternProblem } from './layouts';
 import { MAX_RECORD_CHARS } from './records';
-import type { Matcher } from './regex/match';
+import type { Matcher } from '../../base/regex/match';
 
 /** Line-by-line parsing is used only if it finds this many times more records than the best known layout. */
 const BY_LINE_MARGIN = 1.2;

@@ -13,11 +13,11 @@ import { opensCompressed, timeScaleOf } from '../../diagram/timeline/time-scale'
 import type { TimeScale } from '../../diagram/timeline/time-scale';
 import { CRITICAL_PATH_LEGEND, buildTimeline, omittedText, overlapText } from '../../diagram/timeline/timeline';
 import type { Timeline } from '../../diagram/timeline/timeline';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 import { explainedOf } from '../../trace/explanation/explained';
 import type { Explanation } from '../../trace/explanation/explanation';
 import { eventCaption } from '../../trace/labels/caption';
-import { oneLine } from '../../trace/labels/text';
+import { oneLine } from '../../base/text';
 import { omittedBySpanStory } from '../../trace/span-story';
 import type { EventDetails, Trace } from '../../trace/trace';
 import { noteBadges, noteLines } from './notes';

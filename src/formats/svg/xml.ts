@@ -1,6 +1,6 @@
 /** Formats numbers and untrusted text for XML. */
 import { isolateRtl } from '../../base/bidi';
-import { oneLine } from '../../trace/labels/text';
+import { oneLine } from '../../base/text';
 
 /** Matches the common case of a text that needs no escaping. */
 const PLAIN = /^[ !#-%'-;=?-~·…→←▸±−—]*$/;

@@ -7,7 +7,7 @@ import type { InheritsProcess } from '../responses/parents';
 import { createResponseReader } from '../responses/reader';
 import type { Records } from '../responses/reader';
 import { refuseResponse } from '../responses/server-errors';
-import { parseDateTime } from '../shiviz/timestamps';
+import { parseDateTime } from '../io/timestamps';
 import { NO_LINKS, NO_NOTES, createOrigin } from '../../spans/span';
 import type { Attributes, Origin, Process, Span } from '../../spans/span';
 import type { Plain } from '../../trace/trace';

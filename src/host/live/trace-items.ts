@@ -3,7 +3,7 @@ import { countText } from '../../base/count';
 import type { ReceivedTrace } from '../../receiver/receiving';
 import type { TraceStatus } from '../../trace/explanation/explanation';
 import { TRACE_STATUSES } from '../../trace/explanation/finding-kinds';
-import { formatDuration } from '../../trace/explanation/duration';
+import { formatDuration } from '../../base/duration';
 
 /** `failedSpans` is set if only the number of failed spans is known. `spans` is 0 if it is unknown. */
 export type ListedTrace = ReceivedTrace & { readonly failedSpans?: number };

@@ -1,7 +1,7 @@
 /** Opens the log line of an event, or a rule of a pattern file. */
 import { Range, ViewColumn, commands, workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { joinedPart } from '../../formats/files/joined';
+import { joinedPart } from '../../formats/io/joined';
 import { decodeUtf8 } from '../../base/utf8';
 import type { LogPosition } from '../../trace/cluster/report';
 import type { SourceLocation } from '../../trace/source-location';

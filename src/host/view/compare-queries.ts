@@ -1,7 +1,7 @@
 /** Handles the queries of a comparison view. Independent of VS Code. */
 import { firstWhere } from '../../base/binary-search';
 import type { EventComparison, NodeState, PerspectiveTable } from '../../rpc/messages';
-import { isProcessEvent } from '../../trace/causality/causality';
+import { isProcessEvent } from '../../trace/causality';
 import { changeOf, isShifted } from '../../trace/compare/compare';
 import type { RunComparison } from '../../trace/compare/compare';
 import { fieldDifferences } from '../../trace/compare/content';

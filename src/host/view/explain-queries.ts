@@ -4,7 +4,7 @@ import { explanationChunk, packExplanation } from '../../rpc/packed-explanation'
 import { attachExplained, explainedOf } from '../../trace/explanation/explained';
 import type { SpanDetail } from '../../trace/explanation/explained';
 import type { TimeComparison } from '../../trace/explanation/explanation';
-import { truncateText } from '../../trace/labels/text';
+import { truncateText } from '../../base/text';
 import type { PlainObject } from '../../trace/trace';
 import type { LiveRun } from './feed';
 

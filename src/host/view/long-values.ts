@@ -6,7 +6,7 @@ import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetail, EventDetails } from '../../kernel/event';
 import { sizeOf } from '../../base/persistent';
 import { grouped } from '../../base/count';
-import { plainText } from '../../trace/labels/text';
+import { plainText } from '../../base/text';
 
 /** Maximum entries of a value in an event, and in a node's state, which is shown only once and may be larger. */
 const MAX_IN_EVENT = 200;

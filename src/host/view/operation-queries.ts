@@ -19,7 +19,7 @@ import { MAX_CHECK_STATES } from '../../scenario/schema/limits';
 import { lastEventAt } from '../../trace/compare/of-side';
 import { createIntList } from '../../base/int-list';
 import type { IntList } from '../../base/int-list';
-import { plainText } from '../../trace/labels/text';
+import { plainText } from '../../base/text';
 import type { Trace } from '../../trace/trace';
 import type { LiveRun } from './feed';
 import { inSlices } from '../slices';

@@ -1,7 +1,7 @@
 /** Handles queries about what is pending at a step of a run. Independent of VS Code. */
 import type { Requests } from '../../rpc/messages';
-import { createPendingIndex } from '../../trace/state/pending';
-import type { PendingIndex } from '../../trace/state/pending';
+import { createPendingIndex } from '../../trace/labels/pending';
+import type { PendingIndex } from '../../trace/labels/pending';
 import type { LiveRun } from './feed';
 import { inSlices } from '../slices';
 

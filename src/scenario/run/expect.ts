@@ -12,7 +12,7 @@ import type { IntList } from '../../base/int-list';
 import { matches } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
 import { createStateIndex } from '../../trace/state/state-index';
-import { plainText } from '../../trace/labels/text';
+import { plainText } from '../../base/text';
 import type { Trace } from '../../trace/trace';
 import { MAX_CHECK_STATES } from '../schema/limits';
 import { isOverRuns, overRunsText, undecidedText } from './run-expectations';

@@ -7,7 +7,7 @@
  * causality.ts.
  */
 import type { Columns } from '../../kernel/log';
-import { isProcessEvent } from './causality';
+import { isProcessEvent } from '../causality';
 import { causeOf, otherCauseOf, columnArraysOf } from '../clocks/order';
 import type { ColumnArrays } from '../clocks/order';
 

@@ -6,7 +6,7 @@
  * clock errors. A node can only observe that a response is missing.
  */
 import type { Columns } from '../../kernel/log';
-import { isProcessEvent } from './causality';
+import { isProcessEvent } from '../causality';
 import { startPast } from './cones';
 import type { Past, ScanJob } from './cones';
 import { KIND } from '../trace';

@@ -9,8 +9,8 @@ import type { EventDetails } from '../../kernel/event';
 import { bodyOf, detailAs } from '../labels/describe';
 import { bodyText, callText, clockText, diskText, nameText, settingText } from '../labels/sentence';
 import { formatTime } from '../../base/time';
-import { oneLine, plainText } from '../labels/text';
-import { alignSequences } from '../compare/sequences';
+import { oneLine, plainText } from '../../base/text';
+import { alignSequences } from '../../base/sequences';
 import { kindOf } from '../trace';
 import type { Trace } from '../trace';
 

@@ -7,7 +7,7 @@
  * Takes one pass and twelve bytes per event.
  */
 import type { Columns } from '../../kernel/log';
-import { isProcessEvent } from '../causality/causality';
+import { isProcessEvent } from '../causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';
 import type { ColumnArrays } from './order';
 import type { WallClocks } from './wall';

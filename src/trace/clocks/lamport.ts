@@ -8,7 +8,7 @@
  */
 import { grown } from '../../base/collections';
 import type { Columns } from '../../kernel/log';
-import { isProcessEvent } from '../causality/causality';
+import { isProcessEvent } from '../causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';
 import type { ColumnArrays } from './order';
 

@@ -1,10 +1,10 @@
 /**
- * Happened-before for a single pair of events, as defined in src/trace/causality/causality.ts, and the causes from
+ * Happened-before for a single pair of events, as defined in src/trace/causality.ts, and the causes from
  * which logical clocks take their values.
  */
 import { KIND } from '../../kernel/event';
 import type { Columns } from '../../kernel/log';
-import { isProcessEvent } from '../causality/causality';
+import { isProcessEvent } from '../causality';
 
 /** `before`: the first event happened before the second. `after`: the reverse. `concurrent`: neither. */
 export type Relation = 'before' | 'after' | 'concurrent' | 'same';

@@ -11,7 +11,7 @@
 import { firstWhere } from '../../base/binary-search';
 import { grown } from '../../base/collections';
 import type { Columns } from '../../kernel/log';
-import { isProcessEvent } from '../causality/causality';
+import { isProcessEvent } from '../causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';
 import type { ColumnArrays } from './order';
 

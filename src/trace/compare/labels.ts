@@ -2,7 +2,7 @@
 import { KIND } from '../../kernel/event';
 import { eventCaption } from '../labels/caption';
 import { formatTime } from '../../base/time';
-import { oneLine, plainText } from '../labels/text';
+import { oneLine, plainText } from '../../base/text';
 import { nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { causeRow, changeOf } from './compare';

@@ -6,7 +6,7 @@
  * then split, together with its effects, just as a text diff shows a moved line as removed and added. Weak pairs are
  * split before any others.
  */
-import { isProcessEvent } from '../causality/causality';
+import { isProcessEvent } from '../causality';
 import { labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { createHeap } from '../../base/heap';

@@ -1,7 +1,7 @@
 /** An explanation as a report in plain text or Markdown. */
 import { countText } from '../../base/count';
-import { oneLine } from '../labels/text';
-import { formatDuration } from './duration';
+import { oneLine } from '../../base/text';
+import { formatDuration } from '../../base/duration';
 import type { Explanation, TimeRow } from './explanation';
 import { callersOf, namesOf } from './focus';
 import {

@@ -1,7 +1,7 @@
 /** The wording of an explanation, shared by the view, the command line and the Markdown export. */
 import { countText, grouped } from '../../base/count';
-import { truncateText } from '../labels/text';
-import { formatDuration } from './duration';
+import { truncateText } from '../../base/text';
+import { formatDuration } from '../../base/duration';
 import type {
   ComparedTimeRow,
   DuplicateFinding,

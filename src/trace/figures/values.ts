@@ -3,7 +3,7 @@ import { isRecord } from '../../base/plain';
 import { grouped } from '../../base/count';
 import { formatTime } from '../../base/time';
 import { fillTemplate, formatValue, valueAtPath } from '../labels/phrases';
-import { oneLine, truncateText } from '../labels/text';
+import { oneLine, truncateText } from '../../base/text';
 import type { Names, Plain, Template } from '../trace';
 
 /** Returns the value of a top-level name. */

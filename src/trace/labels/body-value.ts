@@ -3,7 +3,7 @@ import { isRecord } from '../../base/plain';
 import { formatTime } from '../../base/time';
 import type { Plain, PlainObject } from '../trace';
 import { fieldLabel, timeOf } from './field-labels';
-import { truncatedLine } from './text';
+import { truncatedLine } from '../../base/text';
 import { sizeText } from './wording';
 
 /** Fields that only match a response to its request. */

@@ -1,8 +1,8 @@
 /** The part of a caption that describes one event, or the messages of one broadcast. */
 import { isRecord } from '../../base/plain';
 import { ALL_FILES } from '../../kernel/event';
-import { isRetry, isTimeoutName } from '../causality/missed';
-import { formatDuration } from '../explanation/duration';
+import { isRetry, isTimeoutName } from '../missed';
+import { formatDuration } from '../../base/duration';
 import { kindOf, labelOf } from '../trace';
 import type { EventDetails, EventKind, Plain } from '../trace';
 import { deliveryText, lossText, peersText, sendText } from './caption-messages';
@@ -10,7 +10,7 @@ import type { CaptionSource } from './caption-source';
 import { fieldLabel } from './field-labels';
 import { PEERS } from './phrases';
 import { diskText, driftText, noteText } from './sentence';
-import { truncateText } from './text';
+import { truncateText } from '../../base/text';
 import { listText, nodeText, proseValue, quoted, startsWithVerb } from './wording';
 
 /** The importance of an event within its step. */

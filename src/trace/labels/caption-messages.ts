@@ -3,7 +3,7 @@ import { KIND, labelOf } from '../trace';
 import type { EventDetails } from '../trace';
 import { bodyValue } from './body-value';
 import type { CaptionSource } from './caption-source';
-import { plainText, truncateText } from './text';
+import { plainText, truncateText } from '../../base/text';
 import { listText, nodeText, proseValue, quoted } from './wording';
 
 const MAX_ARGUMENT_CHARS = 48;

@@ -12,7 +12,7 @@ import type { Clause } from './caption-clauses';
 import { messageKey } from './caption-messages';
 import type { CaptionSource } from './caption-source';
 import { captionPhraseOf, phraseTextOf } from './phrases';
-import { oneLine } from './text';
+import { oneLine } from '../../base/text';
 import { displayedDetail } from './violation';
 import { asSentence, listText, nodeText, pluralVerb } from './wording';
 

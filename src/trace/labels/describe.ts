@@ -7,7 +7,7 @@ import { kindOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { sentenceOf } from './sentence';
 import type { EventSummary } from './sentence';
-import { oneLine } from './text';
+import { oneLine } from '../../base/text';
 import { displayedDetail } from './violation';
 
 /**

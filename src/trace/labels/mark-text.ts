@@ -3,7 +3,7 @@
  * loaded it is derived from the columns alone, so that a label is extended rather than appearing late.
  */
 import type { EventDetails, EventKind, Plain, PlainObject } from '../trace';
-import { shortText, truncatedLine } from './text';
+import { shortText, truncatedLine } from '../../base/text';
 import { diskText, driftText, noteText, statusText } from './sentence';
 import { formatMoment } from '../../base/time';
 import { sizeText } from './wording';

@@ -11,7 +11,7 @@ import { grouped } from '../../base/count';
 import { deepEqual, isRecord } from '../../base/plain';
 import { statesOf } from '../state/state-index';
 import { formatMoment, formatTime } from '../../base/time';
-import { truncateText, oneLine, plainText } from './text';
+import { truncateText, oneLine, plainText } from '../../base/text';
 import { labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { listText, nodeText } from './wording';

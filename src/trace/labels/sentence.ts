@@ -6,7 +6,7 @@ import type { Plain, PlainObject } from '../../base/plain';
 import type { Cut, EventDetail, EventDetails, EventKind, LoseReason } from '../../kernel/event';
 import { formatTime } from '../../base/time';
 import { displayedBody } from './displayed-body';
-import { plainText } from './text';
+import { plainText } from '../../base/text';
 
 /** The data of an event that the columns provide. */
 export interface EventSummary {

@@ -15,7 +15,7 @@ import { MAX_MEMBER_VOTES, MAX_ROUND_MEMBERS, toLedgerRound } from './tally';
 import type { Tally } from './tally';
 import { createLegacyVoteCounter } from '../legacy-facts';
 import type { Ballot } from '../legacy-facts';
-import { plainText } from '../labels/text';
+import { plainText } from '../../base/text';
 import { deliveryOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 

@@ -12,7 +12,7 @@ import { withStrips } from '../../../src/diagram/strips/layout';
 import { layOutPage } from '../../../src/formats/svg/page';
 import { storyOptions } from '../../../src/formats/svg/story';
 import type { Trace } from '../../../src/trace/trace';
-import { rowPxFor, axisStretch, STORY_MARGIN_PX } from '../../../webview/diagram/scale';
+import { rowPxFor, axisStretch, STORY_MARGIN_PX } from '../../../webview/diagram/viewport/scale';
 import { DEFAULT_VIEW } from '../../../webview/store/view-state';
 import { measuredPx } from './font';
 import { edgesOf, polylinesOf } from './geometry';

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { clusterLog } from '../../../src/formats/cluster/read';
-import { headerOf } from '../../../src/formats/files/joined';
+import { headerOf } from '../../../src/formats/io/joined';
 import { readAll } from '../../../src/formats/format';
 import type { TraceReader } from '../../../src/formats/format';
 import { parsePatterns } from '../../../src/log-patterns/parse';

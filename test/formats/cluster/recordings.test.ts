@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { joinedPart } from '../../../src/formats/files/joined';
+import { joinedPart } from '../../../src/formats/io/joined';
 import { formatById } from '../../../src/formats/formats';
 import { outlineOf } from '../../../src/notes/headings';
 import { CLUSTER_LESSONS } from '../../../src/trace/cluster/report';

@@ -38,7 +38,7 @@ test('writes, previews and pins a note with the keyboard', async () => {
   await editor().locator('.pin select').nth(1).selectOption('shop');
   await view.page.getByLabel('Author').fill('Anna');
   await view.screenshot('note-editor-dark');
-  await field().press('Control+Enter');
+  await field().press('ControlOrMeta+Enter');
   await expect.poll(() => editor().count()).toBe(0);
   await view.page.getByRole('button', { name: /All notes/ }).click();
   await expect.poll(notes).toContain('lane shop');
@@ -61,7 +61,7 @@ test('undoes a run of typing in one step', async () => {
       () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
     );
   }
-  await view.page.keyboard.press('Control+Z');
+  await view.page.keyboard.press('ControlOrMeta+Z');
   expect(await field().inputValue()).toBe('');
   await view.page.keyboard.press('Escape');
 });
@@ -96,7 +96,7 @@ test('keeps a draft after a reload, a new run, a cancel and a rejected save', as
 test('asks for a reload if the host never responds to a save, and keeps the text', async () => {
   await view.page.clock.install();
   await field().fill('ignore me');
-  await field().press('Control+Enter');
+  await field().press('ControlOrMeta+Enter');
   await view.page.clock.fastForward(10_000);
   await expect.poll(() => editor().getByRole('alert').innerText()).toMatch(/^Still saving/);
   expect(await field().inputValue()).toBe('ignore me');

@@ -65,14 +65,14 @@ test('navigates to causes and effects, and lists the causal chain and dims the r
   const dimmed = (): Promise<number> => view.page.locator('.picture .dim:visible').count();
   await expect.poll(dimmed).toBeGreaterThan(0);
   const before = await view.step();
-  await view.page.keyboard.press('Control+ArrowUp');
+  await view.page.keyboard.press('ControlOrMeta+ArrowUp');
   await expect.poll(() => view.step()).toBeLessThan(before);
   // The answer stays while stepping.
   await expect.poll(() => why.innerText()).toMatch(/^Why step 13 happened/);
-  await view.page.keyboard.press('Control+ArrowDown');
+  await view.page.keyboard.press('ControlOrMeta+ArrowDown');
   await expect.poll(() => liveText(view)).toContain('Effect 1 of');
   const first = await view.step();
-  await view.page.keyboard.press('Control+Alt+ArrowDown');
+  await view.page.keyboard.press('ControlOrMeta+Alt+ArrowDown');
   await expect.poll(() => view.step()).toBeGreaterThan(first);
   await view.page.keyboard.press('Escape');
   await expect.poll(dimmed).toBe(0);
@@ -146,7 +146,7 @@ test('announces each cause on the way from a violation to its root', async () =>
   await expect.poll(() => liveText(view)).toMatch(/^Why: /);
   const causes: string[] = [];
   for (let event = await view.step(); causes.length < 30;) {
-    await keyboard.press('Control+ArrowUp');
+    await keyboard.press('ControlOrMeta+ArrowUp');
     // The root announces that it has no cause.
     await expect.poll(() => liveText(view)).toMatch(new RegExp(`say what caused|^Step (?!${event + 1}\\b)`));
     const text = await liveText(view);

@@ -62,7 +62,7 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   expect(await banner.innerText()).toMatch(/^What-if: the first Charge from alice to the shop is lost\./);
   await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain(`What-if: ${words}`);
   for (const name of ['Undo', 'Keep']) await banner.getByRole('button', { name, exact: true }).click();
-  for (const key of ['Control+z', 'Control+y']) await diagram.press(key);
+  for (const key of ['ControlOrMeta+z', 'ControlOrMeta+y']) await diagram.press(key);
   await expect
     .poll(() => sent('whatIf'))
     .toEqual(['undo', 'keep', 'undo', 'redo'].map((what) => ({ type: 'whatIf', what })));
@@ -84,7 +84,7 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await showWhatIf({ words: '', canRedo: false, target: 'file' });
   await expect.poll(() => banner.count()).toBe(0);
   // Without a what-if, the key is left to the document.
-  await diagram.press('Control+z');
+  await diagram.press('ControlOrMeta+z');
   expect(await sent('whatIf')).toHaveLength(4);
 });
 

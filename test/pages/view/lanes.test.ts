@@ -51,7 +51,7 @@ fullTest('hides, shows and moves lanes with keys and mouse, and keeps them after
   const { page } = view;
   const [first, second, third, fourth] = await heads(view);
   await page.locator('.head:visible').nth(2).focus();
-  await page.keyboard.press('Control+Shift+ArrowLeft');
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft');
   await expect.poll(() => heads(view)).toEqual([first, third, second, fourth]);
   await expectAnnouncement(view, /is number 2 of 4/);
   await expect.poll(() => page.evaluate(() => (document.activeElement as HTMLElement).dataset['node'])).toBe('node-2');

@@ -183,9 +183,9 @@ test('keeps the point under the pointer in place when zooming with the wheel', a
   const ring = await ringY(view);
   const box = (await view.page.locator('.ring').boundingBox())!;
   await view.page.mouse.move(box.x + 5, ring);
-  await view.page.keyboard.down('Control');
+  await view.page.keyboard.down('ControlOrMeta');
   await view.page.mouse.wheel(0, -200);
-  await view.page.keyboard.up('Control');
+  await view.page.keyboard.up('ControlOrMeta');
   expect(Math.abs((await ringY(view)) - ring)).toBeLessThanOrEqual(1);
   await view.close();
 });

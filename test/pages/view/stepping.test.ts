@@ -143,7 +143,7 @@ describe('keys', () => {
     await press('v', 'w');
     await expect.poll(announcement).toMatch(/^Why: alice calls charge/);
     const steps = [VIOLATION];
-    for (let to = await press('Control+ArrowUp'); to !== steps.at(-1); to = await press('Control+ArrowUp'))
+    for (let to = await press('ControlOrMeta+ArrowUp'); to !== steps.at(-1); to = await press('ControlOrMeta+ArrowUp'))
       steps.push(to);
     expect(steps.length).toBeGreaterThan(3);
     expect(await list.locator('[aria-selected=true]').innerText()).toContain('calls charge');

@@ -149,7 +149,7 @@ test('in a small window: scrolls to the current lane, moves and hides lanes, and
   await label('GET /dispatch').waitFor();
   expect(await view.page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
   await view.page.locator('.head[data-node=frontend]').focus();
-  await press('Control+Shift+ArrowDown');
+  await press('ControlOrMeta+Shift+ArrowDown');
   await expect.poll(async () => (await heads()).slice(0, 2)).toEqual(['customer', 'frontend']);
   await press('Delete');
   await view.page.getByRole('button', { name: '+1 hidden' }).click();

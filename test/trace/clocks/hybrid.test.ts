@@ -4,7 +4,7 @@ import type { EventDetails } from '../../../src/kernel/event';
 import { KIND } from '../../../src/kernel/event';
 import type { WorldSpec } from '../../../src/kernel/api/spec';
 import { createWorld, runSlice } from '../../../src/kernel/world';
-import { isProcessEvent } from '../../../src/trace/causality/causality';
+import { isProcessEvent } from '../../../src/trace/causality';
 import { afterEvent, afterReceive, compareHybrid, createHybridClocks } from '../../../src/trace/clocks/hybrid';
 import type { HybridTime } from '../../../src/trace/clocks/hybrid';
 import { clockChanges, wallClocks } from '../../../src/trace/clocks/wall';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
 import { createWorld, runSlice } from '../../../src/kernel/world';
-import { isProcessEvent } from '../../../src/trace/causality/causality';
+import { isProcessEvent } from '../../../src/trace/causality';
 import { compareLamport, createLamportClocks } from '../../../src/trace/clocks/lamport';
 import { relationOf } from '../../../src/trace/clocks/order';
 import { createVectorClocks, isBefore, vectorAt } from '../../../src/trace/clocks/vector';

@@ -11,7 +11,7 @@ import {
 import type { RunComparison } from '../../../src/trace/compare/compare';
 import { fieldDifferences } from '../../../src/trace/compare/content';
 import { causeOf } from '../../../src/trace/compare/pairing';
-import { isProcessEvent } from '../../../src/trace/causality/causality';
+import { isProcessEvent } from '../../../src/trace/causality';
 import { EVENT_KINDS as KINDS } from '../../../src/trace/trace';
 import type { Trace } from '../../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, randomTrace, traceOfSteps } from '../traces';

@@ -4,7 +4,7 @@ import type { EventDetails } from '../../../src/kernel/event';
 import { MODELS } from '../../../src/models/registry';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
-import { createPendingIndex } from '../../../src/trace/state/pending';
+import { createPendingIndex } from '../../../src/trace/labels/pending';
 import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles } from '../../bundled';
 import { LOST_REPLY, traceOfSteps } from '../traces';

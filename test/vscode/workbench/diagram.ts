@@ -39,5 +39,5 @@ export async function addNote(view: Frame, markdown: string): Promise<void> {
   await view.locator('.diagram .view').press('a');
   const editor = view.getByRole('textbox', { name: 'Text of the note, in Markdown' });
   await editor.fill(markdown);
-  await editor.press('Control+Enter');
+  await editor.press('ControlOrMeta+Enter');
 }

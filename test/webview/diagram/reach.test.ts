@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { KIND } from '../../../src/kernel/event';
 import { createTraceBuilder } from '../../../src/trace/builder';
-import { MAX_EVENTS, drawRangeOf } from '../../../webview/diagram/reach';
+import { MAX_EVENTS, drawRangeOf } from '../../../webview/diagram/viewport/reach';
 
 /** Builds an axis at 1 px per µs with an event at each of the given times. */
 function axisOf(times: readonly number[]): Parameters<typeof drawRangeOf>[0] {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createScrollModel } from '../../../webview/diagram/scroll';
+import { createScrollModel } from '../../../webview/diagram/viewport/scroll';
 
 describe("diagram within the browser's scroll limit", () => {
   test('scrolls one to one', () => {

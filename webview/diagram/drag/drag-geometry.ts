@@ -3,7 +3,7 @@ import type { Frame } from '../../../src/diagram/frame';
 import { laneAt, laneX, nodeAt, nodesAt, laneIndexOf } from '../../../src/diagram/layout/lanes';
 import { KIND } from '../../../src/trace/trace';
 import type { Run } from '../../store/store';
-import { eventsOfMark } from '../hit';
+import { eventsOfMark } from '../pointer/hit';
 
 export interface Point {
   readonly x: number;

@@ -8,9 +8,9 @@ import { AXIS_PX, boxesBetween } from '../../../src/diagram/timeline/lane-layout
 import type { LaneBox, LaneLayout } from '../../../src/diagram/timeline/lane-layout';
 import type { LaneActions } from '../../store/lane-actions';
 import type { Run } from '../../store/store';
-import type { Camera } from '../camera';
-import { listenToHeads } from '../heads-moves';
-import { laneContext } from '../menu-context';
+import type { Camera } from '../viewport/camera';
+import { listenToHeads } from '../heads/heads-moves';
+import { laneContext } from '../pointer/menu-context';
 
 export interface TimelineHeads {
   readonly element: HTMLElement;

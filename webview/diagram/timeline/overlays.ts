@@ -5,7 +5,7 @@ import type { Highlight, TimelineWindow } from '../../../src/diagram/timeline/fr
 import { barSetOf } from '../../../src/diagram/timeline/timeline';
 import type { BarSet, Timeline } from '../../../src/diagram/timeline/timeline';
 import type { EventDetails } from '../../../src/trace/trace';
-import { oneLine } from '../../../src/trace/labels/text';
+import { oneLine } from '../../../src/base/text';
 import type { Find } from '../../store/find/find';
 import type { Run, Store } from '../../store/store';
 

@@ -12,8 +12,8 @@ import { findingSelection } from '../../../src/trace/explanation/selection';
 import { eventRef } from '../../store/event-labels';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
-import { momentContext } from '../menu-context';
-import { createTooltip } from '../tooltip';
+import { momentContext } from '../pointer/menu-context';
+import { createTooltip } from '../pointer/tooltip';
 
 export interface TimelinePointerTargets {
   readonly store: Store;

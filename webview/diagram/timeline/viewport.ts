@@ -8,7 +8,7 @@ import type { Timeline } from '../../../src/diagram/timeline/timeline';
 import type { Store } from '../../store/store';
 import { timeAxisOf } from '../../store/time-axis';
 import type { TimelineView } from '../../store/view-state';
-import type { Camera } from '../camera';
+import type { Camera } from '../viewport/camera';
 
 export interface TimelineLayout {
   readonly timeline: Timeline;

@@ -1,7 +1,7 @@
 /** Formats the clock readings of the current event for the side area, and compares them with the marked event's. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { isProcessEvent } from '../../../src/trace/causality/causality';
+import { isProcessEvent } from '../../../src/trace/causality';
 import { compareLamport } from '../../../src/trace/clocks/lamport';
 import { relationOf } from '../../../src/trace/clocks/order';
 import type { Relation } from '../../../src/trace/clocks/order';

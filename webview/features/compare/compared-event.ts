@@ -10,7 +10,7 @@ import type { TemplateResult } from 'lit';
 import type { EventComparison } from '../../../src/rpc/messages';
 import { eventNumber } from '../../../src/base/count';
 import { formatTime } from '../../../src/base/time';
-import { plainText } from '../../../src/trace/labels/text';
+import { plainText } from '../../../src/base/text';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 

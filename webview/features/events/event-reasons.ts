@@ -2,7 +2,7 @@
 import type { EventDetail, EventDetails } from '../../../src/trace/trace';
 import { stepLabel } from '../../ui/step-label';
 import { formatTime } from '../../../src/base/time';
-import { oneLine } from '../../../src/trace/labels/text';
+import { oneLine } from '../../../src/base/text';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 
 /** Returns undefined if there is nothing to explain. */

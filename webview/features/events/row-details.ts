@@ -10,7 +10,7 @@ import { describeTracksAfter } from '../../../src/diagram/tracks/labels';
 import { changeAt } from '../../../src/trace/state/track-changes';
 import { ORIGIN } from '../../../src/trace/compare/merged';
 import { eventNumber } from '../../../src/base/count';
-import { oneLine } from '../../../src/trace/labels/text';
+import { oneLine } from '../../../src/base/text';
 import type { EventDetails } from '../../../src/trace/trace';
 import { KIND } from '../../../src/trace/trace';
 import { statusAt } from '../../../src/diagram/node-status';

@@ -1,11 +1,11 @@
 /** Renders the recorded data of a span. All of it is bound as text and never parsed as markup. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatOffset } from '../../../src/trace/explanation/duration';
+import { formatOffset } from '../../../src/base/duration';
 import type { SpanLog } from '../../../src/trace/explanation/explained';
 import { parseStack } from '../../../src/trace/explanation/stack';
 import type { StackLine } from '../../../src/trace/explanation/stack';
-import { plainText } from '../../../src/trace/labels/text';
+import { plainText } from '../../../src/base/text';
 import { sourceOf } from '../../../src/trace/source-location';
 import type { SourceLocation } from '../../../src/trace/source-location';
 import type { PlainObject } from '../../../src/trace/trace';

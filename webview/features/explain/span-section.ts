@@ -1,7 +1,7 @@
 /** The selected span: its timing, caller, attributes, inner spans, logs, stack and process. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration, formatOffset } from '../../../src/trace/explanation/duration';
+import { formatDuration, formatOffset } from '../../../src/base/duration';
 import type { SpanDetail } from '../../../src/trace/explanation/explained';
 import { SPAN_FLAG, SPAN_ROLE } from '../../../src/trace/explanation/explanation';
 import type { Explanation, SpanTable } from '../../../src/trace/explanation/explanation';

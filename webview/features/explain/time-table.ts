@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countText } from '../../../src/base/count';
-import { formatDuration } from '../../../src/trace/explanation/duration';
+import { formatDuration } from '../../../src/base/duration';
 import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../../../src/trace/explanation/explanation';
 import { rowSelection } from '../../../src/trace/explanation/selection';
 import {

@@ -1,7 +1,7 @@
 /** The title of a span trace: the root span, its duration and outcome, and the size of the trace. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration } from '../../../src/trace/explanation/duration';
+import { formatDuration } from '../../../src/base/duration';
 import type { Explanation } from '../../../src/trace/explanation/explanation';
 import { callersOf, namesOf } from '../../../src/trace/explanation/focus';
 import { qualifiedName, titleFacts } from '../../../src/trace/explanation/text';

@@ -11,7 +11,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { PartitionAt, DiskAt, MessageInFlight, TimerPending, PendingAt } from '../../../src/trace/state/pending';
+import type { PartitionAt, DiskAt, MessageInFlight, TimerPending, PendingAt } from '../../../src/trace/labels/pending';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';

@@ -2,7 +2,7 @@
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import './pending-panel';
-import type { PendingAt } from '../../../src/trace/state/pending';
+import type { PendingAt } from '../../../src/trace/labels/pending';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { isTimed } from '../../store/event-labels';

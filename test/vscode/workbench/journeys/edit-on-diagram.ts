@@ -60,7 +60,7 @@ async function removeFaultWithKeys({ page }: Workbench, view: Frame): Promise<vo
 /** Undo applies to the what-if while there is one, and to the document after *Keep*. Auto Save is on in a browser. */
 async function keepInFileAndUndo(workbench: Workbench, view: Frame, path: string, original: string): Promise<void> {
   const expectEvents = (count: number): Promise<void> => expect.poll(() => eventCount(view)).toBe(count);
-  await workbench.page.keyboard.press('Control+Z');
+  await workbench.page.keyboard.press('ControlOrMeta+Z');
   await expectEvents(REPLY_LOST.events);
   await workbench.execute('redo');
   await expectEvents(REPLY_LOST.withoutLoss);
@@ -71,10 +71,10 @@ async function keepInFileAndUndo(workbench: Workbench, view: Frame, path: string
 
   await workbench.execute('faultline.anotherSeed');
   await expect.poll(() => changeBanner(view)).toMatch(/^What-if: seed 2/);
-  await view.locator('.diagram .view').press('Control+Z');
+  await view.locator('.diagram .view').press('ControlOrMeta+Z');
   await view.locator('.banner.change').waitFor({ state: 'detached' });
   await expectEvents(REPLY_LOST.withoutLoss);
-  await view.locator('.diagram .view').press('Control+Z');
+  await view.locator('.diagram .view').press('ControlOrMeta+Z');
   await expect.poll(() => workbench.readFile(path)).toBe(original);
   await expectEvents(REPLY_LOST.events);
 }

@@ -62,7 +62,7 @@ async function runAsTest(workbench: Workbench): Promise<void> {
   await workbench.execute('testing.startContinuousRun');
   await page.locator('.editor-instance .view-line', { hasText: 'Tested' }).click();
   await page.keyboard.type('!');
-  await page.keyboard.press('Control+S');
+  await page.keyboard.press('ControlOrMeta+S');
   const failure = panel.getByRole('treeitem').filter({ hasText: 'it is violated at' }).first();
   await failure.waitFor();
   // VS Code selects the output of a run when the run ends, which would replace the selected message.

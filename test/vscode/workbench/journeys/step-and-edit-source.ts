@@ -69,7 +69,7 @@ async function editAndUndo(workbench: Workbench, view: Frame): Promise<void> {
   await expectEvent(view, loss, withKey);
   expect(await view.locator(LOSS).count()).toBe(1);
   await workbench.screenshot('edited');
-  await page.keyboard.press('Control+Z');
+  await page.keyboard.press('ControlOrMeta+Z');
   await expectEvent(view, loss, events);
   // With VS Code's default settings, the notes of the scenario must not open the Comments view.
   expect(await page.locator('.comments-panel').count()).toBe(0);
@@ -90,7 +90,7 @@ async function fixError(workbench: Workbench, view: Frame): Promise<void> {
     .last()
     .click();
   await page.locator('.monaco-editor [class*="lightbulb"]:visible').first().waitFor();
-  await page.keyboard.press('Control+.');
+  await page.keyboard.press('ControlOrMeta+.');
   await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'Did you mean “retries”?' }).waitFor();
   await page.keyboard.press('Enter');
   await banner.waitFor({ state: 'hidden' });
@@ -100,7 +100,7 @@ async function fixError(workbench: Workbench, view: Frame): Promise<void> {
 async function goToProblem(workbench: Workbench, view: Frame): Promise<void> {
   const { page } = workbench;
   const cursorInLine = (line: number): Promise<void> => statusBarItem(page, new RegExp(`^Ln ${line},`)).waitFor();
-  await page.keyboard.press('Control+Z');
+  await page.keyboard.press('ControlOrMeta+Z');
   const showProblems = view.locator('.banner.stale').getByRole('button', { name: 'Show Problems' });
   await showProblems.click();
   const problem = page.locator('.markers-panel .monaco-list-row', { hasText: 'retires' }).first();
@@ -117,7 +117,7 @@ async function goToProblem(workbench: Workbench, view: Frame): Promise<void> {
 
 /** Replaces the next occurrence of `text` in the focused editor with one edit. */
 async function replaceText(page: Page, text: string, replacement: string): Promise<void> {
-  await page.keyboard.press('Control+F');
+  await page.keyboard.press('ControlOrMeta+F');
   await page.locator('.find-widget.visible textarea[aria-label="Find"]').last().fill(text);
   await statusBarItem(page, `(${text.length} selected)`).waitFor();
   await page.keyboard.press('Escape');

@@ -22,7 +22,7 @@ export async function twoWindows(first: Workbench): Promise<void> {
   await expect.poll(() => changeBanner(secondView)).toMatch(/^What-if: seed 2/);
   await firstView.getByRole('button', { name: 'Keep', exact: true }).click();
   await first.page.locator('.tab.dirty').waitFor();
-  await first.page.keyboard.press('Control+S');
+  await first.page.keyboard.press('ControlOrMeta+S');
   await expect.poll(() => first.readFile(path)).not.toContain('- lose: {');
 
   // The what-if of the second window now applies to the saved text.
@@ -31,7 +31,7 @@ export async function twoWindows(first: Workbench): Promise<void> {
   await second.screenshot('two-windows');
   await secondView.getByRole('button', { name: 'Keep', exact: true }).click();
   await second.page.locator('.tab.dirty').waitFor();
-  await second.page.keyboard.press('Control+S');
+  await second.page.keyboard.press('ControlOrMeta+S');
   await expect.poll(() => first.readFile(path)).toContain('seed: 2');
   expect(first.readFile(path)).not.toContain('- lose: {');
 }

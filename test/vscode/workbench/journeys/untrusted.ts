@@ -34,20 +34,20 @@ export async function useUntrustedWorkspace(workbench: Workbench): Promise<void>
 /** Gets from a closed file to the violation without the mouse, and saves a note there. */
 async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   const { page } = workbench;
-  await page.keyboard.press('Control+P');
+  await page.keyboard.press('ControlOrMeta+P');
   await quickInput(page).fill(SCENARIO);
   await quickPickItem(page, 'reply-lost.scenario.yaml').and(page.locator('.focused')).waitFor();
   await page.keyboard.press('Enter');
   const view = await workbench.webview(LOSS);
   const announced = (): Promise<string | null> => view.locator('[aria-live]').first().textContent();
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
-  await page.keyboard.press('Control+1');
+  await page.keyboard.press('ControlOrMeta+1');
   await page.keyboard.press('Alt+F8');
   await expect.poll(announced).toContain('is charged 2 times');
   await page.keyboard.press('w');
   await expect.poll(announced).toMatch(/^Why: The shop has charged alice/);
   // VS Code binds this key too, but the diagram must get it.
-  await page.keyboard.press('Control+ArrowUp');
+  await page.keyboard.press('ControlOrMeta+ArrowUp');
   await expect.poll(announced).toMatch(/^Step \d of 8, 130 ms: The shop /);
   await page.keyboard.press('Escape');
 
@@ -70,9 +70,9 @@ async function undoInSecondNote(workbench: Workbench, view: Frame): Promise<void
   await view.locator('.diagram .view').press('a');
   const field = view.getByRole('textbox', { name: 'Text of the note, in Markdown' });
   await field.pressSequentially('tpyo');
-  await field.press('Control+z');
+  await field.press('ControlOrMeta+z');
   await expect.poll(() => field.inputValue()).not.toContain('tpyo');
-  await field.press('Control+Shift+z');
+  await field.press('ControlOrMeta+Shift+z');
   await expect.poll(() => field.inputValue()).toBe('tpyo');
   // The Edit menu runs the commands, not the keys.
   await workbench.execute('undo');

@@ -1,0 +1,303 @@
+/**
+ * The lane heads. Each shows a node's name, role, clock error and status (up, paused or down) at the current step. Heads are
+ * focusable and draggable, and have a VS Code context menu. The head of a shared lane has a button that expands it. A
+ * chip after them shows the number of hidden lanes.
+ */
+import { clockErrorAt } from '../../../src/diagram/clock-error';
+import { clientClass } from '../../../src/diagram/colours';
+import { textWidthPx } from '../../../src/diagram/layout/labels';
+import type { Lanes } from '../../../src/diagram/layout/lanes';
+import { laneX, lanesBetween, nodeAt, nodesAt, ownerOf } from '../../../src/diagram/layout/lanes';
+import type { NodeState } from '../../../src/rpc/messages';
+import type { LaneActions } from '../../store/lane-actions';
+import { shortString } from '../../../src/diagram/labels/plain-text';
+import type { Run } from '../../store/store';
+import { statusAt } from '../../../src/diagram/node-status';
+import { regionOf } from '../../../src/diagram/draw/regions';
+import { roundWord } from '../../../src/diagram/labels/roles';
+import { listenToHeads } from './heads-moves';
+import { isEvident, laneHead } from '../../../src/diagram/lane-names';
+import { listText } from '../../../src/trace/labels/wording';
+import { laneContext } from '../pointer/menu-context';
+
+export interface Heads {
+  readonly element: HTMLElement;
+  /** `widthPx` is the width of the column of heads when time runs rightward. */
+  draw(
+    run: Run,
+    lanes: Lanes,
+    viewport: HeadsViewport,
+    widthPx: number,
+    /** The current event, and the last event of its row. */
+    step: { readonly event: number; readonly end: number },
+    states: ReadonlyMap<string, NodeState>,
+  ): void;
+}
+
+/** The viewport across the lanes, and the direction of time. */
+interface HeadsViewport {
+  readonly across: number;
+  readonly acrossPx: number;
+  readonly rightward: boolean;
+}
+
+interface Head {
+  readonly element: HTMLElement;
+  readonly name: HTMLElement;
+  readonly role: HTMLElement;
+  readonly status: HTMLElement;
+  readonly toggle: HTMLElement;
+  /** Key of the rendered content, used to skip redundant DOM writes. */
+  renderedKey: string;
+}
+
+/** Upper bound for the width of a character in a name, except in a few wide scripts. */
+const MAX_CHAR_PX = 13;
+/** Font size of a name, and of one that does not fit otherwise, scaled up for bold text. */
+const NAME_PX = 13 * 1.1;
+const TIGHT_NAME_PX = 11 * 1.1;
+/** Total horizontal padding of a name, and the width of its button. */
+const PAD_PX = 4;
+const TOGGLE_PX = 16;
+/** Average width of a character in a role. */
+const ROLE_CHAR_PX = 5.6;
+/** Maximum time to wait for a head to scroll into view before focusing it. */
+const FOCUS_TIMEOUT_MS = 500;
+const STATUS = {
+  up: { text: '', icon: '' },
+  paused: { text: 'paused', icon: 'codicon codicon-debug-pause' },
+  crashed: { text: 'down', icon: 'codicon codicon-circle-slash' },
+} as const;
+
+/** `onFocus` scrolls the lane of a node into view. */
+export function createHeads(actions: LaneActions, onFocus: (node: number) => void): Heads {
+  const element = document.createElement('div');
+  element.className = 'heads';
+  const strip = document.createElement('div');
+  strip.className = 'strip';
+  strip.setAttribute('role', 'list');
+  strip.setAttribute('aria-label', 'Nodes');
+  const chip = document.createElement('button');
+  chip.className = 'hidden-lanes';
+  chip.hidden = true;
+  chip.addEventListener('click', () => actions.showAll());
+  element.append(strip, chip);
+  const heads: Head[] = [];
+  let appliedTransform = '';
+  let cornerPx = -1;
+  let drawn:
+    | {
+        readonly run: Run;
+        readonly lanes: Lanes;
+        readonly across: number;
+        readonly rightward: boolean;
+        readonly from: number;
+      }
+    | undefined;
+  /** Name of the node whose head is the tab stop, and of the node whose head gets the focus once it is drawn. */
+  let tabStop = '';
+  let pendingFocus = '';
+  let pendingFocusDeadline = 0;
+  const nameAt = (laneIndex: number): string | undefined =>
+    drawn === undefined || laneIndex < 0 || laneIndex >= drawn.lanes.count
+      ? undefined
+      : drawn.run.columns.nodes[nodeAt(drawn.lanes, laneIndex)]?.id;
+  strip.addEventListener('focusin', (event) => {
+    tabStop = (event.target as HTMLElement).dataset['node'] ?? tabStop;
+  });
+  listenToHeads(strip, {
+    lanes: () => ({
+      edgePx: (index) => (drawn === undefined ? 0 : drawn.lanes.gutterPx + index * drawn.lanes.lanePx),
+      count: drawn?.lanes.count ?? 0,
+      across: drawn?.across ?? 0,
+      rightward: drawn?.rightward === true,
+    }),
+    nameAt,
+    focus(name) {
+      requestFocus(name);
+      const node = drawn?.run.columns.nodeIndex(name) ?? -1;
+      if (drawn !== undefined && node >= 0) onFocus(node);
+      applyPendingFocus();
+    },
+    actions,
+  });
+
+  return {
+    element,
+    draw(run, lanes, { across, acrossPx, rightward }, widthPx, { event: step, end }, states) {
+      const { from, to } = lanesBetween(lanes, across + lanes.gutterPx, across + acrossPx);
+      const focusedName = strip.contains(document.activeElement) ? tabStop : '';
+      while (heads.length < to - from) {
+        const head = createHead();
+        heads.push(head);
+        strip.append(head.element);
+      }
+      const current =
+        run.columns.length > 0 && run.seenBy?.knows(step) !== false ? ownerOf(lanes, run.columns.node[step]!) : -1;
+      heads.forEach((head, index) => {
+        const laneIndex = from + index;
+        if (head.element.hidden !== laneIndex >= to) head.element.hidden = laneIndex >= to;
+        if (laneIndex < to) drawHead(head, run, lanes, laneIndex, end, current, states, rightward ? widthPx : 0);
+      });
+      const transform = across === 0 ? '' : `translate${rightward ? 'Y' : 'X'}(${-across}px)`;
+      if (transform !== appliedTransform) strip.style.transform = appliedTransform = transform;
+      // The corner next to the time gutter covers the heads that scroll under it.
+      if (rightward && lanes.gutterPx !== cornerPx)
+        element.style.setProperty('--corner', `${(cornerPx = lanes.gutterPx)}px`);
+      drawn = { run, lanes, across, rightward, from };
+      // Exactly one head is a tab stop: the previous one, or else the first visible one.
+      const shown = heads.filter((head) => !head.element.hidden);
+      const tab = shown.find(({ element: each }) => each.dataset['node'] === tabStop) ?? shown[0];
+      for (const head of shown)
+        if (head.element.tabIndex !== (head === tab ? 0 : -1)) head.element.tabIndex = head === tab ? 0 : -1;
+      drawChip();
+      // Head elements are recycled for other lanes, so the focus follows the node name.
+      if (focusedName !== '' && (document.activeElement as HTMLElement | null)?.dataset['node'] !== focusedName)
+        requestFocus(focusedName);
+      applyPendingFocus();
+    },
+  };
+
+  function requestFocus(name: string): void {
+    pendingFocus = name;
+    pendingFocusDeadline = performance.now() + FOCUS_TIMEOUT_MS;
+  }
+
+  function applyPendingFocus(): void {
+    // Drop the request if the lane did not scroll into view in time.
+    if (performance.now() > pendingFocusDeadline) pendingFocus = '';
+    if (pendingFocus === '') return;
+    const head = heads.find(({ element: each }) => !each.hidden && each.dataset['node'] === pendingFocus);
+    if (head === undefined) return;
+    tabStop = pendingFocus;
+    pendingFocus = '';
+    head.element.focus();
+  }
+
+  function drawChip(): void {
+    const hidden = actions.hiddenNames();
+    if (chip.hidden !== (hidden.length === 0)) chip.hidden = hidden.length === 0;
+    const names = listText(hidden.map((name) => shortString(name, 40)));
+    const title = `Show the hidden lanes again: ${names}`;
+    if (chip.hidden || chip.title === title) return;
+    chip.textContent = `+${hidden.length} hidden`;
+    chip.title = title;
+    chip.setAttribute('aria-label', `${chip.textContent}: ${names}. Show all lanes`);
+  }
+
+  function drawHead(
+    head: Head,
+    run: Run,
+    lanes: Lanes,
+    laneIndex: number,
+    step: number,
+    current: number,
+    states: ReadonlyMap<string, NodeState>,
+    rightwardPx: number,
+  ): void {
+    const lane = nodeAt(lanes, laneIndex);
+    const node = run.columns.nodes[lane];
+    if (node === undefined) return;
+    const { seenBy } = run;
+    const own = seenBy === undefined || seenBy.reader === true || seenBy.name === node.id;
+    // In a node's perspective, neither the crashes of other nodes nor its own pauses are visible.
+    const status =
+      (seenBy === undefined || seenBy.reader) && run.columns.length > 0 ? statusAt(run.columns, lane, step) : 'up';
+    const currentRole =
+      roleLabel(run, lane, seenBy === undefined ? step : seenBy.last(lane)) ||
+      ((own ? states.get(node.id)?.role : undefined) ?? node.role ?? '');
+    // No node knows how wrong its clock is.
+    const clock = seenBy === undefined || seenBy.reader === true ? clockErrorAt(run, lane, step) : undefined;
+    const parts = [regionOf(run.info.header, node.id) ?? '', ...currentRole.split(' · ')];
+    const role = [...parts.filter((part) => !isEvident(part, node.id)), clock?.text].filter(Boolean).join(' · ');
+    const availablePx = (rightwardPx || lanes.lanePx) - PAD_PX;
+    const isAssigned = currentRole === node.role && !(run.info.header.show?.bands?.[currentRole] ?? false);
+    const shortRole = fitRole(clock?.text && isAssigned ? role.replace(`${currentRole} · `, '') : role, availablePx);
+    const members = nodesAt(lanes, laneIndex);
+    const equal = actions.equalTo(node.id);
+    const key = `${laneX(lanes, lane)} ${lanes.lanePx} ${rightwardPx} ${run.number} ${members.join()} ${equal.length} ${role} ${status} ${lane === current}`;
+    if (head.renderedKey === key) return;
+    head.renderedKey = key;
+    const namePx = availablePx - (equal.length > 0 ? TOGGLE_PX : 0);
+    const { lines } = laneHead(run.columns, lanes, laneIndex, namePx, TIGHT_NAME_PX);
+    const isTight = lines.length > 1 || textWidthPx(lines[0]!, NAME_PX) > namePx;
+    const names = members.length > 1 ? listText(equal) : node.id;
+    if (head.element.dataset['node'] !== node.id) {
+      head.element.dataset['node'] = node.id;
+      // VS Code shows the context menu that package.json defines for heads, and passes the name to its commands.
+      head.element.dataset['vscodeContext'] = laneContext(run, node.id);
+    }
+    const [start, size] = [`${laneX(lanes, lane) - lanes.lanePx / 2}px`, `${lanes.lanePx}px`];
+    const { style } = head.element;
+    [style.left, style.width, style.top, style.height] =
+      rightwardPx > 0 ? ['', '', start, size] : [start, size, '', ''];
+    head.element.title = `${names}${role === '' ? '' : ` · ${role}`}${status === 'up' ? '' : ` · ${STATUS[status].text}`}`;
+    // Clip only text that may overflow, because each clipped element is a separate paint chunk.
+    const long = Math.max(lines[0]!.length * MAX_CHAR_PX, shortRole.length * MAX_CHAR_PX * 0.85) > availablePx;
+    head.element.className =
+      `head ${status}${lane === current ? ' current' : ''}${isTight ? ' tight' : ''}${long ? ' long' : ''}${clock?.isWrong ? ' wrong-clock' : ''} ${clientClass(run, lane)}`.trim();
+    const [first, second] = lines.map((each) => shortString(each, 120));
+    head.name.replaceChildren(first!, ...(second === undefined ? [] : [document.createElement('wbr'), second]));
+    head.name.classList.toggle('wrapped', second !== undefined);
+    setText(head.role, shortString(shortRole, 80));
+    drawToggle(head, equal, members.length > 1);
+    const text = STATUS[status].text;
+    if (head.status.dataset['status'] === text) return;
+    head.status.dataset['status'] = text;
+    head.status.textContent = text;
+    if (STATUS[status].icon !== '') {
+      const icon = document.createElement('span');
+      icon.className = STATUS[status].icon;
+      icon.setAttribute('aria-hidden', 'true');
+      head.status.prepend(icon);
+    }
+  }
+}
+
+/** `equal` lists the nodes that share the lane, or would if it were not expanded. */
+function drawToggle({ name, toggle }: Head, equal: readonly string[], isShared: boolean): void {
+  if (equal.length === 0) return toggle.remove();
+  name.append(toggle);
+  toggle.className = `toggle codicon codicon-${isShared ? 'unfold' : 'fold'}`;
+  toggle.title = `${listText(equal)} do the same. ${isShared ? 'Show a lane for each' : 'Show them in one lane'} (Enter)`;
+  toggle.setAttribute('aria-label', toggle.title);
+  toggle.setAttribute('aria-expanded', String(!isShared));
+}
+
+/** Shortens `region · role · round · clock` to fit. The last part stays, because the lane's block shows the role. */
+function fitRole(role: string, availablePx: number): string {
+  const parts = role.split(' · ');
+  while (parts.length > 1 && parts.join(' · ').length * ROLE_CHAR_PX > availablePx) parts.splice(-2, 1);
+  const text = parts.join(' · ');
+  return text.length * ROLE_CHAR_PX > availablePx ? text.replace(/^clock (?=\d)/, '') : text;
+}
+
+/** Returns a label such as `leader · term 3`, or '' if the node has no role at this step. */
+function roleLabel(run: Run, lane: number, step: number): string {
+  const changes = run.tracks.of('role', lane);
+  const at = changes.at(step);
+  if (at < 0) return '';
+  const [name, round] = [changes.text(at), changes.text(at, 1)];
+  return round === '' ? name : `${name || (run.columns.nodes[lane]?.role ?? '')} · ${roundWord(run, lane)} ${round}`;
+}
+
+function createHead(): Head {
+  const element = document.createElement('div');
+  element.setAttribute('role', 'listitem');
+  // The attribute makes the element focusable.
+  element.setAttribute('tabindex', '-1');
+  const name = document.createElement('span');
+  name.className = 'name';
+  const role = document.createElement('span');
+  role.className = 'role';
+  const status = document.createElement('span');
+  status.className = 'status';
+  const toggle = document.createElement('button');
+  toggle.tabIndex = -1;
+  element.append(name, role, status);
+  return { element, name, role, status, toggle, renderedKey: '' };
+}
+
+function setText(element: HTMLElement, text: string): void {
+  if (element.textContent !== text) element.textContent = text;
+}

@@ -1,0 +1,35 @@
+/** The bar below the diagram with the one sentence about the run. A click on it goes to the event with the ring. */
+import { conclusionOf } from '../../../src/diagram/conclusion';
+import type { Run, Store } from '../../store/store';
+import type { Part } from '../../ui/part';
+
+export function createSentenceBar(store: Store): Part & { readonly element: HTMLElement } {
+  const element = document.createElement('button');
+  element.hidden = true;
+  element.title = 'Go to this event';
+  element.dir = 'auto';
+  let shown: { readonly run: Run; readonly event: number } | undefined;
+  element.addEventListener('click', () => shown && store.goTo(shown.event));
+
+  return {
+    element,
+    render() {
+      const { run } = store;
+      const conclusion = run && conclusionOf(run);
+      element.hidden = conclusion === undefined;
+      if (run === undefined || conclusion === undefined) {
+        shown = undefined;
+        element.ariaLabel = null;
+        return element.replaceChildren();
+      }
+      const { event, verdict, isFailure } = conclusion;
+      // The details of a long trace are evicted from the cache, so a text that was loaded once is kept.
+      if (verdict === '' && shown?.run === run && shown.event === event) return;
+      if (verdict === '') run.details.want(event, event + 1);
+      else shown = { run, event };
+      if (element.textContent !== verdict) element.textContent = verdict;
+      element.className = `sentence-bar ${isFailure ? 'failure' : 'remedy'}`;
+      element.ariaLabel = `${isFailure ? 'Failure' : 'Remedy'}: ${verdict}`;
+    },
+  };
+}

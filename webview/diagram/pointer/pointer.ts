@@ -1,0 +1,272 @@
+/**
+ * Mouse input on the diagram. A click goes to an event, and further clicks to the other events of its mark. Shift+click
+ * marks it for comparison, hovering shows a tooltip, and Ctrl+wheel zooms around the pointer. Also sets the target of
+ * the context menu.
+ */
+import { momentsOf, nearestEvent, yOf } from '../../../src/diagram/layout/axis';
+import { mainEventOf } from '../../../src/diagram/layout/moments';
+import { laneAt } from '../../../src/diagram/layout/lanes';
+import { emit } from '../../ui/emit';
+import { clockTime } from '../../../src/base/clock-time';
+import { formatMoment } from '../../../src/base/time';
+import { eventSentence } from '../../../src/diagram/labels/event-labels';
+import { foldLabel } from '../../../src/diagram/labels/fold-labels';
+import { eventRef, isTimed } from '../../store/event-labels';
+import type { Run, Store } from '../../store/store';
+import type { UnavailableCommands } from '../../store/offers';
+import { removedAt, describeRemoved } from '../../../src/diagram/draw/ghost';
+import type { RemovedSpot } from '../../../src/diagram/draw/ghost';
+import type { Frame } from '../../../src/diagram/frame';
+import { pinnedAt } from '../../../src/diagram/draw/pins';
+import { describeTracksAt } from '../../../src/diagram/tracks/labels';
+import { isFogged } from '../../../src/diagram/emphasis';
+import { shortString } from '../../../src/diagram/labels/plain-text';
+import { eventAt, eventsOfMark } from './hit';
+import type { Hit } from './hit';
+import { gestureEventAt, momentContext } from './menu-context';
+import type { MenuTarget } from './menu-context';
+import { createTooltip } from './tooltip';
+
+export interface PointerTargets {
+  frame(): Frame | undefined;
+  /** Returns the marks of the events that the last edit removed. */
+  removedSpots(): readonly RemovedSpot[];
+  /** Converts viewport coordinates to diagram coordinates. */
+  toDiagram(x: number, y: number): { readonly x: number; readonly y: number };
+  readonly store: Store;
+  /** Returns the definition of a glossary term in the text, or '' if there is none. */
+  explain(text: string): string;
+  /** Multiplies the microseconds per pixel by `factor`, keeping the viewport position `along` fixed. */
+  zoomAt(along: number, factor: number): void;
+  rightward(): boolean;
+  /** Cache of the menu commands that are unavailable at an event. */
+  readonly offers: UnavailableCommands;
+}
+
+/** Distance on the time axis within which a click on a row selects its event. */
+const NEAR_ROW_PX = 14;
+/** Width of the part of the gutter that holds the markers of removed events. */
+const REMOVED_MARKER_PX = 28;
+/** Debounce delay, long enough that stepping through a trace sends no requests. */
+const PREFETCH_DELAY_MS = 200;
+/** Maximum number of events of one mark in its tooltip. */
+const MAX_TOOLTIP_EVENTS = 6;
+const NO_HIT: Hit = { event: -1, note: false };
+
+export function listenToPointer(view: HTMLElement, targets: PointerTargets): void {
+  const tooltip = createTooltip(view);
+  let pressed: { readonly x: number; readonly y: number } | undefined;
+  /** The event under the pointer and its tooltip, which is built once while the pointer stays on it. */
+  let tooltipEvent = -1;
+  let eventText = '';
+
+  view.addEventListener('pointerdown', (event) => {
+    const { run } = targets.store;
+    if (event.button !== 0 && run !== undefined && run.columns.length > 0) prefetchMenu(run, menuTargetAt(run, event));
+    pressed = event.button === 0 ? { x: event.clientX, y: event.clientY } : undefined;
+  });
+  view.addEventListener('click', (event) => {
+    // Ignore the click at the end of a drag that selects or scrolls.
+    if (pressed === undefined || Math.abs(event.clientX - pressed.x) + Math.abs(event.clientY - pressed.y) > 6) return;
+    const { event: found, note, mark } = hitTest(event, true);
+    if (found < 0) return;
+    if (event.shiftKey) return targets.store.mark(found);
+    // The first click of a double click has selected the event.
+    if (event.detail === 2 && targets.store.run?.info.hasCode) return emit(view, 'go-to-source', {});
+    // A click expands a fold, except in the gutter.
+    const onFold = targets.store.visible.foldOf(found) !== undefined && !isInGutter(event);
+    const events = mark === true ? eventsOfMark(targets.frame()!, found) : [found];
+    targets.store.goTo(events[(events.indexOf(targets.store.step) + 1) % events.length]!);
+    if (onFold) targets.store.toggleFold(found);
+    if (note) emit(view, 'show-note', { index: found });
+  });
+  view.addEventListener('pointermove', (event) => {
+    if (event.pointerType === 'touch' || event.buttons !== 0) return hide();
+    if (showRemovedTooltip(event, true)) return;
+    const { event: found, mark } = hitTest(event, false);
+    view.classList.toggle('on-event', found >= 0);
+    if (found < 0) return showRemovedTooltip(event, false) ? undefined : showLaneTooltip(event);
+    showEventTooltip(found, mark === true, event);
+  });
+  // VS Code opens its menu when the event bubbles up to the window, so the context must be set before that.
+  view.addEventListener('contextmenu', (event) => {
+    const { run } = targets.store;
+    if (run === undefined || run.columns.length === 0) return void delete view.dataset['vscodeContext'];
+    const target = menuTargetAt(run, event);
+    view.dataset['vscodeContext'] = momentContext(
+      run,
+      target,
+      targets.offers.get(run.number, target.event, target.node),
+    );
+  });
+  // The keyboard opens the menu at the current event, so prefetch its commands once the user stops stepping.
+  let prefetchTimer: ReturnType<typeof setTimeout> | undefined;
+  targets.store.on('step', () => {
+    clearTimeout(prefetchTimer);
+    prefetchTimer = setTimeout(() => {
+      const { run, step } = targets.store;
+      if (run !== undefined && step < run.columns.length)
+        prefetchMenu(run, {
+          event: gestureEventAt(targets.store, step),
+          node: run.columns.nodes[run.columns.node[step]!]?.id ?? '',
+        });
+    }, PREFETCH_DELAY_MS);
+  });
+  view.addEventListener('pointerleave', hide);
+  view.addEventListener('scroll', hide);
+  view.addEventListener(
+    'wheel',
+    (event) => {
+      if (!event.ctrlKey && !event.metaKey) return scrollAlongTime(event);
+      event.preventDefault();
+      const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1;
+      // A touchpad pinch arrives as Ctrl+wheel events with small deltas.
+      const delta = Math.max(-120, Math.min(120, event.deltaY * lines));
+      const { left, top } = view.getBoundingClientRect();
+      targets.zoomAt(targets.rightward() ? event.clientX - left : event.clientY - top, Math.exp(delta * 0.004));
+    },
+    { passive: false },
+  );
+
+  /**
+   * When time runs rightward, the wheel scrolls along the time axis, and across the lanes with Shift. Horizontal
+   * touchpad scrolling is left to the browser.
+   */
+  function scrollAlongTime(event: WheelEvent): void {
+    if (!targets.rightward() || (!event.shiftKey && Math.abs(event.deltaX) > Math.abs(event.deltaY))) return;
+    event.preventDefault();
+    const delta = (event.deltaY || event.deltaX) * (event.deltaMode === WheelEvent.DOM_DELTA_LINE ? 16 : 1);
+    view.scrollBy(event.shiftKey ? { top: delta } : { left: delta });
+  }
+
+  function hitTest(event: MouseEvent, includeRows: boolean): Hit {
+    const frame = targets.frame();
+    if (frame === undefined) return NO_HIT;
+    const box = view.getBoundingClientRect();
+    const { x, y } = targets.toDiagram(event.clientX - box.left, event.clientY - box.top);
+    const inGutter = isInGutter(event);
+    const exact = inGutter ? NO_HIT : eventAt(frame.spots, frame.strokes, x, y, frame);
+    if (exact.mark === true) return { ...exact, event: eventsOfMark(frame, exact.event)[0]! };
+    if (exact.event >= 0 || !(includeRows || inGutter)) return exact;
+    const nearest = nearestEvent(frame.axis, y);
+    return nearest >= 0 &&
+      Math.abs(yOf(frame.axis, nearest) - y) <=
+        (frame.rightward && frame.axis.spacing === 'even' ? frame.axis.rowPx / 2 : NEAR_ROW_PX)
+      ? { event: eventInRow(frame, nearest, inGutter ? -1 : laneAt(frame.lanes, x)), note: false }
+      : NO_HIT;
+  }
+
+  function prefetchMenu(run: Run, { event, node }: MenuTarget): void {
+    if (run.info.kind === 'scenario') targets.offers.prefetch(run.number, event, node);
+  }
+
+  function isInGutter(event: MouseEvent): boolean {
+    const { left, top } = view.getBoundingClientRect();
+    return (targets.rightward() ? event.clientY - top : event.clientX - left) < (targets.frame()?.lanes.gutterPx ?? 0);
+  }
+
+  /**
+   * Returns the target of the context menu: the current event for the keyboard, or the event under the pointer. Between
+   * marks, it is the nearest event and the lane under the pointer.
+   */
+  function menuTargetAt(run: Run, mouse: MouseEvent): MenuTarget {
+    const nameOf = (node: number): string => run.columns.nodes[node]?.id ?? '';
+    const frame = targets.frame();
+    const current = {
+      event: gestureEventAt(targets.store, targets.store.step),
+      node: nameOf(run.columns.node[targets.store.step]!),
+    };
+    const byPointer = mouse.button === 2 || mouse.ctrlKey;
+    if (!byPointer || frame === undefined || frame.scene !== run) return current;
+    const exact = hitTest(mouse, false).event;
+    if (exact >= 0) return { event: gestureEventAt(targets.store, exact), node: nameOf(run.columns.node[exact]!) };
+    const box = view.getBoundingClientRect();
+    const { x, y } = targets.toDiagram(mouse.clientX - box.left, mouse.clientY - box.top);
+    const nearest = nearestEvent(frame.axis, y);
+    if (nearest < 0) return current;
+    const lane = laneAt(frame.lanes, x);
+    const event = eventInRow(frame, nearest, lane);
+    return { event, node: nameOf(lane < 0 ? run.columns.node[event]! : lane) };
+  }
+
+  function showEventTooltip(event: number, isMark: boolean, mouse: MouseEvent): void {
+    const { run } = targets.store;
+    if (run === undefined || event >= run.columns.length) return hide();
+    if (event !== tooltipEvent) {
+      tooltipEvent = event;
+      const fold = targets.store.visible.foldOf(event);
+      const sentence =
+        fold !== undefined && run.seenBy?.knows(event) !== false
+          ? `${foldLabel(run, fold)}. Click to unfold`
+          : describeEvents(run, isMark ? eventsOfMark(targets.frame()!, event) : [event]);
+      const text = isTimed(run)
+        ? `${clockTime(run.info.header.start, run.columns.t[event]!) ?? formatMoment(run.columns.t[event]!)} · ${sentence}`
+        : sentence;
+      eventText = withDefinition(text, sentence);
+      run.details.want(event, event + 1);
+      prefetchMenu(run, {
+        event: gestureEventAt(targets.store, event),
+        node: run.columns.nodes[run.columns.node[event]!]?.id ?? '',
+      });
+    }
+    tooltip.show(eventText, mouse);
+  }
+
+  /**
+   * Shows the tooltip of removed events, for a gutter marker or a mark in the lanes. Returns false if there is none.
+   */
+  function showRemovedTooltip(mouse: MouseEvent, inGutter: boolean): boolean {
+    const { run } = targets.store;
+    if (run?.ghost === undefined) return false;
+    const box = view.getBoundingClientRect();
+    if ((targets.rightward() ? mouse.clientY - box.top : mouse.clientX - box.left) < REMOVED_MARKER_PX !== inGutter)
+      return false;
+    const { x, y } = targets.toDiagram(mouse.clientX - box.left, mouse.clientY - box.top);
+    const entries = removedAt(targets.removedSpots(), x, y, inGutter);
+    if (entries.length === 0) return false;
+    tooltipEvent = -1;
+    tooltip.show(describeRemoved(run, run.ghost, entries), mouse);
+    return true;
+  }
+
+  /** Shows the node's state at the pointer: a pinned value or a track. */
+  function showLaneTooltip(mouse: MouseEvent): void {
+    const { run } = targets.store;
+    const frame = targets.frame();
+    if (run === undefined || frame === undefined || frame.scene !== run) return hide();
+    const box = view.getBoundingClientRect();
+    const { x, y } = targets.toDiagram(mouse.clientX - box.left, mouse.clientY - box.top);
+    const text = isFogged(frame, x, y - frame.base)
+      ? `${shortString(run.seenBy?.name ?? '', 60)} cannot know what happens here`
+      : pinnedAt(frame, x, y) || describeTracksAt(frame, x, y);
+    if (text === '' || isInGutter(mouse)) return hide();
+    tooltipEvent = -1;
+    tooltip.show(withDefinition(text, text.slice(text.indexOf(': ') + 2)), mouse);
+  }
+
+  /** Appends the definition of a glossary term in `source`, such as a role, a lease or a timeout. */
+  function withDefinition(text: string, source: string): string {
+    const definition = targets.explain(source);
+    return definition === '' ? text : `${text}\n${definition}`;
+  }
+
+  function hide(): void {
+    tooltip.hide();
+    tooltipEvent = -1;
+  }
+}
+
+/** Returns the main event of the row that contains `event`: on the lane of `node` if it has one there. */
+function eventInRow({ axis, scene: { columns } }: Frame, event: number, node: number): number {
+  const moments = momentsOf(axis);
+  const events = moments?.all[moments.rowAt(event)]?.events ?? [event];
+  const onLane = events.filter((each) => columns.node[each] === node);
+  return mainEventOf(columns, onLane.length > 0 ? onLane : events);
+}
+
+/** Describes the events of a mark in order, one per line. */
+function describeEvents(run: Run, events: readonly number[]): string {
+  const listed = events.slice(0, MAX_TOOLTIP_EVENTS).sort((a, b) => a - b);
+  const lines = listed.map((event) => eventSentence(eventRef(run, event), run.details.get(event)));
+  return [...lines, ...(events.length > listed.length ? [`and ${events.length - listed.length} more`] : [])].join('\n');
+}

@@ -1,0 +1,51 @@
+/** Lays out the strips of a short story and fits its rows, once for each change of the story, the lanes or the loaded details. */
+import { nearestEvent, yOf } from '../../../src/diagram/layout/axis';
+import { fitStory } from '../../../src/diagram/fit';
+import type { FitOptions } from '../../../src/diagram/fit';
+import { withStrips } from '../../../src/diagram/strips/layout';
+import type { Store } from '../../store/store';
+import { DEFAULT_VIEW } from '../../store/view-state';
+import type { Camera } from './camera';
+import type { DiagramState } from '../diagram-state';
+import type { LaneSizer } from './lane-widths';
+import { MARGIN_PX } from './scale';
+import type { ViewAxis } from './scale';
+
+export interface StoryFit {
+  /** Updates `state.axis` if its inputs have changed. Returns true if it has laid the story out again. */
+  update(axis: ViewAxis, options: Omit<FitOptions, 'axis'>): boolean;
+  invalidate(): void;
+}
+
+export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSizer, state: DiagramState): StoryFit {
+  let fitted: ViewAxis | undefined;
+  let fittedKey = '';
+  const invalidate = (): void => void (fitted = undefined);
+  for (const topic of ['grew', 'details', 'annotations'] as const) store.on(topic, invalidate);
+
+  return {
+    invalidate,
+    update(axis, options) {
+      const maxPx = store.view.rowPx === DEFAULT_VIEW.rowPx ? camera.alongPx : Infinity;
+      const key = `${maxPx} ${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
+      if (axis === fitted && key === fittedKey) return false;
+      const unfitted = { ...axis, offsets: undefined };
+      state.lanes = withStrips({ ...options, axis: unfitted });
+      const { offsets } = fitStory({ ...options, lanes: state.lanes, axis: unfitted }, maxPx);
+      [state.axis, fittedKey] = [(fitted = { ...axis, offsets }), key];
+      laneSizer.fit(fitted);
+      keepPosition(axis, fitted);
+      return true;
+    },
+  };
+
+  /** Keeps the current event where it is on screen, or else the first row in view. */
+  function keepPosition(before: ViewAxis, after: ViewAxis): void {
+    const { along, alongPx } = camera;
+    const stepY = yOf(before, store.step) - along;
+    const anchor = stepY >= 0 && stepY <= alongPx ? store.step : nearestEvent(before, along);
+    const shiftPx = yOf(after, anchor) - yOf(before, anchor);
+    if (Math.abs(shiftPx) >= 1 && (along > 0 || yOf(after, anchor) > alongPx - MARGIN_PX))
+      camera.moveTo(camera.target + shiftPx);
+  }
+}
