@@ -19,9 +19,12 @@ export function reportHtml(lines: readonly string[]): Html {
     .join('');
 }
 
+/** A global of every runtime, which the types of the core do not declare. */
+declare function btoa(binary: string): string;
+
 export function base64Of(bytes: Uint8Array): string {
   let binary = '';
   for (let at = 0; at < bytes.length; at += BYTES_PER_CALL)
     binary += String.fromCharCode(...bytes.subarray(at, at + BYTES_PER_CALL));
-  return (globalThis as unknown as { btoa(binary: string): string }).btoa(binary);
+  return btoa(binary);
 }
