@@ -32,3 +32,9 @@ it.each([
 ])('rejects %j', async (argv, message) => {
   expect(await run(...argv)).toMatchObject({ status: 2, out: '', err: expect.stringContaining(message) });
 });
+
+it('prints the arguments that run a remedy', async () => {
+  const [, flags] = /^Try .*: (--set \S+), or faultline explain \S+$/m.exec((await run()).out)!;
+  expect(flags).toBe('--set idempotencyKey=true');
+  expect(JSON.parse((await run(...flags!.split(' '), '--json')).out)).not.toHaveProperty('violation');
+});

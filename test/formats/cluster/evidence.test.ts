@@ -25,11 +25,22 @@ function read(lines: { [node: string]: readonly string[] }) {
   const { report, reader, events } = openLogs(Object.fromEntries(logs), PATTERN);
   return {
     arrows: arrows(reader),
+    leaders: report.leaders,
     remarks: reader.missing,
     sends: events.filter(({ kind }) => kind === 'send'),
     nodesOf: (wanted: string) => report.findings.filter(({ kind }) => kind === wanted).map(({ nodes }) => nodes),
   };
 }
+
+it('calls a leadership open only if no line ends it and no leader follows', () => {
+  const openOf = (n1: string[], n2: string[]) =>
+    read({ n1: ['00.000 starts', '01.000 is leader', ...n1], n2: ['00.000 starts', '01.100 is follower', ...n2] })
+      .leaders.filter(({ end }) => end === 'open')
+      .map(({ node }) => node);
+  expect(openOf([], [])).toEqual(['n1']);
+  expect(openOf(['05.000 stops'], [])).toEqual([]);
+  expect(openOf([], ['09.000 is leader'])).toEqual(['n2']);
+});
 
 describe('a failover', () => {
   it('is from the server that kept its role, if all servers start as leaders', () => {

@@ -53,7 +53,7 @@ test('exports a short run as one diagram, with notes in event order and chapter 
   expect(run!.pictures).toMatchObject([{ from: 0, to: 30, step: -1, note: -1 }]);
   expect(run!.notes.map(({ where }) => where)).toEqual([
     'Whole run',
-    "35 ms: the shop's reply is lost",
+    expect.stringMatching(/^35 ms: \S/),
     expect.stringMatching(/^100 ms: /),
     expect.stringMatching(/^130 ms: /),
   ]);

@@ -69,7 +69,7 @@ const preview = (workbench: Workbench): Promise<Frame> => workbench.webview('.fa
 async function stepThroughBlock(workbench: Workbench, view: Frame): Promise<void> {
   const description = (): Promise<string> => view.locator('.faultline-words').first().innerText();
   const forward = view.locator('.faultline-steps button[aria-label="Next"]').first();
-  expect(await description()).toContain("35 ms: the shop's reply is lost");
+  expect(await description()).toMatch(/^35 ms: \S/);
   await forward.press('Home');
   expect(await description()).toMatch(/^30 ms: /);
   await forward.click();

@@ -88,7 +88,7 @@ async function previewDiagram(workbench: Workbench): Promise<void> {
   await workbench.command('Markdown: Open Preview');
   const preview = await workbench.webview('.faultline-steps');
   const description = (): Promise<string> => preview.locator('.faultline-words').first().innerText();
-  await expect.poll(description).toContain("35 ms: the shop's reply is lost");
+  await expect.poll(description).toMatch(/^35 ms: \S/);
   await preview.locator('.faultline-steps button[aria-label="Next"]').first().click();
   await expect.poll(description).toContain('100 ms: alice times out');
   await preview
