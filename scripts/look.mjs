@@ -11,7 +11,8 @@ import { chromiumArgs, ensureChromium } from './vscode/ensure-chromium.mjs';
 import { packageVsix, vsix } from './package.mjs';
 import { cacheDir, fail, profileDir, root, say } from './shell.mjs';
 import { prepareWorkspace } from './vscode/suite.mjs';
-import { startServer, writeSettings } from './vscode/server.mjs';
+import { writeSettings } from './vscode/profile.mjs';
+import { startServer } from './vscode/server.mjs';
 import { waitForStableDom, frameWith } from './vscode/workbench-page.mjs';
 
 const THEMES = {
@@ -90,7 +91,7 @@ try {
       const page = await (await browser.newContext({ viewport: { width, height }, reducedMotion: 'reduce' })).newPage();
       await page.goto(server.url);
       await page.locator('.monaco-workbench .part.statusbar').waitFor({ timeout: 120_000 });
-      if (width < MIN_WIDTH_WITH_SIDE_BAR) await page.keyboard.press('Control+B');
+      if (width < MIN_WIDTH_WITH_SIDE_BAR) await page.keyboard.press('ControlOrMeta+B');
       for (const name of fileNames)
         await capture(page, name, `${name.replace(/\.(scenario\.yaml|trace\.jsonl|\w+)$/, '')}-${theme}-${width}`);
       await page.context().close();
@@ -111,14 +112,14 @@ async function capture(page, name, imageName) {
   const path = join(target, `${imageName}.png`);
   await page.screenshot({ path, animations: 'disabled', caret: 'hide' });
   say(path);
-  await page.keyboard.press('Control+K');
-  await page.keyboard.press('Control+W');
+  await page.keyboard.press('ControlOrMeta+K');
+  await page.keyboard.press('ControlOrMeta+W');
 }
 
 /** Opens a file through Quick Open. Retries, because a busy window may drop a keystroke or be slow to search. */
 async function openFile(page, name, attempts = 4) {
   await page.keyboard.press('Escape');
-  await page.keyboard.press('Control+P');
+  await page.keyboard.press('ControlOrMeta+P');
   try {
     await page.locator('.quick-input-widget input[type="text"]').fill(`inputs/${name}`, { timeout: 10_000 });
     await page

@@ -11,7 +11,7 @@ import { pathToFileURL } from 'node:url';
 import { extensionReadme } from './build/extension-readme.mjs';
 import { manifestFor, repositoryAddress } from './build/repository.mjs';
 import { ensureDependencies } from './ensure-dependencies.mjs';
-import { copyTree, fail, findEditor, onWindows, root, run, say } from './shell.mjs';
+import { copyTree, fail, findEditor, root, runEditor, say } from './shell.mjs';
 
 export const vsix = join(root, 'faultline.vsix');
 
@@ -94,9 +94,7 @@ function install() {
   const code = findEditor();
   const manualSteps = `In VS Code, open the Extensions view, select “Install from VSIX…” in its menu, and choose\n  ${vsix}`;
   if (!code) fail(`No VS Code was found. ${manualSteps}`);
-  // On Windows, `code` is a batch file, so it needs a shell and quoted arguments.
-  const quoted = (text) => (onWindows ? `"${text}"` : text);
-  if (run(quoted(code), ['--install-extension', quoted(vsix), '--force'], { shell: onWindows }).status !== 0)
+  if (runEditor(code, ['--install-extension', vsix, '--force']).status !== 0)
     fail(`VS Code did not install the extension. ${manualSteps}`);
   say('Faultline is installed. Reload VS Code if it is open, and click the Faultline icon in the Activity Bar.');
 }

@@ -59,9 +59,41 @@ export function profileFolder({ platform }, preferred, tempDir) {
   return posix.join(tempDir, `faultline-${createHash('sha256').update(preferred).digest('hex').slice(0, 8)}`);
 }
 
-/** @param {System} system */
-export function hasDisplay({ platform, env = {} }) {
-  return platform === 'win32' || platform === 'darwin' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY);
+/**
+ * Returns where Chrome, Chromium and Edge are if they are not on the path.
+ * @param {System} system
+ */
+export function browserLocations({ platform, env = {} }) {
+  if (platform === 'darwin') {
+    return ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
+      (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
+    );
+  }
+  if (platform !== 'win32') return [];
+  return [env.ProgramFiles, env['ProgramFiles(x86)'], env.LOCALAPPDATA]
+    .filter(Boolean)
+    .flatMap((base) => [
+      win32.join(base, 'Google/Chrome/Application/chrome.exe'),
+      win32.join(base, 'Microsoft/Edge/Application/msedge.exe'),
+    ]);
+}
+
+/**
+ * Returns an argument for an editor's command. On Windows, the command runs in a shell, so a path needs quotes.
+ * @param {System} system
+ */
+export function shellArgument({ platform }, text) {
+  return platform === 'win32' && !/^--[\w-]+$/.test(text) ? `"${text}"` : text;
+}
+
+/**
+ * Returns why the installed VS Code cannot open a window with a separate profile, or undefined if it can.
+ * @param {System} system
+ */
+export function desktopObstacle(system) {
+  if (inWsl(system)) return 'In WSL, `code` cannot use a separate profile.';
+  if (system.env?.VSCODE_IPC_HOOK_CLI) return 'In a remote window, `code` cannot use a separate profile.';
+  return hasDisplay(system) ? undefined : 'There is no display for a desktop VS Code.';
 }
 
 /**
@@ -77,5 +109,15 @@ export function hasServer({ platform }) {
  * @param {System} system
  */
 export function defaultHost(system) {
-  return hasServer(system) && (system.env?.CI || !hasDisplay(system)) ? 'server' : 'desktop';
+  return hasServer(system) && (system.env?.CI || inWsl(system) || !hasDisplay(system)) ? 'server' : 'desktop';
+}
+
+/** @param {System} system */
+function hasDisplay({ platform, env = {} }) {
+  return platform === 'win32' || platform === 'darwin' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY);
+}
+
+/** @param {System} system */
+function inWsl({ platform, env = {} }) {
+  return platform === 'linux' && Boolean(env.WSL_DISTRO_NAME);
 }

@@ -57,10 +57,10 @@ const soakNote = isSoak ? enableSoak() : undefined;
 if (soakNote) say(soakNote);
 if (only.includes('unit') && !process.env.FAULTLINE_TEST_DATA) say(MISSING_DATA);
 
-// Downloads start first, so that they overlap with installing packages and with the first steps.
+ensureDependencies();
+// Downloads overlap with the first steps. They start after the packages are installed, because one uses playwright-core.
 const neededScripts = new Set(only.flatMap((name) => downloadScripts[name] ?? []));
 const downloads = new Map([...neededScripts].map((script) => [script, download(script)]));
-ensureDependencies();
 
 let packaging;
 reportAndExit(await runSteps(Object.entries(steps).filter(([name]) => only.includes(name))), soakNote);

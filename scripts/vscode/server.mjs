@@ -6,65 +6,20 @@ import { get } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { ensureVscodeServer } from './ensure-vscode-server.mjs';
+import { installOnce, prepareProfile } from './profile.mjs';
 import { onWindows } from '../shell.mjs';
 
-/** Disables the welcome page, assistants and features that use the network. */
-const quietSettings = {
-  'workbench.startupEditor': 'none',
-  'workbench.secondarySideBar.defaultVisibility': 'hidden',
-  'chat.disableAIFeatures': true,
-  'extensions.ignoreRecommendations': true,
-  'extensions.autoCheckUpdates': false,
-  'git.enabled': false,
-  'js/ts.tsserver.automaticTypeAcquisition.enabled': false,
-  'telemetry.telemetryLevel': 'off',
-  'security.workspace.trust.enabled': false,
-};
-
-/** Settings for tests. Without a GPU, animations and shadows take half of the time of a command. */
-export const stillSettings = {
-  'workbench.reduceMotion': 'on',
-  'workbench.shadows': false,
-  'editor.cursorBlinking': 'solid',
-  'editor.minimap.enabled': false,
-  // TypeScript's diagnostics would arrive at any time among those of Faultline.
-  'js/ts.validate.enabled': false,
-  // The syntax server alone does not load the project, which takes seconds of CPU time.
-  'js/ts.tsserver.useSyntaxServer': 'always',
-};
+export { stillSettings, writeSettings } from './profile.mjs';
 
 /** Browser and context options that render the same layout with a quarter of the pixels, to speed up tests. */
 export const coarseScreen = { args: ['--force-device-scale-factor=0.5'], context: { deviceScaleFactor: 0.5 } };
-
-/** Enables workspace trust but never prompts for it, so the folder stays untrusted. */
-const restrictedSettings = {
-  'security.workspace.trust.enabled': true,
-  'security.workspace.trust.startupPrompt': 'never',
-  'security.workspace.trust.banner': 'never',
-};
-
-/**
- * Writes the user settings of a server. They apply to windows that open afterwards.
- * @param {string} home see startServer
- * @param {{ settings?: object, restricted?: boolean }} options see startServer
- */
-export function writeSettings(home, { settings = {}, restricted = false }) {
-  writeFileSync(
-    settingsFile(home),
-    JSON.stringify({ ...quietSettings, ...(restricted ? restrictedSettings : {}), ...settings }, null, 2),
-  );
-}
-
-function settingsFile(home) {
-  return join(home, 'user-data', 'User', 'settings.json');
-}
 
 /**
  * Starts the server and waits until it responds.
  * @param {object} options
  * @param {string} options.folder absolute path of the folder to open
  * @param {string} options.home absolute path of a folder for settings, extensions and logs; may be reused
- * @param {string} [options.vsix] an extension to install before the start
+ * @param {string} [options.vsix] an extension to install before the start, unless the profile has it
  * @param {object} [options.settings] additional user settings; ignored if a settings file exists
  * @param {boolean} [options.smokeTestDriver] lets a page run an extension-host test suite
  * @param {number} [options.graceSeconds] how long an extension host outlives its window; three hours by default
@@ -82,27 +37,17 @@ export async function startServer({
   restricted = false,
 }) {
   const { node, entry } = await ensureVscodeServer();
-  const userData = join(home, 'user-data');
-  const pathArgs = [
-    '--user-data-dir',
-    userData,
-    '--extensions-dir',
-    join(home, 'extensions'),
-    '--config',
-    join(home, 'config.yaml'),
-  ];
+  const pathArgs = [...prepareProfile(home, { settings, restricted }), '--config', join(home, 'config.yaml')];
   const env = cleanEnvironment(home);
-  mkdirSync(join(userData, 'User'), { recursive: true });
   mkdirSync(folder, { recursive: true });
-  if (!existsSync(settingsFile(home))) writeSettings(home, { settings, restricted });
   if (!existsSync(join(home, 'config.yaml'))) writeFileSync(join(home, 'config.yaml'), 'cert: false\n');
 
   if (vsix) {
-    const installed = spawnSync(node, [entry, ...pathArgs, '--install-extension', vsix, '--force'], {
-      encoding: 'utf8',
-      env,
+    installOnce(home, vsix, () => {
+      const args = [entry, ...pathArgs, '--install-extension', vsix, '--force'];
+      const { status, stdout, stderr } = spawnSync(node, args, { encoding: 'utf8', env });
+      if (status !== 0) throw new Error(`Installing ${vsix} failed:\n${stdout}${stderr}`);
     });
-    if (installed.status !== 0) throw new Error(`Installing ${vsix} failed:\n${installed.stdout}${installed.stderr}`);
   }
 
   const port = await freePort();

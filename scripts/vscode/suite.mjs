@@ -1,22 +1,27 @@
 // Runs the extension-host suite (test/vscode/suite) in a real VS Code, against the contents of the VSIX.
 //   node scripts/vscode/suite.mjs [--host server|desktop] [--kind node,web]
-// `server` needs no display, and is the default if there is none or CI is set. It runs all tests in the Node host and
-// the smoke tests in the web-worker host; with FAULTLINE_SOAK set, all tests in both.
-// `desktop` downloads VS Code through @vscode/test-electron, or uses the executable that FAULTLINE_VSCODE names.
+// `server` needs no display, and is the default without one, in WSL and in CI, except on Windows. It runs all tests in
+// the Node host and the smoke tests in the web-worker host; with FAULTLINE_SOAK set, all tests in both.
+// `desktop` downloads the minimum supported VS Code, or uses the executable that FAULTLINE_VSCODE names.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { ensureTestDesktop, runDesktopTests } from './desktop.mjs';
 import { chromiumArgs, ensureChromium } from './ensure-chromium.mjs';
 import { ensureDependencies } from '../ensure-dependencies.mjs';
 import { packageVsix, vsix } from '../package.mjs';
 import { copyTree, fail, profileDir, root, say } from '../shell.mjs';
 import { defaultHost } from '../platform.mjs';
 import { createResultParser, sumResults } from './suite-results.mjs';
-import { coarseScreen, startServer, stillSettings } from './server.mjs';
+import { stillSettings } from './profile.mjs';
+import { coarseScreen, startServer } from './server.mjs';
 import { unzip } from '../zip.mjs';
 
 /** Time limit for a VS Code that hangs; far longer than the suite takes on a slow machine. */
 const SUITE_TIMEOUT_MS = 1_800_000;
+
+/** Auto save is the default in a browser. It would race with the tests' edits, so those that need it enable it. */
+const settings = { ...stillSettings, 'files.autoSave': 'off' };
 
 /**
  * Runs the suite. Needs the VSIX and dist/test/index.js.
@@ -65,8 +70,7 @@ async function runOnServer({ home, extension, tests }, kinds) {
   const server = await startServer({
     folder: freshWorkspace(home, extension, 'none'),
     home,
-    // Auto save is the default in a browser. It would race with the tests' edits, so those that need it enable it.
-    settings: { ...stillSettings, 'files.autoSave': 'off' },
+    settings,
     smokeTestDriver: true,
   });
   const browser = await chromium.launch({
@@ -136,7 +140,6 @@ async function runInPage(page, server, { extension, tests, workspace }, onLine) 
 }
 
 async function runOnDesktop({ home, extension, tests }) {
-  const { runTests } = await import('@vscode/test-electron');
   const parser = createResultParser('desktop');
   // test-electron writes the suite's output to this process; intercept it to parse the results.
   const write = process.stdout.write.bind(process.stdout);
@@ -148,19 +151,8 @@ async function runOnDesktop({ home, extension, tests }) {
   };
   let code = 0;
   try {
-    const executable = process.env.FAULTLINE_VSCODE;
-    await runTests({
-      ...(executable ? { vscodeExecutablePath: executable } : { version: 'stable' }),
-      extensionDevelopmentPath: extension,
-      extensionTestsPath: tests,
-      launchArgs: [
-        freshWorkspace(home, extension, 'desktop'),
-        '--disable-extensions',
-        '--disable-workspace-trust',
-        '--user-data-dir',
-        join(home, 'user-data'),
-      ].concat(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-    });
+    const workspace = freshWorkspace(home, extension, 'desktop');
+    await runDesktopTests(await ensureTestDesktop(), { home, settings, workspace, extension, tests });
   } catch (error) {
     say(`  ${error.message}`);
     code = 1;

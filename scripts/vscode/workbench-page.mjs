@@ -20,11 +20,11 @@ export async function openFile(page, path) {
   const name = path.slice(path.lastIndexOf('/') + 1);
   await page.locator('.activitybar .action-label[aria-label^="Faultline"]').click({ timeout: 60_000 });
   await page.locator('.part.sidebar .monaco-list-row').first().waitFor();
-  await page.keyboard.press('Control+P');
+  await page.keyboard.press('ControlOrMeta+P');
   await page.locator('.quick-input-widget input[type="text"]').fill(path);
   await page.locator('.quick-input-list .monaco-list-row').filter({ hasText: name }).first().click();
   const view = await frameWith(page, '.diagram path.mark, .diagram path.span-bar');
-  await page.keyboard.press('Control+B');
+  await page.keyboard.press('ControlOrMeta+B');
   await page.locator('.part.sidebar').waitFor({ state: 'hidden' });
   return view;
 }
