@@ -26,6 +26,15 @@ export interface FaultClassOptions {
   readonly restartMayBreak?: { readonly [role: string]: readonly string[] };
   /** By role: the stable fields that the real protocol also resets at a restart. Comment on each. */
   readonly restartMayReset?: { readonly [role: string]: readonly string[] };
+  /** By `reliable` message type: how to observe its loss, if no invariant or operation of the setups shows it. */
+  readonly lossBreaks?: { readonly [type: string]: LossEffect };
+}
+
+interface LossEffect {
+  /** Replaces `setups` for this message type. */
+  readonly setup?: string;
+  /** A property that holds without the loss, and that the loss breaks. */
+  readonly property?: (run: Run) => boolean;
 }
 
 export function testFaultClasses(model: Model, options: FaultClassOptions): void {
@@ -37,26 +46,52 @@ export function testFaultClasses(model: Model, options: FaultClassOptions): void
 
   describe(`${model.id} under single faults`, () => {
     test('each setup succeeds without further faults', () => {
-      expect(getBaselines().map(({ run }) => failuresOf(run))).toEqual(options.setups.map(() => []));
+      expect(
+        getBaselines().map(({ run }) => failuresOf(run)),
+        'A setup must violate no invariant and must make progress. Use the safe parameters, or set `hasRecovered`',
+      ).toEqual(options.setups.map(() => []));
     });
 
-    test.each(Object.keys(model.messages))('recovers from a lost %s, or declares it reliable', (type) => {
-      const results = getBaselines().flatMap(({ world, run, untilUs }, setup) => {
-        const sends = eventsOf(run, 'send').filter(
-          (send) => send.type === type && send.to !== send.node && send.t <= untilUs,
-        );
-        return sampleOf(
-          sends.slice(0, 30).map((_, i) => i + 1),
-          3,
-        ).map((nth) => ({
+    const types = Object.keys(model.messages);
+    const reliableTypes = types.filter((type) => model.messages[type]!.reliable === true);
+
+    test.each(types.filter((type) => !reliableTypes.includes(type)))('recovers from a lost %s', (type) => {
+      const results = getBaselines().flatMap((baseline, setup) =>
+        sampleOf(lossesOf(baseline, type), 3).map((loss) => ({
           setup,
-          nth,
-          failures: failuresOf(runWith(world, [{ kind: 'lose', type, nth }])),
-        }));
-      });
-      expect(results.length, `no setup sends ${type}`).toBeGreaterThan(0);
-      if (model.messages[type]!.reliable !== true)
-        expect(results.filter(({ failures }) => failures.length > 0)).toEqual([]);
+          loss,
+          failures: failuresOf(runWith(baseline.world, [loss])),
+        })),
+      );
+      expect(results.length, notSentMessage(type)).toBeGreaterThan(0);
+      expect(
+        results.filter(({ failures }) => failures.length > 0),
+        `The model must recover from a lost ${type}. Add a retry, or mark the message \`reliable\` if the protocol assumes its delivery`,
+      ).toEqual([]);
+    });
+
+    // The search stops at the first loss that breaks something, so it needs no sample.
+    test.each(reliableTypes)('depends on the delivery of %s, which it declares reliable', (type) => {
+      const { setup, property = () => true } = options.lossBreaks?.[type] ?? {};
+      const isBroken = (run: Run): boolean => failuresOf(run).length > 0 || !property(run);
+      const candidates = (setup === undefined ? getBaselines() : [runBaseline(model, setup, options)]).filter(
+        (baseline) => lossesOf(baseline, type).length > 0,
+      );
+      expect(candidates.length, notSentMessage(type)).toBeGreaterThan(0);
+      expect(
+        candidates.some(({ run }) => isBroken(run)),
+        `The setup and the property in \`lossBreaks.${type}\` must succeed without a loss`,
+      ).toBe(false);
+      const breaksSomething = candidates.some((baseline) =>
+        lossesOf(baseline, type).some((loss) => {
+          const faulty = runWith(baseline.world, [loss]);
+          return isBroken(faulty) || hasLostOperation(baseline.run, faulty);
+        }),
+      );
+      expect(
+        breaksSomething,
+        `${type} is marked \`reliable\`, but its loss breaks nothing. Remove the mark, or show the effect in \`lossBreaks\``,
+      ).toBe(true);
     });
 
     test.each(Object.keys(model.roles))('recovers from one and from two restarts of a %s', (role) => {
@@ -83,8 +118,14 @@ export function testFaultClasses(model: Model, options: FaultClassOptions): void
           }),
         );
       });
-      expect(results.length, `no setup has a ${role} and time for two restarts`).toBeGreaterThan(0);
-      expect(results.filter(({ failures }) => failures.length > 0)).toEqual([]);
+      expect(
+        results.length,
+        `A setup must have a ${role}, and time for two restarts. Invoke its last operation later, or set \`faultsUntilUs\``,
+      ).toBeGreaterThan(0);
+      expect(
+        results.filter(({ failures }) => failures.length > 0),
+        `The model must recover from a restart of a ${role}. Fix \`stable\` or \`onRestart\`. If the real protocol fails too, list the failure in \`restartMayBreak\` or \`restartMayReset\``,
+      ).toEqual([]);
     });
   });
 }
@@ -98,10 +139,28 @@ interface Baseline {
 
 function runBaseline(model: Model, text: string, { faultsUntilUs }: FaultClassOptions): Baseline {
   const { scenario, problems } = parseScenario(`faultline: 1\ntitle: Faults\nmodel: ${model.id}\n${text}`, [model]);
-  expect(problems).toEqual([]);
+  expect(problems, 'A setup must be a valid scenario without `faultline`, `title` and `model`').toEqual([]);
   const { world } = scenario!;
   const run = runWith(world, []);
   return { world, run, untilUs: faultsUntilUs ?? (run.view.operations.at(-1)?.invokedUs ?? world.untilUs / 2) - 1 };
+}
+
+/** Returns one fault for each of the first 30 messages of this type that leave time to recover. */
+function lossesOf({ run, untilUs }: Baseline, type: string): FaultSpec[] {
+  return eventsOf(run, 'send')
+    .filter((send) => send.type === type && send.to !== send.node && send.t <= untilUs)
+    .slice(0, 30)
+    .map((_, i) => ({ kind: 'lose', type, nth: i + 1 }));
+}
+
+function notSentMessage(type: string): string {
+  return `A setup must send ${type} before its last operation, or before \`faultsUntilUs\`. Extend a workload, or add a setup`;
+}
+
+/** Returns whether an operation that completes in the baseline never returns in the faulty run. */
+function hasLostOperation(baseline: Run, faulty: Run): boolean {
+  const pendingCount = ({ view }: Run): number => view.operations.filter(({ status }) => status === undefined).length;
+  return pendingCount(faulty) > pendingCount(baseline);
 }
 
 function runWith(world: WorldSpec, faults: readonly FaultSpec[]): Run {

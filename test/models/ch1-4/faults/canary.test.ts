@@ -25,4 +25,8 @@ until: 4s`,
   ],
   // The visits from 2 s on keep the one failed save below 5% of the requests, so the client must be up for them.
   faultsUntilUs: 1_900_000,
+  lossBreaks: {
+    Install: { property: ({ view }) => view.byRole('server').every(({ state }) => state['version'] === 'new') },
+    Route: { property: ({ view }) => view.nodes.find(({ id }) => id === 'edge')!.state['share'] === 100 },
+  },
 });

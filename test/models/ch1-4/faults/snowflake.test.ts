@@ -1,4 +1,5 @@
 import { model } from '../../../../src/models/ch1-4/snowflake/model';
+import { eventsOf } from '../../bundled-world';
 import { testFaultClasses } from '../../fault-classes';
 
 testFaultClasses(model, {
@@ -12,4 +13,9 @@ workload:
   - { at: 6500ms, client: alice, op: upload, args: { mb: 5 } }
 until: 9s`,
   ],
+  lossBreaks: {
+    Patch: {
+      property: (run) => eventsOf(run, 'state').some(({ set }) => Object.hasOwn(set['settings'] ?? {}, 'colour')),
+    },
+  },
 });

@@ -22,4 +22,25 @@ until: 6s`,
   restartMayBreak: { cache: ['one-database-read'] },
   faultsUntilUs: 2_900_000,
   hasRecovered: ({ view }) => view.operations.at(-1)!.result === 'final',
+  lossBreaks: {
+    Delete: {
+      setup: `
+params: { invalidate: by-stream }
+workload:
+  - { at: 0ms, client: web-west, op: get, args: { key: news } }
+  - { at: 1s, client: web-east, op: put, args: { key: news, value: final } }
+  - { at: 4s, client: web-west, op: get, args: { key: news } }
+until: 6s`,
+    },
+    // The replica lags, so only the marker sends the author's read to the leader.
+    Mark: {
+      setup: `
+params: { invalidate: by-stream, marker: true }
+network: { latency: 1ms, links: [{ from: db-east, to: db-west, latency: 2s }] }
+workload:
+  - { at: 0ms, client: web-west, op: put, args: { key: page, value: final } }
+  - { after: { kind: return, node: web-west }, wait: 10ms, client: web-west, op: get, args: { key: page } }
+until: 6s`,
+    },
+  },
 });

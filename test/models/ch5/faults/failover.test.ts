@@ -38,4 +38,11 @@ until: 30s`,
   ],
   // A restarted monitor forgets a manual failover and alerts again, so the operator must still have a turn after it.
   faultsUntilUs: 8_900_000,
+  lossBreaks: {
+    Alarm: { property: ({ view }) => view.byRole('operator').every(({ state }) => state['alarms'] !== 0) },
+    Replace: {
+      property: ({ view }) =>
+        view.byRole('database').some(({ state }) => state['role'] === 'leader' && state['epoch'] === 3),
+    },
+  },
 });

@@ -1,6 +1,15 @@
 import { model } from '../../../../src/models/ch6/machines/model';
 import { testFaultClasses } from '../../fault-classes';
 
+/** Without a shared disk, the client cannot retry on another machine. */
+const SHARED_NOTHING_READS = `
+params: { architecture: shared-nothing }
+nodes: { client: [web] }
+workload:
+  - { at: 0ms, client: web, op: get, args: { key: anna } }
+  - { at: 3s, client: web, op: get, args: { key: anna } }
+until: 5s`;
+
 testFaultClasses(model, {
   setups: [
     `
@@ -26,5 +35,9 @@ until: 5s`,
     machine: ['every-request-answered'],
     // The lock of a machine that waits for the disk expires, and there is no fencing.
     disk: ['one-writer-per-block'],
+  },
+  lossBreaks: {
+    Get: { setup: SHARED_NOTHING_READS },
+    Value: { setup: SHARED_NOTHING_READS },
   },
 });

@@ -12,4 +12,8 @@ until: 3s`,
   ],
   // A resize needs all of its nodes: it does not finish if one of them is down when its message arrives.
   restartMayBreak: { node: ['progress'] },
+  lossBreaks: {
+    // The last resize removes node-4, which must then have handed over exactly the keys that it received.
+    Keys: { property: ({ view }) => view.nodes.find(({ id }) => id === 'node-4')!.state['keys'] === 0 },
+  },
 });

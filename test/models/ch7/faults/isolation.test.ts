@@ -1,6 +1,14 @@
 import { model } from '../../../../src/models/ch7/isolation/model';
 import { testFaultClasses } from '../../fault-classes';
 
+const REPORTS = `
+params: { rows: 'x=4, y=5' }
+nodes: { warehouse: [copy] }
+workload:
+  - { at: 0ms, client: alice, op: report }
+  - { at: 1s, client: alice, op: report }
+until: 2s`;
+
 testFaultClasses(model, {
   setups: [
     `
@@ -36,4 +44,18 @@ until: 2s`,
   },
   // A restart ends the open transaction of a session, and rolls back the uncommitted rows of the database.
   restartMayReset: { session: ['is'], database: ['rows'] },
+  lossBreaks: {
+    // The warehouse does not restart in this setup, so no Reset ends the wait of the session.
+    Report: { setup: REPORTS },
+    Sum: { setup: REPORTS },
+    Reset: {
+      setup: `
+params: { rows: 'x=1', step: 10ms }
+faults: [{ crash: { node: db, at: 0ms, restart: 100ms } }]
+workload:
+  - { at: 10ms, client: alice, op: read, args: { where: x } }
+  - { at: 1s, client: alice, op: txn, args: { steps: 'x=5' } }
+until: 2s`,
+    },
+  },
 });

@@ -11,4 +11,7 @@ workload:
 faults: [{ disk: { node: counter, keep: none } }]
 until: 3s`,
   ],
+  lossBreaks: {
+    Added: { property: ({ view }) => view.operations.at(-1)!.result !== 0 },
+  },
 });

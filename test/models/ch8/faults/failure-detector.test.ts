@@ -18,4 +18,11 @@ until: 6s`,
   hasRecovered: ({ view }) =>
     Object.keys((view.byRole('dispatcher')[0]!.state as DispatcherState).jobs).length === 0 &&
     view.operations.at(-1)!.status === 'ok',
+  lossBreaks: {
+    Email: {
+      property: ({ view }) =>
+        (view.byRole('customer')[0]!.state['inbox'] as readonly unknown[]).length ===
+        view.operations.filter(({ status }) => status === 'ok').length,
+    },
+  },
 });

@@ -13,4 +13,10 @@ workload:
   - { at: 1s, client: bob, op: post }
 until: 2s`,
   ],
+  lossBreaks: {
+    Post: {
+      property: ({ view }) =>
+        view.nodes.every(({ state }) => (state['page'] as readonly string[]).length === view.operations.length),
+    },
+  },
 });

@@ -20,4 +20,9 @@ workload:
   - { at: 3s, client: bob, op: acquire, args: { key: scanner } }
 until: 4s`,
   ],
+  lossBreaks: {
+    Replicate: {
+      property: ({ view }) => view.byRole('node').every(({ state }) => Object.keys(state['table']!).length === 3),
+    },
+  },
 });
