@@ -33,12 +33,15 @@ test.each(pages)('every link in %s resolves', (path) => {
     const target = file === '' ? path : normalize(join(dirname(path), file)).replaceAll('\\', '/');
     return !existsSync(join(root, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
   });
-  expect(broken).toEqual([]);
+  expect(broken, 'A link must be an https address, or a relative path to an existing file and heading').toEqual([]);
 });
 
 test('the README links to every page', () => {
   const links = hrefsOf('README.md');
-  expect(pages.slice(1).filter((page) => !links.some((href) => href.split('#')[0] === page))).toEqual([]);
+  expect(
+    pages.slice(1).filter((page) => !links.some((href) => href.split('#')[0] === page)),
+    'Link these pages from README.md',
+  ).toEqual([]);
 });
 
 test('the docs name each setting once', () => {
@@ -46,7 +49,10 @@ test('the docs name each setting once', () => {
   const settings: string[] = [configuration].flat().flatMap(({ properties }) => Object.keys(properties));
   const text = pages.map(textOf).join('\n');
   expect(settings.length).toBeGreaterThan(10);
-  expect(settings.filter((setting) => text.split(`\`${setting}\``).length !== 2)).toEqual([]);
+  expect(
+    settings.filter((setting) => text.split(`\`${setting}\``).length !== 2),
+    'Name each of these settings exactly once, in backticks, in README.md or docs/',
+  ).toEqual([]);
 });
 
 describe('docs/scenarios.md', () => {
@@ -66,11 +72,17 @@ describe('docs/scenarios.md', () => {
     const expectations = Object.keys((properties['expect'] as { items: { properties: object } }).items.properties);
     expect(expectations.length).toBeGreaterThan(3);
     const words = [...Object.keys(properties), ...FAULT_KINDS, ...expectations];
-    expect(words.filter((word) => !new RegExp(`\`${word}\\b`).test(text))).toEqual([]);
+    expect(
+      words.filter((word) => !new RegExp(`\`${word}\\b`).test(text)),
+      'Describe these words in docs/scenarios.md, in backticks',
+    ).toEqual([]);
   });
 });
 
 test('docs/traces.md documents every event kind', () => {
   const text = textOf('docs/traces.md');
-  expect(EVENT_KINDS.filter((kind) => !text.includes(`\`${kind}\``))).toEqual([]);
+  expect(
+    EVENT_KINDS.filter((kind) => !text.includes(`\`${kind}\``)),
+    'Describe these kinds of event in docs/traces.md, in backticks',
+  ).toEqual([]);
 });

@@ -61,7 +61,10 @@ describe.each(MODELS.map((model) => [model.id, model] as const))('%s', (_, model
         }
       }),
     );
-    expect(scenarios.length).toBeGreaterThan(0);
-    expect(errors).toEqual([]);
+    expect(scenarios.length, 'Each model needs a scenario in media/scenarios').toBeGreaterThan(0);
+    expect(
+      errors,
+      'A model must run with every value in a declared range. Handle the value, or narrow the range',
+    ).toEqual([]);
   });
 });

@@ -107,7 +107,7 @@ function arbitraryWorld(model: Model): fc.Arbitrary<WorldSpec> {
 }
 
 describe.each(MODELS.map((model) => [model.id, model] as const))('%s', (_, model) => {
-  test('runs to completion under arbitrary faults', () => {
+  test('neither throws nor mutates its state under arbitrary faults', () => {
     fc.assert(
       fc.property(arbitraryWorld(model), (spec) => {
         const world = createWorld(spec, { freeze: true });

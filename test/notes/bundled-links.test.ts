@@ -32,27 +32,54 @@ const ROWS = Object.entries({ F: 4, R: 18, P: 6, T: 9, U: 20 }).flatMap(([letter
 const parsed = scenarios.map(({ path, text, files }) => ({ path, ...parseScenario(text, MODELS, files) }));
 
 it.each(ROWS)('row %s has a scenario', (row) => {
-  expect(parsed.flatMap(({ scenario }) => scenario?.covers ?? [])).toContain(row);
+  expect(
+    parsed.flatMap(({ scenario }) => scenario?.covers ?? []),
+    `Each row needs a scenario. Add ${row} to the \`covers\` of one that shows it`,
+  ).toContain(row);
 });
 
 describe.each(parsed)('$path', ({ path, scenario, problems }) => {
   it('refers only to existing notes, models and scenarios', () => {
-    expect(problems).toEqual([]);
-    expect(scenario!.notes.flatMap(({ see }) => (see === undefined || resolves(see) ? [] : [see]))).toEqual([]);
+    expect(
+      problems,
+      'A bundled scenario must have no errors or warnings. For a new model, run `npm run build` first',
+    ).toEqual([]);
+    expect(
+      scenario!.notes.flatMap(({ see }) => (see === undefined || resolves(see) ? [] : [see])),
+      'Each `see` must be `chapter/page#heading` of a section in media/notes',
+    ).toEqual([]);
     const others = (scenario!.compare?.with ?? []).map((id) => posix.join(posix.dirname(path), `${id}.scenario.yaml`));
-    expect(others.filter((other) => !paths.has(other))).toEqual([]);
-    expect(modelIds).toContain(scenario!.world.model.id);
+    expect(
+      others.filter((other) => !paths.has(other)),
+      '`compare.with` must list ids of scenarios in the same folder',
+    ).toEqual([]);
+    expect(modelIds, 'A bundled scenario must use a bundled model').toContain(scenario!.world.model.id);
   });
 
-  it('covers rows and pins notes', () => {
-    expect(scenario!.covers.length).toBeGreaterThan(0);
-    expect(scenario!.expect.length).toBeGreaterThan(0);
-    expect(scenario!.notes.length).toBeGreaterThan(0);
+  it('has rows, expectations and notes', () => {
+    expect
+      .soft(
+        scenario!.covers.length,
+        'A scenario needs `covers`. List its rows from src/notes/rows.ts, as in `covers: [U1]`',
+      )
+      .toBeGreaterThan(0);
+    expect
+      .soft(
+        scenario!.expect.length,
+        'A scenario needs `expect`. State its result, such as `violated: ID` or `holds: ID`',
+      )
+      .toBeGreaterThan(0);
+    expect
+      .soft(scenario!.notes.length, 'A scenario needs `notes`. Add a note with `at`, `see` and `text`')
+      .toBeGreaterThan(0);
   });
 
   it('is linked from a notes page', () => {
     const id = posix.basename(path, '.scenario.yaml');
-    expect(gallery.notes.filter((note) => note.scenarios.includes(id)).map(({ page }) => page)).not.toEqual([]);
+    expect(
+      gallery.notes.filter((note) => note.scenarios.includes(id)).map(({ page }) => page),
+      `A page in media/notes must link to each scenario. Add [term](${posix.relative('media/notes/chapter', path)}) to a section`,
+    ).not.toEqual([]);
   });
 });
 
@@ -72,11 +99,17 @@ describe.each(notes)('$path', ({ path, text }) => {
       }
       return anchor !== undefined && !resolves(`${target.replace(/^media\/notes\/|\.md$/g, '')}#${anchor}`);
     });
-    expect(broken).toEqual([]);
+    expect(
+      broken,
+      'A link must be an https address, or a relative path to an existing page, heading, scenario or event',
+    ).toEqual([]);
   });
 
   it('starts with its only title', () => {
-    expect(headings.filter(({ level }) => level === 1)).toHaveLength(1);
-    expect(headings[0]!.level).toBe(1);
+    expect(
+      headings.filter(({ level }) => level === 1),
+      'A page needs exactly one `#` heading. Use `##` for its sections',
+    ).toHaveLength(1);
+    expect(headings[0]!.level, 'A page must start with its `#` heading').toBe(1);
   });
 });

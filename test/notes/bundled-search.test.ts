@@ -40,13 +40,19 @@ test.each([
   ['Raft', /^raft-/],
   ['WAL', /^(sqlite-wal|list-log)/],
 ])('“%s” finds %s first', (query, id) => {
-  expect(idsFor(query)[0]).toMatch(id);
+  expect(
+    idsFor(query)[0],
+    'A search must find the introductory scenario first. Set `start` for the term in media/topics, or remove the term from the `topics` of the other scenario',
+  ).toMatch(id);
 });
 
 test.each(['secondary index', 'LSM', 'вторичные индексы', 'chapter 3', 'graph database', 'column storage'])(
   '“%s” finds nothing',
   (query) => {
-    expect(idsFor(query)).toEqual([]);
+    expect(
+      idsFor(query),
+      'No scenario shows this term. Remove it from media/topics, or from this list if a new scenario shows it',
+    ).toEqual([]);
   },
 );
 
@@ -58,5 +64,8 @@ test('every topic has a scenario, and its first scenario shows it', () => {
   const wrong = gallery.topics.filter(
     ({ term, start }) => !gallery.scenarios.some(({ id, topics }) => topics.includes(term) && (start ?? id) === id),
   );
-  expect(wrong.map(({ term }) => term)).toEqual([]);
+  expect(
+    wrong.map(({ term }) => term),
+    'Each term in media/topics must be in the `topics` of a scenario, and of its `start` scenario if it has one',
+  ).toEqual([]);
 });

@@ -76,19 +76,28 @@ describe('bundled glossary', () => {
       terms
         .filter(({ text }) => text.length < 80 || text.length > 600 || sentences(text) < 2 || sentences(text) > 6)
         .map(({ title, text }) => `${title}: ${sentences(text)}`),
+      'A definition in glossary.md needs 2 to 6 sentences and 80 to 600 characters',
     ).toEqual([]);
     const forms = terms.flatMap((term) => term.forms);
-    expect(forms.filter((form, i) => forms.indexOf(form) !== i)).toEqual([]);
+    expect(
+      forms.filter((form, i) => forms.indexOf(form) !== i),
+      'A word form must belong to one glossary entry. Remove it from the others, or use `Found as`',
+    ).toEqual([]);
   });
 
   test('gives Russian terms that the search knows too', () => {
     const names = new Set(bundledGallery().topics.flatMap(({ aliases }) => aliases));
-    expect(terms.filter(({ russian }) => russian !== undefined && !names.has(russian))).toEqual([]);
+    expect(
+      terms.filter(({ russian }) => russian !== undefined && !names.has(russian)),
+      'Add the Russian term of a glossary entry to `russian` in media/topics',
+    ).toEqual([]);
     expect(terms.map(termTitle)).toEqual(expect.arrayContaining(['Quorum (кворум)', 'NTP']));
   });
 
   test('is in alphabetical order', () => {
     const titles = terms.map(({ title }) => title.toLowerCase());
-    expect(titles).toEqual([...titles].sort((a, b) => a.localeCompare(b, 'en')));
+    expect(titles, 'Sort the entries of glossary.md alphabetically').toEqual(
+      [...titles].sort((a, b) => a.localeCompare(b, 'en')),
+    );
   });
 });

@@ -11,5 +11,8 @@ const released = JSON.parse(read('test/fixtures/released-anchors.json')) as Reco
 
 test.each(Object.entries(released))('every released anchor of %s leads to a heading', (page, anchors) => {
   const current = outlineOf(read(`media/notes/${page}.md`)).headings.map(({ anchor }) => anchor);
-  expect(anchors.filter((anchor) => !current.includes(currentAnchor(page, anchor)))).toEqual([]);
+  expect(
+    anchors.filter((anchor) => !current.includes(currentAnchor(page, anchor))),
+    'A released anchor must keep working. Map it to the new heading in src/notes/moved-anchors.json',
+  ).toEqual([]);
 });

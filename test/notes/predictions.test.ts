@@ -15,10 +15,19 @@ import { bundledRun } from './runs';
 const onPaths = [...CHAPTERS.keys()].flatMap((chapter) => pathOf(bundledGallery(), chapter));
 
 test('the scenarios on the paths, and no others, have a prediction with a title of its own', () => {
-  expect([...PREDICTIONS.keys()]).toEqual(onPaths.map(({ id }) => id));
+  expect(
+    [...PREDICTIONS.keys()],
+    'src/notes/predictions must have one prediction for each scenario in src/notes/paths.ts, in the same order',
+  ).toEqual(onPaths.map(({ id }) => id));
   const titles = [...PREDICTIONS.values(), ...onPaths].map(({ title }) => title);
-  expect(new Set(titles).size).toBe(titles.length);
-  expect(titles.filter((title) => title.length > 60 || !title.includes(': '))).toEqual([]);
+  expect(
+    new Set(titles).size,
+    'The title of a prediction must differ from all other titles, including that of its scenario',
+  ).toBe(titles.length);
+  expect(
+    titles.filter((title) => title.length > 60 || !title.includes(': ')),
+    'A title must have the form `Term: what happens`, and at most 60 characters',
+  ).toEqual([]);
 });
 
 describe.each([...PREDICTIONS])('%s', (id, prediction) => {
@@ -27,23 +36,41 @@ describe.each([...PREDICTIONS])('%s', (id, prediction) => {
   test('the right choice, and no other, states a fact of the deciding event', () => {
     const { trace } = bundledRun(id);
     const { deciding, choices } = pose(prediction, trace)!;
-    expect(`${formatTime(trace.t[deciding]!)} ${describeWithNode(trace, deciding)}`).toSatisfy(hasFact);
-    expect(choices.filter(({ right }) => right)).toHaveLength(1);
-    expect(choices.map(({ text }) => hasFact(text))).toEqual(choices.map(({ right }) => right === true));
-    expect(new Set(choices.map(({ reason }) => reason)).size).toBeGreaterThanOrEqual(3);
+    expect(
+      `${formatTime(trace.t[deciding]!)} ${describeWithNode(trace, deciding)}`,
+      `The description of the deciding event must contain the \`fact\`, “${prediction.fact}”`,
+    ).toSatisfy(hasFact);
+    expect(
+      choices.filter(({ right }) => right),
+      'Mark exactly one choice as `right`',
+    ).toHaveLength(1);
+    expect(
+      choices.map(({ text }) => hasFact(text)),
+      'The right choice must contain the `fact`, and no other choice may',
+    ).toEqual(choices.map(({ right }) => right === true));
+    expect(
+      new Set(choices.map(({ reason }) => reason)).size,
+      'A prediction needs at least three choices, each with its own `reason`',
+    ).toBeGreaterThanOrEqual(3);
   });
 
   test('the question and the answer are at events of the story', () => {
     const { scenario, trace } = bundledRun(id);
     const { lastShown, deciding } = pose(prediction, trace)!;
     const noted = pinNotes(scenario, trace).notes.map(({ event }) => event);
-    expect([...storyEvents(trace, noted)]).toEqual(expect.arrayContaining([lastShown, deciding]));
+    expect(
+      [...storyEvents(trace, noted)],
+      'The story must show both events of a prediction. Choose other events, or pin notes to them',
+    ).toEqual(expect.arrayContaining([lastShown, deciding]));
   });
 });
 
 test('a choice states an outcome, without its reason', () => {
   const texts = [...PREDICTIONS.values()].flatMap(({ choices }) => choices.map(({ text }) => text));
-  expect(texts.filter((text) => /\b(because|so|since)\b/.test(text))).toEqual([]);
+  expect(
+    texts.filter((text) => /\b(because|so|since)\b/.test(text)),
+    'A choice must not contain “because”, “so” or “since”. Move the explanation to its `reason`',
+  ).toEqual([]);
 });
 
 test.each<[string, (text: string, position: number) => number]>([
@@ -59,7 +86,10 @@ test.each<[string, (text: string, position: number) => number]>([
     const guesses = choices.filter((_, position) => scores[position] === Math.max(...scores));
     hits += guesses.filter(({ right }) => right).length / guesses.length;
   }
-  expect(Math.abs(hits / PREDICTIONS.size - 1 / 3)).toBeLessThan(0.1);
+  expect(
+    Math.abs(hits / PREDICTIONS.size - 1 / 3),
+    'Length and position must not reveal the right choice. Reword or reorder the choices of the new prediction',
+  ).toBeLessThan(0.1);
 });
 
 test('a prediction is not posed for a run that lacks its deciding event', () => {

@@ -29,24 +29,41 @@ describe.each(notes)('$path', ({ path, text }) => {
   const questions = questionsIn(page.blocks);
 
   test('belongs to a known chapter', () => {
-    expect(['ch1-4', 'ch5', 'ch6', 'ch7', 'ch8']).toContain(name.split('/')[0]);
+    expect(['ch1-4', 'ch5', 'ch6', 'ch7', 'ch8'], 'Put the page in the folder of one of these chapters').toContain(
+      name.split('/')[0],
+    );
   });
 
   test('has sections with scenarios and their rows, and ends with further reading', () => {
     const shown = note.sections.filter((section) => section.scenarios.length > 0);
-    expect(shown).not.toEqual([]);
-    expect(shown.filter(({ rows }) => rows.length === 0)).toEqual([]);
-    expect(note.headings.at(-1)).toMatchObject({ title: 'Further reading', level: 2 });
+    expect(shown, 'A page must link to at least one bundled scenario').not.toEqual([]);
+    expect(
+      shown.filter(({ rows }) => rows.length === 0),
+      'A section takes its rows from the scenarios that it links to. Add `covers` to them',
+    ).toEqual([]);
+    expect(note.headings.at(-1), 'The last heading of a page must be `## Further reading`').toMatchObject({
+      title: 'Further reading',
+      level: 2,
+    });
   });
 
   test('has one to four questions, each with an answer and, if it has choices, exactly one correct choice', () => {
-    expect(questions.length).toBeGreaterThan(0);
-    expect(questions.length).toBeLessThanOrEqual(4);
-    expect(new Set(questions.map(({ id }) => id)).size).toBe(questions.length);
+    expect(
+      questions.length,
+      'A page needs a question: a quote with `**Question.**` and `**Answer.**`, as in src/notes/questions.ts',
+    ).toBeGreaterThan(0);
+    expect(questions.length, 'A page has at most four questions. Remove one, or split the page').toBeLessThanOrEqual(4);
+    expect(
+      new Set(questions.map(({ id }) => id)).size,
+      'Questions need distinct ids. Give their sections distinct headings',
+    ).toBe(questions.length);
     for (const { answer, choices } of questions) {
-      expect(answer).not.toEqual([]);
+      expect(answer, 'A question needs text after `**Answer.**`').not.toEqual([]);
       if (choices.length > 0)
-        expect([choices.length > 1, choices.filter(({ right }) => right).length]).toEqual([true, 1]);
+        expect(
+          [choices.length > 1, choices.filter(({ right }) => right).length],
+          'A question with choices needs at least two, and exactly one marked `[x]`',
+        ).toEqual([true, 1]);
     }
     // A malformed question would silently render as a plain quote.
     expect(
@@ -56,6 +73,7 @@ describe.each(notes)('$path', ({ path, text }) => {
           block.blocks[0]?.kind === 'paragraph' &&
           /^Question\b/.test(inlineText(block.blocks[0].inline)),
       ),
+      'A question needs `**Question.**` and `**Answer.**` in separate paragraphs of one quote',
     ).toEqual([]);
   });
 });

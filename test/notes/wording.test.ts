@@ -40,6 +40,8 @@ const BANNED = new RegExp(
 /** A statement, as opposed to a question, that starts with "Who". */
 const WHO_AS_SUBJECT = /(?<=^|[.!?] |: )Who [^.?\n]*\.(?= |$)/gmu;
 
+const USE_THE_TERM = 'Replace each of these phrases with the technical term, and start no statement with “Who”';
+
 /** Code spans, link targets and placeholders hold identifiers, which cannot be renamed. */
 function bannedPhrasesIn(text: string): string[] {
   const prose = text.replace(/```[^]*?```|`[^`\n]*`|\]\([^)]*\)|\{[^}]*\}/g, ' ');
@@ -61,27 +63,36 @@ const scenarios = bundledFiles('.scenario.yaml').map(
 test.each(scenarios)(
   '%s has a title with its term, and no banned phrase',
   (path, { title, about = '', topics = [], notes = [] }) => {
-    expect(title).toMatch(/^[^:]+: \S/);
-    expect(title.length).toBeLessThanOrEqual(60);
-    expect(scenarios.filter(([, other]) => other.title === title).map(([other]) => other)).toEqual([path]);
+    expect(title, 'A title must have the form `Term: what happens`, in quotes because of the colon').toMatch(
+      /^[^:]+: \S/,
+    );
+    expect(title.length, 'A title has at most 60 characters').toBeLessThanOrEqual(60);
+    expect(
+      scenarios.filter(([, other]) => other.title === title).map(([other]) => other),
+      'A title must be unique',
+    ).toEqual([path]);
     expect(
       topics.filter((topic) => !aliases.has(topic)),
-      'topics without an entry in media/topics',
+      'Each of the `topics` must be a term in media/topics. Use an existing term, or add an entry',
     ).toEqual([]);
     const terms = topics.flatMap((topic) => [topic, ...aliases.get(topic)!]);
     expect(
       terms.some((term) => normalize(title).includes(normalize(term))),
-      `"${title}" names none of its topics`,
+      `The title “${title}” must contain one of the scenario’s \`topics\` or their aliases (${terms.join(', ') || 'none listed'})`,
     ).toBe(true);
-    expect(about).not.toBe('');
-    // In a copy of the scenario, a note without `see` would count as the reader's own.
-    expect(notes.filter((note) => !('see' in note))).toEqual([]);
-    expect(bannedPhrasesIn([title, about, ...notes.map(({ text }) => text ?? '')].join('\n'))).toEqual([]);
+    expect(about, 'A scenario needs `about`: the setup and the result in two sentences').not.toBe('');
+    expect(
+      notes.filter((note) => !('see' in note)),
+      'Each note needs `see: chapter/page#heading`. Without it, the note counts as the reader’s own in a copy',
+    ).toEqual([]);
+    expect(bannedPhrasesIn([title, about, ...notes.map(({ text }) => text ?? '')].join('\n')), USE_THE_TERM).toEqual(
+      [],
+    );
   },
 );
 
 test.each(bundledFiles('.md').map(({ path, text }) => [path, text]))('%s has no banned phrase', (_, text) => {
-  expect(bannedPhrasesIn(text)).toEqual([]);
+  expect(bannedPhrasesIn(text), USE_THE_TERM).toEqual([]);
 });
 
 test.each(MODELS.map((model) => [model.id, model] as const))('model %s has no banned phrase', (_, model) => {
@@ -90,5 +101,5 @@ test.each(MODELS.map((model) => [model.id, model] as const))('model %s has no ba
     if (typeof value === 'string' && ['title', 'summary', 'say', 'word'].includes(key)) texts.push(value);
     return value;
   });
-  expect(bannedPhrasesIn(texts.join('\n'))).toEqual([]);
+  expect(bannedPhrasesIn(texts.join('\n')), USE_THE_TERM).toEqual([]);
 });

@@ -25,7 +25,7 @@ it(
       const scenario = parseScenario(text, MODELS, files).scenario!;
       const { show, model } = headerOf(scenario);
       if (show?.figures === undefined || show.tracks?.['positions'] !== undefined)
-        problems.push(`${path}: declare figures, and no \`tracks.positions\``);
+        problems.push(`${path}: its model must declare \`show.figures\`, and no \`tracks.positions\``);
       readShow(JSON.parse(JSON.stringify(show ?? {})), (message) => problems.push(`${path}: ${message}`));
       if ((show?.figures ?? []).every(({ title }) => filled.get(`${model}: ${title}`))) continue;
       const { trace, stats } = runScenario(scenario);
@@ -37,7 +37,10 @@ it(
         filled.set(name, isFilled);
       });
     }
-    expect(problems).toEqual([]);
-    expect([...filled].flatMap(([name, isFilled]) => (isFilled ? [] : [name]))).toEqual([]);
+    expect(problems, 'Each model needs valid figures. See “Figures” in docs/contributing.md').toEqual([]);
+    expect(
+      [...filled].flatMap(([name, isFilled]) => (isFilled ? [] : [name])),
+      'Each figure must have content in a bundled scenario. Check its `role` and fields, or add a scenario',
+    ).toEqual([]);
   },
 );

@@ -30,26 +30,37 @@ describe.each(scenarios.map((file) => [file.path, file] as const))('%s', (_, { p
   const run = (): Outcome => (outcome ??= runScenario(scenario!));
 
   it('matches its golden transcript', () => {
-    expect(problems).toEqual([]);
+    expect(
+      problems,
+      'A bundled scenario must have no errors or warnings. For a new model, run `npm run build` first',
+    ).toEqual([]);
     const actual = transcript(run());
     if (update) {
       mkdirSync(folder, { recursive: true });
       writeFileSync(file, actual);
     }
     expect(existsSync(file), `${file} is missing: run \`npm run golden\` and read it`).toBe(true);
-    expect(actual).toBe(readFileSync(file, 'utf8').replaceAll('\r\n', '\n'));
+    expect(actual, 'The run has changed. If that is intended, run `npm run golden` and review the diff').toBe(
+      readFileSync(file, 'utf8').replaceAll('\r\n', '\n'),
+    );
   });
 
   it('meets its expectations', () => {
     const { expectations, end } = run();
-    expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
-    expect(end.reason).not.toBe('limit');
+    expect(
+      expectations.filter(({ ok }) => !ok),
+      'Each item of `expect` must hold. Correct the model or the expectation',
+    ).toEqual([]);
+    expect(end.reason, 'The run must end before it reaches a limit. Shorten `until` or the workload').not.toBe('limit');
   });
 
   it('pins every note to an event', () => {
     const { trace } = run();
     const unpinned = scenario!.notes.filter(({ at }) => at !== undefined && find(trace, at) < 0);
-    expect(unpinned.map(({ at }) => at)).toEqual([]);
+    expect(
+      unpinned.map(({ at }) => at),
+      'The `at` of each note must match an event. Compare it with the golden transcript',
+    ).toEqual([]);
   });
 });
 
@@ -57,5 +68,5 @@ it('every transcript belongs to a scenario', () => {
   const known = new Set(scenarios.map(({ path }) => `${idOf(path)}.txt`));
   const orphans = existsSync(folder) ? readdirSync(folder).filter((name) => !known.has(name)) : [];
   if (update) for (const name of orphans) rmSync(join(folder, name));
-  else expect(orphans).toEqual([]);
+  else expect(orphans, 'Run `npm run golden` to delete the transcripts of removed scenarios').toEqual([]);
 });

@@ -83,6 +83,7 @@ test('no return or other effect is shown without the message that caused it', ()
       const delivery = deliveryOf(trace, event);
       return delivery >= 0 && !isRoutine(trace, event) && !(shown.has(delivery) && shown.has(trace.partner[delivery]!));
     }),
+    'The story must show the message that causes each of these events. Narrow `show.routine` of the model',
   ).toEqual([]);
 });
 
@@ -97,6 +98,7 @@ test('no request is shown without its response, unless that is routine', () => {
       }
       return false;
     }),
+    'The story must show the response to each of these requests, unless `show.routine` lists it',
   ).toEqual([]);
 });
 
@@ -110,6 +112,7 @@ test('no vote count is shown without a message from each voter', () => {
       const voters = (trace.detail(event) as EventDetails['quorum']).facts?.votes ?? [];
       return voters.some((voter) => voter !== nodeOf(trace, event) && !senders.includes(voter));
     }),
+    'The story must show a message from each voter. Count only received votes, and narrow `show.routine`',
   ).toEqual([]);
 });
 
@@ -117,7 +120,10 @@ test('four in five stories fit one window', () => {
   const fitting = [...stories.values()].filter(
     ({ trace, noted }) => groupMoments(trace, storyEvents(trace, noted)).offsets.at(-1)! < ROWS_PER_WINDOW,
   );
-  expect(fitting.length / stories.size).toBeGreaterThanOrEqual(0.8);
+  expect(
+    fitting.length / stories.size,
+    `80 % of the stories must have under ${ROWS_PER_WINDOW} rows. Find long ones with \`node scripts/story.mjs\`, and shorten the workload or extend \`show.routine\``,
+  ).toBeGreaterThanOrEqual(0.8);
 });
 
 test(
@@ -136,7 +142,7 @@ test(
         const known = Array.from({ length: last + 1 }, (_, event) => event).filter((event) => indexOf(event) >= 0);
         expect(
           known.filter((event) => phraseTextOf(part, indexOf(event)) !== phraseTextOf(trace, event)),
-          `${id}, events with other words as ${trace.header.nodes[node]!.id}`,
+          `${id}: a label must say only what ${trace.header.nodes[node]!.id} can know. Correct \`show.says\` for these events`,
         ).toEqual([]);
       }
     }
@@ -159,7 +165,7 @@ test('the story before a prediction does not depend on the hidden events', () =>
           [...noted, ...mentioned].filter((event) => event < from),
         ),
       ],
-      id,
+      `${id}: the story before a prediction must not depend on later events. Pose the question at another event`,
     ).toEqual([...hiddenEvents(trace, noted).subarray(0, from)]);
   }
 });

@@ -53,7 +53,10 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
     const lab = createLab(scenario, trace);
     const steps = stepsOf(trace);
     const captions = Array.from({ length: steps.count }, (_, k) => steps.captionOf(k + 1));
-    expect(captions.join('\n'), id).not.toMatch(/[{}]|timer \S+ fires|undefined|\[object/);
+    expect(
+      captions.join('\n'),
+      `${id}: a caption has an unfilled placeholder or a raw timer name. Correct or add its rule in \`show.captions\``,
+    ).not.toMatch(/[{}]|timer \S+ fires|undefined|\[object/);
     const violation = firstViolation(scenario, trace);
     if (violation === undefined) {
       for (const each of runToEnd(findSafeguards(lab)))
@@ -66,7 +69,10 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
     expect(sentences.filter(({ cause }) => cause).length + otherCauses.length, id).toBe(causes.needed.length);
     // The table of isolation levels has no single run that notes could describe.
     if (id !== 'isolation-table' && scenario.expect.some(({ kind }) => FAILURE_KINDS.includes(kind)))
-      expect(violation.notes.length, id).toBeGreaterThanOrEqual(2);
+      expect(
+        violation.notes.length,
+        `${id}: a scenario that expects a failure needs two notes with \`at\`, \`see\` and \`text\`, at or before the violation`,
+      ).toBeGreaterThanOrEqual(2);
     explained.push(causes.needed.length + changes.length > 0);
     if (violation.checker !== undefined) continue;
     for (const { remove } of causes.needed) expect(violatedWith({ remove }), id).not.toContain(violation.id);
@@ -77,5 +83,8 @@ test('each cause, remedy and safeguard is confirmed by a run of the edited text'
       expect(remedy.violates, id).toEqual(expect.arrayContaining(violated.filter((each) => !lab.violated.has(each))));
     }
   }
-  expect(shareOf(explained, Boolean)).toBeGreaterThan(0.85);
+  expect(
+    shareOf(explained, Boolean),
+    'Why must find a cause or a remedy for over 85 % of the failures. Add `designChoices` to the new model',
+  ).toBeGreaterThan(0.85);
 });

@@ -60,12 +60,18 @@ test('each choice names invariants of its model, a section of the notes and a bu
     ...[see, ...(scenario ? [`media/scenarios/${scenario}.scenario.yaml`] : [])].filter((each) => !known.has(each)),
     ...protects.filter((id) => id !== 'linearizable' && model.invariants.every((each) => each.id !== id)),
   ]);
-  expect(unknown).toEqual([]);
+  expect(
+    unknown,
+    'In `designChoices`, `see` must be an existing `chapter/page#heading`, `scenario` an existing `chapter/id`, and `protects` ids of invariants',
+  ).toEqual([]);
 });
 
 test('a choice that faults can break states its condition', () => {
   const conditional = CHOICES.filter(({ choice }) => choice.condition !== undefined).map(({ key }) => key);
-  expect(Object.keys(OUTSIDE_CONDITION).filter((key) => !conditional.includes(key))).toEqual([]);
+  expect(
+    Object.keys(OUTSIDE_CONDITION).filter((key) => !conditional.includes(key)),
+    'Each row of OUTSIDE_CONDITION must name a design choice that has a `condition`',
+  ).toEqual([]);
 });
 
 test.each(quarterOf(CHOICES.filter(({ choice }) => choice.params !== undefined)).map((each) => [each.key, each]))(
@@ -75,8 +81,14 @@ test.each(quarterOf(CHOICES.filter(({ choice }) => choice.params !== undefined))
     const all = model.files === undefined ? DEFAULT_FAULT_KINDS : EXPLORED_FAULT_KINDS;
     const kinds = all.filter((kind) => !OUTSIDE_CONDITION[key]?.includes(kind));
     const cases = casesOf(model, choice);
-    expect(cases.length).toBeGreaterThan(0);
-    expect(cases.flatMap((each) => kinds.flatMap((kind) => failuresOf(each, kind)))).toEqual([]);
+    expect(
+      cases.length,
+      'A design choice needs a bundled scenario that fails without it, or a `scenario` that uses its `params`',
+    ).toBeGreaterThan(0);
+    expect(
+      cases.flatMap((each) => kinds.flatMap((kind) => failuresOf(each, kind))),
+      `One more fault breaks this remedy. Fix the model. If the real technique fails too, state its \`condition\`, and list the kinds of fault under '${key}' in OUTSIDE_CONDITION`,
+    ).toEqual([]);
   },
 );
 

@@ -46,7 +46,10 @@ test('no bundled scenario throws if a node crashes inside a handler', { tags: 's
         }
       }
   }
-  expect([...errors]).toEqual([]);
+  expect(
+    [...errors],
+    'A crash can interrupt a handler after any effect. Change related fields in one `ctx.set` or in `ctx.atomically`, and let invariants accept a partial handler',
+  ).toEqual([]);
   expect(runs).toBeGreaterThan(scaled(5_000));
 });
 

@@ -14,8 +14,14 @@ const SHARE = IS_SOAK ? 1 : 0.5;
 test.for(PROMISES)('$model is safe in an asynchronous network', { tags: 'slow' }, (promised) => {
   const { model, setup, invariants, seeds = 2_000 } = promised;
   const { scenario, problems } = parseScenario(`faultline: 1\ntitle: Safety\nmodel: ${model}\n${setup}`, MODELS);
-  expect(problems).toEqual([]);
-  expect(scenario!.world.model.invariants.map(({ id }) => id)).toEqual(expect.arrayContaining([...invariants]));
+  expect(
+    problems,
+    'The `setup` in promises.ts must be a valid scenario without `faultline`, `title` and `model`',
+  ).toEqual([]);
+  expect(
+    scenario!.world.model.invariants.map(({ id }) => id),
+    'promises.ts must list only invariants of the model',
+  ).toEqual(expect.arrayContaining([...invariants]));
   const failures: string[] = [];
   let hasProgressed = false;
   for (const seed of freshSeeds(seeds * SHARE)) {
@@ -25,6 +31,9 @@ test.for(PROMISES)('$model is safe in an asynchronous network', { tags: 'slow' }
     for (const { ok, text } of outcome.expectations) if (!ok) failures.push(`seed ${seed}: ${text}`);
     hasProgressed ||= find(outcome.trace, { kind: 'return', status: 'ok' }) >= 0;
   }
-  expect(failures).toEqual([]);
-  expect(hasProgressed).toBe(true);
+  expect(
+    failures,
+    'A promised invariant must hold under any timing. Fix the model, or set the parameters that it needs in promises.ts',
+  ).toEqual([]);
+  expect(hasProgressed, 'An operation must succeed in at least one run. Raise `until` in promises.ts').toBe(true);
 });

@@ -255,9 +255,13 @@ test('every exception of scope is a name in the vocabulary', () => {
     Object.values(SCOPE_EXCEPTIONS)
       .flat()
       .filter((name) => !names.has(name)),
+    'Each exception in name-scope.ts must be a term or an alias in media/topics',
   ).toEqual([]);
 });
 
 test('every row that a scenario covers has a topic', () => {
-  expect(gallery.scenarios.flatMap(({ covers }) => covers).filter((row) => !Object.hasOwn(ROWS, row))).toEqual([]);
+  expect(
+    gallery.scenarios.flatMap(({ covers }) => covers).filter((row) => !Object.hasOwn(ROWS, row)),
+    '`covers` must list only rows of src/notes/rows.ts',
+  ).toEqual([]);
 });
