@@ -2,10 +2,10 @@
  * Access to bundled content: the index that the build generates and the files that it lists. Both are located relative
  * to the executable.
  */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Gallery, GalleryScenario } from '../notes/gallery';
 import { joinPath } from './paths';
+import { readUtf8Sync } from './read-files';
 
 const packageRoot = join(__dirname, '..');
 
@@ -13,7 +13,7 @@ let loaded: Gallery | undefined;
 
 /** Returns the index of bundled content. Throws if it is missing, which means an incomplete build or installation. */
 export function gallery(): Gallery {
-  loaded ??= JSON.parse(readFileSync(join(__dirname, 'gallery.json'), 'utf8')) as Gallery;
+  loaded ??= JSON.parse(readUtf8Sync(join(__dirname, 'gallery.json'))) as Gallery;
   return loaded;
 }
 
@@ -27,5 +27,5 @@ export function bundledPath(path: string): string {
 }
 
 export function version(): string {
-  return (JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as { version: string }).version;
+  return (JSON.parse(readUtf8Sync(join(packageRoot, 'package.json'))) as { version: string }).version;
 }

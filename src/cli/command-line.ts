@@ -24,6 +24,7 @@ import { puzzle } from './commands/puzzle';
 import { run } from './commands/run';
 import { scenarios } from './commands/scenarios';
 import { test } from './commands/test';
+import { clearInputs } from './read-files';
 import { WriteError } from './write-files';
 
 const COMMANDS: readonly Command[] = [
@@ -47,12 +48,13 @@ const COMMANDS: readonly Command[] = [
 
 /** Runs `faultline` with these arguments. Never rejects. */
 export async function runCommandLine(argv: readonly string[], io: Io): Promise<ExitStatus> {
+  clearInputs();
   try {
     return await runCommand(argv, io);
   } catch (error) {
     if (error instanceof WriteError) {
       reportError(io, error.message);
-      return EXIT.cannotWrite;
+      return error.status;
     }
     if (isFileError(error)) return inputError(io, cannotReadText(error.path ?? 'the input', error));
     const details = error instanceof Error ? error.stack : String(error);

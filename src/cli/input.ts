@@ -1,7 +1,7 @@
 /** Resolves and decodes the files named on the command line. */
 import { isUtf8 } from 'node:buffer';
-import { accessSync, constants, readFileSync, statSync } from 'node:fs';
-import { readFile, readdir, stat } from 'node:fs/promises';
+import { accessSync, constants, statSync } from 'node:fs';
+import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Files } from '../formats/files/folder';
 import { asUtf8 } from '../formats/io/utf16';
@@ -11,6 +11,7 @@ import type { Args } from './args';
 import { bundledPath, bundledScenario, gallery } from './bundled';
 import { cannotReadText, isFileError, wildcardHint } from './file-error';
 import { STDIN, pipedBytes, readPipe } from './piped-input';
+import { readBytes, readBytesSync } from './read-files';
 
 export type InputLookup =
   | { readonly path: string; readonly size: number; readonly displayPath: string }
@@ -24,7 +25,7 @@ export const LOCAL_FILES: Files = {
   list: async (path) =>
     (await readdir(path).catch(withPath(path))).map((name) => ({ name, isFolder: isFolder(join(path, name)) })),
   size: async (path) => (await stat(path).catch(withPath(path))).size,
-  read: (path) => readFile(path).catch(withPath(path)),
+  read: (path) => readBytes(path).catch(withPath(path)),
 };
 
 /** Rethrows an error with the path as the user wrote it. On Windows, Node reports the absolute path. */
@@ -71,7 +72,7 @@ export function findInput(name: string): InputLookup {
  * return ends a line. A byte order mark is kept, because it counts as a column.
  */
 export function readText(path: string): string | { readonly line: number; readonly column: number } {
-  const bytes = asUtf8(pipedBytes(path) ?? readFileSync(path));
+  const bytes = asUtf8(pipedBytes(path) ?? readBytesSync(path));
   const text = decodeUtf8(bytes).replace(/\r(?!\n)/g, '\n');
   if (isUtf8(bytes)) return text;
   const before = text.slice(0, text.indexOf('\uFFFD')).split('\n');

@@ -1,5 +1,4 @@
 /** Reads the pattern files for logs on the command line: those named by `--patterns`, or else those beside the logs. */
-import { readFile } from 'node:fs/promises';
 import type { LogPatterns } from '../formats/cluster/patterns';
 import { patternFilesIn } from '../formats/files/folder';
 import { decodeFileText } from '../formats/io/normalize';
@@ -9,6 +8,7 @@ import { cannotReadText, isFileError } from './file-error';
 import { reportError, reportProblems } from './io';
 import type { Io } from './io';
 import { LOCAL_FILES } from './input';
+import { readBytes } from './read-files';
 
 export const PATTERNS_OPTION: Option = {
   name: 'patterns',
@@ -28,7 +28,7 @@ export async function readPatterns(args: Args, io: Io): Promise<LogPatterns[]> {
   const patterns: LogPatterns[] = [];
   for (const path of paths) {
     try {
-      const parsed = parsePatterns(path, decodeFileText(await readFile(path)));
+      const parsed = parsePatterns(path, decodeFileText(await readBytes(path)));
       reportProblems(io, path, parsed.problems);
       if (parsed.patterns !== undefined) patterns.push(parsed.patterns);
     } catch (error) {

@@ -1,10 +1,10 @@
 /** `--out FILE`: writes a command's result to a file. PowerShell before 7.4 re-encodes output redirected with `>`. */
-import { statSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { Args } from './args';
 import type { Command } from './command';
 import { inputError } from './io';
-import { writeFiles } from './write-files';
+import { recordInput } from './read-files';
+import { checkNotInput, streamToFile } from './write-files';
 
 const FORMAT_BY_EXTENSION: { readonly [extension: string]: string } = {
   '.svg': 'svg',
@@ -31,8 +31,8 @@ export function withOutFile(command: Command, formatOption: string): Command {
     async run(args, io) {
       const path = args.value('out');
       if (path === undefined || path === '-' || path === '/dev/stdout') return command.run(args, io);
-      if (args.files.some((input) => isSameFile(input, path)))
-        return inputError(io, `--out would overwrite the input ${path}`);
+      for (const input of args.files) recordInput(input);
+      checkNotInput(path);
       const extension = extname(path).toLowerCase();
       if (BINARY_EXTENSION.test(extension) || (OTHER_TEXT_EXTENSION.test(extension) && !args.has(formatOption))) {
         const hint = extension.startsWith('.htm') ? ', or `faultline export`' : '';
@@ -40,7 +40,7 @@ export function withOutFile(command: Command, formatOption: string): Command {
       }
       const format = FORMAT_BY_EXTENSION[extension];
       const allArgs = format === undefined || args.has(formatOption) ? args : withOption(args, formatOption, format);
-      return writeFiles((output) => command.run(allArgs, { ...io, out: async (text) => output.write(path, text) }));
+      return streamToFile(path, (out) => command.run(allArgs, { ...io, out }));
     },
   };
 }
@@ -62,13 +62,4 @@ function withOption(args: Args, name: string, value: string): Args {
     value: (option) => (option === name ? value : args.value(option)),
     values: (option) => (option === name ? [value] : args.values(option)),
   };
-}
-
-export function isSameFile(a: string, b: string): boolean {
-  try {
-    const [first, second] = [statSync(a, { bigint: true }), statSync(b, { bigint: true })];
-    return first.isFile() && first.ino !== 0n && first.ino === second.ino && first.dev === second.dev;
-  } catch {
-    return false;
-  }
 }

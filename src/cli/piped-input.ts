@@ -1,5 +1,6 @@
 /** Standard input and pipes. They can be read only once, so their content is kept for detection and for reading. */
 import { closeSync, openSync, readSync } from 'node:fs';
+import { recordInput } from './read-files';
 
 /** The name of standard input in messages. */
 export const STDIN = '<stdin>';
@@ -17,6 +18,8 @@ export function pipedBytes(path: string): Buffer | undefined {
 export function readPipe(path: string, maxBytes: number): Buffer | undefined {
   if (contents.has(path)) return contents.get(path);
   const descriptor = path === STDIN ? 0 : openSync(path, 'r');
+  // The shell may have redirected a regular file.
+  recordInput(descriptor);
   try {
     const buffer = Buffer.alloc(CHUNK_BYTES);
     const chunks: Buffer[] = [];

@@ -1,6 +1,6 @@
 /** File access for `faultline export`. An address is a file path. */
 import { webcrypto } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { runToEnd } from '../base/job';
 import { decodeFileText } from '../formats/io/normalize';
@@ -22,6 +22,7 @@ import { bundledPath, gallery } from './bundled';
 import { fileErrorCause, isFileError } from './file-error';
 import type { Io } from './io';
 import { joinPath } from './paths';
+import { readBytesSync, readUtf8Sync, recordInput } from './read-files';
 import { readRun } from './read-run';
 import { draftWithOverrides } from './read-scenarios';
 
@@ -49,11 +50,14 @@ export function playerEnvironment(args: Args): Environment & DocumentHost {
         ? readdirSync(path).flatMap((name) => (isFolder(join(path, name)) ? [] : [joinPath(path, name)]))
         : undefined,
     readText: async (path) => decodeFileText(readBytes(path)),
-    readBytes: async (path, maxBytes) =>
-      existsSync(path) && statSync(path).size > maxBytes ? undefined : readBytes(path),
+    async readBytes(path, maxBytes) {
+      // An image that is too large to embed is still an input.
+      recordInput(path);
+      return existsSync(path) && statSync(path).size > maxBytes ? undefined : readBytes(path);
+    },
     loadRun: (path) => loadRun(path, args, roots),
     complete: async (job) => runToEnd(job),
-    readBuilt: async (name) => readFileSync(join(__dirname, name), 'utf8'),
+    readBuilt: async (name) => readUtf8Sync(join(__dirname, name)),
     sha256: (bytes) => webcrypto.subtle.digest('SHA-256', bytes),
   };
 }
@@ -64,7 +68,7 @@ function isFolder(path: string): boolean {
 
 function readBytes(path: string): Uint8Array {
   try {
-    return readFileSync(path);
+    return readBytesSync(path);
   } catch (error) {
     throw isFileError(error) ? new PageError(`cannot read ${basename(path)}: ${fileErrorCause(error)}`) : error;
   }

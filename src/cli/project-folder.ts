@@ -1,9 +1,10 @@
 /** Writes the files of a puzzle or of a new protocol, with the API's type declarations. Existing files are kept. */
-import { lstatSync, readFileSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { bundledPath } from './bundled';
 import { EXIT, formatLines } from './io';
 import type { ExitStatus, Io } from './io';
 import { joinPath } from './paths';
+import { readUtf8Sync } from './read-files';
 import { writeFiles } from './write-files';
 
 const API_FILE = 'faultline.d.ts';
@@ -15,7 +16,7 @@ export async function writeProject(
   { first, last }: { readonly first?: string; readonly last: string },
   io: Io,
 ): Promise<ExitStatus> {
-  const texts = new Map(files).set(API_FILE, readFileSync(bundledPath(`media/api/${API_FILE}`), 'utf8'));
+  const texts = new Map(files).set(API_FILE, readUtf8Sync(bundledPath(`media/api/${API_FILE}`)));
   const missing = [...texts.keys()].filter((name) => !isEntry(joinPath(folder, name)));
   await writeFiles(({ write, createFolder }) => {
     createFolder(folder);

@@ -1,6 +1,4 @@
 /** Reads a recording for any command: a file, a pipe, or a folder or several files as one run. */
-import { createReadStream } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { FolderError, joinFiles, logsIn } from '../formats/files/folder';
 import { FORMATS, detectFormat, explainNoFormat, formatByFileName, formatById } from '../formats/formats';
@@ -15,6 +13,7 @@ import { printDiagnostic, reportError, reportProblems } from './io';
 import type { Io } from './io';
 import { readPatterns } from './log-patterns';
 import { pipedBytes } from './piped-input';
+import { openInput, readChunks } from './read-files';
 import { SCENARIO_OPTIONS } from './read-scenarios';
 
 export interface Recording {
@@ -118,7 +117,7 @@ async function joinedSource(names: readonly string[], io: Io): Promise<Source | 
 
 async function readHead({ path, chunks }: Source): Promise<FileHead> {
   if (chunks !== undefined) return headOf(chunks[0]!.subarray(0, HEAD_BYTES));
-  const file = await open(path);
+  const file = await openInput(path);
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES), 0, HEAD_BYTES, 0);
     return headOf(buffer.subarray(0, bytesRead));
@@ -138,8 +137,7 @@ async function feed(reader: TraceReader, { path, size, chunks }: Source, io: Io)
       printDiagnostic(io, `${Math.floor(Math.min(1, bytesFed / size) * reader.fraction * 100)} % read`);
     }
   };
-  for await (const chunk of chunks ??
-    (createReadStream(path, { highWaterMark: CHUNK_BYTES }) as AsyncIterable<Uint8Array>)) {
+  for await (const chunk of chunks ?? readChunks(path, CHUNK_BYTES)) {
     for (let at = 0; at < chunk.length; at += CHUNK_BYTES) {
       const part = chunk.subarray(at, at + CHUNK_BYTES);
       reader.feed(part);

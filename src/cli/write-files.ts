@@ -1,91 +1,168 @@
-/** The only writer of files on the command line. A failed write leaves the previous files, and no fragment. */
+/**
+ * The only writer of files on the command line. It refuses to replace an input. A failed or interrupted write leaves
+ * the previous files, and no fragment.
+ */
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
 import { fileErrorCause, isFileError } from './file-error';
+import { withCleanup } from './interrupt';
+import { EXIT } from './io';
+import type { ExitStatus, Io } from './io';
+import { isInput } from './read-files';
 
-/** An error of the file system on output. Its message is for the user. */
-export class WriteError extends Error {}
+/** A failed or refused write. Its message is for the user. */
+export class WriteError extends Error {
+  readonly status: ExitStatus;
+
+  constructor(message: string, status: ExitStatus = EXIT.cannotWrite) {
+    super(message);
+    this.status = status;
+  }
+}
 
 export interface Output {
-  /** The first call for a path starts its new content, and further calls append to it. */
   readonly write: (path: string, text: string) => void;
   readonly createFolder: (path: string) => void;
 }
 
-interface PendingFile {
-  readonly descriptor: number;
-  /** Undefined for a pipe or a device, which is written directly. */
-  readonly staged?: StagedFile;
-}
+type Content = Iterable<string | Uint8Array>;
 
-interface StagedFile {
-  readonly temporary: string;
+/** A regular file that may not exist yet. `target` is its path after symbolic links. */
+interface Destination {
   readonly target: string;
   readonly previous: fs.Stats | undefined;
 }
 
+interface StagedFile extends Destination {
+  readonly temporary: string;
+  readonly descriptor: number;
+}
+
 /** Matches an open descriptor of a process, to which `/dev/stdout` links. A rename would detach its file. */
 const DESCRIPTOR_PATH = /^\/(?:dev|proc\/[^/]+)\/fd\//;
+const CHUNK_BYTES = 1024 * 1024;
 
-/** Collects the output of `produce` in temporary files, and moves them to their targets once all are complete. */
-export async function writeFiles<T>(produce: (output: Output) => T | Promise<T>): Promise<T> {
-  const files = new Map<string, PendingFile>();
-  const unclosed = new Set<number>();
-  let newFolders: string[] = [];
-  try {
-    const result = await produce({
-      write: (path, text) =>
-        attempt(path, () => {
-          if (!files.has(path)) files.set(path, open(path));
-          const { descriptor } = files.get(path)!;
-          unclosed.add(descriptor);
-          fs.writeFileSync(descriptor, text);
-        }),
-      createFolder: (path) =>
-        attempt(path, () => {
-          const created = fs.mkdirSync(path, { recursive: true });
-          if (created !== undefined) newFolders.push(created);
-        }),
+const append = promisify(fs.writeFile);
+const sync = promisify(fs.fsync);
+
+/** Throws if the command has read the file. Every write checks this, so a call only moves the error before long work. */
+export function checkNotInput(path: string | undefined): void {
+  if (path !== undefined && isInput(path))
+    throw new WriteError(`--out would overwrite the input ${path}`, EXIT.wrongInput);
+}
+
+/** Writes all the files that `produce` names, or none. */
+export async function writeFiles(produce: (output: Output) => void): Promise<void> {
+  const [files, folders] = [new Map<string, [string]>(), [] as string[]];
+  produce({ write: (path, text) => files.set(path, [text]), createFolder: (path) => folders.push(path) });
+  // A pipe can block, so it is written before the signal handlers are installed.
+  for (const [path, [text]] of files)
+    await attempt(path, () => {
+      if (destinationOf(path) !== undefined) return;
+      fs.writeFileSync(path, text);
+      files.delete(path);
     });
-    for (const [path, { descriptor, staged }] of files)
-      attempt(path, () => {
-        // A network file system may report a full disk only here.
-        if (staged) fs.fsyncSync(descriptor);
-        unclosed.delete(descriptor);
-        fs.closeSync(descriptor);
-      });
-    for (const [path, { staged }] of files) if (staged) attempt(path, () => commit(staged));
-    newFolders = [];
+  await replaceFiles(files, folders);
+}
+
+/**
+ * Writes the output of `produce`, which may exceed the memory, to one file. Until it is complete, the output is in an
+ * unlinked file. An interrupt therefore needs no handler, which would have to wait for a running simulation.
+ */
+export async function streamToFile<T>(path: string, produce: (out: Io['out']) => Promise<T>): Promise<T> {
+  let sink: Sink | undefined;
+  try {
+    const result = await produce((text) =>
+      attempt(path, async () => fs.writeFileSync((sink ??= await openSink(path)).descriptor, text)),
+    );
+    if (sink?.isSpool === true) await replaceFiles(new Map([[path, chunksOf(sink.descriptor)]]), []);
     return result;
   } finally {
-    for (const descriptor of unclosed) fs.closeSync(descriptor);
-    for (const { staged } of files.values()) if (staged) fs.rmSync(staged.temporary, { force: true });
-    for (const folder of newFolders) fs.rmSync(folder, { recursive: true, force: true });
+    if (sink !== undefined) await attempt(path, () => fs.closeSync(sink!.descriptor));
   }
 }
 
-function attempt(path: string, action: () => void): void {
+interface Sink {
+  readonly descriptor: number;
+  /** False for a pipe or a device, which is written directly. */
+  readonly isSpool: boolean;
+}
+
+async function openSink(path: string): Promise<Sink> {
+  const destination = destinationOf(path);
+  if (destination === undefined) return { descriptor: fs.openSync(path, 'w'), isSpool: false };
+  let spool: StagedFile | undefined;
+  const unlink = (): void => spool && fs.rmSync(spool.temporary, { force: true });
+  return withCleanup(unlink, () => ({ descriptor: (spool = stage(destination)).descriptor, isSpool: true }));
+}
+
+function* chunksOf(descriptor: number): Content {
+  const buffer = Buffer.alloc(CHUNK_BYTES);
+  for (let at = 0, length; (length = fs.readSync(descriptor, buffer, 0, CHUNK_BYTES, at)) > 0; at += length)
+    yield buffer.subarray(0, length);
+}
+
+/** Writes temporary files, and moves them to their targets once all are complete. */
+async function replaceFiles(files: ReadonlyMap<string, Content>, folders: readonly string[]): Promise<void> {
+  const staged = new Map<string, StagedFile>();
+  let newFolders: string[] = [];
+  const cleanUp = (): void => {
+    for (const { temporary } of staged.values()) fs.rmSync(temporary, { force: true });
+    for (const folder of newFolders) fs.rmSync(folder, { recursive: true, force: true });
+  };
+  await withCleanup(cleanUp, async () => {
+    for (const folder of folders)
+      await attempt(folder, () => {
+        const created = fs.mkdirSync(folder, { recursive: true });
+        if (created !== undefined) newFolders.push(created);
+      });
+    for (const [path, content] of files)
+      await attempt(path, async () => {
+        const file = stage(destinationOf(path)!);
+        staged.set(path, file);
+        try {
+          for (const chunk of content) await append(file.descriptor, chunk);
+          // A network file system may report a full disk only here.
+          await sync(file.descriptor);
+        } finally {
+          fs.closeSync(file.descriptor);
+        }
+      });
+    // The commits do not return to the event loop, so a signal cannot separate them.
+    for (const [path, file] of staged) await attempt(path, () => commit(file));
+    newFolders = [];
+  });
+}
+
+async function attempt(path: string, action: () => void | Promise<void>): Promise<void> {
   try {
-    action();
+    await action();
   } catch (error) {
     throw isFileError(error) ? new WriteError(`cannot write ${path}: ${fileErrorCause(error)}`) : error;
   }
 }
 
-function open(path: string): PendingFile {
+/** Returns undefined for a pipe or a device. Throws if the file must not be replaced. */
+function destinationOf(path: string): Destination | undefined {
   // The prefix `\\.\` of a named pipe or a device on Windows. To `stat` a pipe would use up its connection.
-  if (path.startsWith('//./')) return { descriptor: fs.openSync(path, 'w') };
+  if (path.startsWith('//./')) return undefined;
+  checkNotInput(path);
   const previous = fs.statSync(path, { throwIfNoEntry: false });
   const target = previous?.isFile() === false || path.endsWith('/') ? undefined : linkTarget(path);
-  if (target === undefined) return { descriptor: fs.openSync(path, 'w') };
+  if (target === undefined) return undefined;
   // A rename would replace a read-only file.
   if (previous !== undefined) fs.accessSync(target, fs.constants.W_OK);
-  const stageIn = (folder: string): PendingFile => {
+  return { target, previous };
+}
+
+function stage({ target, previous }: Destination): StagedFile {
+  const stageIn = (folder: string): StagedFile => {
     const temporary = join(folder, `.faultline-${randomUUID()}.tmp`);
-    const descriptor = fs.openSync(temporary, 'wx', previous === undefined ? 0o666 : 0o600);
-    return { descriptor, staged: { temporary, target, previous } };
+    const descriptor = fs.openSync(temporary, 'wx+', previous === undefined ? 0o666 : 0o600);
+    return { descriptor, temporary, target, previous };
   };
   try {
     return stageIn(dirname(target));

@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { writeFiles } from '../../src/cli/write-files';
+import { streamToFile, writeFiles } from '../../src/cli/write-files';
 
 let folder: string;
 const at = (name: string): string => join(folder, name);
@@ -20,12 +20,13 @@ afterEach(() => {
 });
 
 it('replaces a file only when its content is complete', async () => {
-  await writeFiles(({ write }) => {
-    write(at('a'), 'one, ');
-    expect(textOf('a')).toBe('previous');
-    write(at('a'), 'two');
+  const long = '0123456'.repeat(400_000);
+  await streamToFile(at('a'), async (out) => {
+    await out('one, ');
+    expect([textOf('a'), fs.readdirSync(folder)]).toEqual(['previous', ['a']]);
+    await out(long);
   });
-  expect([textOf('a'), fs.readdirSync(folder)]).toEqual(['one, two', ['a']]);
+  expect([textOf('a') === `one, ${long}`, fs.readdirSync(folder)]).toEqual([true, ['a']]);
 });
 
 it('changes nothing if one of several files cannot be written', async () => {

@@ -1,11 +1,12 @@
 /** `faultline docs`: lists the pages of the manual, or prints one. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { outlineOf } from '../../notes/headings';
 import { bundledPath } from '../bundled';
 import type { Command } from '../command';
 import { EXIT, reportUnknown } from '../io';
 import { printPage } from '../markdown-page';
 import { ALL_OPTION } from '../paged';
+import { readUtf8Sync } from '../read-files';
 import { table } from '../table';
 
 export const docs: Command = {
@@ -18,7 +19,7 @@ export const docs: Command = {
     const pages = readdirSync(bundledPath('docs'))
       .flatMap((name) => /^(.+)\.md$/.exec(name)?.[1] ?? [])
       .sort();
-    const textOf = (page: string): string => readFileSync(bundledPath(`docs/${page}.md`), 'utf8');
+    const textOf = (page: string): string => readUtf8Sync(bundledPath(`docs/${page}.md`));
     if (args.files.length === 0) {
       await io.out(
         table([['page', 'title'], ...pages.map((page) => [page, outlineOf(textOf(page)).headings[0]?.title ?? ''])]),

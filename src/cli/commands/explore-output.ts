@@ -11,7 +11,7 @@ import type { Scenario } from '../../scenario/scenario';
 import type { Args } from '../args';
 import { scenarioFileAccess } from '../files-around';
 import type { ScenarioPaths } from '../files-around';
-import { EXIT, reportError } from '../io';
+import { reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import type { NamedScenario } from '../read-scenarios';
 import { joinPath } from '../paths';
@@ -21,10 +21,10 @@ import type { Output } from '../write-files';
 /** The name of the written file, or the reason why it could not be written. Empty if there was nothing to write. */
 export interface WriteResult {
   readonly written?: string;
-  readonly error?: string;
+  readonly error?: WriteError;
 }
 
-/** Writes the counterexample. Overwrites an existing file only if `out` names it. */
+/** Writes the counterexample. Overwrites an existing file only if `out` names it and it is no input. */
 export async function writeCounterexample(
   { displayPath, path, text, scenario, overrides }: NamedScenario,
   shrunk: ShrinkResult,
@@ -41,8 +41,7 @@ export async function writeCounterexample(
   let target = out ?? `${stem}.scenario.yaml`;
   for (let n = 2; out === undefined && existsSync(target); n++) target = `${stem}-${n}.scenario.yaml`;
   const files = scenarioFileAccess({ path, displayPath });
-  const inSameFolder =
-    isUserFile && resolve(dirname(target)) === resolve(dirname(displayPath)) && resolve(target) !== resolve(path);
+  const inSameFolder = isUserFile && resolve(dirname(target)) === resolve(dirname(displayPath));
   const folder = files.at.slice(0, files.at.lastIndexOf('/') + 1);
   const content = counterexampleText(
     { text, scenario, models: MODELS, files, withoutFaults, asTest: args.has('as-test') },
@@ -109,13 +108,13 @@ async function tryWrite(target: string, produce: (output: Output) => void): Prom
     return { written: target };
   } catch (error) {
     if (!(error instanceof WriteError)) throw error;
-    return { error: error.message };
+    return { error };
   }
 }
 
 /** Reports a write error, which must follow the result on standard output, and returns the exit status. */
 export function statusAfterWrite(io: Io, { error }: WriteResult, status: ExitStatus): ExitStatus {
   if (error === undefined) return status;
-  reportError(io, error);
-  return EXIT.cannotWrite;
+  reportError(io, error.message);
+  return error.status;
 }

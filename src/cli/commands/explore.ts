@@ -23,6 +23,7 @@ import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } fr
 import type { NamedScenario } from '../read-scenarios';
 import { searchDriver } from '../search-driver';
 import { scenarioOutError } from '../out-file';
+import { checkNotInput } from '../write-files';
 
 const MAX_FAULTS = 5;
 const AS_TEST_HINT =
@@ -80,6 +81,7 @@ export const explore: Command = {
     const source = { ...file, text: draft.text, scenario: draft.scenario };
     const request = parseRequest(args, source);
     if ('message' in request) return inputError(io, request.message, request.suggestion);
+    checkNotInput(args.value('out'));
     if (args.has('orders'))
       return exploreOrders(source, args.value('promise'), request.seconds, args, io, (id) =>
         writeDelays(source, id, request, args, io),

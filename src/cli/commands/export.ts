@@ -8,10 +8,10 @@ import { bundledPath, bundledScenario } from '../bundled';
 import type { Command } from '../command';
 import { namesScenario } from '../input';
 import { EXIT, inputError, printDiagnostic, reportError } from '../io';
-import { isSameFile } from '../out-file';
 import { playerEnvironment } from '../player-environment';
+import { recordInput } from '../read-files';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../read-scenarios';
-import { writeFiles } from '../write-files';
+import { checkNotInput, writeFiles } from '../write-files';
 
 export const exportPlayer: Command = {
   name: 'export',
@@ -29,7 +29,8 @@ export const exportPlayer: Command = {
   files: { min: 1, max: 1, what: 'INPUT' },
   async run(args, io) {
     const [name, out] = [args.files[0]!, args.value('out') ?? ''];
-    if (isSameFile(name, out)) return inputError(io, `--out would overwrite the input ${out}`);
+    recordInput(name);
+    checkNotInput(out);
     if (!/\.html?$/i.test(out)) return inputError(io, '--out must name an .html file');
     const input = inputOf(name);
     const misplaced = SCENARIO_OPTIONS.find((option) => args.has(option.name));

@@ -17,6 +17,7 @@ import { readPuzzleFile } from './puzzle';
 import { readScenario } from '../read-scenarios';
 import { scenarioOutError } from '../out-file';
 import { joinPath } from '../paths';
+import { checkNotInput } from '../write-files';
 
 const PROGRESS_INTERVAL_MS = 2_000;
 
@@ -39,6 +40,7 @@ export const judge: Command = {
     const path = answerIn(args.files[0]!);
     const located = locate(path, io);
     if (located === undefined) return EXIT.wrongInput;
+    checkNotInput(args.value('out'));
     const { puzzle } = located;
     const originals = Object.fromEntries(puzzle.files.map((name) => [name, readPuzzleFile(puzzle, name)]));
     const job = startJudging({ ...located, originals });

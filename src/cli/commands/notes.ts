@@ -1,5 +1,4 @@
 /** `faultline notes`: lists the chapter notes, or prints a page, a section or the questions. */
-import { readFileSync } from 'node:fs';
 import { GLOSSARY_PAGE } from '../../notes/anchors';
 import { CHAPTERS, chaptersOf } from '../../notes/chapters';
 import { GLOSSARY } from '../../notes/gallery';
@@ -13,6 +12,7 @@ import { EXIT, inputError, reportUnknown } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { printPage } from '../markdown-page';
 import { ALL_OPTION, pagedText } from '../paged';
+import { readUtf8Sync } from '../read-files';
 
 export const notes: Command = {
   name: 'notes',
@@ -49,7 +49,7 @@ export const notes: Command = {
         list.map((note) => note.page),
         'notes',
       );
-    return printPage(page, readFileSync(bundledPath(path), 'utf8'), currentAnchor(page, anchor), args, io);
+    return printPage(page, readUtf8Sync(bundledPath(path)), currentAnchor(page, anchor), args, io);
   },
 };
 
@@ -70,8 +70,7 @@ async function printQuestions(scope: string, args: Args, io: Io): Promise<ExitSt
 
 /** Returns each question with its choices and its answer, as Markdown without the quotation marks. */
 function questionsOf({ path }: GalleryNote): string[] {
-  const quotations =
-    readFileSync(bundledPath(path), 'utf8').match(/^> \*\*(?:Question|Predict)\b.*\n(?:>.*\n)*/gm) ?? [];
+  const quotations = readUtf8Sync(bundledPath(path)).match(/^> \*\*(?:Question|Predict)\b.*\n(?:>.*\n)*/gm) ?? [];
   return quotations.map((quotation) => quotation.replace(/^> ?/gm, ''));
 }
 

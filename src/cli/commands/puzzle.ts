@@ -1,5 +1,4 @@
 /** `faultline puzzle`: lists the puzzles, copies one into a folder, and prints its hints and its solution. */
-import { readFileSync } from 'node:fs';
 import { writeProject } from '../project-folder';
 import { nearest } from '../../base/suggest';
 import { PUZZLES, puzzleFolder } from '../../puzzles/catalogue';
@@ -9,6 +8,7 @@ import type { Command } from '../command';
 import { EXIT, formatLines, inputError } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { joinPath } from '../paths';
+import { readUtf8Sync } from '../read-files';
 
 export const puzzle: Command = {
   name: 'puzzle',
@@ -42,7 +42,7 @@ export const puzzle: Command = {
 };
 
 export function readPuzzleFile(source: Puzzle, name: string): string {
-  return readFileSync(bundledPath(`${puzzleFolder(source)}/${name}`), 'utf8');
+  return readUtf8Sync(bundledPath(`${puzzleFolder(source)}/${name}`));
 }
 
 function copyPuzzle(source: Puzzle, folder: string, io: Io): Promise<ExitStatus> {

@@ -1,5 +1,4 @@
 /** `faultline scenarios`: lists or searches the bundled scenarios, or prints one. */
-import { readFileSync } from 'node:fs';
 import { ALL_OPTION, lineParts, pagedText } from '../paged';
 import { createScenarioSearch, noScenarioText } from '../../notes/search/scenarios';
 import { withAliases } from '../../notes/topics';
@@ -7,6 +6,7 @@ import { bundledPath, bundledScenario, gallery } from '../bundled';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { EXIT, printDiagnostic, reportUnknown } from '../io';
+import { readUtf8Sync } from '../read-files';
 import { table } from '../table';
 
 export const scenarios: Command = {
@@ -32,7 +32,7 @@ export const scenarios: Command = {
         'scenarios',
       );
     if (named !== undefined && !args.has('json')) {
-      await io.out(readFileSync(bundledPath(named.path), 'utf8'));
+      await io.out(readUtf8Sync(bundledPath(named.path)));
       return EXIT.ok;
     }
     const query = args.value('search')?.trim() ?? '';

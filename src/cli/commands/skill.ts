@@ -1,11 +1,11 @@
 /** `faultline skill`: prints the instructions for AI assistants, or copies them into an assistant's folder of skills. */
-import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { bundledPath } from '../bundled';
 import { NO_FILES } from '../command';
 import type { Command } from '../command';
 import { EXIT, formatLines } from '../io';
 import { joinPath } from '../paths';
+import { readUtf8Sync } from '../read-files';
 import { writeFiles } from '../write-files';
 
 /** A skill's folder must have the skill's name. */
@@ -18,7 +18,7 @@ export const skill: Command = {
   options: [{ name: 'out', value: 'FOLDER', summary: `Write ${NAME}/SKILL.md into this folder of skills.` }],
   files: NO_FILES,
   async run(args, io) {
-    const text = readFileSync(bundledPath(`media/skills/${NAME}/SKILL.md`), 'utf8');
+    const text = readUtf8Sync(bundledPath(`media/skills/${NAME}/SKILL.md`));
     const out = args.value('out');
     if (out === undefined) {
       await io.out(text);
