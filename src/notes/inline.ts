@@ -1,24 +1,18 @@
 /**
  * Converts inline tokens to formatted text. An HTML tag has the effect of its Markdown equivalent, if it has one, and
- * is then dropped. Comments, scripts and styles are dropped with their content.
+ * is then dropped.
  */
 import type { Token } from 'markdown-it';
 import type { Inline } from '../rpc/messages';
-import { MAX_NESTING, parseHtml } from './markdown';
+import { CELL, ON_OWN_LINE, tagOf } from './html-tags';
+import type { Tag } from './html-tags';
+import { MAX_NESTING } from './markdown';
 
 export interface InlineContext {
   /** A link that fails this check becomes its text. */
   readonly keepsLink: (href: string) => boolean;
   /** The names of the closing tags in the document. */
   readonly closedTags: ReadonlySet<string>;
-  /** The open element whose content is dropped. It may span several blocks. */
-  hiddenBy?: string | undefined;
-}
-
-interface Tag {
-  readonly name: string;
-  readonly isClosing: boolean;
-  attribute(name: string): string;
 }
 
 interface OpenElement {
@@ -26,9 +20,6 @@ interface OpenElement {
   readonly parts: Inline[];
 }
 
-const HIDDEN = /^(?:script|style|template|noscript|iframe|title)$/;
-const ON_OWN_LINE = /^(?:p|div|hr|h[1-6]|[uod]l|li|d[td]|table|tr|details|summary|blockquote|pre|center|figcaption)$/;
-const CELL = /^t[dh]$/;
 const STYLES = [
   ['strong', /^(?:b|strong|h[1-6]|summary)$/],
   ['emphasis', /^(?:i|em)$/],
@@ -41,12 +32,9 @@ export function inlineText(inline: readonly Inline[]): string {
   return inline.map((part) => ('text' in part ? part.text : 'inline' in part ? inlineText(part.inline) : ' ')).join('');
 }
 
-export function closedTagsOf(markdown: string): Set<string> {
-  return new Set(markdown.toLowerCase().match(/(?<=<\/)[a-z][a-z\d-]*/g));
-}
-
 export function readInline(tokens: readonly Token[], context: InlineContext): Inline[] {
   const stack: OpenElement[] = [{ parts: [] }];
+  let cellsInRow = 0;
   const add = (part: Inline): void => append(stack.at(-1)!.parts, part);
   const addText = (text: string): void => add({ kind: 'text', text });
   const closeFrom = (depth: number): void => {
@@ -61,27 +49,25 @@ export function readInline(tokens: readonly Token[], context: InlineContext): In
     const depth = stack.findLastIndex((open) => open.tag?.name === name);
     if (isClosing && depth > 0) closeFrom(depth);
     if (ON_OWN_LINE.test(name)) endLine();
+    if (name === 'tr') cellsInRow = 0;
     if (name === 'br') add({ kind: 'break' });
     else if (isClosing) return;
-    else if (name === 'img') add({ kind: 'image', src: attribute('src'), text: attribute('alt') });
-    else if (CELL.test(name)) addText(' ');
+    else if (name === 'img') add({ kind: 'image', src: attribute('src') ?? '', text: attribute('alt') ?? '' });
+    else if (CELL.test(name)) addText(cellsInRow++ === 0 ? '' : ' | ');
     else if (name === 'sup') addText('^');
-    else if (HIDDEN.test(name) && context.closedTags.has(name)) context.hiddenBy = name;
     else if (stack.length < MAX_NESTING) stack.push({ tag, parts: [] });
   };
 
   for (const token of tokens) {
     const { type, content } = token;
-    const tag = tagOf(token, context);
-    if (context.hiddenBy !== undefined) {
-      if (tag?.isClosing === true && tag.name === context.hiddenBy) context.hiddenBy = undefined;
-    } else if (tag !== undefined) addTag(tag);
+    const tag = tagOf(token, context.closedTags);
+    if (tag !== undefined) addTag(tag);
     else if (type === 'code_inline') add({ kind: 'code', text: content });
     else if (type === 'softbreak') addText(' ');
     else if (type === 'image') {
       const text = inlineText(readInline(token.children ?? [], context));
       add({ kind: 'image', src: String(token.attrGet('src')), text });
-    } else if (type !== 'html_inline' || !/^<[!?]/.test(content)) addText(content);
+    } else addText(content);
   }
   closeFrom(1);
   const { parts } = stack[0]!;
@@ -89,30 +75,10 @@ export function readInline(tokens: readonly Token[], context: InlineContext): In
   return parts.slice(Math.max(0, parts.findIndex(isContent)), parts.findLastIndex(isContent) + 1);
 }
 
-/** Returns the tag of an HTML token, or the tag that a Markdown token stands for. */
-function tagOf(token: Token, { closedTags }: InlineContext): Tag | undefined {
-  const { type, content, nesting } = token;
-  if (nesting !== 0 || type === 'hardbreak')
-    return { name: token.tag, isClosing: nesting < 0, attribute: (name) => String(token.attrGet(name) ?? '') };
-  const [, slash, written, rest = ''] = (type === 'html_inline' && /^<(\/?)([a-z][a-z\d-]*)(.*)/is.exec(content)) || [];
-  if (written === undefined) return undefined;
-  const name = written.toLowerCase();
-  // A name that is never closed is a type argument or a placeholder, as in `List<String>`, and stays text.
-  if (rest === '>' && !closedTags.has(name) && name !== 'br' && !ON_OWN_LINE.test(name) && !CELL.test(name))
-    return undefined;
-  return { name, isClosing: slash === '/', attribute: (wanted) => attributeOf(rest, wanted) };
-}
-
-function attributeOf(attributes: string, wanted: string): string {
-  for (const [, name, value = ''] of attributes.matchAll(/([^\s=]+)(?:\s*=\s*("[^"]*"|'[^']*'|[^\s>]+))?/g))
-    if (name!.toLowerCase() === wanted)
-      return parseHtml(value.replace(/^["']|["']$/g, '')).reduce((text, { content }) => text + content, '');
-  return '';
-}
-
 function formatted({ tag, parts: inline }: OpenElement, { keepsLink }: InlineContext): readonly Inline[] {
   const { name, attribute } = tag!;
-  if (name === 'a' && keepsLink(attribute('href'))) return [{ kind: 'link', href: attribute('href'), inline }];
+  const href = name === 'a' ? (attribute('href') ?? '') : undefined;
+  if (href !== undefined && keepsLink(href)) return [{ kind: 'link', href, inline }];
   const kind = STYLES.find(([, names]) => names.test(name))?.[0];
   if (kind === undefined || inline.length === 0) return inline;
   return [kind === 'code' ? { kind, text: inlineText(inline) } : { kind, inline }];

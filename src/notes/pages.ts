@@ -7,11 +7,14 @@
 import type { Token } from 'markdown-it';
 import type { Block, Inline, NotePage } from '../rpc/messages';
 import { anchorMaker, headingTitle } from './anchors';
-import { closedTagsOf, inlineText, readInline } from './inline';
+import { paragraphsAndTables, tableDepthAfter } from './html-table';
+import { closedTagsOf } from './html-tags';
+import { inlineText, readInline } from './inline';
 import type { InlineContext } from './inline';
 import { isSafeHref } from './links';
-import { MAX_NESTING, parseHtml, parseMarkdown } from './markdown';
+import { MAX_NESTING, parseMarkdown } from './markdown';
 import { asQuestion } from './questions';
+import { isPreformatted, visibleTokens } from './visible-tokens';
 
 /** Maximum number of characters parsed. A longer page is truncated, with a notice. */
 export const MAX_PAGE_CHARS = 200_000;
@@ -19,10 +22,11 @@ export const MAX_PAGE_CHARS = 200_000;
 /** Parses the Markdown of `page` (`chapter/page`). Never fails. A caller that passes `keepsLink` validates the links itself. */
 export function readPage(page: string, text: string, keepsLink = isSafeHref): NotePage {
   const markdown = text.slice(0, MAX_PAGE_CHARS);
+  const closedTags = closedTagsOf(markdown);
   const blocks = readBlocks({
-    tokens: parseMarkdown(markdown),
+    tokens: visibleTokens(parseMarkdown(markdown), closedTags),
     keepsLink,
-    closedTags: closedTagsOf(markdown),
+    closedTags,
     at: 0,
     anchor: anchorMaker(),
     page,
@@ -49,14 +53,12 @@ function readBlocks(reader: Reader): Block[] {
   const blocks: Block[] = [];
   for (let token = reader.tokens[reader.at]; token && token.nesting >= 0; token = reader.tokens[reader.at]) {
     reader.at += 1;
-    const wasHidden = reader.hiddenBy !== undefined;
-    const block = readBlock(reader, token);
-    if (block && !(wasHidden && reader.hiddenBy !== undefined)) blocks.push(block);
+    for (const block of [readBlock(reader, token) ?? []].flat()) blocks.push(block);
   }
   return blocks;
 }
 
-function readBlock(reader: Reader, token: Token): Block | undefined {
+function readBlock(reader: Reader, token: Token): Block | Block[] | undefined {
   switch (token.type) {
     case 'heading_open': {
       const inline = reader.tokens[reader.at];
@@ -73,13 +75,13 @@ function readBlock(reader: Reader, token: Token): Block | undefined {
     case 'paragraph_open': {
       const inline = reader.tokens[reader.at];
       reader.at += 2;
-      return readParagraph(reader, inline?.children ?? []);
+      return readText(reader, inline?.children ?? []);
     }
     case 'html_block':
-      return readHtml(reader, token.content);
+      return readHtml(reader, token);
     case 'fence':
     case 'code_block':
-      return { kind: 'code', language: token.info.trim().split(/\s/, 1)[0] ?? '', text: token.content };
+      return codeOf(token);
     case 'hr':
       return { kind: 'rule' };
     case 'blockquote_open': {
@@ -131,16 +133,30 @@ function readTable(reader: Reader): Block {
   return { kind: 'table', head: rows[head - 1] ?? [], rows: rows.slice(head) };
 }
 
-function readParagraph(reader: Reader, tokens: readonly Token[]): Block | undefined {
-  const inline = readInline(tokens, reader);
-  return inline.length === 0 ? undefined : { kind: 'paragraph', inline };
+/** Reads a paragraph or an HTML block. An HTML table that it leaves open also takes the following blocks. */
+function readText(reader: Reader, first: readonly Token[]): Block[] {
+  const [parts, code] = [[first], [] as Block[]];
+  let depth = reader.closedTags.has('table') ? tableDepthAfter(first, 0, reader) : 0;
+  for (let level = 0; depth > 0 || level > 0; reader.at += 1) {
+    const token = reader.tokens[reader.at];
+    if (token === undefined || level + token.nesting < 0) break;
+    level += token.nesting;
+    // A cell has only inline content, so a code block follows its table.
+    if (token.type === 'fence' || token.type === 'code_block') code.push(codeOf(token));
+    else parts.push(token.children ?? [token]);
+    depth = tableDepthAfter(token.children ?? [], depth, reader);
+  }
+  return [...paragraphsAndTables(parts.flat(), reader), ...code];
 }
 
-function readHtml(reader: Reader, source: string): Block | undefined {
-  // A comment that is not closed ends with its block.
-  const html = source.replace(/<!--.*?(?:-->|$)/gs, '');
-  if (!/^\s*<pre[\s>]/i.test(html)) return readParagraph(reader, parseHtml(html.replace(/\s+/g, ' ').trim()));
-  return { kind: 'code', language: '', text: inlineText(readInline(parseHtml(html), reader)) };
+function readHtml(reader: Reader, { content, children }: Token): Block[] {
+  if (!isPreformatted(content)) return readText(reader, children ?? []);
+  const text = inlineText(readInline(children ?? [], reader));
+  return text === '' ? [] : [{ kind: 'code', language: '', text }];
+}
+
+function codeOf({ info, content }: Token): Block {
+  return { kind: 'code', language: info.trim().split(/\s/, 1)[0] ?? '', text: content };
 }
 
 function paragraph(text: string): Block {

@@ -71,7 +71,8 @@ function blockHtml(block: Leaf['block'], targets?: Targets): Html {
     case 'table': {
       const row = (cells: readonly (readonly Inline[])[], tag: 'td' | 'th'): Html =>
         `<tr>${cells.map((cell) => element(tag, cell)).join('')}</tr>`;
-      return `<table tabindex="0"><thead>${row(block.head, 'th')}</thead><tbody>${block.rows.map((cells) => row(cells, 'td')).join('')}</tbody></table>`;
+      const head = block.head.some((cell) => cell.length > 0) ? `<thead>${row(block.head, 'th')}</thead>` : '';
+      return `<table tabindex="0">${head}<tbody>${block.rows.map((cells) => row(cells, 'td')).join('')}</tbody></table>`;
     }
     case 'question': {
       const choices = block.choices.map(({ inline }) => element('li', inline)).join('');

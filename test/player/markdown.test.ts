@@ -32,7 +32,6 @@ test.each([
   ['a<br>b<br/>c\\\nd\ne', '<p>a<br>b<br>c<br>d e</p>'],
   ['<details>\n<summary>More</summary>\n\n*a*\n\n</details>', '<p><strong>More</strong></p><p><em>a</em></p>'],
   ['<kbd>Ctrl</kbd> <span style="color:red">a</span> 2<sup>8</sup>', '<p><code>Ctrl</code> a 2^8</p>'],
-  ['<table><tr><td>a</td><td>b</td></tr>\n<tr><td>*c*</td></tr></table>', '<p> a b<br>  *c*</p>'],
   ['<pre>\n a &lt; b\n  c</pre>', '<pre tabindex="0"><code>\n a &#60; b\n  c</code></pre>'],
   ['<script>\na\n\nb\n</script>\n\nc <style>d</style>\n\n<div><style>\ne\n\n- f\n\n</style></div>', '<p>c </p>'],
   ['List<String> and a < b', '<p>List&#60;String&#62; and a &#60; b</p>'],
@@ -58,8 +57,55 @@ test.each([
   expect((await pagesOf(markdown)).map(({ html }) => html)).toEqual([expected]);
 });
 
-test('a comment in a pinned note is not in the file', async () => {
-  const scenario = `${PLAIN}about: b\nnotes:\n  - text: a <!-- private -->\n  - text: <!-- private -->\n`;
+describe('a hidden element', () => {
+  const attributes = ['hidden', 'HIDDEN=""', 'id=x hidden="hidden"', 'style="color:red; display: none"'];
+  test.each([
+    ['a <span %>private</span>b', '<p>a b</p>'],
+    ['a <span %><span>private</span> **private**</span>b', '<p>a b</p>'],
+    ['a <span %>private\n\nb', '<p>a </p><p>b</p>'],
+    ['a <img % src="own.png" alt="private">b', '<p>a b</p>'],
+    ['<div %>\n\n# private\n\n- private\n\n```\nprivate\n```\n\n<div>private</div>\n\n</div>\n\nb', '<p>b</p>'],
+    ['<div %>\n\n| private |\n| - |\n| private |\n\n> private\n\n---\n\n</div>\n\nb', '<p>b</p>'],
+    ['<div %>\n\nprivate\n\n</div>a<div %>\n\nprivate\n\n</div>', '<p>a</p>'],
+    ['<div><span %>private</div>b', '<p>b</p>'],
+    ['<ul><li %>private<ul><li>private</ul><li>b</ul>', '<p>b</p>'],
+    ['<p %>private<p>b', '<p>b</p>'],
+    ['<pre %>\nprivate\n</pre>\n\nb', '<p>b</p>'],
+    ['### a<span %>private</span>', '<h2>a</h2>'],
+    ['b\n\n<div %>\n\nprivate', '<p>b</p>'],
+  ])('is not in the file: %j', async (markdown, expected) => {
+    for (const attribute of attributes) {
+      const { deck } = await build(markdown.replaceAll('%', attribute));
+      expect(deck.pages.map(({ html }) => html)).toEqual([expected]);
+      expect(JSON.stringify(deck)).not.toContain('private');
+    }
+  });
+
+  test.each(['aria-hidden="true"', 'title="a hidden b"', 'class=hidden', 'style="overflow: hidden"'])(
+    'is not implied by %s',
+    async (attribute) => expect((await pagesOf(`<b ${attribute}>a</b>`))[0]!.html).toBe('<p><strong>a</strong></p>'),
+  );
+});
+
+test.each([
+  ['<table><tr><th>a<th>b<th>c<tr><td>1<td><td>3</table>', '[a][b][c]/(1)()(3)/'],
+  ['<table><tr><td>a</td><td>b</td></tr>\n<tr><td>*c*</td></tr></table>', '(a)(b)/(*c*)()/'],
+  ['<table><tr><td colspan=2>a<td rowspan="2">b<td>c<tr><td>1<td>2<td>4</table>', '(a)()(b)(c)/(1)(2)()(4)/'],
+  [
+    '<table>\n<tr><td>\n\n*a*\n\n- b\n\n</td><td></td><td>c</td></tr>\n\n</table>\n\nd',
+    '(<em>a</em><br>b)()(c)/<p>d</p>',
+  ],
+  ['a <table><caption>b</caption><tbody><tr><td>c</table> d', '<p>a </p><p>b</p>(c)/<p> d</p>'],
+  ['<table><tr><td><table><tr><td>a<td><td>c</table><td>d</table>', '(a |  | c)(d)/'],
+  ['<table><tr hidden><td>private<tr><th>a<td>b</table>', '(a)(b)/'],
+])('the HTML table %j keeps its columns', async (markdown, expected) => {
+  const signs: Record<string, string> = { '<th>': '[', '</th>': ']', '<td>': '(', '</td>': ')', '</tr>': '/' };
+  const [page] = await pagesOf(markdown);
+  expect(page!.html.replace(/<\/?t[^>]*>/g, (tag) => signs[tag] ?? '')).toBe(expected);
+});
+
+test('a comment or a hidden element in a pinned note is not in the file', async () => {
+  const scenario = `${PLAIN}about: b\nnotes:\n  - text: a <!-- private -->\n  - text: <!-- private -->\n  - text: <b hidden>private</b>\n`;
   const { deck } = await build(BLOCK, { 'club/p.scenario.yaml': scenario });
   expect(deck.pages[0]!.run!.notes.map(({ html }) => html)).toEqual(['<p>a </p>']);
   expect(JSON.stringify(deck)).not.toContain('private');
