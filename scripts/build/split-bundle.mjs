@@ -52,7 +52,14 @@ export function withSharedCore(options) {
     name: 'split-bundle',
     setup: (build) => build.onEnd((result) => (result.errors.length === 0 ? writeFiles(result, options) : undefined)),
   };
-  return { ...options, format: 'esm', splitting: true, chunkNames: '[hash]', write: false, plugins: [pack] };
+  return {
+    ...options,
+    format: 'esm',
+    splitting: true,
+    chunkNames: '[hash]',
+    write: false,
+    plugins: [pack, ...(options.plugins ?? [])],
+  };
 }
 
 async function writeFiles({ outputFiles, metafile }, options) {

@@ -10,7 +10,7 @@ import { writeScenarioSchema } from './schema.mjs';
 import { withSharedCore } from './split-bundle.mjs';
 import { sequenceDiagramsOnly } from './mermaid-plugin.mjs';
 import { alias, root } from '../shell.mjs';
-import { writeThirdPartyNotices } from './third-party.mjs';
+import { playerNotices, writeThirdPartyNotices } from './third-party.mjs';
 
 /**
  * Builds every bundle, or just the one named by `only`. Returns false if a build failed. With `watch`, it returns after
@@ -95,9 +95,10 @@ function bundles({ production, tests }) {
   const entryPoints = { ...extension.entryPoints, ...cli.entryPoints, ...web, ...worker, ...codeWorker };
   // The shared core also runs in browsers, where the Node build of fflate cannot load.
   const coreAlias = { ...alias, fflate: 'fflate/browser' };
+  const notices = playerNotices();
   const list = [
     ...(production
-      ? [withSharedCore({ ...extension, entryPoints, alias: coreAlias })]
+      ? [withSharedCore({ ...extension, entryPoints, alias: coreAlias, plugins: [notices] })]
       : [
           extension,
           cli,
@@ -114,6 +115,7 @@ function bundles({ production, tests }) {
       entryPoints: { player: 'webview/player/main.ts', ...(production ? {} : worker) },
       minify: true,
       sourcemap: false,
+      plugins: [notices],
     },
     { ...pageOptions, entryPoints: { mermaid: 'webview/ui/mermaid-bundle.ts' }, plugins: [sequenceDiagramsOnly()] },
   ];

@@ -1,26 +1,61 @@
 // Writes dist/third-party-notices.txt with the licence texts of the bundled packages and sample logs, as those licences
-// require.
+// require, and embeds those of the player in its script.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../shell.mjs';
 
+const PLAYER_SCRIPT = 'dist/player.js';
+/** The bundles that an exported page embeds. */
+const PLAYER_BUNDLES = [PLAYER_SCRIPT, 'dist/player.css', 'dist/player-worker.js'];
+
 /** @param {import('esbuild').Metafile[]} metafiles the metafiles of all shipped bundles */
 export function writeThirdPartyNotices(metafiles) {
-  const folders = new Set();
-  for (const { outputs } of metafiles) {
-    for (const { inputs } of Object.values(outputs)) {
-      for (const [path, { bytesInOutput }] of Object.entries(inputs)) {
-        const folder = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path.replaceAll('\\', '/'))?.[0];
-        if (folder && bytesInOutput > 0) folders.add(folder);
-      }
-    }
-  }
-  const notices = [...folders].map((folder) => notice(join(root, folder))).sort((a, b) => (a.title < b.title ? -1 : 1));
-  const text = notices.map(({ title, licence }) => `${title}\n${'-'.repeat(title.length)}\n${licence}\n`).join('\n');
+  const text = noticesOf(metafiles.flatMap(({ outputs }) => Object.values(outputs)));
   writeFileSync(
     join(root, 'dist', 'third-party-notices.txt'),
     `Faultline contains code of these packages.\n\n${text}\n${logNotices()}`,
   );
+}
+
+/**
+ * Returns an esbuild plugin that starts player.js with a comment: the licences of all the code in an exported page. If
+ * the worker has a separate build, that build must run first, with the same plugin object.
+ */
+export function playerNotices() {
+  const embedded = new Map();
+  const onEnd = ({ outputs }) => {
+    const paths = new Set(PLAYER_BUNDLES.filter((path) => path in outputs));
+    for (const path of paths) {
+      embedded.set(path, outputs[path]);
+      for (const { kind, external, path: chunk } of outputs[path].imports)
+        if (kind === 'import-statement' && !external) paths.add(chunk);
+    }
+    if (!paths.has(PLAYER_SCRIPT)) return;
+    const own = readFileSync(join(root, 'LICENSE'), 'utf8');
+    const text = `Faultline\n---------\n${own}\n${noticesOf([...embedded.values()])}`;
+    if (/\*\/|<\/script|<!--/i.test(text)) throw new Error('A licence text would end the comment in player.js.');
+    const script = join(root, PLAYER_SCRIPT);
+    // HTML normalizes line endings, so a carriage return would invalidate the script's hash in the page's policy.
+    const comment = `/*! The licences of the code in this page.\n\n${text.replace(/\r\n?/g, '\n')}*/\n`;
+    writeFileSync(script, comment + readFileSync(script, 'utf8'));
+  };
+  return {
+    name: 'player-notices',
+    setup: (build) => build.onEnd(({ metafile }) => metafile && onEnd(metafile)),
+  };
+}
+
+/** Returns the licences of the packages that have code in these outputs of a metafile. */
+function noticesOf(outputs) {
+  const folders = new Set();
+  for (const { inputs } of outputs) {
+    for (const [path, { bytesInOutput }] of Object.entries(inputs)) {
+      const folder = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path.replaceAll('\\', '/'))?.[0];
+      if (folder && bytesInOutput > 0) folders.add(folder);
+    }
+  }
+  const notices = [...folders].map((folder) => notice(join(root, folder))).sort((a, b) => (a.title < b.title ? -1 : 1));
+  return notices.map(({ title, licence }) => `${title}\n${'-'.repeat(title.length)}\n${licence}\n`).join('\n');
 }
 
 /** Returns the concatenated READMEs of the folders in media/traces. */

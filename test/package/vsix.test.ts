@@ -98,6 +98,17 @@ test('has a copyright line for every bundled package', () => {
   expect(sections.filter((section) => !/copyright|public domain/i.test(section))).toEqual([]);
 });
 
+test('starts the script of an exported page with the licences of its code', () => {
+  const script = String(entries.find(({ name }) => name === 'extension/dist/player.js')!.read());
+  const comment = /^\/\*![^]*?\*\//.exec(script)![0];
+  const packages = comment.match(/^\S+(?= \d+\.\d+\.\d+\S*\n-+\n)/gm);
+  // Only the worker contains `yaml`.
+  expect(packages).toEqual(expect.arrayContaining(['lit-html', 'yaml']));
+  expect(packages).not.toContain('mermaid');
+  for (const text of ['Faultline\n', 'BSD 3-Clause License', 'Copyright Eemeli Aro']) expect(comment).toContain(text);
+  expect(comment).not.toContain('\r');
+});
+
 test('has no source map references in its bundles', () => {
   const bundles = entries.filter(({ name }) => /^extension\/dist\/.*\.(js|css)$/.test(name));
   expect(bundles.length).toBeGreaterThan(4);
