@@ -38,7 +38,8 @@ it.each(ROWS)('row %s has a scenario', (row) => {
   ).toContain(row);
 });
 
-describe.each(parsed)('$path', ({ path, scenario, problems }) => {
+// Vitest truncates `$path` in a title, but not `%s`.
+describe.each(parsed.map((each) => [each.path, each] as const))('%s', (path, { scenario, problems }) => {
   it('refers only to existing notes, models and scenarios', () => {
     expect(
       problems,
@@ -83,7 +84,7 @@ describe.each(parsed)('$path', ({ path, scenario, problems }) => {
   });
 });
 
-describe.each(notes)('$path', ({ path, text }) => {
+describe.each(notes.map(({ path, text }) => [path, text] as const))('%s', (path, text) => {
   const { headings, links } = outlineOf(text);
 
   it('links only to existing files and headings', () => {

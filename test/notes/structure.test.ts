@@ -22,7 +22,7 @@ const gallery = buildGallery([...scenarios, ...notes]);
 const questionsIn = (blocks: readonly Block[]): Question[] =>
   blocks.flatMap((block) => (block.kind === 'question' ? [block] : []));
 
-describe.each(notes)('$path', ({ path, text }) => {
+describe.each(notes.map(({ path, text }) => [path, text] as const))('%s', (path, text) => {
   const name = path.replace(/^media\/notes\/|\.md$/g, '');
   const page = readPage(name, text);
   const note = gallery.notes.find((each) => each.page === name)!;
