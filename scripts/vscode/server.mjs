@@ -9,8 +9,6 @@ import { ensureVscodeServer } from './ensure-vscode-server.mjs';
 import { installOnce, prepareProfile } from './profile.mjs';
 import { onWindows } from '../shell.mjs';
 
-export { stillSettings, writeSettings } from './profile.mjs';
-
 /** Browser and context options that render the same layout with a quarter of the pixels, to speed up tests. */
 export const coarseScreen = { args: ['--force-device-scale-factor=0.5'], context: { deviceScaleFactor: 0.5 } };
 
