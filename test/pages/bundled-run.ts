@@ -1,5 +1,5 @@
 /** Shows bundled scenarios in a page as the real host sends them: with their notes, verdict, panels and question. */
-import { readScenario, runLive } from '../../src/host/scenario/scenario-run';
+import { readScenario, runLive } from '../../src/host/scenario/run/scenario-run';
 import { NEVER } from '../../src/host/slices';
 import { PREDICTIONS } from '../../src/notes/predictions/all';
 import { pose } from '../../src/notes/predictions/prediction';
