@@ -15,7 +15,7 @@ until: 9s`,
   ],
   lossBreaks: {
     Patch: {
-      property: (run) => eventsOf(run, 'state').some(({ set }) => Object.hasOwn(set['settings'] ?? {}, 'colour')),
+      property: (run) => eventsOf(run, 'state').some(({ set }) => Object.hasOwn(Object(set['settings']), 'colour')),
     },
   },
 });
