@@ -5,7 +5,7 @@ import type { System } from './select';
 
 export interface Finding extends Pick<
   ClusterFinding,
-  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'headline' | 'detail' | 'lesson'
+  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'isSafe' | 'headline' | 'detail' | 'lesson'
 > {
   readonly at: LogEvent;
   /** For a finding that is drawn as a violation: its label and the events that prove it. */

@@ -142,6 +142,7 @@ export function divergenceFindings({ divergences, lanes }: Run, { leaderRole }: 
           at,
           headline: `${node} ${headline}`,
           detail,
+          isSafe,
           lesson: 'divergence',
           ...violation,
         } as const,

@@ -47,6 +47,8 @@ export interface ClusterFinding {
   readonly minUs?: number;
   /** For `no-leader` and a failover: the number of elections without a winner. */
   readonly elections?: number;
+  /** For `diverged`: true if the protocol intends it, as when Raft truncates uncommitted entries. */
+  readonly isSafe?: boolean;
   readonly atUs: number;
   /** The time as the logs have it, or '' if they have none. */
   readonly when: string;
@@ -56,6 +58,23 @@ export interface ClusterFinding {
   readonly detail: string;
   readonly event: number;
   readonly lesson: ClusterLesson;
+}
+
+/** The kinds of finding by severity, the worst first. A loss of contact and a failover differ only in their length. */
+const SEVERITY: { readonly [K in ClusterFinding['kind']]: number } = {
+  'two-leaders': 0,
+  diverged: 1,
+  'no-leader': 2,
+  failover: 2,
+  'stale-leader': 3,
+};
+
+/** Returns the finding at which a view opens: the longest of the most severe kind, or the first of equal ones. */
+export function worstFinding({ findings }: Pick<ClusterReport, 'findings'>): ClusterFinding | undefined {
+  // A divergence that the protocol intends loses no committed data.
+  const severityOf = ({ kind, isSafe }: ClusterFinding): number => (isSafe ? SEVERITY['stale-leader'] : SEVERITY[kind]);
+  const lengthOf = ({ us, minUs }: ClusterFinding): number => minUs ?? us;
+  return findings.toSorted((a, b) => severityOf(a) - severityOf(b) || lengthOf(b) - lengthOf(a))[0];
 }
 
 export interface RuleMatches {
