@@ -81,7 +81,12 @@ test('every bundled run has a verdict, and its panels', { tags: 'slow' }, () => 
   for (const { path, text, files } of bundledFiles('.scenario.yaml')) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario({ ...scenario, expect: [] });
-    expect(decisiveOf(trace), path).toBeDefined();
-    expect(panelsOf(trace) !== undefined, path).toBe(/^panels:/m.test(text));
+    expect(
+      decisiveOf(trace),
+      `${path} needs a \`verdict\` with \`text\`, and an \`at\` that matches an event`,
+    ).toBeDefined();
+    expect(panelsOf(trace) !== undefined, `${path}: \`panels\` must give a picture. Fix or delete the key`).toBe(
+      /^panels:/m.test(text),
+    );
   }
 });

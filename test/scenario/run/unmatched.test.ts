@@ -79,6 +79,6 @@ describe('unmatched fault', () => {
       for (const { fault } of unmatchedFaults(scenario!, runScenario(scenario!).trace))
         found.push(`${idOf(path)}: ${scenario!.world.faults[fault]!.kind}`);
     }
-    expect(found).toEqual([]);
+    expect(found, 'Each fault must match an event of the run. Correct its target or time, or delete it').toEqual([]);
   });
 });
