@@ -120,6 +120,8 @@ export interface DocumentInfo {
   readonly isWhatIf?: true;
   /** A short description, shown below the title. */
   readonly about?: string;
+  /** The last line of the summary, if this run was repeated on a real system: “Same outcome on PostgreSQL 15.” */
+  readonly sameOutcome?: string;
   readonly covers: readonly string[];
   /** For a scenario: the nodes that invoke operations. */
   readonly clients?: readonly string[];
