@@ -78,6 +78,7 @@ export const model: Model = {
     'A coordinator asks all participants to prepare, and then tells them to commit. A participant that has voted Yes must wait for the decision, even if the coordinator crashes.',
   simplifications: [
     'A run has one transaction, and each participant starts with its row already written and locked.',
+    'A read needs a lock, so it waits for a prepared transaction, like `SELECT … FOR SHARE` in PostgreSQL. A plain `SELECT` reads a snapshot and does not wait.',
     'The transaction has no ID. A second `transact` after a restart of the coordinator therefore reuses the votes of the first, which real 2PC rules out.',
     'Prepare is sent once: a missing vote aborts the transaction. A lost decision is recovered when the participant inquires.',
     'Real participants abort an unprepared transaction when their connection breaks. Here the coordinator repeats Abort, or `patience` expires.',
