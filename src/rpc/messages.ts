@@ -232,6 +232,11 @@ export interface SectionAbout {
   /** Title of the page. */
   readonly of: string;
 }
+/** What follows a bundled scenario: the title of the next one, and the link to the puzzle about it. */
+export interface NextOffers {
+  readonly title?: string | undefined;
+  readonly puzzle?: { readonly title: string; readonly href: string; readonly base: string } | undefined;
+}
 export type FieldCommand = 'undo' | 'redo';
 
 /** The result of a question: a right choice, a wrong choice, or the answer was revealed. */
@@ -476,10 +481,10 @@ export interface Requests {
   /** The recorded data of a span of the explanation. */
   span: { readonly args: { readonly run: number; readonly span: number }; readonly result: SpanDetail };
   stateAt: { readonly args: { readonly run: number; readonly step: number }; readonly result: readonly NodeState[] };
-  /** The large form of each figure after an event: null for a `spread`, and for a figure without content. */
+  /** The large form of each figure after each of the events: null for a `spread`, and for a figure without content. */
   figures: {
-    readonly args: { readonly run: number; readonly step: number; readonly viewer: Viewer };
-    readonly result: readonly (FigureData | null)[];
+    readonly args: { readonly run: number; readonly steps: readonly number[]; readonly viewer: Viewer };
+    readonly result: readonly (readonly (FigureData | null)[])[];
   };
   /** Runs further seeds of a `spread` figure for a short time, and returns the result so far. */
   spread: {
@@ -581,10 +586,10 @@ export interface Requests {
   notePage: { readonly args: { readonly page: string }; readonly result: NotePage };
   /** The terms that are explained on hover. */
   glossary: { readonly args: Record<string, never>; readonly result: readonly Term[] };
-  /** The sections of the notes about this scenario or, if it is not bundled, about the rows that it covers. */
+  /** The sections of the notes about this run. The first is shown if no note of the run names a section. */
   sectionsAbout: { readonly args: { readonly run: number }; readonly result: readonly SectionAbout[] };
-  /** The scenario that follows a bundled one, if any. */
-  nextScenario: { readonly args: { readonly run: number }; readonly result: readonly { readonly title: string }[] };
+  /** What the last row of the side area offers. */
+  nextScenario: { readonly args: { readonly run: number }; readonly result: NextOffers };
   /** The open prediction of a finished run, if any. */
   prediction: { readonly args: { readonly run: number }; readonly result: PosedPrediction | undefined };
   /** Compares a node's view of this run with its view of the `compare` scenarios, or with another node's view. */

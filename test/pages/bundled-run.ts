@@ -1,10 +1,15 @@
-/** Shows bundled scenarios in a page as the real host sends them: with their notes, verdict, panels and question. */
+/** Shows bundled scenarios in a page as the real host sends them: with their notes, verdict, panels, question and pages. */
+import { readFileSync } from 'node:fs';
 import { readScenario, runLive } from '../../src/host/scenario/run/scenario-run';
 import { NEVER } from '../../src/host/slices';
+import { pathOfPage } from '../../src/notes/links';
+import { readPage } from '../../src/notes/pages';
+import { nextScenario } from '../../src/notes/paths';
 import { PREDICTIONS } from '../../src/notes/predictions/all';
 import { pose } from '../../src/notes/predictions/prediction';
+import { sectionsAbout } from '../../src/notes/shown';
 import { decisiveOf, panelsOf } from '../../src/trace/lesson';
-import { bundledFiles, idOf } from '../bundled';
+import { bundledFiles, bundledGallery, idOf } from '../bundled';
 import { textOf } from './harness';
 import type { View } from './harness';
 import type { HostedRun } from './scenes';
@@ -36,6 +41,11 @@ async function hostedRun(id: string): Promise<HostedRun> {
     () => {},
   ))!.run;
   const prediction = PREDICTIONS.get(id);
+  const gallery = bundledGallery();
+  const related = sectionsAbout(gallery, { id, model: trace.header.model, covers: [] });
+  const pages = [...notes, ...related].flatMap(({ see }) => see?.split('#')[0] ?? []);
+  const readNote = (page: string): string =>
+    readFileSync(new URL(`../../${pathOfPage(page)}`, import.meta.url), 'utf8');
   return {
     jsonl: textOf(trace),
     info,
@@ -44,5 +54,8 @@ async function hostedRun(id: string): Promise<HostedRun> {
     decisive: decisiveOf(trace),
     panels: panelsOf(trace),
     prediction: prediction && pose(prediction, trace),
+    related,
+    pages: Object.fromEntries([...new Set(pages)].map((page) => [page, readPage(page, readNote(page))])),
+    next: { title: nextScenario(gallery, id)?.title },
   };
 }

@@ -1,6 +1,5 @@
-/** The title and description of the run. In a low window, the side area has the description. */
-import { html, nothing, render } from 'lit';
-import type { TemplateResult } from 'lit';
+/** The title of the run. */
+import { html, render } from 'lit';
 import { shortString } from '../../src/diagram/labels/plain-text';
 import { explanationTitle } from '../features/explain/title';
 import type { Run, Store } from '../store/store';
@@ -19,19 +18,12 @@ export function createHeading(store: Store): Part & { readonly element: HTMLElem
       if (run.explanation !== undefined) return void render(explanationTitle(run.explanation, store), element);
       // The what-if bar names the change.
       const title = (run.info.isWhatIf && run.info.modelTitle) ?? (run.prediction ?? run.info).title;
-      render(html`<h1 title=${title}>${shortString(title || 'Untitled run', 300)}</h1>${description(run)}`, element);
+      render(html`<h1 title=${title}>${shortString(title || 'Untitled run', 300)}</h1>`, element);
     },
   };
 }
 
-export function description(run: Run): TemplateResult | typeof nothing {
-  const about = run.prediction?.setup ?? run.info.about;
-  return about === undefined || isHidden(run)
-    ? nothing
-    : html`<p class="about" title=${about}>${shortString(about, 400)}</p>`;
-}
-
-/** The title and the description can reveal the outcome, in a perspective and while a prediction loads. */
+/** The title can reveal the outcome, in a perspective and while a prediction loads. */
 function isHidden({ seenBy, prediction }: Run): boolean {
   return seenBy !== undefined && prediction === undefined;
 }

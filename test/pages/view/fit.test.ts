@@ -108,8 +108,8 @@ test.each([false, true])('a scenario is drawn once by a slow host (question: %s)
     return seen;
   });
   await showBundled(view, 'last-write-loses', { asks });
-  // The figure or the question is requested no earlier than the labels.
-  await view.page.locator(asks ? 'fl-prediction-card' : '.figure').waitFor();
+  // The chapter page or the question is requested no earlier than the labels.
+  await view.page.locator(asks ? 'fl-prediction-card' : 'fl-chapter-page').waitFor();
   await changedFrames();
   expect(await pictures.evaluate((seen) => seen.size)).toBe(1);
 });
@@ -118,6 +118,7 @@ test('a low window shows the panels or the diagram, and a high one shows both', 
   await open();
   await showBundled(view, 'raft-figure-8');
   const { page } = view;
+  await view.tab('Details');
   const shown = (): Promise<boolean[]> =>
     Promise.all(['.panels', '.view', '.figures'].map((selector) => page.locator(selector).isVisible()));
   await expect.poll(shown).toEqual([false, true, true]);
@@ -128,10 +129,10 @@ test('a low window shows the panels or the diagram, and a high one shows both', 
   await expect.poll(shown).toEqual([true, true, false]);
 });
 
-test('the toolbar and the side area round a time as the gutter does', async () => {
+test('the toolbar rounds a time as the gutter does', async () => {
   await open();
   await showBundled(view, 'raft-election');
   const times = (): Promise<(string | null)[]> =>
-    Promise.all(['.where .time', '.reading .at', '.time.current'].map((each) => view.page.textContent(each)));
-  await expect.poll(times).toEqual(['195 ms', '195 ms', '195 ms']);
+    Promise.all(['.where .time', '.time.current'].map((each) => view.page.textContent(each)));
+  await expect.poll(times).toEqual(['195 ms', '195 ms']);
 });

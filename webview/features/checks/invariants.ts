@@ -107,11 +107,11 @@ export function invariantsTemplate(invariants: readonly InvariantStatus[]): Temp
   return html`<fl-invariants-list .invariants=${invariants}></fl-invariants-list>`;
 }
 
-/** Renders the status badge next to the pane's title. */
+/** Renders the status badge above the pane. */
 export function invariantsBadge(invariants: readonly InvariantStatus[]): TemplateResult {
   const broken = invariants.filter(({ state }) => state === 'broken' || state === 'violated').length;
   const unchecked = invariants.filter(({ state }) => state === 'unchecked').length;
   if (broken === 0 && unchecked > 0)
     return html`<span class="count">${icon('question')} ${unchecked} not checked</span>`;
-  return html`<span class="count ${broken === 0 ? 'met' : 'unmet'}">${icon(broken === 0 ? 'pass' : 'error')} ${broken === 0 ? 'hold' : `${broken} violated`}</span>`;
+  return html`<span class="count ${broken === 0 ? 'met' : 'unmet'}">${icon(broken === 0 ? 'pass' : 'error')} ${broken === 0 ? 'All hold' : `${broken} violated`}</span>`;
 }
