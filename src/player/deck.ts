@@ -35,6 +35,8 @@ export interface Page {
   readonly isNested?: boolean;
   /** The anchors of the document's headings that lead to this page. */
   readonly anchors?: readonly string[];
+  /** The puzzle that poses the task of this run. */
+  readonly puzzle?: Article | undefined;
   readonly run?: Run;
   readonly timeline?: TimelineSteps;
 }
