@@ -235,6 +235,8 @@ export interface SectionAbout {
 /** What follows a bundled scenario: the title of the next one, and the link to the puzzle about it. */
 export interface NextOffers {
   readonly title?: string | undefined;
+  /** The title of this scenario's question. It states no outcome, so it also fits a what-if. */
+  readonly questionTitle?: string | undefined;
   readonly puzzle?: { readonly title: string; readonly href: string; readonly base: string } | undefined;
 }
 export type FieldCommand = 'undo' | 'redo';

@@ -38,7 +38,8 @@ export function createSideTabs(store: Store): SideTabs {
     setNarrow(value) {
       if (value === isNarrow) return;
       isNarrow = value;
-      store.setView({});
+      // Only *Why* has state that depends on being shown. A render now would lose the diagram's current event.
+      if (selected() === 'why') store.setView({});
     },
     open(tab, next = store.view.pane) {
       const { sideTab, pane, tabOpen } = store.view;

@@ -11,7 +11,7 @@ beforeAll(async () => {
 afterEach(() => view?.close());
 afterAll(() => stage?.close());
 
-const selectedTab = (): Promise<string> => view.page.getByRole('tab', { selected: true }).innerText();
+const selectedTab = (): Promise<string> => view.page.locator('.side-tabs [aria-selected=true]').innerText();
 
 test('changes the tab only at a key or a click, and returns from it', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true });

@@ -9,6 +9,7 @@ import { whySection } from '../../features/causality/why-section';
 import type { ExplanationView } from '../../features/explain/explanation-view';
 import { createFigures } from '../../features/figures/figures';
 import { createNextScenario } from '../../features/notes/next-scenario';
+import type { NextScenario } from '../../features/notes/next-scenario';
 import { createNoteEditorController } from '../../features/notes/note-writing';
 import '../../features/notes/notes-panel';
 import { createPredicting } from '../../features/notes/predicting';
@@ -30,6 +31,7 @@ export interface SideArea extends Part {
   readonly element: HTMLElement;
   readonly details: Details;
   readonly predicting: Predicting;
+  readonly next: NextScenario;
   /** Switches between the first tab and *Details*. */
   toggleNotes(): void;
   /** Opens the note editor. */
@@ -77,6 +79,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
     render: draw,
     details,
     predicting,
+    next,
     toggleNotes() {
       if (sideTabs.shown !== 'chapter') sideTabs.open('chapter');
       else if (sideTabs.isNarrow) store.setView({ tabOpen: false });

@@ -98,7 +98,8 @@ async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
 }
 
 async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void> {
-  await view.locator('.side').getByRole('button', { name: /^More/ }).click();
+  await view.getByRole('tab', { name: /^Details/ }).click();
+  await view.getByRole('button', { name: 'State', exact: true }).click();
   await view.locator('fl-state-panel .item[data-path]').first().click({ button: 'right' });
   await chooseMenuItem(workbench.page, 'Expect This Value at the End');
   await expect.poll(() => changeBanner(view)).toMatch(/; expect atEnd: /);
