@@ -73,11 +73,11 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
   };
 }
 
-function traceOf({ jsonl, decisive, panels }: Run): Trace {
+function traceOf({ jsonl, decisive, recoveries, panels }: Run): Trace {
   const reader = createJsonlReader();
   reader.feed(jsonl);
   reader.finish();
   while (!reader.step());
-  attachLesson(reader.trace, { decisive: () => decisive, panels: () => panels });
+  attachLesson(reader.trace, { decisive: () => decisive, recoveries: () => recoveries, panels: () => panels });
   return reader.trace;
 }

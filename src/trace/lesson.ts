@@ -8,9 +8,22 @@ export interface Decisive {
   readonly verdict: string;
   /** Whether the sentence states a failure or a cost (red), rather than a remedy (green). */
   readonly isFailure: boolean;
+  /** The sentence states neither a failure nor a remedy (gray). */
+  readonly isNeutral?: true;
+}
+
+/** A violation at the end of a run that a longer run resolves. It is no failure: the run ends too early. */
+export interface Recovery {
+  /** The violation event. */
+  readonly event: number;
+  /** The start of the recovery, as part of a sentence: `the run ends before east polls west at 10 s`. */
+  readonly text: string;
+  /** Its result, in full sentences. */
+  readonly sequel: string;
 }
 
 export interface Lesson {
+  recoveries?(): readonly Recovery[] | undefined;
   decisive(): Decisive | undefined;
   panels(): PanelsData | undefined;
 }
@@ -29,4 +42,13 @@ export function decisiveOf(trace: Trace): Decisive | undefined {
 /** Returns undefined unless the trace is a finished run of a scenario with panels. */
 export function panelsOf(trace: Trace): PanelsData | undefined {
   return lessons.get(trace)?.panels();
+}
+
+/** Returns the violations of a finished run that a longer run resolves. */
+export function recoveriesOf(trace: Trace): readonly Recovery[] {
+  return lessons.get(trace)?.recoveries?.() ?? [];
+}
+
+export function recoveryAt(trace: Trace, violation: number): Recovery | undefined {
+  return recoveriesOf(trace).find(({ event }) => event === violation);
 }

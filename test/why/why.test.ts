@@ -117,7 +117,7 @@ describe('the chain', () => {
   it('blames no message for a service time', () => {
     const { text } = explain(withoutNotes('reply-lost'));
     expect(text.match(/, because /g)).toHaveLength(1);
-    expect(text).toMatch(/Step 4: “Reply.*” from the shop to alice is lost\. Without this fault: no violation\./);
+    expect(text).toMatch(/Step 4: The reply from the shop to alice is lost\. Without this fault: no violation\./);
   });
 });
 

@@ -132,7 +132,12 @@ function reportJson({ scenario: { world }, steps }: Explained, report: WhyReport
     return { param, value, params: values, violates, text: `${lead} ${text}`, scenario: scenario?.split('/').at(-1) };
   };
   if (report.violation === undefined)
-    return { causes: [], remedies: [], safeguards: report.safeguards.map(changeJson) };
+    return {
+      causes: [],
+      remedies: [],
+      safeguards: report.safeguards.map(changeJson),
+      ...(report.recoveries?.length && { remarks: report.recoveries }),
+    };
   const { violation, answer, causes, remedies } = report;
   const suspectJson = ({ kind, text, event, removal }: Suspect): object => ({
     kind,
@@ -151,6 +156,6 @@ function reportJson({ scenario: { world }, steps }: Explained, report: WhyReport
     notNeeded: causes.notNeeded.map(suspectJson),
     remedies: remedies.changes.filter(hasParams).map(changeJson),
     otherRemedies: remedies.changes.filter((each) => !hasParams(each)).map(changeJson),
-    remarks: [...causes.remarks, ...remedies.remarks],
+    remarks: [...(answer.lead ?? []), ...causes.remarks, ...remedies.remarks],
   };
 }

@@ -39,17 +39,19 @@ export interface Show {
    *
    * `say` starts with a verb, which continues the name of the node; any other text is a whole sentence. If it is empty,
    * the step is about another event. For a violation, it is the short form that follows the cause in a step's caption.
+   * A rule matches the note of a fault, or the loss of unsynced writes, only if its `where` selects that event.
    * `story` has no effect. Besides the values of a label, `say` and `where` can use:
    * - `$receivers`: for a send, all receivers of its broadcast
    * - `$message`, `$type` and `$sender`: the body, type and sender of the message that the node handles or loses
    * - `$repeated`: whether the node has received an equal message before
    */
   readonly captions?: readonly Phrase[];
+  /** For each message type: its `noun`. Derived from the model's messages. */
+  readonly nouns?: { readonly [type: string]: string };
   /**
-   * Rewordings for the text of violations, which is hashed and so cannot change: each key is a phrase of the stored text,
-   * and its value is displayed instead. `{ 'whole again': 'healed' }`
-   * A key that begins with ^ matches only at the start.
-   * A key that equals a whole reason of `ctx.ignore` rewords that reason.
+   * Only in older traces, whose violations have no displayed text: each key is a phrase of the stored text, and its
+   * value is displayed instead. A key that begins with ^ matches only at the start. A key that equals a whole reason of
+   * `ctx.ignore` rewords that reason.
    */
   readonly violations?: { readonly [stored: string]: string };
   /** Further rewordings, which apply before `violations` and not to the transcript. */

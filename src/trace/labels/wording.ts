@@ -33,8 +33,11 @@ const FUNCTION_WORDS =
 
 /** Adds the capital letter and the full stop. */
 export function asSentence(text: string): string {
-  const capitalized = text.replace(FUNCTION_WORDS, (word) => word[0]!.toUpperCase() + word.slice(1));
-  return /[.?!…]$/.test(text) ? capitalized : `${capitalized}.`;
+  return withFullStop(text.replace(FUNCTION_WORDS, (word) => word[0]!.toUpperCase() + word.slice(1)));
+}
+
+export function withFullStop(text: string): string {
+  return /[.?!…]$/.test(text) ? text : `${text}.`;
 }
 
 /** Words at the start of a phrase that end like a verb. */
@@ -46,7 +49,7 @@ export function startsWithVerb(phrase: string): boolean {
   return /^(?:[a-z]+s|cannot|can’t)$/.test(first) && !PLURAL_NOUNS.test(first) && !phrase.endsWith('?');
 }
 
-/** Rewrites a clause for several subjects: its first verb, a verb after a conjunction, and “its”. */
+/** Rewrites the skeleton of a predicate for several subjects: its first verb, a verb after a conjunction, and “its”. */
 export function pluralVerb(clause: string): string {
   return clause
     .replace(/(^| and | but )([a-z]+s)\b(?![^“]*”)/g, (whole, before: string, verb: string) =>

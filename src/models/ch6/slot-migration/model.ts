@@ -44,13 +44,33 @@ export const model: Model = {
     },
   },
   messages: {
-    Add: { summary: 'A request to increase a counter.', from: ['client'], to: ['node'] },
-    Get: { summary: 'A request to read a counter.', from: ['client'], to: ['node'] },
-    Answer: { summary: 'The value of the counter after the request.', from: ['node'], to: ['client'] },
-    Moved: { summary: 'A permanent redirect: another node owns the slot.', from: ['node'], to: ['client'] },
-    Ask: { summary: 'A redirect for one request: this key has already migrated.', from: ['node'], to: ['client'] },
-    Keys: { summary: 'Transfers keys of a migrating slot, with their request IDs.', from: ['node'], to: ['node'] },
-    Taken: { summary: 'Acknowledges `Keys`.', from: ['node'], to: ['node'] },
+    Add: { noun: 'write request', summary: 'A request to increase a counter.', from: ['client'], to: ['node'] },
+    Get: { noun: 'read request', summary: 'A request to read a counter.', from: ['client'], to: ['node'] },
+    Answer: {
+      noun: 'response',
+      summary: 'The value of the counter after the request.',
+      from: ['node'],
+      to: ['client'],
+    },
+    Moved: {
+      noun: 'MOVED redirect',
+      summary: 'A permanent redirect: another node owns the slot.',
+      from: ['node'],
+      to: ['client'],
+    },
+    Ask: {
+      noun: 'ASK redirect',
+      summary: 'A redirect for one request: this key has already migrated.',
+      from: ['node'],
+      to: ['client'],
+    },
+    Keys: {
+      noun: 'batch of keys',
+      summary: 'Transfers keys of a migrating slot, with their request IDs.',
+      from: ['node'],
+      to: ['node'],
+    },
+    Taken: { noun: 'acknowledgement', summary: 'Acknowledges `Keys`.', from: ['node'], to: ['node'] },
   },
   operations: {
     add: {
@@ -117,7 +137,6 @@ export const model: Model = {
       { field: 'items', where: { $type: 'Keys' }, say: 'imports the first keys' },
       { field: 'items', where: { $type: 'Taken' }, say: 'deletes the keys that have moved' },
     ],
-    violations: { ', and there are': ', but there are' },
   },
   designChoices: [
     {

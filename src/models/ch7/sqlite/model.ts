@@ -51,16 +51,23 @@ export const model: Model = {
     },
   },
   messages: {
-    Read: { summary: 'Starts a read transaction.', from: ['client'], to: ['database'] },
-    Page: { summary: 'The value that was read.', from: ['database'], to: ['client'] },
-    Update: { summary: 'Starts a write transaction, and commits it.', from: ['client'], to: ['database'] },
-    Committed: { summary: 'The update is committed.', from: ['database'], to: ['client'] },
+    Read: { noun: 'read request', summary: 'Starts a read transaction.', from: ['client'], to: ['database'] },
+    Page: { noun: 'page', summary: 'The value that was read.', from: ['database'], to: ['client'] },
+    Update: {
+      noun: 'update',
+      summary: 'Starts a write transaction, and commits it.',
+      from: ['client'],
+      to: ['database'],
+    },
+    Committed: { noun: 'acknowledgement', summary: 'The update is committed.', from: ['database'], to: ['client'] },
     Checkpoint: {
+      noun: 'checkpoint request',
       summary: 'Requests a checkpoint, which copies the write-ahead log into the database.',
       from: ['client'],
       to: ['database'],
     },
     Checkpointed: {
+      noun: 'confirmation',
       summary: 'The result of a checkpoint: a busy flag, the frames in the log, and the frames copied.',
       from: ['database'],
       to: ['client'],
@@ -178,7 +185,6 @@ export const model: Model = {
       { event: 'disk', where: { op: 'lose', 'lost.length': 1 }, say: 'loses one unsynced write' },
       { event: 'disk', where: { op: 'lose' }, say: 'loses {lost.length} unsynced writes' },
     ],
-    violations: { ', and the database says': ', but the database contains', 'page 1 says': 'page 1 contains' },
   },
   designChoices: [
     {
