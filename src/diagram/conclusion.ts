@@ -18,3 +18,8 @@ export function conclusionOf({ columns, decisive, details, info, seenBy }: Scene
   const text = details.description(event) || violation?.detail || violation?.invariant || '';
   return { event, verdict: shortString(text, MAX_CHARS), isFailure: true };
 }
+
+/** Returns the class of the sentence and of its ring. */
+export function lookOfConclusion({ isFailure, isNeutral }: Decisive): 'failure' | 'remedy' | 'outcome' {
+  return isNeutral === true ? 'outcome' : isFailure ? 'failure' : 'remedy';
+}
