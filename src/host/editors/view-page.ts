@@ -22,6 +22,7 @@ import { startPump } from '../view/pump';
 import type { Seeds } from '../scenario/commands/seeds';
 import type { Tables } from '../scenario/commands/tables';
 import { viewSettings } from '../settings';
+import { newSignal } from '../signal';
 import type { View } from '../view/views';
 
 export interface ViewSource {
@@ -80,6 +81,7 @@ export function openView(
     if (feed.run?.number === number) return feed.run;
     throw new RequestError('The document has a newer run.');
   };
+  const stateSaved = newSignal<void>();
   let finder: Finder | undefined;
   const pictures = createPictureExport(() => view, host.memory);
   const channel = openChannel(
@@ -103,7 +105,10 @@ export function openView(
         };
         host.views.changed.fire(view);
       },
-      viewChanged: ({ view: changed }) => host.fileViews.set(uri, changed),
+      viewChanged({ view: changed }) {
+        host.fileViews.set(uri, changed);
+        stateSaved.fire();
+      },
       openLink: async ({ href, base }) =>
         base === ''
           ? (await import('../notes/run-locations')).openOwnLink(host, uri, href)
@@ -215,7 +220,7 @@ export function openView(
         },
         writeNote: async ({ run, note }) => {
           shown(run);
-          return { problem: (await (await import('../notes/note-commands')).writeNote(view, changes, note)) ?? '' };
+          return (await import('../notes/note-commands')).saveNoteForm(view, changes, note, stateSaved, host.onError);
         },
         notePreview: async ({ text }) => (await import('../../notes/pages')).readPage('', text).blocks,
         notePage: async ({ page }) => (await import('../notes/note-queries')).notePage(host, uri, page),

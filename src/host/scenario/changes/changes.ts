@@ -1,6 +1,6 @@
 /**
  * Changes a scenario from its diagram. Each change is a step of a what-if, which stays in memory until the user keeps it.
- * Only a note is written to the document at once.
+ * Only an edit of a note under `notes:` goes to the document at once.
  */
 import { Range, WorkspaceEdit, workspace } from 'vscode';
 import type { Disposable, TextDocument, Uri } from 'vscode';
@@ -11,7 +11,7 @@ import type { Draft } from '../../../scenario/edit/draft';
 import type { Gesture } from '../../../scenario/edit/gesture';
 import type { Files } from '../../../scenario/parse/extend';
 import type { Host } from '../../host';
-import { SCENARIO_EDITOR, openDiagram } from '../../open';
+import { SCENARIO_EDITOR } from '../../open';
 import { vscodePrompter } from '../../prompter';
 import type { View } from '../../view/views';
 import { CHANGED_SINCE, createDrafts, failingText, otherSeedMessage, reject } from './change-drafts';
@@ -19,6 +19,7 @@ import type { ChangeCommand } from '../gestures/change-names';
 import { resolvePoint } from '../gestures/change-point';
 import type { ScenarioStore } from '../open/scenario-store';
 import { changesRun } from '../what-if/what-if';
+import type { KeepOptions } from './keep';
 import { watchWhatIfLifetime } from './what-if-lifetime';
 import { createWhatIfSteps } from './what-if-steps';
 
@@ -44,8 +45,9 @@ export interface Changes extends Disposable {
   /** Sends the what-if to a newly opened view. */
   sendWhatIf(view: View): void;
   onWhatIf(view: View, action: WhatIfAction): Promise<void>;
-  /** Saves the what-if as a variant and resolves to its URI. Prompts for the name unless it is given. */
-  keepVariant(view: View, name?: string): Promise<Uri | undefined>;
+  hasWhatIf(view: View): boolean;
+  /** Puts the displayed run into a file. Resolves to that file, or to undefined if nothing was written. */
+  keep(view: View, options?: KeepOptions): Promise<Uri | undefined>;
 }
 
 const NOT_IN_A_FILE = 'this failing run is not in a file. Save it as a scenario first';
@@ -54,6 +56,8 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
   const drafts = createDrafts(store);
   const whatIf = createWhatIfSteps(store);
   const lifetime = watchWhatIfLifetime(host, store);
+  /** The files whose what-if is being kept. A second request, such as a repeated key, must not write it again. */
+  const keeping = new Set<string>();
 
   return {
     async run(command, view, argument) {
@@ -140,7 +144,8 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
       else if (action === 'keep') await keep(view);
       else whatIf[action](view);
     },
-    keepVariant: (view, name) => keepVariant(view, name === undefined, name),
+    hasWhatIf: (view) => view.viewType === SCENARIO_EDITOR && whatIf.of(view).length > 0,
+    keep,
     dispose: () => lifetime.dispose(),
   };
 
@@ -158,33 +163,21 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     return (await replaceText(document, opened.draft.text, edited.draft.text)) ? undefined : CHANGED_SINCE;
   }
 
-  /** Applies the what-if to its document as one edit, or else writes it to a new file. */
-  async function keep(view: View): Promise<void> {
-    const document = await workspace.openTextDocument(view.uri);
-    await store.of(document).settled();
-    const last = whatIf.of(view).at(-1);
-    if (last === undefined) return;
-    const { target } = whatIf.stateOf(view);
-    if (target === 'file' && (await replaceText(document, last.base, last.text))) whatIf.end(view);
-    else await keepVariant(view, target !== 'copy');
-  }
-
-  async function keepVariant(view: View, promptsForName: boolean, name?: string): Promise<Uri | undefined> {
-    if (view.viewType !== SCENARIO_EDITOR) return undefined;
-    const variants = await import('./keep-variant');
-    const scenario = store.find(view.uri);
-    // The expectations are checked with the seed of the what-if.
-    scenario?.trySeed(undefined);
-    await scenario?.settled();
-    const steps = whatIf.of(view);
-    if (steps.length === 0 && view.uri.scheme === 'untitled') return variants.keepUntitled(view.uri);
-    const mayExtend = whatIf.stateOf(view).target === 'file';
-    const { verdicts } = view.feed.run ?? {};
-    const target = await variants.keepVariant(view.uri, steps, { verdicts, name, promptsForName, mayExtend });
-    if (target === undefined) return undefined;
-    whatIf.end(view);
-    await openDiagram(target);
-    return target;
+  async function keep(view: View, options: KeepOptions = {}): Promise<Uri | undefined> {
+    const [scenario, key] = [store.find(view.uri), view.uri.toString()];
+    if (view.viewType !== SCENARIO_EDITOR || scenario === undefined || keeping.has(key)) return undefined;
+    keeping.add(key);
+    try {
+      const seed = scenario.trialSeed;
+      const draft =
+        seed === undefined ? undefined : await drafts.draftOrReject(view, await workspace.openTextDocument(view.uri));
+      if (draft !== undefined) await change(view, draft, { do: 'set-seed', value: seed });
+      const isInFile = whatIf.of(view).length === 0 && failingText(view) === undefined;
+      if (isInFile && options.variant === undefined) return undefined;
+      return await (await import('./keep')).keep(host, view, scenario, whatIf, options);
+    } finally {
+      keeping.delete(key);
+    }
   }
 }
 

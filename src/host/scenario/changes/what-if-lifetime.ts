@@ -1,52 +1,97 @@
-/** Ends a what-if when its last diagram closes, unless the diagram closed because its file was moved or deleted. */
-import { Disposable, window, workspace } from 'vscode';
-import type { Uri } from 'vscode';
-import { nameOf } from '../../documents/copy-to-workspace';
-import { exists } from '../../files';
+/**
+ * A what-if lives as long as a diagram tab of its file. This follows the tabs and not the views, because VS Code creates
+ * no view for a restored tab until it is shown.
+ */
+import { Disposable, TabInputCustom, TabInputText, window, workspace } from 'vscode';
+import type { Tab, TextDocument, Uri } from 'vscode';
+import { exists, movedTo, nameOf } from '../../files';
+import type { Renamed } from '../../files';
 import type { Host } from '../../host';
-import { SCENARIO_EDITOR, openDiagram } from '../../open';
-import { pathInside } from '../../uris';
+import { SCENARIO_EDITOR } from '../../open';
+import { isSameUri, pathInside } from '../../uris';
 import type { ScenarioStore } from '../open/scenario-store';
-import { savedUriOf } from '../what-if/what-if-memory';
+import type { WhatIfStep } from '../what-if/what-if';
 
-export function watchWhatIfLifetime({ views, onError }: Host, store: ScenarioStore): Disposable {
+interface WhatIf {
+  readonly uri: Uri;
+  readonly steps: readonly WhatIfStep[];
+}
+
+export function watchWhatIfLifetime(host: Host, store: ScenarioStore): Disposable {
   const { whatIfs } = store;
+  /** The files that had a diagram tab at the last change. At first, those of the stored what-ifs. */
+  let shown = whatIfs.files();
+  /** The what-ifs whose tab has just closed. VS Code can report the rename or deletion that closed it afterwards. */
+  const closed = new Set<WhatIf>();
+  onTabsChanged();
   return Disposable.from(
-    views.changed.on((view) => {
-      if (!views.all.has(view) && view.viewType === SCENARIO_EDITOR) onClosed(view.uri).catch(onError);
-    }),
+    window.tabGroups.onDidChangeTabs(onTabsChanged),
+    window.tabGroups.onDidChangeTabGroups(onTabsChanged),
+    workspace.onDidRenameFiles(({ files }) => onRenamed(files)),
     workspace.onDidDeleteFiles(({ files }) => {
-      for (const uri of whatIfs.files())
-        if (files.some((deleted) => pathInside(deleted, uri) !== undefined)) offerToKeep(uri).catch(onError);
+      for (const whatIf of take((uri) => files.some((deleted) => pathInside(deleted, uri) !== undefined)))
+        offerToKeep(whatIf).catch(host.onError);
     }),
+    workspace.onDidSaveTextDocument((document) => onSaved(document).catch(host.onError)),
   );
 
-  async function onClosed(uri: Uri): Promise<void> {
-    if (whatIfs.of(uri).length === 0) return;
-    const isUntitled = uri.scheme === 'untitled';
-    // An untitled document is replaced by its file when it is saved. A scheme without a file system throws.
-    const wasReplaced = await exists(savedUriOf(uri)).then(
-      (isThere) => isThere === isUntitled,
-      () => false,
-    );
-    if (!wasReplaced && ![...views.all].some((view) => view.uri.toString() === uri.toString())) end(uri);
+  function onTabsChanged(): void {
+    // A window has at least one group, so without any the tabs are not known yet.
+    if (window.tabGroups.all.length === 0) return;
+    const before = shown;
+    shown = window.tabGroups.all.flatMap(({ tabs }) => tabs.flatMap((tab) => diagramOf(tab) ?? []));
+    for (const whatIf of take((uri) => includes(before, uri) && !includes(shown, uri))) {
+      closed.add(whatIf);
+      const forget = (): unknown => closed.delete(whatIf);
+      exists(whatIf.uri).then((isThere) => isThere && forget(), forget);
+    }
   }
 
-  /** The what-if stays stored if the user declines, so that it returns with the file. */
-  async function offerToKeep(uri: Uri): Promise<void> {
-    const steps = whatIfs.of(uri);
+  function onRenamed(files: readonly Renamed[]): void {
+    for (const { uri, steps } of take((each) => movedTo(each, files) !== undefined)) set(movedTo(uri, files)!, steps);
+  }
+
+  /** *Save As* has no event of its own. It saves the text of the active diagram in a file that has no diagram yet. */
+  async function onSaved(copy: TextDocument): Promise<void> {
+    const source = diagramOf(window.tabGroups.activeTabGroup.activeTab);
+    const original = source && workspace.textDocuments.find(({ uri }) => isSameUri(uri, source));
+    const isCopy = copy.uri.path.endsWith('.scenario.yaml') && original?.getText() === copy.getText();
+    if (source === undefined || !isCopy || includes(shown, copy.uri) || hasTextTab(copy.uri)) return;
+    set(copy.uri, whatIfs.of(source));
+    await (await import('../../documents/copy-side-notes')).copySideNotes(source, copy.uri);
+  }
+
+  async function offerToKeep({ uri, steps }: WhatIf): Promise<void> {
     const keep = 'Keep as a Variant…';
-    if ((await window.showWarningMessage(`The deleted file ${nameOf(uri)} has a what-if.`, keep)) !== keep) return;
-    const { keepVariant } = await import('./keep-variant');
-    const target = await keepVariant(uri, steps, { promptsForName: true, mayExtend: false });
-    if (target === undefined) return;
-    end(uri);
-    await openDiagram(target);
+    if ((await window.showWarningMessage(`The deleted file ${nameOf(uri)} had a what-if.`, keep)) !== keep) return;
+    const { writeVariant } = await import('./variant-file');
+    await writeVariant(host, { source: uri, text: steps.at(-1)!.text, steps, promptsForName: true, mayExtend: false });
   }
 
-  function end(uri: Uri): void {
-    const scenario = store.find(uri);
-    scenario?.setWhatIf([], scenario.whatIf);
-    whatIfs.set(uri, []);
+  /** Ends the what-ifs of the matching files, and returns them. */
+  function take(matches: (uri: Uri) => boolean): WhatIf[] {
+    const stored = whatIfs.files().map((uri) => ({ uri, steps: whatIfs.of(uri) }));
+    const taken = [...closed, ...stored].filter(({ uri }) => matches(uri));
+    for (const whatIf of taken) if (!closed.delete(whatIf)) set(whatIf.uri, []);
+    return taken;
   }
+
+  function set(uri: Uri, steps: readonly WhatIfStep[]): void {
+    whatIfs.set(uri, steps);
+    store.find(uri)?.setWhatIf(steps);
+  }
+}
+
+function diagramOf(tab: Tab | undefined): Uri | undefined {
+  return tab?.input instanceof TabInputCustom && tab.input.viewType === SCENARIO_EDITOR ? tab.input.uri : undefined;
+}
+
+function hasTextTab(uri: Uri): boolean {
+  return window.tabGroups.all.some(({ tabs }) =>
+    tabs.some(({ input }) => input instanceof TabInputText && isSameUri(input.uri, uri)),
+  );
+}
+
+function includes(uris: readonly Uri[], uri: Uri): boolean {
+  return uris.some((each) => isSameUri(each, uri));
 }

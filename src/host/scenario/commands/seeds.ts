@@ -77,12 +77,8 @@ export function createSeeds(host: Host, store: ScenarioStore, changes: Changes):
           return openSpread(view, request);
         case 'back':
           return store.find(view.uri)?.trySeed(undefined);
-        case 'keep': {
-          const seed = store.find(view.uri)?.trialSeed;
-          if (seed === undefined) return;
-          const why = await changes.make(view, () => ({ do: 'set-seed', value: seed }));
-          return why === undefined ? changes.onWhatIf(view, 'keep') : view.send({ type: 'refused', reason: why });
-        }
+        case 'keep':
+          return changes.onWhatIf(view, 'keep');
         case 'compare': {
           const seed = store.find(view.uri)?.trialSeed;
           const uri = view.uri.toString();

@@ -38,7 +38,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     for (const [entry, { uris }] of dependencies) if (uris.map(String).includes(uri.toString())) entry.edited();
   });
   const find = (uri: Uri): OpenScenario | undefined => entries.get(uri.toString());
-  const whatIfs = openWhatIfMemory(memory, (uri, steps) => find(uri)?.setWhatIf(steps));
+  const whatIfs = openWhatIfMemory(memory);
 
   const of = (document: TextDocument): OpenScenario => {
     const known = find(document.uri);
@@ -84,7 +84,6 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     diagnostics,
     codeDiagnostics,
     watcher,
-    whatIfs,
     onDidChangeTrust(() => {
       for (const entry of dependencies.keys()) entry.edited();
     }),

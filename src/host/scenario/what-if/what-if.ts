@@ -13,6 +13,8 @@ export interface WhatIfStep {
 }
 
 const MAX_NAME_WORDS = 5;
+/** The name of a variant of a variant must not grow without limit. */
+const MAX_ORIGINAL_CHARS = 60;
 const STOP_WORD = /^(?:the|a|is|of|from|to|at|by|for|after|and|which)$/;
 
 export function describeSteps(steps: readonly WhatIfStep[]): string {
@@ -27,5 +29,5 @@ export function changesRun(steps: readonly WhatIfStep[]): boolean {
 export function fileNameOf(original: string, steps: readonly WhatIfStep[]): string {
   const words = describeSteps(steps).match(/[\p{L}\p{N}]+/gu) ?? ['variant'];
   const change = words.filter((word) => !STOP_WORD.test(word)).slice(0, MAX_NAME_WORDS);
-  return `${[original, ...change].join('-')}.scenario.yaml`;
+  return `${[original.slice(0, MAX_ORIGINAL_CHARS), ...change].join('-')}.scenario.yaml`;
 }
