@@ -32,8 +32,8 @@ export interface Asked {
 
 const BUNDLED = new Map(bundledFiles('.scenario.yaml').map(({ path, text }) => [path.slice('media'.length), text]));
 export const REPLY_LOST = new Uri('faultline', '/scenarios/ch8/reply-lost.scenario.yaml');
-/** A copy with the name of the bundled scenario shares its notes file. */
-const NAMESAKE = `${FOLDER}/reply-lost.scenario.yaml`;
+/** A copy with the name of a bundled scenario shares its notes file. */
+const ORIGINALS = new Map([...BUNDLED.keys()].map((path) => [`${FOLDER}/${posix.basename(path)}`, path]));
 const WRITE_REASON = { denied: /permission denied/, full: /disk may be full/ };
 
 export class Reader {
@@ -67,8 +67,7 @@ export class Reader {
   }
 
   notesOf(path: string): Note[] | undefined {
-    const isShared = path === NAMESAKE && !this.notes.has(path);
-    return this.notes.get(isShared ? REPLY_LOST.path : path);
+    return this.notes.get(path) ?? this.notes.get(ORIGINALS.get(path) ?? path);
   }
 
   readonly textOf = (path: string): string | undefined =>

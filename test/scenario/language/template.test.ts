@@ -1,5 +1,6 @@
 /** Tests the features generated from model metadata: scenario templates, model pages and quick fixes. */
 import { describe, expect, test } from 'vitest';
+import type { Model } from '../../../src/kernel/api/model';
 import { MODELS, findModel } from '../../../src/models/registry';
 import { analyzeText } from '../../../src/scenario/language/draft';
 import { fixesFor } from '../../../src/scenario/language/fixes';
@@ -16,11 +17,18 @@ import { nodeOf } from '../../../src/trace/trace';
 import { outlineOf as headingsOf } from '../../../src/notes/headings';
 import { quarterOf } from '../../sampling';
 
+const templates = new Map<Model, string>();
+
+function templateOf(model: Model): string {
+  if (!templates.has(model)) templates.set(model, newScenarioText(model, MODELS));
+  return templates.get(model)!;
+}
+
 const traceOf = (text: string) => runScenario(parseScenario(text, MODELS).scenario!).trace;
 
 describe('scenario template', () => {
   test.each(MODELS)('for $id parses without problems and runs', { tags: 'slow' }, (model) => {
-    const text = newScenarioText(model, MODELS);
+    const text = templateOf(model);
     const { scenario, problems } = parseScenario(text, MODELS);
     expect(problems).toEqual([]);
     const run = startRun(scenario!);
@@ -30,7 +38,7 @@ describe('scenario template', () => {
   });
 
   test.each(quarterOf(MODELS))('for $id starts with a fault that changes the outcome', { tags: 'slow' }, (model) => {
-    const text = newScenarioText(model, MODELS);
+    const text = templateOf(model);
     const enabled = text.replace(/# (- .* # changes the outcome)/, '$1');
     expect(enabled).not.toBe(text);
     // The outcome of these models is only the final state of their nodes.
@@ -50,7 +58,7 @@ describe('scenario template', () => {
     'for $id stays valid when any one commented-out item is enabled',
     { tags: 'slow' },
     (model) => {
-      const text = newScenarioText(model, MODELS);
+      const text = templateOf(model);
       const commented = text.split('\n').flatMap((line, i) => (/^ {2}# - \w+: /.test(line) ? [i] : []));
       expect(commented.length).toBeGreaterThan(8);
       for (const lineIndex of commented) {

@@ -129,7 +129,7 @@ describe('parseDrift', () => {
   });
 });
 
-test('accepts a plus sign, as in a clock jump or a drift', () => {
+it('accepts a plus sign, as in a clock jump or a drift', () => {
   expect([parseDuration('+5s'), parseDrift('+200ppm')]).toEqual([
     { ok: true, value: 5_000_000 },
     { ok: true, value: 200 },
