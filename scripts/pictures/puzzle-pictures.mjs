@@ -32,6 +32,7 @@ async function capture(path, theme) {
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
+    'remote.autoForwardPorts': false,
     'breadcrumbs.enabled': false,
     'workbench.quickOpen.closeOnFocusLost': false,
   };

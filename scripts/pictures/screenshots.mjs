@@ -70,6 +70,7 @@ async function capture({ name, theme, size, file, recording, log, play }) {
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
+    'remote.autoForwardPorts': false,
     'workbench.editor.showTabs': 'single',
   };
   const server = await startServer({ folder, home, vsix, settings });

@@ -33,6 +33,7 @@ async function captureAll(theme, colorTheme) {
     'workbench.colorTheme': colorTheme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
+    'remote.autoForwardPorts': false,
     'workbench.editor.showTabs': 'single',
   };
   const server = await startServer({ folder, home, vsix, settings });

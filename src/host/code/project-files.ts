@@ -84,7 +84,10 @@ function isPuzzle(code: Uri, scenario: Uri): boolean {
 async function makeRoomForPuzzle(): Promise<void> {
   await commands.executeCommand('workbench.action.closeSidebar');
   if (window.tabGroups.all.length === 2)
-    await commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups: [{ size: 0.6 }, { size: 0.4 }] });
+    await commands.executeCommand('vscode.setEditorLayout', {
+      orientation: 0,
+      groups: [{ size: 0.64 }, { size: 0.36 }],
+    });
 }
 
 /** Reads a file of the extension package. */
