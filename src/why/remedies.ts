@@ -1,10 +1,13 @@
 /** Finds the design changes that prevent a violation, and in a run without one, those that would cause one. */
-import type { PlainObject } from '../base/plain';
+import { deepEqual } from '../base/plain';
+import type { Plain, PlainObject } from '../base/plain';
 import type { DesignChoice } from '../kernel/api/model';
 import type { WorldSpec } from '../kernel/api/spec';
 import type { DesignChange, Remedies } from '../rpc/why';
 import { eventCaption } from '../trace/labels/caption';
 import { listText } from '../trace/labels/wording';
+import { find } from '../trace/match';
+import type { EventDetails, Trace } from '../trace/trace';
 import { verdictOf } from './experiment';
 import type { Lab } from './experiment';
 import {
@@ -52,6 +55,7 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
     const params = changedParams(world, choice.params ?? {});
     const trial = hasParams({ params }) ? yield* lab.run(withParams(world, params)) : undefined;
     if (hasParams({ params }) && verdictOf(trial, violation) !== 'holds') continue;
+    if (isOwnFailure && trial !== undefined && keepsResult(lab, trial.trace)) continue;
     const violates = [...(trial?.violated.keys() ?? [])].filter((id) => !lab.violated.has(id));
     const tradeOff = violates.length === 0 ? undefined : `This run then violates ${listText(violates)}.`;
     const text = [effect, condition, cost, tradeOff].filter(Boolean).join(' ');
@@ -59,6 +63,18 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
     changes.push({ lead, text, action: `Try ${name}`, params, violates, see, scenario });
   }
   return { changes, remarks: lab.isAsWritten ? [] : limitsOf(world, relevant, violation) };
+}
+
+/** Whether a verdict describes the result of an operation as the failure, and another run has the same result. */
+function keepsResult({ scenario: { verdict }, trace }: Lab, other: Trace): boolean {
+  const rule = verdict?.at;
+  if (rule?.kind !== 'return') return false;
+  const resultIn = (each: Trace): Plain => {
+    const event = find(each, rule);
+    const { status, result = null } = event < 0 ? {} : (each.detail(event) as EventDetails['return']);
+    return [status ?? null, result];
+  };
+  return deepEqual(resultIn(trace), resultIn(other));
 }
 
 /** States the conditions of the protocol, and of the techniques that the run already has. */

@@ -223,15 +223,15 @@ describe('the faults in the causal past', () => {
 describe('causes', () => {
   it('separates the needed faults from the others', () => {
     const { text } = explain(
-      shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 900ms, for: 5ms } }]`),
+      shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 60ms, for: 5ms } }]`),
     );
     expect(text.match(/Without this fault/g)).toHaveLength(1);
-    expect(text).toContain('also occurs without this: the shop is paused for 5 ms (at 900 ms).');
+    expect(text).toContain('also occurs without this: the shop is paused for 5 ms (at 60 ms).');
   });
 
   it('names a pair if each of two faults suffices', () => {
     const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
-    const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 900ms, for: 5ms } }]`));
+    const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 60ms, for: 5ms } }]`));
     expect(text.match(/Without both of these faults: no violation/g)).toHaveLength(2);
     expect(text).toContain('also occurs without this: the shop is paused');
   });

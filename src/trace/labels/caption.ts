@@ -151,8 +151,8 @@ function markClause(source: CaptionSource, events: readonly number[]): Clause {
   const groups = new Map<number | string, number[]>();
   for (const event of events) addTo(groups, messageKey(source, event) ?? event, event);
   const clauses = [...groups.values()].map((group) => clauseOf(source, group, events)).sort((a, b) => b.rank - a.rank);
-  // A note on an arrival or on mechanics is about what the node does next.
-  const noted = clauses.find(({ event, rank }) => rank > RANK.arrival && source.isNoted?.(event) === true);
+  // A note on an event without words of its own, such as an arrival, is about what the node does next.
+  const noted = clauses.find(({ event, rank }) => rank >= RANK.meaning && source.isNoted?.(event) === true);
   const main = noted === undefined || clauses[0]!.rank === RANK.fault ? clauses[0]! : noted;
   const other = clauses.find((clause) => canJoin(main, clause));
   if (other === undefined) return main;

@@ -211,6 +211,7 @@ export const model: Model = {
   designChoices: [
     {
       name: 'phoenix servers',
+      applies: ({ params }) => params['rebuildEvery'] === 0,
       protects: ['same-request-same-answer', 'no-drift'],
       effect: 'Every server is regularly rebuilt from one recipe, so the standby has the same configuration.',
       condition: 'Each change must be made in the recipe, and takes effect at the next rebuild.',
