@@ -54,7 +54,9 @@ function takesOver(
       return next.term > current.term || (next.lane === current.lane && next.start.t <= (after?.start.t ?? Infinity));
     if (current.reportedBy !== undefined) return true;
   }
-  if (next.origin === 'promoted' || (current.end?.event.t ?? endOf(current)) <= next.start.t) return true;
+  if (next.origin === 'promoted' || endOf(current) <= next.start.t) return true;
+  // A quiet leader crashes long after its last line. A former leader can restart and be demoted in that time.
+  if (current.end !== undefined && current.end.event.t <= next.start.t) return endOf(next) > endOf(current);
   // Servers often all start as leaders, and all but one are then made followers.
   const lastOf = ({ end, lane }: Leadership): number => end?.event.t ?? lastLineOf(lane);
   return current.origin !== 'promoted' && current.end?.kind === 'stepped-down' && lastOf(current) < lastOf(next);

@@ -7,7 +7,7 @@ import type { NodeLog } from './node-logs';
 import { createNodeState } from './node-state';
 import { ANY_LEADER, MAJORITY } from './patterns';
 import type { MessageRule, Rule } from './patterns';
-import { newLane } from './run';
+import { isCandidate, newLane } from './run';
 import type { Lane, LeaderRemark, LogEvent, Run, Signal } from './run';
 import type { Line } from './scan';
 import type { ActiveRule, System } from './select';
@@ -127,8 +127,9 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     run.unsupported ??= textOf(rule.unsupported);
     lane.kind = textOf(rule.kind) ?? lane.kind;
     if (rule.restart === true) state.restart(rule);
-    const was = textOf(rule.was);
-    if (was !== undefined) state.was(was.toLowerCase());
+    const [was, role] = [textOf(rule.was)?.toLowerCase(), textOf(rule.role)?.toLowerCase()];
+    if (was !== undefined) state.was(was);
+    if (was !== undefined && was !== role && role === system.leaderRole) state.promoteFrom(was);
     const stall = durationOf(textOf(rule.stall));
     if (stall > 0) state.stall(stall);
     if (rule.receive !== undefined) receive(rule, rule.receive);
@@ -251,10 +252,6 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     if (result !== undefined && node !== undefined)
       pending.push((at) => run.divergences.push({ at, node, result, consequence, isSafe: safe === true }));
   }
-}
-
-function isCandidate(role: string): boolean {
-  return role.includes('candidate');
 }
 
 /** Parses a duration such as `1m2.5s` or `200ms` to microseconds. A bare number is seconds. */

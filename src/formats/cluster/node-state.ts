@@ -1,9 +1,9 @@
 /** Follows one node through its log: its role and term, its restarts and its stalls. */
 import type { Rule } from './patterns';
-import { beside, infer, isLaterTerm, roleDetail } from './run';
+import { beside, infer, isCandidate, isLaterTerm, roleDetail } from './run';
 import type { Lane, Leadership, LogEvent, Run } from './run';
 import type { System } from './select';
-import { MIN_RESTART_US, PROCESS_START_US } from './tolerances';
+import { MIN_RESTART_US, PROCESS_START_US, TAKEOVER_US } from './tolerances';
 
 export interface NodeState {
   readonly role: string | undefined;
@@ -14,6 +14,8 @@ export interface NodeState {
   become(role: string | undefined, term: number | undefined, cause: LogEvent | undefined): void;
   /** Confirms the role. It also applies since the start of the log, unless the log has shown a role or a start. */
   was(role: string): void;
+  /** Is called for a line that promotes the node from `oldRole`. An earlier leadership has ended by then. */
+  promoteFrom(oldRole: string): void;
   ready(): void;
   restart(rule: Rule): void;
   stop(): void;
@@ -70,6 +72,12 @@ export function createNodeState(
     },
     become,
     was,
+    promoteFrom(oldRole) {
+      // Several lines can show one promotion.
+      if (leadership === undefined || now() - leadership.start.t < TAKEOVER_US) return;
+      end('last-line', leadership.held);
+      role = oldRole;
+    },
     ready() {
       const current = leadership;
       if (current !== undefined) later((at) => (current.ready ??= at));
@@ -142,7 +150,8 @@ export function createNodeState(
     const event = add('state', roleDetail(newRole, term ?? (mayShowTerm ? null : undefined)), cause ?? predecessor());
     // A restarted node is still in its old term, so a higher term shows that the leader was running.
     const wasRunning = showsRestarts || isLaterTerm(term, leadership?.term) || now() - heldAt < MIN_RESTART_US;
-    if (newRole !== role && wasRunning) end('stepped-down', event);
+    // A leader does not stand for election, so it lost the role at a line that is missing.
+    if (newRole !== role && wasRunning && !isCandidate(newRole)) end('stepped-down', event);
     else if (leadership !== undefined) end('last-line', leadership.held);
     if (newRole === system.leaderRole) begin(event, origin);
     else hasFollowed = true;

@@ -178,6 +178,10 @@ export function isLaterTerm(term: number | undefined, than: number | undefined):
   return term !== undefined && than !== undefined && term > than;
 }
 
+export function isCandidate(role: string): boolean {
+  return role.includes('candidate');
+}
+
 export function isPeer(about: Signal['about']): boolean {
   return about !== ANY_LEADER && about !== MAJORITY;
 }

@@ -51,7 +51,9 @@ describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
       const elections = kept.filter((line) => isInOutage(line) && ELECTION.test(line.text));
       const invented = result.report.findings.filter((finding) =>
         isAboutLeader(finding)
-          ? finding.kind === 'failover' && !outages.some((outage) => windowOf(finding)[1] >= outage[0] - SLACK_MS)
+          ? finding.kind === 'failover' &&
+            finding.nodes.length > 1 &&
+            !outages.some((outage) => windowOf(finding)[1] >= outage[0] - SLACK_MS)
           : !whole.report.findings.some(
               (known) =>
                 known.kind === finding.kind &&

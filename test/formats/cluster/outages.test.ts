@@ -106,6 +106,11 @@ it.each([
   expect(worstFinding(readLogs(recording(name)).report)!.headline).toMatch(headline),
 );
 
+it.each(['mongodb-crash', 'patroni-crash'])('finds no overlap in %s if grep drops the end of a role', (name) => {
+  const { findings } = readLogs(filtered(recording(name), (line) => /elect|vote|promot|failover/i.test(line)));
+  expect(findings.filter((each) => /^(stale|two)/.test(each))).toEqual([]);
+});
+
 it('keeps a new primary in its role beside a standby that was not redirected', () =>
   expect(readLogs(recording('postgresql-broken-standby')).report.leaders.at(-1)).toMatchObject({
     node: 'db2',
