@@ -23,3 +23,11 @@ export function conclusionOf({ columns, decisive, details, info, seenBy }: Scene
 export function lookOfConclusion({ isFailure, isNeutral }: Decisive): 'failure' | 'remedy' | 'outcome' {
   return isNeutral === true ? 'outcome' : isFailure ? 'failure' : 'remedy';
 }
+
+/** Whether a longer run resolves a violation, which is then no failure. */
+export function recovers({ details }: Pick<Scene, 'details'>, violation: number): boolean {
+  return (
+    (details.get(violation) as { readonly facts?: { readonly recovers?: boolean } } | undefined)?.facts?.recovers ===
+    true
+  );
+}

@@ -7,6 +7,7 @@ import type { Axis } from './layout/axis';
 import { isHidden } from './layout/rows';
 import { eventsAtMark } from './placement/row-positions';
 import type { Scene } from './scene';
+import { recovers } from './conclusion';
 
 interface Story {
   readonly scene: Scene;
@@ -20,6 +21,8 @@ const FAULTS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, 
 /** Returns the event that shows a violation, and any other event itself. Returns -1 until the details are loaded. */
 export function ringEventOf(story: Story, event: number): number {
   const { columns, info } = story.scene;
+  // Nothing has gone wrong if the run only ends too early, so the ring is where it ends.
+  if (recovers(story.scene, event)) return highlightedEvent(story, event);
   if (isFinalCheck(columns, info.header, event)) return evidenceOf(story, event);
   const cause = columns.cause[event]!;
   const isAtLoss = columns.kind[event] === KIND.violation && columns.kind[cause] === KIND.lose;

@@ -6,7 +6,7 @@ export interface Decisive {
   readonly verdict: string;
   /** Whether the sentence states a failure or a cost (red), rather than a remedy (green). */
   readonly isFailure: boolean;
-  /** Set if the sentence is neither of these (gray), such as a planned handover. */
+  /** Set if the sentence is neither of these (gray), such as a failover in a log, or a violation that a longer run resolves. */
   readonly isNeutral?: true;
   /** The period that the sentence measures, between two events. It is tinted on the lanes of `nodes`, or else on all. */
   readonly period?: { readonly from: number; readonly to: number; readonly nodes?: readonly string[] };

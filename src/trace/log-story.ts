@@ -41,8 +41,9 @@ export function createLogStoryReader(
     .filter(({ kind: what }) => what !== 'diverged' && what !== 'stale-leader')
     .map((finding) => {
       const { fromUs, toUs } = periodOf(finding);
-      // Two leaders are explained by what came before them.
-      return { fromUs: fromUs - LEAD_IN_US, toUs: finding.kind === 'two-leaders' ? fromUs : toUs };
+      // A quiet leader's last line may be long before the incident. Two leaders are explained by what precedes them.
+      const startUs = Math.max(fromUs, toUs - (finding.minUs ?? finding.us));
+      return { fromUs: startUs - LEAD_IN_US, toUs: finding.kind === 'two-leaders' ? fromUs : toUs };
     })
     .sort((a, b) => a.toUs - b.toUs);
   const leaderNames = new Set(leaders.map((leader) => leader.node));

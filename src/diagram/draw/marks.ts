@@ -12,7 +12,7 @@ import { fateNames } from '../fate';
 import { TEXT_PART, detailIn, keyOf, labelAt } from '../frame';
 import type { Frame } from '../frame';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { conclusionOf } from '../conclusion';
+import { conclusionOf, recovers } from '../conclusion';
 import { repeatsArrows } from '../labels/repeats';
 import { markAt, sendStandingFor } from '../labels/calls';
 import { mainEventOf } from '../layout/moments';
@@ -164,7 +164,7 @@ function requestMarkLabel(
   if (label === '') return;
   const fullText = late ? `${label}, late` : label;
   const lane = laneX(lanes, scene.columns.node[i]!);
-  const className = `label ${kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
+  const className = `label ${kind === 'violation' && recovers(scene, i) ? 'quiet' : kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
   const request = {
     label: { key: keyOf(i, TEXT_PART), className, text: fullText, event: i },
     priority: customLabel === undefined ? IMPORTANCE[kind] : Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]),

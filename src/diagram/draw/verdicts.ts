@@ -3,7 +3,7 @@
  * the ring of its sentence. Any other view also has one around each violation.
  */
 import { KIND } from '../../trace/trace';
-import { conclusionOf, lookOfConclusion } from '../conclusion';
+import { conclusionOf, lookOfConclusion, recovers } from '../conclusion';
 import { roundedRect } from '../figures/pen';
 import { keyOf } from '../frame';
 import type { Frame } from '../frame';
@@ -25,7 +25,7 @@ export function drawRings(frame: Frame): void {
   if (conclusion === undefined || momentsOf(frame.axis) === undefined)
     for (const event of frame.events)
       if (frame.scene.columns.kind[event] === KIND.violation && event !== conclusion?.event)
-        drawRing(frame, event, 'failure');
+        drawRing(frame, event, recovers(frame.scene, event) ? 'outcome' : 'failure');
   const event = ringedEvent(frame);
   // The event is not among those of the frame if its node shares the lane of another.
   const isShown = event >= frame.from && event < frame.to && !isHidden(frame.axis.rows, event);
