@@ -16,6 +16,17 @@ export function describeOutcomeChange(before: Trace, after: Trace): string {
   return `${removed === undefined ? 'Still a violation' : 'Fewer violations, but still'}: ${remaining}`;
 }
 
+/** Returns the outcome of each run if they are two seeds of one model. Both are in the same terms, so neither is a verdict. */
+export function outcomesOfSeeds(
+  left: Trace,
+  right: Trace,
+): { readonly left: string; readonly right: string } | undefined {
+  const [one, other] = [left.header, right.header];
+  if (one.model === undefined || one.model !== other.model || one.seed === other.seed) return undefined;
+  const outcomeOf = (trace: Trace): string => firstViolations(trace).values().next().value ?? 'No violation';
+  return { left: outcomeOf(left), right: outcomeOf(right) };
+}
+
 /** The description of the first violation of each invariant, by its id. */
 type Violations = ReadonlyMap<string, string>;
 
