@@ -124,9 +124,9 @@ function createNode(lab: Lab, address: Pick<Node, 'name' | 'port' | 'proxyPort'>
 
 /** Waits until this process, and not another program, listens on the port. */
 export async function listensOn(server: Process, port: number): Promise<void> {
-  await until(() => {
+  await until(async () => {
     if (!server.isRunning) throw new Error(`${server.command[0]} exited before it listened on port ${port}`);
-    const inode = socketAt(port);
+    const inode = await socketAt(port);
     return inode !== undefined && ownsSocket(server.pid, inode);
   });
 }

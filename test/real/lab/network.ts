@@ -29,6 +29,9 @@ export interface Proxies extends Network {
   close(): void;
 }
 
+/** A reset is an expected fault, and `close` follows it. */
+function ignoreReset(): void {}
+
 export function createProxies(nodes: ReadonlyMap<string, Node>): Proxies {
   const servers: Server[] = [];
   const streams = new Set<Stream>();
@@ -36,17 +39,19 @@ export function createProxies(nodes: ReadonlyMap<string, Node>): Proxies {
   let isolated: string | undefined;
   const isPartitioned = (from: string, to: string): boolean => (from === isolated) !== (to === isolated);
 
-  function senderOf({ remotePort = 0, localPort = 0 }: Socket): Node | undefined {
-    const inode = socketAt(remotePort, localPort);
+  async function senderOf({ remotePort = 0, localPort = 0 }: Socket): Promise<Node | undefined> {
+    const inode = await socketAt(remotePort, localPort);
     if (inode === undefined) return undefined;
     return [...nodes.values()].find(({ processes }) => processes.some((each) => ownsSocket(each.pid, inode)));
   }
 
-  function accept(client: Socket, target: Node): void {
+  async function accept(client: Socket, target: Node): Promise<void> {
+    client.on('error', ignoreReset);
     // Reading /proc is slow, and servers reconnect to an unreachable node many times a second.
-    const sender = target.isUp && target.name !== isolated ? senderOf(client) : undefined;
-    if (sender === undefined || isPartitioned(sender.name, target.name)) return void client.destroy();
-    const server = connect({ port: target.port, host: HOST, noDelay: true });
+    const sender = target.isUp && target.name !== isolated ? await senderOf(client) : undefined;
+    if (sender === undefined || client.destroyed || !target.isUp || isPartitioned(sender.name, target.name))
+      return void client.destroy();
+    const server = connect({ port: target.port, host: HOST, noDelay: true }).on('error', ignoreReset);
     forward(client, { from: sender.name, to: target.name, output: server, held: [] });
     forward(server, { from: target.name, to: sender.name, output: client, held: [] });
   }
@@ -57,8 +62,6 @@ export function createProxies(nodes: ReadonlyMap<string, Node>): Proxies {
       stream.held.push(data);
       flush(stream);
     });
-    // A reset is an expected fault, and `close` follows it.
-    input.on('error', () => {});
     input.on('close', () => {
       streams.delete(stream);
       stream.output.destroySoon();
@@ -71,7 +74,7 @@ export function createProxies(nodes: ReadonlyMap<string, Node>): Proxies {
 
   return {
     open(node) {
-      const server = createServer({ noDelay: true }, (client) => accept(client, nodes.get(node)!));
+      const server = createServer({ noDelay: true }, (client) => void accept(client, nodes.get(node)!));
       servers.push(server);
       return listenOnFreePort(server);
     },

@@ -1,5 +1,6 @@
 /** Queries /proc for the descendants and the sockets of a process. */
 import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 
 const LISTENING = '0A';
 
@@ -26,10 +27,11 @@ export function hasExited(pid: number): boolean {
 }
 
 /** Returns the inode of the socket that listens on `port`, or else of the one that connects `port` to `remotePort`. */
-export function socketAt(port: number, remotePort?: number): string | undefined {
+export async function socketAt(port: number, remotePort?: number): Promise<string | undefined> {
   const address = (each: number): string => `0100007F:${each.toString(16).toUpperCase().padStart(4, '0')}`;
   const ends = `${address(port)} ${remotePort === undefined ? `00000000:0000 ${LISTENING}` : address(remotePort)}`;
-  const rows = readFileSync('/proc/net/tcp', 'utf8').split('\n');
+  // The kernel scans its whole connection table for this file. A synchronous read would stall all proxies.
+  const rows = (await readFile('/proc/net/tcp', 'utf8')).split('\n');
   const row = rows.find((each) => each.includes(ends));
   return row?.trim().split(/\s+/)[9];
 }

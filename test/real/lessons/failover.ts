@@ -94,8 +94,9 @@ export const FAILOVER: readonly Experiment[] = [
     network.hold('db-1', 'db-2');
     await put('alice', db1, 'honey');
     await db1.node.crash();
-    network.release('db-1', 'db-2');
     await promotion();
+    // Before the promotion, the proxy may not have noticed the crash yet, and would deliver the held write.
+    network.release('db-1', 'db-2');
     await put('alice', db2, 'bread');
     await db1.restart();
     await replicates(db1, db2);

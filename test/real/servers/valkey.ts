@@ -75,6 +75,8 @@ export async function startSentinel(lab: Lab, name: string, primary: Valkey, quo
   const settings = [
     `sentinel monitor db ${HOST} ${primary.node.proxyPort} ${quorum}`,
     'sentinel down-after-milliseconds db 4000',
+    // On a busy machine, the replica may seem down too. Sentinel then retries after twice this timeout.
+    'sentinel failover-timeout db 10000',
   ];
   const sentinel = await start(lab, await lab.node(name), settings, ['--sentinel']);
   await until(async () => /master-link-status\nok/.test(await sentinel.send('SENTINEL REPLICAS db')));
