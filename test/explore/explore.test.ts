@@ -189,10 +189,8 @@ test('does not report an end-of-run invariant as violated when the run is cut sh
     { kind: 'delay', type: 'CompareAndSet', from: 'alice', nth: 3, byUs: 285_002 },
     { kind: 'delay', type: 'Put', from: 'alice', nth: 1, byUs: 215_002 },
   ];
-  expect([
-    tryRun(scenario, late, [goal]).broken,
-    tryRun(scenario, late, [{ ...goal, needsEnd: false }]).broken?.goal.id,
-  ]).toEqual([undefined, goal.id]);
+  const { broken, trace } = tryRun(scenario, late, [goal]);
+  expect([trace.labels.includes(goal.id), broken]).toEqual([true, undefined]);
 });
 
 fullTest('flattening a scenario that extends others preserves its world', () => {
