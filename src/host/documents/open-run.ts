@@ -69,7 +69,7 @@ export function viewOf(host: Host, uri: Uri, execution?: number): Promise<View |
         const { run } = view.feed;
         // The webview has loaded the run only once it has reported its step.
         const isWanted = execution === undefined || run?.info.executions?.shown === execution;
-        if (run?.over === true && isWanted && view.step?.run === run.number) return end(view);
+        if (run?.over === true && isWanted && view.step?.run === run.number && !view.isReloading) return end(view);
         if (!watched.has(view)) subscriptions.push(view.feed.changed(check));
         watched.add(view);
       }

@@ -97,6 +97,7 @@ export function openView(
         protocols?.sendState(view);
       },
       stepped({ run, step, story, gestureEvent }) {
+        view.isReloading = !panel.visible;
         view.step = {
           run,
           event: step,
@@ -257,6 +258,7 @@ export function openView(
   panel.onDidChangeViewState((): void => {
     if (!panel.visible) {
       pump.hidden();
+      view.isReloading = true;
       host.fileViews.flush();
     }
     host.views.changed.fire(view);

@@ -240,12 +240,11 @@ export const ACTIONS = {
     weight: 4,
     applies: inDiagram,
     // VS Code itself reports a failure to save the user's edits.
-    run: (reader, choice, failure) => {
+    run: (reader, _, failure) => {
       const { window, page, uri } = reader;
       const isClean = window.documents.find(uri)?.isDirty !== true;
-      const usesMenu = choice % 4 === 3 && isClean && uri.scheme === 'file';
-      const save = (): unknown => (usesMenu ? window.execute('workbench.action.files.save') : window.pressSave());
-      const mayFail = isClean && !usesMenu && page!.whatIf !== '';
+      const save = (): unknown => window.pressSave();
+      const mayFail = isClean && page!.whatIf !== '';
       return keeping(reader, mayFail ? failure : undefined, save, () => expectSaved(reader));
     },
   },

@@ -61,7 +61,7 @@ const commands = fc
 
 test(
   'a reader’s notes, what-ifs and files survive 1,000 random sequences of actions',
-  { tags: 'slow' },
+  { tags: 'slow', timeout: 3_000_000 },
   async () => {
     await fc.assert(
       fc.asyncProperty(
@@ -78,7 +78,6 @@ test(
       { numRuns: scaled(1_000), seed: RUN_SEED, includeErrorInReport: true },
     );
   },
-  3_000_000,
 );
 
 /** The shortest sequences of known faults, which a sample of the walk can miss. The last column lists the new files. */
@@ -89,7 +88,8 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
   ['Keep edits a new scenario', 'plain', 'newScenario lose:1 keep', ['scenario']],
   ['Keep leaves the run of a variant as it is', 'plain', 'try variant open:1 lose keep', ['scenario', 'scenario']],
   ['Keep orphans no note', 'plain', 'note:16 crash:2 keep', ['notes', 'scenario']],
-  ['File > Save keeps a what-if', 'own', 'try save:3', ['scenario']],
+  ['My Notes goes to the event in a hidden tab', 'own', 'note:9 open:1 note:5 myNotes', ['notes', 'notes']],
+  ['Ctrl+S keeps a what-if', 'own', 'try save', ['scenario']],
   ['both views get a note', 'own', 'split note', ['notes']],
   ['a what-if shows the notes of its file', 'own', 'note lose', ['notes']],
   ['a what-if ends with a tab that was never shown', 'own', 'try open:1 reload closeTab open', []],

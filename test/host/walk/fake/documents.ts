@@ -1,7 +1,7 @@
 /** The text documents of a window: edits, saves, and reloads after a change on disk. */
 import type { Clock } from './clock';
 import type { Disk } from './disk';
-import { EventEmitter, TextDocumentSaveReason } from './values';
+import { EventEmitter } from './values';
 import type { Position, Uri, WorkspaceEdit } from './values';
 
 export class TextDocument {
@@ -39,7 +39,6 @@ export class Documents {
   all: TextDocument[] = [];
   readonly opened = new EventEmitter<TextDocument>();
   readonly changed = new EventEmitter<{ document: TextDocument; contentChanges: object[] }>();
-  readonly willSave = new EventEmitter<{ document: TextDocument; reason: number }>();
   readonly saved = new EventEmitter<TextDocument>();
   readonly closed = new EventEmitter<TextDocument>();
 
@@ -76,7 +75,7 @@ export class Documents {
   edit(document: TextDocument, text: string): void {
     document.isDirty = true;
     this.setText(document, text);
-    const autoSave = (): unknown => document.isDirty && this.save(document, TextDocumentSaveReason.AfterDelay);
+    const autoSave = (): unknown => document.isDirty && this.save(document);
     if (this.hasAutoSave) this.clock.setTimeout(autoSave, AUTO_SAVE_MS);
   }
 
@@ -88,10 +87,8 @@ export class Documents {
     }
   }
 
-  /** VS Code's *Save* command also writes a document that is not dirty. */
-  save(document: TextDocument, reason = TextDocumentSaveReason.Manual): boolean {
+  save(document: TextDocument): boolean {
     if (document.isClosed) return false;
-    this.willSave.fire({ document, reason });
     try {
       this.disk.write(document.uri, document.text);
     } catch {

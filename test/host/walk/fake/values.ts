@@ -129,7 +129,6 @@ export class TabInputCustom {
 
 export const FileType = { File: 1, Directory: 2 };
 export const ViewColumn = { Active: -1, Beside: -2, One: 1, Two: 2 };
-export const TextDocumentSaveReason = { Manual: 1, AfterDelay: 2 };
 
 /** Stands for the API that has no effect on a scenario or a note: every property, call and instance is inert too. */
 export const inert: object = new Proxy(function () {}, {

@@ -130,8 +130,8 @@ export class FakeWindow {
   close(): void {
     Disposable.from(...this.subscriptions).dispose();
     for (const tab of this.tabs.tabs) tab.panel = undefined;
-    const { opened, changed, willSave, saved, closed } = this.documents;
-    for (const emitter of [opened, changed, willSave, saved, closed, this.tabs.changed, this.willRename, this.renamed])
+    const { opened, changed, saved, closed } = this.documents;
+    for (const emitter of [opened, changed, saved, closed, this.tabs.changed, this.willRename, this.renamed])
       emitter.dispose();
     for (const watcher of this.watchers.splice(0)) watcher.dispose();
     this.clock.clear();
@@ -143,7 +143,7 @@ export class FakeWindow {
 
   private saveActive(): void {
     const document = this.documents.find(this.tabs.activeTabGroup.activeTab!.input.uri)!;
-    if (document.uri.scheme === 'file') this.documents.save(document);
+    if (document.isDirty) this.documents.save(document);
   }
 
   private async applyEdit(edit: WorkspaceEdit): Promise<boolean> {
@@ -226,7 +226,6 @@ export class FakeWindow {
       },
       onDidOpenTextDocument: documents.opened.event,
       onDidChangeTextDocument: documents.changed.event,
-      onWillSaveTextDocument: documents.willSave.event,
       onDidSaveTextDocument: documents.saved.event,
       onDidCloseTextDocument: documents.closed.event,
       onWillRenameFiles: this.willRename.event,

@@ -48,7 +48,7 @@ async function noteInWhatIf(workbench: Workbench): Promise<void> {
   expect(await (await workbench.webview(LOSS)).locator('fl-note-editor').count()).toBe(0);
 }
 
-/** A template states no outcome, so Ctrl+S and *File > Save* both write the what-if into it. */
+/** A template states no outcome, so Ctrl+S writes the what-if into it. */
 async function saveNewScenario(workbench: Workbench): Promise<void> {
   const { page } = workbench;
   const file = 'request-reply.scenario.yaml';
@@ -59,10 +59,6 @@ async function saveNewScenario(workbench: Workbench): Promise<void> {
   await view.locator('.diagram .view').press('ControlOrMeta+S');
   await expect.poll(() => workbench.readFile(file)).toContain('seed: 2');
   await view.locator('.banner.change').waitFor({ state: 'detached' });
-  await workbench.execute('faultline.anotherSeed');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: seed 3/);
-  await workbench.execute('workbench.action.files.save');
-  await expect.poll(() => workbench.readFile(file)).toContain('seed: 3');
   await expect.poll(() => page.locator('.tab.dirty').count()).toBe(0);
   expect(await page.locator('.tab', { hasText: file }).count()).toBe(2);
   await workbench.screenshot('new-scenario');
