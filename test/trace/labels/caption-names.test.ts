@@ -19,12 +19,19 @@ const run = ({ verdict: _, panels: __, ...scenario }: Scenario, world: WorldSpec
   runScenario({ ...scenario, world, expect: [] }).trace;
 
 /** A node ends like a verb, and a value has a conjunction and a verb. Both keep their order among the others. */
-function awkwardNames({ nodes, workload, params }: WorldSpec): Map<string, string> {
+function awkwardNames({ model, nodes, workload, params }: WorldSpec): Map<string, string> {
   const values = workload.flatMap(({ args }) =>
     typeof args['value'] === 'string' && /^[a-z]{3,}$/.test(args['value']) ? args['value'] : [],
   );
-  // A name with an article reads differently, and one in a parameter belongs to a script.
-  const ids = nodes.map(({ id }) => id).filter((id) => nodeText(id) === id && !JSON.stringify(params).includes(id));
+  // A name with an article reads differently, one in a parameter belongs to a script, and a rule may select one.
+  const ids = nodes
+    .map(({ id }) => id)
+    .filter(
+      (id) =>
+        nodeText(id) === id &&
+        !JSON.stringify(params).includes(id) &&
+        !JSON.stringify(model.show ?? {})?.includes(`.${id}}`),
+    );
   return new Map([
     ...values.map((value) => [value, `${value} and pays`] as const),
     ...ids.map((id) => [id, `${id}qs`] as const),
@@ -54,8 +61,10 @@ test('renaming nodes and values changes nothing else in the captions', { tags: '
     const names = awkwardNames(scenario.world);
     const [plain, awkward] = [run(scenario, scenario.world), run(scenario, renamed(scenario.world, names))];
     // Names seed the random streams and place keys, so some runs differ.
-    const hasRandomValues = scenario.world.faults.some((each) => each.kind === 'lie' && each.behaviour === 'invent');
-    compared.push(!hasRandomValues && shapeOf(plain) === shapeOf(awkward));
+    const valuesDependOnNames =
+      scenario.world.model.id === 'rebalancing' ||
+      scenario.world.faults.some((each) => each.kind === 'lie' && each.behaviour === 'invent');
+    compared.push(!valuesDependOnNames && shapeOf(plain) === shapeOf(awkward));
     if (!compared.at(-1)) return [];
     const restore = (text: string): string =>
       [...names].reduce((all, [name, other]) => all.replaceAll(other, name), text);
