@@ -132,7 +132,7 @@ function editText(write: (reader: Reader, text: string) => void): Action['run'] 
 function follow(reader: Reader, from: string, to: string, isMoved: boolean): void {
   const [notes, shown] = [reader.notesOf(from), reader.whatIfs.get(from)];
   if (notes) reader.notes.set(to, structuredClone(notes));
-  if (shown) reader.whatIfs.set(to, shown);
+  if (shown) reader.whatIfs.set(to, { ...shown });
   if (isMoved) reader.notes.delete(from);
 }
 
