@@ -76,7 +76,7 @@ async function restore(document: TextDocument, saved: Uint8Array): Promise<unkno
   const { uri } = document;
   try {
     await writeVerified(uri, saved);
-    await document.save();
+    await saveVerified(document);
   } catch (error) {
     // The document may have the only complete text.
     if (!isSameText(await readText(uri), document.getText()))
