@@ -12,7 +12,7 @@ export const COST = {
   break: 60,
   lane: 200,
   arrow: 2_000,
-  misleading: 2_000,
+  misleading: 4_900,
   mark: 5_000,
   label: 20_000,
   outside: 50_000,

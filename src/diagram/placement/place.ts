@@ -86,8 +86,10 @@ export function placeStoryLabels(frame: Frame, essential: ReadonlySet<number>): 
     const together = labels.length > 1 ? search(labels.map(withSeparator), subject, vicinity, COST.arrow) : undefined;
     if (together !== undefined) return commit(together, subject);
     const singles = labels.map((label) => ({ label, isKept: isEssential({ labels: [label], subject }) }));
+    // An arrow without a label says nothing, so its label may cover one line.
+    const maxCost = ('arrows' in subject ? 2 : 1) * COST.arrow;
     for (const { label, isKept } of singles.sort((a, b) => Number(b.isKept) - Number(a.isKept))) {
-      const position = search([label], subject, vicinity, isKept ? Infinity : COST.arrow);
+      const position = search([label], subject, vicinity, isKept ? Infinity : maxCost);
       if (position !== undefined) commit(position, subject);
       else misfits.push({ subject, is: 'arrows' in subject ? 'required' : 'omitted' });
     }

@@ -129,8 +129,16 @@ export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arr
     if (cost >= sink.limit) break;
     const [x, y] = [arrow.x1 + dx * fraction, arrow.y1 + dy * fraction];
     // Beside a steep arrow, the block's middle is level with the point.
-    const [offsetX, offsetY] = isEasy ? [reachX, reachY] : [halfWidth + (halfHeight * cos + 4) / Math.abs(sin), 0];
-    sink.offer(block, level(block, x + side * offsetX, y - offsetY), side > 0 ? 'start' : 'end', cost, 1);
-    sink.offer(block, level(block, x - side * offsetX, y + offsetY), side > 0 ? 'end' : 'start', cost + 3, 1);
+    const offsetY = isEasy ? reachY : 0;
+    // A short arrow ends before it reaches the corner of a high block.
+    const offsetX = (direction: number): number => {
+      const extentPx = Math.max(direction * (arrow.x1 - x), direction * (arrow.x2 - x));
+      return (
+        direction *
+        (isEasy ? reachX : halfWidth + Math.min((halfHeight * cos + 4) / Math.abs(sin), extentPx + END_GAPS_PX[0]!))
+      );
+    };
+    sink.offer(block, level(block, x + offsetX(side), y - offsetY), side > 0 ? 'start' : 'end', cost, 1);
+    sink.offer(block, level(block, x + offsetX(-side), y + offsetY), side > 0 ? 'end' : 'start', cost + 3, 1);
   }
 }

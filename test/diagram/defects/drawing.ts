@@ -6,7 +6,7 @@ import { PARTS } from '../../../src/diagram/frame';
 import type { Layer } from '../../../src/diagram/layer';
 import { heightOf, yOf } from '../../../src/diagram/layout/axis';
 import { fitText } from '../../../src/diagram/layout/labels';
-import { laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
+import { laneIndexOf, laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
 import { fitLanes, fitStory } from '../../../src/diagram/fit';
 import { withStrips } from '../../../src/diagram/strips/layout';
 import { layOutPage } from '../../../src/formats/svg/page';
@@ -172,7 +172,11 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
     shapes,
     texts,
     size: onScreen([window.contentWidthPx, alongPx]),
-    laneXs: window.rightward ? [] : trace.header.nodes.map((_, node) => laneX(window.lanes, node)),
+    laneXs: window.rightward
+      ? []
+      : trace.header.nodes.map((_, node) =>
+          laneIndexOf(window.lanes, node) < 0 ? Infinity : laneX(window.lanes, node),
+        ),
     // An export has no step line.
     stepLines: (viewport.size === undefined ? [] : (axis.moments?.all ?? [])).flatMap(({ events: [step] }) => {
       const ends = [0, ...nowLineGaps(frame, step!).flat(), window.contentWidthPx];
