@@ -18,8 +18,6 @@ const MAX_TRIES = 3;
 const RELOAD_TIMEOUT_MS = 3_000;
 
 let queue: Promise<unknown> = Promise.resolve();
-/** The version of each document after a failed save. At that version, it is dirty without any edit by the user. */
-const notSaved = new WeakMap<TextDocument, number>();
 
 /**
  * Applies the edit through the editor, so that it can be undone, and saves the file unless the user has unsaved changes
@@ -40,7 +38,7 @@ async function write(uri: Uri, plan: Plan, initialText: string): Promise<string 
   if (!isUnsaved && !(await exists(uri))) return create(uri, plan, initialText);
   if (!isUnsaved) await repairEncoding(uri);
   const document = await workspace.openTextDocument(uri);
-  const wasDirty = document.isDirty && notSaved.get(document) !== document.version;
+  const wasDirty = await hasUnsavedEdits(document);
   if (!wasDirty && !(await waitForReload(document))) return writeToDisk(uri, plan);
   const saved = wasDirty ? undefined : await workspace.fs.readFile(uri);
   for (let tries = 1; ; tries++) {
@@ -54,11 +52,16 @@ async function write(uri: Uri, plan: Plan, initialText: string): Promise<string 
       if (saved === undefined || (await saveVerified(document))) return undefined;
       // Revert the edit, or it would remain in a hidden document and be duplicated by a retry.
       await replace(document, start, document.getText().length - (original.length - end), original.slice(start, end));
-      notSaved.set(document, document.version);
       throw await restore(document, saved);
     }
     if (tries === MAX_TRIES || document.version === version) return 'VS Code rejected the edit';
   }
+}
+
+/** A document also stays dirty after a failed save, although its text is then that of the file. */
+async function hasUnsavedEdits(document: TextDocument): Promise<boolean> {
+  const { isDirty, uri } = document;
+  return isDirty && !((await exists(uri)) && isSameText(await readText(uri), document.getText()));
 }
 
 async function create(uri: Uri, plan: Plan, initialText: string): Promise<string | undefined> {
