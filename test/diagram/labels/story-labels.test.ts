@@ -239,6 +239,9 @@ test('the measurement finds each kind of defect in a faulty drawing', () => {
     texts: [text(2, 'Write', 'type'), text(1, '+3'), text(1, 'L 1'), text(0, 'x', 'strip-text')],
     size: [105, 40],
     fits: true,
+    hasSentence: false,
+    rows: [],
+    omitted: [],
     laneXs: [0, 100, 200],
     stepLines: [
       [
