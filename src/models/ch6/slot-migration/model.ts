@@ -22,6 +22,7 @@ export const model: Model = {
     'A slot migrates to another node while clients use its keys. Redirects route requests to the new owner, and request IDs prevent duplicate writes.',
   simplifications: [
     'The source node drives the migration; in Redis Cluster, an external tool sets the slot states and calls MIGRATE. So the target may not know of the migration yet, and the client then retries after its timeout.',
+    'The source node assigns the slot as soon as its last key has moved. Redis responds with ASK until the tool assigns the slot.',
     'Only requests for the key in transit wait; MIGRATE blocks the whole source node.',
     'Only the source and the target learn the new owner. There is no gossip, and there are no replicas.',
     'Request ids and deduplication are additions of this model. Redis applies a retried command again.',

@@ -76,6 +76,7 @@ export const model: Model = {
   simplifications: [
     'A statement locks all its rows at once, whereas PostgreSQL locks them one by one, so waits and deadlocks can differ for statements on several rows.',
     'At `ssi`, a transaction is aborted only when it commits, and predicates are exact. PostgreSQL aborts earlier and more often.',
+    'A transaction sees one version of each row. In PostgreSQL, a snapshot can contain a concurrently deleted row and the transaction’s own insert of the same key.',
     'A released row lock goes to the longest waiter. A deadlock is detected immediately, and the last transaction to wait is aborted.',
     'Sessions use reliable connections, which discard duplicates, and have no timeouts. The database learns of a crashed session only when that session restarts.',
     'Every commit is durable immediately, and old row versions are never removed.',
