@@ -6,7 +6,7 @@ import type { GalleryScenario } from '../../notes/gallery';
 import { markTerms } from '../../notes/mark-terms';
 import { readPage } from '../../notes/pages';
 import { nextScenario, puzzleOfScenario } from '../../notes/paths';
-import { openPrediction, titleOnPath } from '../../notes/predictions/all';
+import { PREDICTIONS, openPrediction, titleOnPath } from '../../notes/predictions/all';
 import { pose } from '../../notes/predictions/prediction';
 import { sectionsAbout, pageWithProgress } from '../../notes/shown';
 import { PUZZLES } from '../../puzzles/catalogue';
@@ -52,6 +52,7 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
   const puzzle = puzzleOfScenario(scenarioIdOf(uri));
   return {
     title: next && titleOnPath(host.progress.now, next),
+    questionTitle: PREDICTIONS.get(scenarioIdOf(uri) ?? '')?.title,
     puzzle: puzzle && {
       title: puzzle.title,
       href: `../../puzzles/${puzzle.id}/${puzzle.scenarios[0]}`,

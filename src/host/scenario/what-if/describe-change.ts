@@ -1,9 +1,11 @@
 /** Describes what an edit changed in a scenario. Independent of VS Code. */
+import { deepEqual } from '../../../base/plain';
 import type { FaultSpec, WorkloadItem } from '../../../kernel/api/spec';
 import type { Draft } from '../../../scenario/edit/draft';
 import { eventRuleText, faultText } from '../../../scenario/fault-text';
 import { expectationText } from '../../../scenario/run/expect';
 import { formatDuration } from '../../../scenario/schema/units';
+import { changedParams, hasParams, withParams } from '../../../why/parameters';
 import { settingsOf } from '../settings/scenario-settings';
 
 /** Returns a description such as `the first Reply from the shop to alice is lost`. */
@@ -20,6 +22,7 @@ export function describeChange(before: Draft, after: Draft): string {
       : describeOperation(operation.added[0]!);
   return (
     describeRemovedCondition(before, after) ??
+    describeDesignChoice(before, after) ??
     describeSetting(before, after) ??
     describeExpectation(before, after) ??
     'a change of the text'
@@ -40,6 +43,14 @@ function describeRemovedCondition(
   return (
     link && `the default link ${link.both ? 'between' : 'from'} ${link.from} ${link.both ? 'and' : 'to'} ${link.to}`
   );
+}
+
+/** Names the design choice that the edit has made, such as `an idempotency key`, if it changed nothing else. */
+function describeDesignChoice({ scenario: { world: old } }: Draft, { scenario: { world } }: Draft): string | undefined {
+  return old.model.designChoices?.find((choice) => {
+    const params = changedParams(old, choice.params ?? {});
+    return hasParams({ params }) && deepEqual(withParams(old, params).params, world.params);
+  })?.name;
 }
 
 /** Describes a changed setting: `timeout 100ms`, or `timeout 50ms, the default` if it was removed from the text. */
