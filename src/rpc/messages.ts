@@ -16,6 +16,7 @@ import type { ClockMode } from '../trace/clocks/labels';
 import type { Spacing, TimeDirection } from '../diagram/layout/axis-options';
 import type { Vocabulary } from '../trace/find/vocabulary';
 import type { FieldChanges } from '../trace/state/field-changes';
+import type { CaptionPhrase } from '../trace/labels/phrases';
 import type { Decisive } from '../trace/lesson';
 import type { PanelsData } from '../trace/panels';
 import type { LedgerPage } from '../trace/quorums/ledger';
@@ -457,7 +458,7 @@ export interface Requests {
     readonly result: {
       readonly details: readonly EventDetail[];
       readonly words?: { readonly [index: number]: string } | undefined;
-      readonly phrases?: { readonly [index: number]: string } | undefined;
+      readonly phrases?: { readonly [index: number]: CaptionPhrase } | undefined;
     };
   };
   /** `omitted` has one byte per event, set to 1 if the story omits it. Undefined if no event is omitted. */
