@@ -169,6 +169,8 @@ export interface ComparisonInfo {
   /** The first event that differs, or -1 if the runs are equal. `explanation` describes the difference. */
   readonly first: number;
   readonly explanation: readonly string[];
+  /** For two seeds of a scenario, in which nearly every event differs: the outcome of each run. */
+  readonly outcomes?: { readonly left: string; readonly right: string };
 }
 
 /** One event of a comparison, as it appears in each run. */

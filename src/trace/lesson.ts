@@ -1,16 +1,10 @@
 /** What a scenario concludes from its run. It is attached to the trace, and is no part of the trace hash. */
+import { clusterDecisive } from './cluster-lesson';
+import type { Decisive } from './decisive';
 import type { PanelsData } from './panels';
 import type { Trace } from './trace';
 
-/** The scenario's own sentence about this run, and the event at which the failure occurs or the remedy takes effect. */
-export interface Decisive {
-  readonly event: number;
-  readonly verdict: string;
-  /** Whether the sentence states a failure or a cost (red), rather than a remedy (green). */
-  readonly isFailure: boolean;
-  /** The sentence states neither a failure nor a remedy (gray). */
-  readonly isNeutral?: true;
-}
+export type { Decisive };
 
 /** A violation at the end of a run that a longer run resolves. It is no failure: the run ends too early. */
 export interface Recovery {
@@ -34,9 +28,9 @@ export function attachLesson(trace: Trace, lesson: Lesson): void {
   lessons.set(trace, lesson);
 }
 
-/** Returns undefined unless the trace is the finished run that the verdict of its scenario was written for. */
+/** Returns undefined unless the trace is the run that its scenario's verdict was written for, or a log with a finding. */
 export function decisiveOf(trace: Trace): Decisive | undefined {
-  return lessons.get(trace)?.decisive();
+  return lessons.get(trace)?.decisive() ?? clusterDecisive(trace);
 }
 
 /** Returns undefined unless the trace is a finished run of a scenario with panels. */

@@ -366,6 +366,7 @@ export const model: Model = {
       { sends: 'Post', say: '“{text}”, timestamp {stamp.count}' },
       { sends: 'Post', say: '“{text}”, {stamp.vector}' },
       { field: 'sideBySide', say: 'concurrent: {sideBySide.last}', story: true },
+      { field: 'clock', where: { $type: 'Post', 'clock.time': null }, say: 'counter {clock.count}', story: true },
       // The message shows the post and its timestamp, so the story omits the invocation.
       { event: 'invoke', story: false },
       { event: 'return', say: 'timestamp ({result.time:time}, {result.count})', story: false },

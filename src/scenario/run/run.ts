@@ -135,7 +135,9 @@ export function headerOf({ title: displayTitle, storyOmits, world }: Scenario): 
   const hints = typeof model.show === 'function' ? model.show(params, nodes) : model.show;
   const nouns = Object.entries(model.messages).flatMap(([type, { noun }]) => (noun ? [[type, noun] as const] : []));
   const named = nouns.length === 0 ? hints : { ...hints, nouns: Object.fromEntries(nouns) };
-  const show = storyOmits === undefined ? named : { ...named, without: storyOmits };
+  const finalChecks = model.invariants.filter(({ when }) => when === 'end').map(({ id }) => id);
+  const checked = finalChecks.length === 0 ? named : { ...named, finalChecks };
+  const show = storyOmits === undefined ? checked : { ...checked, without: storyOmits };
   const lanes = defaultLanesOf(world, hints?.clients);
   return {
     faultline: 1,

@@ -166,9 +166,7 @@ it('omits unmatched lines from the story, and saves a trace that opens without p
   const notes = storyEvents(reader.trace)
     .map((i) => events[i]!)
     .filter(({ kind }) => kind === 'note');
-  expect(new Set(notes.map(({ text }) => text))).toEqual(
-    new Set(['replaces its data', 'suspects the master', '2 agree: master is down', '3 agree: master is down']),
-  );
+  expect(new Set(notes.map(({ text }) => text))).toEqual(new Set(['suspects the master']));
   const saved = open(writeAll(formatById('jsonl')!, reader.trace));
   expect([saved.problems, saved.trace.length]).toEqual([[], events.length]);
 });

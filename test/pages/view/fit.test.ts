@@ -10,7 +10,7 @@ import type { Stage, View } from '../harness';
 
 /** The editor in a window of 1280 × 720 with the side bar open. */
 const LAPTOP = { width: 924, height: 595 };
-const MAX_SCROLLING = 6;
+const MAX_SCROLLING = 3;
 
 let stage: Stage;
 let view: View;
@@ -114,15 +114,18 @@ test.each([false, true])('a scenario is drawn once by a slow host (question: %s)
   expect(await pictures.evaluate((seen) => seen.size)).toBe(1);
 });
 
-test('a low window shows the panels or the diagram, and a high one shows both', async () => {
+test('a low window opens a long story on its panels, and a high one shows both', async () => {
   await open();
   await showBundled(view, 'raft-figure-8');
   const { page } = view;
   await view.tab('Details');
   const shown = (): Promise<boolean[]> =>
     Promise.all(['.panels', '.view', '.figures'].map((selector) => page.locator(selector).isVisible()));
+  const toggle = page.getByRole('button', { name: 'Panels' });
+  await expect.poll(shown).toEqual([true, false, false]);
+  await toggle.click();
   await expect.poll(shown).toEqual([false, true, true]);
-  await page.getByRole('button', { name: 'Panels' }).click();
+  await toggle.click();
   await expect.poll(shown).toEqual([true, false, false]);
   expect(await page.locator('.panels').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   await page.setViewportSize({ width: 1400, height: 900 });

@@ -2,6 +2,7 @@
 import type { Show } from '../../../kernel/api/show';
 
 export const show: Show = {
+  request: { id: 'tx' },
   bands: { coordinator: { looks: { coordinator: 'rests' } } },
   figures: [
     { is: 'cells', title: 'Balances', role: 'shard', fields: ['balance'], say: 'balance {balance}' },

@@ -128,6 +128,7 @@ export const model: Model = {
   ],
   lies,
   show: {
+    request: { id: 'digest', client: 'request.client' },
     bands: {
       replica: {
         round: { field: 'view', word: 'view' },
