@@ -1,5 +1,6 @@
 /** Describes how the outcome of a run changed after an edit, in terms of its violations. */
 import { displayedDetail } from '../labels/violation';
+import { recoveriesOf, recoveryAt } from '../lesson';
 import { KIND } from '../trace';
 import type { EventDetails, Trace } from '../trace';
 
@@ -11,6 +12,8 @@ export function describeOutcomeChange(before: Trace, after: Trace): string {
   const [added, removed] = [onlyIn(current, old), onlyIn(old, current)];
   const [remaining] = current.values();
   if (added !== undefined) return `New violation: ${added}`;
+  const [recovery] = recoveriesOf(after);
+  if (remaining === undefined && recovery !== undefined) return `No lasting violation: ${recovery.text}`;
   if (remaining === undefined)
     return removed === undefined ? 'Still no violation' : `No violation now. Before: ${removed}`;
   return `${removed === undefined ? 'Still a violation' : 'Fewer violations, but still'}: ${remaining}`;
@@ -33,7 +36,7 @@ type Violations = ReadonlyMap<string, string>;
 function firstViolations(trace: Trace): Violations {
   const found = new Map<string, string>();
   for (let i = 0; i < trace.length; i++) {
-    if (trace.kind[i] !== KIND.violation) continue;
+    if (trace.kind[i] !== KIND.violation || recoveryAt(trace, i) !== undefined) continue;
     const { invariant, detail } = displayedDetail(trace, i) as EventDetails['violation'];
     if (!found.has(invariant)) found.set(invariant, detail.replace(/\.$/, ''));
   }

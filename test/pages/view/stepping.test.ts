@@ -263,7 +263,7 @@ describe('the mouse', () => {
     await press('n');
     const ring = (await view.page.locator('.ring').boundingBox())!;
     await view.page.mouse.move(ring.x + ring.width / 2, ring.y + ring.height / 2);
-    expect(await view.page.locator('.tip').innerText()).toMatch(/“Reply charged” from the shop to alice is lost/);
+    expect(await view.page.locator('.tip').innerText()).toMatch(/he reply from the shop to alice is lost/);
   });
 
   test('explains a glossary term in the hover', async () => {
@@ -282,9 +282,7 @@ describe('the mouse', () => {
 
 test('announces each step to screen readers', async () => {
   await press('n');
-  await expect
-    .poll(() => view.announced())
-    .toMatch(/Step 15 of 31, 35 ms: “Reply charged” from the shop to alice is lost/);
+  await expect.poll(() => view.announced()).toMatch(/Step 15 of 31, 35 ms: The reply from the shop to alice is lost/);
 });
 
 test('updates the panels on each step', async () => {

@@ -22,7 +22,7 @@ export function whySection(store: Store, why: Why): TemplateResult {
     return html`<p class="empty"><bdi>${viewer.name}</bdi> cannot know of this event.</p>`;
   return html`<div class="why-answer">
     ${answer === undefined ? nothing : html`${chainTemplate(store, why, answer)}${violationLink(store, why, answer)}`}
-    ${remediesTemplate(why)}${changesTemplate(why, 'What prevents a violation', safeguards)}
+    ${remediesTemplate(why)}${changesTemplate(why, 'What would break it', safeguards)}
   </div>`;
 }
 
@@ -41,7 +41,11 @@ function violationLink(store: Store, why: Why, { event }: WhyAnswer): Template {
     : html`<p><button class="link" @click=${explain}>Why the violation in ${stepLabel(firstViolation)} happened</button></p>`;
 }
 
-function chainTemplate(store: Store, why: Why, { event, sentences, otherCauses, remarks }: WhyAnswer): TemplateResult {
+function chainTemplate(
+  store: Store,
+  why: Why,
+  { event, lead = [], sentences, otherCauses, remarks }: WhyAnswer,
+): TemplateResult {
   const current = eventsOfStep(store);
   const goTo = (at: number): void => {
     if (store.endOf(at) === store.endOf(event)) focusDiagram();
@@ -59,6 +63,7 @@ function chainTemplate(store: Store, why: Why, { event, sentences, otherCauses, 
   const isAbove = ({ event: at, cause, isGuess }: WhySentence): boolean =>
     current.includes(event) && current.includes(at) && cause === undefined && isGuess === undefined;
   return html`<h2 class="unseen">Why ${stepLabel(event)} happened</h2>
+    ${lead.map((text) => html`<p><bdi>${text}</bdi></p>`)}
     <ol class="chain" @pointermove=${() => why.point(true)} @pointerleave=${() => why.point(false)}>
       ${otherCauses.map((cause) => html`<li class="needed"><span class="step" aria-hidden="true">•</span><p><bdi class="text">${asSentence(cause.text)}</bdi>${proofTemplate(why, cause)}</p></li>`)}
       ${sentences.map((sentence) => (isAbove(sentence) ? nothing : item(sentence)))}

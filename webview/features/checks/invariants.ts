@@ -52,6 +52,8 @@ export function invariantsAt(run: Run, step: number): readonly InvariantStatus[]
     const restoredAt = restoredBetween(run, id, event, step);
     run.details.want(event, event + 1);
     const detail = run.details.get(event) as EventDetails['violation'] | undefined;
+    if (detail?.facts?.recovers)
+      return { id, summary, state: 'unchecked', event: -1, count: 0, detail: detail.detail, evidence: [], fields: [] };
     const evidence = (detail?.events ?? []).filter((each) => each >= 0 && each < columns.length).slice(0, MAX_EVIDENCE);
     return {
       id,
