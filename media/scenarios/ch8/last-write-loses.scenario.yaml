@@ -26,9 +26,12 @@ notes:
   - at: { kind: clock, node: node-1 }
     see: ch8/ordering-events#last-write-wins
     text: The clock of node-1 is 20 ms ahead, so alice’s write gets the timestamp 22 ms.
+  - at: { kind: clock, node: node-2 }
+    see: ch8/ordering-events#last-write-wins
+    text: bob writes 10 ms later. The clock of node-2 is accurate, so his write gets the timestamp 12 ms.
   - at: { kind: violation }
     see: ch8/ordering-events#last-write-wins
-    text: bob writes 10 ms later, but the accurate clock of node-2 gives his write the lower timestamp, 12 ms. So node-2 discards it.
+    text: bob’s write has a lower timestamp than the write that it read, so node-2 discards it.
   - at: { kind: return, node: bob }
     see: ch8/ordering-events#last-write-wins
     text: bob gets an acknowledgement with the value 2. No replica stores that value, and no error is reported.
