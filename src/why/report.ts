@@ -45,8 +45,7 @@ export function* runExperiments(
   violation = firstViolation(lab.scenario, lab.trace),
 ): Generator<void, Experiments> {
   if (violation?.recovery !== undefined) return { recoveries: [violation.recovery], safeguards: [] };
-  if (violation === undefined)
-    return { recoveries: recoveryLines(lab.trace), safeguards: yield* findSafeguards(lab) };
+  if (violation === undefined) return { recoveries: recoveryLines(lab.trace), safeguards: yield* findSafeguards(lab) };
   return { violation, causes: yield* findCauses(lab, violation), remedies: yield* findRemedies(lab, violation) };
 }
 

@@ -103,7 +103,15 @@ describe('without phrases for captions', () => {
 
   test('a shared sentence inflects its verb, and no name', () => {
     const steps = ['w1', 'w2'].flatMap((node, k) =>
-      ['redis', 'postgres'].map((to, j): Step => ({ t: 0, node, kind: 'send', msg: 2 * k + j + 1, to, type: 'ping', body: {} })),
+      ['redis', 'postgres'].map((to, j): Step => ({
+        t: 0,
+        node,
+        kind: 'send',
+        msg: 2 * k + j + 1,
+        to,
+        type: 'ping',
+        body: {},
+      })),
     );
     expect(captionOf(steps)).toBe('w1 and w2 send “ping” to redis and postgres.');
   });
