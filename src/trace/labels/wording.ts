@@ -91,14 +91,3 @@ function wholeText(value: Plain, field: string, maxChars: number, depth: number)
   // A list of numbers would read as a count.
   return Array.isArray(value) && typeof value[0] === 'number' ? `[${text}]` : text;
 }
-
-/** Ten years before the run starts, which is earlier than any skewed clock. */
-const EARLIEST_US = -10 * 365 * 24 * 3600 * 1e6;
-const MAX_CELL_CHARS = 24;
-
-/** Formats a value for a table of states, with a dash if it is not set. A time of 0 or before any clock is not. */
-export function cellText(field: string, value: Plain): string {
-  const isUnsetTime = timeOf(field, value) !== undefined && (value === 0 || Number(value) < EARLIEST_US);
-  const isEmpty = value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0);
-  return isUnsetTime || isEmpty ? '–' : proseValue(value, field, MAX_CELL_CHARS);
-}
