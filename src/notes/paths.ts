@@ -1,6 +1,4 @@
 /** The path through each chapter: a few scenarios in the book's order, each failure followed by its remedy. */
-import { PUZZLES } from '../puzzles/catalogue';
-import type { Puzzle } from '../puzzles/catalogue';
 import { chaptersOf } from './chapters';
 import type { Gallery, GalleryScenario } from './gallery';
 
@@ -87,20 +85,6 @@ const PATHS: ReadonlyMap<string, readonly string[]> = new Map([
     ],
   ],
 ]);
-
-/** The puzzle that poses the task of a scenario on a path. */
-const PUZZLE_OF_SCENARIO: ReadonlyMap<string, string> = new Map([
-  ['list-in-place', 'list'],
-  ['list-journal', 'list'],
-  ['transfer-naive', 'transfer'],
-  ['transfer-intents', 'transfer'],
-  ['photos-output-not-synced', 'photos'],
-  ['photos-safe', 'photos'],
-]);
-
-export function puzzleOfScenario(id: string | undefined): Puzzle | undefined {
-  return PUZZLES.find((puzzle) => puzzle.id === PUZZLE_OF_SCENARIO.get(id ?? ''));
-}
 
 export function pathOf({ scenarios }: Pick<Gallery, 'scenarios'>, chapter: string): GalleryScenario[] {
   return (PATHS.get(chapter) ?? []).flatMap((id) => scenarios.find((each) => each.id === id) ?? []);

@@ -2,7 +2,7 @@
 import { anchorMaker, slugOf } from '../notes/anchors';
 import { runName } from '../notes/own/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
-import { puzzleOfScenario } from '../notes/paths';
+import { puzzleOfScenario } from '../puzzles/catalogue';
 import type { Article, Page } from './deck';
 import { PageError } from './embed-run';
 import type { Environment, LoadedRun } from './environment';

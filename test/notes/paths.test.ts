@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '../../src/notes/chapters';
-import { nextScenario, pathOf, puzzleOfScenario } from '../../src/notes/paths';
+import { nextScenario, pathOf } from '../../src/notes/paths';
+import { puzzleOfScenario } from '../../src/puzzles/catalogue';
 import { sectionsAbout } from '../../src/notes/shown';
 import { bundledGallery } from '../bundled';
 
