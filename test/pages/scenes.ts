@@ -209,6 +209,7 @@ function replyLost(
     seed: 1,
     nodes: spec.nodes,
     unit: 'us',
+    show: { nouns: { Charge: 'request', Reply: 'reply' } },
   };
   const trace = traceOf(header, world.log);
   return {
