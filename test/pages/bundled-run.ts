@@ -17,8 +17,12 @@ import type { HostedRun } from './scenes';
 /** Replaces the run of a view that was opened with `&story`. Resolves when the new run is drawn. */
 export async function showBundled({ page }: View, id: string, { asks = false } = {}): Promise<void> {
   const json = JSON.stringify(await hostedRun(id));
-  const shownRun = (): string | undefined => document.querySelector<HTMLElement>('.view')?.dataset['run'];
-  const before = await page.evaluate(shownRun);
+  const before = await page.evaluate(() =>
+    Math.max(
+      0,
+      ...[...document.querySelectorAll<HTMLElement>('[data-run]')].map(({ dataset }) => Number(dataset['run'])),
+    ),
+  );
   await page.evaluate(
     ([recorded, predicts]) => {
       window.recorded = recorded;
@@ -28,7 +32,11 @@ export async function showBundled({ page }: View, id: string, { asks = false } =
     },
     [json, asks] as const,
   );
-  await page.waitForFunction((old) => document.querySelector<HTMLElement>('.view')?.dataset['run'] !== old, before);
+  await page.waitForFunction((old) => {
+    // The diagram is not drawn while the panels replace it.
+    const shown = document.querySelector('.panels.alone:not([hidden])') ?? document.querySelector('.view');
+    return Number(shown?.getAttribute('data-run')) > old;
+  }, before);
 }
 
 async function hostedRun(id: string): Promise<HostedRun> {

@@ -75,7 +75,7 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
       const { layout, isAlone } = arrangementOf(run);
       const end = store.endOf(store.step);
       const current = layout.panels.findLast(({ stops, along }) => along === undefined && isReached(stops[0], end));
-      return html`<section id="panels" class="panels ${isAlone ? 'alone' : ''}" aria-label="Panels" ?hidden=${!isOpenFor(run)}>
+      return html`<section id="panels" class="panels ${isAlone ? 'alone' : ''}" aria-label="Panels" data-run=${run.number} ?hidden=${!isOpenFor(run)}>
         <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${zoomOf(layout)}`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
       </section>`;
     },
