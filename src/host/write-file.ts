@@ -27,14 +27,15 @@ export async function writeVerified(uri: Uri, content: string | Uint8Array): Pro
   throw new WriteError(`${name} could not be saved${isRestored ? '' : ' and may be incomplete'}: ${cause}`);
 }
 
-/** Saves a document, and resolves to whether the file has its whole text. */
-export async function saveVerified(document: TextDocument): Promise<boolean> {
+/** Saves a document. `truncated` means that the file now has only a part of the text. */
+export async function saveVerified(document: TextDocument): Promise<'saved' | 'rejected' | 'truncated'> {
   // `save` also returns false if Auto Save is writing the text or has written it, so the content of the file decides.
   const isAccepted = await document.save();
   if (!isAccepted && document.isDirty) await waitForSave(document);
   const { uri } = document;
   const bytes = await bytesOf(uri);
-  return bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
+  const isComplete = bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
+  return isComplete ? 'saved' : isAccepted ? 'truncated' : 'rejected';
 }
 
 /** Resolves when the document is saved, or after a timeout. */

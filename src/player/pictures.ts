@@ -27,9 +27,6 @@ const IMAGE_TYPES = new Map([
   ['svg', 'svg+xml'],
 ]);
 
-/** More omitted images than this get one warning. Each has a placeholder on its page. */
-const MAX_NAMED_PROBLEMS = 3;
-
 /** `outside` has the paths of the embedded images that are outside the folder of `file`. */
 export async function loadPictures(
   environment: Environment,
@@ -60,7 +57,5 @@ export async function loadPictures(
       problems.push(`The image ${path.slice(0, 200)} of ${environment.nameOf(file)} is omitted: ${error.message}.`);
     }
   }
-  if (problems.length <= MAX_NAMED_PROBLEMS) return { pictures, outside, problems };
-  const summary = `${problems.length} images of ${environment.nameOf(file)} are missing from the export.`;
-  return { pictures, outside, problems: [summary] };
+  return { pictures, outside, problems };
 }

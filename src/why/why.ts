@@ -10,10 +10,16 @@ export interface Proven {
   readonly causes: Causes;
 }
 
-/** A single note is no chain, unless it follows the verdict of a remedy. */
+/** A single note is no chain. */
 const MIN_NOTES = 2;
-/** The faults that take effect in an event of their own, so that a note on that event is about the fault. */
-const WITH_OWN_EVENT: ReadonlySet<string> = new Set(['lose', 'crash', 'pause', 'partition', 'clock']);
+/** The words by which a note names a fault, by the kind of the fault. */
+const FAULT_WORDS: { readonly [kind: string]: RegExp } = {
+  lose: /lost/,
+  crash: /crash|power fail/,
+  pause: /pause/,
+  partition: /partition/,
+  clock: /clock/,
+};
 
 export function answerWhy(
   trace: Trace,
@@ -24,12 +30,10 @@ export function answerWhy(
 ): WhyAnswer {
   const needed = proven?.causes.needed ?? [];
   const { paths, sentences: generated } = chainOf(trace, event, { isShown, causes: needed, onlyKnown });
-  const isWritten =
-    proven !== undefined && proven.violation.notes.length >= (proven.violation.costOf === undefined ? MIN_NOTES : 1);
-  const sentences = isWritten ? writtenChain(proven) : generated;
+  const sentences =
+    proven !== undefined && proven.violation.notes.length >= MIN_NOTES ? writtenChain(proven) : generated;
   return {
     event,
-    lead: proven === undefined ? [] : leadOf(proven),
     sentences,
     paths,
     otherCauses: needed.filter((cause) => sentences.every((sentence) => sentence.cause !== cause)),
@@ -37,16 +41,11 @@ export function answerWhy(
   };
 }
 
-function leadOf({ violation: { recovery, costOf, text }, causes }: Proven): readonly string[] {
-  if (recovery !== undefined) return [recovery];
-  return costOf === undefined ? (causes.assumptions ?? []) : [costOf, `The remaining cost: ${text}.`];
-}
-
-/** Returns the notes, with the needed faults among them. A note on a fault replaces it. */
+/** Returns the notes, with the needed faults among them. A note on a fault replaces it, if it names the fault. */
 function writtenChain({ violation, causes }: Proven): WhySentence[] {
   const faults = causes.needed.filter(({ event }) => event >= 0 && event < violation.event);
   const notes = violation.notes.map(({ event, text }): WhySentence => {
-    const cause = faults.find((each) => each.event === event && WITH_OWN_EVENT.has(each.kind));
+    const cause = faults.find((each) => each.event === event && FAULT_WORDS[each.kind]?.test(text));
     return { event, text: plainText(text), ...(cause && { cause }) };
   });
   const others = faults

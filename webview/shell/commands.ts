@@ -8,7 +8,7 @@ import { nextSpacing } from './spacing-choice';
 import { toggleTimeDirection } from './time-direction';
 
 export function runCommand(
-  { store, player, sideTabs, why, causalActions, laneActions, find, skew }: Services,
+  { store, player, why, causalActions, laneActions, find, skew }: Services,
   { diagram, side, findBar, changeLine, legend, exporter }: Components,
   { command: name, node, event }: Extract<HostMessage, { readonly type: 'command' }>,
 ): void {
@@ -29,19 +29,19 @@ export function runCommand(
     case 'toggleNotes':
       return side.toggleNotes();
     case 'showNotes':
-      return sideTabs.open('notes');
+      return side.showNotes();
     case 'dragPartition':
       return diagram.dragPartition();
     case 'toggleGhost':
       return changeLine.toggleGhost();
     case 'toggleQuorums':
-      return side.details.toggle('quorums');
+      return side.toggle('quorums');
     case 'toggleSeeds':
-      return side.details.toggle('seeds');
+      return side.toggle('seeds');
     case 'toggleSettings':
-      return side.details.toggle('settings');
+      return side.toggle('settings');
     case 'toggleOperations':
-      return side.details.toggle('operations');
+      return side.toggle('operations');
     case 'legend':
       return legend.toggle();
     case 'compareClocks':

@@ -131,7 +131,8 @@ function historiesByRole(
         while (history.all.has(key)) key += '+';
         history.all.set(key, event);
         if (story.has(event) || LASTING.has(trace.kind[event]!)) drawn.add(key);
-        if (story.has(event)) history.shown.set(`${key} ${rowAt(event)}`, event);
+        const { ignored } = trace.detail(event) as { readonly ignored?: string };
+        if (story.has(event)) history.shown.set(`${key} ${rowAt(event)} ${ignored}`, event);
       }
       return history;
     });

@@ -18,21 +18,9 @@ import { timerStartOf } from './timers';
 import { eventsAtMark } from '../placement/row-positions';
 import type { StripRange } from './range';
 import type { Item, Position } from '../layout/strips';
-import { conclusionOf } from '../conclusion';
-import { isClusterLog } from '../../trace/cluster/report';
 
 /** The kinds of periods, from the most to the least important. */
-const RANKS: readonly Period['kind'][] = [
-  'down',
-  'paused',
-  'waits',
-  'slow',
-  'conflict',
-  'role',
-  'lease',
-  'holds',
-  'timer',
-];
+const RANKS: readonly Period['kind'][] = ['down', 'paused', 'waits', 'slow', 'role', 'lease', 'holds', 'timer'];
 
 /** A period, or the part of it that no other period covers. */
 export interface Block {
@@ -45,15 +33,6 @@ export interface Block {
   readonly track: string;
   /** The events whose labels say no more than the block. */
   readonly replaced: readonly number[];
-  /** The duration that the block states, if any. */
-  readonly duration: Duration | undefined;
-}
-
-/** The length of a period, or a bound of it. */
-interface Duration {
-  readonly bound: '' | '≤ ' | '≥ ';
-  readonly fromUs: number;
-  readonly toUs: number;
 }
 
 /** The names of the timers that a node waits for. Any other timer has only a label where it fires. */
@@ -63,11 +42,9 @@ const WAITS = /timeout|timer|wait|delay|backoff|deadline|lease/i;
 const ONLY_EXPIRY = /^(?:the )?(?:request )?time[sd] out$/;
 
 export function blocksOf(scene: Scene, range: StripRange, node: number): readonly Block[] {
-  const tracked = trackPeriods(scene, range, node);
   const periods = [
     ...faultPeriods(scene, range, node).map((period) => ({ period, track: '' })),
-    ...tracked,
-    ...tracked.flatMap(({ period, track }) => conflictIn(scene, period).map((part) => ({ period: part, track }))),
+    ...trackPeriods(scene, range, node),
     ...timerPeriods(scene, range, node).map((period) => ({ period, track: 'timer' })),
   ].sort((a, b) => RANKS.indexOf(a.period.kind) - RANKS.indexOf(b.period.kind));
   const blocks: (Block & { readonly endEvent: number })[] = [];
@@ -84,16 +61,13 @@ export function blocksOf(scene: Scene, range: StripRange, node: number): readonl
     for (const other of [...others, { from: to, to, endEvent: period.to }]) {
       if (other.from > start) {
         const [isFirst, isLast] = [start === from, other.from >= to];
-        // Only a block that is the whole period shows its duration.
-        const duration = isFirst && isLast ? statedDuration(scene, range, period) : undefined;
         blocks.push({
           event,
           endEvent: period.to,
           from: start,
           to: other.from,
           kind: period.kind,
-          items: itemsOf(range, period, duration),
-          duration,
+          items: itemsOf(scene, range, period, isFirst && isLast),
           track: isFirst ? track : '',
           replaced: isFirst ? replacedBy(scene, range, period, from) : [],
         });
@@ -131,40 +105,36 @@ function endPosition(range: StripRange, { to, untilUs }: Period): Position {
   return position > range.last ? range.end : position;
 }
 
-function itemsOf(range: StripRange, { kind, to, lines }: Period, duration: Duration | undefined): readonly Item[] {
+/** Only a block that is the whole period shows its duration. */
+function itemsOf(scene: Scene, range: StripRange, period: Period, isWhole: boolean): readonly Item[] {
+  const { kind, to, lines } = period;
   const items: Item[] = lines.map((text, k) => ({
     text,
     className: k > 0 ? 'detail' : kind === 'down' ? 'main lost' : 'main',
   }));
-  if (duration === undefined) return items;
-  const text = `${duration.bound}${formatDuration(duration.toUs - duration.fromUs)}`;
+  // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
+  const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
+  const text =
+    isWhole && isEndKnown && scene.info.comparison === undefined && period.hasDuration ? durationOf(scene, period) : '';
+  if (text === '') return items;
   // The last step reveals the end of a period that outlasts the story.
   const event = range.isWhole ? Math.min(to < 0 ? Infinity : to, range.lastEvent) : to;
   return [...items, { text, className: 'duration', event }];
 }
 
-function statedDuration(scene: Scene, range: StripRange, period: Period): Duration | undefined {
-  const { kind, to, hasDuration } = period;
-  // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
-  const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
-  const duration =
-    hasDuration && isEndKnown && scene.info.comparison === undefined ? durationOf(scene, period) : undefined;
-  return duration !== undefined && duration.toUs > duration.fromUs ? duration : undefined;
-}
-
-/** Returns undefined if the trace proves neither the length nor a bound. */
-function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): Duration | undefined {
+/** Returns a duration, a bound, or '' if the trace proves neither. */
+function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
   const { t, length, node, eventsOf } = scene.columns;
-  if (!isTimed(scene) || (to >= 0 && !hasTime(scene, to))) return undefined;
+  const text = (bound: string, us: number): string => (us > 0 ? `${bound}${formatDuration(us)}` : '');
+  if (!isTimed(scene) || (to >= 0 && !hasTime(scene, to))) return '';
   if (!hasTime(scene, from)) {
     // A crash that nothing recorded lies after the node's last event.
     const events = eventsOf(node[from]!);
     const last = events.at(events.before(from) - 1);
-    const isBounded = kind === 'down' && to >= 0 && last >= 0 && hasTime(scene, last);
-    return isBounded ? { bound: '≤ ', fromUs: t[last]!, toUs: t[to]! } : undefined;
+    return kind === 'down' && to >= 0 && last >= 0 && hasTime(scene, last) ? text('≤ ', t[to]! - t[last]!) : '';
   }
-  if (to >= 0) return { bound: '', fromUs: t[from]!, toUs: untilUs ?? t[to]! };
-  return kind === 'waits' || kind === 'paused' ? { bound: '≥ ', fromUs: t[from]!, toUs: t[length - 1]! } : undefined;
+  if (to >= 0) return text('', (untilUs ?? t[to]!) - t[from]!);
+  return kind === 'waits' || kind === 'paused' ? text('≥ ', t[length - 1]! - t[from]!) : '';
 }
 
 function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {
@@ -180,14 +150,6 @@ function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, f
     ...(from === start ? [] : eventsAtMark(axis, period.from).filter(isSaid)),
     ...ends.filter((event) => event >= 0 && (description(event) === undefined || isSaid(event))),
   ];
-}
-
-/** Returns the part of a role that the sentence is about, such as the time with two leaders. It repeats the name. */
-function conflictIn(scene: Scene, role: Period): Period[] {
-  const { from = 0, to = 0, nodes = [] } = conclusionOf(scene)?.period ?? {};
-  if (role.kind !== 'role' || !nodes.includes(scene.columns.nodes[scene.columns.node[role.from]!]!.id)) return [];
-  const part = { from: Math.max(from, role.from), to: role.to < 0 ? to : Math.min(to, role.to) };
-  return part.from < part.to ? [{ ...role, ...part, kind: 'conflict' }] : [];
 }
 
 /** No node can observe that it is paused or that another node is down. */
@@ -210,11 +172,7 @@ function faultPeriods(scene: Scene, range: StripRange, node: number): readonly P
     if (kind === undefined) return [];
     // In a comparison, a glyph names the run that has the fault.
     const glyph = ORIGIN_GLYPHS[ORIGINS[columns.origins.of(from)]!] ?? '';
-    // A log has the time of a shutdown, but not that of a crash.
-    const isShutdown = kind === 'down' && isClusterLog(scene.info.header) && hasTime(scene, from);
-    const name = isShutdown
-      ? 'shut down'
-      : markText(kind === 'down' ? 'crash' : 'pause', '', { ...scene.details.get(from) });
+    const name = markText(kind === 'down' ? 'crash' : 'pause', '', { ...scene.details.get(from) });
     return [{ kind, from, to, lines: [`${glyph} ${name}`.trim()], hasDuration: true }];
   });
 }

@@ -2,10 +2,11 @@
 import { Disposable, workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import type { BlockedStatus } from '../../rpc/protocol-status';
+import { workspaceFolderOf } from '../documents/extended-files';
 
 /** Returns the reason why the code of a scenario may not run, or undefined if it may. */
 export function blockedReason(scenario: Uri): BlockedStatus['reason'] | undefined {
-  if (workspace.getWorkspaceFolder(scenario) === undefined) return 'outside-workspace';
+  if (workspaceFolderOf(scenario) === undefined) return 'outside-workspace';
   return workspace.isTrusted ? undefined : 'restricted-mode';
 }
 

@@ -42,7 +42,8 @@ export function openFileViews(memory: Memento): FileViews {
     of: (uri) => states.get(uri.toString()),
     set(uri, view) {
       const text = JSON.stringify(view);
-      if (text.length <= MAX_CHARS) put(uri.toString(), text);
+      // Skip untitled documents, whose URIs are reused for other files.
+      if (uri.scheme !== 'untitled' && text.length <= MAX_CHARS) put(uri.toString(), text);
     },
     flush: () => void memory.update(KEY, Object.fromEntries(states)),
     dispose: () => renaming.dispose(),

@@ -136,7 +136,6 @@ export const model: Model = {
   },
   messages: {
     Messenger: {
-      noun: 'messenger',
       summary: '“Attack at dawn”, or the confirmation of the messenger before.',
       from: ['first', 'second'],
       to: ['first', 'second'],

@@ -1,17 +1,16 @@
-/** The predictions of all scenarios on the chapters' paths, and of those that have left a path. */
+/** The predictions of all scenarios on the chapters' paths. */
 import type { GalleryScenario } from '../gallery';
 import { isUnspoiled } from '../progress';
 import type { Progress } from '../progress';
 import { FAULTS } from './faults';
 import { FOUNDATIONS } from './foundations';
-import { OFF_PATH } from './off-path';
 import { PARTITIONING } from './partitioning';
 import type { Prediction } from './prediction';
 import { REPLICATION } from './replication';
 import { TRANSACTIONS } from './transactions';
 
 export const PREDICTIONS: ReadonlyMap<string, Prediction> = new Map(
-  Object.entries({ ...FOUNDATIONS, ...REPLICATION, ...PARTITIONING, ...TRANSACTIONS, ...FAULTS, ...OFF_PATH }),
+  Object.entries({ ...FOUNDATIONS, ...REPLICATION, ...PARTITIONING, ...TRANSACTIONS, ...FAULTS }),
 );
 
 /** Returns the prediction of a scenario, unless the user already knows its answer. */

@@ -1,7 +1,6 @@
 /** The data of a run that captions need. In the view, an event's data is undefined until it is loaded. */
 import type { Decisive } from '../lesson';
 import type { Columns, EventDetail, TraceHeader } from '../trace';
-import type { CaptionPhrase } from './phrases';
 
 export interface CaptionSource {
   readonly columns: Columns;
@@ -11,8 +10,6 @@ export interface CaptionSource {
   /** The event's words on the diagram, from `show.says`. */
   label(event: number): string | undefined;
   /** The event's words in a caption, from `show.captions`. */
-  phrase(event: number): CaptionPhrase | undefined;
-  /** Whether a note is pinned to the event. */
-  isNoted?(event: number): boolean;
+  phrase(event: number): string | undefined;
   decisive?(): Decisive | undefined;
 }

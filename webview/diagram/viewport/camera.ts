@@ -35,16 +35,8 @@ export interface Camera {
 /** Maximum time by which the scrollbar lags behind the diagram. */
 const SCROLLBAR_LAG_MS = 100;
 
-/**
- * Calls `onMove` after the user or a glide moves the viewport, and `onResize` after the viewport is resized, with its
- * previous size along the time axis.
- */
-export function createCamera(
-  view: HTMLElement,
-  canvas: HTMLElement,
-  onMove: () => void,
-  onResize: (oldAlongPx: number) => void,
-): Camera {
+/** Calls `onMove` after the user or a glide moves the viewport, and `onResize` after the viewport is resized. */
+export function createCamera(view: HTMLElement, canvas: HTMLElement, onMove: () => void, onResize: () => void): Camera {
   const scroll = createScrollModel();
   let widthPx = 0;
   let heightPx = 0;
@@ -55,8 +47,6 @@ export function createCamera(
   /** Last scrollbar position set. The browser reports the actual position in a scroll event. */
   let scrollbarPx = 0;
   let resizeFrame = 0;
-  /** The last visible size that `onResize` has handled. */
-  let handled = { widthPx, heightPx };
   /** Timer of the pending scrollbar sync. */
   let syncTimer: ReturnType<typeof setTimeout> | undefined;
   const glide = createGlide(
@@ -79,11 +69,7 @@ export function createCamera(
     heightPx = view.clientHeight;
     // Drawing can add a scrollbar and change the size again, so draw outside the observer to avoid a loop.
     cancelAnimationFrame(resizeFrame);
-    resizeFrame = requestAnimationFrame(() => {
-      const oldAlongPx = rightward ? handled.widthPx : handled.heightPx;
-      if (widthPx > 0) handled = { widthPx, heightPx };
-      onResize(oldAlongPx);
-    });
+    resizeFrame = requestAnimationFrame(onResize);
   }).observe(view);
   view.addEventListener('scroll', () => {
     const delta = (rightward ? view.scrollLeft : view.scrollTop) - scrollbarPx;

@@ -17,7 +17,7 @@ import { isTimed } from '../../store/event-labels';
 
 export interface OperationsController {
   template(): TemplateResult;
-  /** Renders the verdict badge above the pane. */
+  /** Renders the verdict badge next to the pane's title. */
   badge(): TemplateResult | string;
 }
 

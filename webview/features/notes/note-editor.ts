@@ -7,7 +7,6 @@
  * - `words`: descriptions of the draft's first and last event
  * - `blocks`: the parsed text, in response to `preview-note`
  * - `file`: the file that gets the note, or ''
- * - `keeps`: whether saving first keeps the what-if
  * - `saving`, `warning`: whether a save is in progress, and a message if it is slow or has failed
  *
  * Events: `change-note` {change}, `preview-note` {text}, `save-note`, `cancel-note`, `delete-note`
@@ -21,7 +20,6 @@ import { glyph } from '../../ui/glyphs';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 import { panelStyles } from '../../ui/panel-styles';
-import { shortcutKey } from '../../ui/shortcut-key';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { fieldStyles } from '../../ui/form-styles';
 
@@ -41,7 +39,6 @@ export class NoteEditor extends LitElement {
     file: {},
     warning: {},
     saving: { type: Boolean },
-    keeps: { type: Boolean },
     current: { type: Number },
     previewing: { state: true },
   };
@@ -52,7 +49,6 @@ export class NoteEditor extends LitElement {
   declare file: string;
   declare warning: string;
   declare saving: boolean;
-  declare keeps: boolean;
   declare current: number;
   declare previewing: boolean;
 
@@ -65,7 +61,6 @@ export class NoteEditor extends LitElement {
     this.file = '';
     this.warning = '';
     this.saving = false;
-    this.keeps = false;
     this.current = 0;
     this.previewing = false;
   }
@@ -75,7 +70,7 @@ export class NoteEditor extends LitElement {
     this.previewing = false;
     await this.updateComplete;
     const field = this.renderRoot.querySelector('textarea');
-    field?.focus({ preventScroll: true });
+    field?.focus();
     field?.setSelectionRange(field.value.length, field.value.length);
     this.scrollIntoView({ block: 'end' });
   }
@@ -110,10 +105,10 @@ export class NoteEditor extends LitElement {
       </div>
       <p class="problem" role="alert">${this.warning ? html`${glyph('warning')}<span>${this.warning}</span>` : nothing}</p>
       <div class="buttons">
-        <button class="action main" type="submit" ?disabled=${this.saving || draft.text.trim() === ''}>${this.keeps ? 'Keep and Save' : 'Save'}</button>
+        <button class="action main" type="submit" ?disabled=${this.saving || draft.text.trim() === ''}>Save</button>
         <button class="action" type="button" @click=${() => emit(this, 'cancel-note', {})}>Cancel</button>
         ${draft.editing ? html`<button class="action" type="button" @click=${() => emit(this, 'delete-note', {})}>Delete the Note</button>` : nothing}
-        <span class="quiet" id="help">Ctrl+Enter ${this.keeps ? 'keeps the what-if and saves the note' : `saves${this.file && ` in ${this.file}`}`}</span>
+        <span class="quiet" id="help">Ctrl+Enter saves${this.file && ` in ${this.file}`}</span>
       </div>
     </form>`;
   }
@@ -154,7 +149,7 @@ export class NoteEditor extends LitElement {
   #preview(): TemplateResult {
     if (this.draft.text.trim() === '') return html`<p class="quiet">There is nothing to preview yet.</p>`;
     if (this.blocks === undefined) return html`<p class="quiet">Reading the text…</p>`;
-    return html`<div class="written">${renderBlocks(this.blocks, { onLink: () => undefined })}</div>`;
+    return html`<div class="written">${renderBlocks(this.blocks, { onLink: () => undefined, anchor: '' })}</div>`;
   }
 
   #change(change: Partial<EditedNote>): void {
@@ -180,10 +175,8 @@ export class NoteEditor extends LitElement {
     if (event.key === 'Escape') {
       event.preventDefault();
       emit(this, 'cancel-note', {});
-    } else if (['Enter', 's'].includes(shortcutKey(event)) && (event.ctrlKey || event.metaKey)) {
+    } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
-      // VS Code would also run its own command for Ctrl+S.
-      event.stopPropagation();
       // Commit a pending edit in the focused field, such as the author.
       (this.renderRoot as ShadowRoot).activeElement?.dispatchEvent(new Event('change'));
       this.#save();
@@ -205,7 +198,10 @@ export class NoteEditor extends LitElement {
       display: flex;
       flex-direction: column;
       gap: 6px;
-      padding: 8px 12px 0;
+      margin: 8px 8px 4px;
+      padding: 8px;
+      border: 1px solid var(--line);
+      border-inline-start: 3px solid var(--vscode-focusBorder);
     }
     [hidden] {
       display: none;
@@ -236,8 +232,6 @@ export class NoteEditor extends LitElement {
     }
     .event .words {
       flex: 1 1 12ch;
-      min-width: 0;
-      overflow-wrap: anywhere;
     }
     textarea {
       min-width: 0;
@@ -288,6 +282,12 @@ export class NoteEditor extends LitElement {
       overflow: auto;
       padding: 4px 2px;
       overflow-wrap: anywhere;
+    }
+    .written > :first-child {
+      margin-top: 0;
+    }
+    .written :is(p, ul, ol, pre, blockquote, .wide) {
+      margin: 6px 0;
     }
     .problem:empty {
       display: none;

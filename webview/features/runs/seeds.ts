@@ -5,12 +5,13 @@ import type { SeedsState, SeedsRequest } from '../../../src/rpc/seeds';
 import './seeds-panel';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
+import { icon } from '../../ui/icon';
 import { grouped } from '../../../src/base/count';
 
 export interface SeedsPane {
   template(): TemplateResult;
-  /** True once the host has reported on seeds. */
-  readonly isUsed: boolean;
+  /** Renders the progress badge next to the pane's title. */
+  badge(): TemplateResult | string;
   update(state: SeedsState): void;
 }
 
@@ -29,8 +30,9 @@ export function createSeeds(store: Store, transport: Transport, onChange: () => 
         @open-seed=${(event: CustomEvent<{ readonly seed: number }>) => send({ what: 'open', seed: event.detail.seed })}
       ></fl-seeds-panel>`;
     },
-    get isUsed() {
-      return state !== undefined && (state.going || state.result !== undefined);
+    badge() {
+      if (state?.going !== true) return '';
+      return html`<span class="count">${icon('loading')} ${grouped(state.done)} of ${grouped(state.runs)}</span>`;
     },
     update(next) {
       if (state?.going === true && !next.going && next.result !== undefined)
