@@ -41,3 +41,26 @@ jobs:
       - name: Soak test
         if: github.event_name == 'schedule' && runner.os == 'Linux'
         run: npm run test:soak
+
+  real-systems:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: servers
+          create-args: --channel conda-forge etcd mongodb valkey-server
+          init-shell: none
+      - name: Install the servers
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes postgresql sqlite3 strace zookeeper
+          ls -d /usr/lib/postgresql/*/bin /usr/share/zookeeper/bin "$MAMBA_ROOT_PREFIX/envs/servers/bin" >> "$GITHUB_PATH"
+      - name: Repeat the lessons on real systems
+        run: npm run test:real

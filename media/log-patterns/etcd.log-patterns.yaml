@@ -1,6 +1,8 @@
 # etcd, in JSON and in text, and other programs that use its Raft library.
 title: etcd
 detect: '\[logterm: \d+, index: \d+|newRaft \w+ \[peers|raft\.node: \w+ |"caller":"(etcdserver|rafthttp|etcdmain|mvcc)/| \| (etcdserver|rafthttp|etcdmain): '
+# A new cluster starts in term 1, and holds its first election for term 2.
+firstTerm: 2
 rules:
   # Names
   - match: '(starting local|forcing restart|starting|forcing restart of) member(".*"local-member-id":"| )(?<id>[0-9a-f]+)\b'
@@ -22,6 +24,17 @@ rules:
   - match: 'forcing restart (of )?member'
     note: forces a new cluster
     examples: ['etcdserver: forcing restart of member a1 in cluster c3 at commit index 9']
+  - match: '"msg":"alarm raised","alarm":"(?<alarm>\w+)'
+    note: 'alarm raised: $alarm'
+    examples: ['"msg":"alarm raised","alarm":"NOSPACE","from":"7ca43302e3a49610"}']
+  - match: 'alarm (?<alarm>\w+) raised by peer'
+    note: 'alarm raised: $alarm'
+    examples: ['etcdserver: alarm NOSPACE raised by peer 7ca43302e3a49610']
+  - match: 'removed member(".*"removed-remote-peer-id":"| )(?<removed>[0-9a-f]+)\b'
+    note: removed member @removed
+    examples:
+      - '"msg":"removed member","cluster-id":"c3","local-member-id":"a1","removed-remote-peer-id":"b2"'
+      - 'etcdserver/membership: removed member b2 from cluster c3'
   - match: 'failed to send out heartbeat on time.*?(exceeded-duration":"|timeout for )(?<late>[\d.hmsµun]+)'
     was: leader
     stall: $late
@@ -100,8 +113,10 @@ rules:
   - match: '\b(?<node>[0-9a-f]+) received MsgPreVoteResp from (?<peer>\w+) at term'
     receive: { from: $peer, type: PreVote granted }
     examples: ['a1 received MsgPreVoteResp from b2 at term 2']
+  # Only a candidate logs a rejection, and a candidate has no leader.
   - match: '\b(?<node>[0-9a-f]+) received Msg(?<type>Vote|PreVote)Resp rejection from (?<peer>\w+) at term'
     receive: { from: $peer, type: $type refused }
+    suspects: leader
     examples: ['a1 received MsgVoteResp rejection from b2 at term 2']
 
   # Leadership transfer

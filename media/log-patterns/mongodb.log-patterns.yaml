@@ -35,6 +35,7 @@ rules:
     examples: ['"id":21827,   "msg":"Updating term","attr":{"oldTerm":1,"newTerm":2}}']
   - match: '"id":21450,.*"term":(?<term>\d+)'
     was: secondary
+    role: primary
     term: $term
     examples: ['"id":21450,   "msg":"Election succeeded, assuming primary role","attr":{"term":1}}']
   - match: '"id":21358,.*"newState":"(?<new>PRIMARY|SECONDARY|ROLLBACK|ARBITER|REMOVED)","oldState":"(?<old>\w+)"'
@@ -73,7 +74,6 @@ rules:
     examples: ['"id":21347,   "msg":"Handing off election"', '"id":4615661, "msg":"Starting an election due to step up request"']
   - match: '"id":21402,.*"term":(?<term>\d+)'
     was: primary
-    suspects: leader
     note: learns of term $term
     examples: ['"id":21402,   "msg":"Stepping down from primary, because a new term has begun","attr":{"term":2}}']
   - match: '"id":21809,'

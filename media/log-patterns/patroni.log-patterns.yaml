@@ -5,9 +5,11 @@ leaderRole: primary
 termName: timeline
 splitBrain: true
 rules:
-  - match: 'no action\. I am \((?<member>[^)]+)\)'
-    self: $member
+  - match: 'no action\. I am \((?<node>[^)]+)\)'
     examples: ['INFO: no action. I am (pg-1), the leader with the lock']
+  # The owner of the lock is the primary only if a later line says so. In a standby cluster, it is a standby.
+  - match: 'Lock owner: (None|(?<owner>\S+)); I am (?<node>[^\s"]+)'
+    examples: ['INFO: Lock owner: pg-0; I am pg-1']
 
   # Start and stop of PostgreSQL. Patroni repeats that PostgreSQL is not running, and only the first line counts.
   - match: 'Postgresql is not running'
@@ -31,12 +33,19 @@ rules:
   - match: 'promoted self to leader'
     was: standby
     role: primary
+    leader: { node: $owner, former: true }
     examples: ['INFO: promoted self to leader by acquiring session lock']
   - match: 'no action\. +[Ii] am (\([^)]+\),? )?a secondary,? and (i am )?following a leader( \((?<leader>[^)]+)\))?'
     role: standby
     leader: { node: $leader }
     reaches: leader
     examples: ['INFO: no action. I am (pg-1), a secondary, and following a leader (pg-0)']
+  - match: 'i am a secondary and i am following a leader'
+    leader: { node: $owner }
+    examples: ['INFO: no action.  i am a secondary and i am following a leader']
+  - match: 'continue to run as a leader because failsafe mode'
+    was: primary
+    examples: ['INFO: continue to run as a leader because failsafe mode is enabled and all members are accessible']
   - match: '(manual failover|switchover): demoting myself'
     was: primary
     handover: true
@@ -47,20 +56,17 @@ rules:
     role: standby
     examples: ['INFO: demoted self because failed to update leader lock in DCS']
 
-  # The leader lock is in the distributed configuration store (DCS).
+  # The leader lock is in the distributed configuration store (DCS). A node that cannot reach the DCS can still
+  # reach the primary, so these lines are no complaint.
   - match: 'failed to update leader lock|INFO: (demot\w+ self because )?DCS is not accessible'
     note: cannot reach the leader lock
     examples: ['ERROR: failed to update leader lock']
-  - match: 'INFO: DCS is not accessible'
-    was: standby
-    suspects: leader
-    examples: ['INFO: DCS is not accessible']
   # The loser of an ordinary race for the lock logs this line once. If it repeats, no node has taken the lock.
-  - match: 'following a different leader because [Ii] am not (the healthiest node|allowed to promote)'
+  - match: 'following a different leader because [Ii] am (?<why>not the healthiest node|not allowed to promote)'
     if: $refused
     suspects: leader
+    note: 'leaves the leader lock free: $why'
   - match: '(?<refused>following a different leader) because|no action\. '
   - match: 'following a different leader because [Ii] am not '
     was: standby
-    note: may not take the leader lock
     examples: ['INFO: following a different leader because i am not the healthiest node']

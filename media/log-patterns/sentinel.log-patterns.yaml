@@ -5,6 +5,8 @@ detect: '\d(:M |:S |:X |:C )\d\d \w\w\w \d{4} \d\d:\d\d:\d\d\.\d+ [-.*#] | role=
 leaderRole: master
 termName: epoch
 splitBrain: true
+# The letter after the id is the role. A child process, and the first lines of a start, have the letter C.
+process: '^\[?(?<id>\d+)(:[MSX] |\] \d\d \w{3} )'
 routine: [PSYNC, sync]
 rules:
   - match: 'Running mode=cluster|Cluster state changed|Failover election won|FAIL message received from'
@@ -174,10 +176,11 @@ rules:
     leader: { node: '$host:$port', former: true }
     cluster: { node: '$host:$port', name: $name }
     examples: ['# +switch-master cache 127.0.0.1 23001 127.0.0.1 23003']
+  # The switch resets the master's state, which ends the suspicion without a line -sdown.
   - match: '\+switch-master (?<name>\S+) \S+ \d+ (?<host>\S+) (?<port>\d+)'
     role: sentinel
     leader: { node: '$host:$port', term: $epoch }
-    reaches: '$host:$port'
+    reaches: leader
     cluster: { node: '$host:$port', name: $name }
     examples: ['# +switch-master cache 127.0.0.1 23001 127.0.0.1 23003']
   - match: '-failover-abort-(?<reason>[\w-]+)'

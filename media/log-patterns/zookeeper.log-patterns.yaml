@@ -14,11 +14,19 @@ rules:
     examples: ['QuorumPeer@1438] - LOOKING']
   - match: ' (?:-|INFO) (FOLLOWING|OBSERVING)( \([\w.]+\))?$'
     role: follower
+    reaches: leader
     examples: ['QuorumPeer@1520] - FOLLOWING']
+  - match: ' (?:-|INFO) LEADING( \([\w.]+\))?$'
+    reaches: leader
+    examples: ['QuorumPeer@1532] - LEADING']
   - match: 'Have quorum of supporters.* zxid: (?<epoch>0x[0-9a-f]+)00000000\b'
     role: leader
     term: $epoch
     examples: ['Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x200000000']
+  # Old versions print the zxid in decimal.
+  - match: 'Have quorum of supporters.* zxid: [1-9]'
+    role: leader
+    examples: ['Have quorum of supporters; starting up and setting last processed zxid: 4294967296']
   - match: 'Not sufficient followers synced'
     was: leader
     suspects: majority

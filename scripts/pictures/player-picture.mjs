@@ -18,7 +18,7 @@ const browser = await chromium.launch({ executablePath: ensureChromium(), args: 
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
   await page.goto(`${pathToFileURL(file).href}#reply-lost/9`);
-  await page.getByRole('button', { name: 'Why?' }).waitFor();
+  await page.getByRole('button', { name: 'Why, and what prevents it' }).waitFor();
   await page.screenshot({ path: target });
 } finally {
   await browser.close();

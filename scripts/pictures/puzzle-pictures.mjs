@@ -14,7 +14,7 @@ import { startServer } from '../vscode/server.mjs';
 import { frameWith, waitForStableDom } from '../vscode/workbench-page.mjs';
 
 const THEMES = { light: 'Default Light Modern', dark: 'Default Dark Modern' };
-const SIZE = { width: 1440, height: 800 };
+const SIZE = { width: 1280, height: 720 };
 
 const target = resolve(process.argv[2] ?? join(root, 'media', 'walkthrough'));
 const browser = await chromium.launch({ executablePath: ensureChromium(), args: chromiumArgs });
@@ -32,8 +32,8 @@ async function capture(path, theme) {
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
+    'remote.autoForwardPorts': false,
     'breadcrumbs.enabled': false,
-    'editor.minimap.enabled': false,
     'workbench.quickOpen.closeOnFocusLost': false,
   };
   const server = await startServer({ folder, home, vsix, settings });
@@ -44,9 +44,6 @@ async function capture(path, theme) {
     await page.locator('.part.sidebar .monaco-list-row', { hasText: 'Puzzles' }).click({ timeout: 60_000 });
     await page.locator('.part.sidebar .monaco-list-row', { hasText: 'Atomic update of a file' }).click();
     const view = await frameWith(page, '.banner.verdict.failed');
-    await page.locator('.activitybar .action-label[aria-label^="Faultline"]').click();
-    await view.getByRole('button', { name: 'More controls' }).click();
-    await view.getByRole('button', { name: 'Hide the side area' }).click();
     await page.keyboard.press('F1');
     await page.locator('.quick-input-widget:visible input[type="text"]').fill('>Clear All Notifications');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Clear All Notifications' }).first().click();

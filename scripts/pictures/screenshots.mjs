@@ -21,7 +21,7 @@ const LAPTOP = { width: 1280, height: 720 };
 
 /** `play` operates the view, and calls `frame` for each frame of the picture. */
 const SHOTS = [
-  { name: 'reply-lost', theme: DARK, size: { width: 1100, height: 660 }, file: 'ch8/reply-lost', play: playStory },
+  { name: 'reply-lost', theme: DARK, size: { width: 1100, height: 720 }, file: 'ch8/reply-lost', play: playStory },
   { name: 'clocks', theme: LIGHT, size: LAPTOP, file: 'ch8/last-write-loses', play: showOutcome },
   { name: 'votes', theme: LIGHT, size: LAPTOP, file: 'ch8/raft-election', play: showOutcome },
   {
@@ -40,9 +40,7 @@ const SHOTS = [
     size: { width: 1440, height: 900 },
     log: 'redis-split-brain.log',
     async play(view, frame) {
-      await view.locator('.finding.two-leaders .select').click();
-      await waitForStableDom(view);
-      await view.locator('.side').evaluate((side) => side.scrollTo(0, 0));
+      await view.locator('.finding.two-leaders.selected').waitFor();
       await frame();
     },
   },
@@ -72,6 +70,7 @@ async function capture({ name, theme, size, file, recording, log, play }) {
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
+    'remote.autoForwardPorts': false,
     'workbench.editor.showTabs': 'single',
   };
   const server = await startServer({ folder, home, vsix, settings });
@@ -96,16 +95,18 @@ async function capture({ name, theme, size, file, recording, log, play }) {
   }
 }
 
-/** Shows the whole run, steps to the violation, where Why appears, and tries the remedy. */
+/** Shows the whole run, steps to the violation, asks why, and tries the remedy. */
 async function playStory(view, frame) {
   const { keyboard } = view.page();
   const remedy = view.getByRole('button', { name: /^Try/ }).first();
-  await view.locator('fl-notes-panel .page').waitFor();
+  await view.locator('fl-chapter-page article').waitFor();
   await keyboard.press('Home');
   for (let step = 1; step < STEPS_TO_VIOLATION; step++) {
     await frame(1.6);
     await keyboard.press('ArrowRight');
   }
+  await frame(3);
+  await view.getByRole('button', { name: 'Why, and what prevents it' }).click();
   await remedy.waitFor();
   await frame(5);
   await remedy.click();
@@ -114,7 +115,7 @@ async function playStory(view, frame) {
 }
 
 async function showOutcome(view, frame) {
-  await view.locator('fl-notes-panel .page').waitFor();
+  await view.locator('fl-chapter-page article').waitFor();
   await view.page().keyboard.press('End');
   await frame();
 }

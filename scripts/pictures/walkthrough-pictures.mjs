@@ -33,6 +33,7 @@ async function captureAll(theme, colorTheme) {
     'workbench.colorTheme': colorTheme,
     'workbench.layoutControl.enabled': false,
     'window.commandCenter': false,
+    'remote.autoForwardPorts': false,
     'workbench.editor.showTabs': 'single',
   };
   const server = await startServer({ folder, home, vsix, settings });
@@ -66,9 +67,12 @@ async function captureAll(theme, colorTheme) {
     await capture('step', '.diagram');
     await capture('read', '.side');
     await choose('Next violation');
+    await view.getByRole('button', { name: 'Why, and what prevents it' }).click();
     await view.getByRole('button', { name: /^Try/ }).waitFor();
     await capture('why', '.side');
     // Drop the first message, which affects the rest of the run.
+    await view.getByRole('tab', { name: 'Chapter' }).click();
+    await view.locator('.view').focus();
     for (const key of ['Home', 'ArrowRight', 'l']) await page.keyboard.press(key);
     await view.getByLabel('Last change').getByRole('button', { name: 'Undo' }).waitFor();
     await capture('change', '.banner.change', '.split');

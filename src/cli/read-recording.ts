@@ -74,7 +74,11 @@ export async function readRecording(args: Args, io: Io, options: ReadOptions = {
     return isLog === true && options.reportOnly === true ? fail(NO_PATTERN) : fail(message, `:${line}:${column}`);
   }
   if (options.reportOnly === true && format.hasSpans !== true && format.id !== 'files' && format.id !== CLUSTER_LOG)
-    return fail(format.isGuess === true ? NO_PATTERN : `this file has no spans; its format is “${format.title}”`);
+    return fail(
+      format.isGuess === true
+        ? NO_PATTERN
+        : `this file has no spans; its format is “${format.title}”. Draw it with \`faultline convert\``,
+    );
   if (size > MAX_INPUT_MB * 1024 * 1024 && !LINE_BASED_FORMATS.has(format.id))
     return fail(`the file has ${Math.round(size / 1024 / 1024)} MB; at most ${MAX_INPUT_MB} MB can be opened`);
   const filesFormat = isJoined && requested !== undefined ? { filesFormat: requested } : {};

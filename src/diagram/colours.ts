@@ -1,16 +1,16 @@
 /** Colour classes. A message has the colour of the client whose operation caused it. The style sheet sets `--hue`. */
 import { KIND } from '../trace/trace';
-import type { Columns, EventDetails, PlainObject } from '../trace/trace';
+import type { Columns, EventDetails, Plain } from '../trace/trace';
 import type { Scene } from './scene';
+import { fieldOf } from '../trace/state/state-fields';
 
 type ColouredScene = Pick<Scene, 'columns' | 'info'>;
 type OperationScene = ColouredScene & Pick<Scene, 'details'>;
 
-const NO_BODY: PlainObject = {};
 const CLIENT_COLOURS = 3;
 /** A node is a client if it has a call within this many events. */
 const MAX_SCANNED = 20_000;
-/** Max length of a run in which messages are matched by their transaction. */
+/** Max length of a run in which messages are matched by their request id. */
 const MAX_MATCHED = 2_000;
 /** Max length of a chain of causes that is followed. */
 const MAX_CAUSES = 96;
@@ -35,7 +35,7 @@ export function operationClass(scene: OperationScene, event: number): string {
   const isSend = columns.kind[event] === KIND.send;
   const cause = columns.cause[event]!;
   const send = isSend ? event : columns.kind[cause] === KIND.deliver ? columns.partner[cause]! : -1;
-  const client = send < 0 ? undefined : (waitingClient(scene, send) ?? namedClient(scene, send));
+  const client = send < 0 ? undefined : (waitingClient(scene, send) ?? clientOfRequest(scene, send));
   if (client !== undefined) return clientClass(scene, client);
   const returned = isSend ? returnCausedBy(columns, columns.partner[event]!) : -1;
   const owner = returned >= 0 ? returned : callBehind(columns, event);
@@ -60,19 +60,20 @@ function waitingClient(scene: ColouredScene, send: number): number | undefined {
   return waiting.sort((a, b) => clients.get(a)! - clients.get(b)!)[0];
 }
 
-/**
- * Returns the client that a message belongs to by its `digest`, or by its transaction id `tx`. Causes cannot
- * tell the requests of one batch apart.
- */
-function namedClient(scene: OperationScene, send: number): number | undefined {
-  const { cause, kind, length, node, nodes } = scene.columns;
-  const bodyOf = (event: number): PlainObject =>
-    (scene.details.get(event) as EventDetails['send'] | undefined)?.body ?? NO_BODY;
-  const { digest, tx } = length > MAX_MATCHED ? NO_BODY : bodyOf(send);
-  if (typeof digest === 'string')
-    return [...clientsOf(scene).keys()].find((each) => digest.startsWith(`${nodes[each]!.id}-`));
-  for (let i = 0; typeof tx === 'number' && i <= send; i++)
-    if (kind[i] === KIND.send && kind[cause[i]!] === KIND.invoke && bodyOf(i)['tx'] === tx) return node[i]!;
+/** Returns the client of the request that a message names (`show.request`). Causes cannot tell a batch's requests apart. */
+function clientOfRequest({ columns, details, info }: OperationScene, send: number): number | undefined {
+  const { cause, kind, length, node } = columns;
+  const request = info.header.show?.request;
+  if (request === undefined || length > MAX_MATCHED) return undefined;
+  const valueOf = (event: number, path: string): Plain | undefined =>
+    fieldOf((details.get(event) as EventDetails['send'] | undefined)?.body ?? {}, path);
+  const id = valueOf(send, request.id);
+  for (let i = 0; id !== undefined && i <= send; i++) {
+    if (kind[i] !== KIND.send || valueOf(i, request.id) !== id) continue;
+    if (kind[cause[i]!] === KIND.invoke) return node[i]!;
+    const name = request.client === undefined ? undefined : valueOf(i, request.client);
+    if (typeof name === 'string' && columns.nodeIndex(name) >= 0) return columns.nodeIndex(name);
+  }
   return undefined;
 }
 

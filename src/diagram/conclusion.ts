@@ -18,3 +18,16 @@ export function conclusionOf({ columns, decisive, details, info, seenBy }: Scene
   const text = details.description(event) || violation?.detail || violation?.invariant || '';
   return { event, verdict: shortString(text, MAX_CHARS), isFailure: true };
 }
+
+/** Returns the class of the sentence and of its ring. */
+export function lookOfConclusion({ isFailure, isNeutral }: Decisive): 'failure' | 'remedy' | 'outcome' {
+  return isNeutral === true ? 'outcome' : isFailure ? 'failure' : 'remedy';
+}
+
+/** Whether a longer run resolves a violation, which is then no failure. */
+export function recovers({ details }: Pick<Scene, 'details'>, violation: number): boolean {
+  return (
+    (details.get(violation) as { readonly facts?: { readonly recovers?: boolean } } | undefined)?.facts?.recovers ===
+    true
+  );
+}

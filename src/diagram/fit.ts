@@ -4,8 +4,9 @@
  */
 import { drawWindow } from './draw/window';
 import type { DrawWindowOptions, DrawnWindow } from './draw/window';
+import { waitLabel } from './draw/waits';
 import type { Frame, Surfaces } from './frame';
-import { timeLabel } from './gutter';
+import { WAIT_GAP_PX, timeLabel } from './gutter';
 import type { Layer } from './layer';
 import { heightOf } from './layout/axis';
 import type { Axis } from './layout/axis';
@@ -19,6 +20,7 @@ import { isShortStory } from './placement/short-story';
 import { BOLD_WIDTH_FACTOR } from './ruler';
 import { isTimed } from './scene';
 import { fitStrips, gapsBelowTexts } from './strips/place';
+import { BREAK_ROW_PX } from './strips/breaks';
 
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
@@ -41,6 +43,12 @@ const GROWTH = 1.5;
 const MAX_LABEL_ROWS = [2.5, 3.5];
 /** Growing more rows than this does not make space for the label of a long arrow. */
 const MAX_GROWN_ROWS = 3;
+/** The misfits that rows grow for, from the most space to the least. A label on a lane is legible on its plate. */
+const GROWS_FOR: readonly (readonly Misfit['is'][])[] = [
+  ['required', 'omitted', 'on-lane'],
+  ['required', 'omitted'],
+  ['required'],
+];
 const BISECTIONS = 5;
 
 const NOWHERE: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
@@ -85,7 +93,12 @@ export function fitLanes(
   );
   const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
   const timePx = Math.max(...times.map((time) => ruler.widthPx(time)));
-  const gutterPx = Math.ceil(timePx * BOLD_WIDTH_FACTOR) + TIME_PAD_PX + markersPx;
+  const waitPx = Math.max(
+    ...axis.moments!.all.map(({ waitUs }) => (waitUs > 0 ? ruler.widthPx(waitLabel(waitUs)) : 0)),
+  );
+  const gutterPx =
+    Math.ceil(Math.max(timePx * BOLD_WIDTH_FACTOR + TIME_PAD_PX, waitPx * BOLD_WIDTH_FACTOR + WAIT_GAP_PX + 2)) +
+    markersPx;
   const minLanePx = minLanePxFor(names, (word) => ruler.widthPx(word) * NAME_SCALE + NAME_PAD_PX);
   const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, MIN_TRAIL_PX, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
@@ -124,9 +137,10 @@ function fitLabels(options: FitOptions, frame: Frame, minGaps: LabelGaps, maxPx:
       const rows = labels.flatMap((misfit) => rowsToGrow(axis, misfit)).filter(canGrow);
       return new Map([...labelGaps, ...rows.map((row) => [row, Math.min(maxGapPx, gaps[row]! * GROWTH)] as const)]);
     };
-    // A label that covers only a lane is legible on its plate, so it must not make a story scroll.
-    const hasSpace = heightOf(spaceRows(frame, grownFor(misfits), 0)) <= maxPx;
-    labelGaps = grownFor(hasSpace ? misfits : misfits.filter(({ isMinor }) => !isMinor));
+    const fits = (each: LabelGaps): boolean => heightOf(spaceRows(frame, each, 0)) <= maxPx;
+    const [all, hidden, required] = GROWS_FOR.map((kinds) => grownFor(misfits.filter(({ is }) => kinds.includes(is))));
+    // Only a required label makes a story scroll. If it scrolls anyway, no label needs to be omitted.
+    labelGaps = fits(all!) ? all! : fits(hidden!) || !fits(required!) ? hidden! : required!;
     axis = fitRows(frame, labelGaps, maxPx);
   }
   return axis;
@@ -162,17 +176,22 @@ function fitRows(frame: Frame, labelGaps: LabelGaps, maxPx: number): Axis {
   return best;
 }
 
-/** `ease` ranges from 0, where a row gets only the space that it needs, to 1 for the row height and the full waits. */
+/** `ease` ranges from 0, where a row gets only the space that it needs, to 1 for the row height. */
 function spaceRows(frame: Frame, labelGaps: LabelGaps, ease: number): Axis {
-  const { axis } = frame;
+  const { axis, lanes } = frame;
   const minPx = minRowPx(frame);
-  const gapPx = (rows: number): number => minPx + (rows * axis.rowPx - minPx) * ease;
-  const rowPx = gapPx(1);
+  const rowPx = minPx + (axis.rowPx - minPx) * ease;
+  const belowRowPx = (BREAK_ROW_PX * minPx) / STORY_ROW_PX.min;
+  const breakGaps = new Map(
+    lanes.strips?.breaks?.map(({ row, abovePx }) => [row, belowRowPx + abovePx + rowPx - minPx]),
+  );
   let y = axis.marginPx - rowPx / 2;
-  const waits = [...axis.moments!.all.map(({ wait }) => wait), 1];
   const even = withRowYs(
     { ...axis, rowPx },
-    waits.map((wait, row) => (y += Math.max(gapPx(wait), labelGaps.get(row) ?? 0))),
+    Array.from(
+      { length: axis.moments!.all.length + 1 },
+      (_, row) => (y += Math.max(rowPx, breakGaps.get(row) ?? 0, labelGaps.get(row) ?? 0)),
+    ),
   );
   const ys = rowYs(clearMarks(fitStrips(reserveRowSpaces(even, frame), frame), frame));
   // The diagram ends half a row before the last entry.

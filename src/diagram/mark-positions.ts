@@ -1,7 +1,7 @@
 /** Positions of event marks: on their lane, and fanned out sideways where several coincide. */
-import { yOf } from './layout/axis';
+import { momentsOf, yOf } from './layout/axis';
 import { markAt } from './labels/calls';
-import { laneEdgeX, laneHalfPx, laneX } from './layout/lanes';
+import { isLastLane, laneEdgeX, laneHalfPx, laneX } from './layout/lanes';
 import { partitionGaps } from './layout/partitions';
 import type { PartitionFields } from './layout/partitions';
 import { isHidden } from './layout/rows';
@@ -68,9 +68,11 @@ export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: num
   const message = hasArrow(event) ? event : markAt(frame, event).find(hasArrow);
   if (message !== undefined) return laneEdgeX(frame.lanes, lane, node[partner[message]!]!, event);
   // A change of status is the edge of a block. Any other mark leaves the middle to the lane's text.
-  return STATUS_KINDS.has(frame.scene.columns.kind[markAt(frame, event)[0]!]!)
-    ? laneX(frame.lanes, lane)
-    : laneEdgeX(frame.lanes, lane, lane, event) + fanOffsetPx(frame, event);
+  if (STATUS_KINDS.has(frame.scene.columns.kind[markAt(frame, event)[0]!]!)) return laneX(frame.lanes, lane);
+  // A label of a story touches its dot, and the last lane has no space on its right.
+  if (momentsOf(frame.axis) !== undefined && frame.lanes.count > 1 && isLastLane(frame.lanes, lane))
+    return laneX(frame.lanes, lane) - laneHalfPx(frame.lanes, lane, event);
+  return laneEdgeX(frame.lanes, lane, lane, event) + fanOffsetPx(frame, event);
 }
 
 /** Returns the middle of the first gap between the sides of a partition. */

@@ -2,15 +2,14 @@
 import { firstWhere } from '../base/binary-search';
 import type { Columns } from '../trace/trace';
 import type { Moments } from './layout/moments';
-
-/** Scenarios separate events by a few microseconds only to order them. */
-const SAME_INSTANT_US = 5;
+import { SAME_INSTANT_US } from './layout/long-waits';
 
 /** Returns the time of an event in microseconds. Without `moments`, it is exact. */
 export function roundedTime(moments: Moments | undefined, { t }: Pick<Columns, 't'>, event: number): number {
-  const us = t[event]!;
-  if (moments === undefined) return us;
+  if (moments === undefined) return t[event]!;
   const { all } = moments;
+  // A final check has the time of the row that it joins.
+  const us = t[all.at(-1)?.events.includes(event) === true ? all.at(-1)!.events[0]! : event]!;
   const timeOf = (row: number): number | undefined => all[row] && t[all[row].events[0]!];
   const first = firstWhere(0, all.length, (row) => timeOf(row)! >= us);
   const next = firstWhere(first, all.length, (row) => timeOf(row)! > us);

@@ -1,5 +1,6 @@
 /**
- * Finds the requests and messages that took effect more than once: they succeeded, or committed the same write. The attempts of a retry are one
+ * Finds the requests and messages that took effect more than once: they succeeded, or have the same write, which is
+ * not idempotent. The attempts of a retry are one
  * request, and so are the deliveries of a message. The corresponding calls inside them are again one request each, so a
  * duplicate is found at any number of hops below the retry.
  */
@@ -40,7 +41,7 @@ export function* duplicatesOf(graph: SpanGraph, retries: Retries, writes: Writes
   for (const [n, executions] of (yield* executionsByRequest(graph, repeats, writes)).entries()) {
     if (n % (SLICE / 4) === 0) yield;
     const effective = executions.length < 2 ? [] : effectiveAmong(executions);
-    if (effective.length < 2 || !effective.some(matters)) continue;
+    if (effective.length < 2 || !effective.some(matters) || effective.every(writes.isIdempotent)) continue;
     found.push(effective.sort((a, b) => start[a]! - start[b]!));
     for (const span of effective) isDuplicate[span] = 1;
   }

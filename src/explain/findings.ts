@@ -106,6 +106,7 @@ function* executionFindings(graph: SpanGraph, { retries }: FindingInput): Findin
     const { caller, callee } = partiesOf(graph, request);
     const target = qualifiedName({ service: callee ?? texts[service[request]!]!, name: texts[name[request]!]! });
     yield Object.assign(base(graph, 'write', written, totalNs(graph, written)), {
+      doubt: written.every(writes.doubtOf) ? writes.doubtOf(written[0]!) : undefined,
       names: [...new Set(written.map((write) => texts[name[write]!]!))],
       request: request === root && !hasFlag(graph, root, SPAN_FLAG.orphan) ? undefined : { caller, target },
     });

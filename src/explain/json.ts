@@ -57,7 +57,7 @@ function rowJson({ service, name, us, wait }: TimeRow) {
 function fieldsOfKind(finding: Finding, spans: readonly Span[]): object {
   const errorJson = ({ type, message, detail, status }: SpanError): object => ({ type, message, detail, status });
   const writeJson = (write: Write | undefined): object | undefined =>
-    write && { name: write.name, spans: write.spans.map((span) => spans[span]!.id) };
+    write && { name: write.name, spans: write.spans.map((span) => spans[span]!.id), unknown: write.doubt };
   switch (finding.kind) {
     case 'failure':
       return { ...errorJson(finding), fatal: finding.fatal };

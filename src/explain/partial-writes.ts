@@ -1,4 +1,4 @@
-/** Finds the committed writes of requests whose caller saw a failure, and therefore assumes that nothing happened. */
+/** Finds the writes that may remain of requests whose caller saw a failure, and so assumes that nothing happened. */
 import { addTo } from '../base/collections';
 import { SLICE } from '../base/job';
 import { textOf } from '../spans/attributes';
@@ -46,7 +46,11 @@ export function* partialWritesOf(
     const request = failedRequest[write]!;
     if (request >= 0) addTo(groups, `${nameKey(graph, request)} ${graph.service[write]}`, write);
   }
-  return [...groups.values()].map((spans) => ({ spans, request: failedRequest[spans[0]!]! }));
+  return [...groups.values()].map((all) => {
+    // A finding says either that its writes completed, or that their outcome is unknown.
+    const committed = all.filter((write) => writes.doubtOf(write) === undefined);
+    return { spans: committed.length > 0 ? committed : all, request: failedRequest[all[0]!]! };
+  });
 
   function failedRequestAt(span: number): number | undefined {
     if (!writes.lacksServer(span) && graph.role[span] !== SPAN_ROLE.server) return undefined;

@@ -1,45 +1,49 @@
 /**
- * Finds the committed writes of each server and consumer span. A write is committed if it succeeded and no span shows
- * that its transaction was rolled back, failed to commit, or was still open when its handler failed.
+ * Finds the writes of each server and consumer span that may remain: those that were committed, and those whose outcome
+ * is unknown (transactions.ts).
  */
 import { addTo } from '../base/collections';
 import { SLICE } from '../base/job';
+import { memoize } from '../base/memoize';
 import { attribute, textOf } from '../spans/attributes';
+import { outcomeOf } from '../spans/outcome';
 import { isEnqueue } from '../spans/queues';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/explanation/explanation';
-import type { Write } from '../trace/explanation/explanation';
+import type { Doubt, Write } from '../trace/explanation/explanation';
 import { treeOf } from '../trace/explanation/tree';
 import type { Tree } from '../trace/explanation/tree';
 import { TOLERANCE_NS, calleeOf, hasFlag, isExecution, spansWith } from './span-graph';
 import type { SpanGraph } from './span-graph';
+import { statementOf } from './statements';
+import type { Statement } from './statements';
+import { keptWrites } from './transactions';
+import type { Query } from './transactions';
 
 export interface Writes {
   /** The spans, with the work of a missing server span under the failed call during which it ran. */
   readonly tree: Tree;
   /** The nearest execution above each span, or -1. */
   readonly owner: Int32Array;
-  /** The committed writes to a database or a queue, in order of their end. */
+  /** The writes to a database or a queue, in order of their end. */
   readonly stored: readonly number[];
   /** Returns whether a call stands for its missing server span. */
   lacksServer(call: number): boolean;
-  /** Returns the committed writes below a span, most significant first. Of equal ones, the last is first. */
+  /** Returns the writes below a span, most significant first. Of equal ones, the last is first. */
   inside(span: number): readonly number[];
   /** Returns whether a span wrote to a database, only read from one, or neither. */
   databaseUse(span: number): 'write' | 'read' | undefined;
   /** Returns whether a server or consumer span succeeded, including the work that continued after a disconnect. */
   hasCompleted(span: number): boolean;
-  /** Returns the most significant write that all these executions have, or undefined. */
+  /** Returns why the outcome of a write is unknown, or undefined if it was committed. */
+  doubtOf(write: number): Doubt | undefined;
+  /** Returns whether a span has writes to a database or a queue, and repeating them has no further effect. */
+  isIdempotent(span: number): boolean;
+  /** Returns the most significant write that all these executions have, or undefined. Idempotent ones come last. */
   commonTo(executions: readonly number[]): Write | undefined;
 }
 
 /** The significance of a write. */
 const RANK = { none: 0, request: 1, message: 2, keyValue: 3, statement: 4 } as const;
-const STATEMENT =
-  /^(?:\/\*.*?\*\/ ?)?(?:insert|update|delete|merge|upsert|replace|findAndModify|(?:Put|Update|Delete)Item)/i;
-const KEY_VALUE = /^(?:[hm]?set(?:ex|nx)?|h?(?:incr|decr)(?:by)?|[lr]push|[szx]add|append|h?del)\b/i;
-const BEGIN = /^(?:begin|start transaction)\b/i;
-const COMMIT = /^commit/i;
-const ROLLBACK = /^(?:rollback|abortTransaction)\b/i;
 export const UNSAFE_METHOD = /^(?:POST|PUT|PATCH|DELETE)$/i;
 /** Limits on the work for a file with an extreme shape: the callers of one write, and pairs of a call and an orphan. */
 const MAX_CALLERS = 100;
@@ -52,6 +56,11 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
   const owner = new Int32Array(order.length).fill(-1);
   const rank = new Uint8Array(order.length);
   const writesAndQueries = new Map<number, number[]>();
+  const statementsOf = memoize((operation: string | undefined) =>
+    memoize((text: string) => statementOf(text, operation)),
+  );
+  const statementAt = (span: number): Statement =>
+    statementsOf(textOf(graph.spans[span]!.attributes, 'db.operation.name'))(texts[name[span]!]!);
   for (let n = 0; n < order.length; n++) {
     if (n % SLICE === SLICE - 1) yield;
     const i = order[n]!;
@@ -59,23 +68,41 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
     // A consumer does not work for the request that sent its message.
     if (up < 0 || role[i] === SPAN_ROLE.consumer) continue;
     owner[i] = isExecution(graph, up) || callsWithoutServer.has(up) ? up : owner[up]!;
-    rank[i] = rankOf(graph, i);
+    rank[i] = rankOf(graph, i, statementAt);
     if (owner[i]! >= 0 && (rank[i] !== RANK.none || isQuery(graph, i))) addTo(writesAndQueries, owner[i]!, i);
   }
   const below = new Map<number, number[]>();
   const readers = new Set<number>();
   const stored: number[] = [];
+  const doubts = new Map<number, Doubt | undefined>();
   const forCallers = (execution: number, visit: (caller: number) => void): void => {
     for (let at = execution, n = 0; at >= 0 && n < MAX_CALLERS; at = owner[at]!, n++) visit(at);
   };
   for (const [execution, spans] of writesAndQueries) {
     yield;
     if (spans.some((span) => isQuery(graph, span))) forCallers(execution, (caller) => readers.add(caller));
-    for (const write of committedAmong(graph, execution, spans, rank)) {
+    const queries = spans
+      .filter((span) => isQuery(graph, span))
+      .sort((a, b) => end[a]! - end[b]!)
+      .map((span): Query => ({ span, statement: statementAt(span), response: responseOf(graph, span) }));
+    // Only statements take part in transactions.
+    const others = spans
+      .filter((span) => rank[span] !== RANK.none && rank[span] !== RANK.statement)
+      .map((span) => ({
+        span,
+        doubt: hasFlag(graph, span, SPAN_FLAG.succeeded) ? undefined : ('no-response' as const),
+      }));
+    for (const { span: write, doubt } of [
+      ...others,
+      ...keptWrites(queries, hasFlag(graph, execution, SPAN_FLAG.succeeded)),
+    ]) {
+      doubts.set(write, doubt);
       forCallers(execution, (caller) => addTo(below, caller, write));
       if (rank[write] !== RANK.request) stored.push(write);
     }
   }
+  const isIdempotentWrite = (write: number): boolean =>
+    rank[write] === RANK.statement && statementAt(write).isIdempotent;
   const inside = (span: number): readonly number[] =>
     below.get(span)?.sort((a, b) => rank[b]! - rank[a]! || end[b]! - end[a]!) ?? [];
   return {
@@ -93,7 +120,14 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
     hasCompleted(span) {
       if (!hasFlag(graph, span, SPAN_FLAG.succeeded)) return false;
       const last = outcomes.lastWork(span);
-      return last === span || (hasFlag(graph, last, SPAN_FLAG.succeeded) && !ROLLBACK.test(texts[name[last]!]!));
+      return last === span || (hasFlag(graph, last, SPAN_FLAG.succeeded) && statementAt(last).kind !== 'rollback');
+    },
+    doubtOf: (write) => doubts.get(write),
+    isIdempotent(span) {
+      const own = inside(span).filter((write) => rank[write] !== RANK.request);
+      // A request below may have effects that no span records.
+      const isOpaque = (write: number): boolean => rank[write] === RANK.request && !below.has(graph.server[write]!);
+      return own.length > 0 && own.every(isIdempotentWrite) && !inside(span).some(isOpaque);
     },
     commonTo(executions) {
       const byName = executions.map(
@@ -104,39 +138,18 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
               .map((write) => [name[write]!, write]),
           ),
       );
-      const first = inside(executions[0]!).find((write) => byName.every((writes) => writes.has(name[write]!)));
+      const common = inside(executions[0]!).filter((write) => byName.every((writes) => writes.has(name[write]!)));
+      const first = common.find((write) => !isIdempotentWrite(write)) ?? common[0];
       if (first === undefined) return undefined;
       const peer = rank[first] === RANK.request ? calleeOf(graph, first) : undefined;
+      const spans = byName.map((writes) => writes.get(name[first]!)!);
       return {
-        spans: byName.map((writes) => writes.get(name[first]!)!),
+        spans,
+        doubt: spans.map((span) => doubts.get(span)).find((doubt) => doubt !== undefined),
         name: `${peer === undefined ? '' : `${peer} `}${texts[name[first]!]}`,
       };
     },
   };
-}
-
-/** Returns the writes of one execution that its transactions did not undo. */
-function committedAmong(graph: SpanGraph, execution: number, spans: number[], rank: Uint8Array): number[] {
-  const committed: number[] = [];
-  /** The statements since the last end of a transaction. */
-  let pending: number[] = [];
-  /** The number of pending statements before the BEGIN, if there was one. */
-  let beforeBegin: number | undefined;
-  const endTransaction = (count: number): void => {
-    for (const write of pending.slice(0, count)) committed.push(write);
-    [pending, beforeBegin] = [[], undefined];
-  };
-  for (const span of spans.sort((a, b) => graph.end[a]! - graph.end[b]!)) {
-    const operation = operationOf(graph, span);
-    if (rank[span] === RANK.statement) pending.push(span);
-    else if (rank[span] !== RANK.none) committed.push(span);
-    else if (BEGIN.test(operation)) beforeBegin ??= pending.length;
-    else if (COMMIT.test(operation) && hasFlag(graph, span, SPAN_FLAG.succeeded)) endTransaction(Infinity);
-    else if (COMMIT.test(operation) || ROLLBACK.test(operation)) endTransaction(beforeBegin ?? 0);
-  }
-  // Some drivers record a BEGIN but no COMMIT, so a handler that succeeded counts as one.
-  endTransaction(hasFlag(graph, execution, SPAN_FLAG.succeeded) ? Infinity : (beforeBegin ?? Infinity));
-  return committed;
 }
 
 /**
@@ -179,16 +192,18 @@ function isQuery(graph: SpanGraph, span: number): boolean {
   );
 }
 
-function operationOf({ spans, texts, name }: SpanGraph, span: number): string {
-  return textOf(spans[span]!.attributes, 'db.operation.name') ?? texts[name[span]!]!;
+function responseOf(graph: SpanGraph, query: number): Query['response'] {
+  if (hasFlag(graph, query, SPAN_FLAG.succeeded)) return 'ok';
+  return outcomeOf(graph.spans[query]!) === 'unknown' ? 'none' : 'refused';
 }
 
-function rankOf(graph: SpanGraph, i: number): number {
-  if (!hasFlag(graph, i, SPAN_FLAG.succeeded)) return RANK.none;
+function rankOf(graph: SpanGraph, i: number, statementAt: (span: number) => Statement): number {
   if (isQuery(graph, i)) {
-    const operation = operationOf(graph, i);
-    return STATEMENT.test(operation) ? RANK.statement : KEY_VALUE.test(operation) ? RANK.keyValue : RANK.none;
+    if (responseOf(graph, i) === 'refused') return RANK.none;
+    const { kind } = statementAt(i);
+    return kind === 'write' ? RANK.statement : kind === 'key-value' ? RANK.keyValue : RANK.none;
   }
+  if (!hasFlag(graph, i, SPAN_FLAG.succeeded)) return RANK.none;
   const span = graph.spans[i]!;
   if (isEnqueue(span)) return RANK.message;
   const isUnsafe = span.kind === 'client' && UNSAFE_METHOD.test(textOf(span.attributes, 'http.request.method') ?? '');

@@ -1,6 +1,7 @@
 /** Runs a scenario with additional faults and checks the goals. */
 import type { CodeProblem } from '../kernel/api/user-code';
 import type { WorldSpec } from '../kernel/api/spec';
+import { runLonger } from '../kernel/longer-run';
 import { createWorld, forkWorld, runBefore, runToEnd } from '../kernel/world';
 import type { World, WorldOptions } from '../kernel/world';
 import { headerOf } from '../scenario/run/run';
@@ -58,8 +59,6 @@ interface FollowedRun {
 
 /** Extra trace capacity for the next run. One more fault rarely adds more events than this. */
 const SPARE_EVENTS = 100;
-/** Factor by which a run is extended to recheck an end-of-run invariant. */
-const EXTENSION_FACTOR = 4;
 
 /** Returns a scenario with the same runs, which is faster because it does not track the lines of a user's code. */
 export function withoutLines(scenario: Scenario): Scenario {
@@ -176,7 +175,7 @@ function checkGoals(
   for (const goal of goals) {
     if (goal.needsEnd && !faults.every((fault) => faultEndsBy(fault, world.spec.untilUs / 2))) continue;
     const event = findViolation(goal, trace);
-    if (event < 0 || startsTooLate(scenario, faults, trace) || holdsInLongerRun(scenario, faults, goal)) continue;
+    if (event < 0 || startsTooLate(scenario, faults, trace) || holdsInLongerRun(world, goal)) continue;
     return { faults, trace, broken: { goal, event } };
   }
   return { faults, trace };
@@ -192,13 +191,9 @@ function startsTooLate({ explore }: Scenario, faults: readonly SearchFault[], tr
   return untilUs !== undefined && faults.some((fault) => faultStartUs(fault, trace) >= untilUs);
 }
 
-/**
- * Faults delay a run. If an end-of-run invariant holds in a longer run, it was not violated: the run ended too early.
- */
-function holdsInLongerRun(scenario: Scenario, faults: readonly SearchFault[], goal: Goal): boolean {
-  if (!goal.needsEnd || goal.property.kind !== 'invariant' || faults.length === 0) return false;
-  const longer = { ...scenario, world: { ...scenario.world, untilUs: EXTENSION_FACTOR * scenario.world.untilUs } };
-  return !trialFailed(tryRun(longer, faults, [{ ...goal, needsEnd: false }]));
+/** An end-of-run invariant that holds in a longer run is not violated: the run ends too early. */
+function holdsInLongerRun({ spec }: World, { id, property }: Goal): boolean {
+  return property.kind === 'invariant' && runLonger(spec, [id])?.holdsFrom.has(id) === true;
 }
 
 export function trialFailed({ broken, defect }: TrialResult): boolean {

@@ -17,7 +17,8 @@ const MAX_KEYS = 8;
 const TEXT_KEY = /^@?(?:msg|message|log)$/i;
 /** The message for a log that no pattern file and no other format matches. */
 export const NO_PATTERN =
-  'No pattern matches this log. A pattern file beside it can map its lines to roles, votes and messages: see `faultline docs log-patterns`';
+  'No pattern matches this log. A pattern file beside it can map its lines to roles, votes and messages: see `faultline docs log-patterns`. ' +
+  'Patterns are bundled for etcd, MongoDB, PostgreSQL, Patroni, Redis and Valkey with Sentinel, and ZooKeeper';
 
 export interface UnknownFormatReason {
   readonly message: string;

@@ -4,8 +4,8 @@
  */
 import { commands, extensions, window } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { CHANGE_COMMANDS } from './scenario/change-names';
-import type { Changes } from './scenario/changes';
+import { CHANGE_COMMANDS } from './scenario/gestures/change-names';
+import type { Changes } from './scenario/changes/changes';
 import type { Host } from './host';
 import { NOTE_COMMANDS } from './notes/note-names';
 import { SCENARIO_EDITOR } from './open';

@@ -27,6 +27,7 @@ export function activate(context: ExtensionContext): ReturnType<typeof start> {
       return [registerLive(host, context, loadReceiver), command, registerCurrentTool(host, command)];
     },
     openFile: open,
+    homeFolder: Uri.file((require('node:os') as { readonly homedir: () => string }).homedir()),
     workers: { createWorker, cores },
   });
   // `npm start` names an initial scenario. A new window opens it as text, because extensions are not loaded yet, so

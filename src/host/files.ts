@@ -27,6 +27,10 @@ export async function repairEncoding(uri: Uri): Promise<void> {
   await writeVerified(uri, decodeFileText(bytes));
 }
 
+export function nameOf({ path }: Uri): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
 export async function exists(uri: Uri): Promise<boolean> {
   try {
     await workspace.fs.stat(uri);

@@ -16,7 +16,7 @@ import { countText } from '../base/count';
 import { isDone, stateOf, tallyOf, progressTallyText } from '../notes/progress';
 import type { Progress } from '../notes/progress';
 import { bundledUri } from './bundled-files';
-import { chaptersOf } from '../notes/chapters';
+import { REPEATED_SCENARIOS, chaptersOf } from '../notes/chapters';
 import type { Chapter, Page } from '../notes/chapters';
 import { GLOSSARY_PATH, uriOf } from './gallery';
 import type { Host } from './host';
@@ -96,7 +96,7 @@ function rootItems(gallery: Gallery, puzzles: readonly Puzzle[]): Item[] {
 
 function chapterItem(chapter: Chapter, path: readonly GalleryScenario[], puzzles: readonly Puzzle[]): Item {
   const offPath = (scenarios: readonly GalleryScenario[]): Item[] =>
-    scenarios.filter((each) => !path.includes(each)).map(scenarioItem);
+    scenarios.filter((each) => !path.includes(each) && !REPEATED_SCENARIOS.has(each.id)).map(scenarioItem);
   const pages = chapter.pages.map((page): Item => ({
     is: 'page',
     page,

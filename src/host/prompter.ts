@@ -1,6 +1,6 @@
 /** Implements `Prompter` with VS Code's input box and quick pick. */
 import { window } from 'vscode';
-import type { Prompter } from './scenario/change-gesture';
+import type { Prompter } from './scenario/gestures/change-gesture';
 
 export const vscodePrompter: Prompter = {
   async line({ title, prompt, value, check }) {

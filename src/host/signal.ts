@@ -18,3 +18,16 @@ export function newSignal<T>(): Signal<T> {
     },
   };
 }
+
+/** Resolves to the next value that is fired, or to undefined after `timeoutMs`. */
+export function nextValue<T>({ on }: Pick<Signal<T>, 'on'>, timeoutMs?: number): Promise<T | undefined> {
+  return new Promise((resolve) => {
+    const end = (value?: T): void => {
+      clearTimeout(timer);
+      subscription.dispose();
+      resolve(value);
+    };
+    const subscription = on(end);
+    const timer = timeoutMs === undefined ? undefined : setTimeout(() => end(), timeoutMs);
+  });
+}

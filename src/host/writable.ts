@@ -2,7 +2,7 @@
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 
-/** Whether a file can be edited. Among schemes without a file system, only `untitled` is writable. */
+/** Whether a file can be edited. */
 export function isWritable({ scheme }: Uri): boolean {
-  return workspace.fs.isWritableFileSystem(scheme) ?? scheme === 'untitled';
+  return workspace.fs.isWritableFileSystem(scheme) === true;
 }

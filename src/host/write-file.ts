@@ -27,15 +27,14 @@ export async function writeVerified(uri: Uri, content: string | Uint8Array): Pro
   throw new WriteError(`${name} could not be saved${isRestored ? '' : ' and may be incomplete'}: ${cause}`);
 }
 
-/** Saves a document. `truncated` means that the file now has only a part of the text. */
-export async function saveVerified(document: TextDocument): Promise<'saved' | 'rejected' | 'truncated'> {
+/** Saves a document, and resolves to whether the file has its whole text. */
+export async function saveVerified(document: TextDocument): Promise<boolean> {
   // `save` also returns false if Auto Save is writing the text or has written it, so the content of the file decides.
   const isAccepted = await document.save();
   if (!isAccepted && document.isDirty) await waitForSave(document);
   const { uri } = document;
   const bytes = await bytesOf(uri);
-  const isComplete = bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
-  return isComplete ? 'saved' : isAccepted ? 'truncated' : 'rejected';
+  return bytes !== undefined && isSameText(await workspace.decode(bytes, { uri }), document.getText());
 }
 
 /** Resolves when the document is saved, or after a timeout. */

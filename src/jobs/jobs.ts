@@ -79,7 +79,7 @@ const JOBS = {
         run ??= startRun(withModel(scenario, recordingModel(scenario.world.model, tape)));
         steps++;
         if (!advance(run, 1)) return false;
-        // Panels can contain further runs, which the replay needs too.
+        // The longer run and the panels are further runs, which the replay needs too.
         panelsOf(run.trace);
         return true;
       },

@@ -3,7 +3,7 @@ import type { Problem } from '../base/problem';
 import { nearest } from '../base/suggest';
 import { compileExpression } from '../formats/cluster/expression';
 import type { Expression } from '../formats/cluster/expression';
-import { INDEX_VARIABLE } from '../formats/cluster/patterns';
+import { INDEX_VARIABLE, PROCESS_GROUP } from '../formats/cluster/patterns';
 import type { LogPatterns } from '../formats/cluster/patterns';
 import { variablesIn } from '../formats/cluster/template';
 import { countLines } from '../formats/io/joined';
@@ -21,6 +21,7 @@ export interface ParsedPatterns {
 }
 
 const START = { start: 0, end: 0 };
+const REQUIRED_GROUPS = { time: 'time', process: PROCESS_GROUP };
 const NOT_TEMPLATES: ReadonlySet<string> = new Set(['match', 'each', 'examples']);
 
 export function parsePatterns(file: string, source: string): ParsedPatterns {
@@ -32,9 +33,11 @@ export function parsePatterns(file: string, source: string): ParsedPatterns {
   const rules = itemsOf(valueAt(root, 'rules'));
   checkRules(rules, text, report);
   checkExpression(valueAt(root, 'detect'), text, report);
-  const time = valueAt(root, 'time');
-  if (checkExpression(time, text, report)?.names.includes('time') === false)
-    report.error('expression', time!.span, 'the expression needs the group (?<time>…)');
+  for (const [key, group] of Object.entries(REQUIRED_GROUPS)) {
+    const tree = valueAt(root, key);
+    if (checkExpression(tree, text, report)?.names.includes(group) === false)
+      report.error('expression', tree!.span, `the expression needs the group (?<${group}>…)`);
+  }
   if (brokenAt !== undefined) report.discardSemanticProblems(brokenAt);
   // The YAML reader words its messages for scenarios.
   const problems = report

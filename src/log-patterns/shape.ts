@@ -1,5 +1,5 @@
 /** The keys of a pattern file. The parser, the JSON Schema and the completion are derived from them. */
-import { boolean, list, optional, record, required, text } from '../scenario/schema/shape';
+import { boolean, integer, list, optional, record, required, text } from '../scenario/schema/shape';
 
 const MAX_RULES = 200;
 const expression = text(2000);
@@ -100,6 +100,10 @@ export const patternFile = record('a pattern file', {
   title: optional(word, 'The name of the system.'),
   leaderRole: optional(word, 'The role that only one node should have. Default: leader.'),
   termName: optional(word, 'The system’s word for a term, such as epoch. Default: term.'),
+  firstTerm: optional(
+    integer(0, 1_000_000),
+    'The term of a new cluster’s first election, which is no finding. Default: 1.',
+  ),
   splitBrain: optional(
     boolean,
     'True if a leader commits without a majority, so that two leaders can both accept writes.',
@@ -107,5 +111,6 @@ export const patternFile = record('a pattern file', {
   staleLeader: optional(template, 'A sentence that says what a stale leader can do. Default: it cannot commit.'),
   routine: optional(list(word, 'a message type', 0, 50), 'Message types that the story omits, such as heartbeats.'),
   time: optional(expression, 'An expression with the group “time”, if Faultline does not find the time of a line.'),
+  process: optional(expression, 'An expression with the group “id”, if each line begins with the id of its process.'),
   detect: optional(expression, 'An expression for a typical line. Default: any line that a rule matches.'),
 });

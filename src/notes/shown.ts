@@ -47,22 +47,47 @@ export function pageWithProgress(
 /** Maximum number of sections returned. A user's scenario covers whole rows, so many sections can match. */
 const MAX_SECTIONS = 12;
 
+/** What is known about a run. `id` is set for a bundled scenario, and `page` for a puzzle. */
+interface Subject {
+  readonly id?: string | undefined;
+  readonly page?: string | undefined;
+  readonly model?: string | undefined;
+  readonly covers: readonly string[];
+}
+
 /**
- * Returns the sections that link to a bundled scenario or that it references. For any other scenario, returns the
- * sections that share a row with it.
+ * Returns the main section of a run, and then the sections that link to its scenario or that it references. For a
+ * scenario that is not bundled, those are the sections that share a row with it.
  */
-export function sectionsAbout(
-  { notes }: Pick<Gallery, 'notes'>,
-  id: string | undefined,
-  covers: readonly string[],
-): SectionAbout[] {
-  const matches = (section: GalleryNote['sections'][number]): boolean =>
-    id === undefined ? section.rows.some((row) => covers.includes(row)) : section.scenarios.includes(id);
-  return notes
-    .flatMap(({ page, title: pageTitle, sections }) =>
-      sections.filter(matches).map(({ anchor, title }) => ({ see: `${page}#${anchor}`, title, of: pageTitle })),
-    )
-    .slice(0, MAX_SECTIONS);
+export function sectionsAbout(gallery: Pick<Gallery, 'notes' | 'scenarios'>, subject: Subject): SectionAbout[] {
+  const { id, covers } = subject;
+  const main = mainSection(gallery, subject);
+  const all = gallery.notes.flatMap(({ page, title: of, sections }) =>
+    sections.map(({ anchor, title, rows, scenarios }) => ({
+      about: { see: `${page}#${anchor}`, title, of },
+      isRelated: id === undefined ? rows.some((row) => covers.includes(row)) : scenarios.includes(id),
+    })),
+  );
+  return [
+    ...all.filter(({ about }) => about.see === main),
+    ...all.filter(({ about, isRelated }) => isRelated && about.see !== main),
+  ]
+    .slice(0, MAX_SECTIONS)
+    .map(({ about }) => about);
+}
+
+/**
+ * Returns the first section of a bundled scenario, or the page of a puzzle. Otherwise returns the section of the model:
+ * the one with which most of its bundled scenarios begin.
+ */
+function mainSection(
+  { notes, scenarios }: Pick<Gallery, 'notes' | 'scenarios'>,
+  { id, page, model }: Subject,
+): string | undefined {
+  if (page !== undefined) return `${page}#${notes.find((note) => note.page === page)?.sections[0]?.anchor}`;
+  const firsts = scenarios.flatMap((each) => (each.model === model ? each.sees.slice(0, 1) : []));
+  const count = (see: string): number => firsts.filter((each) => each === see).length;
+  return scenarios.find((each) => each.id === id)?.sees[0] ?? firsts.toSorted((a, b) => count(b) - count(a))[0];
 }
 
 /** Returns the link from a chapter page to a bundled file: `../../scenarios/ch8/reply-lost.scenario.yaml`. */

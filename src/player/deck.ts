@@ -2,7 +2,7 @@
 import type { SvgFold } from '../formats/svg/options';
 import type { Gesture } from '../scenario/edit/gesture';
 import type { SpreadData } from '../trace/figures/data';
-import type { Decisive } from '../trace/lesson';
+import type { Decisive, Recovery } from '../trace/lesson';
 import type { PanelsData } from '../trace/panels';
 
 /** Markup that Faultline generated. All text in it is escaped. */
@@ -35,6 +35,8 @@ export interface Page {
   readonly isNested?: boolean;
   /** The anchors of the document's headings that lead to this page. */
   readonly anchors?: readonly string[];
+  /** The puzzle that poses the task of this run. */
+  readonly puzzle?: Article | undefined;
   readonly run?: Run;
   readonly timeline?: TimelineSteps;
 }
@@ -48,6 +50,7 @@ export interface Run {
   readonly events: readonly number[];
   readonly folds: readonly (SvgFold & { readonly caption: string })[];
   readonly decisive?: Decisive | undefined;
+  readonly recoveries?: readonly Recovery[];
   readonly panels?: PanelsData | undefined;
   /** The results of the `spread` figures, with their indices. */
   readonly spreads?: readonly (readonly [number, SpreadData])[];

@@ -37,7 +37,10 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
   const part = { events: run.events, folds: run.folds, laneOwners: run.everything === true ? [] : undefined };
   const picture = layOutSteps(trace, part, widthPx, question && question.lastShown + 1);
   const { scene, steps, stepOf, omittedLanes } = picture;
-  const source = captionSourceOf(trace);
+  const source = captionSourceOf(
+    trace,
+    run.notes.map(({ event }) => event),
+  );
   const spreads = new Map(run.spreads);
   const conclusion = conclusionOf(scene);
   const isConcluded =
@@ -73,11 +76,11 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
   };
 }
 
-function traceOf({ jsonl, decisive, panels }: Run): Trace {
+function traceOf({ jsonl, decisive, recoveries, panels }: Run): Trace {
   const reader = createJsonlReader();
   reader.feed(jsonl);
   reader.finish();
   while (!reader.step());
-  attachLesson(reader.trace, { decisive: () => decisive, panels: () => panels });
+  attachLesson(reader.trace, { decisive: () => decisive, recoveries: () => recoveries, panels: () => panels });
   return reader.trace;
 }

@@ -2,7 +2,8 @@
 import { anchorMaker, slugOf } from '../notes/anchors';
 import { runName } from '../notes/own/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
-import type { Page } from './deck';
+import { puzzleOfScenario } from '../puzzles/catalogue';
+import type { Article, Page } from './deck';
 import { PageError } from './embed-run';
 import type { Environment, LoadedRun } from './environment';
 import { paragraphHtml } from './html';
@@ -59,7 +60,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const questions =
         written.length > 0 ? written : predictionQuestions(bundled && PREDICTIONS.get(bundled.id), trace);
       const page = await environment.complete(runPage(loaded, { ...options, name, hasWhatIfs, questions }));
-      if (heading === undefined) add(page);
+      if (heading === undefined) add({ ...page, puzzle: puzzleArticle(bundled?.id) });
       else {
         const untitled = page.run?.questions.map((question) => ({ ...question, title: heading }));
         add({
@@ -86,4 +87,11 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       }
     },
   };
+}
+
+function puzzleArticle(scenario: string | undefined): Article | undefined {
+  const puzzle = puzzleOfScenario(scenario);
+  if (puzzle === undefined) return undefined;
+  const how = `To solve it in your own code, run “Faultline: Solve a Puzzle…” in VS Code, and select “${puzzle.title}”.`;
+  return { title: `Puzzle: ${puzzle.title}`, html: paragraphHtml(puzzle.summary) + paragraphHtml(how) };
 }

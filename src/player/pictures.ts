@@ -27,6 +27,9 @@ const IMAGE_TYPES = new Map([
   ['svg', 'svg+xml'],
 ]);
 
+/** More omitted images than this get one warning. Each has a placeholder on its page. */
+const MAX_NAMED_PROBLEMS = 3;
+
 /** `outside` has the paths of the embedded images that are outside the folder of `file`. */
 export async function loadPictures(
   environment: Environment,
@@ -57,5 +60,7 @@ export async function loadPictures(
       problems.push(`The image ${path.slice(0, 200)} of ${environment.nameOf(file)} is omitted: ${error.message}.`);
     }
   }
-  return { pictures, outside, problems };
+  if (problems.length <= MAX_NAMED_PROBLEMS) return { pictures, outside, problems };
+  const summary = `${problems.length} images of ${environment.nameOf(file)} are missing from the export.`;
+  return { pictures, outside, problems: [summary] };
 }

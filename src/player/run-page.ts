@@ -9,6 +9,7 @@ import type { PinnedNote } from '../rpc/messages';
 import type { Draft } from '../scenario/edit/draft';
 import { whatIfText } from '../scenario/edit/what-if';
 import { startSpread } from '../scenario/run/spread';
+import { sameOutcomeOf } from '../scenario/same-outcome';
 import type { Scenario } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
 import { titleOf } from '../trace/trace';
@@ -64,7 +65,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   return {
     id: slugOf(name),
     title: titleOf(trace) || name,
-    html: paragraphHtml(draft?.scenario.about ?? ''),
+    html: draft === undefined ? '' : summaryHtml(draft.scenario),
     omissions: [...missing, ...omissions],
     run: {
       ...run,
@@ -76,6 +77,10 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
       whatIf: options.hasWhatIfs && draft && report ? whatIfBaseOf(draft, trace, report) : undefined,
     },
   };
+}
+
+function summaryHtml(scenario: Scenario): string {
+  return paragraphHtml(scenario.about ?? '') + paragraphHtml(sameOutcomeOf(scenario) ?? '');
 }
 
 /** A question about the first step of a range is asked one step earlier, so the range must include that step. */

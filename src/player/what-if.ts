@@ -3,9 +3,11 @@ import { grouped } from '../base/count';
 import { MODELS } from '../models/registry';
 import { openDraft } from '../scenario/edit/draft';
 import { editScenario } from '../scenario/edit/edit-scenario';
+import { recoveryText } from '../scenario/run/recovery';
 import { advance, startRun } from '../scenario/run/run';
 import type { ScenarioRun } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
+import { recoveriesOf } from '../trace/lesson';
 import type { Trace } from '../trace/trace';
 import { firstViolation } from '../why/property';
 import { stepsOf } from '../why/steps';
@@ -35,7 +37,9 @@ export function runWhatIf({ scenario, gesture }: WhatIfRequest): WhatIfResponse 
 
 export function outcomeText(scenario: Scenario, trace: Trace): string {
   const violation = firstViolation(scenario, trace);
-  return violation === undefined ? 'No invariant is violated.' : `Violation: ${violation.text}.`;
+  if (violation !== undefined) return `Violation: ${violation.text}.`;
+  const [recovery] = recoveriesOf(trace);
+  return recovery === undefined ? 'No invariant is violated.' : recoveryText(recovery);
 }
 
 /** Throws a `PageError` if the run gets too long for a page. */

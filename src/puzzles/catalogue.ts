@@ -240,3 +240,17 @@ export function puzzleFolder({ id }: Puzzle): string {
 export function puzzleOfModel(path: string): Puzzle | undefined {
   return PUZZLES.find(({ model }) => model === path.slice(path.lastIndexOf('/') + 1));
 }
+
+/** The puzzle that poses the task of a scenario on a path. */
+const PUZZLE_OF_SCENARIO: ReadonlyMap<string, string> = new Map([
+  ['list-in-place', 'list'],
+  ['list-journal', 'list'],
+  ['transfer-naive', 'transfer'],
+  ['transfer-intents', 'transfer'],
+  ['photos-output-not-synced', 'photos'],
+  ['photos-safe', 'photos'],
+]);
+
+export function puzzleOfScenario(id: string | undefined): Puzzle | undefined {
+  return PUZZLES.find((puzzle) => puzzle.id === PUZZLE_OF_SCENARIO.get(id ?? ''));
+}

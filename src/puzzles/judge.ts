@@ -9,6 +9,7 @@ import type { Goal } from '../explore/goal';
 import type { SearchFault } from '../explore/search-fault';
 import { tryRun } from '../explore/try-run';
 import { minimize } from './failure';
+import type { MinimalFailure } from './failure';
 import { isModified, loadStage, withSeed } from './stages';
 import type { Stage, Submission } from './stages';
 import { baseName, coverageText, failedVerdict, runningVerdict } from './verdict';
@@ -75,9 +76,11 @@ function* judge(submission: Submission, count: Counter): Generator<void, Verdict
     yield;
   }
   const jobs = new Map(stages.map((stage) => [stage, startExploring(stage.scenario, stage.goals, stage.bounds)]));
+  const faultFree = yield* runWithoutFaults(stages, [0], count);
+  const single = faultFree === undefined ? yield* searchLevel(jobs, 1, Infinity, count) : undefined;
+  if (single !== undefined) return failedVerdict(yield* smallestFailure(stages, single), answer, count.schedules);
   const found =
-    (yield* runWithoutFaults(stages, [0], count)) ??
-    (yield* searchLevel(jobs, 1, Infinity, count)) ??
+    faultFree ??
     (yield* runWithoutFaults(stages, EXTRA_ROUNDS, count)) ??
     (yield* searchLevel(jobs, 2, MAX_PAIRS, count)) ??
     (yield* searchAtRandom(stages, count));
@@ -89,6 +92,30 @@ function* judge(submission: Submission, count: Counter): Generator<void, Verdict
   return isModified(submission)
     ? { kind: 'modified', schedules, text: `Not solved, because ${puzzle.model} was edited: ${coverage}` }
     : { kind: 'solved', schedules, text: `Solved: ${coverage}` };
+}
+
+/**
+ * Compares the first failure with that of each other kind of single fault, and returns the shortest run. The order of
+ * the search says nothing about which run shows the bug best. Earlier stages have passed.
+ */
+function* smallestFailure(stages: readonly Stage[], first: Counterexample): Generator<void, MinimalFailure> {
+  let best = yield* minimize(first.stage, first.faults, first.goal);
+  // An error in the code ends its run early, and each run that exhausts a limit of the sandbox can take seconds.
+  if (best.shrunk.error !== undefined) return best;
+  for (const stage of stages.slice(stages.indexOf(first.stage)))
+    for (const kind of stage.bounds.only) {
+      if (stage === first.stage && kind === first.faults[0]?.kind) continue;
+      const job = startExploring(stage.scenario, stage.goals, { ...stage.bounds, faults: 1, only: [kind] });
+      const found = yield* searchLevel(new Map([[stage, job]]), 1, Infinity, { schedules: 0 });
+      if (found === undefined || found.goal.property.kind === 'error') continue;
+      const failure = yield* minimize(stage, found.faults, found.goal);
+      if (lengthOf(failure) < lengthOf(best)) best = failure;
+    }
+  return best;
+}
+
+function lengthOf({ scenario }: MinimalFailure): number {
+  return tryRun(scenario, [], []).trace.length;
 }
 
 function loadError(submission: Submission, { message, inFile }: Problem): Verdict {

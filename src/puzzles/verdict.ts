@@ -14,7 +14,8 @@ import { runScenario } from '../scenario/run/run';
 import type { Outcome } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
 import { oneLine, plainText } from '../base/text';
-import type { EventDetails } from '../trace/trace';
+import { KIND } from '../trace/trace';
+import type { EventDetails, Trace } from '../trace/trace';
 import type { MinimalFailure } from './failure';
 import type { Stage } from './stages';
 
@@ -31,7 +32,7 @@ export interface Verdict {
 /** The smallest failing run. */
 interface Failure {
   readonly scenario: Scenario;
-  /** The event that violates the rule. */
+  /** The event that violates the rule. For a rule about the end of the run, the first fault. */
   readonly event: number;
   /** The scenario as a standalone file for the folder of the puzzle file. */
   readonly text: string;
@@ -49,6 +50,8 @@ const KIND_NAMES: { readonly [kind in ExploredFaultKind]: string } = {
   partition: 'network partitions',
   'power-cut': 'power cuts',
 };
+
+const FAULT_KINDS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND.partition]);
 
 export function runningVerdict(schedules: number): Verdict {
   return { kind: 'running', schedules, text: `No failure so far (${schedulesText(schedules)})` };
@@ -78,13 +81,20 @@ export function failedVerdict(
     text: oneLine(`Not yet: ${conditionText(shrunk.faults, outcome.sources, answer)}${problem}`),
     failure: {
       scenario,
-      event,
+      event: openingEvent(goal, scenario, outcome.trace) ?? event,
       text,
       faults: faultSentences(shrunk),
       ...(goal.expectation !== undefined && { rule: goal.id }),
     },
     ...(location && { location: { file: location.file, line: location.line } }),
   };
+}
+
+/** The last event of a run says nothing about why a rule fails at its end. */
+function openingEvent({ id }: Goal, { world }: Scenario, trace: Trace): number | undefined {
+  if (!world.model.invariants.some((each) => each.id === id && each.when === 'end')) return undefined;
+  const fault = trace.kind.subarray(0, trace.length).findIndex((kind) => FAULT_KINDS.has(kind));
+  return fault < 0 ? undefined : fault;
 }
 
 export function baseName(path: string): string {

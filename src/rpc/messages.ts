@@ -16,6 +16,7 @@ import type { ClockMode } from '../trace/clocks/labels';
 import type { Spacing, TimeDirection } from '../diagram/layout/axis-options';
 import type { Vocabulary } from '../trace/find/vocabulary';
 import type { FieldChanges } from '../trace/state/field-changes';
+import type { CaptionPhrase } from '../trace/labels/phrases';
 import type { Decisive } from '../trace/lesson';
 import type { PanelsData } from '../trace/panels';
 import type { LedgerPage } from '../trace/quorums/ledger';
@@ -120,6 +121,8 @@ export interface DocumentInfo {
   readonly isWhatIf?: true;
   /** A short description, shown below the title. */
   readonly about?: string;
+  /** The last line of the summary, if this run was repeated on a real system: “Same outcome on PostgreSQL 15.” */
+  readonly sameOutcome?: string;
   readonly covers: readonly string[];
   /** For a scenario: the nodes that invoke operations. */
   readonly clients?: readonly string[];
@@ -166,6 +169,8 @@ export interface ComparisonInfo {
   /** The first event that differs, or -1 if the runs are equal. `explanation` describes the difference. */
   readonly first: number;
   readonly explanation: readonly string[];
+  /** For two seeds of a scenario, in which nearly every event differs: the outcome of each run. */
+  readonly outcomes?: { readonly left: string; readonly right: string };
 }
 
 /** One event of a comparison, as it appears in each run. */
@@ -229,6 +234,13 @@ export interface SectionAbout {
   readonly title: string;
   /** Title of the page. */
   readonly of: string;
+}
+/** What follows a bundled scenario: the title of the next one, and the link to the puzzle about it. */
+export interface NextOffers {
+  readonly title?: string | undefined;
+  /** The title of this scenario's question. It states no outcome, so it also fits a what-if. */
+  readonly questionTitle?: string | undefined;
+  readonly puzzle?: { readonly title: string; readonly href: string; readonly base: string } | undefined;
 }
 export type FieldCommand = 'undo' | 'redo';
 
@@ -448,7 +460,7 @@ export interface Requests {
     readonly result: {
       readonly details: readonly EventDetail[];
       readonly words?: { readonly [index: number]: string } | undefined;
-      readonly phrases?: { readonly [index: number]: string } | undefined;
+      readonly phrases?: { readonly [index: number]: CaptionPhrase } | undefined;
     };
   };
   /** `omitted` has one byte per event, set to 1 if the story omits it. Undefined if no event is omitted. */
@@ -474,10 +486,10 @@ export interface Requests {
   /** The recorded data of a span of the explanation. */
   span: { readonly args: { readonly run: number; readonly span: number }; readonly result: SpanDetail };
   stateAt: { readonly args: { readonly run: number; readonly step: number }; readonly result: readonly NodeState[] };
-  /** The large form of each figure after an event: null for a `spread`, and for a figure without content. */
+  /** The large form of each figure after each of the events: null for a `spread`, and for a figure without content. */
   figures: {
-    readonly args: { readonly run: number; readonly step: number; readonly viewer: Viewer };
-    readonly result: readonly (FigureData | null)[];
+    readonly args: { readonly run: number; readonly steps: readonly number[]; readonly viewer: Viewer };
+    readonly result: readonly (readonly (FigureData | null)[])[];
   };
   /** Runs further seeds of a `spread` figure for a short time, and returns the result so far. */
   spread: {
@@ -579,10 +591,10 @@ export interface Requests {
   notePage: { readonly args: { readonly page: string }; readonly result: NotePage };
   /** The terms that are explained on hover. */
   glossary: { readonly args: Record<string, never>; readonly result: readonly Term[] };
-  /** The sections of the notes about this scenario or, if it is not bundled, about the rows that it covers. */
+  /** The sections of the notes about this run. The first is shown if no note of the run names a section. */
   sectionsAbout: { readonly args: { readonly run: number }; readonly result: readonly SectionAbout[] };
-  /** The scenario that follows a bundled one, if any. */
-  nextScenario: { readonly args: { readonly run: number }; readonly result: readonly { readonly title: string }[] };
+  /** What the last row of the side area offers. */
+  nextScenario: { readonly args: { readonly run: number }; readonly result: NextOffers };
   /** The open prediction of a finished run, if any. */
   prediction: { readonly args: { readonly run: number }; readonly result: PosedPrediction | undefined };
   /** Compares a node's view of this run with its view of the `compare` scenarios, or with another node's view. */

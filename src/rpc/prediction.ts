@@ -15,3 +15,21 @@ export interface PosedPrediction extends PredictionText {
   readonly lastShown: number;
   readonly deciding: number;
 }
+
+/** One paragraph of the feedback on an answer. `lead` is its start, in bold. */
+export interface Feedback {
+  readonly isRight: boolean;
+  readonly lead: string;
+  readonly text: string;
+}
+
+/** Returns why a wrong choice is wrong, and then the right choice with its reason. `chosen` is -1 after a skip. */
+export function feedbackOn({ choices }: Pick<PredictionText, 'choices'>, chosen: number): Feedback[] {
+  const choice = choices[chosen];
+  if (choice?.right === true) return [{ isRight: true, lead: `Right. ${choice.text}`, text: choice.reason }];
+  const right = choices.find((each) => each.right);
+  return [
+    ...(choice === undefined ? [] : [{ isRight: false, lead: 'Not quite.', text: choice.reason }]),
+    ...(right === undefined ? [] : [{ isRight: true, lead: right.text, text: right.reason }]),
+  ];
+}

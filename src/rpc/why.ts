@@ -28,6 +28,8 @@ export interface Cause extends Suspect {
 }
 
 export interface Causes {
+  /** The assumptions of the model that the needed faults break, and what a real system does instead. */
+  readonly assumptions?: readonly string[];
   readonly needed: readonly Cause[];
   readonly notNeeded: readonly Suspect[];
   /** Sentences about the experiments as a whole: what is not needed, or why they were skipped. */
@@ -89,6 +91,8 @@ export interface WhyOverview {
 export interface WhyAnswer extends Chain {
   /** The event being explained. */
   readonly event: number;
+  /** What precedes the chain: a recovery, a broken assumption, or the remedy whose cost the violation is. */
+  readonly lead?: readonly string[];
   /** The needed causes that have no sentence in the chain. */
   readonly otherCauses: readonly Cause[];
   readonly remarks: readonly string[];

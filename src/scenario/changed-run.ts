@@ -22,6 +22,11 @@ export function changedTitle({ world }: Scenario, change: string): string {
   return title.length <= MAX_TITLE_CHARS ? title : `${title.slice(0, MAX_TITLE_CHARS - 1)}…`;
 }
 
+/** The title of a new scenario. It states no outcome, so it holds for every run. */
+export function templateTitle(model: Scenario['world']['model']): string {
+  return `${model.title}: what happens?`;
+}
+
 function withoutCaptions(panels: PanelsSpec): PanelsSpec {
   if (panels.is === 'frames') return { ...panels, frames: panels.frames.map(({ at }) => ({ at })) };
   return panels.is === 'runs' ? { ...panels, title: 'This run' } : panels;

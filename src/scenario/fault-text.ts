@@ -4,8 +4,9 @@ import { formatMoment } from '../base/time';
 import type { FaultSpec, MessageRule } from '../kernel/api/spec';
 import type { PowerCut } from '../kernel/disk/disk';
 import type { EventRule } from '../kernel/event-rule';
-import { clockChangeText, partitionCaption } from '../trace/labels/caption-clauses';
-import { routeText } from '../trace/labels/caption-messages';
+import { clockChangeText, partitionWords } from '../trace/labels/caption-clauses';
+import { route } from '../trace/labels/caption-messages';
+import { filled } from '../trace/labels/template';
 import { listText, nodeText } from '../trace/labels/wording';
 
 interface FaultWords {
@@ -45,7 +46,7 @@ export function faultText(fault: FaultSpec, { withoutStart, message }: FaultWord
         ? `${node} is paused${period(fault.atUs, fault.atUs + fault.forUs)}`
         : `${node} is paused repeatedly${period(fault.atUs, undefined)}`;
     case 'partition':
-      return partitionCaption(fault.cut) + period(fault.atUs, fault.untilUs);
+      return filled(partitionWords(fault.cut)) + period(fault.atUs, fault.untilUs);
     case 'clock': {
       const { jumpUs, driftPpm } = fault;
       const changes = [
@@ -75,7 +76,7 @@ export function eventRuleText({ kind, type, name, node, nth = 1 }: EventRule): s
 
 function messageRuleText({ type, from, to, nth }: MessageRule): string {
   const name = `${nth === undefined ? 'every' : `the ${ordinal(nth)}`} ${type ?? 'message'}`;
-  return routeText(name, from, to === undefined ? [] : [to]);
+  return filled(route(name, from, to === undefined ? [] : [to]));
 }
 
 function keptText(keep: PowerCut['keep']): string {

@@ -29,8 +29,15 @@ export function* groupTraces(spans: readonly Span[]): Generator<void, TraceGroup
   const identities = new Map<number, Set<string>>();
   const linked: Span[] = [];
   let repeated = 0;
+  // Some exporters write a span at its start, and again at its end.
+  const hasEndedCopy = (span: Span, first: number): boolean => {
+    for (let n = first; n >= 0; n = ids.next(n))
+      if (spans[n]!.end !== undefined && spans[n]!.kind === span.kind) return true;
+    return false;
+  };
   const isRepeated = (span: Span, n: number): boolean => {
     const first = ids.first(span.trace, span.id);
+    if (span.end === undefined && hasEndedCopy(span, first)) return true;
     if (first === n) return false;
     let keys = identities.get(first);
     if (keys === undefined) identities.set(first, (keys = new Set([identityOf(spans[first]!)])));

@@ -1,16 +1,23 @@
 /** What a scenario concludes from its run. It is attached to the trace, and is no part of the trace hash. */
+import { clusterDecisive } from './cluster-lesson';
+import type { Decisive } from './decisive';
 import type { PanelsData } from './panels';
 import type { Trace } from './trace';
 
-/** The scenario's own sentence about this run, and the event at which the failure occurs or the remedy takes effect. */
-export interface Decisive {
+export type { Decisive };
+
+/** A violation at the end of a run that a longer run resolves. It is no failure: the run ends too early. */
+export interface Recovery {
+  /** The violation event. */
   readonly event: number;
-  readonly verdict: string;
-  /** Whether the sentence states a failure or a cost (red), rather than a remedy (green). */
-  readonly isFailure: boolean;
+  /** The start of the recovery, as part of a sentence: `the run ends before east polls west at 10 s`. */
+  readonly text: string;
+  /** Its result, in full sentences. */
+  readonly sequel: string;
 }
 
 export interface Lesson {
+  recoveries?(): readonly Recovery[] | undefined;
   decisive(): Decisive | undefined;
   panels(): PanelsData | undefined;
 }
@@ -21,12 +28,21 @@ export function attachLesson(trace: Trace, lesson: Lesson): void {
   lessons.set(trace, lesson);
 }
 
-/** Returns undefined unless the trace is the finished run that the verdict of its scenario was written for. */
+/** Returns undefined unless the trace is the run that its scenario's verdict was written for, or a log with a finding. */
 export function decisiveOf(trace: Trace): Decisive | undefined {
-  return lessons.get(trace)?.decisive();
+  return lessons.get(trace)?.decisive() ?? clusterDecisive(trace);
 }
 
 /** Returns undefined unless the trace is a finished run of a scenario with panels. */
 export function panelsOf(trace: Trace): PanelsData | undefined {
   return lessons.get(trace)?.panels();
+}
+
+/** Returns the violations of a finished run that a longer run resolves. */
+export function recoveriesOf(trace: Trace): readonly Recovery[] {
+  return lessons.get(trace)?.recoveries?.() ?? [];
+}
+
+export function recoveryAt(trace: Trace, violation: number): Recovery | undefined {
+  return recoveriesOf(trace).find(({ event }) => event === violation);
 }

@@ -1,6 +1,6 @@
 /**
- * Recognizes idle periodic work without knowing the protocol: a message that only repeats the last one on its link, and
- * a flag that such work sets again.
+ * Recognizes idle periodic work without knowing the protocol: a message that a timer sends again on its link, and a
+ * flag that such work sets again. The story still shows such a message if it changes something.
  */
 import { deepEqual } from '../base/plain';
 import { isTimeoutName } from './missed';
@@ -10,6 +10,8 @@ import type { EventDetails, Trace } from './trace';
 export interface Repeats {
   /** Must be called for every send of a periodic type, in order. */
   isRepeatedSend(send: number): boolean;
+  /** Must be called for every call and return of an operation, in order. */
+  addOperation(event: number): void;
   /** Must be called for every state event, in order. */
   isRepeatedFlag(event: number): boolean;
 }
@@ -27,14 +29,21 @@ export function createRepeats(trace: Trace): Repeats {
   const repeated = new Set<number>();
   const flags = new Set<string>();
 
+  /** The nodes that have an operation in progress. A different message of theirs is its next step. */
+  const busy = new Set<number>();
   return {
+    addOperation(event) {
+      if (trace.kind[event] === KIND.invoke) busy.add(trace.node[event]!);
+      else busy.delete(trace.node[event]!);
+    },
     isRepeatedSend(send) {
       const { to, type, body } = trace.detail(send) as EventDetails['send'];
       const link = `${trace.node[send]} ${type} ${to}`;
       const last = lastSends.get(link);
       lastSends.set(link, send);
       if (last === undefined || !isIdle(send)) return false;
-      if (!deepEqual(withoutId(body), withoutId((trace.detail(last) as EventDetails['send']).body))) return false;
+      const lastBody = (trace.detail(last) as EventDetails['send']).body;
+      if (busy.has(trace.node[send]!) && !deepEqual(withoutId(body), withoutId(lastBody))) return false;
       repeated.add(send);
       return true;
     },

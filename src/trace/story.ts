@@ -6,17 +6,19 @@
  * then add events until nothing changes. They override `story: false` and `without`.
  * 1. An effect is shown with the message that caused it. The chain ends at a routine message, or at its
  *    cause, so that a routine response does not appear without its request.
- * 2. A request is shown with its response, unless the response is routine.
+ * 2. A request is shown with its response, unless the response is routine. A request for a vote always is.
  * 3. A vote count is shown with every response that it counts. The response that completes a quorum is shown with its
  *    count, and a round that fails with its last count and its refusals.
  * 4. A partition is shown with the first message that it stops.
  * 5. A message is shown with both its ends, and a broadcast to all its receivers, because a single arrow would suggest
  *    that only one node got it.
+ * 6. A value or a role that a lane draws is shown with the message that brought it.
+ * 7. A violation is shown with what triggered it, unless it is a final check.
  *
  * Any other routine message that is lost to a crashed node, a partition or the end of the run is omitted, because each
  * of these is shown anyway.
  *
- * A trace that was recorded as spans has its own rules (span-story.ts).
+ * Spans and the logs of a cluster have their own rules (span-story.ts, log-story.ts).
  */
 import { addTo } from '../base/collections';
 import type { Plain } from '../base/plain';
@@ -32,8 +34,12 @@ import { createRoundOutcomes } from './quorums/round-outcomes';
 import { omittedBySpanStory } from './span-story';
 import { createRepeats } from './story-repeats';
 import { createCountedVotes } from './story-tallies';
-import { deliveryOf } from './trace';
+import { deliveryOf, labelOf, triggerOf } from './trace';
 import type { Columns, Trace } from './trace';
+import { isFinalCheck } from './final-checks';
+import { createLaneChanges } from './story-values';
+import { clusterLogsOf, isClusterLog } from './cluster/report';
+import { createLogStoryReader } from './log-story';
 
 const ALWAYS: ReadonlySet<EventKind> = new Set<EventKind>([
   'lose',
@@ -77,12 +83,15 @@ export interface StoryReader {
 /** Computes the story of a finished run. `noted` lists the events with a pinned note, which are always shown. */
 export function createStoryReader(trace: Trace, noted: readonly number[] = []): StoryReader {
   const explanation = explainedOf(trace)?.explanation;
-  return explanation === undefined
+  if (explanation !== undefined)
+    return createFilterReader(trace.length, omittedBySpanStory(trace, explanation), new Set(noted));
+  const report = clusterLogsOf(trace)?.report;
+  return report === undefined || !isClusterLog(trace.header)
     ? createProtocolStoryReader(trace, noted)
-    : createSpanStoryReader(trace.length, omittedBySpanStory(trace, explanation), new Set(noted));
+    : createLogStoryReader(trace, report, noted);
 }
 
-function createSpanStoryReader(
+function createFilterReader(
   length: number,
   isOmitted: (event: number) => boolean,
   noted: ReadonlySet<number>,
@@ -111,8 +120,12 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
   const repeats = trace.header.show?.routine?.some((rule) => rule.repeats) === true ? createRepeats(trace) : undefined;
   const without = new Set(trace.header.show?.without);
   const votes = createCountedVotes(trace);
-  /** The excluded responses to each request, by its delivery. */
+  /** The excluded responses to each request and the routine ones to each request for a vote, by its delivery. */
   const responses = new Map<number, number[]>();
+  const voteRequests = new Set(trace.header.show?.voteRequests);
+  /** The deliveries at which a node votes. */
+  const voted = new Set<number>();
+  const changesLane = createLaneChanges(trace);
   const outcomes = createRoundOutcomes(trace);
   /** Shown events to which the rules have not been applied yet. */
   const pending: number[] = [];
@@ -156,13 +169,17 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
     const isExcluded = (kind === KIND.send || kind === KIND.deliver) && without.has(trace.labels[trace.label[i]!]!);
     const story = isExcluded ? false : matchPhrase(trace, i)?.phrase.story;
     votes.add(i);
+    if (kind === KIND.invoke || kind === KIND.return) repeats?.addOperation(i);
+    if (kind === KIND.vote) voted.add(triggerOf(trace, i));
+    const isDrawnChange = changesLane(i);
     if (kind === KIND.send) {
       flags[i] = (isRoutine(i) ? ROUTINE : 0) | (story === false ? EXCLUDED : 0);
-      if (flags[i] === EXCLUDED) addTo(responses, requestOf(i), i);
+      if (flags[i] === EXCLUDED || (flags[i] !== 0 && isVoteRequest(requestOf(i)))) addTo(responses, requestOf(i), i);
     }
     outcomes.add(i);
     if (isFirstStopped(i)) show(i);
     if (kind === KIND.state && repeats?.isRepeatedFlag(i) === true) return;
+    if (isDrawnChange && trace.kind[triggerOf(trace, i)] === KIND.deliver) show(triggerOf(trace, i));
     if ((story ?? isShownByDefault(i)) && !isInitialState(i)) showWithRequest(i);
   }
 
@@ -219,6 +236,10 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
       if (trace.node[trace.partner[cause]!] === trace.node[end]) return cause;
     }
     return -1;
+  }
+
+  function isVoteRequest(delivery: number): boolean {
+    return delivery >= 0 && (voted.has(delivery) || voteRequests.has(labelOf(trace, delivery)));
   }
 
   /** Returns whether a note only configures a later crash, which is shown when it happens. */
@@ -278,15 +299,21 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
       return;
     }
     if (kind === KIND.quorum) showVotes(i);
+    if (kind === KIND.violation && !isFinalCheck(trace, trace.header, i)) showTrigger(i);
     if (kind === KIND.send) {
       show(trace.partner[i]!);
       showBroadcast(i);
-      if ((flags[i]! & ROUTINE) !== 0) return;
+      if ((flags[i]! & ROUTINE) !== 0) return show(isVoteRequest(requestOf(i)) ? requestOf(i) : -1);
       // The call shares the mark of its request, and its bar shows how long the client waits.
       if (trace.kind[trace.cause[i]!] === KIND.invoke) show(trace.cause[i]!);
     }
     const cause = trace.cause[i]!;
     if (trace.kind[cause] === KIND.deliver) showWithRequest(cause);
+  }
+
+  function showTrigger(violation: number): void {
+    const trigger = triggerOf(trace, violation);
+    if (trace.kind[trigger] === KIND.deliver || trace.kind[trigger] === KIND.timer) show(trigger);
   }
 
   function showVotes(count: number): void {

@@ -8,6 +8,7 @@ import { formatTime } from '../base/time';
 import type { Trace } from '../trace/trace';
 import type { Cause, Causes, Suspect } from '../rpc/why';
 import { listText } from '../trace/labels/wording';
+import { brokenAssumptions } from './assumptions';
 import { SKIPPED, verdictOf } from './experiment';
 import type { Lab, Trial } from './experiment';
 import type { Violation } from './property';
@@ -16,13 +17,23 @@ import { suspectsOf, without } from './suspects';
 const MAX_SUSPECTS = 200;
 
 export function* findCauses(lab: Lab, violation: Violation): Generator<void, Causes> {
+  if (violation.recovery !== undefined) return { needed: [], notNeeded: [], remarks: [] };
+  const causes = yield* runWithoutSuspects(lab, violation);
+  // A scenario with a verdict was written for its faults, and explains them itself.
+  if (lab.isAsWritten) return causes;
+  return { ...causes, assumptions: brokenAssumptions(lab.scenario.world, lab.trace, causes.needed, violation.event) };
+}
+
+function* runWithoutSuspects(lab: Lab, violation: Violation): Generator<void, Causes> {
   const { world } = lab.scenario;
   const count = world.faults.length + world.network.links.length;
   if (count > MAX_SUSPECTS)
     return only(`The experiments were skipped, because the scenario has more than ${MAX_SUSPECTS} faults and links.`);
   if (!lab.affords(2 * count + 4)) return only(SKIPPED);
-  const suspects = suspectsOf(world, lab.trace);
-  if (suspects.length === 0) return only('No fault is needed: the scenario has none.');
+  const all = suspectsOf(world, lab.trace);
+  if (all.length === 0) return only('No fault is needed: the scenario has none.');
+  const suspects = all.filter(({ event }) => event < violation.event);
+  if (suspects.length === 0) return only('No fault is needed: the violation precedes them all.');
   const run = (removed: readonly Suspect[]): Generator<void, Trial | undefined> =>
     lab.run(without(world, removalsOf(removed)));
 

@@ -7,7 +7,7 @@ import { uncheckedInvariants } from '../scenario/run/unchecked';
 import type { Scenario } from '../scenario/scenario';
 import { labelOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
-import { violationEvents } from './property';
+import { violationEvents, writtenVerdict } from './property';
 import type { Violation } from './property';
 
 /** A run that reached its end without an error. */
@@ -23,6 +23,8 @@ export interface Lab {
   readonly trace: Trace;
   /** The invariants that the original run violates. */
   readonly violated: ReadonlySet<string>;
+  /** Whether the run is the one that the verdict of its scenario describes. */
+  readonly isAsWritten: boolean;
   /** The factor by which an event costs more than one of a bundled model. */
   readonly cost: number;
   /** Whether the budget allows this many runs. */
@@ -51,6 +53,7 @@ export function createLab(scenario: Scenario, trace: Trace): Lab {
     scenario,
     trace,
     cost,
+    isAsWritten: writtenVerdict(scenario, trace) !== undefined,
     violated: new Set(violationEvents(trace).map((event) => labelOf(trace, event))),
     affords: (runs) => runs * trace.length * cost <= MAX_EVENTS,
     *run(world) {

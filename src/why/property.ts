@@ -2,8 +2,11 @@
 import { expectationGoal, goalForInvariant } from '../explore/goal';
 import type { Goal } from '../explore/goal';
 import { judge } from '../scenario/run/expect';
+import { recoveryText } from '../scenario/run/recovery';
 import type { Expectation, Scenario } from '../scenario/scenario';
 import { eventCaption } from '../trace/labels/caption';
+import { decisiveOf, recoveryAt } from '../trace/lesson';
+import type { Decisive } from '../trace/lesson';
 import { find } from '../trace/match';
 import { KIND, labelOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
@@ -15,18 +18,28 @@ export interface Violation {
   readonly text: string;
   /** The scenario's notes that lead up to it, in order. Empty unless the scenario was written to show it. */
   readonly notes: readonly { readonly event: number; readonly text: string }[];
+  /** Set if a longer run resolves it: when and how, in full sentences. */
+  readonly recovery?: string;
+  /** Set if it is the cost of the remedy that the scenario shows: the scenario's verdict. */
+  readonly costOf?: string;
   /** Undefined if the model does not declare the invariant. */
   readonly goal: Goal | undefined;
   /** For a checker's property: the expectations that it holds, and that it does not. A check can leave both unmet. */
   readonly checker?: { readonly holds: Expectation; readonly fails: Expectation };
 }
 
-/** Returns the first violation of each invariant, in order. */
+/** Returns the first violation of each invariant, in order, except those that a longer run resolves. */
 export function violationEvents(trace: Trace): number[] {
   const first = new Map<number, number>();
   for (let i = 0; i < trace.length; i++)
     if (trace.kind[i] === KIND.violation && !first.has(trace.label[i]!)) first.set(trace.label[i]!, i);
-  return [...first.values()];
+  return [...first.values()].filter((event) => recoveryAt(trace, event) === undefined);
+}
+
+/** Returns the verdict of a scenario, if this is the run that it describes. */
+export function writtenVerdict({ verdict }: Scenario, trace: Trace): Decisive | undefined {
+  const decisive = decisiveOf(trace);
+  return decisive?.verdict === verdict?.text ? decisive : undefined;
 }
 
 export function violationAt(scenario: Scenario, trace: Trace, event: number): Violation {
@@ -34,8 +47,13 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
   const isExpected = scenario.expect.some((each) =>
     each.kind === 'violated' ? each.invariant === id : checkerOf(each)?.fails.kind === each.kind,
   );
-  const notes = isExpected ? notesUntil(scenario, trace, event) : [];
-  return { id, event, text: eventCaption(trace, event), notes, goal: goalForInvariant(scenario, id) };
+  const violation = { id, event, text: eventCaption(trace, event), goal: goalForInvariant(scenario, id) };
+  const recovery = recoveryAt(trace, event);
+  if (recovery !== undefined) return { ...violation, notes: [], recovery: recoveryText(recovery) };
+  const verdict = writtenVerdict(scenario, trace);
+  if (verdict?.isFailure === false)
+    return { ...violation, notes: notesUntil(scenario, trace, trace.length - 1), costOf: verdict.verdict };
+  return { ...violation, notes: isExpected ? notesUntil(scenario, trace, event) : [] };
 }
 
 /**

@@ -1,8 +1,13 @@
 /** Finds the design changes that prevent a violation, and in a run without one, those that would cause one. */
-import type { PlainObject } from '../base/plain';
+import { deepEqual } from '../base/plain';
+import type { Plain, PlainObject } from '../base/plain';
+import type { DesignChoice } from '../kernel/api/model';
+import type { WorldSpec } from '../kernel/api/spec';
 import type { DesignChange, Remedies } from '../rpc/why';
 import { eventCaption } from '../trace/labels/caption';
 import { listText } from '../trace/labels/wording';
+import { find } from '../trace/match';
+import type { EventDetails, Trace } from '../trace/trace';
 import { verdictOf } from './experiment';
 import type { Lab } from './experiment';
 import {
@@ -32,11 +37,17 @@ function isPuzzle({ scenario }: Lab): boolean {
 export function* findRemedies(lab: Lab, violation: Violation): Generator<void, Remedies> {
   const { world } = lab.scenario;
   const { sources, designChoices = [], params: specs } = world.model;
-  if (isPuzzle(lab)) return NO_REMEDIES;
+  if (isPuzzle(lab) || violation.recovery !== undefined) return NO_REMEDIES;
   if (sources !== undefined)
     return lab.affords(Object.keys(specs).length + MIN_SCHEDULES) ? yield* searchRemedies(lab, violation) : NOT_CHECKED;
-  const choices = designChoices.filter(
-    (each) => each.protects.includes(violation.id) && each.applies?.(world) !== false && !isChosen(world, each),
+  const relevant = designChoices.filter((each) => each.protects.includes(violation.id));
+  const isOwnFailure = lab.isAsWritten && violation.costOf === undefined;
+  // No run can check a choice without parameters, so it is offered only for the failure that a scenario describes.
+  const choices = relevant.filter(
+    (each) =>
+      each.applies?.(world) !== false &&
+      (isOwnFailure || hasParams({ params: changedParams(world, each.params ?? {}) })) &&
+      !isChosen(world, each),
   );
   if (!lab.affords(choices.length)) return NOT_CHECKED;
   const changes: DesignChange[] = [];
@@ -44,13 +55,36 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
     const params = changedParams(world, choice.params ?? {});
     const trial = hasParams({ params }) ? yield* lab.run(withParams(world, params)) : undefined;
     if (hasParams({ params }) && verdictOf(trial, violation) !== 'holds') continue;
+    if (isOwnFailure && trial !== undefined && keepsResult(lab, trial.trace)) continue;
     const violates = [...(trial?.violated.keys() ?? [])].filter((id) => !lab.violated.has(id));
     const tradeOff = violates.length === 0 ? undefined : `This run then violates ${listText(violates)}.`;
     const text = [effect, condition, cost, tradeOff].filter(Boolean).join(' ');
     const lead = `${name[0]!.toUpperCase()}${name.slice(1)}.`;
     changes.push({ lead, text, action: `Try ${name}`, params, violates, see, scenario });
   }
-  return { changes, remarks: [] };
+  return { changes, remarks: lab.isAsWritten ? [] : limitsOf(world, relevant, violation) };
+}
+
+/** Whether a verdict describes the result of an operation as the failure, and another run has the same result. */
+function keepsResult({ scenario: { verdict }, trace }: Lab, other: Trace): boolean {
+  const rule = verdict?.at;
+  if (rule?.kind !== 'return') return false;
+  const resultIn = (each: Trace): Plain => {
+    const event = find(each, rule);
+    const { status, result = null } = event < 0 ? {} : (each.detail(event) as EventDetails['return']);
+    return [status ?? null, result];
+  };
+  return deepEqual(resultIn(trace), resultIn(other));
+}
+
+/** States the conditions of the protocol, and of the techniques that the run already has. */
+function limitsOf(world: WorldSpec, choices: readonly DesignChoice[], { id }: Violation): string[] {
+  const own = world.model.invariants.find((each) => each.id === id)?.condition;
+  const chosen = choices.filter((each) => each.condition !== undefined && isChosen(world, each));
+  return [
+    ...(own === undefined ? [] : [own]),
+    ...chosen.map(({ name, condition }) => `This run already has ${name}, with this limit: ${condition}`),
+  ];
 }
 
 /** A way to give up a safeguard. `values` are tried in order, until one violates an invariant of `protects`. */

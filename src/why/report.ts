@@ -1,7 +1,9 @@
 /** The complete explanation of a scenario's run, for the command line and for exports. */
 import type { DesignChange, Remedies, WhyAnswer, WhySentence } from '../rpc/why';
+import { recoveryText } from '../scenario/run/recovery';
 import type { Scenario } from '../scenario/scenario';
 import { asSentence } from '../trace/labels/wording';
+import { recoveriesOf } from '../trace/lesson';
 import type { Trace } from '../trace/trace';
 import { findCauses } from './causes';
 import { createLab } from './experiment';
@@ -19,6 +21,8 @@ interface Explained extends Proven {
 
 interface Safe {
   readonly violation?: undefined;
+  /** How a longer run resolves each violation at the end of this one. */
+  readonly recoveries?: readonly string[];
   readonly safeguards: readonly DesignChange[];
 }
 
@@ -40,8 +44,14 @@ export function* runExperiments(
   lab: Lab,
   violation = firstViolation(lab.scenario, lab.trace),
 ): Generator<void, Experiments> {
-  if (violation === undefined) return { safeguards: yield* findSafeguards(lab) };
+  if (violation?.recovery !== undefined) return { recoveries: [violation.recovery], safeguards: [] };
+  if (violation === undefined) return { recoveries: recoveryLines(lab.trace), safeguards: yield* findSafeguards(lab) };
   return { violation, causes: yield* findCauses(lab, violation), remedies: yield* findRemedies(lab, violation) };
+}
+
+/** States an event once, if several invariants wait for it. */
+function recoveryLines(trace: Trace): string[] {
+  return recoveriesOf(trace).map((each, k, all) => (each.text === all[k - 1]?.text ? each.sequel : recoveryText(each)));
 }
 
 export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyReport {
@@ -50,14 +60,20 @@ export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyR
 }
 
 export function whyLines(report: WhyReport, steps: Steps): string[] {
-  if (report.violation === undefined)
-    return ['No invariant is violated.', ...changeLines('What prevents a violation', report.safeguards)];
-  const { violation, answer, remedies } = report;
+  if (report.violation === undefined) {
+    const { recoveries = [], safeguards } = report;
+    const outcome = recoveries.length > 0 ? recoveries : ['No invariant is violated.'];
+    return [...outcome, ...changeLines('What would break it', safeguards)];
+  }
+  const { violation, answer, causes, remedies } = report;
+  const { id, event, text, costOf } = violation;
   return [
-    `Step ${steps.stepOf(violation.event)} violates ${violation.id}: ${violation.text}.`,
+    ...(costOf === undefined
+      ? [...(causes.assumptions ?? []), `Step ${steps.stepOf(event)} violates ${id}: ${text}.`]
+      : [costOf, `The remaining cost is a violation of ${id} in step ${steps.stepOf(event)}: ${text}.`]),
     ...answerLines(answer, steps),
-    ...changeLines('What prevents it', remedies.changes),
-    ...remedies.remarks,
+    ...changeLines(costOf === undefined ? 'What prevents it' : 'What avoids the cost', remedies.changes),
+    ...(remedies.remarks.length === 0 ? [] : ['', ...remedies.remarks]),
   ];
 }
 

@@ -40,7 +40,7 @@ export function stepsOf(trace: Trace, noted: readonly number[] = []): Steps {
   const moments =
     visible.length > MAX_MOMENT_EVENTS ? undefined : groupMoments(trace, visible, (event) => folds.of(event) >= 0);
   const eventsOf = (step: number): readonly number[] => moments?.all[step - 1]!.events ?? [visible[step - 1]!];
-  const source = captionSourceOf(trace);
+  const source = captionSourceOf(trace, noted);
   return {
     count: moments?.all.length ?? visible.length,
     isShown: (event) => story[firstWhere(0, story.length, (k) => story[k]! >= event)] === event,

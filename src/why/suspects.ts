@@ -5,8 +5,10 @@ import type { Removal, Suspect } from '../rpc/why';
 import { faultOf } from '../scenario/edit/fault-of-event';
 import { faultText } from '../scenario/fault-text';
 import { captionSourceOf, eventCaption, messageCaption } from '../trace/labels/caption';
+import { powerCutWords } from '../trace/labels/caption-power-cut';
 import { phraseTextOf } from '../trace/labels/phrases';
 import { driftText } from '../trace/labels/sentence';
+import { filled } from '../trace/labels/template';
 import { listText, nodeText } from '../trace/labels/wording';
 import { KIND, labelOf, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
@@ -75,6 +77,9 @@ function firstMatch({ type, from, to, nth = 1 }: MessageRule, trace: Trace): num
 function suspectText(fault: FaultSpec, trace: Trace, event: number): string {
   if (event < 0 && fault.kind === 'crash') return `${nodeText(fault.node)} is set to crash, but does not`;
   if (event >= 0 && fault.kind === 'lie' && phraseTextOf(trace, event)) return eventCaption(trace, event);
+  const effect = fault.kind === 'disk' && event >= 0 && trace.kind[event + 1] === KIND.disk ? event + 1 : -1;
+  const losses = effect < 0 ? undefined : powerCutWords(trace.detail(effect) as EventDetails['disk']);
+  if (losses !== undefined) return `the power cut of ${nodeText(nodeOf(trace, event))} ${filled(losses)}`;
   const isOneMessage = event >= 0 && 'nth' in fault && fault.nth !== undefined;
   return faultText(fault, {
     withoutStart: true,

@@ -10,16 +10,10 @@ export interface Proven {
   readonly causes: Causes;
 }
 
-/** A single note is no chain. */
+/** A single note is no chain, unless it follows the verdict of a remedy. */
 const MIN_NOTES = 2;
-/** The words by which a note names a fault, by the kind of the fault. */
-const FAULT_WORDS: { readonly [kind: string]: RegExp } = {
-  lose: /lost/,
-  crash: /crash|power fail/,
-  pause: /pause/,
-  partition: /partition/,
-  clock: /clock/,
-};
+/** The faults that take effect in an event of their own, so that a note on that event is about the fault. */
+const WITH_OWN_EVENT: ReadonlySet<string> = new Set(['lose', 'crash', 'pause', 'partition', 'clock']);
 
 export function answerWhy(
   trace: Trace,
@@ -30,10 +24,12 @@ export function answerWhy(
 ): WhyAnswer {
   const needed = proven?.causes.needed ?? [];
   const { paths, sentences: generated } = chainOf(trace, event, { isShown, causes: needed, onlyKnown });
-  const sentences =
-    proven !== undefined && proven.violation.notes.length >= MIN_NOTES ? writtenChain(proven) : generated;
+  const isWritten =
+    proven !== undefined && proven.violation.notes.length >= (proven.violation.costOf === undefined ? MIN_NOTES : 1);
+  const sentences = isWritten ? writtenChain(proven) : generated;
   return {
     event,
+    lead: proven === undefined ? [] : leadOf(proven),
     sentences,
     paths,
     otherCauses: needed.filter((cause) => sentences.every((sentence) => sentence.cause !== cause)),
@@ -41,11 +37,16 @@ export function answerWhy(
   };
 }
 
-/** Returns the notes, with the needed faults among them. A note on a fault replaces it, if it names the fault. */
+function leadOf({ violation: { recovery, costOf, text }, causes }: Proven): readonly string[] {
+  if (recovery !== undefined) return [recovery];
+  return costOf === undefined ? (causes.assumptions ?? []) : [costOf, `The remaining cost: ${text}.`];
+}
+
+/** Returns the notes, with the needed faults among them. A note on a fault replaces it. */
 function writtenChain({ violation, causes }: Proven): WhySentence[] {
   const faults = causes.needed.filter(({ event }) => event >= 0 && event < violation.event);
   const notes = violation.notes.map(({ event, text }): WhySentence => {
-    const cause = faults.find((each) => each.event === event && FAULT_WORDS[each.kind]?.test(text));
+    const cause = faults.find((each) => each.event === event && WITH_OWN_EVENT.has(each.kind));
     return { event, text: plainText(text), ...(cause && { cause }) };
   });
   const others = faults

@@ -2,7 +2,9 @@
 import { runToEnd } from '../../src/base/job';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
-import { runScenario } from '../../src/scenario/run/run';
+import { advance, runScenario, startRun } from '../../src/scenario/run/run';
+import type { Scenario } from '../../src/scenario/scenario';
+import { decisiveOf } from '../../src/trace/lesson';
 import { findCauses } from '../../src/why/causes';
 import { createLab } from '../../src/why/experiment';
 import { firstViolation } from '../../src/why/property';
@@ -19,16 +21,29 @@ interface Timing {
 export function bench(): Promise<Figure[]> {
   const causes: Timing[] = [];
   const remedies: Timing[] = [];
+  const whatIfs: Timing[] = [];
   for (const { path, text, files } of bundledFiles('.scenario.yaml')) {
     const scenario = parseScenario(text, MODELS, files).scenario!;
     const { trace } = runScenario({ ...scenario, expect: [] });
+    whatIfs.push({ id: idOf(path), ms: cpuMs(whatIf(scenario)) });
     const violation = firstViolation(scenario, trace);
     if (violation === undefined) continue;
     const lab = createLab(scenario, trace);
     causes.push({ id: idOf(path), ms: cpuMs(findCauses(lab, violation)) });
     remedies.push({ id: idOf(path), ms: cpuMs(findRemedies(lab, violation)) });
   }
-  return Promise.resolve([slowest('needed causes', causes, 100), slowest('checked remedies', remedies, 300)]);
+  return Promise.resolve([
+    slowest('needed causes', causes, 100),
+    slowest('checked remedies', remedies, 300),
+    slowest('outcome of a what-if, with the longer run', whatIfs, 200),
+  ]);
+}
+
+/** Loses the first message, which leaves many runs with a violation at their end. */
+function* whatIf({ world, ...scenario }: Scenario): Generator<void, unknown> {
+  const run = startRun({ ...scenario, world: { ...world, faults: [...world.faults, { kind: 'lose', nth: 1 }] } });
+  while (!advance(run, 1_000)) yield;
+  return decisiveOf(run.trace);
 }
 
 function cpuMs(job: Generator<void, unknown>): number {

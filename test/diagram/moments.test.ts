@@ -80,14 +80,14 @@ describe('the axis of a story', () => {
   const axis: Axis = { columns: trace, spacing: 'even', rows, moments, rowPx: 10, usPerPx: 1, marginPx: 0 };
   const ys = (of: Axis): number[] => Array.from({ length: trace.length }, (_, event) => yOf(of, event));
 
-  it('gives a hidden event the row of its instant, and makes a long wait taller', () => {
-    expect(ys(axis)).toEqual([5, 15, 15, 20, 25, 35, 50]);
-    expect(heightOf(axis)).toBe(55);
+  it('gives a hidden event the row of its instant, and leaves space for the break of a long wait', () => {
+    expect(ys(axis)).toEqual([5, 15, 15, 20, 25, 35, 51]);
+    expect(heightOf(axis)).toBe(56);
   });
 
   it('grows the space above one row, and still maps between time and position', () => {
     const grown = { ...axis, offsets: moments.offsets.map((offset, row) => (row < 2 ? offset : offset + 1)) };
-    expect(ys(grown)).toEqual([5, 15, 15, 25, 35, 45, 60]);
+    expect(ys(grown)).toEqual([5, 15, 15, 25, 35, 45, 61]);
     expect([yOfTime(grown, 15), timeAt(grown, 25)]).toEqual([25, 15]);
   });
 

@@ -196,7 +196,7 @@ export function simulate(choose: (n: number) => number): Simulated {
     );
     return how === 'commit' || how === 'rollback'
       ? last
-      : { end: last.end, origin: fail(last, `${word()} is violated`) };
+      : { end: last.end, origin: fail(last, `constraint ${word()} is violated`) };
   }
 
   /** A server commits a write, and then responds with an error or is killed. The caller may send the request again. */

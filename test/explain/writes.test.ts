@@ -1,5 +1,6 @@
 /** Writes that ran twice, or although their caller saw a failure. The recordings' README has the rows that remained. */
 import { describe, expect, it } from 'vitest';
+import { statementOf } from '../../src/explain/statements';
 import type { Span } from '../../src/spans/span';
 import { EVENT_KINDS } from '../../src/trace/trace';
 import { open } from '../formats/drawn';
@@ -23,9 +24,23 @@ describe('recordings', () => {
     ['server-dies', [{ fatal: true }, { kind: 'write', service: 'stock', name: RESERVATION }]],
     ['idempotent-retry', [{ kind: 'retry', text: expect.stringContaining('called stock POST /idem again') }]],
     ['commit-fails', [{ name: 'COMMIT', detail: undefined }]],
+    ['commit-reply-lost', [{ kind: 'duplicate', write: { unknown: 'no-commit-response' } }, { kind: 'retry' }, {}, {}]],
+    ['query-timeout', [{ kind: 'duplicate', write: { unknown: 'no-response' } }, { kind: 'retry' }, {}]],
     ['grpc-invalid', [{ service: 'billing', message: '3 INVALID_ARGUMENT: unknown currency XYZ' }]],
     ['retry-storm', [{ count: 9 }, { kind: 'retry', count: 3, text: expect.stringContaining('9 attempts: 3 × 3') }]],
   ])('%s', (name, findings) => expect(explainRecording(name).findings).toMatchObject(findings));
+
+  it.each([
+    ['savepoint', [/^orders completed INSERT INTO orders .* the write may remain/]],
+    ['aborted-commit', [/The outcome is unknown, because another statement of the transaction failed/]],
+    ['rollback', []],
+    ['on-conflict', []],
+  ])('the writes of %s', (name, texts) => {
+    const all = explainRecording(name).findings.map(({ text }) => text);
+    expect(all.filter((text) => /twice|may remain|unknown/.test(text))).toEqual(
+      texts.map((text) => expect.stringMatching(text)),
+    );
+  });
 
   it('a failed request waited for the cause of its failure, not for a call that outlasts it', () => {
     const { time } = explainRecording('fail-fast');
@@ -63,6 +78,26 @@ describe('the writes of a failed request', () => {
     ]);
   });
 
+  it('exclude only the statements after a savepoint that was rolled back', () => {
+    const queries = ['BEGIN', 'INSERT INTO kept', 'SAVEPOINT a', 'INSERT INTO undone', 'ROLLBACK TO a', 'COMMIT'];
+    expect(writes(root, ...queries.map((text, n) => query(`q${n}`, 5 * n, text)))).toEqual([
+      expect.stringMatching(/^web completed INSERT INTO kept, although/),
+    ]);
+  });
+
+  it.each([
+    [
+      'Query read timeout',
+      [
+        'web sent INSERT INTO t, and the request failed. The outcome is unknown, because the statement got no response.',
+      ],
+    ],
+    ['duplicate key value', []],
+    ['connect ECONNREFUSED', []],
+  ])('include a statement that failed with “%s” only if it may have run', (message, texts) =>
+    expect(writes(root, { ...query('a', 1, 'INSERT INTO t'), ...FAILED, message })).toEqual(texts),
+  );
+
   it('are not reported for a GET', () =>
     expect(writes(span('r', 0, 50, http('GET', FAILED)), query('a', 1, 'INSERT INTO visits'))).toEqual([]));
 
@@ -97,3 +132,16 @@ it('a server span inside exactly one childless client sibling handles that call'
     'web',
   ]);
 });
+
+it.each([
+  ['INSERT INTO t VALUES (?) ON CONFLICT (key) DO NOTHING', 'write', true],
+  ['INSERT IGNORE INTO t VALUES (?)', 'write', true],
+  ['INSERT INTO t VALUES (?) ON CONFLICT (key) DO UPDATE SET n = excluded.n RETURNING *', 'write', true],
+  ['INSERT INTO t VALUES (?) ON CONFLICT (key) DO UPDATE SET n = t.n + ?', 'write', false],
+  ['INSERT INTO t VALUES (?) ON DUPLICATE KEY UPDATE n = VALUES(n)', 'write', true],
+  ['/* app */ WITH moved AS (DELETE FROM t RETURNING *) SELECT * FROM moved', 'write', false],
+  ['WITH a AS (SELECT ?) SELECT * FROM a FOR UPDATE', 'other', false],
+  ['ROLLBACK TO SAVEPOINT s', 'rollback-to', false],
+])('classifies %s', (text, kind, isIdempotent) =>
+  expect(statementOf(text, undefined)).toMatchObject({ kind, isIdempotent }),
+);

@@ -59,15 +59,14 @@ function explore(search: Search, maxSchedules: number): Search {
 }
 
 /**
- * The bundled chapter 8 failures that faults cause, except clock and Byzantine faults, which the search does not
- * inject.
+ * The bundled chapter 8 failures that faults cause, except clock faults, Byzantine faults and asymmetric
+ * partitions, which the search does not inject.
  */
 const FAILURES = [
   'adaptive-timeouts',
   'declared-dead',
   'generals-three-lieutenant-lies',
   'lease-pause',
-  'partition-one-way',
   'paxos-forgetful',
   'raft-half-is-no-majority',
   'register-forgets',
@@ -103,6 +102,13 @@ describe('known failures with their faults removed', () => {
       expect(replay.expectations.map(({ ok }) => ok)).toEqual([true]);
     },
   );
+});
+
+test('reports the lasting disagreement of an asymmetric partition, but no transient one', { tags: 'slow' }, () => {
+  const { exploring, scenario, goals, text } = explore(searchOf(texts.get('partition-one-way')!, 1), 8_000);
+  expect(exploring.found).toBeUndefined();
+  const oneWay = parseScenario(text, MODELS).scenario!.world.faults;
+  expect(tryRun(scenario, oneWay, goals).broken?.goal.id).toBe('agree-on-the-link');
 });
 
 /** These have thousands of single faults or long runs, so only a soak run tries them. */
@@ -189,10 +195,8 @@ test('does not report an end-of-run invariant as violated when the run is cut sh
     { kind: 'delay', type: 'CompareAndSet', from: 'alice', nth: 3, byUs: 285_002 },
     { kind: 'delay', type: 'Put', from: 'alice', nth: 1, byUs: 215_002 },
   ];
-  expect([
-    tryRun(scenario, late, [goal]).broken,
-    tryRun(scenario, late, [{ ...goal, needsEnd: false }]).broken?.goal.id,
-  ]).toEqual([undefined, goal.id]);
+  const { broken, trace } = tryRun(scenario, late, [goal]);
+  expect([trace.labels.includes(goal.id), broken]).toEqual([true, undefined]);
 });
 
 fullTest('flattening a scenario that extends others preserves its world', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { namesOf, queryOf, readQuery, swapped } from '../../src/host/compare/compare-address';
-import { seedOf, withSeed } from '../../src/host/scenario/seed-edit';
+import { seedOf, withSeed } from '../../src/host/scenario/commands/seed-edit';
 
 const lost = { uri: 'file:///w/ch8/reply%20lost.scenario.yaml' };
 

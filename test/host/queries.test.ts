@@ -54,7 +54,7 @@ describe('run queries', () => {
     const { text, files } = bundledFiles('/list-in-place.scenario.yaml')[0]!;
     const run = runOver(runScenario(parseScenario(text, MODELS, files).scenario!).trace);
     const crash = Array.from(run.trace.kind).indexOf(KIND.crash);
-    const [disk] = await figuresAt(run, { run: run.number, step: crash, viewer: { isObserver: true } });
+    const [disk] = (await figuresAt(run, { run: run.number, steps: [crash], viewer: { isObserver: true } }))[0]!;
     const [list] = (disk as BoxesData).rows;
     expect(list).toMatchObject({ name: 'list', detail: 'on laptop' });
     expect(list!.boxes.map(({ text, look }) => [text, look])).toEqual([

@@ -1,10 +1,10 @@
 /** A what-if in memory: its steps, edits of the document meanwhile, and the sentences of the original. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { openScenario } from '../../src/host/scenario/open-scenario';
-import { fileNameOf } from '../../src/host/scenario/what-if';
-import type { WhatIfStep } from '../../src/host/scenario/what-if';
-import { nextStep, rebase } from '../../src/host/scenario/what-if-edits';
+import { openScenario } from '../../src/host/scenario/open/open-scenario';
+import { fileNameOf } from '../../src/host/scenario/what-if/what-if';
+import type { WhatIfStep } from '../../src/host/scenario/what-if/what-if';
+import { nextStep, rebase } from '../../src/host/scenario/what-if/what-if-edits';
 import { MODELS } from '../../src/models/registry';
 import { openDraft } from '../../src/scenario/edit/draft';
 import type { Draft } from '../../src/scenario/edit/draft';

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '../../src/notes/chapters';
 import { nextScenario, pathOf } from '../../src/notes/paths';
+import { puzzleOfScenario } from '../../src/puzzles/catalogue';
+import { sectionsAbout } from '../../src/notes/shown';
 import { bundledGallery } from '../bundled';
 
 const gallery = bundledGallery();
@@ -28,4 +30,16 @@ test.each([
 test('a scenario off the path is followed by the next one on its page', () => {
   const { scenarios } = gallery.notes.find((note) => note.scenarios.includes('accord-fast-path'))!;
   expect(nextScenario(gallery, 'accord-fast-path')?.id).toBe(scenarios[scenarios.indexOf('accord-fast-path') + 1]);
+});
+
+test('the path of chapter 7 has two runs for the puzzle of each task', () => {
+  const puzzles = pathOf(gallery, 'ch7').flatMap(({ id }) => puzzleOfScenario(id)?.id ?? []);
+  expect(puzzles).toEqual(['list', 'list', 'transfer', 'transfer', 'photos', 'photos']);
+});
+
+test('a scenario without notes gets a section that the scenarios of its model refer to', () => {
+  for (const model of new Set(gallery.scenarios.map((each) => each.model))) {
+    const sees = gallery.scenarios.flatMap((each) => (each.model === model ? each.sees : []));
+    expect(sees, model).toContain(sectionsAbout(gallery, { model, covers: [] })[0]?.see);
+  }
 });

@@ -5,6 +5,7 @@ import { CHAPTERS } from '../../src/notes/chapters';
 import { pinNotes } from '../../src/notes/own/pins';
 import { pathOf } from '../../src/notes/paths';
 import { PREDICTIONS, titleOnPath } from '../../src/notes/predictions/all';
+import { OFF_PATH } from '../../src/notes/predictions/off-path';
 import { pose } from '../../src/notes/predictions/prediction';
 import { NO_PROGRESS, predictionKey, withAnswer, withStepped } from '../../src/notes/progress';
 import { describeWithNode } from '../../src/trace/labels/describe';
@@ -14,11 +15,11 @@ import { bundledRun } from './runs';
 
 const onPaths = [...CHAPTERS.keys()].flatMap((chapter) => pathOf(bundledGallery(), chapter));
 
-test('the scenarios on the paths, and no others, have a prediction with a title of its own', () => {
+test('the scenarios on the paths have a prediction with a title of its own', () => {
   expect(
     [...PREDICTIONS.keys()],
     'src/notes/predictions must have one prediction for each scenario in src/notes/paths.ts, in the same order',
-  ).toEqual(onPaths.map(({ id }) => id));
+  ).toEqual([...onPaths.map(({ id }) => id), ...Object.keys(OFF_PATH)]);
   const titles = [...PREDICTIONS.values(), ...onPaths].map(({ title }) => title);
   expect(
     new Set(titles).size,

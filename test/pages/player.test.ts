@@ -100,7 +100,7 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   const lastY = await markerY();
   expect([await press(page, 'ArrowLeft', 'ArrowLeft'), await markerY()]).toEqual(['#reply-lost/7', lastY]);
   expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(
-    /^The shop charges alice 10 again\. Order 1 of alice is charged 2 times\.$/,
+    /^The shop treats the retry as a new order/,
   );
   expect(await page.locator('.p-sentence.failure').isVisible()).toBe(true);
   expect(await press(page, 'End', 'ArrowRight')).toBe('#end/1');

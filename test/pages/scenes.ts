@@ -12,7 +12,7 @@ import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { model as requestReply } from '../../src/models/ch8/request-reply';
-import type { DocumentInfo, PinnedNote, Verdict } from '../../src/rpc/messages';
+import type { DocumentInfo, NextOffers, NotePage, PinnedNote, SectionAbout, Verdict } from '../../src/rpc/messages';
 import type { PosedPrediction } from '../../src/rpc/prediction';
 import { readAll } from '../../src/formats/format';
 import { createJsonlReader } from '../../src/formats/jsonl/read';
@@ -38,6 +38,9 @@ export interface Scene {
   readonly verdicts: readonly Verdict[];
   readonly scenario?: Scenario;
   readonly prediction?: PosedPrediction | undefined;
+  readonly related?: readonly SectionAbout[];
+  readonly pages?: { readonly [page: string]: NotePage };
+  readonly next?: NextOffers;
   readonly compared?: { readonly comparison: RunComparison; readonly origins: Uint8Array };
 }
 
@@ -206,6 +209,7 @@ function replyLost(
     seed: 1,
     nodes: spec.nodes,
     unit: 'us',
+    show: { nouns: { Charge: 'request', Reply: 'reply' } },
   };
   const trace = traceOf(header, world.log);
   return {

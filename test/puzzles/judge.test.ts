@@ -124,7 +124,7 @@ test('returns the smallest failing run, as a scenario and as the text of that sc
   const line = starter.split('\n').findIndex((each) => each.includes('writeLine')) + 1;
   expect(text).toContain(`with a power cut after line ${line}, `);
   const outcome = runScenario(failure!.scenario);
-  expect([outcome.trace.kind[failure!.event], failure!.rule]).toEqual([KIND.violation, 'list-is-whole']);
+  expect([outcome.trace.kind[failure!.event], failure!.rule]).toEqual([KIND.crash, 'list-is-whole']);
   const again = runScenario(parseScenario(failure!.text, MODELS, submission.files).scenario!);
   expect([hashOf(again), again.expectations.map(({ ok }) => ok)]).toEqual([hashOf(outcome), [true]]);
 });

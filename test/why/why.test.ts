@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { missedBy } from '../../src/trace/missed';
 import { runToEnd } from '../../src/base/job';
 import { goalForInvariant } from '../../src/explore/goal';
-import { runLive } from '../../src/host/scenario/scenario-run';
-import { remediesOf } from '../../src/host/scenario/why-queries';
+import { runLive } from '../../src/host/scenario/run/scenario-run';
+import { remediesOf } from '../../src/host/scenario/run/why-queries';
 import type { LiveRun } from '../../src/host/view/feed';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
@@ -117,7 +117,7 @@ describe('the chain', () => {
   it('blames no message for a service time', () => {
     const { text } = explain(withoutNotes('reply-lost'));
     expect(text.match(/, because /g)).toHaveLength(1);
-    expect(text).toMatch(/Step 4: “Reply.*” from the shop to alice is lost\. Without this fault: no violation\./);
+    expect(text).toMatch(/Step 4: The reply from the shop to alice is lost\. Without this fault: no violation\./);
   });
 });
 
@@ -223,15 +223,15 @@ describe('the faults in the causal past', () => {
 describe('causes', () => {
   it('separates the needed faults from the others', () => {
     const { text } = explain(
-      shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 900ms, for: 5ms } }]`),
+      shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 60ms, for: 5ms } }]`),
     );
     expect(text.match(/Without this fault/g)).toHaveLength(1);
-    expect(text).toContain('also occurs without this: the shop is paused for 5 ms (at 900 ms).');
+    expect(text).toContain('also occurs without this: the shop is paused for 5 ms (at 60 ms).');
   });
 
   it('names a pair if each of two faults suffices', () => {
     const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
-    const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 900ms, for: 5ms } }]`));
+    const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 60ms, for: 5ms } }]`));
     expect(text.match(/Without both of these faults: no violation/g)).toHaveLength(2);
     expect(text).toContain('also occurs without this: the shop is paused');
   });

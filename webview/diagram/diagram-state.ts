@@ -10,9 +10,8 @@ export interface DiagramState {
   /** Visibility version for which the axis was built. */
   visibilityVersion: number;
   lanes: Lanes;
-  /** The last frame drawn, and the viewport size along the time axis at that time. */
+  /** The last frame drawn. */
   drawn: Frame | undefined;
-  drawnAlongPx: number;
   /** True if the frame has too many events to draw individually. */
   crowded: boolean;
   /** True if the drawn frame is invalid and needs a full redraw. */

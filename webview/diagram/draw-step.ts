@@ -20,6 +20,7 @@ import type { DiagramState } from './diagram-state';
 import type { Edges } from './overlays/edges';
 import type { DiagramSurface } from './surface/picture';
 import type { ViewAxis } from './viewport/scale';
+import { highlightedEvent } from '../../src/diagram/ring-event';
 
 export interface StepDrawingOptions {
   readonly surface: DiagramSurface;
@@ -68,7 +69,7 @@ export function createStepDrawing({
         labelBounds: drawn?.labelBounds ?? [],
       };
       const y = yOf(axis, step) - camera.along;
-      drawFocus(surface.focus, context, step);
+      drawFocus(surface.focus, context, highlightedEvent(context, step));
       drawMarked(surface.focus, context, store.marked);
       // A node's perspective does not include the clocks of other nodes.
       if (run.seenBy === undefined)

@@ -163,7 +163,6 @@ export function createDrawnWindow({
     if (!whole) storyFit.invalidate();
     else if (storyFit.update(state.axis, contentOf(run))) state.dirty = true;
     const { axis, lanes } = state;
-    state.drawnAlongPx = camera.alongPx;
     const { along, alongPx, across, widthPx, heightPx, totalPx, rightward } = camera;
     const key = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${lanes.gutterPx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
     const inside =

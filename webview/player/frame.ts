@@ -68,9 +68,10 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
 }
 
 function dialogTemplate(player: Player, dialog: Dialog): TemplateResult {
-  const { deck, open } = player;
-  const section = dialog.is === 'section' ? deck.sections[dialog.see] : undefined;
-  const title = section?.title ?? (dialog.is === 'why' ? 'Causes and remedies' : 'Overview');
+  const { deck, open, page } = player;
+  const section =
+    dialog.is === 'section' ? deck.sections[dialog.see] : dialog.is === 'puzzle' ? page?.puzzle : undefined;
+  const title = section?.title ?? (dialog.is === 'why' ? 'Why, and what prevents it' : 'Overview');
   const close = (): void => player.showDialog(undefined);
   return html`<dialog class=${dialog.is === 'overview' ? 'p-wide' : ''} aria-label=${title} @close=${close}>
     <div class="p-dialog-head"><h2>${title}</h2><button @click=${close}>Close</button></div>

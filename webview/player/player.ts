@@ -28,7 +28,7 @@ interface WhatIf {
   readonly from: number;
 }
 
-export type Dialog = { readonly is: 'section'; readonly see: string } | { readonly is: 'why' | 'overview' };
+export type Dialog = { readonly is: 'section'; readonly see: string } | { readonly is: 'why' | 'overview' | 'puzzle' };
 
 export class Player {
   screen: Screen = measureScreen();

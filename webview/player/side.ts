@@ -1,4 +1,4 @@
-/** The area beside or below the diagram: question, answer, notes, caption, what-ifs and figures. */
+/** The area beside or below the diagram: in the editor's order, the step's text, the figures, and then the rest. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
@@ -29,42 +29,57 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
     return isAsked ? Math.min(own + 1, steps.length - 1) : own;
   };
   const notes = run.notes.filter((note) => stepOfNote(note) === step);
-  const setup = step === 0 ? (run.questions[0]?.setup ?? '') : '';
   const passed = run.notes.filter((note) => stepOfNote(note) < step).sort((a, b) => a.event - b.event);
   // A choice jumps to its answer, so the notes of the steps between them are shown there.
   const hasJumped = answered !== undefined && player.answers.get(answered) !== SKIPPED;
   const jumped = hasJumped ? passed.filter((note) => stepOfNote(note) > open.stepOfQuestion(answered)) : [];
-  const earlier = notes.length === 0 && !question && !answered && !isLast ? passed.slice(-1) : jumped;
-  const link = (text: string, dialog: Dialog): View =>
-    pending ? nothing : html`<button class="p-link" @click=${() => player.showDialog(dialog)}>${text}</button>`;
-  const noteTemplate = ({ html: text, see = '' }: Note): View => {
-    const section = Object.hasOwn(player.deck.sections, see) ? player.deck.sections[see] : undefined;
-    return html`<div class="p-note" role="note">${unsafeHTML(text)}${section && link(`Read: ${section.title}`, { is: 'section', see })}</div>`;
-  };
-  const summary = isLast && !whatIf && notes.length === 0 && !answered ? page.html : setup;
+  const link = (text: string, dialog: Dialog, className = 'p-link'): View =>
+    pending ? nothing : html`<button class=${className} @click=${() => player.showDialog(dialog)}>${text}</button>`;
+  const { sections } = player.deck;
+  const sees = (list: readonly Note[]): string[] =>
+    list.flatMap(({ see = '' }) => (Object.hasOwn(sections, see) ? [see] : []));
+  const see = sees([...passed, ...notes]).at(-1) ?? sees(run.notes)[0];
+  // The summary states the outcome, so the setup replaces it until the question is answered.
+  const summary = whatIf
+    ? ''
+    : pending
+      ? step === 0
+        ? (pending.setup ?? '')
+        : ''
+      : step === 0 || (isLast && !answered)
+        ? page.html
+        : '';
+  const text =
+    notes.length > 0
+      ? notes.map((note) => html`<div class="p-note" role="note">${unsafeHTML(note.html)}</div>`)
+      : html`<p class="p-caption ${isViolation(open, marked) ? 'p-bad' : ''}">${open.captionOf(marked)}</p>`;
+  const offersWhy = run.why !== undefined && (isLast || isViolation(open, marked));
   return html`<aside class="p-side ${question ? 'p-asking' : ''} ${isClosing ? 'p-closing' : ''}" tabindex="0" aria-label="Step details">
+    <div class="p-words p-step">
+      <div role="status" aria-label="Caption" ?hidden=${question !== undefined && notes.length === 0}>${question && notes.length === 0 ? nothing : text}</div>
+      ${offersWhy ? link('Why, and what prevents it', { is: 'why' }, 'p-primary') : nothing}
+      ${question && keyed(question, questionTemplate(player, question))}
+    </div>
+    ${figuresTemplate(player, open, pending !== undefined)}
     <div class="p-words">
       ${answered && answerTemplate(player, answered)}
-      ${notes.map(noteTemplate)}
       ${summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`}
-      ${question && keyed(question, questionTemplate(player, question))}
-      ${question || (isClosing && summary !== '') ? nothing : captionTemplate(steps[marked]!.time, open.captionOf(marked), isViolation(open, marked))}
-      ${earlier.map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
+      ${jumped.map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
       ${step === 0 || isLast ? omissionsTemplate([open.lanesRemark, ...(whatIf ? [] : page.omissions)]) : nothing}
     </div>
     <div class="p-offers">
-      ${run.why !== undefined && (isLast || isViolation(open, marked)) ? link('Why?', { is: 'why' }) : nothing}
+      ${see === undefined ? nothing : link(`Chapter: ${sections[see]!.title}`, { is: 'section', see })}
       ${run.panels !== undefined && isLast ? link('Overview', { is: 'overview' }) : nothing}
+      ${page.puzzle !== undefined && isLast ? link('Puzzle', { is: 'puzzle' }) : nothing}
       ${pending || question ? nothing : keyed(step, offersTemplate(player, open))}
     </div>
-    ${figuresTemplate(player, open, pending !== undefined)}
   </aside>`;
 }
 
 export function timelineSide(page: Page, { steps }: TimelineSteps, step: number): TemplateResult {
   const { heading, caption } = steps[step]!;
   return html`<aside class="p-side" tabindex="0" aria-label="Step details"><div class="p-words">
-    ${captionTemplate(heading, caption, false)}
+    <p class="p-caption"><span class="p-time">${heading}</span> <span role="status" aria-label="Caption">${caption}</span></p>
     ${step === 0 ? html`<div class="p-report">${unsafeHTML(page.html)}</div>${omissionsTemplate(page.omissions)}` : nothing}
   </div></aside>`;
 }
@@ -72,11 +87,6 @@ export function timelineSide(page: Page, { steps }: TimelineSteps, step: number)
 export function omissionsTemplate(omissions: readonly string[]): View {
   const text = omissions.join(' ').trim();
   return text === '' ? nothing : html`<p class="p-omissions">${text}</p>`;
-}
-
-function captionTemplate(heading: string, caption: string, isBad: boolean): View {
-  return html`<p class="p-caption ${isBad ? 'p-bad' : ''}">
-    <span class="p-time">${heading}</span> <span role="status" aria-live="polite" aria-label="Caption">${caption}</span></p>`;
 }
 
 function questionTemplate(player: Player, { ask, choices }: Question): View {
@@ -94,8 +104,8 @@ function answerTemplate({ answers }: Player, question: Question): View {
   const right = chosen?.right === true ? chosen : question.choices.find((choice) => choice.right);
   const wrong = chosen === right ? undefined : chosen;
   return html`<div class="p-answer" role="group" aria-label="Answer">
-    ${wrong && html`<div class="p-wrong"><b>✕ Wrong: ${unsafeHTML(wrong.html)}</b> ${unsafeHTML(wrong.reason)}</div>`}
-    <div><b>${chosen?.right === true ? '✓ Right:' : 'Answer:'} ${unsafeHTML(right?.html)}</b> ${unsafeHTML(right?.reason)}</div>
+    ${wrong && html`<div class="p-wrong"><b>Not quite.</b> ${unsafeHTML(wrong.reason)}</div>`}
+    <div><b>${chosen?.right === true ? 'Right. ' : ''}${unsafeHTML(right?.html)}</b> ${unsafeHTML(right?.reason)}</div>
   </div>`;
 }
 

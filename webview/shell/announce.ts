@@ -8,10 +8,13 @@ import { CLOCK_DESCRIPTIONS } from '../features/clocks/clock-choice';
 import { foldLabel } from '../../src/diagram/labels/fold-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
 import { votesAndVerdict } from '../features/checks/spoken-verdict';
-import { omittedSentences, stepSentence } from '../store/steps/step-caption';
+import { currentCaption, omittedSentences, stepSentence } from '../store/steps/step-caption';
+import { shortString } from '../../src/diagram/labels/plain-text';
+import { notesOfStep } from '../features/notes/pinned-notes';
 import { stepLabel } from '../ui/step-label';
 
 const DEBOUNCE_MS = 120;
+const MAX_NOTE_CHARS = 500;
 
 export function createAnnouncer(store: Store): { readonly element: HTMLElement } {
   const element = document.createElement('div');
@@ -66,8 +69,15 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
     if (run === undefined || run.columns.length === 0) return;
     const fold = store.visible.foldOf(step);
     const folded = fold === undefined ? '' : `. Folded, ${foldLabel(run, fold)}`;
+    // A focused slider announces the position itself.
+    const opening = document.activeElement?.matches('.track input')
+      ? currentCaption(store, run)
+      : stepSentence(store, run);
+    const notes = notesOfStep(store, run).flatMap(({ text }) =>
+      text ? [`Note: ${shortString(text, MAX_NOTE_CHARS)}`] : [],
+    );
     // The parts that follow start with a full stop.
-    const sentences = [stepSentence(store, run), ...omittedSentences(store, run)].join(' ').replace(/\.$/, '');
+    const sentences = [opening, ...omittedSentences(store, run), ...notes].join(' ').replace(/\.$/, '');
     render(html`${prefix}${sentences}${folded}${votesAndVerdict(store, run)}${currentSpan(store, run)}`, element);
     prefix = '';
   }

@@ -43,7 +43,7 @@ export function startApp(root: HTMLElement): void {
     addNote: () => requestNoteAction(services, { what: 'addNote' }),
     toggleGhost: changeLine.toggleGhost,
     dismissChange: changeLine.dismiss,
-    toggle: side.toggle,
+    toggle: side.details.toggle,
     toggleLegend: legend.toggle,
     goTo: () => transport.send({ type: 'askGoTo' }),
     zoom: diagram.zoom,
@@ -84,14 +84,14 @@ function handleMessage(services: Services, components: Components, undo: PageUnd
   // A link to a hidden event asks for the answer.
   if (message.type === 'goTo' && store.run?.seenBy?.knows(message.event) === false) side.predicting.skip();
   if (message.type === 'command') runCommand(services, components, message);
-  else if (message.type === 'checkOperations') side.checkOperations(message.specification);
+  else if (message.type === 'checkOperations') side.details.checkOperations(message.specification);
   else if (message.type === 'showPage') side.showPage(message.see);
   else if (message.type === 'predict') side.predicting.start();
   else if (message.type === 'writeNote') side.writeNote(message.offer);
   else if (message.type === 'rasterise') exporter.handleRasterRequest(message.ask);
   else if (message.type === 'timeComparison') side.setTimeComparison(message.run, message.comparison);
   else if (message.type === 'skew') skew.select(message.lanes);
-  else if (message.type === 'seeds') side.updateSeeds(message.state, message.open);
+  else if (message.type === 'seeds') side.details.updateSeeds(message.state, message.open);
   else if (message.type === 'table') runs.update(message.state);
   else if (message.type === 'protocolStatus') components.statusLine.update(message.status);
   else if (message.type === 'refused') changeLine.refuse(message.reason);

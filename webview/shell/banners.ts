@@ -101,7 +101,7 @@ export function createBanners(
       html`<vscode-button appearance="secondary" @click=${() => transport.send({ type: 'seeds', wish: { what } })}>${label}</vscode-button>`;
     return html`<div class="banner tried">
       ${icon('symbol-numeric')}<span class="text"><strong>Seed ${tried.seed}.</strong> The text has seed ${tried.written}.</span>
-      ${button('Keep This Seed in the Text', 'keep')}${button(`Compare with Seed ${tried.written}`, 'compare')}${button(`Back to Seed ${tried.written}`, 'back')}
+      ${button('Keep This Seed', 'keep')}${button(`Compare with Seed ${tried.written}`, 'compare')}${button(`Back to Seed ${tried.written}`, 'back')}
     </div>`;
   }
 

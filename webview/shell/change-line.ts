@@ -131,7 +131,10 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
 
   function whatIfButtons(): TemplateResult {
     const { target } = whatIf;
-    const keepTitle = target === 'file' ? 'Apply this what-if to the file' : 'Save this run as a new scenario';
+    const keepTitle =
+      target === 'file'
+        ? 'Save this what-if in the file, or as a variant if it could contradict the file (Ctrl+S)'
+        : 'Save this run as a new scenario (Ctrl+S)';
     const keepVariant = (): void => transport.send({ type: 'hostCommand', command: 'keepVariant' });
     return html`<vscode-button appearance="secondary" title="Undo the last change (Ctrl+Z)" @click=${() => send('undo')}>Undo</vscode-button>
       ${target === 'conflict' ? nothing : html`<vscode-button appearance="secondary" title=${keepTitle} @click=${() => send('keep')}>Keep</vscode-button>`}

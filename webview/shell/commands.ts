@@ -8,7 +8,7 @@ import { nextSpacing } from './spacing-choice';
 import { toggleTimeDirection } from './time-direction';
 
 export function runCommand(
-  { store, player, why, causalActions, laneActions, find, skew }: Services,
+  { store, player, sideTabs, why, causalActions, laneActions, find, skew }: Services,
   { diagram, side, findBar, changeLine, legend, exporter }: Components,
   { command: name, node, event }: Extract<HostMessage, { readonly type: 'command' }>,
 ): void {
@@ -29,19 +29,19 @@ export function runCommand(
     case 'toggleNotes':
       return side.toggleNotes();
     case 'showNotes':
-      return side.showNotes();
+      return sideTabs.open('notes');
     case 'dragPartition':
       return diagram.dragPartition();
     case 'toggleGhost':
       return changeLine.toggleGhost();
     case 'toggleQuorums':
-      return side.toggle('quorums');
+      return side.details.toggle('quorums');
     case 'toggleSeeds':
-      return side.toggle('seeds');
+      return side.details.toggle('seeds');
     case 'toggleSettings':
-      return side.toggle('settings');
+      return side.details.toggle('settings');
     case 'toggleOperations':
-      return side.toggle('operations');
+      return side.details.toggle('operations');
     case 'legend':
       return legend.toggle();
     case 'compareClocks':

@@ -20,8 +20,8 @@ import { createHeading } from './heading';
 import { createLegend } from './legend';
 import type { Legend } from './legend';
 import type { Services } from './services';
-import { createSideArea } from './side';
-import type { SideArea } from './side';
+import { createSideArea } from './side/side';
+import type { SideArea } from './side/side';
 import { createSplit } from './split';
 import { createStage } from './stage';
 import { createToast } from './toast';
@@ -51,9 +51,8 @@ export function createComponents(
   services: Services,
   { requestRender, requestSideRender }: RenderRequests,
 ): Components {
-  const { transport, store, frames, states, clocks, causal, why, causalActions, laneActions, find, skew, glossary } =
-    services;
-  const heading = createHeading(store);
+  const { transport, store, frames, states, clocks, causal, sideTabs, laneActions, find, skew, glossary } = services;
+  const heading = createHeading(store, () => side.next.questionTitle);
   const changes: ScenarioEditClient = {
     offers: createUnavailableCommands((run, event, node) => transport.request('cannot', { run, event, node })),
     dragLimit: (run, event) => transport.request('dragLimit', { run, event }),
@@ -65,19 +64,7 @@ export function createComponents(
   );
   const announcer = createAnnouncer(store);
   const banners = createBanners(store, transport, causal);
-  const side = createSideArea({
-    store,
-    states,
-    clocks,
-    skew,
-    causal,
-    why,
-    actions: causalActions,
-    glossary,
-    transport,
-    frames,
-    requestRender: requestSideRender,
-  });
+  const side = createSideArea(services, requestSideRender);
   const stage = createStage({ store, transport, diagram, find, causal, requestRender });
   const toolbar = createToolbar(services, stage.tools, diagram.zoom);
   const findBar = createFindBar(store, find);
@@ -86,7 +73,7 @@ export function createComponents(
   const statusLine = createStatusLine(store, transport, requestRender);
   const filterLine = createFilterLine(store, find, findBar.open);
   stage.element.append(findBar.element, createToast(store));
-  const split = createSplit(store, stage.element, side.element);
+  const split = createSplit(store, sideTabs, stage.element, side.element);
   const legend = createLegend(store);
   const exporter = createImageExporter(
     store,

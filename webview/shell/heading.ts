@@ -1,12 +1,15 @@
-/** The title and description of the run. In a low window, the side area has the description. */
-import { html, nothing, render } from 'lit';
-import type { TemplateResult } from 'lit';
+/** The title of the run. */
+import { html, render } from 'lit';
 import { shortString } from '../../src/diagram/labels/plain-text';
 import { explanationTitle } from '../features/explain/title';
 import type { Run, Store } from '../store/store';
 import type { Part } from '../ui/part';
 
-export function createHeading(store: Store): Part & { readonly element: HTMLElement } {
+/** `questionTitle` returns the title for a what-if, if the scenario has one. */
+export function createHeading(
+  store: Store,
+  questionTitle: () => string | undefined,
+): Part & { readonly element: HTMLElement } {
   const element = document.createElement('section');
   element.className = 'heading';
   element.setAttribute('aria-label', 'About this run');
@@ -18,20 +21,14 @@ export function createHeading(store: Store): Part & { readonly element: HTMLElem
       if (isHidden(run)) return void render(html`<h1>${run.info.modelTitle ?? 'What comes next?'}</h1>`, element);
       if (run.explanation !== undefined) return void render(explanationTitle(run.explanation, store), element);
       // The what-if bar names the change.
-      const title = (run.info.isWhatIf && run.info.modelTitle) ?? (run.prediction ?? run.info).title;
-      render(html`<h1 title=${title}>${shortString(title || 'Untitled run', 300)}</h1>${description(run)}`, element);
+      const title =
+        (run.info.isWhatIf && (questionTitle() ?? run.info.modelTitle)) ?? (run.prediction ?? run.info).title;
+      render(html`<h1 title=${title}>${shortString(title || 'Untitled run', 300)}</h1>`, element);
     },
   };
 }
 
-export function description(run: Run): TemplateResult | typeof nothing {
-  const about = run.prediction?.setup ?? run.info.about;
-  return about === undefined || isHidden(run)
-    ? nothing
-    : html`<p class="about" title=${about}>${shortString(about, 400)}</p>`;
-}
-
-/** The title and the description can reveal the outcome, in a perspective and while a prediction loads. */
+/** The title can reveal the outcome, in a perspective and while a prediction loads. */
 function isHidden({ seenBy, prediction }: Run): boolean {
   return seenBy !== undefined && prediction === undefined;
 }

@@ -20,7 +20,7 @@ export interface KeyTargets {
   readonly lanes: LaneActions;
   /** Zooms in (1), out (-1) or to a readable scale (0). */
   zoom(direction: number): void;
-  /** Opens or closes a pane of the side area. */
+  /** Opens or leaves a pane of the *Details* tab. */
   toggle(pane: 'quorums' | 'operations' | 'settings'): void;
   toggleLegend(): void;
   /** Prompts for an event or a time to go to. */
@@ -191,9 +191,9 @@ function focusContextOf(event: KeyboardEvent): 'diagram' | 'button' | 'text' | '
   return target.matches('.steps vscode-button, .toolbar-end button, .timeline-tools button') ? 'button' : 'elsewhere';
 }
 
-/** Stepping still works after a click on a pane title, a link or a note. Fields and trees keep their own keys. */
+/** Stepping still works after a click on a tab, a link or a note. Fields and trees keep their own keys. */
 function focusContextInSide(inner: EventTarget | undefined): 'button' | 'text' | 'elsewhere' {
   if (!(inner instanceof HTMLElement)) return 'elsewhere';
-  if (inner.matches('button:not([role]), a[href]')) return 'button';
-  return inner.matches('[role=region], [role=group]') ? 'text' : 'elsewhere';
+  if (inner.matches('button:not([role]), .side-tabs button, a[href]')) return 'button';
+  return inner.matches('[role=tabpanel], [role=region], [role=group]') ? 'text' : 'elsewhere';
 }

@@ -16,23 +16,16 @@ export function scheduleRenders(
   const requestSideRender = throttled(renderSideNextFrame);
   for (const topic of ['run', 'grew', 'step', 'view', 'details', 'annotations', 'progress', 'visible'] as const)
     store.on(topic, requestRender);
-  for (const topic of ['run', 'grew', 'step', 'view', 'details', 'annotations'] as const)
-    store.on(topic, () => side.invalidate());
   for (const topic of ['grew', 'step', 'details'] as const) store.on(topic, requestSideRender);
-  for (const topic of ['run', 'view', 'annotations'] as const) store.on(topic, renderSideNextFrame);
-  let { knowledge } = causal;
+  for (const topic of ['run', 'view', 'annotations', 'visible'] as const) store.on(topic, renderSideNextFrame);
   causal.onChange(() => {
     requestRender();
-    // A new perspective affects every pane. Other causal changes affect only the event details.
-    side.invalidate(causal.knowledge === knowledge ? 'details' : undefined);
-    ({ knowledge } = causal);
     requestSideRender();
   });
   player.onChange(requestRender);
   find.onChange(requestRender);
   states.onChange(() => {
     diagram.renderHeads();
-    side.invalidate('state');
     requestSideRender();
   });
   return { requestRender, requestSideRender };

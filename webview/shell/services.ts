@@ -15,6 +15,8 @@ import { createGlossary } from '../store/glossary';
 import type { Glossary } from '../store/glossary';
 import { createLaneActions } from '../store/lane-actions';
 import type { LaneActions } from '../store/lane-actions';
+import { createSideTabs } from '../store/side-tabs';
+import type { SideTabs } from '../store/side-tabs';
 import { createSkew } from '../store/skew';
 import type { Skew } from '../store/skew';
 import { createStates } from '../store/states';
@@ -37,6 +39,7 @@ export interface Services {
   readonly states: States;
   readonly clocks: ClockStore;
   readonly causal: Causal;
+  readonly sideTabs: SideTabs;
   readonly why: Why;
   readonly causalActions: CausalActions;
   readonly laneActions: LaneActions;
@@ -64,7 +67,8 @@ export function createServices(transport: Transport, previousView: string | unde
   const states = createStates(store, (run, step) => transport.request('stateAt', { run, step }));
   const clocks = createClocks(store, (run) => transport.request('clockChanges', { run }));
   const causal = createCausal(store);
-  const why = createWhy(store, causal, transport);
+  const sideTabs = createSideTabs(store);
+  const why = createWhy(store, causal, sideTabs, transport);
   const causalActions = createCausalActions(store, why);
   const laneActions = createLaneActions(store);
   const find = createFind(
@@ -82,6 +86,7 @@ export function createServices(transport: Transport, previousView: string | unde
     states,
     clocks,
     causal,
+    sideTabs,
     why,
     causalActions,
     laneActions,

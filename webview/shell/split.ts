@@ -1,9 +1,10 @@
 /**
  * The split between the diagram and the side area, with a sash that can be dragged or moved with the arrow keys. In a
- * narrow window, the side area is below the diagram.
+ * narrow window, the side area is below the diagram, and has a sash only while a tab is open.
  */
 import { setHidden } from '../ui/part';
 import type { Part } from '../ui/part';
+import type { SideTabs } from '../store/side-tabs';
 import type { Store } from '../store/store';
 import { DEFAULT_VIEW } from '../store/view-state';
 
@@ -14,6 +15,7 @@ const MAX_SHARE = 0.75;
 
 export function createSplit(
   store: Store,
+  tabs: SideTabs,
   main: HTMLElement,
   side: HTMLElement,
 ): Part & { readonly element: HTMLElement } {
@@ -27,11 +29,11 @@ export function createSplit(
   sash.setAttribute('aria-valuemin', String(MIN_SHARE * 100));
   sash.setAttribute('aria-valuemax', String(MAX_SHARE * 100));
   element.append(main, sash, side);
-  let narrow = false;
+  const shareField = (): 'lowerShare' | 'sideShare' => (tabs.isNarrow ? 'lowerShare' : 'sideShare');
   let renderedKey = '';
 
   new ResizeObserver(() => {
-    narrow = element.clientWidth < NARROW_PX;
+    if (element.clientWidth > 0) tabs.setNarrow(element.clientWidth < NARROW_PX);
     render();
   }).observe(element);
 
@@ -42,7 +44,7 @@ export function createSplit(
     sash.setPointerCapture(event.pointerId);
     const move = (to: PointerEvent): void => {
       const bounds = element.getBoundingClientRect();
-      resize(narrow ? (bounds.bottom - to.clientY) / bounds.height : (bounds.right - to.clientX) / bounds.width);
+      resize(tabs.isNarrow ? (bounds.bottom - to.clientY) / bounds.height : (bounds.right - to.clientX) / bounds.width);
     };
     const end = (): void => {
       sash.removeEventListener('pointermove', move);
@@ -58,26 +60,28 @@ export function createSplit(
     if (delta === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    resize(store.view.sideShare + delta);
+    resize(store.view[shareField()] + delta);
   });
-  sash.addEventListener('dblclick', () => resize(DEFAULT_VIEW.sideShare));
+  sash.addEventListener('dblclick', () => resize(DEFAULT_VIEW[shareField()]));
 
   return { element, render };
 
   function resize(share: number): void {
-    store.setView({ sideShare: Math.min(MAX_SHARE, Math.max(MIN_SHARE, share)) });
+    store.setView({ [shareField()]: Math.min(MAX_SHARE, Math.max(MIN_SHARE, share)) });
   }
 
   function render(): void {
-    const { sideOpen, sideShare } = store.view;
-    const key = `${sideOpen} ${sideShare} ${narrow}`;
+    const { sideOpen, tabOpen, [shareField()]: sideShare } = store.view;
+    const narrow = tabs.isNarrow;
+    const isTabClosed = narrow && !tabOpen && store.run?.seenBy?.reader !== true;
+    const key = `${sideOpen} ${sideShare} ${narrow} ${isTabClosed}`;
     // This runs at every step, and redundant writes would trigger a style recalculation.
     if (key === renderedKey) return;
     renderedKey = key;
-    setHidden(sash, !sideOpen);
+    setHidden(sash, !sideOpen || isTabClosed);
     setHidden(side, !sideOpen);
     element.classList.toggle('narrow', narrow);
-    element.classList.toggle('side-closed', !sideOpen);
+    element.classList.toggle('tab-closed', isTabClosed);
     sash.setAttribute('aria-orientation', narrow ? 'horizontal' : 'vertical');
     sash.setAttribute('aria-valuenow', String(Math.round(sideShare * 100)));
     element.style.setProperty('--side-share', String(sideShare));

@@ -11,7 +11,7 @@ import type { Part } from '../ui/part';
 import type { Services } from './services';
 import { viewMenu } from './view-menu';
 import { isTimed } from '../store/event-labels';
-import { stepSentence, timeText } from '../store/steps/step-caption';
+import { positionText, timeText } from '../store/steps/step-caption';
 
 /** `tools` are the controls of the current view. */
 export function createToolbar(
@@ -64,7 +64,7 @@ export function createToolbar(
             .value=${String(value)}
             ?disabled=${count < 2}
             aria-label="Current step"
-            aria-valuetext=${run === undefined || count === 0 ? 'nothing' : stepSentence(store, run)}
+            aria-valuetext=${run === undefined || count === 0 ? 'nothing' : positionText(store, run)}
             @input=${(event: Event) => slideTo(Number((event.target as HTMLInputElement).value))}
           />
           ${overview.element}

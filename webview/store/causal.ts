@@ -35,7 +35,8 @@ export interface Causal {
 const EVENTS_PER_BATCH = 5_000;
 /** Traces up to this length are processed synchronously. */
 const MAX_SYNC_EVENTS = 20_000;
-/** Debounce delay for computing cones that are not drawn, when only their sizes are needed. */
+/** Cones that are not drawn are needed only for their sizes. Above this length, computing them is debounced. */
+const MAX_EAGER_EVENTS = 1_000;
 const DEBOUNCE_MS = 150;
 
 export function createCausal(store: Store): Causal {
@@ -167,7 +168,7 @@ export function createCausal(store: Store): Causal {
     // Wait until a long trace is complete, or each chunk would restart the computation.
     const long = run.columns.length > MAX_SYNC_EVENTS;
     if (long && !run.complete) return;
-    if (!store.view.cones && long) {
+    if (!store.view.cones && run.columns.length > MAX_EAGER_EVENTS) {
       debounceTimer = setTimeout(() => startConeJob(run), DEBOUNCE_MS);
       return;
     }

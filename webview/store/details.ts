@@ -1,5 +1,6 @@
 /** An LRU cache of event details, fetched from the host one page at a time when they are needed on screen. */
 import type { Requests } from '../../src/rpc/messages';
+import type { CaptionPhrase } from '../../src/trace/labels/phrases';
 import type { EventDetail } from '../../src/trace/trace';
 
 type Page = Requests['details']['result'];
@@ -15,7 +16,7 @@ export interface Details {
   /** Returns the model's label for event `i`, if it has one and it is cached. */
   description(i: number): string | undefined;
   /** Returns the model's words for the caption of event `i`, if it has some and they are cached. */
-  phrase(i: number): string | undefined;
+  phrase(i: number): CaptionPhrase | undefined;
   /** Fetches the missing pages of [from, to). Resolves when all requests have settled. */
   load(from: number, to: number): Promise<void>;
   /** Prefetches the missing pages of [from, to), unless too many requests are in flight. */

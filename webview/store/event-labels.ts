@@ -83,7 +83,7 @@ export function isTimed(run: Run): boolean {
 }
 
 /** Use only for events that the active perspective knows. */
-export function captionSource({ columns, decisive, details, info, seenBy }: Run): CaptionSource {
+export function captionSource({ columns, decisive, details, info, notes, seenBy }: Run): CaptionSource {
   return {
     columns,
     header: info.header,
@@ -91,6 +91,7 @@ export function captionSource({ columns, decisive, details, info, seenBy }: Run)
     detail: (event) => details.get(event),
     label: (event) => details.description(event),
     phrase: (event) => details.phrase(event),
+    isNoted: (event) => notes.some((note) => note.event === event),
     decisive: () => (seenBy === undefined && info.comparison === undefined ? decisive : undefined),
   };
 }

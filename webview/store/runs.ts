@@ -21,6 +21,8 @@ type RunMessage = Extract<HostMessage, { readonly type: 'open' | 'columns' | 'co
 
 /** Runs with fewer events arrive almost at once. */
 const SHORT_RUN_EVENTS = 2_000;
+/** The story of a scenario is far shorter than its run, so it is worth a longer wait. */
+const SHORT_STORY_EVENTS = 50_000;
 /** The details of this many events fit into their cache. */
 const PRELOADED_EVENTS = 16_000;
 
@@ -117,7 +119,9 @@ export function createRunReceiver(
     if (provisional === true && hasSpans === true) return false;
     const waitsForStory =
       options.fetchStory !== undefined && (kind === 'scenario' || shouldShowStory(target, state.view));
-    return (waitsForStory || hasSpans === true) && (bundled || target.columns.length < SHORT_RUN_EVENTS);
+    const maxEvents =
+      kind === 'scenario' && shouldShowStory(target, state.view) ? SHORT_STORY_EVENTS : SHORT_RUN_EVENTS;
+    return (waitsForStory || hasSpans === true) && (bundled || target.columns.length < maxEvents);
   }
 
   async function loadLabels({ details, tracks }: Run): Promise<void> {

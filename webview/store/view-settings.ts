@@ -15,9 +15,6 @@ export function viewChangesForSettings(view: ViewState, next: ViewSettings): Par
   // State saved by earlier releases has no `show` setting.
   if (previous?.show !== undefined && previous.show !== next.show) change.show = 'auto';
   if (previous?.minimap !== next.minimap) change.minimap = next.minimap;
-  if (previous?.showNotes !== next.showNotes) {
-    const others = view.collapsed.filter((pane) => pane !== 'notes');
-    change.collapsed = next.showNotes ? others : [...others, 'notes'];
-  }
+  if (previous !== undefined && previous.showNotes !== next.showNotes) change.sideTab = undefined;
   return change;
 }

@@ -17,7 +17,6 @@ const SHAPES = {
   paused: svg`<path d="M5.5 4v8M10.5 4v8"/>`,
   crashed: svg`<circle cx="8" cy="8" r="6"/><path d="m5.8 5.8 4.4 4.4M10.2 5.8l-4.4 4.4"/>`,
   note: svg`<path d="M3.5 2.5h9v8l-3 3h-6z"/><path d="M12.5 10.5h-3v3"/><path d="M6 5.5h4M6 8h4"/>`,
-  pencil: svg`<path d="m3 13 .8-3.2 7.2-7.2 2.4 2.4-7.2 7.2zM9.5 4.1l2.4 2.4"/>`,
   page: svg`<path d="M8 4C6.5 2.8 4.5 2.8 2.5 3.2v9c2-.4 4-.4 5.5.8 1.5-1.2 3.5-1.2 5.5-.8v-9C11.5 2.8 9.5 2.8 8 4zM8 4v9"/>`,
   scenario: svg`<path d="M4 2.500v11M12 2.500v11M4 5l8 2M12 9l-8 2"/>`,
   web: svg`<path d="M6.5 4H3.500v8.500H12V9.500M9 3h4v4M13 3 7.5 8.5"/>`,

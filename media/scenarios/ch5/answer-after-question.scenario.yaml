@@ -5,8 +5,6 @@ about: Each update lists the writes that its leader had already applied. The wes
 topics: [causal consistency, consistent prefix reads]
 covers: [R10]
 params: { causal: true }
-# Leaders poll for lost updates every 10 s, and the run ends before the first poll.
-explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - holds: cause-before-effect
   - session: writes-follow-reads

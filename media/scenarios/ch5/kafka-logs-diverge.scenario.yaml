@@ -1,6 +1,6 @@
 faultline: 1
 title: "Log divergence: two brokers differ at the same offset"
-about: Both brokers crash, and one loses its last record. That broker restarts first, becomes the leader, and accepts a new record.
+about: Both brokers crash, and the last in-sync replica loses its record. That broker restarts first, is elected again, and accepts a new record.
 topics: [log divergence, Kafka]
 model: kafka
 covers: [R16]
@@ -12,8 +12,8 @@ workload:
   - { at: 5s, client: shop, op: enqueue, args: { value: bread } }
 faults:
   - disk: { node: broker-1, at: 0ms, loseUnsynced: true }
-  - crash: { node: broker-1, at: 1700ms, restart: 2s }
   - crash: { node: broker-2, at: 1700ms, restart: 6s }
+  - crash: { node: broker-1, at: 2500ms, restart: 4500ms }
 until: 6045ms
 expect:
   - violated: same-offset-same-record
@@ -22,7 +22,7 @@ verdict:
 notes:
   - at: { kind: restart, node: broker-1 }
     see: ch5/kafka#log-truncation-and-leader-epochs
-    text: broker-1 lost power before “tea” reached its disk. It restarts with an empty log.
+    text: broker-1 lost power before “tea” reached its disk. It restarts with an empty log, and is the only in-sync replica.
   - at: { kind: restart, node: broker-2 }
     see: ch5/kafka#log-truncation-and-leader-epochs
     text: Offset 0 is “bread” on the leader and “tea” on broker-2. Both logs have the same length, so broker-2 doesn’t detect the difference.

@@ -27,12 +27,9 @@ expect:
 verdict:
   text: The primary crashes before a standby has the write, so an acknowledged write is lost.
 notes:
-  - at: { kind: return, name: write }
-    see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication
-    text: The write is acknowledged, but only the primary has stored it. Its log entry is still on the way to both standbys.
   - at: { kind: crash }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication
-    text: The primary crashes permanently. The log entry was still in its send buffer, so no standby receives it.
+    text: The primary acknowledges the write and then crashes permanently. The log entry was still in its send buffer, so no standby receives it.
   - at: { kind: violation }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication
     text: standby-1 is the new primary and never received the write. The acknowledged write is lost.

@@ -6,8 +6,6 @@ topics: [circular topology, replication topology]
 covers: [R12]
 faults:
   - crash: { node: south, at: 50ms, restart: 400ms }
-# Leaders poll for missed updates at a restart and every 10 s. The run is shorter, so it tolerates only one crash.
-explore: { faults: 1, only: [delay, duplicate, crash, pause] }
 expect:
   - holds: leaders-converge
 verdict:

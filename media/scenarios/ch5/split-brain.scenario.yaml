@@ -30,9 +30,6 @@ notes:
   - at: { kind: violation, name: one-leader }
     see: ch5/failover#split-brain
     text: db-2 becomes the leader. Nothing has stopped db-1, so there are now two leaders.
-  - at: { kind: return, node: alice }
-    see: ch5/failover#split-brain
-    text: db-1 still acts as the leader, and confirms seat 12A for alice.
   - at: { kind: return, node: bob }
     see: ch5/failover#split-brain
-    text: db-2 confirms the same seat for bob. One of the two acknowledged writes will be discarded.
+    text: db-1 still acts as the leader and confirms seat 12A for alice, while db-2 confirms it for bob. One of the two writes will be discarded.

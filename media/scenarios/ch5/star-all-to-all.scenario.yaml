@@ -5,9 +5,6 @@ about: The node `centre` is down, but each leader sends its writes directly to e
 topics: [all-to-all topology, replication topology]
 covers: [R12]
 params: { topology: all-to-all }
-# Leaders poll for lost updates every 10 s, and the run ends before the first poll.
-# A second crash can lose the request with which a restarted leader catches up.
-explore: { faults: 1, only: [delay, duplicate, crash, pause] }
 expect:
   - holds: leaders-converge
 verdict:

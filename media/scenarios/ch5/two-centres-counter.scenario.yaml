@@ -5,8 +5,6 @@ about: The counter stores one number per leader, and each leader increments only
 topics: [CRDT, write conflict, multi-leader replication]
 covers: [R12]
 params: { merge: counter }
-# Leaders poll for missed updates at a restart and every 10 s. The run is shorter, so it tolerates only one crash.
-explore: { faults: 1, only: [delay, duplicate, crash, pause] }
 expect:
   - holds: every-write-counts
   - holds: leaders-converge

@@ -5,8 +5,6 @@ about: alice and bob change the same cart concurrently in two data centres. Vers
 topics: [siblings, write conflict, multi-leader replication, version vector]
 covers: [R12]
 params: { merge: siblings }
-# Leaders poll for missed updates at a restart and every 10 s. The run is shorter, so it tolerates only one crash.
-explore: { faults: 1, only: [delay, duplicate, crash, pause] }
 expect:
   - holds: every-write-counts
   - holds: leaders-converge

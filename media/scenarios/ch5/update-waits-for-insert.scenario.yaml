@@ -5,9 +5,6 @@ about: alice inserts a row in the east, and bob updates it in the south. The wes
 topics: [causal consistency, all-to-all topology]
 covers: [R12]
 params: { causal: true }
-# Leaders poll for lost updates every 10 s, and the run ends before the first poll.
-# A second crash can lose the request with which a restarted leader catches up.
-explore: { faults: 1, only: [delay, duplicate, crash, pause] }
 expect:
   - holds: cause-before-effect
   - holds: leaders-converge

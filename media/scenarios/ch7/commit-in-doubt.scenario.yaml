@@ -1,7 +1,7 @@
 faultline: 1
 extend: commit-all-yes.scenario.yaml
 title: "In doubt: a coordinator crash blocks all participants"
-about: All three participants vote Yes, and the coordinator crashes before it logs a decision. The participants keep their locks, so alice’s read is blocked.
+about: All three participants vote Yes, and the coordinator crashes before it logs a decision. The participants keep their locks, so alice’s locking read is blocked.
 topics: [in-doubt transaction, coordinator failure, two-phase commit]
 also:
   workload:
@@ -13,7 +13,7 @@ expect:
   - violated: no-lock-for-ever
   - event: { kind: return, name: read, status: ok, count: 0 }
 verdict:
-  text: The coordinator crashed before it decided, so a, b and c keep their locks and alice’s read waits.
+  text: The coordinator crashed before it decided, so a, b and c keep their locks and alice’s locking read waits.
 notes:
   - at: { kind: deliver, type: Prepare, from: tm, to: a }
     see: ch7/atomic-commit#in-doubt-transactions

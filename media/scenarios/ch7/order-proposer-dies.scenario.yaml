@@ -6,7 +6,7 @@ topics: [deterministic transactions]
 covers: [T8]
 faults:
   - crash: { node: bob, after: { kind: send, node: bob, type: Plan } }
-# A lost step is sent again only when a client retries after 30 s, which is later than the end of this run.
+# A lost read set is sent again only when its client retries, and bob has crashed.
 explore: { only: [delay, duplicate, pause] }
 expect:
   - holds: sum-is-right

@@ -20,4 +20,4 @@ verdict:
 notes:
   - at: { kind: state, node: db, set: { lock: pending } }
     see: ch7/files-and-crashes#sqlite-journal-modes
-    text: anna’s journal is complete, but bob still holds a shared lock. She can’t overwrite the database until he finishes.
+    text: anna tries to commit, but bob still holds a shared lock. She can’t overwrite the database until he finishes.

@@ -28,9 +28,6 @@ notes:
   - at: { kind: clock, node: alice }
     see: ch8/logical-clocks#wall-clocks-and-causality
     text: alice’s clock is 30 ms ahead, so her question gets the timestamp 40 ms.
-  - at: { kind: clock, node: bob }
-    see: ch8/logical-clocks#wall-clocks-and-causality
-    text: bob replies to the question. His clock is accurate, so his reply gets the timestamp 20 ms.
   - at: { kind: violation }
     see: ch8/logical-clocks#wall-clocks-and-causality
-    text: The reply has the lower timestamp, so it is displayed before the question that caused it.
+    text: bob’s clock is accurate, so his reply gets the lower timestamp, 20 ms. It is displayed before the question that caused it.

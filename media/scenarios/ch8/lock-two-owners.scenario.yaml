@@ -36,7 +36,4 @@ notes:
     text: node-2 receives alice’s grant and overwrites bob’s entry. But it has already granted the lock to bob.
   - at: { kind: return, node: bob }
     see: ch8/majority#linearizability
-    text: bob gets the lock, although alice got it earlier and has not released it. The history is not linearizable.
-  - at: { kind: violation }
-    see: ch8/majority#check-then-act
-    text: alice and bob both hold the lock, so they use the printer concurrently.
+    text: bob gets the lock, although alice has not released it, so both use the printer concurrently. The history is not linearizable.

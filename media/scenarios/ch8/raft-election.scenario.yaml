@@ -18,12 +18,9 @@ verdict:
   at: { kind: quorum, reached: true }
   text: Each server votes at most once per term, so the candidate with a majority is the only leader of its term.
 notes:
-  - at: { kind: timer, name: election }
-    see: ch8/consensus#leader-election
-    text: The election timeout of s4 expires first. s4 has received no heartbeat from a leader.
   - at: { kind: state, role: candidate }
     see: ch8/consensus#leader-election
-    text: s4 becomes a candidate. It starts term 1, votes for itself, and sends `RequestVote` to the other servers.
+    text: The election timeout of s4 expires first, so s4 becomes a candidate. It starts term 1, votes for itself, and sends `RequestVote`.
   - at: { kind: quorum, nth: 3 }
     see: ch8/consensus#leader-election
     text: s4 has three of five votes, which is a majority. It becomes the leader without waiting for the other two.

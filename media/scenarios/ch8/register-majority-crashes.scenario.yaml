@@ -26,9 +26,6 @@ notes:
   - at: { kind: quorum, node: bob, nth: 1 }
     see: ch8/system-models#safety-and-liveness
     text: Only replica-1 has responded. It has the latest value, but bob can’t know that without a majority.
-  - at: { kind: timer, node: bob, nth: 2 }
-    see: ch8/system-models#safety-and-liveness
-    text: bob retries again. The read can’t finish while two of three replicas are down.
   - at: { kind: violation }
     see: ch8/system-models#safety-and-liveness
-    text: bob’s read has not returned by the end of the run. Liveness is violated, but safety is not.
+    text: bob’s read can’t finish while two of three replicas are down. Liveness is violated, but safety is not.

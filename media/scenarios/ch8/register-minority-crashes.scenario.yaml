@@ -15,8 +15,6 @@ workload:
 faults:
   - crash: { node: replica-3, at: 0ms }
 until: 200ms
-# Only crashes are explored, because the run is too short for a retry after a lost message.
-explore: { only: [crash] }
 expect:
   - holds: atomic
   - holds: operations-finish

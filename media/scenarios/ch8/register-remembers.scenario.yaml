@@ -18,8 +18,6 @@ faults:
   - crash: { node: replica-2, at: 80ms, restart: 110ms }
   - pause: { node: replica-1, at: 120ms, for: 60ms }
 until: 250ms
-# Only crashes are explored, because the run is too short for a retry after a lost message.
-explore: { only: [crash] }
 expect:
   - holds: no-stale-read
   - holds: atomic

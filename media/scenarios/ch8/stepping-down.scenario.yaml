@@ -30,12 +30,9 @@ notes:
   - at: { kind: lose, type: Store, from: node-1, nth: 1 }
     see: ch8/majority#stepping-down
     text: node-1 still acts as the primary. But it can’t acknowledge alice’s write until another node has stored it.
-  - at: { kind: quorum, node: node-1, nth: 2 }
-    see: ch8/majority#stepping-down
-    text: No other node has acknowledged the last heartbeat. node-1 can’t tell whether they have crashed or replaced it.
   - at: { kind: state, node: node-1, role: stepped down }
     see: ch8/majority#stepping-down
-    text: node-1 steps down because it has no majority, although it has not learned of the new primary.
+    text: No other node has acknowledged the last heartbeat. node-1 has no majority and steps down, although it has not learned of the new primary.
   - at: { kind: return, node: alice, nth: 1 }
     see: ch8/majority#stepping-down
     text: alice’s write times out with an unknown outcome. Unlike a false acknowledgement, that is a correct result.

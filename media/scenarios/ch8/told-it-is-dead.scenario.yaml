@@ -26,12 +26,9 @@ notes:
   - at: { kind: lose, type: Heartbeat, nth: 1 }
     see: ch8/majority#stale-leader
     text: The heartbeats of node-1 are lost, but it can still receive messages.
-  - at: { kind: deliver, node: node-1, type: Declared }
-    see: ch8/majority#stepping-down
-    text: node-1 learns that the majority has declared it dead. The other nodes already follow the new primary.
   - at: { kind: state, node: node-1, role: stepped down }
     see: ch8/majority#stepping-down
-    text: node-1 steps down although it is running. Otherwise there would be two primaries.
+    text: node-1 learns that the majority has declared it dead. It steps down although it is running, or there would be two primaries.
   - at: { kind: return, node: alice }
     see: ch8/majority#stepping-down
     text: alice was also notified of the new primary, so she sent her write to node-2.

@@ -1,4 +1,6 @@
 /** What a verdict of `faultline check` rests on, and the histories that allow no verdict. */
+import type { Plain } from '../../base/plain';
+import type { CheckResult } from '../../check/check';
 import { countText } from '../../base/count';
 import type { History } from '../../check/history';
 import { TRANSACTION } from '../../check/isolation/transactions';
@@ -34,6 +36,17 @@ export function assumptionsOf({ notes }: Run, history: History): readonly string
       ? [`${countText(unknown, 'operation')} with an unknown result may or may not have taken effect.`]
       : []),
   ];
+}
+
+/** A read of a value that no operation writes suggests that the object started with that value. */
+export function initialValueHint(result: CheckResult, history: History, initial: Plain | undefined): readonly string[] {
+  if (result.verdict !== 'not-linearizable' || initial !== undefined) return [];
+  const { f, result: value } = result.unplaced;
+  if (!/^(?:read|get)$/i.test(f) || typeof value === 'object' || value === undefined) return [];
+  const text = JSON.stringify(value);
+  // The value of a compare-and-set is a list.
+  const isWritten = history.some((each) => !/^(?:read|get)$/i.test(each.f) && [each.value].flat().includes(value));
+  return isWritten ? [] : [`No operation writes ${text}. If that is the initial value, pass it with --initial.`];
 }
 
 export function assumptionLines(assumptions: readonly string[]): readonly string[] {

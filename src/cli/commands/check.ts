@@ -20,7 +20,7 @@ import { oneLine } from '../../base/text';
 import type { Trace } from '../../trace/trace';
 import { JSON_OPTION } from '../command';
 import type { Args } from '../args';
-import { assumptionLines, assumptionsOf, noVerdictError } from './check-assumptions';
+import { assumptionLines, assumptionsOf, initialValueHint, noVerdictError } from './check-assumptions';
 import { checkTransactions } from './check-isolation';
 import type { Command } from '../command';
 import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
@@ -224,7 +224,7 @@ async function checkTrace(
       );
     printDiagnostic(io, `${displayPath}: note: ignored operations that ${title} does not have: ${others}`);
   }
-  const notes = assumptionsOf(run, history);
+  const notes = [...assumptionsOf(run, history), ...initialValueHint(result, history, options.initial)];
   await io.out(
     json
       ? `${JSON.stringify({ file: displayPath, model: specification, timeMs, ...result, notes }, null, 1)}\n`

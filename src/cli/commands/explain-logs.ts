@@ -1,5 +1,4 @@
 /** `faultline explain` for the logs of a cluster: prints who led when, and the findings. */
-import { countText } from '../../base/count';
 import { clusterReportLines } from '../../trace/cluster/report';
 import type { ClusterFinding, ClusterLogs, ClusterReport } from '../../trace/cluster/report';
 import type { Args } from '../args';
@@ -10,12 +9,12 @@ import { reportNotes, reportReadProblems } from '../read-recording';
 import type { Recording } from '../read-recording';
 
 /** The most severe kind comes first. */
-const FINDING_NOUNS: { readonly [K in ClusterFinding['kind']]: string } = {
-  'two-leaders': 'split brain',
-  diverged: 'log divergence',
-  'stale-leader': 'stale leader',
-  'no-leader': 'leaderless period',
-  failover: 'failover',
+const FINDING_NOUNS: { readonly [K in ClusterFinding['kind']]: readonly [one: string, many: string] } = {
+  'two-leaders': ['split brain', 'split brains'],
+  diverged: ['log divergence', 'log divergences'],
+  'stale-leader': ['stale leader', 'stale leaders'],
+  'no-leader': ['loss of contact', 'losses of contact'],
+  failover: ['failover', 'failovers'],
 };
 
 export async function explainLogs(recording: Recording, logs: ClusterLogs, args: Args, io: Io): Promise<ExitStatus> {
@@ -39,9 +38,9 @@ export async function explainLogs(recording: Recording, logs: ClusterLogs, args:
 
 /** Counts the findings. They are listed in time order, so the size limit may omit the most severe one. */
 function countLines({ findings }: ClusterReport): string[] {
-  const counts = Object.entries(FINDING_NOUNS).flatMap(([kind, noun]) => {
+  const counts = Object.entries(FINDING_NOUNS).flatMap(([kind, [one, many]]) => {
     const count = findings.filter((finding) => finding.kind === kind).length;
-    return count === 0 ? [] : countText(count, noun);
+    return count === 0 ? [] : `${count} ${count === 1 ? one : many}`;
   });
   return findings.length > 1 ? [`${counts.join(', ')}.`, ''] : [];
 }

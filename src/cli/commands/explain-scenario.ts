@@ -5,6 +5,7 @@ import { runToEnd } from '../../base/job';
 import { pinNote } from '../../notes/own/pins';
 import type { DesignChange, Suspect } from '../../rpc/why';
 import { runScenario } from '../../scenario/run/run';
+import { sameOutcomeOf } from '../../scenario/same-outcome';
 import type { Scenario } from '../../scenario/scenario';
 import { eventCaption } from '../../trace/labels/caption';
 import { labelOf } from '../../trace/trace';
@@ -72,10 +73,12 @@ function explainRun(run: Explained, hasCodeError: boolean): Output {
   const hasVerdict = !hasCodeError || violations.length > 0;
   const report: WhyReport = hasVerdict ? runToEnd(reportOf(scenario, trace, steps)) : { safeguards: [] };
   const others = violations.filter((event) => event !== report.violation?.event);
+  const sameOutcome = sameOutcomeOf(scenario);
   return {
     json: () => ({
       steps: Array.from({ length: steps.count }, (_, k) => stepJson(steps, k + 1)),
       ...reportJson(run, report),
+      sameOutcome,
     }),
     *lines(first) {
       yield* first;
@@ -84,6 +87,7 @@ function explainRun(run: Explained, hasCodeError: boolean): Output {
       for (const event of others)
         yield `- Step ${steps.stepOf(event)}, ${labelOf(trace, event)}: ${eventCaption(trace, event)}.`;
       if (others.length > 0) yield '';
+      if (sameOutcome !== undefined) yield* [sameOutcome, ''];
       yield steps.count === 0 ? 'Nothing happens in this run.' : 'Steps';
       for (let step = 1; step <= steps.count; step++) yield stepLine(run, step);
     },
@@ -128,7 +132,12 @@ function reportJson({ scenario: { world }, steps }: Explained, report: WhyReport
     return { param, value, params: values, violates, text: `${lead} ${text}`, scenario: scenario?.split('/').at(-1) };
   };
   if (report.violation === undefined)
-    return { causes: [], remedies: [], safeguards: report.safeguards.map(changeJson) };
+    return {
+      causes: [],
+      remedies: [],
+      safeguards: report.safeguards.map(changeJson),
+      ...(report.recoveries?.length && { remarks: report.recoveries }),
+    };
   const { violation, answer, causes, remedies } = report;
   const suspectJson = ({ kind, text, event, removal }: Suspect): object => ({
     kind,
@@ -147,6 +156,6 @@ function reportJson({ scenario: { world }, steps }: Explained, report: WhyReport
     notNeeded: causes.notNeeded.map(suspectJson),
     remedies: remedies.changes.filter(hasParams).map(changeJson),
     otherRemedies: remedies.changes.filter((each) => !hasParams(each)).map(changeJson),
-    remarks: [...causes.remarks, ...remedies.remarks],
+    remarks: [...(answer.lead ?? []), ...causes.remarks, ...remedies.remarks],
   };
 }

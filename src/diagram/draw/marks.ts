@@ -12,7 +12,7 @@ import { fateNames } from '../fate';
 import { TEXT_PART, detailIn, keyOf, labelAt } from '../frame';
 import type { Frame } from '../frame';
 import { BOLD_WIDTH_FACTOR } from '../ruler';
-import { conclusionOf } from '../conclusion';
+import { conclusionOf, recovers } from '../conclusion';
 import { repeatsArrows } from '../labels/repeats';
 import { markAt, sendStandingFor } from '../labels/calls';
 import { mainEventOf } from '../layout/moments';
@@ -27,6 +27,8 @@ import { roundWord } from '../labels/roles';
 import { roleClassAt } from '../tracks/role';
 import { drawBadge, drawLostBadge } from './badges';
 import { STATUS_KINDS, fanWidthPx, isMessage, markX, maxFanSlots, fanPosition } from '../mark-positions';
+import { isUnmarkedCheck } from '../ring-event';
+import { isClusterLog } from '../../trace/cluster/report';
 
 /** With less space than this right of the last lane, its labels go on the left. */
 const MIN_SPACE_PX = 110;
@@ -48,11 +50,22 @@ export function drawMarks(frame: Frame, notes: ReadonlyMap<number, number>): voi
     const kind = columns.kind[i]!;
     // The mark of a lost message is drawn with its line, at the point of loss.
     if (kind === KIND.lose) drawLostBadge(frame, i, noted);
-    else drawMark(frame, i, kind, noted);
+    else if (hasMark(frame, i)) drawMark(frame, i, kind, notes, noted);
   }
 }
 
-function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<number, number>): void {
+/** The sentence below the diagram stands for a final check. */
+function hasMark(frame: Frame, i: number): boolean {
+  return !isUnmarkedCheck(frame, i) || conclusionOf(frame.scene) === undefined;
+}
+
+function drawMark(
+  frame: Frame,
+  i: number,
+  code: number,
+  notes: ReadonlyMap<number, number>,
+  badges: ReadonlyMap<number, number>,
+): void {
   const kind = EVENT_KINDS[code]!;
   const x = markX(frame, i);
   const y = yOf(frame.axis, i);
@@ -68,8 +81,8 @@ function drawMark(frame: Frame, i: number, code: number, noted: ReadonlyMap<numb
   frame.spots.push({ event: i, x, y });
   const isReplaced = frame.lanes.strips?.replaced.has(i) === true;
   if (!isWall && !isReplaced && !isBlockEdge(frame, i) && sendStandingFor(frame, i) < 0)
-    requestMarkLabel(frame, i, kind, x, y, detailIn(frame, i), noted);
-  drawBadge(frame, i, isNetwork ? x : laneX(frame.lanes, node[i]!), noted);
+    requestMarkLabel(frame, i, kind, x, y, detailIn(frame, i), notes.has(i));
+  drawBadge(frame, i, isNetwork ? x : laneX(frame.lanes, node[i]!), badges);
 }
 
 function drawFanned(frame: Frame, i: number, kind: EventKind, x: number, y: number): void {
@@ -88,7 +101,11 @@ function drawShared(frame: Frame, i: number, x: number, y: number): void {
   const { columns } = frame.scene;
   const isWide = laneHalfPx(frame.lanes, columns.node[i]!, i) > 0;
   const events = markAt(frame, i).filter(
-    (other) => frame.emphasis(other) !== 'fog' && (!isWide || markX(frame, other) === x) && !isBlockEdge(frame, other),
+    (other) =>
+      frame.emphasis(other) !== 'fog' &&
+      (!isWide || markX(frame, other) === x) &&
+      !isBlockEdge(frame, other) &&
+      hasMark(frame, other),
   );
   if (events.length === 0 || mainEventOf(columns, events) !== i) return;
   const kind = EVENT_KINDS[columns.kind[i]!]!;
@@ -100,7 +117,11 @@ function drawShared(frame: Frame, i: number, x: number, y: number): void {
 function isBlockEdge(frame: Frame, i: number): boolean {
   const { columns, details, seenBy } = frame.scene;
   if (!frame.whole || !STATUS_KINDS.has(columns.kind[i]!)) return false;
-  if (details.description(i) || (seenBy !== undefined && seenBy.reader !== true)) return false;
+  if (
+    (details.description(i) && !isClusterLog(frame.scene.info.header)) ||
+    (seenBy !== undefined && seenBy.reader !== true)
+  )
+    return false;
   return detailIn(frame, i)?.['by'] === undefined;
 }
 
@@ -111,13 +132,14 @@ function requestMarkLabel(
   x: number,
   y: number,
   detail: ReturnType<typeof detailIn>,
-  noted: ReadonlyMap<number, number>,
+  isNoted: boolean,
 ): void {
   const { lanes, scene } = frame;
   if (kind === 'quorum' && (isSuperseded(frame, i) || isToldByTicks(frame, i, y))) return;
-  // A story has one sentence, below the diagram. The other violations have a ring, a tooltip and a caption.
-  const isRinged = kind === 'violation' && frame.whole && conclusionOf(scene) !== undefined;
-  if (isRinged && !isFinalCheck(frame, i)) return;
+  // A story has one sentence, below the diagram. Another violation has a label only if its dot has no other event.
+  const sentence = kind === 'violation' && frame.whole ? conclusionOf(scene) : undefined;
+  if (sentence !== undefined && (sentence.event === i || markAt(frame, i).length > 1)) return;
+  if (frame.whole && kind === 'deliver' && !isNoted && sharesDotWithAccepted(frame, i)) return;
   // Every node has an initial role; only label role changes.
   const shownDetail = kind === 'state' && scene.columns.cause[i]! < 0 ? { ...detail, role: '' } : detail;
   const late = isLate(frame, i);
@@ -129,7 +151,7 @@ function requestMarkLabel(
   if (frame.whole && (kind === 'state' || kind === 'disk') && customLabel === undefined && hasSmallFigure(scene, i))
     return;
   const base =
-    (isRinged ? 'end of the run' : customLabel) ??
+    customLabel ??
     markText(
       kind,
       labelAt(frame, i),
@@ -142,13 +164,13 @@ function requestMarkLabel(
   if (label === '') return;
   const fullText = late ? `${label}, late` : label;
   const lane = laneX(lanes, scene.columns.node[i]!);
-  const className = `label ${isRinged ? 'quiet' : kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
+  const className = `label ${kind === 'violation' && recovers(scene, i) ? 'quiet' : kind}${late ? ' late' : ''}${roleClass === undefined || customLabel === undefined ? '' : ` ${roleClass}`}`;
   const request = {
     label: { key: keyOf(i, TEXT_PART), className, text: fullText, event: i },
     priority: customLabel === undefined ? IMPORTANCE[kind] : Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]),
   };
   if (frame.whole) {
-    const at = kind === 'heal' ? { x } : { x: lane, node: scene.columns.node[i]!, markPx: x - lane };
+    const at = kind === 'heal' ? { x } : { x: lane, node: scene.columns.node[i]! };
     frame.labelRequests.push({ ...request, candidates: [], subject: { text: fullText, y: y - frame.base, ...at } });
     return;
   }
@@ -160,7 +182,7 @@ function requestMarkLabel(
     kind,
     isLastLane(lanes, scene.columns.node[i]!),
     crowd + 16,
-    lane - halfPx - (noted.has(i) ? 34 : 24),
+    lane - halfPx - (isNoted ? 34 : 24),
   );
   const fullPx = frame.ruler.widthPx(fullText) * bold;
   // Use the left side only if the right side is too narrow.
@@ -170,7 +192,7 @@ function requestMarkLabel(
   const text = frame.ruler.fit(fullText, maxPx);
   const widthPx = frame.ruler.widthPx(text) * bold;
   const right = laneLabelBox(crowd + 6, y - frame.base, widthPx, true);
-  const left = laneLabelBox(lane - halfPx - (noted.has(i) ? 24 : 14), y - frame.base, widthPx, false);
+  const left = laneLabelBox(lane - halfPx - (isNoted ? 24 : 14), y - frame.base, widthPx, false);
   const fitsLeft = widthPx <= space.left;
   const candidates = onRight ? (fitsLeft ? [right, left] : [right]) : [left];
   // Prefer the untruncated text if the neighbouring lanes are empty at this row.
@@ -179,11 +201,12 @@ function requestMarkLabel(
   frame.labelRequests.push({ label: { ...request.label, text }, priority: request.priority, candidates });
 }
 
-/** Whether a violation has the last row to itself, because its invariant is checked when the run ends. */
-function isFinalCheck({ axis, scene: { columns } }: Frame, violation: number): boolean {
-  const { events } = axis.moments!.all.at(-1)!;
-  const isLast = events.at(-1) === violation && columns.t[violation] === columns.t[columns.length - 1];
-  return isLast && events.every((event) => columns.kind[event] === KIND.violation);
+/** Whether an ignored message ends at one dot with an accepted one of its type. “ignored” would seem to apply to both. */
+function sharesDotWithAccepted(frame: Frame, delivery: number): boolean {
+  const { kind, label } = frame.scene.columns;
+  const isIgnored = (i: number): boolean => detailIn(frame, i)?.['ignored'] !== undefined;
+  const isAccepted = (i: number): boolean => kind[i] === KIND.deliver && label[i] === label[delivery] && !isIgnored(i);
+  return isIgnored(delivery) && markAt(frame, delivery).some(isAccepted);
 }
 
 /** Whether a count needs no label, because its ticks show it and its mark has the label of the resulting decision. */

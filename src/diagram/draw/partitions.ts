@@ -58,14 +58,20 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
   const isEvident = wallX === undefined ? sides.length === 2 && gaps[0]?.direction === 0 : sides.length === lanes.count;
   const groups = frame.whole && isEvident ? undefined : detail;
   if (extent.begins)
-    requestLabel(frame, start, markText('partition', '', groups).replace(/^[^:]*/, `$&${durationOf(frame, start)}`), x);
+    requestLabel(frame, start, partitionText(groups, durationOf(frame, start, wallX === undefined)), x);
   if (showsHeal) requestLabel(frame, heal, markText('heal', '', undefined), x);
 }
 
-/** Returns ` for 2 s`, or '' if the partition never heals or the viewer cannot know when. */
-function durationOf({ scene, knowledge }: Frame, start: number): string {
+function partitionText(sides: ReturnType<typeof detailIn>, duration: string): string {
+  const name = markText('partition', '', undefined);
+  return name + duration + markText('partition', '', sides).slice(name.length);
+}
+
+/** Returns ` for 2 s`, or '' if the viewer cannot know. A wall shows by itself that it lasts, but a bracket does not. */
+function durationOf({ scene, knowledge, whole }: Frame, start: number, isBracket: boolean): string {
   const { partner, t } = scene.columns;
   const heal = partner[start]!;
+  if (heal < 0 && isBracket && whole && knowledge === undefined) return ' until the end';
   return heal > start && isTimed(scene) && hasTime(scene, start) && hasTime(scene, heal) && knowledge === undefined
     ? ` for ${formatDuration(t[heal]! - t[start]!)}`
     : '';
@@ -96,7 +102,14 @@ function drawWall(
 ): void {
   const { axis, base, layers } = frame;
   const height = round(y2 - y1);
-  frame.obstacles.push({ left: x - 3, right: x + 3, top: y1 - base, bottom: y2 - base, coverable: true });
+  frame.obstacles.push({
+    left: x - 3,
+    right: x + 3,
+    top: y1 - base,
+    bottom: y2 - base,
+    coverable: true,
+    isBarrier: true,
+  });
   layers.bands.path(keyOf(start, 3), 'wall', `M${x} 0V${height}`, 0, y1 - base);
   if (gap.direction === 0) return;
   let arrows = begins && height > 34 ? pathAt(oneWayGlyph(gap.direction), x, 22) : '';

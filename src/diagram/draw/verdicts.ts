@@ -1,6 +1,9 @@
-/** Rings: red around a violation or the event of a failure, and green around the event at which a remedy takes effect. */
+/**
+ * Rings: red around the event of a failure, and green around the event at which a remedy takes effect. A story has only
+ * the ring of its sentence. Any other view also has one around each violation.
+ */
 import { KIND } from '../../trace/trace';
-import { conclusionOf } from '../conclusion';
+import { conclusionOf, lookOfConclusion, recovers } from '../conclusion';
 import { roundedRect } from '../figures/pen';
 import { keyOf } from '../frame';
 import type { Frame } from '../frame';
@@ -8,22 +11,33 @@ import { RING, RING_PX } from '../glyphs';
 import { laneIndexOf, laneX } from '../layout/lanes';
 import { isHidden } from '../layout/rows';
 import { pointOf } from '../mark-positions';
+import { momentsOf, yOf } from '../layout/axis';
+import { ringEventOf } from '../ring-event';
+import { round } from '../round';
 
 const RING_PART = 5;
+const PERIOD_PART = 7;
 const CARD_RING_PX = 3.5;
 
 /** The rings are in the top layer, because the plates and boxes of a strip would cover them. */
 export function drawRings(frame: Frame): void {
   const conclusion = conclusionOf(frame.scene);
-  for (const event of frame.events)
-    if (frame.scene.columns.kind[event] === KIND.violation && event !== conclusion?.event)
-      drawRing(frame, event, 'failure');
-  if (conclusion === undefined) return;
+  if (conclusion === undefined || momentsOf(frame.axis) === undefined)
+    for (const event of frame.events)
+      if (frame.scene.columns.kind[event] === KIND.violation && event !== conclusion?.event)
+        drawRing(frame, event, recovers(frame.scene, event) ? 'outcome' : 'failure');
+  const event = ringedEvent(frame);
   // The event is not among those of the frame if its node shares the lane of another.
-  const { event, isFailure } = conclusion;
   const isShown = event >= frame.from && event < frame.to && !isHidden(frame.axis.rows, event);
   if (isShown && laneIndexOf(frame.lanes, frame.scene.columns.node[event]!) >= 0)
-    drawRing(frame, event, isFailure ? 'failure' : 'remedy');
+    drawRing(frame, event, lookOfConclusion(conclusion!));
+}
+
+/** Returns the event that has the ring of the sentence, or -1. */
+export function ringedEvent(frame: Frame): number {
+  const event = conclusionOf(frame.scene)?.event ?? -1;
+  if (event < 0 || isHidden(frame.axis.rows, event)) return -1;
+  return momentsOf(frame.axis) === undefined ? event : ringEventOf(frame, event);
 }
 
 /** Rings an event or, if its mark is on a card, that card. */
@@ -46,4 +60,14 @@ function drawRing(frame: Frame, event: number, look: string): void {
   frame.layers.labels.glyph(key, className, RING, x, top);
   frame.signs.push({ event, x, y });
   frame.obstacles.push({ left: x - RING_PX, right: x + RING_PX, top: top - RING_PX, bottom: top + RING_PX });
+}
+
+/** Tints all lanes for the period that the sentence measures. If it names nodes, their blocks have the tint instead. */
+export function drawMeasuredPeriod({ axis, base, bottom, lanes, layers, scene, top }: Frame): void {
+  const conclusion = conclusionOf(scene);
+  if (conclusion?.period === undefined || conclusion.period.nodes !== undefined) return;
+  const { from, to } = conclusion.period;
+  const [y1, y2] = [Math.max(top, yOf(axis, from)), Math.min(bottom, yOf(axis, to))];
+  const d = `M0 0H${lanes.widthPx - lanes.gutterPx}V${round(y2 - y1)}H0z`;
+  if (y2 > y1) layers.bands.path(keyOf(from, PERIOD_PART), 'measured', d, lanes.gutterPx, y1 - base);
 }

@@ -30,7 +30,7 @@ import { drawPins } from './pins';
 import { drawRegions } from './regions';
 import { drawSameIdLinks } from './same';
 import { drawInstants, drawDurations } from './durations';
-import { drawRings } from './verdicts';
+import { drawMeasuredPeriod, drawRings } from './verdicts';
 import { emphasised, removeUnknown, isFogged, knownRows } from '../emphasis';
 import { drawVectorClocks } from '../tracks/figures';
 import { onScreen, rightwardBounds } from '../frame';
@@ -47,6 +47,8 @@ import { drawStripTexts, drawStrips } from '../strips/draw';
 import { withWindowStrips, withWindowWidths } from '../strips/window';
 import { drawQuorums } from '../quorums/ticks';
 import { drawTracks } from '../tracks/draw';
+import { drawWaits, hasWaitsInGutter, reserveWaits, waitsIn } from './waits';
+import { essentialEvents } from './essential';
 
 /** Half the size of the area around a mark that labels must not cover. */
 const MARK_PX = 5;
@@ -153,6 +155,7 @@ export function* drawInSlices(
     obstacles: [],
     rowSpaces: [],
     arrowInsets: new Map(),
+    waits: [],
     spots: [],
     ticks: new Set(),
     signs: [],
@@ -164,9 +167,11 @@ export function* drawInSlices(
   const layers = [...Object.values(surfaces.layers), surfaces.grid, surfaces.times, surfaces.ghosts, surfaces.changes];
   for (const layer of layers) layer.begin();
   drawQuorums(bare);
+  if (!whole) bare.waits.push(...waitsIn(bare));
   const foldEvents = folds.map(({ event }) => event);
   const frame = whole ? bare : { ...bare, lanes: withWindowStrips(bare, foldEvents) };
   drawRegions(frame);
+  drawMeasuredPeriod(frame);
   drawLanes(frame);
   drawTracks(frame);
   drawCones(frame);
@@ -191,6 +196,7 @@ export function* drawInSlices(
     rightward,
     isStatic: options.printed !== undefined,
     ruler: options.ruler,
+    waits: hasWaitsInGutter(frame) ? frame.waits : [],
   });
   if (!crowded) drawOrigins(frame, frame.layers.bands, surfaces.times);
   drawHits(frame, options.find, surfaces.times, frame.layers.bands, crowded);
@@ -213,6 +219,7 @@ export function redrawCones(
   regions.begin();
   drawCones(frame);
   drawFog(frame);
+  drawWaits(frame);
   regions.end();
   surfaces.dim((event) => emphasis(event) === 'dim', crowded);
 }
@@ -238,8 +245,13 @@ function* drawEvents(
   drawRings(frame);
   const stripTexts = drawStrips(frame);
   if (!placesLabels) return [];
+  if (frame.whole) frame.waits.push(...waitsIn(frame, stripTexts));
+  drawWaits(frame);
+  reserveWaits(frame);
   removeUnknown(frame);
-  const { placed, misfits } = frame.whole ? placeStoryLabels(frame) : { placed: placeWindowLabels(frame), misfits: [] };
+  const { placed, misfits } = frame.whole
+    ? placeStoryLabels(frame, essentialEvents(frame, noted))
+    : { placed: placeWindowLabels(frame), misfits: [] };
   yield;
   drawStripTexts(frame, stripTexts, placed);
   drawLabels(frame, placed);

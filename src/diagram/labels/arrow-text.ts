@@ -10,6 +10,8 @@ import { operationOn } from './calls';
 import { markText } from '../../trace/labels/mark-text';
 import { shortText } from './plain-text';
 import { vectorOn } from './vector-clocks';
+import { isRecord } from '../../base/plain';
+import { ownCallText } from './own-calls';
 
 export interface ArrowText {
   /** The phrase or the type. */
@@ -25,6 +27,9 @@ export function arrowText(frame: Frame, { send, end }: MessageRef): ArrowText {
   const { columns, details } = frame.scene;
   const operation = operationOn(frame, send);
   const isResult = columns.kind[operation] === KIND.return;
+  const body = detailIn(frame, send)?.['body'] as Plain | undefined;
+  if (frame.scene.info.header.show?.labelsOperations === true && frame.axis.moments !== undefined && isRecord(body))
+    return { name: ownCallText(labelAt(frame, send), body), suffix: '', isResult };
   const phrase = details.description(send) || (operation < 0 ? undefined : details.description(operation));
   const tags = tagsOf(frame, send);
   const vector = vectorOn(frame, send);

@@ -11,6 +11,7 @@ import { momentsOf } from '../layout/axis';
 import { markOf } from '../layout/moments';
 import { isHidden } from '../layout/rows';
 import { carries } from '../../trace/labels/body-value';
+import { RESPONSE_SUFFIX } from './own-calls';
 
 /** Returns the send whose arrow stands for a call or a return, or -1 if the event needs its own label. */
 export function sendStandingFor(frame: Frame, event: number): number {
@@ -37,7 +38,8 @@ export function sendStandingFor(frame: Frame, event: number): number {
 function mayStandFor(frame: Frame, send: number, operation: number): boolean {
   const name = labelAt(frame, operation);
   return (
-    frame.scene.info.header.show?.labelsOperations !== true || [name, `${name}Reply`].includes(labelAt(frame, send))
+    frame.scene.info.header.show?.labelsOperations !== true ||
+    [name, name + RESPONSE_SUFFIX].includes(labelAt(frame, send))
   );
 }
 

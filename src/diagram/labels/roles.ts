@@ -3,8 +3,9 @@ import { deepEqual } from '../../base/plain';
 import { bandLookOf } from '../../trace/labels/role-styles';
 import type { Changes } from '../../trace/state/track-changes';
 import { KIND } from '../../trace/trace';
-import type { BandLook, BandShow, EventDetails, Plain, TraceHeader } from '../../trace/trace';
+import type { BandLook, EventDetails, Plain } from '../../trace/trace';
 import type { Scene } from '../scene';
+import { bandShow } from '../../trace/periods/roles';
 
 /** Max distance in events between two messages that are compared. */
 const MAX_DISTANCE = 200;
@@ -12,10 +13,6 @@ const MAX_DISTANCE = 200;
 /** Returns the protocol's term for the rounds of a lane's node. */
 export function roundWord({ info, columns }: Pick<Scene, 'info' | 'columns'>, lane: number): string {
   return bandShow(info.header, columns.nodes[lane]?.role)?.round?.word ?? 'round';
-}
-
-export function bandShow({ show }: TraceHeader, nodeRole = ''): BandShow | undefined {
-  return show?.bands !== undefined && Object.hasOwn(show.bands, nodeRole) ? show.bands[nodeRole] : undefined;
 }
 
 /** Returns the look after change `k`. A node without a role rests. */

@@ -40,7 +40,7 @@ export interface Axis {
   readonly marginPx: number;
 }
 
-/** Returns the y of event `i`. Non-decreasing in `i`, except for the violations of a story (moments.ts). */
+/** Returns the y of event `i`. Non-decreasing in `i`. */
 export function yOf(axis: Axis, i: number): number {
   if (axis.spacing !== 'even') return yAt(axis, axis.columns.t[i]!);
   const { rows, moments, rowPx, marginPx } = axis;

@@ -131,8 +131,7 @@ function historiesByRole(
         while (history.all.has(key)) key += '+';
         history.all.set(key, event);
         if (story.has(event) || LASTING.has(trace.kind[event]!)) drawn.add(key);
-        const { ignored } = trace.detail(event) as { readonly ignored?: string };
-        if (story.has(event)) history.shown.set(`${key} ${rowAt(event)} ${ignored}`, event);
+        if (story.has(event)) history.shown.set(`${key} ${rowAt(event)}`, event);
       }
       return history;
     });

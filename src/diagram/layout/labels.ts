@@ -38,8 +38,6 @@ export interface PointSubject {
   readonly y: number;
   /** The node whose lane the point is on, if any. */
   readonly node?: number;
-  /** The offset of the mark from its lane. A label prefers that side of a strip. */
-  readonly markPx?: number;
 }
 
 export interface ArrowSubject {

@@ -4,21 +4,22 @@
  * All that a node does in response to one delivery, timer or call is one mark, and nodes that act at the same time share
  * a row. A new row begins at a new time, at the delivery of a message that was sent in the row, or when a node acts for
  * a second time, except to respond to the same request of another peer. y never decreases with the event index.
- * Moments depend only on the columns, so rows do not move when details are loaded.
+ * A check at the end of the run joins the last row. Moments depend only on the columns, so rows do not move when details
+ * are loaded.
  */
 import { firstWhere } from '../../base/binary-search';
-import { EVENT_KINDS, KIND } from '../../trace/trace';
+import { EVENT_KINDS, KIND, triggerOf } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { IMPORTANCE } from './importance';
+import { longWaitsOf } from './long-waits';
+import { endsRun } from '../../trace/final-checks';
 
 /** A story with more visible events has a row per event, which can be built incrementally. */
 export const MAX_MOMENT_EVENTS = 5_000;
 /** Maximum number of events with a label of their own in one mark. */
 const MAX_LABELLED = 3;
-/** A wait is long if it is this many times the median interval between rows. */
-const LONG_WAIT = 20;
-/** Height of a long wait, in rows. */
-const WAIT_ROWS = 1.5;
+/** The space for a break, in rows. A short story spaces its rows by their content instead (fit.ts). */
+const BREAK_ROWS = 0.6;
 
 /** Kinds that are drawn across all lanes, and so have a row of their own. */
 const ACROSS_LANES: ReadonlySet<number> = new Set([KIND.partition, KIND.heal]);
@@ -29,10 +30,12 @@ export interface Moment {
   /** The range of events, including the hidden events of the same instant. `to` is exclusive. */
   readonly from: number;
   readonly to: number;
+  /** The end of the events of the row's instant. It is less than `to` only if a later check has joined the row. */
+  readonly instantTo: number;
   /** The visible events, in order. */
   readonly events: readonly number[];
-  /** Distance from the previous row, in rows: 1, or more after a long wait. */
-  readonly wait: number;
+  /** The time since the previous row if that is a long wait, and otherwise 0. */
+  readonly waitUs: number;
 }
 
 export interface Moments {
@@ -62,17 +65,19 @@ export function groupMoments(
   isAlone: (event: number) => boolean = () => false,
 ): Moments {
   const groups = groupEvents(columns, Array.from(events), isAlone);
-  const waits = waitsOf(groups.map((group) => columns.t[group[0]!]!));
+  const waits = longWaitsOf(columns, groups);
   const starts = groups.map((group, row) => startOf(columns, group[0]!, groups[row - 1]?.at(-1) ?? -1));
   const all = groups.map((group, row): Moment => {
-    let to = group.at(-1)! + 1;
-    while (to < (starts[row + 1] ?? columns.length) && columns.t[to] === columns.t[group[0]!]) to++;
-    return { from: starts[row]!, to, events: group, wait: waits[row]! };
+    const isAtInstant = (event: number): boolean => columns.t[event] === columns.t[group[0]!];
+    let instantTo = group.findLast(isAtInstant)! + 1;
+    while (instantTo < (starts[row + 1] ?? columns.length) && isAtInstant(instantTo)) instantTo++;
+    const to = Math.max(instantTo, group.at(-1)! + 1);
+    return { from: starts[row]!, to, instantTo, events: group, waitUs: waits[row]! };
   });
   let offset = -0.5;
   return {
     all,
-    offsets: waits.map((wait) => (offset += wait)),
+    offsets: waits.map((us) => (offset += us > 0 ? 1 + BREAK_ROWS : 1)),
     rowAt: (event) => firstWhere(0, starts.length, (i) => starts[i]! > event) - 1,
   };
 }
@@ -99,17 +104,19 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
   const groups: number[][] = [];
   const rowOfSend = new Map<number, number>();
   const marks = new Map<number, Mark>();
-  const handlers = events.map((event) => handlerOf(columns, event));
+  const handlers = events.map((event) => triggerOf(columns, event));
   /** The handlers that have a visible effect besides their delivery. */
   const active = new Set(handlers.filter((_, k) => kind[events[k]!] !== KIND.deliver));
   /** The handlers that count votes. Their ticks lie on other lanes, so no other node shares their row. */
   const counting = new Set(handlers.filter((_, k) => kind[events[k]!] === KIND.quorum));
   /** The handlers with a visible effect other than a response to their sender. */
   const busy = new Set(handlers.filter((handler, k) => events[k] !== handler && !isResponse(events[k]!, handler)));
+  const lastActed = events.findLastIndex((event) => kind[event] !== KIND.violation);
   let isClosed = true;
   for (const [k, event] of events.entries()) {
     const needsRow = ACROSS_LANES.has(kind[event]!) || isAlone(event);
-    if (isClosed || needsRow || t[event] !== t[events[k - 1]!] || conflicts(event, handlers[k]!)) {
+    const isLastCheck = lastActed >= 0 && k > lastActed && !needsRow && endsRun(columns, event);
+    if (!isLastCheck && (isClosed || needsRow || t[event] !== t[events[k - 1]!] || conflicts(event, handlers[k]!))) {
       groups.push([]);
       marks.clear();
     }
@@ -167,30 +174,11 @@ function groupEvents(columns: Columns, events: readonly number[], isAlone: (even
   }
 }
 
-/** Returns the trigger of the handler in which an event happened: its earliest cause on the same node and instant. */
-function handlerOf({ t, node, kind, cause }: Columns, event: number): number {
-  let handler = event;
-  while (kind[handler] !== KIND.deliver && kind[handler] !== KIND.timer && kind[handler] !== KIND.invoke) {
-    const next = cause[handler]!;
-    if (next < 0 || next >= handler || node[next] !== node[event] || t[next] !== t[event]) break;
-    handler = next;
-  }
-  return handler;
-}
-
 /** Returns where a row starts: at the hidden events of its instant, except those that belong to the previous row. */
 function startOf(columns: Columns, first: number, previous: number): number {
   const { t } = columns;
-  const limit = t[previous] === t[first] ? Math.max(previous + 1, handlerOf(columns, first)) : previous + 1;
+  const limit = t[previous] === t[first] ? Math.max(previous + 1, triggerOf(columns, first)) : previous + 1;
   let from = first;
   while (from > limit && t[from - 1] === t[first]) from--;
   return from;
-}
-
-/** Returns the distance of each row from the previous one, in rows. */
-function waitsOf(timesUs: readonly number[]): number[] {
-  const intervals = timesUs.map((us, row) => us - (timesUs[row - 1] ?? us));
-  const sorted = intervals.filter((us) => us > 0).sort((a, b) => a - b);
-  const longUs = LONG_WAIT * (sorted[(sorted.length - 1) >> 1] ?? Infinity);
-  return intervals.map((us) => (us < longUs ? 1 : WAIT_ROWS));
 }

@@ -54,6 +54,7 @@ export interface Segment {
   readonly style?: string;
   readonly isBlock?: true;
   readonly isHatched?: boolean | undefined;
+  readonly isFilled?: boolean | undefined;
   /** The offset of its centre from the lane. */
   readonly x: number;
   readonly widthPx: number;
@@ -108,7 +109,16 @@ export interface LaneStrip {
   readonly cards: readonly Card[];
 }
 
+/** A long wait that is drawn as a break, above a row of a short story. */
+export interface WaitBreak {
+  readonly row: number;
+  /** The min distance from the middle of the break to the row. */
+  readonly abovePx: number;
+}
+
 export interface Strips {
+  /** The breaks of a short story. The texts of its strips avoid them. */
+  readonly breaks?: readonly WaitBreak[];
   readonly lanes: readonly LaneStrip[];
   /** The texts of a window. Those of a short story are placed around its arrows, when it is drawn. */
   readonly placed?: readonly Placed[];

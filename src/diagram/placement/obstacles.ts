@@ -7,8 +7,16 @@ import { KIND } from '../../trace/trace';
 import { createShapeIndex, shapeOfExtent, shapeOfLine } from './shapes';
 import type { ShapeIndex } from './shapes';
 
-/** The cost of covering each kind of obstacle, and of standing away from the subject. Other costs are lower. */
-export const COST = { lane: 200, distant: 1_000, arrow: 2_000, mark: 5_000, label: 20_000, outside: 50_000 } as const;
+/** The cost of covering each kind of obstacle, and of seeming to belong to another lane. Other costs are lower. */
+export const COST = {
+  break: 60,
+  lane: 200,
+  arrow: 2_000,
+  misleading: 4_900,
+  mark: 5_000,
+  label: 20_000,
+  outside: 50_000,
+} as const;
 
 /** Half the width of a lane with its role band or operation bar. */
 const LANE_HALF_PX = 6.5;
@@ -62,7 +70,7 @@ export function obstaclesOf(frame: Frame): Obstacles {
     );
   }
   for (const area of frame.obstacles)
-    all.add(shapeOfExtent(transposed(area)), area.coverable === true ? COST.lane : COST.mark);
+    all.add(shapeOfExtent(transposed(area)), area.isBreak ? COST.break : area.coverable ? COST.lane : COST.mark);
   for (const node of nodesIn(frame)) {
     const x = laneX(lanes, node);
     all.add(shapeOfExtent(transposed({ left: x - LANE_HALF_PX, right: x + LANE_HALF_PX, top, bottom })), COST.lane);

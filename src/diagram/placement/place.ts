@@ -1,31 +1,29 @@
 /**
- * Label placement for a short story. Each label takes the cheapest position around its subject, where covering a lane,
- * an arrow, a mark or another label costs more than any distance or line break. No label with a subject is dropped or
- * truncated: if it must cover something, it gets a plate and is reported, so that `fitStory` can grow its rows.
+ * Label placement for a short story. A label touches its own dot or arrow, and takes the cheapest such position, where
+ * covering a lane costs more than any line break. If each of them covers an arrow, a mark or another label, the label is
+ * omitted unless it is essential. Either way it is reported, so that `fitStory` can grow its rows.
  */
 import { onScreen, rightwardBounds } from '../frame';
 import type { Frame, Label } from '../frame';
 import type { PlacedLabels } from '../labels/draw-labels';
-import { nearestEvent, yOf } from '../layout/axis';
 import { LABEL_PX, leftOf } from '../layout/labels';
-import type { ArrowSubject, LabelBox, LabelRequest, PointSubject, Subject } from '../layout/labels';
-import { laneHalfPx, laneX } from '../layout/lanes';
+import type { ArrowSubject, LabelBox, LabelRequest, Subject } from '../layout/labels';
 import { rightwardRequests } from '../layout/rightward';
-import { SELF_ARC_PX } from '../message-path';
 import { isBold, narrowerWraps, unwrapped } from './wrapped-labels';
 import type { WrappedLabels } from './wrapped-labels';
 import { COST, obstaclesOf } from './obstacles';
-import { BREAK_COST, aboveOrBelow, around, besideLane, nextToArrow } from './positions';
-import type { Alignment, Anchor, PositionSink } from './positions';
+import { BREAK_COST, aroundDot, nextToArrow } from './positions';
+import type { Alignment, PositionSink } from './positions';
 import { isWithin } from './shapes';
 import type { Shape } from './shapes';
+import { vicinityOf } from './vicinity';
+import type { Vicinity } from './vicinity';
 
 /** A label that found no clear position. */
 export interface Misfit {
-  readonly key: number;
   readonly subject: Subject;
-  /** True if it covers only lanes. */
-  readonly isMinor: boolean;
+  /** `required` is the label of an arrow or of an essential event, and `on-lane` one that covers only lanes or blocks. */
+  readonly is: 'required' | 'omitted' | 'on-lane';
 }
 
 export interface Placement {
@@ -39,27 +37,24 @@ interface Position {
   readonly alignment: Alignment;
   /** The cost of what the position covers. */
   readonly covered: number;
-  /** True for a position of last resort, away from the subject. */
-  readonly isDistant: boolean;
 }
 
 /** A request without a subject is placed before the others from this priority on, and else in the space left over. */
 const FIXED_PRIORITY = 6;
 const MARK_GAP_PX = 12;
 const STRIP_GAP_PX = 9;
-const RIGHTWARD_GAP_PX = 9;
 /** Clearance around a placed label. */
 const PAD_X_PX = 4;
 const PAD_Y_PX = 1.5;
 /** An unrelated arrow within this distance makes a label ambiguous. */
 const NEAR_PX = 5;
 const AMBIGUITY_COST = 12;
-/** How far a node's label may move away from its lane. */
-const SLIDE_PX = 98;
+/** The label of an arrow prefers its line to its cross. */
+const OFF_LINE_COST = 80;
 /** Distance from the middle of a line to the y of its box. */
 const BASELINE_PX = 4;
 
-export function placeStoryLabels(frame: Frame): Placement {
+export function placeStoryLabels(frame: Frame, essential: ReadonlySet<number>): Placement {
   const { all, arrows, bounds } = obstaclesOf(frame);
   const placed: [Label, LabelBox][] = [];
   const misfits: Misfit[] = [];
@@ -71,50 +66,69 @@ export function placeStoryLabels(frame: Frame): Placement {
   const plain = requests.filter(({ subject }) => subject === undefined);
 
   for (const request of plain) if (request.priority >= FIXED_PRIORITY) placeAtCandidate(request);
-  for (const { subject, labels } of groupByPoint(requests)) {
-    const together = search(labels.map(withSeparator), subject);
-    if (labels.length === 1 || (together.covered === 0 && !together.isDistant)) commit(together, subject);
-    else for (const label of labels) commit(search([label], subject), subject);
-  }
+  const points = groupByPoint(requests);
   // Short arrows have the fewest positions, so they choose first.
-  const onArrows = requests.flatMap(({ label, subject }) =>
-    subject !== undefined && 'arrows' in subject ? [{ label: { ...label, text: subject.text }, subject }] : [],
-  );
-  for (const { label, subject } of onArrows.sort((a, b) => spanOf(a.subject) - spanOf(b.subject)))
-    commit(search([label], subject), subject);
+  const onArrows = requests
+    .flatMap(({ label, subject }) =>
+      subject !== undefined && 'arrows' in subject ? [{ labels: [{ ...label, text: subject.text }], subject }] : [],
+    )
+    .sort((a, b) => spanOf(a.subject) - spanOf(b.subject));
+  const isEssential = ({ labels, subject }: Group): boolean =>
+    labels.some(({ event }) => essential.has(event)) ||
+    ('arrows' in subject && subject.arrows.some(({ end }) => essential.has(end)));
+  const groups: readonly Group[] = [...points, ...onArrows];
+  for (const group of [...groups.filter(isEssential), ...groups.filter((each) => !isEssential(each))]) place(group);
   for (const request of plain) if (request.priority < FIXED_PRIORITY) placeAtCandidate(request);
   return { placed, misfits };
 
-  function search(labels: readonly Label[], subject: Subject): Position {
+  function place({ labels, subject }: Group): void {
+    const vicinity = vicinityOf(frame, subject);
+    const together = labels.length > 1 ? search(labels.map(withSeparator), subject, vicinity, COST.arrow) : undefined;
+    if (together !== undefined) return commit(together, subject);
+    const singles = labels.map((label) => ({ label, isKept: isEssential({ labels: [label], subject }) }));
+    // An arrow without a label says nothing, so its label may cover one line.
+    const maxCost = ('arrows' in subject ? 2 : 1) * COST.arrow;
+    for (const { label, isKept } of singles.sort((a, b) => Number(b.isKept) - Number(a.isKept))) {
+      const position = search([label], subject, vicinity, isKept ? Infinity : maxCost);
+      if (position !== undefined) commit(position, subject);
+      else misfits.push({ subject, is: 'arrows' in subject ? 'required' : 'omitted' });
+    }
+  }
+
+  /** Returns the best position that costs less than `maxCost`. */
+  function search(
+    labels: readonly Label[],
+    subject: Subject,
+    vicinity: Vicinity,
+    maxCost: number,
+  ): Position | undefined {
     let best: Position | undefined;
     const sink: PositionSink & { limit: number } = {
-      limit: Infinity,
+      limit: maxCost,
       offer(block, shape, alignment, cost, own) {
-        const outside = isWithin(shape, bounds) ? 0 : COST.outside;
-        if (cost + outside >= sink.limit) return;
-        const covered = outside + all.weightAt(shape, sink.limit - cost - outside);
+        const misleading = (isWithin(shape, bounds) ? 0 : COST.outside) + vicinity.costOf(shape);
+        if (cost + misleading >= sink.limit) return;
+        const covered = misleading + all.weightAt(shape, sink.limit - cost - misleading);
         if (cost + covered >= sink.limit) return;
         const near = arrows.weightAt(padded(shape, 0, NEAR_PX), own + 1) > own ? AMBIGUITY_COST / (2 - own) : 0;
         if (cost + covered + near >= sink.limit) return;
         sink.limit = cost + covered + near;
-        best = { block, shape, alignment, covered, isDistant: cost >= COST.distant };
+        best = { block, shape, alignment, covered };
       },
     };
     const full = unwrapped(labels, frame.ruler);
-    offerPositions(frame, sink, full, subject);
-    if (sink.limit <= BREAK_COST) return best!;
-    const narrower = narrowerWraps(full, frame.ruler, gapPx);
-    for (const block of narrower) offerPositions(frame, sink, block, subject);
-    if (best!.covered >= COST.arrow) for (const block of [full, ...narrower]) offerDistant(frame, sink, block, subject);
-    return best!;
+    offerPositions(frame, sink, full, subject, vicinity);
+    if (sink.limit <= BREAK_COST) return best;
+    for (const block of narrowerWraps(full, frame.ruler, [gapPx, ...vicinity.widthsPx]))
+      offerPositions(frame, sink, block, subject, vicinity);
+    return best;
   }
 
   function commit(position: Position, subject: Subject): void {
-    const { block, shape, covered, isDistant } = position;
+    const { shape, covered } = position;
     all.add(padded(shape, PAD_X_PX, PAD_Y_PX), COST.label);
     placed.push(...boxesOf(position));
-    if (covered > 0 || isDistant)
-      misfits.push({ key: block.lines[0]!.label.key, subject, isMinor: covered < COST.arrow && !isDistant });
+    if (covered > 0) misfits.push({ subject, is: covered < COST.arrow ? 'on-lane' : 'required' });
   }
 
   function placeAtCandidate(request: LabelRequest<Label>): void {
@@ -131,14 +145,15 @@ export function placeStoryLabels(frame: Frame): Placement {
   }
 }
 
-interface PointGroup {
-  readonly subject: PointSubject;
+/** The labels of one mark or arrow. */
+interface Group {
+  readonly subject: Subject;
   readonly labels: Label[];
 }
 
 /** Groups the texts of each mark, in the order of their events. */
-function groupByPoint(requests: readonly LabelRequest<Label>[]): PointGroup[] {
-  const texts = new Map<string, PointGroup>();
+function groupByPoint(requests: readonly LabelRequest<Label>[]): Group[] {
+  const texts = new Map<string, Group>();
   for (const { label: short, subject } of requests) {
     if (subject === undefined || 'arrows' in subject) continue;
     const label = { ...short, text: subject.text };
@@ -160,52 +175,19 @@ function spanOf({ arrows }: ArrowSubject): number {
   return arrows.reduce((sum, { x1, x2 }) => sum + Math.abs(x2 - x1), 0);
 }
 
-function offerPositions(frame: Frame, sink: PositionSink, block: WrappedLabels, subject: Subject): void {
-  if (!('arrows' in subject)) return offerAtPoint(frame, sink, block, subject);
-  for (const { x1, y1, x2, y2, self, fate } of subject.arrows) {
-    if (self) {
-      offerAtPoint(frame, sink, block, { text: '', x: x1 + SELF_ARC_PX / 2, y: (y1 + y2) / 2 });
-      continue;
-    }
-    const [from, to] = [onScreen(frame, x1, y1), onScreen(frame, x2, y2)];
-    nextToArrow(sink, block, { x1: from.x, y1: from.y, x2: to.x, y2: to.y }, fate === 'lost' ? 20 : 0);
-  }
-}
-
-/** Offers the last resort: any position near the point, or near the start of the arrows. */
-function offerDistant(frame: Frame, sink: PositionSink, block: WrappedLabels, subject: Subject): void {
-  const { x, y } = 'arrows' in subject ? { x: subject.arrows[0]!.x1, y: subject.arrows[0]!.y1 } : subject;
-  around(sink, block, onScreen(frame, x, y), COST.distant);
-}
-
-function offerAtPoint(
+function offerPositions(
   frame: Frame,
   sink: PositionSink,
   block: WrappedLabels,
-  { x, y, node, markPx = 0 }: PointSubject,
+  subject: Subject,
+  { anchors }: Vicinity,
 ): void {
-  const { lanes, rightward } = frame;
-  const halfPx = node === undefined ? 0 : laneHalfPx(lanes, node, eventAtY(frame, y));
-  const gapPx = halfPx > 0 ? halfPx + STRIP_GAP_PX : rightward ? RIGHTWARD_GAP_PX : MARK_GAP_PX;
-  const at = onScreen(frame, node === undefined ? x : laneX(lanes, node), y);
-  const anchor: Anchor = {
-    x: at.x,
-    y: at.y,
-    gapPx,
-    slidePx: node === undefined ? 14 : Math.min(SLIDE_PX, lanes.lanePx / 2),
-  };
-  if (rightward) aboveOrBelow(sink, block, anchor);
-  else besideLane(sink, block, anchor, markPx);
-  if (node !== undefined) return;
-  // A point between the lanes has space on all four sides.
-  if (rightward) besideLane(sink, block, anchor);
-  else aboveOrBelow(sink, block, { ...anchor, gapPx: RIGHTWARD_GAP_PX }, 6);
-}
-
-/** Returns an event of the row at y, or undefined between two rows. */
-function eventAtY({ axis, base }: Frame, y: number): number | undefined {
-  const event = nearestEvent(axis, y + base);
-  return Math.abs(yOf(axis, event) - base - y) < 1 ? event : undefined;
+  for (const anchor of anchors)
+    aroundDot(sink, block, anchor, frame.rightward, 'arrows' in subject ? OFF_LINE_COST : 0);
+  for (const { x1, y1, x2, y2, self, fate } of 'arrows' in subject ? subject.arrows : []) {
+    const [from, to] = [onScreen(frame, x1, y1), onScreen(frame, x2, y2)];
+    if (!self) nextToArrow(sink, block, { x1: from.x, y1: from.y, x2: to.x, y2: to.y }, fate === 'lost' ? 20 : 0);
+  }
 }
 
 function padded({ x, y, halfWidth, halfHeight, cos, sin }: Shape, xPx: number, yPx: number): Shape {

@@ -15,13 +15,9 @@ export interface PositionSink {
   offer(block: WrappedLabels, shape: Shape, alignment: Alignment, cost: number, own: 0 | 1): void;
 }
 
-export interface Anchor {
+export interface Point {
   readonly x: number;
   readonly y: number;
-  /** The distance to keep from the anchor, across the lane. */
-  readonly gapPx: number;
-  /** How far across the lane the block may move away. */
-  readonly slidePx: number;
 }
 
 export interface Arrow {
@@ -32,18 +28,20 @@ export interface Arrow {
 }
 
 export const BREAK_COST = 14;
-/** Offsets along the lane, in addition to the ones that put a block just above or below its anchor. */
-const SHIFTS_PX = [0, -4, 4, -9, 9, -14, 14, -20, 20];
-const SLIDE_STEP_PX = 14;
-const SLIDE_COST = 0.6;
+/**
+ * The distances from the centre of a dot to a label: beside it, and above or below it. The larger ones clear a ring
+ * or the heads of arrows.
+ */
+const SIDE_GAPS_PX = [9, 12, 16];
+const END_GAPS_PX = [7, 12, 16];
+/** A label that is above or below its dot starts this far before it, or ends this far after it. */
+const OVERLAP_PX = 6;
 /** The gap between an arrow and its label. */
 const ARROW_GAP_PX = 2.5;
 /** Text follows an arrow up to a slope of 30°, and up to 42° if it fits nowhere else. */
 const EASY_SIN = 0.5;
 const MAX_SIN = 0.67;
 const ARROW_STEP_PX = 9;
-const AROUND_PX = 63;
-const AROUND_STEP_PX = 9;
 const BESIDE_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 
 function level({ widthPx, heightPx }: WrappedLabels, x: number, y: number): Shape {
@@ -56,65 +54,39 @@ function shiftCost(shiftPx: number): number {
   return px * 0.6 + Math.max(0, px - LABEL_PX) * 0.9;
 }
 
-/** Offers positions right and left of a point on a vertical lane. The side away from the mark costs more. */
-export function besideLane(sink: PositionSink, block: WrappedLabels, anchor: Anchor, markPx = 0): void {
-  const [rightCost, leftCost] = [Math.max(0, -markPx) * SLIDE_COST, 1 + Math.max(0, markPx) * SLIDE_COST];
-  const extraPx = (block.heightPx - block.lines[0]!.heightPx) / 2;
-  const shifts = extraPx === 0 ? SHIFTS_PX : [...SHIFTS_PX, -extraPx - 12, extraPx + 12, -extraPx - 20, extraPx + 20];
-  for (let slide = 0; slide <= anchor.slidePx && slide * SLIDE_COST < sink.limit; slide += SLIDE_STEP_PX) {
-    for (const shift of shifts) {
-      const cost = block.breaks * BREAK_COST + shiftCost(shift) + slide * SLIDE_COST;
-      if (cost >= sink.limit) continue;
-      const [y, reach] = [anchor.y + shift, slide + block.widthPx / 2];
-      sink.offer(block, level(block, anchor.x + anchor.gapPx + reach, y), 'start', cost + rightCost, 0);
-      sink.offer(block, level(block, anchor.x - anchor.gapPx - reach, y), 'end', cost + leftCost, 0);
-    }
-  }
-}
-
-/** Offers positions below and above a point on a horizontal lane, or around a point between vertical lanes. */
-export function aboveOrBelow(sink: PositionSink, block: WrappedLabels, anchor: Anchor, baseCost = 0): void {
-  const half = block.widthPx / 2;
-  const shifts = [
-    0,
-    half - 6,
-    6 - half,
-    half + 6,
-    -half - 6,
-    half + 16,
-    -half - 16,
-    half + 28,
-    -half - 28,
-    half / 2,
-    -half / 2,
-  ];
-  for (let slide = 0; slide <= anchor.slidePx; slide += SLIDE_STEP_PX) {
-    shifts.forEach((shift, k) => {
-      const cost = baseCost + block.breaks * BREAK_COST + k * 2 + Math.min(slide * 0.8, 40 + slide * 0.05);
-      if (cost >= sink.limit) return;
-      const alignment = k === 0 ? 'middle' : shift > 0 ? 'start' : 'end';
-      const [x, reach] = [anchor.x + shift, slide + block.heightPx / 2];
-      sink.offer(block, level(block, x, anchor.y + anchor.gapPx + reach), alignment, cost, 0);
-      sink.offer(block, level(block, x, anchor.y - anchor.gapPx - reach), alignment, cost + 1, 0);
-    });
-  }
-}
-
-/** Offers positions on a grid around a point. */
-export function around(
+/** Offers the positions that touch a dot. A label prefers to stand across the lanes from it, where no lane is. */
+export function aroundDot(
   sink: PositionSink,
   block: WrappedLabels,
-  { x, y }: Pick<Anchor, 'x' | 'y'>,
+  { x, y }: Point,
+  rightward: boolean,
   baseCost: number,
 ): void {
-  for (let right = 0; right <= AROUND_PX; right += AROUND_STEP_PX) {
-    for (let down = -AROUND_PX; down <= AROUND_PX; down += AROUND_STEP_PX) {
-      const cost = baseCost + block.breaks * BREAK_COST + 2 * (right + Math.abs(down));
-      if (cost >= sink.limit) continue;
-      sink.offer(block, level(block, x + right + block.widthPx / 2, y + down), 'start', cost, 0);
-      sink.offer(block, level(block, x - right - block.widthPx / 2, y + down), 'end', cost, 0);
-    }
+  const [halfWidth, halfHeight] = [block.widthPx / 2, block.heightPx / 2];
+  const [sideCost, endCost] = (rightward ? [12, 0] : [0, 12]).map(
+    (cost) => baseCost + cost + block.breaks * BREAK_COST,
+  ) as [number, number];
+  const extraPx = halfHeight - LABEL_PX / 2;
+  // The first or the last line is level with the dot, or just clears a line through it.
+  for (const shiftPx of new Set([0, 4, extraPx, extraPx + 4, halfHeight + 2, halfHeight + 6, halfHeight + 10])) {
+    const cost = sideCost + shiftCost(shiftPx);
+    if (cost >= sink.limit) continue;
+    for (const centreY of shiftPx === 0 ? [y] : [y - shiftPx, y + shiftPx])
+      for (const gapPx of shiftPx > halfHeight + 2 ? SIDE_GAPS_PX.slice(0, -1) : SIDE_GAPS_PX) {
+        sink.offer(block, level(block, x + gapPx + halfWidth, centreY), 'start', cost, 0);
+        sink.offer(block, level(block, x - gapPx - halfWidth, centreY), 'end', cost + 1, 0);
+      }
   }
+  const flushPx = halfWidth - OVERLAP_PX;
+  [0, flushPx, -flushPx, halfWidth + 4, -halfWidth - 4, halfWidth / 2, -halfWidth / 2].forEach((shiftPx, k) => {
+    const cost = endCost + 2 * k;
+    if (cost >= sink.limit) return;
+    const alignment = k === 0 ? 'middle' : shiftPx > 0 ? 'start' : 'end';
+    for (const gapPx of END_GAPS_PX) {
+      sink.offer(block, level(block, x + shiftPx, y + gapPx + halfHeight), alignment, cost, 0);
+      sink.offer(block, level(block, x + shiftPx, y - gapPx - halfHeight), alignment, cost + 1, 0);
+    }
+  });
 }
 
 /** Offers positions along an arrow, above and below it, and level positions beside it. Many lines are hard to read. */
@@ -130,8 +102,8 @@ export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arr
 
   if (Math.abs(sin) <= MAX_SIN) {
     const offset = halfHeight + ARROW_GAP_PX;
-    // A label that is longer than its arrow overhangs it.
-    const freePx = Math.abs(length / 2 - halfWidth);
+    // A label that is longer than its arrow overhangs it. Its lines may be shorter than the block, so it stays near.
+    const freePx = Math.min(Math.abs(length / 2 - halfWidth), length / 2);
     const overhang = halfWidth > length / 2 ? 30 : 0;
     for (let step = 0; step <= freePx; step = step > 0 ? -step : ARROW_STEP_PX - step) {
       const cost =
@@ -157,8 +129,16 @@ export function nextToArrow(sink: PositionSink, block: WrappedLabels, arrow: Arr
     if (cost >= sink.limit) break;
     const [x, y] = [arrow.x1 + dx * fraction, arrow.y1 + dy * fraction];
     // Beside a steep arrow, the block's middle is level with the point.
-    const [offsetX, offsetY] = isEasy ? [reachX, reachY] : [halfWidth + (halfHeight * cos + 4) / Math.abs(sin), 0];
-    sink.offer(block, level(block, x + side * offsetX, y - offsetY), side > 0 ? 'start' : 'end', cost, 1);
-    sink.offer(block, level(block, x - side * offsetX, y + offsetY), side > 0 ? 'end' : 'start', cost + 3, 1);
+    const offsetY = isEasy ? reachY : 0;
+    // A short arrow ends before it reaches the corner of a high block.
+    const offsetX = (direction: number): number => {
+      const extentPx = Math.max(direction * (arrow.x1 - x), direction * (arrow.x2 - x));
+      return (
+        direction *
+        (isEasy ? reachX : halfWidth + Math.min((halfHeight * cos + 4) / Math.abs(sin), extentPx + END_GAPS_PX[0]!))
+      );
+    };
+    sink.offer(block, level(block, x + offsetX(side), y - offsetY), side > 0 ? 'start' : 'end', cost, 1);
+    sink.offer(block, level(block, x + offsetX(-side), y + offsetY), side > 0 ? 'end' : 'start', cost + 3, 1);
   }
 }

@@ -5,6 +5,7 @@ import { momentsOf } from '../layout/axis';
 import type { Axis } from '../layout/axis';
 import { rowYs } from './row-space';
 import type { Position } from '../layout/strips';
+import { KIND } from '../../trace/trace';
 
 export const START: Position = -1;
 /** How far the lanes extend into the margins. */
@@ -13,10 +14,11 @@ export const OVERHANG_PX = 14;
 const MIN_FRACTION = 0.25;
 
 /** A hidden event between two rows is halfway between them. */
-export function positionOf({ moments }: Axis, event: number): Position {
+export function positionOf({ moments, columns }: Axis, event: number): Position {
   const row = moments!.rowAt(event);
   if (row < 0) return START;
-  return event < moments!.all[row]!.to ? row : row + 0.5;
+  const { instantTo, to } = moments!.all[row]!;
+  return event < (columns.kind[event] === KIND.violation ? to : instantTo) ? row : row + 0.5;
 }
 
 export function positionOfTime({ moments, columns }: Axis, us: number): Position {

@@ -9,7 +9,7 @@ const MAX_EVENTS = 600;
 const MAX_ACTIVE_LANES = 48;
 const MAX_LANES = 256;
 /** A user who zooms out further wants an overview, which growing rows would defeat. */
-const MIN_ROW_PX = 18;
+export const MIN_ROW_PX = 18;
 
 export function isShortStory(axis: Axis, lanes: Pick<Lanes, 'count'>): boolean {
   const rows = momentsOf(axis)?.all.length ?? 0;

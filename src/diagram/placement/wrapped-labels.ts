@@ -24,11 +24,11 @@ export interface WrappedLabels {
 
 /** Widths to wrap at, as fractions of the unwrapped width. They give about two, three and four lines. */
 const WRAP_FRACTIONS = [0.62, 0.43, 0.32];
-const MIN_WRAP_PX = 56;
+const MIN_WRAP_PX = 44;
 /** A space, except within “term 2”, “2 of 3” or “10 ms”, and before a separator. “quorum: 2 of 3” can break. */
 const BREAKABLE = / (?![+−-]?\d{1,3}\b(?![.:]\d)|of \d|[mµ]?s\b|[·|=])|(?<=:) (?=\d+ of )/;
 /** The classes that the style sheet makes bold. */
-const BOLD = /\b(?:violation|quorum|overlap|disjoint|decide|crash|leads|result)\b/;
+const BOLD = /\b(?:violation|quorum|overlap|disjoint|decide|crash|leads|result|later)\b/;
 
 export function isBold({ className }: Label): boolean {
   return BOLD.test(className);
@@ -38,11 +38,11 @@ export function unwrapped(labels: readonly Label[], ruler: Ruler): WrappedLabels
   return wrapped(labels, ruler, Infinity);
 }
 
-/** Returns the distinct ways to wrap a block. `gapPx` is the space between two lanes, which is worth fitting. */
-export function narrowerWraps(full: WrappedLabels, ruler: Ruler, gapPx: number): WrappedLabels[] {
+/** Returns the distinct ways to wrap a block. `spacesPx` are the widths of free spaces, which are worth fitting. */
+export function narrowerWraps(full: WrappedLabels, ruler: Ruler, spacesPx: readonly number[]): WrappedLabels[] {
   const labels = full.lines.map(({ label }) => label);
   const blocks = [full];
-  const limits = [gapPx, ...WRAP_FRACTIONS.map((fraction) => full.widthPx * fraction)];
+  const limits = [...spacesPx, ...WRAP_FRACTIONS.map((fraction) => full.widthPx * fraction)];
   for (const limit of new Set(limits.map((px) => Math.max(MIN_WRAP_PX, px)).sort((a, b) => b - a))) {
     const last = blocks.at(-1)!;
     if (limit >= last.widthPx) continue;

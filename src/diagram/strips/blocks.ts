@@ -18,9 +18,21 @@ import { timerStartOf } from './timers';
 import { eventsAtMark } from '../placement/row-positions';
 import type { StripRange } from './range';
 import type { Item, Position } from '../layout/strips';
+import { conclusionOf } from '../conclusion';
+import { isClusterLog } from '../../trace/cluster/report';
 
 /** The kinds of periods, from the most to the least important. */
-const RANKS: readonly Period['kind'][] = ['down', 'paused', 'waits', 'slow', 'role', 'lease', 'holds', 'timer'];
+const RANKS: readonly Period['kind'][] = [
+  'down',
+  'paused',
+  'waits',
+  'slow',
+  'conflict',
+  'role',
+  'lease',
+  'holds',
+  'timer',
+];
 
 /** A period, or the part of it that no other period covers. */
 export interface Block {
@@ -33,6 +45,15 @@ export interface Block {
   readonly track: string;
   /** The events whose labels say no more than the block. */
   readonly replaced: readonly number[];
+  /** The duration that the block states, if any. */
+  readonly duration: Duration | undefined;
+}
+
+/** The length of a period, or a bound of it. */
+interface Duration {
+  readonly bound: '' | '≤ ' | '≥ ';
+  readonly fromUs: number;
+  readonly toUs: number;
 }
 
 /** The names of the timers that a node waits for. Any other timer has only a label where it fires. */
@@ -42,9 +63,11 @@ const WAITS = /timeout|timer|wait|delay|backoff|deadline|lease/i;
 const ONLY_EXPIRY = /^(?:the )?(?:request )?time[sd] out$/;
 
 export function blocksOf(scene: Scene, range: StripRange, node: number): readonly Block[] {
+  const tracked = trackPeriods(scene, range, node);
   const periods = [
     ...faultPeriods(scene, range, node).map((period) => ({ period, track: '' })),
-    ...trackPeriods(scene, range, node),
+    ...tracked,
+    ...tracked.flatMap(({ period, track }) => conflictIn(scene, period).map((part) => ({ period: part, track }))),
     ...timerPeriods(scene, range, node).map((period) => ({ period, track: 'timer' })),
   ].sort((a, b) => RANKS.indexOf(a.period.kind) - RANKS.indexOf(b.period.kind));
   const blocks: (Block & { readonly endEvent: number })[] = [];
@@ -61,13 +84,16 @@ export function blocksOf(scene: Scene, range: StripRange, node: number): readonl
     for (const other of [...others, { from: to, to, endEvent: period.to }]) {
       if (other.from > start) {
         const [isFirst, isLast] = [start === from, other.from >= to];
+        // Only a block that is the whole period shows its duration.
+        const duration = isFirst && isLast ? statedDuration(scene, range, period) : undefined;
         blocks.push({
           event,
           endEvent: period.to,
           from: start,
           to: other.from,
           kind: period.kind,
-          items: itemsOf(scene, range, period, isFirst && isLast),
+          items: itemsOf(range, period, duration),
+          duration,
           track: isFirst ? track : '',
           replaced: isFirst ? replacedBy(scene, range, period, from) : [],
         });
@@ -105,36 +131,40 @@ function endPosition(range: StripRange, { to, untilUs }: Period): Position {
   return position > range.last ? range.end : position;
 }
 
-/** Only a block that is the whole period shows its duration. */
-function itemsOf(scene: Scene, range: StripRange, period: Period, isWhole: boolean): readonly Item[] {
-  const { kind, to, lines } = period;
+function itemsOf(range: StripRange, { kind, to, lines }: Period, duration: Duration | undefined): readonly Item[] {
   const items: Item[] = lines.map((text, k) => ({
     text,
     className: k > 0 ? 'detail' : kind === 'down' ? 'main lost' : 'main',
   }));
-  // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
-  const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
-  const text =
-    isWhole && isEndKnown && scene.info.comparison === undefined && period.hasDuration ? durationOf(scene, period) : '';
-  if (text === '') return items;
+  if (duration === undefined) return items;
+  const text = `${duration.bound}${formatDuration(duration.toUs - duration.fromUs)}`;
   // The last step reveals the end of a period that outlasts the story.
   const event = range.isWhole ? Math.min(to < 0 ? Infinity : to, range.lastEvent) : to;
   return [...items, { text, className: 'duration', event }];
 }
 
-/** Returns a duration, a bound, or '' if the trace proves neither. */
-function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): string {
+function statedDuration(scene: Scene, range: StripRange, period: Period): Duration | undefined {
+  const { kind, to, hasDuration } = period;
+  // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
+  const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
+  const duration =
+    hasDuration && isEndKnown && scene.info.comparison === undefined ? durationOf(scene, period) : undefined;
+  return duration !== undefined && duration.toUs > duration.fromUs ? duration : undefined;
+}
+
+/** Returns undefined if the trace proves neither the length nor a bound. */
+function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): Duration | undefined {
   const { t, length, node, eventsOf } = scene.columns;
-  const text = (bound: string, us: number): string => (us > 0 ? `${bound}${formatDuration(us)}` : '');
-  if (!isTimed(scene) || (to >= 0 && !hasTime(scene, to))) return '';
+  if (!isTimed(scene) || (to >= 0 && !hasTime(scene, to))) return undefined;
   if (!hasTime(scene, from)) {
     // A crash that nothing recorded lies after the node's last event.
     const events = eventsOf(node[from]!);
     const last = events.at(events.before(from) - 1);
-    return kind === 'down' && to >= 0 && last >= 0 && hasTime(scene, last) ? text('≤ ', t[to]! - t[last]!) : '';
+    const isBounded = kind === 'down' && to >= 0 && last >= 0 && hasTime(scene, last);
+    return isBounded ? { bound: '≤ ', fromUs: t[last]!, toUs: t[to]! } : undefined;
   }
-  if (to >= 0) return text('', (untilUs ?? t[to]!) - t[from]!);
-  return kind === 'waits' || kind === 'paused' ? text('≥ ', t[length - 1]! - t[from]!) : '';
+  if (to >= 0) return { bound: '', fromUs: t[from]!, toUs: untilUs ?? t[to]! };
+  return kind === 'waits' || kind === 'paused' ? { bound: '≥ ', fromUs: t[from]!, toUs: t[length - 1]! } : undefined;
 }
 
 function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {
@@ -150,6 +180,14 @@ function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, f
     ...(from === start ? [] : eventsAtMark(axis, period.from).filter(isSaid)),
     ...ends.filter((event) => event >= 0 && (description(event) === undefined || isSaid(event))),
   ];
+}
+
+/** Returns the part of a role that the sentence is about, such as the time with two leaders. It repeats the name. */
+function conflictIn(scene: Scene, role: Period): Period[] {
+  const { from = 0, to = 0, nodes = [] } = conclusionOf(scene)?.period ?? {};
+  if (role.kind !== 'role' || !nodes.includes(scene.columns.nodes[scene.columns.node[role.from]!]!.id)) return [];
+  const part = { from: Math.max(from, role.from), to: role.to < 0 ? to : Math.min(to, role.to) };
+  return part.from < part.to ? [{ ...role, ...part, kind: 'conflict' }] : [];
 }
 
 /** No node can observe that it is paused or that another node is down. */
@@ -172,7 +210,11 @@ function faultPeriods(scene: Scene, range: StripRange, node: number): readonly P
     if (kind === undefined) return [];
     // In a comparison, a glyph names the run that has the fault.
     const glyph = ORIGIN_GLYPHS[ORIGINS[columns.origins.of(from)]!] ?? '';
-    const name = markText(kind === 'down' ? 'crash' : 'pause', '', { ...scene.details.get(from) });
+    // A log has the time of a shutdown, but not that of a crash.
+    const isShutdown = kind === 'down' && isClusterLog(scene.info.header) && hasTime(scene, from);
+    const name = isShutdown
+      ? 'shut down'
+      : markText(kind === 'down' ? 'crash' : 'pause', '', { ...scene.details.get(from) });
     return [{ kind, from, to, lines: [`${glyph} ${name}`.trim()], hasDuration: true }];
   });
 }

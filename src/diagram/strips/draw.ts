@@ -52,7 +52,7 @@ export function drawStrips(frame: Frame): readonly Placed[] {
       if (heightPx <= 0) continue;
       const [left, innerPx] = [laneX(lanes, node) + x - widthPx / 2, widthPx - (x === 0 ? 0 : 1)];
       const outline = roundedRect(innerPx, heightPx, 2.5);
-      // A block is transparent, so it needs a plate where no strip hides the bars of operations.
+      // A block is translucent, so it needs a plate where no strip hides the bars of operations.
       if (isBlock && !frame.whole && !segments.some((each) => !each.isBlock && each.from <= from && from < each.to))
         layers.lanes.path(--key, 'strip-plate', outline, left, top);
       (isBlock ? layers.bars : layers.lanes).path(--key, className, outline, left, top);
@@ -65,6 +65,7 @@ export function drawStrips(frame: Frame): readonly Placed[] {
         bottom: top + heightPx + CLEAR_PX,
         coverable: true,
         isOfStrip: true,
+        isBarrier: true,
       });
     }
   }
@@ -78,7 +79,7 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
   const { layers, whole } = frame;
   const nextKey = createKeys();
   const yOf = positionToY(frame);
-  const lines = frame.obstacles.filter(({ coverable, isOfStrip }) => coverable === true && isOfStrip !== true);
+  const lines = frame.obstacles.filter(({ coverable, isOfStrip, isBreak }) => coverable && !isOfStrip && !isBreak);
   const labelled = whole || texts.length === 0 ? [] : labels.map(([, box]) => extentOf(box, LABEL_PX));
   for (const text of texts) {
     const { content } = text;
@@ -104,9 +105,16 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
     const below = segmentsAt(frame, yOf, text);
     if (text.mayBeCrossed || below.some(({ isHatched }) => isHatched) || lines.some((line) => overlap(line, extent))) {
       const tint = 'at' in content ? undefined : below.find(({ x, isBlock }) => x === content.x && !isBlock)?.style;
+      const fill = !('at' in content) && below.some(({ isFilled }) => isFilled) ? ' role' : '';
       const [insideX, insideY] = 'at' in content ? [3, 2] : [0, 0];
       const d = roundedRect(acrossPx - 2 * insideX, alongPx - 2 * insideY);
-      layers.chips.path(nextKey(event), `strip-plate ${tint ?? ''}`, d, extent.left + insideX, extent.top + insideY);
+      layers.chips.path(
+        nextKey(event),
+        `strip-plate ${tint ?? ''}${fill}`,
+        d,
+        extent.left + insideX,
+        extent.top + insideY,
+      );
     }
     const padPx = Math.max(0, (to.y - from.y) / 2 - 6);
     const box = { x, y: middle + 4, anchor: 'middle', widthPx: to.x - from.x, padPx } as const;

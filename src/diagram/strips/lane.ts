@@ -31,13 +31,14 @@ interface LaneOptions {
 /** Space between the edges of a strip and its text, on both sides together. */
 export const PAD_PX = 6;
 const CARD_PAD_PX = 2;
-/** A block is dashed while its node is down, hatched while it waits, and otherwise an outline. */
+/** A block is dashed while its node is down, hatched while it waits, and otherwise filled. */
 const LOOKS: { readonly [K in Block['kind']]: string } = {
   down: 'down',
   paused: 'waits',
   waits: 'waits',
   slow: 'waits',
   timer: 'waits',
+  conflict: 'conflict',
   role: 'role',
   lease: 'role',
   holds: 'role',
@@ -60,22 +61,27 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
     captions.push({ ...caption, ...textOf(options, items, px), x });
   };
   for (const { event, from, to, kind, items, track, replaced } of blocks)
-    addCaption({ event, from, to, isOfPeriod: kind !== 'role', track, replaced }, items, 0, widthPx);
+    addCaption(
+      { event, from, to, isOfPeriod: kind !== 'role' && kind !== 'conflict', track, replaced },
+      items,
+      0,
+      widthPx,
+    );
   // A strip shows through the blocks, except while its node is down. A gray one would only darken the hatching.
-  const hiddenAt = (style: string): Range[] =>
+  const hiddenAt = (isGray: boolean): Range[] =>
     blocks
-      .filter(({ kind }) => kind === 'down' || (isWhole && LOOKS[kind] === 'waits' && style.endsWith('neutral')))
+      .filter(({ kind }) => kind === 'down' || (isWhole && LOOKS[kind] === 'waits' && isGray))
       .map(({ from, to }) => [from, to]);
   strips.forEach((states, index) => {
     const stripPx = widthPx / strips.length;
     const x = (index + 0.5) * stripPx - widthPx / 2;
-    states.forEach(({ event, at, style, items, entered }, k) => {
+    states.forEach(({ event, at, style, isGray, items, entered }, k) => {
       if (style === undefined) return;
       const until = states[k + 1]?.at ?? end;
       const className = `strip ${style}`;
-      for (const [from, to] of freeRanges(at, until, hiddenAt(style))) {
+      for (const [from, to] of freeRanges(at, until, hiddenAt(isGray))) {
         const last = segments.at(-1);
-        if (last?.className === className && last.to === from && last.x === x && style.endsWith('neutral'))
+        if (last?.className === className && last.to === from && last.x === x && isGray)
           segments[segments.length - 1] = { ...last, to };
         else segments.push({ from, to, className, style, x, widthPx: stripPx });
       }
@@ -91,6 +97,7 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
       className: `strip-block ${look}`,
       isBlock: true,
       isHatched: look === 'waits',
+      isFilled: look === 'role',
       x: 0,
       widthPx,
     });
@@ -146,16 +153,9 @@ function textOf({ ruler, rightward }: LaneOptions, items: readonly Item[], strip
 }
 
 function cardOf(options: LaneOptions, range: StripRange, content: CardContent, widthPx: number): Card {
-  const { event, className, items } = content;
-  const { cause, kind } = options.scene.columns;
+  const { event, className, items, replaced } = content;
   const text = textOf(options, items, widthPx);
   const alongPx = text.alongPx + (options.rightward ? 0 : 2 * CARD_PAD_PX);
   const at = range.isWhole ? range.axis.moments!.rowAt(event) : range.positionOf(event);
-  // A rejection also replaces the label “ignored” of the delivery that caused it.
-  const replaced = className.startsWith('strip-card')
-    ? [event, ...(kind[cause[event]!] === KIND.deliver ? [cause[event]!] : [])]
-    : kind[event] === KIND.clock && className.includes('recorded')
-      ? [event]
-      : [];
   return { ...text, event, className, at, acrossPx: widthPx, alongPx, replaced };
 }

@@ -25,6 +25,8 @@ import type { Item, LaneStrip } from '../layout/strips';
 import { widthsOf } from './typeset';
 import { valueChangesOf } from './values';
 import type { ValueChange } from './values';
+import type { Block } from './blocks';
+import { breaksOf } from './breaks';
 
 export interface StripOptions {
   readonly scene: Scene;
@@ -55,17 +57,24 @@ export function withStrips(options: StripOptions): Lanes {
   const roles = new Map<string, number[]>();
   for (const node of nodes) addTo(roles, groupOf(scene, node), node);
   const strips = new Map<number, LaneStrip>();
+  const blocks: Block[] = [];
   for (const peers of roles.values()) {
     const { contents, widthPx } = layOutRole(options, range, peers, values, cards);
     for (const content of contents) {
+      blocks.push(...content.blocks);
       const strip = stripOf(options, range, content, widthPx);
       if (strip.segments.length + strip.cards.length > 0) strips.set(content.node, strip);
     }
   }
   const texts = [...strips.values()].flatMap((strip) => [...strip.captions, ...strip.cards]);
+  const breaks = breaksOf(
+    options,
+    blocks,
+    [...strips.values()].flatMap((strip) => strip.cards),
+  );
   return {
     ...lanes,
-    strips: stripsOf([...strips.values()], texts),
+    strips: { ...stripsOf([...strips.values()], texts), breaks },
     halfPx(node, event) {
       const strip = strips.get(node);
       return strip !== undefined && (event === undefined || isWideAt(axis, strip, event)) ? strip.widthPx / 2 : 0;

@@ -9,7 +9,8 @@ import type { Axis } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { moveRows, rowYs, withRowYs } from '../placement/row-space';
 import { START, positionOf, yOfPosition } from '../placement/row-positions';
-import type { Caption, Card, LaneStrip, Placed, Position } from '../layout/strips';
+import type { Caption, Card, LaneStrip, Placed, Position, WaitBreak } from '../layout/strips';
+import { BREAK_HALF_PX } from './breaks';
 
 export type Range = readonly [top: number, bottom: number];
 
@@ -28,6 +29,8 @@ interface LaneSpace {
   readonly signs: readonly Position[];
   /** The ranges that no text may cover. */
   readonly taken?: readonly Range[];
+  /** The ranges from each break to its row. Only the cards of that row may enter them. */
+  readonly breaks?: readonly Range[];
   /** The ranges in which arrows cross the lane. With them, a block's text is centred between them if it can be. */
   readonly arrows?: readonly Range[];
 }
@@ -45,6 +48,10 @@ const TOLERANCE_PX = 0.05;
 export function placeStrips(frame: Frame): readonly Placed[] {
   const { axis, lanes, strokes } = frame;
   const ys = rowYs(axis);
+  const taken = (lanes.strips?.breaks ?? []).map(({ row, abovePx }): Range => [
+    ys[row]! - abovePx - BREAK_HALF_PX,
+    ys[row]!,
+  ]);
   return (lanes.strips?.lanes ?? []).flatMap((strip) => {
     const x = laneX(lanes, strip.node);
     const arrows = strokes.flatMap(({ x1, y1, x2, y2 }): Range[] => {
@@ -53,7 +60,13 @@ export function placeStrips(frame: Frame): readonly Placed[] {
       const [a, b] = [left, right].map((each) => y1 + ((y2 - y1) * (each - x1)) / (x2 - x1));
       return left < right ? [[Math.min(a!, b!), Math.max(a!, b!)]] : [];
     });
-    return placeLane(strip, { x, yOf: (at) => yOfPosition(axis, ys, at), signs: signsOf(frame, strip), arrows });
+    return placeLane(strip, {
+      x,
+      yOf: (at) => yOfPosition(axis, ys, at),
+      signs: signsOf(frame, strip),
+      arrows,
+      breaks: taken,
+    });
   });
 }
 
@@ -69,7 +82,7 @@ export function fitStrips(axis: Axis, drawn: Frame): Axis {
     if (slackPx(gap) < px - TOLERANCE_PX) moveRows(ys, row, (px - slackPx(gap)) / share);
   };
   const lanes = (drawn.lanes.strips?.lanes ?? []).map((strip) => {
-    const stops = stopsOf(strip, [START, ys.length - 1], signsOf(drawn, strip));
+    const stops = stopsOf(strip, [START, ys.length - 1], signsOf(drawn, strip), drawn.lanes.strips!.breaks);
     return { strip, gaps: stops.slice(1).map((stop, k) => [stops[k]!, stop] as const) };
   });
   // Short gaps come first, because their growth also serves the longer ones.
@@ -113,7 +126,10 @@ export function gapsBelowTexts(drawn: Frame): ReadonlyMap<number, number> {
   return gaps;
 }
 
-export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows }: LaneSpace): readonly Placed[] {
+export function placeLane(
+  strip: LaneStrip,
+  { x, yOf, signs, taken = [], breaks = [], arrows }: LaneSpace,
+): readonly Placed[] {
   const placed: Placed[] = [];
   const { node, captions } = strip;
   const stops = stopsOf(strip, [], signs);
@@ -121,7 +137,7 @@ export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows 
   const edges = stops.map(({ at }): Range => [yOf(at), yOf(at)]);
   const takenFor = (content: Caption | Card): Range[] => [
     ...fixed,
-    ...('at' in content ? [] : edges),
+    ...('at' in content ? [] : [...edges, ...breaks]),
     ...placed
       .filter((other) => shareColumn(other.content, content))
       .map((other): Range => [other.top, other.top + other.content.alongPx]),
@@ -157,7 +173,12 @@ export function placeLane(strip: LaneStrip, { x, yOf, signs, taken = [], arrows 
 }
 
 /** Returns the stops of a lane in order, with the texts of each stacked below its sign. */
-function stopsOf({ cards, captions }: LaneStrip, ends: readonly Position[], signs: readonly Position[]): Stop[] {
+function stopsOf(
+  { cards, captions }: LaneStrip,
+  ends: readonly Position[],
+  signs: readonly Position[],
+  breaks: readonly WaitBreak[] = [],
+): Stop[] {
   const stops = new Map<Position, Stop>();
   const add = (at: Position, px: number): void => void stops.set(at, { at, abovePx: px, belowPx: px, texts: [] });
   for (const at of [...ends, ...cards.map((card) => card.at), ...captions.flatMap(({ from, to }) => [from, to])])
@@ -173,6 +194,10 @@ function stopsOf({ cards, captions }: LaneStrip, ends: readonly Position[], sign
     stop.texts.push({ content, offsetPx });
     stop.abovePx = Math.max(stop.abovePx, -offsetPx);
     stop.belowPx = Math.max(stop.belowPx, offsetPx + content.alongPx);
+  }
+  for (const { row, abovePx } of breaks) {
+    if (!stops.has(row)) add(row, 0);
+    stops.get(row)!.abovePx = abovePx + BREAK_HALF_PX;
   }
   return [...stops.values()].sort((a, b) => a.at - b.at);
 }

@@ -21,7 +21,7 @@ export interface StripRange {
   /** Anything after this position lies at the end. */
   readonly last: Position;
   /** The moments of a story, or else one row for each visible event. */
-  readonly rows: readonly Omit<Moment, 'wait'>[];
+  readonly rows: readonly Pick<Moment, 'from' | 'instantTo' | 'events'>[];
   /** The last event that a step in the range can reveal. */
   readonly lastEvent: number;
   positionOf(event: number): Position;
@@ -49,7 +49,9 @@ export function storyRange(axis: Axis): StripRange {
     positionOfTime: (us) => positionOfTime(axis, us),
     indicesOf({ length, at }) {
       if (length <= MAX_CHANGES) return Array.from({ length }, (_, k) => k);
-      return [...new Set(rows.flatMap(({ from, to }) => [at(from - 1), at(to - 1)]))].filter((k) => k >= 0);
+      return [...new Set(rows.flatMap(({ from, instantTo }) => [at(from - 1), at(instantTo - 1)]))].filter(
+        (k) => k >= 0,
+      );
     },
   };
 }
@@ -58,7 +60,7 @@ export function windowRange({ axis, crowded, events, top, bottom, to }: Frame): 
   const { moments } = axis;
   const rows =
     moments === undefined
-      ? events.map((event) => ({ from: event, to: event + 1, events: [event] }))
+      ? events.map((event) => ({ from: event, instantTo: event + 1, events: [event] }))
       : [...new Set(events.map(moments.rowAt))].flatMap((row) => moments.all[row] ?? []);
   const end = heightOf(axis) - axis.marginPx + OVERHANG_PX;
   return {

@@ -17,12 +17,15 @@ import type { Scene } from '../scene';
 import type { StripRange } from './range';
 import { timerStartOf } from './timers';
 import type { IntervalBar, Item } from '../layout/strips';
+import { roundBetween } from '../row-times';
 
 /** The content of a card. */
 export interface CardContent {
   readonly event: number;
   readonly className: string;
   readonly items: readonly Item[];
+  /** The events whose labels say no more than the card. */
+  readonly replaced: readonly number[];
 }
 
 /** A short story with more wall clock readings shows only those that belong to it. */
@@ -31,6 +34,9 @@ const MAX_EXTRA_READINGS = 8;
 const MAX_ROW_EVENTS = 200;
 /** Intervals share one scale if together they span at most this many times the widest. */
 const MAX_SHARED_SPAN = 6;
+
+/** `roundBetween` errs by a quarter of this at most. */
+const MAX_ROUNDED_GAP_US = 2_000;
 
 interface Reading {
   readonly event: number;
@@ -54,32 +60,56 @@ export function readingCards(
     return [...lasts].flatMap(([lane, event]) => {
       const texts = computedTexts(kind, readings, event, lane, nodes.length, formatTime);
       const text = texts.find(fits) ?? texts.at(-1);
-      return text === undefined ? [] : [{ event, className: 'chip', items: [{ text, className: 'chip' }] }];
+      return text === undefined
+        ? []
+        : [{ event, className: 'chip', items: [{ text, className: 'chip' }], replaced: [] }];
     });
   });
 }
 
-/** Returns the visible readings. If a clock is wrong, a story also has the wall clock readings at its marks. */
+/** Returns the visible readings. A story also has its lease checks and, if a clock is wrong, the wall clock readings at its marks. */
 function recordedReadings(scene: Scene, { axis, isWhole, rows }: StripRange): readonly Reading[] {
   const { kind, node } = scene.columns;
   const needsAll = axis.moments !== undefined && hasClockErrors(scene);
   const [own, extra]: [Reading[], Reading[]] = [[], []];
-  rows.forEach(({ from, to, events }) => {
+  rows.forEach(({ from, instantTo, events }) => {
     const seen = new Set<string>();
-    for (let event = from; event < Math.min(to, from + MAX_ROW_EVENTS); event++) {
+    for (let event = from; event < Math.min(instantTo, from + MAX_ROW_EVENTS); event++) {
       if (kind[event] !== KIND.clock || scene.details.description(event) === '') continue;
       const isExtra = isHidden(axis.rows, event);
-      if (isExtra && (!needsAll || events.every((other) => node[other] !== node[event]))) continue;
+      const isCheck = isWhole && isLeaseCheck(scene, event) && events.includes(scene.columns.cause[event]!);
+      if (isExtra && !isCheck && (!needsAll || events.every((other) => node[other] !== node[event]))) continue;
       scene.details.want(event, event + 1);
       const detail = scene.details.get(event) as EventDetails['clock'] | undefined;
-      if (detail === undefined || (isExtra && detail.clock !== 'wall')) continue;
+      if (detail === undefined || (isExtra && !isCheck && detail.clock !== 'wall')) continue;
       const key = `${node[event]} ${detail.clock} ${JSON.stringify(detail.reading)}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      (isExtra ? extra : own).push({ event, detail, bounds: boundsOf(detail) });
+      (isExtra && !isCheck ? extra : own).push({ event, detail, bounds: boundsOf(detail) });
     }
   });
   return isWhole && extra.length > MAX_EXTRA_READINGS ? own : [...own, ...extra].sort((a, b) => a.event - b.event);
+}
+
+/** Whether a node that may hold a lease reads its clock to start an operation. */
+function isLeaseCheck({ columns: { cause, kind, node, nodes }, info }: Scene, reading: number): boolean {
+  const { role = '' } = nodes[node[reading]!]!;
+  return kind[cause[reading]!] === KIND.invoke && Object.hasOwn(info.header.show?.leases ?? {}, role);
+}
+
+/** Rounds a time to the digits that tell it apart from the other readings of a story. */
+function roundedText({ detail }: Reading, all: readonly Reading[]): string {
+  const us = detail.reading;
+  if (typeof us !== 'number' || us <= 0) return readingText(detail);
+  const others = all.map((each) => each.detail.reading).filter((each) => typeof each === 'number');
+  const [before, after] = [
+    Math.max(...others.filter((each) => each < us)),
+    Math.min(...others.filter((each) => each > us)),
+  ];
+  const isTime = detail.clock === 'wall' || detail.clock === 'monotonic';
+  // A millisecond is never rounded away, because captions and notes name it.
+  const rounded = roundBetween(us, Math.max(before, us - MAX_ROUNDED_GAP_US), after);
+  return readingText(isTime ? { ...detail, reading: rounded } : detail);
 }
 
 /** The cards of a window have no space for bars. */
@@ -110,14 +140,16 @@ function recordedCards(scene: Scene, readings: readonly Reading[], isWhole: bool
         ),
       );
     } else {
-      const name = detail.clock === 'wall' ? 'clock' : String(detail.clock);
+      const name = detail.clock === 'wall' || isLeaseCheck(scene, event) ? 'clock' : String(detail.clock);
       items.push({
-        text: isWhole || detail.clock !== 'wall' ? `${name} ${readingText(detail)}` : readingText(detail),
+        text: isWhole
+          ? `${name} ${roundedText(reading, readings)}`
+          : `${detail.clock === 'wall' ? '' : `${name} `}${readingText(detail)}`,
         className: 'main chip',
       });
     }
     if (isWrong) items.push({ text: 'misses true time', className: 'detail lost' });
-    return { event, className, items };
+    return { event, className, items, replaced: [event] };
   });
 }
 

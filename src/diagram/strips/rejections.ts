@@ -17,7 +17,10 @@ export function rejectionCards(scene: Scene, { rows }: StripRange): readonly Car
       const rejection = rejectionOf(scene, event);
       if (rejection === undefined || cards.has(node)) continue;
       const items = [{ text: `${rejection.verb}: ${rejection.comparison}`, className: 'main lost' }];
-      cards.set(node, { event, className: 'strip-card rejects', items });
+      // A rejection also replaces the label “ignored” of the delivery that caused it.
+      const cause = scene.columns.cause[event]!;
+      const replaced = scene.columns.kind[cause] === KIND.deliver ? [event, cause] : [event];
+      cards.set(node, { event, className: 'strip-card rejects', items, replaced });
     }
     return [...cards.values()];
   });

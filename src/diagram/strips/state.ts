@@ -14,6 +14,8 @@ export interface StripState {
   readonly at: Position;
   /** The classes of the strip's look and colour. Undefined while the node stores nothing, so that its lane is a line. */
   readonly style: string | undefined;
+  /** True if the strip has no writer's colour. */
+  readonly isGray: boolean;
   readonly items: readonly Item[];
   /** The events that store an entry of a list. */
   readonly entered: readonly number[];
@@ -61,13 +63,15 @@ export function statesOf(
   const byPosition = new Map<Position, ValueChange[]>([[first, []]]);
   for (const change of stored)
     if ((key ?? change.key) === change.key) addTo(byPosition, Math.max(first, change.at), change);
-  let style = UNTINTED;
+  let [style, isGray] = [UNTINTED, true];
   const filledParts = new Set<string>();
   return [...byPosition].map(([at, own]) => {
     const values = own.filter(({ figure }) => figure.is !== 'boxes');
     const last = values.flatMap(({ boxes }) => boxes).findLast(isCurrent);
-    if (values.length > 0)
+    if (values.length > 0) {
       style = last === undefined ? UNTINTED : `${key === undefined ? 'safe' : last.look} ${last.hue}`;
+      isGray = last === undefined || last.hue === 'neutral';
+    }
     const items = own.flatMap((change): readonly Item[] => {
       const name = heading === undefined && change.key !== '' ? `${change.key}: ` : '';
       if (change.figure.is !== 'boxes') return valueItems(change.boxes, name, key !== undefined);
@@ -84,6 +88,7 @@ export function statesOf(
       event: own.at(-1)?.event ?? -1,
       at,
       style: isEmpty ? undefined : style,
+      isGray,
       items: [...head, ...items],
       entered: own
         .filter(({ figure, boxes }) => figure.is === 'boxes' && boxes.some(isCurrent))

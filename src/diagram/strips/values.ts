@@ -171,9 +171,9 @@ function changesOn(scene: Scene, range: StripRange, node: number): readonly Foun
   }
   while (next < changes.length && isInitial(scene, changes.event(next))) next++;
   collect(0, next, range.start, true);
-  range.rows.forEach(({ from, to }, row) => {
+  range.rows.forEach(({ from, instantTo }, row) => {
     collectUpTo(from, row - 0.5, false);
-    collectUpTo(to, row, eventsAt(range.axis, node, row).length > 0 || scene.columns.t[from] === 0);
+    collectUpTo(instantTo, row, eventsAt(range.axis, node, row).length > 0 || scene.columns.t[from] === 0);
   });
   return found;
 

@@ -23,6 +23,7 @@ import { rejectionCards, rejectionOf } from './rejections';
 import { statesOf } from './state';
 import type { Card } from '../layout/strips';
 import { laneFiguresOf, valueChangesOf } from './values';
+import { BREAK_HALF_PX } from './breaks';
 
 /** The share of the lane distance that a strip takes: in general, for a vector or hybrid clock, and when zoomed out. */
 const SHARE = 0.42;
@@ -83,6 +84,7 @@ export function withWindowStrips(frame: Frame, folds: readonly number[]): Lanes 
     return stripOf(frame, range, content, widthPx);
   });
   const taken = folds.map((event): Range => [yOf(axis, event) - axis.rowPx / 2, yOf(axis, event) + axis.rowPx / 2]);
+  taken.push(...frame.waits.map(({ y }): Range => [y - BREAK_HALF_PX, y + BREAK_HALF_PX]));
   // An export cannot be scrolled to the rest of a text.
   if (frame.printed !== undefined) taken.push([-Infinity, frame.top], [range.end + PAD_PX, Infinity]);
   const placed = lanes.flatMap((strip) => {

@@ -14,7 +14,7 @@ import { fillTemplate, valueAtPath } from '../../trace/labels/phrases';
 import type { Changes, EmitChange } from '../../trace/state/track-changes';
 import { KIND, labelOf } from '../../trace/trace';
 import type { EventDetail, EventDetails, PlainObject, Trace } from '../../trace/trace';
-import { trackConfigOf } from './track';
+import { trackConfigOf } from '../../trace/periods/track-config';
 import type { Track } from './track';
 
 export interface Rejection {

@@ -1,16 +1,15 @@
 /**
- * A node's role and round: an outline on its lane, or a label where no block names a change.
+ * A node's role and round: a block on its lane, or a label where no block names a change.
  * Followers have no block. A model names the relevant state fields in `show: { bands: … }`; roles set by `ctx.become`
- * need no configuration. A change's texts are the role and the round.
+ * need no configuration.
  */
-import { bandLookOf } from '../../trace/labels/role-styles';
-import type { Changes, EmitChange } from '../../trace/state/track-changes';
-import { fieldOf, maySetFields, textOf } from '../../trace/state/state-fields';
+import { readRoles } from '../../trace/periods/roles';
+import type { Changes } from '../../trace/state/track-changes';
 import { formatTime } from '../../base/time';
 import { KIND } from '../../trace/trace';
-import type { BandShow, EventDetail, EventDetails, Trace } from '../../trace/trace';
+import type { EventDetails } from '../../trace/trace';
 import { markAt } from '../labels/calls';
-import { bandShow, lookOf, roundWord } from '../labels/roles';
+import { lookOf, roundWord } from '../labels/roles';
 import { detailIn, maxLabelPx } from '../frame';
 import type { Frame } from '../frame';
 import { yOf } from '../layout/axis';
@@ -35,7 +34,7 @@ export const role: Track = {
   id: 'role',
   isFor: () => true,
   kinds: ['state', 'crash'],
-  read,
+  read: readRoles,
   draw,
   periodAt,
   describe(scene, changes, k, { event }) {
@@ -49,66 +48,6 @@ export const role: Track = {
     return `${parts.join(', ')}${isTimed(scene) ? ` since ${formatTime(scene.columns.t[changes.event(k)]!)}` : ''}`;
   },
 };
-
-interface Lane {
-  readonly show: BandShow | undefined;
-  /** The role that the scenario assigns: from the header, or else the first one recorded. */
-  initialRole: string;
-  name: string;
-  round: string;
-}
-
-function read(trace: Trace, emit: EmitChange): (i: number, detail: () => EventDetail) => void {
-  const mayChange = maySetFields(
-    trace,
-    Object.values(trace.header.show?.bands ?? {}).flatMap(({ phase, round: roundShow }) => [phase, roundShow?.field]),
-  );
-  const lanes: Lane[] = [];
-
-  return (i, detail) => {
-    const lane = lanes[trace.node[i]!] ?? initLane(i);
-    if (trace.kind[i] === KIND.crash) setRole(i, lane, '', '');
-    else if (trace.kind[i] === KIND.state && mayChange(i)) onState(i, lane, detail() as EventDetails['state']);
-  };
-
-  function initLane(i: number): Lane {
-    const { role: initialRole = '' } = trace.header.nodes[trace.node[i]!]!;
-    const lane: Lane = { show: bandShow(trace.header, initialRole), initialRole, name: '', round: '' };
-    lanes[trace.node[i]!] = lane;
-    setRole(i, lane, nameOf(lane, initialRole), '');
-    return lane;
-  }
-
-  function onState(i: number, lane: Lane, { set, role: newRole }: EventDetails['state']): void {
-    const { show } = lane;
-    if (lane.initialRole === '' && newRole !== undefined) lane.initialRole = newRole;
-    const phase = show?.phase === undefined ? undefined : fieldOf(set, show.phase);
-    const name =
-      show?.phase === undefined
-        ? newRole === undefined
-          ? undefined
-          : nameOf(lane, newRole)
-        : phase === undefined
-          ? undefined
-          : textOf(phase);
-    const inRound = show?.round === undefined ? undefined : fieldOf(set, show.round.field);
-    setRole(i, lane, name ?? lane.name, inRound === undefined ? lane.round : textOf(inRound));
-  }
-
-  function setRole(i: number, lane: Lane, name: string, inRound: string): void {
-    if (lane.name === name && lane.round === inRound) return;
-    [lane.name, lane.round] = [name, inRound];
-    emit(i, name === '' && inRound === '' ? -Infinity : 0, [name, inRound]);
-  }
-}
-
-/**
- * Returns '' for the scenario-assigned role, which the lane header already shows, unless it is a protocol role with a
- * band style.
- */
-function nameOf({ initialRole, show }: Lane, name: string): string {
-  return name === initialRole && bandLookOf(name, show) === undefined ? '' : name;
-}
 
 function draw(pen: TrackPen): void {
   const { frame, lane, changes } = pen;
@@ -189,7 +128,7 @@ function needsLabel(frame: Frame, lane: number, changes: Changes, k: number): bo
   if (isNamedByHead(scene, changes)) return false;
   // Between the rows of a story, only a new leader is worth a label.
   const row = axis.moments!.all[axis.moments!.rowAt(event)];
-  if (row !== undefined && event >= row.to && lookOf(scene, changes, k) !== 'leads') return false;
+  if (row !== undefined && event >= row.instantTo && lookOf(scene, changes, k) !== 'leads') return false;
   const saysRole = (i: number): boolean =>
     node[i] === lane &&
     kind[i] === KIND.state &&

@@ -118,7 +118,7 @@ export function showOf({ lanes }: Run, { termName, leaderRole, routine }: System
       { field: 'role', say: `{role}, ${termName} {term}` },
       { field: 'role', say: '{role}' },
       { field: 'term', say: `${termName} {term}` },
-      { event: 'crash', where: { untimed: true }, say: 'crashes (exact time unknown)' },
+      { event: 'crash', where: { untimed: true }, say: 'crashes' },
       { event: 'crash', say: 'shuts down' },
       { event: 'pause', say: 'stalls' },
       { event: 'note', where: { log: null }, story: true },

@@ -5,13 +5,14 @@
  * Local times in different zones differ by a multiple of 15 minutes, which is removed first. The remaining skew is
  * corrected by the minimum that restores causality.
  */
-import { firstWhere } from '../../base/binary-search';
 import { addTo } from '../../base/collections';
 import { formatTime } from '../../base/time';
 import { minimalSkew, shiftClocks, shiftNotes } from '../events/clock-skew';
 import type { ReadContext } from '../io/reader';
 import { mayHaveEarlierCause, pairLogMessages } from './messages';
+import { indexAfter } from './run';
 import type { Lane, LogEvent, Run } from './run';
+import { MAX_UNCERTAIN_SKEW_US, SKEW_TOLERANCES_US } from './tolerances';
 
 /** `from` happened before `to`. */
 interface Edge {
@@ -23,9 +24,6 @@ interface Edge {
 
 const ZONE_STEP_US = 15 * 60_000_000;
 const MAX_ZONE_US = 26 * 3_600_000_000;
-const MAX_UNCERTAIN_SKEW_US = 60_000_000;
-/** A node can log a send just after the arrival. Larger tolerances apply if clocks drift, so that no shift fits. */
-const TOLERANCES_US = [5000, 100_000, 1_000_000, 10_000_000];
 const COARSE_US = 1_000_000;
 /** Max number of consecutive messages along which a time is refined. */
 const MAX_CHAIN = 6;
@@ -120,7 +118,7 @@ function* edgesOf(run: Run): Generator<void, Edge[]> {
 
 /** Returns the item whose time is closest to `t`. The list is in time order. */
 function nearest<T>(items: readonly T[], t: number, timeOf: (item: T) => number): T {
-  const next = firstWhere(0, items.length, (i) => timeOf(items[i]!) > t);
+  const next = indexAfter(items, t, timeOf);
   const [before, after] = [items[next - 1], items[next]];
   return before === undefined || (after !== undefined && timeOf(after) - t < t - timeOf(before)) ? after! : before;
 }
@@ -171,7 +169,7 @@ function zoneDifference(a: Lane, b: Lane, differences: number[]): number | undef
 function skewShifts(lanes: readonly Lane[], edges: readonly Edge[]): ReadonlyMap<number, number> {
   const indexOf = new Map(lanes.map(({ name }, n) => [name, n]));
   const usable = edges.filter(({ from, to, isCertain }) => isCertain || from.t - to.t < MAX_UNCERTAIN_SKEW_US);
-  for (const tolerance of TOLERANCES_US) {
+  for (const tolerance of SKEW_TOLERANCES_US) {
     const constraints = usable.map(({ from, to }) => ({
       from: indexOf.get(from.node)!,
       to: indexOf.get(to.node)!,

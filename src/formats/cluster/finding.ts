@@ -5,9 +5,13 @@ import type { System } from './select';
 
 export interface Finding extends Pick<
   ClusterFinding,
-  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'headline' | 'detail' | 'lesson'
+  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'isSafe' | 'headline' | 'detail' | 'lesson'
 > {
   readonly at: LogEvent;
+  /** The other lines that the text names. */
+  readonly lines?: readonly (LogEvent | undefined)[];
+  /** The ends of the longest length in the headline. */
+  readonly period?: readonly [from: LogEvent, to: LogEvent] | undefined;
   /** For a finding that is drawn as a violation: its label and the events that prove it. */
   readonly violation?: { readonly text: string; readonly events: readonly LogEvent[] };
 }

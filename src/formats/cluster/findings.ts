@@ -1,74 +1,96 @@
 /**
- * Derives the findings from the leaderships of one cluster. They claim only what the logs prove:
- * 1. Each time without a leader is a finding (outages.ts). It is a failover if another node leads next.
+ * Derives the findings of one cluster:
+ * 1. Each change of leader and each episode of complaints is a finding. evidence.ts chooses its lines.
  * 2. An old leader overlaps with a new one only until its last line that only a running leader writes.
  * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
 import { formatDuration } from '../../base/duration';
+import type { Interval } from './episodes';
+import { evidenceOf, termChangesOf } from './evidence';
+import type { Change, Loss, Mark, TermChange } from './evidence';
 import type { Facts, Finding } from './finding';
-import { endOf } from './leaderships';
+import { stallAt } from './leaderships';
 import type { Cluster } from './leaderships';
-import { gapFindings, leaderWord, termText } from './outage-findings';
-import { intervalOf, stallAt } from './outages';
-import type { Interval } from './outages';
-import { lastLineOf } from './run';
+import { indexAfter, isLaterTerm, lastLineOf } from './run';
 import type { Divergence, Leadership, Run } from './run';
 import type { System } from './select';
+import { CATCH_UP_US, CLOCK_ERROR_US } from './tolerances';
+import { changeText, leaderWord, lossText, termChangeText, termText } from './wording';
 
-/** A shorter overlap is within the error of the clocks. */
-const MIN_OVERLAP_US = 20_000;
-/** The lines about one divergence lie within this time. */
-const EPISODE_US = 60_000_000;
 /** Number of earlier leaderships that are compared with a new one. */
 const MAX_COMPARED = 50;
 
-/** Returns the intervals between the leaders that the cluster followed. */
-export function intervalsOf(cluster: Cluster, system: System): Interval[] {
-  return cluster.eras.flatMap((era, n) => {
-    const chain: Leadership[] = [];
-    era.forEach((next, index) => {
-      if (takesOver(next, chain.at(-1), era[index + 1], system)) chain.push(next);
-    });
-    // The time between two eras belongs to neither.
-    const ends = [...(n === 0 ? [undefined] : []), ...chain, ...(n === cluster.eras.length - 1 ? [undefined] : [])];
-    return ends.slice(1).map((next, index) => intervalOf(ends[index], next, cluster, system));
-  });
+export function clusterFindings(cluster: Cluster, intervals: readonly Interval[], facts: Facts): Finding[] {
+  const { system, isTimed } = facts;
+  return [
+    ...intervals.flatMap((interval) => {
+      const { change, losses } = evidenceOf(interval, system, isTimed);
+      return [...losses.map((loss) => lossFinding(loss, system)), ...(change ? [changeFinding(change, system)] : [])];
+    }),
+    ...termChangesOf(cluster).map((change) => termChangeFinding(change, system)),
+    ...cluster.eras.flatMap((era) => overlapFindings(era, facts)),
+  ];
 }
 
-/** A node that restarts with its old role does not replace the leader that the cluster follows. */
-function takesOver(
-  next: Leadership,
-  current: Leadership | undefined,
-  after: Leadership | undefined,
-  system: System,
-): boolean {
-  if (current === undefined) return true;
-  // Delayed votes can elect a node after a majority has elected another in a higher term. No majority follows it.
-  const isElected = !system.splitBrain && next.origin === 'promoted' && next.reportedBy === undefined;
-  if (isElected && after !== undefined && after.term! > next.term! && after.start.t < next.start.t) return false;
-  if (!system.splitBrain && next.term !== undefined && current.term !== undefined)
-    return next.term > current.term || (next.lane === current.lane && next.start.t <= (after?.start.t ?? Infinity));
-  if (!system.splitBrain && current.reportedBy !== undefined && next.term !== undefined) return true;
-  if (next.origin === 'promoted' || (current.end?.event.t ?? endOf(current)) <= next.start.t) return true;
-  // Servers often all start as leaders, and all but one are then made followers.
-  const lastOf = ({ end, lane }: Leadership): number => end?.event.t ?? lastLineOf(lane);
-  return current.origin !== 'promoted' && current.end?.kind === 'stepped-down' && lastOf(current) < lastOf(next);
+function changeFinding(change: Change, system: System): Finding {
+  const { old, next, isFailover, to, marks, since, silence, candidacies } = change;
+  const usSince = (mark: Mark | undefined): number => (mark === undefined ? 0 : Math.max(0, to.t - mark.at.t));
+  const minUs = usSince(since);
+  const lines = [next.start, ...marks.map(({ at }) => at)];
+  const period = marks.length > 0 ? ([marks.at(-1)!.at, to] as const) : undefined;
+  const common = {
+    ...changeText(change, system),
+    lines,
+    period,
+    elections: Math.max(0, candidacies.length - 1),
+    lesson: lessonOf(system),
+  };
+  if (!isFailover)
+    return { ...common, kind: 'no-leader', nodes: [next.lane.name], us: minUs, at: since?.at ?? next.start };
+  const nodes = old === undefined ? [next.lane.name] : [old.lane.name, next.lane.name];
+  return { ...common, kind: 'failover', nodes, us: Math.max(minUs, usSince(silence)), minUs, at: next.start };
 }
 
-export function leaderFindings({ eras }: Cluster, intervals: readonly Interval[], facts: Facts): Finding[] {
-  const findings = intervals.flatMap((interval) => gapFindings(interval, facts));
+function lossFinding(loss: Loss, system: System): Finding {
+  const { exit, complaint, writers, otherWriters, to, candidacies } = loss;
+  const { at } = exit !== undefined && exit.at.t <= to.t ? exit : complaint!;
+  const nodes = complaint === undefined ? [at.node] : [...writers, ...otherWriters];
+  const elections = candidacies.length;
+  const period = complaint && complaint.at !== to ? ([complaint.at, to] as const) : undefined;
+  return {
+    ...lossText(loss, system),
+    lines: [exit?.at, complaint?.at],
+    period,
+    kind: 'no-leader',
+    nodes,
+    us: to.t - at.t,
+    elections,
+    at,
+    lesson: lessonOf(system),
+  };
+}
+
+function termChangeFinding(change: TermChange, system: System): Finding {
+  const unknown = { nodes: [], us: 0, minUs: 0, elections: 0 };
+  return { ...termChangeText(change, system), ...unknown, kind: 'failover', at: change.at, lesson: lessonOf(system) };
+}
+
+function lessonOf({ splitBrain }: System): Finding['lesson'] {
+  return splitBrain ? 'failover' : 'election';
+}
+
+function overlapFindings(era: readonly Leadership[], facts: Facts): Finding[] {
+  const findings: Finding[] = [];
   const stale = new Set<Leadership>();
-  for (const era of eras) {
-    era.forEach((next, n) => {
-      for (const old of era.slice(Math.max(0, n - MAX_COMPARED), n)) {
-        const finding = overlap(old, next, facts);
-        // A leader is stale from its first successor on, however many follow.
-        if (finding === undefined || (finding.kind === 'stale-leader' && stale.has(old))) continue;
-        if (finding.kind === 'stale-leader') stale.add(old);
-        findings.push(finding);
-      }
-    });
-  }
+  era.forEach((next, n) => {
+    for (const old of era.slice(Math.max(0, n - MAX_COMPARED), n)) {
+      const finding = overlap(old, next, facts);
+      // A leader is stale from its first successor on, however many follow.
+      if (finding === undefined || (finding.kind === 'stale-leader' && stale.has(old))) continue;
+      if (finding.kind === 'stale-leader') stale.add(old);
+      findings.push(finding);
+    }
+  });
   return findings;
 }
 
@@ -77,7 +99,8 @@ function overlap(old: Leadership, next: Leadership, { system, isTimed, areClocks
   const leader = leaderWord(system);
   const isOneTerm = !splitBrain && old.term !== undefined && old.term === next.term;
   const areRelated = [old, next].some(({ origin, hasFollowed }) => origin === 'promoted' || hasFollowed);
-  if (old.lane === next.lane || !(areRelated || isOneTerm || (!splitBrain && old.term! < next.term!))) return undefined;
+  if (old.lane === next.lane || !(areRelated || isOneTerm || (!splitBrain && isLaterTerm(next.term, old.term))))
+    return undefined;
   // A report about a former leader does not show when it led.
   if (next.reportedBy !== undefined && next.origin === 'before') return undefined;
   const nodes = [old.lane.name, next.lane.name] as const;
@@ -91,7 +114,7 @@ function overlap(old: Leadership, next: Leadership, { system, isTimed, areClocks
     const detail = `Each ${termName} must have at most one ${leader}, so the election is not safe.`;
     return { kind: 'two-leaders', nodes, us, at, headline, detail, lesson: 'election-safety', violation };
   }
-  if (us <= Math.max(MIN_OVERLAP_US, old.held.line.resolution, at.line.resolution)) return undefined;
+  if (us <= Math.max(CLOCK_ERROR_US, old.held.line.resolution, at.line.resolution)) return undefined;
   const stall = stallAt(old, at.t);
   const stalled =
     stall === undefined ? '' : ` ${nodes[0]} was stalled for ${formatDuration(stall.to.t - at.t)} of that time.`;
@@ -103,7 +126,8 @@ function overlap(old: Leadership, next: Leadership, { system, isTimed, areClocks
       (isOpen ? ` The log of ${nodes[1]} ends earlier, without a shutdown.` : '') +
       (areClocksLinked ? '' : ' This assumes that their clocks agree.');
     const headline = `${both} for ${formatDuration(us)}.`;
-    return { kind: 'two-leaders', nodes, us, at, headline, detail, lesson: 'split-brain', violation };
+    const period = [at, until === old.held.t ? old.held : next.end!.event] as const;
+    return { kind: 'two-leaders', nodes, us, at, period, headline, detail, lesson: 'split-brain', violation };
   }
   const consequence =
     system.staleLeader ?? `A stale ${leader} cannot commit, because a majority has moved to a newer ${termName}.`;
@@ -112,39 +136,33 @@ function overlap(old: Leadership, next: Leadership, { system, isTimed, areClocks
     nodes,
     us,
     at: old.held,
+    period: [at, old.held],
     headline: `${nodes[0]} was a stale ${leader} for ${formatDuration(us)}.`,
     detail: `It had not noticed that ${nodes[1]} was ${leader}${termText(next, system)}.${stalled} ${consequence}`,
     lesson: 'stale-leader',
   };
 }
 
-/** Returns one finding for each node and episode. A node repeats its error, or logs one rollback in several lines. */
+/** Returns one finding for each node and incident. A node repeats its error, or logs one rollback in several lines. */
 export function divergenceFindings({ divergences, lanes }: Run, { leaderRole }: System): Finding[] {
   const previous = new Map<string, Divergence>();
+  const isRepeat = ({ at, node, result }: Divergence, last: Divergence): boolean => {
+    const changes = lanes.get(node)?.changes ?? [];
+    const [from, to] = [last.at, at].map(({ t }) => indexAfter(changes, t, (change) => change.t));
+    const hasLedSince = changes.slice(from, to).some(({ detail }) => detail['role'] === leaderRole);
+    return !hasLedSince && (last.result === result || at.t - last.at.t < CATCH_UP_US);
+  };
   return divergences
     .sort((a, b) => a.at.t - b.at.t)
-    .flatMap((divergence) => {
-      const { at, node, text, isSafe } = divergence;
+    .flatMap((divergence): Finding[] => {
+      const { at, node, result, consequence: detail, isSafe } = divergence;
       const last = previous.get(node);
       previous.set(node, divergence);
-      const hasLedSince = lanes
-        .get(node)
-        ?.changes.some(({ t, detail }) => detail['role'] === leaderRole && t > (last?.at.t ?? 0) && t < at.t);
-      if (last !== undefined && hasLedSince !== true && (last.text === text || at.t - last.at.t < EPISODE_US))
-        return [];
-      const [, headline = text, detail = ''] = /^(.*?\.) (.*)$/.exec(text) ?? [];
+      if (last !== undefined && isRepeat(divergence, last)) return [];
       const violation = isSafe ? {} : { violation: { text: `the data of ${node} has diverged`, events: [at] } };
+      const headline = `${node} ${result}`;
       return [
-        {
-          kind: 'diverged',
-          nodes: [node],
-          us: 0,
-          at,
-          headline: `${node} ${headline}`,
-          detail,
-          lesson: 'divergence',
-          ...violation,
-        } as const,
+        { kind: 'diverged', nodes: [node], us: 0, at, headline, detail, isSafe, lesson: 'divergence', ...violation },
       ];
     });
 }

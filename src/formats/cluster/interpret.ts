@@ -7,20 +7,17 @@ import type { NodeLog } from './node-logs';
 import { createNodeState } from './node-state';
 import { ANY_LEADER, MAJORITY } from './patterns';
 import type { MessageRule, Rule } from './patterns';
-import { newLane } from './run';
+import { isCandidate, newLane } from './run';
 import type { Lane, LeaderRemark, LogEvent, Run, Signal } from './run';
 import type { Line } from './scan';
 import type { ActiveRule, System } from './select';
-import { fill, variablesIn } from './template';
+import { fill, splitSentences, variablesIn } from './template';
+import { CATCH_UP_US, HANDLER_US } from './tolerances';
 
 /** The detail of a line that no rule turns into an event. The text is added on demand. */
 export const UNMATCHED: LogEvent['detail'] = {};
 
 const SLICE = 5000;
-/** An arrival causes the events that its node logs within this time. */
-const HANDLER_US = 10_000;
-/** A follower that catches up reports the older terms first. It corrects them within this time. */
-const CATCH_UP_US = 60_000_000;
 const DURATION_UNITS: { readonly [unit: string]: number } = {
   h: 36e8,
   m: 6e7,
@@ -59,7 +56,9 @@ interface Interpreter {
 
 function createInterpreter(lane: Lane, run: Run, system: System, names: Names): Interpreter {
   const filesWithContact = new Set(system.rules.flatMap(({ file, reaches }) => (reaches === undefined ? [] : file)));
-  const hasContactRules = logsContact(system);
+  const hasContactRules = system.rules.some(
+    ({ reaches, leader }) => reaches !== undefined || (leader && !leader.former),
+  );
   const hasSuspicionRules = system.rules.some(({ suspects }) => suspects === ANY_LEADER);
   /** The clusters that this node reports on, each with the term in which the node stands for it. */
   const candidacies = new Map<string, number | undefined>();
@@ -128,8 +127,9 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     run.unsupported ??= textOf(rule.unsupported);
     lane.kind = textOf(rule.kind) ?? lane.kind;
     if (rule.restart === true) state.restart(rule);
-    const was = textOf(rule.was);
-    if (was !== undefined) state.was(was.toLowerCase());
+    const [was, role] = [textOf(rule.was)?.toLowerCase(), textOf(rule.role)?.toLowerCase()];
+    if (was !== undefined) state.was(was);
+    if (was !== undefined && was !== role && role === system.leaderRole) state.promoteFrom(was);
     const stall = durationOf(textOf(rule.stall));
     if (stall > 0) state.stall(stall);
     if (rule.receive !== undefined) receive(rule, rule.receive);
@@ -141,13 +141,18 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     if (text !== undefined) add('note', { text });
     if (rule.stop === true) state.stop();
     remark(rule, groups);
-    // The note of a suspicion adds nothing to a finding, whereas other notes can give its reason.
-    if (text !== undefined && (rule.suspects ?? MAJORITY) === MAJORITY) signal(rule, 'note', text);
+    if (rule.diverged !== undefined) diverge(rule.diverged);
+    // The note of a complaint repeats it, whereas other notes can give its reason.
+    if (text !== undefined && (rule.suspects ?? MAJORITY) === MAJORITY) signal(rule, 'note', { text });
     if (rule.handover === true) signal(rule, 'handover');
-    for (const kind of ['reaches', 'suspects'] as const) {
-      const about = rule[kind] === ANY_LEADER || rule[kind] === MAJORITY ? rule[kind] : peerIn(rule[kind]);
-      if (about !== undefined) signal(rule, kind, about);
-    }
+    const [reached, suspected] = [subjectOf(rule.reaches), subjectOf(rule.suspects)];
+    if (reached !== undefined) signal(rule, 'reaches', { about: reached });
+    if (suspected !== undefined)
+      signal(rule, 'suspects', { about: suspected, text: variablesIn(rule.note ?? '').length > 0 ? text : undefined });
+  }
+
+  function subjectOf(template: string | undefined): string | undefined {
+    return template === ANY_LEADER || template === MAJORITY ? template : peerIn(template);
   }
 
   function become(rule: ActiveRule): void {
@@ -159,16 +164,19 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     if (isCandidate(role)) {
       // A pre-vote and the vote that follows it are one election.
       if (role === before || !before.startsWith('pre') || !isCandidate(before)) signal(rule, 'stands');
-      if (!hasSuspicionRules) signal(rule, 'suspects');
+      if (!hasSuspicionRules) signal(rule, 'suspects', { isCandidacy: true });
     } else if (!hasContactRules && (isCandidate(before) || role.includes('follow'))) signal(rule, 'reaches');
   }
 
-  function signal({ file, cluster: named }: ActiveRule, kind: Signal['kind'], about = ANY_LEADER): void {
+  function signal({ file, cluster: named }: ActiveRule, kind: Signal['kind'], fields: Partial<Signal> = {}): void {
     // A node that shuts down loses its connections, whatever the state of its peers.
     if (kind === 'suspects' && !state.isRunning) return;
     if (kind === 'suspects') termRemark = undefined;
     const [source, cluster] = [filesWithContact.has(file) ? file : undefined, textOf(named?.name)];
-    pending.push((at) => run.signals.push({ at, kind, about, source, term: state.term, cluster }));
+    pending.push((at) => {
+      run.signals.push({ lane, at, kind, about: ANY_LEADER, source, cluster, ...fields });
+      if (kind === 'reaches' && (fields.about ?? ANY_LEADER) === ANY_LEADER) lane.contacts.push(at);
+    });
   }
 
   function contentOf({ term, id }: MessageRule): string | undefined {
@@ -183,7 +191,6 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
   function receive(rule: ActiveRule, message: NonNullable<Rule['receive']>): void {
     const [from, type, ignored] = [nodeIn(message.from) ?? UNKNOWN_NODE, textOf(message.type), textOf(message.ignored)];
     if (from === lane.name || type === undefined) return;
-    signal(rule, 'receives', from);
     const previous = arrival?.event;
     // Two rules can match consecutive lines about one message.
     const isRepeated =
@@ -215,7 +222,7 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
   }
 
   function remark(rule: ActiveRule, groups: Groups): void {
-    const { cluster, leader, diverged } = rule;
+    const { cluster, leader } = rule;
     const name = textOf(cluster?.name);
     const member = cluster?.node === undefined ? lane.name : peerIn(cluster.node);
     if (member !== undefined && name !== undefined) {
@@ -234,24 +241,17 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
         run.leaderRemarks.push(added);
         if (node === undefined) termRemark = added;
       });
+      if (node === undefined) signal(rule, 'follows', { term });
       if (!isFormer && !filesWithContact.has(rule.file)) signal(rule, 'reaches');
     }
-    const text = textOf(diverged?.text);
-    if (text !== undefined) {
-      const node = nodeIn(diverged!.node, lane.name) ?? textOf(diverged!.node);
-      if (node !== undefined)
-        pending.push((at) => run.divergences.push({ at, node, text, isSafe: diverged!.safe === true }));
-    }
   }
-}
 
-/** True if the rules show when a node has a leader again. */
-export function logsContact({ rules }: System): boolean {
-  return rules.some(({ reaches, leader }) => reaches !== undefined || (leader !== undefined && leader.former !== true));
-}
-
-function isCandidate(role: string): boolean {
-  return role.includes('candidate');
+  function diverge({ text, node: named, safe }: NonNullable<Rule['diverged']>): void {
+    const [result, consequence = ''] = splitSentences(text).map(textOf);
+    const node = nodeIn(named, lane.name) ?? textOf(named);
+    if (result !== undefined && node !== undefined)
+      pending.push((at) => run.divergences.push({ at, node, result, consequence, isSafe: safe === true }));
+  }
 }
 
 /** Parses a duration such as `1m2.5s` or `200ms` to microseconds. A bare number is seconds. */

@@ -1,10 +1,10 @@
 /** Completes the list of leaders with what the nodes report about each other, and orders it by cluster and term. */
 import { firstWhere } from '../../base/binary-search';
 import { addTo } from '../../base/collections';
-import { UNKNOWN_NODE } from '../events/raw-event';
-import { infer, laneOf, lastLineOf, roleDetail, termAfter } from './run';
-import type { Lane, LeaderRemark, Leadership, LogEvent, Run, Signal } from './run';
+import { indexAfter, infer, isLaterTerm, laneOf, lastAt, lastLineOf, roleDetail, termAfter } from './run';
+import type { Lane, LeaderRemark, Leadership, LogEvent, Run, Signal, Stall } from './run';
 import type { System } from './select';
+import { SAME_EVENT_US, SAME_STEP_US, TAKEOVER_US } from './tolerances';
 
 export interface Cluster {
   /** Lists of leaderships, the oldest term first. A new list begins where the terms start again. */
@@ -13,16 +13,10 @@ export interface Cluster {
   readonly signals: readonly Signal[];
   /** The members that have a log. */
   readonly lanes: readonly Lane[];
-  /** The number of members that only other logs mention. */
-  readonly unlogged: number;
 }
 
-/** A node can report the old leader this long after the election of the new one. */
-const LATE_REMARK_US = 1_000_000;
 /** A remark is about one of this many leaderships before or after it. */
 const MAX_SEARCHED = 100;
-/** The nodes of a new cluster start within this time after its first election. */
-const START_UP_US = 5_000_000;
 
 export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[] {
   const isShared = new Set(run.clusters.values()).size > 1;
@@ -61,15 +55,8 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
     const lanes = [...run.lanes.values()].filter(
       (lane) => lane.signs.length > 0 && (clusterOf(lane.name) === name || writers.has(lane.name)),
     );
-    const members = new Set([...list.map(({ lane }) => lane.name), ...lanes.flatMap(peersOf)]);
-    const unlogged = [...members].filter((node) => !run.lanes.get(node)?.signs.length).length;
-    return { eras: erasOf(list, lanes, system), signals: own, lanes, unlogged };
+    return { eras: erasOf(list, lanes, system), signals: own, lanes };
   });
-}
-
-function peersOf({ events }: Lane): string[] {
-  const names = new Set(events.map(({ kind, detail }) => detail[kind === 'send' ? 'to' : 'from']));
-  return [...names].filter((name): name is string => typeof name === 'string' && name !== UNKNOWN_NODE);
 }
 
 /** Splits the list where the terms start again, as in a log of several tests, and orders each part by term. */
@@ -78,7 +65,8 @@ function erasOf(list: readonly Leadership[], lanes: readonly Lane[], { splitBrai
   for (const next of list) {
     const era = eras.at(-1)!;
     const last = era.at(-1);
-    if (!splitBrain && last !== undefined && next.term! <= last.term! && hasStartedAgain(last, next, lanes)) {
+    const isReused = last?.term !== undefined && next.term !== undefined && next.term <= last.term;
+    if (!splitBrain && isReused && hasStartedAgain(last, next, lanes)) {
       eras.push([next]);
       continue;
     }
@@ -91,7 +79,7 @@ function erasOf(list: readonly Leadership[], lanes: readonly Lane[], { splitBrai
 
 /** One node that restarts and forgets its term is a bug of the election, and no new cluster. */
 function hasStartedAgain(last: Leadership, next: Leadership, lanes: readonly Lane[]): boolean {
-  const occurs = (events: readonly LogEvent[], until = next.start.t + START_UP_US): boolean =>
+  const occurs = (events: readonly LogEvent[], until = next.start.t + TAKEOVER_US): boolean =>
     events.some(({ t }) => t > last.start.t && t <= until);
   if (next.origin === 'started' && next.lane === last.lane) return false;
   if (occurs(next.lane.resets, next.start.t) && !occurs(next.lane.starts)) return true;
@@ -119,8 +107,8 @@ function ownerOf(
     if (!owners.includes(lane.name) || taken.has(lane.name) || lane.name === at.node) return false;
     if (isFormer)
       return start.t <= at.t && origin !== 'promoted' && !(end?.kind === 'stepped-down' && end.event.t < at.t);
-    const isNew = Math.abs(start.t - at.t) < START_UP_US;
-    return start.t <= at.t + LATE_REMARK_US && (isNew || (end?.event.t ?? lastLineOf(lane)) >= at.t);
+    const isNew = Math.abs(start.t - at.t) < TAKEOVER_US;
+    return start.t <= at.t + SAME_EVENT_US && (isNew || (end?.event.t ?? lastLineOf(lane)) >= at.t);
   });
   return isFormer && leading.length > 1 ? undefined : leading.at(-1);
 }
@@ -147,7 +135,7 @@ function nameTerm({ at, term }: LeaderRemark, list: readonly Leadership[], run: 
 /** Applies a remark about `node`. Returns true if that changes the order of the list. */
 function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run, system: System): boolean {
   const { at, term, isFormer } = remark;
-  const count = firstWhere(0, list.length, (i) => list[i]!.start.t > at.t + LATE_REMARK_US);
+  const count = firstWhere(0, list.length, (i) => list[i]!.start.t > at.t + SAME_EVENT_US);
   const begun = list.slice(Math.max(0, count - MAX_SEARCHED), count);
   const latest = begun.at(-1);
   const isNamed = (each: Leadership): boolean => each.lane.name === node;
@@ -157,7 +145,7 @@ function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run,
   );
   // The log of a leader can begin later than the reports about it.
   if (known?.origin === 'before' && at.t < known.start.t && (term !== undefined || list[0]!.start.t > at.t)) {
-    known.start.t = at.t;
+    [known.start.t, known.shownAt] = [at.t, at];
     return true;
   }
   if (term !== undefined && known !== undefined) return false;
@@ -169,15 +157,15 @@ function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run,
       return false;
     }
     // A remark without a term can be out of date.
-    const isLate = own === latest || Math.abs(at.t - latest!.start.t) <= LATE_REMARK_US;
+    const isLate = own === latest || Math.abs(at.t - latest!.start.t) <= SAME_EVENT_US;
     if (!hasOwnTerms && (isLate || lastLineOf(own.lane) >= latest!.start.t)) return false;
   }
   // A former leader counts only as the first one, because the remark does not say when it led.
-  const isFirst = list.every(({ start, origin }) => origin === 'promoted' && start.t >= at.t - LATE_REMARK_US);
+  const isFirst = list.every(({ start, origin }) => origin === 'promoted' && start.t >= at.t - SAME_EVENT_US);
   if (isFormer && (own !== undefined || !(isFirst || begun.length === 0))) return false;
-  if (system.splitBrain && list.some((each) => each.term! >= term!)) return false;
+  if (system.splitBrain && term !== undefined && list.some((each) => isLaterTerm(each.term, term - 1))) return false;
   const lane = laneOf(run, node);
-  const change = lane.changes.findLast(({ t }) => t <= at.t);
+  const change = lastAt(lane.changes, at.t);
   const isDenied = change?.kind === 'state' && lastLineOf(lane) >= at.t;
   if (isDenied && (system.splitBrain || (term === undefined && !isFormer))) return false;
   list.push(reported(remark, lane, list, run, system));
@@ -195,7 +183,9 @@ function reported(
   const isFirst = isFormer || (term === undefined && !list.some(({ start }) => start.t <= at.t));
   const hasMovedOn = lane.changes.some((change) => {
     const [{ t, detail }, entered] = [change, termAfter(change)];
-    return t <= at.t && (isFormer || entered! > term! || (entered === term && detail['role'] !== 'candidate'));
+    return (
+      t <= at.t && (isFormer || isLaterTerm(entered, term) || (entered === term && detail['role'] !== 'candidate'))
+    );
   });
   const t = Math.min(
     at.t,
@@ -205,19 +195,31 @@ function reported(
   const detail = { ...roleDetail(leaderRole, term), untimed: true };
   const start = infer(lane, { t, rank: -1, line: at.line }, 'state', detail);
   const origin = isFirst ? 'before' : 'promoted';
-  const leadership: Leadership = { lane, term, start, held: start, origin, reportedBy: at.node, end: undefined };
+  const leadership: Leadership = {
+    lane,
+    term,
+    start,
+    held: start,
+    origin,
+    reportedBy: at.node,
+    shownAt: at,
+    end: undefined,
+  };
   // The first change in the leader's own log ends the role, unless the process has started since.
   const [change] = lane.changes;
   if (change === undefined || change.t < t || lane.starts.some((each) => each.t <= change.t)) return leadership;
   // The node may have been re-elected before its log begins. The change then ends only its last leadership.
-  if (lane.events.some((each) => each.rank < change.rank && termAfter(each)! > term!)) return leadership;
+  if (lane.events.some((each) => each.rank < change.rank && isLaterTerm(termAfter(each), term))) return leadership;
   for (const each of list) if (each.end?.event === change) Object.assign(each, { held: each.start, end: undefined });
   const isStop = change.kind === 'crash' && change.detail['untimed'] !== true;
   const isStepDown =
     change.kind === 'state' &&
     run.leaderRemarks.some(
       (each) =>
-        each.isFormer && each.node === lane.name && each.at.node === lane.name && Math.abs(each.at.t - change.t) < 1e5,
+        each.isFormer &&
+        each.node === lane.name &&
+        each.at.node === lane.name &&
+        Math.abs(each.at.t - change.t) < SAME_STEP_US,
     );
   return isStop || isStepDown
     ? { ...leadership, held: change, end: { kind: isStop ? 'shut-down' : 'stepped-down', event: change } }
@@ -225,7 +227,7 @@ function reported(
 }
 
 /** Returns the first line that proves that the node no longer had the role. An inferred restart can be too early. */
-export function endingOf(leadership: Leadership): LogEvent | undefined {
+function endingOf(leadership: Leadership): LogEvent | undefined {
   const { end, lane } = leadership;
   if (end !== undefined && end.kind !== 'last-line') return end.event;
   const change = laterOf(lane.changes, leadership, 3).find(
@@ -250,7 +252,14 @@ export function endOf(leadership: Leadership): number {
   return endingOf(leadership)?.t ?? Infinity;
 }
 
-/** True if the leader's own log shows a part of the leadership. */
-export function isLogged({ reportedBy, end }: Leadership): boolean {
-  return reportedBy === undefined || end !== undefined;
+/** Returns the stall of the leader that includes `t`. */
+export function stallAt({ lane: { stalls }, start }: Leadership, t: number): Stall | undefined {
+  const stall = stalls[indexAfter(stalls, t, ({ from }) => from.t) - 1];
+  return stall !== undefined && stall.from.t >= start.t && t <= stall.to.t ? stall : undefined;
+}
+
+/** Returns the last line of the leader's process up to `t`, or else the start of the leadership. */
+export function lastLineBefore({ lane, start, end }: Leadership, t: number): LogEvent {
+  const last = lastAt(lane.signs, Math.min(t, end?.event.t ?? t));
+  return last === undefined || last.t < start.t ? start : last;
 }

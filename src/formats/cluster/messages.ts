@@ -3,13 +3,9 @@ import { firstWhere } from '../../base/binary-search';
 import { pairMessages } from '../events/pairing';
 import type { Pairs } from '../events/pairing';
 import { UNKNOWN_NODE, isMessage } from '../events/raw-event';
-import { infer, laneOf } from './run';
+import { infer, laneOf, lastAt } from './run';
 import type { Lane, LogEvent, Run } from './run';
-
-/** After the clocks are aligned, an arrival that precedes a send by more than this belongs to another send. */
-const MAX_EARLY_US = 10_000_000;
-/** A node that resumes logs its waiting messages within this time. */
-const BURST_US = 100_000;
+import { MAX_EARLY_US, SAME_STEP_US } from './tolerances';
 
 export function* pairLogMessages({ lanes }: Run): Generator<void, { messages: LogEvent[]; pairs: Pairs }> {
   const messages = [...lanes.values()].flatMap(({ events }) => events.filter(isMessage));
@@ -55,8 +51,8 @@ export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEve
  */
 export function mayHaveEarlierCause(event: LogEvent, cause: LogEvent, { lanes }: Run): boolean {
   const { signs } = lanes.get(event.node)!;
-  const previous = signs[firstWhere(0, signs.length, (i) => signs[i]!.t > event.t - BURST_US) - 1];
-  const isEarly = event.t + event.line.resolution + BURST_US < cause.t;
+  const previous = lastAt(signs, event.t - SAME_STEP_US);
+  const isEarly = event.t + event.line.resolution + SAME_STEP_US < cause.t;
   return isEarly && (previous?.t ?? -Infinity) < lanes.get(cause.node)!.signs[0]!.t;
 }
 

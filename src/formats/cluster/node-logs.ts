@@ -4,9 +4,12 @@ import { formatDuration } from '../../base/duration';
 import { nodeNamesOf, podOf, segmentsOf } from '../io/joined';
 import type { ReadContext } from '../io/reader';
 import { AMBIGUOUS_ZONES, offsetOf } from '../logs/line-time';
-import { MAX_REORDERING_US } from './scan';
+import { completeDates } from './calendar';
+import { WRITER_GROUP } from './patterns';
 import type { Line, Stream } from './scan';
-import { changesRole, splitByNode, stepsBack } from './shared-logs';
+import type { System } from './select';
+import { changesRole, splitByNode, stepsBack, writerOf } from './shared-logs';
+import { MAX_REORDERING_US } from './tolerances';
 import { NO_ORIGIN } from './wrappers';
 
 export interface NodeLog {
@@ -18,7 +21,7 @@ export interface NodeLog {
 
 export interface NodeLogs {
   readonly logs: readonly NodeLog[];
-  /** Says why the writer or the order of some lines is unknown. No finding would then be reliable. */
+  /** Says why the writer or the time of some lines is unknown. No finding would then be reliable. */
   readonly disorder: string | undefined;
   /** How far the zone of the logs is ahead of UTC. Undefined if their times are not times of day. */
   readonly zoneUs: number | undefined;
@@ -32,7 +35,8 @@ interface NamedStream extends Stream {
 
 const ADVICE = 'Give each node its own file, oldest line first.';
 
-export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLogs {
+export function nodeLogsOf(all: readonly Stream[], system: System, context: ReadContext): NodeLogs {
+  completeDates(all);
   putOldestFirst(all);
   const streams = withoutForeignLines(named(all, context), context);
   const byName = new Map<string, NamedStream[]>();
@@ -46,16 +50,17 @@ export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLo
       streams.some((other) => other !== stream && other.file === stream.file && hasRoles(other)) &&
       hasRoles(stream),
   );
-  let reason = anonymous && unnamedText(anonymous.name);
+  let reason = (anonymous && unnamedText(anonymous.name)) ?? mixedTimesText(streams.filter(hasRoles));
   for (const [name, group] of [...byName].flatMap(([name, group]) => byProgram(name, group))) {
     const hasZone = group.some(({ firstTime }) => firstTime?.zone !== undefined);
     const parts = group.map(({ lines }) => lines);
-    const nodes = splitByNode(name, parts, isOnlyLog, context);
-    if (nodes === undefined) reason ??= unnamedText(name);
+    const nodes = splitByNode(name, parts, isOnlyLog, system, context);
+    if (nodes === undefined) reason ??= unnamedText(name, parts.flat());
     for (const [node, lists] of nodes ?? [[name, parts] as const]) {
       // One step in one of several logs is a clock that was set back.
       const steps = lists.flatMap(stepsBack).length;
-      if (steps > (isOnlyLog ? 0 : 1)) reason ??= `The lines of ${node} are not in time order.`;
+      if (steps > (isOnlyLog ? 0 : 1)) reason ??= `The lines of ${node} are not in time order. ${ADVICE}`;
+      reason ??= earlyRoleText(node, lists);
       logs.push({ name: node, lines: merged(node, lists, reason === undefined ? context.note : undefined), hasZone });
     }
   }
@@ -68,13 +73,45 @@ export function nodeLogsOf(all: readonly Stream[], context: ReadContext): NodeLo
   const isTimeOfDay = streams.some(({ firstTime }) => firstTime?.isTimeOfDay);
   return {
     logs,
-    disorder: reason && `${reason} ${ADVICE}`,
+    disorder: reason,
     zoneUs: !isTimeOfDay ? undefined : otherOffsets.length > 0 ? 0 : offset,
   };
 }
 
-function unnamedText(name: string): string {
-  return `Some lines of ${name} do not show which node wrote them.`;
+/** If other rules of the user name the writer, the message points to the one that does not. */
+function unnamedText(name: string, lines: readonly Line[] = []): string {
+  const unnamed = lines.some(writerOf) ? lines.find((line) => changesRole(line) && !writerOf(line)) : undefined;
+  const rule = unnamed?.hits![0]!.rule;
+  const advice =
+    rule === undefined || rule.isBundled
+      ? ADVICE
+      : `Add the group (?<${WRITER_GROUP}>…) to the rule at ${rule.file}:${rule.line}, or give each node its own file.`;
+  return `Some lines of ${name} do not show which node wrote them. ${advice}`;
+}
+
+function mixedTimesText(streams: readonly NamedStream[]): string | undefined {
+  const [clock, counter] = [true, false].map((kind) =>
+    streams.find(({ firstTime }) => firstTime?.isTimeOfDay === kind),
+  );
+  return (
+    clock &&
+    counter &&
+    `The log of ${clock.name} has times of day, but that of ${counter.name} counts from a start. Give all logs the same kind of time.`
+  );
+}
+
+/** Finds a role that ends before it begins, as after the clock was set back. */
+function earlyRoleText(name: string, lists: readonly Line[][]): string | undefined {
+  for (const lines of lists) {
+    let latest = -Infinity;
+    for (const line of lines) {
+      if (line.resolution === 0 || !changesRole(line)) continue;
+      if (line.t < latest - MAX_REORDERING_US)
+        return `The time in the log of ${name} steps back by ${formatDuration(latest - line.t)} before line ${line.number}, so a role would end before it begins. Open the lines before and after the step separately.`;
+      latest = Math.max(latest, line.t);
+    }
+  }
+  return undefined;
 }
 
 /** Reverses the streams whose times mostly fall. A stream whose times are all equal follows the others. */

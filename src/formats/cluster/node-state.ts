@@ -1,8 +1,9 @@
 /** Follows one node through its log: its role and term, its restarts and its stalls. */
 import type { Rule } from './patterns';
-import { beside, infer, roleDetail } from './run';
+import { beside, infer, isCandidate, isLaterTerm, roleDetail } from './run';
 import type { Lane, Leadership, LogEvent, Run } from './run';
 import type { System } from './select';
+import { MIN_RESTART_US, PROCESS_START_US, TAKEOVER_US } from './tolerances';
 
 export interface NodeState {
   readonly role: string | undefined;
@@ -13,6 +14,8 @@ export interface NodeState {
   become(role: string | undefined, term: number | undefined, cause: LogEvent | undefined): void;
   /** Confirms the role. It also applies since the start of the log, unless the log has shown a role or a start. */
   was(role: string): void;
+  /** Is called for a line that promotes the node from `oldRole`. An earlier leadership has ended by then. */
+  promoteFrom(oldRole: string): void;
   ready(): void;
   restart(rule: Rule): void;
   stop(): void;
@@ -28,11 +31,7 @@ export interface CurrentLine {
   later(record: (at: LogEvent) => void): void;
 }
 
-/** The lines of one start, or of one shutdown, lie within this time. */
-const START_UP_US = 5_000_000;
 const MAX_START_UP_LINES = 500;
-/** A process does not restart within this time after a line. */
-const SAME_PROCESS_US = 500_000;
 
 export function createNodeState(
   lane: Lane,
@@ -73,6 +72,12 @@ export function createNodeState(
     },
     become,
     was,
+    promoteFrom(oldRole) {
+      // Several lines can show one promotion.
+      if (leadership === undefined || now() - leadership.start.t < TAKEOVER_US) return;
+      end('last-line', leadership.held);
+      role = oldRole;
+    },
     ready() {
       const current = leadership;
       if (current !== undefined) later((at) => (current.ready ??= at));
@@ -90,13 +95,13 @@ export function createNodeState(
     },
   };
 
-  function begin(event: LogEvent, origin: Leadership['origin']): void {
+  function begin(event: LogEvent, origin: Leadership['origin']): Leadership {
     // Where a promotion creates the next term, as in PostgreSQL, a later line shows it.
     if (system.splitBrain && isTermInherited) event.detail = roleDetail(system.leaderRole, null);
     const own = system.splitBrain && isTermInherited ? undefined : term;
-    run.leaderships.push(
-      (leadership = { lane, term: own, start: event, held: event, origin, hasFollowed, end: undefined }),
-    );
+    leadership = { lane, term: own, start: event, held: event, origin, hasFollowed, end: undefined };
+    run.leaderships.push(leadership);
+    return leadership;
   }
 
   function end(kind: NonNullable<Leadership['end']>['kind'], event: LogEvent): void {
@@ -120,7 +125,7 @@ export function createNodeState(
     const keepsRole = (newRole ?? role) === role;
     if (newTerm !== undefined && newRole !== undefined) {
       const standsAgain = newRole === 'candidate' && !keepsRole && newTerm === lastTerm;
-      if (newTerm < lastTerm! || standsAgain) later((at) => lane.resets.push(at));
+      if (isLaterTerm(lastTerm, newTerm) || standsAgain) later((at) => lane.resets.push(at));
       lastTerm = newTerm;
     }
     if (isLeader && newRole === role && !isNewTerm) hold();
@@ -144,9 +149,9 @@ export function createNodeState(
     // An earlier term would otherwise stay in the state. Other nodes can supply the term of a leader.
     const event = add('state', roleDetail(newRole, term ?? (mayShowTerm ? null : undefined)), cause ?? predecessor());
     // A restarted node is still in its old term, so a higher term shows that the leader was running.
-    const wasRunning =
-      showsRestarts || (term ?? 0) > (leadership?.term ?? Infinity) || now() - heldAt < SAME_PROCESS_US;
-    if (newRole !== role && wasRunning) end('stepped-down', event);
+    const wasRunning = showsRestarts || isLaterTerm(term, leadership?.term) || now() - heldAt < MIN_RESTART_US;
+    // A leader does not stand for election, so it lost the role at a line that is missing.
+    if (newRole !== role && wasRunning && !isCandidate(newRole)) end('stepped-down', event);
     else if (leadership !== undefined) end('last-line', leadership.held);
     if (newRole === system.leaderRole) begin(event, origin);
     else hasFollowed = true;
@@ -156,7 +161,7 @@ export function createNodeState(
 
   /** Handles a role after a shutdown: a leader hands over while it shuts down, or the line of the start is missing. */
   function outliveStop(crash: LogEvent): void {
-    if (restartRules.length === 0 || now() - crash.t >= START_UP_US) return restart();
+    if (restartRules.length === 0 || now() - crash.t >= PROCESS_START_US) return restart();
     Object.assign(crash, { kind: 'note', detail: { text: 'begins to shut down' } });
     changes.splice(changes.lastIndexOf(crash), 1);
     [stopped, isStopping] = [undefined, true];
@@ -168,7 +173,10 @@ export function createNodeState(
       const first = signs[0] ?? position();
       const event = infer(lane, { ...first, rank: first.rank - 0.5 }, 'state', roleDetail(role, term));
       changes.unshift(event);
-      if (role === system.leaderRole) begin(event, 'before');
+      if (role === system.leaderRole) {
+        const begun = begin(event, 'before');
+        later((at) => (begun.shownAt = at));
+      }
       if (stopped !== undefined) end('shut-down', stopped);
     }
     if (oldRole === system.leaderRole) hold();
@@ -203,22 +211,25 @@ export function createNodeState(
   function restart(rule?: Rule): void {
     if (start !== undefined && rule !== undefined && stopped === undefined) {
       // Several rules can match the lines of one start.
-      const [isRecent, isOtherRule] = [now() - start.t < START_UP_US, !start.rules.has(rule)];
+      const [isRecent, isOtherRule] = [now() - start.t < PROCESS_START_US, !start.rules.has(rule)];
       if (role === undefined ? isRecent || isOtherRule : isRecent && isOtherRule) {
         start.rules.add(rule);
         start.t = now();
         return;
       }
     }
-    const from = Math.max(now() - START_UP_US, changes.at(-1)?.t ?? -Infinity);
+    const from = Math.max(now() - PROCESS_START_US, changes.at(-1)?.t ?? -Infinity);
     // The unmatched lines after the longest silence belong to the new process.
     const unmatched = signs
       .slice(-MAX_START_UP_LINES)
       .reverse()
       .findIndex(({ line }) => line.hits !== undefined);
     const last = signs[longestGap(from, unmatched < 0 ? MAX_START_UP_LINES : unmatched + 1)];
-    // A line that no rule matches may come from a tool that ran before the first start.
-    const wasRunning = changes.length > 0 || start !== undefined || signs.some(({ t, line }) => t < from && line.hits);
+    // A line without an effect may come from a tool that ran before the first start.
+    const wasRunning =
+      changes.length > 0 ||
+      start !== undefined ||
+      signs.some(({ t, line }) => t < from && line.hits?.some(({ rule }) => rule.hasEffect));
     if (wasRunning && last !== undefined) {
       if (stopped === undefined) {
         changes.push(infer(lane, { ...last, rank: last.rank + 0.5 }, 'crash', isStopping ? {} : { untimed: true }));
@@ -226,6 +237,7 @@ export function createNodeState(
       }
       const first = signs[signs.lastIndexOf(last) + 1];
       changes.push(first === undefined ? add('restart', {}) : infer(lane, beside(first, -1), 'restart', {}));
+      lane.restarts.push(changes.at(-1)!);
     }
     later((at) => lane.starts.push(at));
     [role, term, stopped, isStopping, isTermInherited] = [undefined, undefined, undefined, false, false];

@@ -9,8 +9,10 @@ export interface LogPatterns {
   readonly title?: string;
   readonly detect?: string;
   readonly time?: string;
+  readonly process?: string;
   readonly leaderRole?: string;
   readonly termName?: string;
+  readonly firstTerm?: number;
   readonly splitBrain?: boolean;
   readonly staleLeader?: string;
   readonly routine?: readonly string[];
@@ -54,6 +56,8 @@ export interface MessageRule {
 
 /** The group that names the writer of a line. */
 export const WRITER_GROUP = 'node';
+/** The group of the setting `process`. */
+export const PROCESS_GROUP = 'id';
 /** The variable that counts the matches of `each`, from 0. */
 export const INDEX_VARIABLE = 'index';
 /** The value of `suspects` or `reaches` for a line that does not name the leader. */

@@ -2,7 +2,7 @@
  * Reader for the logs of a cluster. Pattern files say what the lines mean, so this folder has no code for a particular
  * system. Without any pattern, each file is a lane of notes.
  *
- *     select → scan → node-logs → names, interpret → clocks → leaderships, outages, findings → messages → build-trace
+ *     select → scan → node-logs → names, interpret → clocks → leaderships → episodes → findings → build-trace
  */
 import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';
@@ -55,7 +55,7 @@ export function* addClusterLogs(
   const { builder, note } = context;
   const { reportOnly = false } = context.options;
   const system = systemOf(patterns);
-  const { logs, disorder, zoneUs } = nodeLogsOf(yield* scanLines(files, system, context), context);
+  const { logs, disorder, zoneUs } = nodeLogsOf(yield* scanLines(files, system, context), system, context);
   const noVerdict = patterns.length === 0 ? `${NO_PATTERN}.` : disorder;
   if (noVerdict !== undefined) {
     note(noVerdict);

@@ -1,5 +1,7 @@
 /** The run that the logs describe, before it becomes a trace. */
+import { firstWhere } from '../../base/binary-search';
 import type { RawEvent } from '../events/raw-event';
+import { ANY_LEADER, MAJORITY } from './patterns';
 import type { Line } from './scan';
 
 export interface LogEvent extends RawEvent {
@@ -29,11 +31,15 @@ export interface Lane {
   readonly stalls: Stall[];
   /** The lines that show a start of the process. */
   readonly starts: LogEvent[];
+  /** The starts that follow an earlier process. */
+  readonly restarts: LogEvent[];
+  /** The lines that show contact with a leader. */
+  readonly contacts: LogEvent[];
   /** The lines at which the term falls. */
   readonly resets: LogEvent[];
 }
 
-interface Stall {
+export interface Stall {
   readonly from: LogEvent;
   readonly to: LogEvent;
 }
@@ -47,6 +53,8 @@ export interface Leadership {
   readonly origin: 'promoted' | 'started' | 'before';
   /** The node whose report is the only evidence of the start. */
   readonly reportedBy?: string;
+  /** The first line that shows the role, if no line shows the node taking it. */
+  shownAt?: LogEvent;
   /** True if the node had another role before, perhaps in an earlier process. */
   readonly hasFollowed?: boolean;
   /** The last line that only a running leader writes. Other lines can come from another process. */
@@ -69,21 +77,29 @@ export interface LeaderRemark {
 
 /** A line that shows whether its writer has a leader, or why it has none. */
 export interface Signal {
+  readonly lane: Lane;
   readonly at: LogEvent;
-  readonly kind: 'suspects' | 'reaches' | 'stands' | 'receives' | 'handover' | 'note';
-  /** A node, `ANY_LEADER` or `MAJORITY`. For a note, its text. */
+  /** `stands` is a candidacy, and `follows` names the term of a leader without naming the leader. */
+  readonly kind: 'suspects' | 'reaches' | 'stands' | 'follows' | 'handover' | 'note';
+  /** A node, `ANY_LEADER` or `MAJORITY`. */
   readonly about: string;
+  /** The text of a note. A complaint has its note only if that quotes a value of the line. */
+  readonly text?: string | undefined;
+  /** True for a candidacy that counts as a complaint, because no rule matches complaints. */
+  readonly isCandidacy?: boolean;
   /** The pattern file, if it has rules that end its own suspicions. */
   readonly source: string | undefined;
-  /** The writer's term. */
-  readonly term: number | undefined;
+  /** For `follows`: the term. */
+  readonly term?: number | undefined;
   readonly cluster: string | undefined;
 }
 
 export interface Divergence {
   readonly at: LogEvent;
   readonly node: string;
-  readonly text: string;
+  /** The first sentence of the rule's text, which follows the name of the node. */
+  readonly result: string;
+  readonly consequence: string;
   readonly isSafe: boolean;
 }
 
@@ -114,6 +130,8 @@ export function newLane(name: string, hasLog: boolean, hasZone: boolean): Lane {
     changes: [],
     stalls: [],
     starts: [],
+    restarts: [],
+    contacts: [],
     resets: [],
   };
 }
@@ -153,4 +171,47 @@ export function termAfter({ detail }: LogEvent): number | undefined {
 /** Returns the time of the last line, or -Infinity for a node without a log. */
 export function lastLineOf({ signs }: Lane): number {
   return signs.at(-1)?.t ?? -Infinity;
+}
+
+/** False if either term is unknown. */
+export function isLaterTerm(term: number | undefined, than: number | undefined): boolean {
+  return term !== undefined && than !== undefined && term > than;
+}
+
+export function isCandidate(role: string): boolean {
+  return role.includes('candidate');
+}
+
+export function isPeer(about: Signal['about']): boolean {
+  return about !== ANY_LEADER && about !== MAJORITY;
+}
+
+/** Returns the index of the first item after `t`. The list is in time order. */
+export function indexAfter<T>(items: readonly T[], t: number, timeOf: (item: T) => number): number {
+  return firstWhere(0, items.length, (i) => timeOf(items[i]!) > t);
+}
+
+/** Returns the last event up to `t`. */
+export function lastAt(events: readonly LogEvent[], t: number): LogEvent | undefined {
+  return events[indexAfter(events, t, (event) => event.t) - 1];
+}
+
+/** Returns the signals from `from` to `to`, including both. */
+export function between(signals: readonly Signal[], from: number, to: number): readonly Signal[] {
+  const first = firstWhere(0, signals.length, (i) => signals[i]!.at.t >= from);
+  return signals.slice(
+    first,
+    indexAfter(signals, to, ({ at }) => at.t),
+  );
+}
+
+/** Returns the end of the process that runs at `t`, if the log shows one. */
+export function nextCrash({ changes, restarts }: Lane, t: number): LogEvent | undefined {
+  // A crash is the last change before the next restart, or the last of all.
+  const restart = restarts[indexAfter(restarts, t, (event) => event.t)];
+  const end = restart === undefined ? changes.length : indexAfter(changes, restart.t, (event) => event.t);
+  let index = end - 1;
+  while (restart !== undefined && index > 0 && changes[index]!.rank >= restart.rank) index--;
+  const crash = changes[index];
+  return crash?.kind === 'crash' && crash.t >= t ? crash : undefined;
 }

@@ -12,6 +12,7 @@ import type { Groups } from './expression';
 import { literalFilter } from './literal-filter';
 import { INDEX_VARIABLE } from './patterns';
 import type { ActiveRule, System } from './select';
+import { MAX_REORDERING_US } from './tolerances';
 import { NO_ORIGIN, createUnwrap } from './wrappers';
 import type { Origin, Output, Unwrap } from './wrappers';
 
@@ -67,8 +68,6 @@ interface OpenStream extends Stream {
   readonly hostTimes: (string | undefined)[];
 }
 
-/** Threads log slightly out of order. A larger step back in time has another cause. */
-export const MAX_REORDERING_US = 5_000_000;
 const SLICE_STEPS = 300_000;
 /** A rule is disabled after this many lines on which its expression reached the matcher's limit. */
 const MAX_ABANDONED = 20;
@@ -194,7 +193,11 @@ function readField(time: string, readTime: ReadTime): LineTime | undefined {
 
 function useHostTimes(stream: OpenStream): void {
   const { lines, hostTimes } = stream;
-  if (hostTimes.length === 0 || lines.filter(({ resolution }) => resolution > 0).length * 2 > lines.length) return;
+  if (hostTimes.length === 0) return;
+  // The output of a tool has no times, and can outnumber the lines of the program.
+  const matched = lines.filter(({ hits }) => hits !== undefined);
+  const sample = matched.length > 0 ? matched : lines;
+  if (sample.filter(({ resolution }) => resolution > 0).length * 2 > sample.length) return;
   const readTime = createTimeReader();
   const times = hostTimes.map((time = '') => readField(time, readTime));
   stream.firstTime = times[0];

@@ -20,6 +20,8 @@ import type { Unwrap } from './wrappers';
 export interface ActiveRule extends Rule {
   readonly file: string;
   readonly isBundled: boolean;
+  /** False for a rule that only captures values for other rules. */
+  readonly hasEffect: boolean;
   readonly expression: Expression;
   readonly eachExpression: Expression | undefined;
   /** Number of lines that the rule has matched. */
@@ -31,10 +33,12 @@ export interface System {
   readonly title: string | undefined;
   readonly leaderRole: string;
   readonly termName: string;
+  readonly firstTerm: number;
   readonly splitBrain: boolean;
   readonly staleLeader: string | undefined;
   readonly routine: readonly string[];
   readonly time: Expression | undefined;
+  readonly process: Expression | undefined;
   /** The user's rules come first. */
   readonly rules: readonly ActiveRule[];
 }
@@ -84,20 +88,25 @@ export function* selectPatterns(
 export function systemOf(selected: readonly LogPatterns[]): System {
   const setting = <K extends keyof LogPatterns>(key: K): LogPatterns[K] | undefined =>
     selected.find((patterns) => patterns[key] !== undefined)?.[key];
-  const time = setting('time');
+  const [time, process] = [setting('time'), setting('process')].map((each) =>
+    each ? validExpression(each) : undefined,
+  );
   return {
     title: setting('title'),
     leaderRole: setting('leaderRole')?.toLowerCase() ?? 'leader',
     termName: setting('termName') ?? 'term',
+    firstTerm: setting('firstTerm') ?? 1,
     splitBrain: setting('splitBrain') ?? false,
     staleLeader: setting('staleLeader'),
     routine: selected.flatMap(({ routine = [] }) => routine),
-    time: time === undefined ? undefined : validExpression(time),
+    time,
+    process,
     rules: selected.flatMap((patterns) =>
       patterns.rules.map((rule) => ({
         ...rule,
         file: patterns.file,
         isBundled: BUNDLED.includes(patterns),
+        hasEffect: Object.keys(rule).some((key) => key !== 'line' && key !== 'match'),
         expression: validExpression(rule.match),
         eachExpression: rule.each === undefined ? undefined : validExpression(rule.each),
         lines: 0,

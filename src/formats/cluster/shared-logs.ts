@@ -1,24 +1,25 @@
 /** Splits a log that has the lines of several nodes: files that were concatenated, or processes that share one file. */
 import { addTo } from '../../base/collections';
 import type { ReadContext } from '../io/reader';
+import { splitLoggerPrefix } from '../io/line-prefix';
 import { namesIn } from '../logs/writers';
-import { WRITER_GROUP } from './patterns';
-import { MAX_REORDERING_US } from './scan';
+import { PROCESS_GROUP, WRITER_GROUP } from './patterns';
 import type { Line } from './scan';
+import type { System } from './select';
 import { fill } from './template';
+import { JOIN_US, MAX_REORDERING_US, SAME_STEP_US } from './tolerances';
 
 /** The lists of lines of each node. */
 type Nodes = Map<string, Line[][]>;
+/** Returns the id of the process that wrote a line, if the pattern file can find it. */
+type IdOf = (line: Line) => string | undefined;
 
 /** Up to this many unmatched lines can be late without being a step back, as after a stall of their thread. */
 const MAX_STRAY_LINES = 2;
-/** The start of a process is not logged late, so a much smaller step back counts there. */
-const MIN_STEP_US = 100_000;
-/** The nodes of a cluster start within this time. */
-const START_UP_US = 10_000_000;
 const MAX_LINES_WITHOUT_ID = 100;
-/** Redis and Valkey begin each line with the process id. The letter `C` marks a child process, or the start. */
-const PROCESS_ID = /^(?:(\d+):[MSX] |\[(\d+)\] \d\d \w{3} )/;
+const MAX_SEARCHED_CHARS = 200;
+/** The id of a member of etcd, which says less than the name of its file. */
+const OPAQUE_ID = /^[\da-f]+$/;
 
 /**
  * Returns the nodes that wrote the streams of the log `name`, or undefined if there are several and they cannot be told
@@ -28,16 +29,23 @@ export function splitByNode(
   name: string,
   streams: Line[][],
   isOnlyLog: boolean,
+  { process }: System,
   context: ReadContext,
 ): Nodes | undefined {
   const writers = new Set(streams.flatMap(writersOf));
   const isShared = isOnlyLog || streams.some((lines) => isInterleaved(lines) || stepsBack(lines).length > 0);
   if (writers.size > 1 && isShared) return byWriter(streams, writers, context);
   const [lines = [], ...others] = streams;
-  if (writers.size === 1)
-    return new Map([[name, streams.flatMap((each) => inTimeOrder(cutAt(each, stepsBack(each))))]]);
-  const parts = others.length > 0 ? undefined : (byProcess(lines) ?? (isOnlyLog ? byStart(lines) : undefined));
-  if (isOnlyLog && (parts ?? streams).some(mixesProcesses)) return undefined;
+  const [writer] = writers;
+  if (writers.size === 1) {
+    // The lines of a single log name the other nodes, so its own name should be of the same kind.
+    const node = isOnlyLog && !OPAQUE_ID.test(writer!) ? writer! : name;
+    return new Map([[node, streams.flatMap((each) => inTimeOrder(cutAt(each, stepsBack(each))))]]);
+  }
+  const idOf: IdOf = (line) => process?.first(line.text)?.[PROCESS_GROUP];
+  const parts =
+    others.length > 0 ? undefined : (byProcess(lines, idOf) ?? (isOnlyLog ? byStart(lines, idOf) : undefined));
+  if (isOnlyLog && (parts ?? streams).some((part) => mixesProcesses(part, idOf))) return undefined;
   if (parts === undefined) return new Map([[name, streams]]);
   const names = parts.map(ownNameOf);
   const isUnique = (own: string | undefined): boolean =>
@@ -62,12 +70,13 @@ export function stepsBack(lines: readonly Line[]): number[] {
     const line = lines[n]!;
     const { t, resolution, hits } = line;
     if (resolution === 0) continue;
-    if (t >= latest - MIN_STEP_US - resolution) {
+    if (t >= latest - SAME_STEP_US - resolution) {
       latest = Math.max(latest, t);
       if (late.length > 0) late = [];
       continue;
     }
     const isStray = late.push(n) <= MAX_STRAY_LINES && hits === undefined;
+    // The start of a process is not logged late, so a much smaller step back counts there.
     if (isStart(line) || (t < latest - MAX_REORDERING_US && !isStray)) {
       steps.push(late[0]!);
       latest = t;
@@ -108,9 +117,7 @@ function byWriter(
     for (const piece of cutAt(lines, stepsBack(lines))) {
       const byName = new Map<string | undefined, Line[]>();
       if (isInterleaved(piece) || piece.every(({ resolution }) => resolution === 0)) {
-        const mentioned = (line: Line): string | undefined =>
-          changesRole(line) ? undefined : namesIn(line.text.slice(line.timeEnd, 200)).find((name) => writers.has(name));
-        for (const line of piece) addTo(byName, writerOf(line) ?? mentioned(line), line);
+        for (const line of piece) addTo(byName, writerOf(line) ?? mentionedWriter(line, writers), line);
       } else for (const part of cutAt(piece, changesOfWriter(piece))) byName.set(writersOf(part)[0], part);
       for (const [name, part] of byName)
         if (name === undefined) for (const line of part) unnamed.push(line);
@@ -123,12 +130,19 @@ function byWriter(
   return nodes;
 }
 
-/** True if a bundled rule takes a role, a start or a stall from the line. Without its writer, the findings would be wrong. */
+/** Guesses the writer of a line without the group `node`. A wrong guess would give a role to the wrong node. */
+function mentionedWriter(line: Line, writers: ReadonlySet<string>): string | undefined {
+  const text = line.text.slice(line.timeEnd, MAX_SEARCHED_CHARS);
+  if (!changesRole(line)) return namesIn(text).find((name) => writers.has(name));
+  // A line such as “won with the vote of n2” mentions other nodes, so only its prefix and its first word count.
+  const { tags, rest } = splitLoggerPrefix(text.replace(/^[\s\]|:,-]+/, ''));
+  return [...tags, namesIn(rest)[0] ?? ''].find((name) => writers.has(name));
+}
+
+/** True if a rule takes a role, a start or a stall from the line. Without its writer, the findings would be wrong. */
 export function changesRole({ hits }: Line): boolean {
   return (
-    hits?.some(
-      ({ rule }) => rule.isBundled && (rule.restart ?? rule.stop ?? rule.role ?? rule.was ?? rule.stall) !== undefined,
-    ) === true
+    hits?.some(({ rule }) => (rule.restart ?? rule.stop ?? rule.role ?? rule.was ?? rule.stall) !== undefined) === true
   );
 }
 
@@ -171,12 +185,8 @@ function inTimeOrder(pieces: Line[][]): Line[][] {
   return sorted.every(({ from }, n) => n === 0 || !(from < sorted[n - 1]!.to)) ? pieces : [pieces.flat()];
 }
 
-function idOf({ text }: Line): string | undefined {
-  return PROCESS_ID.exec(text)?.slice(1).join('');
-}
-
 /** True if the process id changes without a start, so that the lines may be those of two nodes. */
-function mixesProcesses(lines: readonly Line[]): boolean {
+function mixesProcesses(lines: readonly Line[], idOf: IdOf): boolean {
   let current: string | undefined;
   return lines.some((line) => {
     if (line.hits === undefined) return false;
@@ -188,7 +198,7 @@ function mixesProcesses(lines: readonly Line[]): boolean {
 }
 
 /** Splits a log whose processes write in turns. A later process with the same name is a restart. */
-function byProcess(lines: readonly Line[]): Line[][] | undefined {
+function byProcess(lines: readonly Line[], idOf: IdOf): Line[][] | undefined {
   const seen = new Set<string>();
   let current: string | undefined;
   const takesTurns = lines.some((line) => {
@@ -215,11 +225,11 @@ function byProcess(lines: readonly Line[]): Line[][] | undefined {
  * with a start or have its own process id. Two files can follow each other without a step back. So a start also begins
  * a file if the process has another name, or if the cluster is still starting and the previous process has not stopped.
  */
-function byStart(lines: Line[]): Line[][] | undefined {
+function byStart(lines: Line[], idOf: IdOf): Line[][] | undefined {
   const files = cutAt(lines, stepsBack(lines));
   const beginsWithStart = (file: readonly Line[]): boolean => isStart(file.find(({ hits }) => hits) ?? file[0]!);
-  if (files.length > 1 && !files.every(beginsWithStart) && !areConcurrentProcesses(files)) return undefined;
-  const startUpEnd = files.length === 1 ? -Infinity : Math.max(...files.map((file) => spanOf(file).from)) + START_UP_US;
+  if (files.length > 1 && !files.every(beginsWithStart) && !areConcurrentProcesses(files, idOf)) return undefined;
+  const startUpEnd = files.length === 1 ? -Infinity : Math.max(...files.map((file) => spanOf(file).from)) + JOIN_US;
   const parts = files.flatMap((file) => {
     // Several rules can match the lines of one start, so only one rule counts.
     const startRule = file.find(isStart)?.hits!.find(({ rule }) => rule.restart)!.rule;
@@ -237,7 +247,7 @@ function byStart(lines: Line[]): Line[][] | undefined {
   return parts.length > 1 ? parts : undefined;
 }
 
-function areConcurrentProcesses(files: readonly Line[][]): boolean {
+function areConcurrentProcesses(files: readonly Line[][], idOf: IdOf): boolean {
   const ids = new Set(files.map((file) => file.slice(0, MAX_LINES_WITHOUT_ID).map(idOf).find(Boolean)));
   const spans = files.map(spanOf);
   return (

@@ -10,6 +10,12 @@ export function variablesIn(template: string): string[] {
   return [...template.matchAll(VARIABLE)].filter(([, sign]) => sign === '$').map(([, , name]) => name!);
 }
 
+/** Splits a template after its first sentence. The values are filled in later, because they can contain a full stop. */
+export function splitSentences(template: string): string[] {
+  const end = template.indexOf('. ') + 1;
+  return end === 0 ? [template] : [template.slice(0, end), template.slice(end + 1)];
+}
+
 /** Returns the filled template, or undefined if it is absent or empty, or if a variable has no value. */
 export function fill(
   template: string | undefined,

@@ -73,7 +73,7 @@ const DAY_FIRST = /^(\d{1,2})[./ -](\d{1,2}|[A-Z][a-z]{2})[./ -](\d{4}):?/;
 const NO_YEAR = /^(?:([A-Z][a-z]{2}) {1,2}(\d{1,2})|(\d{1,2}) ([A-Z][a-z]{2}))/;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 /** Year assumed for dates without one. It must be a leap year. */
-const DEFAULT_YEAR = 2004;
+export const DEFAULT_YEAR = 2004;
 const TIME =
   /^[T\s,]*(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,:](\d{1,9})\d*)?)?\s*([AaPp][Mm])?\s*(?:Z|UTC|([+-])(\d{2}):?(\d{2}))?$/;
 
@@ -114,7 +114,7 @@ function fractionNs(digits: string | undefined): bigint {
 }
 
 /** Returns the days since 1970-01-01 in the Gregorian calendar. Years start in March, so that leap days come last. */
-function daysOf(year: number, month: number, day: number): number {
+export function daysOf(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const monthFromMarch = (month + 9) % 12;
   const leapDays = Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400);

@@ -34,20 +34,30 @@ const MULTI_LINE: readonly MultiLine[] = [
   },
 ];
 
+const MARKUP_TAG =
+  /(?<!<)<(?:[$&][\w-][^<>]{0,40}|\/?[bius]|\/(?:color|size|font|back)|(?:color|size|font|back)[ :][^<>]{1,40})>/gi;
+/** Two asterisks before a space create a participant. */
+const BOLD = /\*\*(?=[^\s:])(.{1,500}?)\*\*/g;
+
 export function* plantUmlStatements(lines: readonly SourceLine[]): Generator<PlantUmlStatement> {
   let open: { readonly first: SourceLine; readonly kind: MultiLine; readonly inner: string[] } | undefined;
   for (const line of withoutComments(lines)) {
     if (open === undefined) {
       const kind = MULTI_LINE.find(({ start }) => start.test(line.text));
-      if (kind === undefined) yield line;
+      if (kind === undefined) yield { ...line, text: withoutMarkup(line.text) };
       else open = { first: line, kind, inner: [] };
     } else if (open.kind.end.test(line.text)) {
       const { first, kind, inner } = open;
-      yield kind.isText === true ? { ...first, text: `${first.text} : ${inner.join(' ')}` } : first;
+      yield kind.isText === true ? { ...first, text: `${first.text} : ${withoutMarkup(inner.join(' '))}` } : first;
       open = undefined;
     } else open.inner.push(line.text);
   }
   if (open !== undefined) yield { ...open.first, isUnclosed: true };
+}
+
+/** Removes sprites, icons, style tags and the marks of bold text. Other text in angle brackets may be a placeholder. */
+function withoutMarkup(text: string): string {
+  return text.replace(MARKUP_TAG, '').replace(BOLD, '$1');
 }
 
 /** Yields the lines that are not empty or comments, with single spaces. */

@@ -5,6 +5,7 @@ import type { FigureBlock } from './figures';
 import { wrapText } from './notes';
 import { LEFT_PX } from './page';
 import { px, xmlText } from './xml';
+import { lookOfConclusion } from '../../diagram/conclusion';
 
 const LINE_PX = 17;
 const PADDING_PX = 7;
@@ -12,11 +13,11 @@ const MARGIN_PX = 12;
 /** In a wide export, the sentence stays at the left, where a viewer opens it. */
 const MAX_WIDTH_PX = 1_200;
 
-export function layOutSentence({ verdict, isFailure }: Decisive, pagePx: number): FigureBlock {
+export function layOutSentence(conclusion: Decisive, pagePx: number): FigureBlock {
   const widthPx = Math.min(pagePx, MAX_WIDTH_PX) - 2 * LEFT_PX;
-  const lines = wrapText(verdict, (widthPx - 2 * PADDING_PX) / BOLD_WIDTH_FACTOR);
+  const lines = wrapText(conclusion.verdict, (widthPx - 2 * PADDING_PX) / BOLD_WIDTH_FACTOR);
   const barPx = lines.length * LINE_PX + 2 * PADDING_PX;
-  const look = isFailure ? 'failure' : 'remedy';
+  const look = lookOfConclusion(conclusion);
   return {
     heightPx: barPx + MARGIN_PX,
     draw(top) {

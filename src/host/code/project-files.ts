@@ -1,5 +1,6 @@
 /** Writes the files of a protocol or a puzzle into the workspace, and opens the code beside its diagram. */
 import { TabInputText, Uri, ViewColumn, commands, window, workspace } from 'vscode';
+import { PUZZLES } from '../../puzzles/catalogue';
 import { isSameUri } from '../uris';
 import { writeVerified } from '../write-file';
 import { exists } from '../files';
@@ -67,9 +68,26 @@ export async function openProject(code: Uri, scenario: Uri): Promise<void> {
     await commands.executeCommand('editor.action.toggleWordWrap');
   const options = { viewColumn: ViewColumn.Two, preview: false, preserveFocus: true };
   await commands.executeCommand('vscode.openWith', scenario, SCENARIO_EDITOR, options);
+  if (isPuzzle(code, scenario)) await makeRoomForPuzzle();
   // A new group becomes active despite `preserveFocus`, and an active diagram would scroll the task out of view.
   if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One)
     await window.showTextDocument(document, { viewColumn: ViewColumn.One, preview: false });
+}
+
+function isPuzzle(code: Uri, scenario: Uri): boolean {
+  return PUZZLES.some(
+    ({ starter, scenarios }) => code.path.endsWith(`/${starter}`) && scenario.path.endsWith(`/${scenarios[0]}`),
+  );
+}
+
+/** On a laptop, the lines of a task fit only without the side bar, and in the larger of two columns. */
+async function makeRoomForPuzzle(): Promise<void> {
+  await commands.executeCommand('workbench.action.closeSidebar');
+  if (window.tabGroups.all.length === 2)
+    await commands.executeCommand('vscode.setEditorLayout', {
+      orientation: 0,
+      groups: [{ size: 0.64 }, { size: 0.36 }],
+    });
 }
 
 /** Reads a file of the extension package. */

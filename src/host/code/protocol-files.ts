@@ -7,7 +7,7 @@ import { currentText, loadExtendedFiles, mayExtend } from '../documents/extended
 import type { ExtendedFiles } from '../documents/extended-files';
 import { blockedReason } from './trust';
 
-/** Returns undefined if the text needs no other file, or has no folder to resolve paths in. */
+/** Returns undefined if the text needs no other file. */
 export async function loadScenarioFiles(
   uri: Uri,
   text: string,

@@ -2,11 +2,10 @@
 import { Disposable, workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import type { BlockedStatus } from '../../rpc/protocol-status';
-import { workspaceFolderOf } from '../documents/extended-files';
 
 /** Returns the reason why the code of a scenario may not run, or undefined if it may. */
 export function blockedReason(scenario: Uri): BlockedStatus['reason'] | undefined {
-  if (workspaceFolderOf(scenario) === undefined) return 'outside-workspace';
+  if (workspace.getWorkspaceFolder(scenario) === undefined) return 'outside-workspace';
   return workspace.isTrusted ? undefined : 'restricted-mode';
 }
 

@@ -12,6 +12,7 @@ import { newRun } from '../view/feed';
 import type { Feed, FeedChange, LiveRun, Progress } from '../view/feed';
 import { newSignal } from '../signal';
 import { inSlices } from '../slices';
+import { outcomesOfSeeds } from '../../trace/compare/outcome';
 
 /** One side of the comparison: a scenario or a recording, and its display name. */
 export interface Side {
@@ -133,7 +134,9 @@ export function openComparison(left: Side, right: Side, onError: (error: unknown
 
 function infoOf(comparison: RunComparison, left: string, right: string): ComparisonInfo {
   const { counts, first } = comparison;
-  return { left, right, counts, first, explanation: describeFirstDifference(comparison, { left, right }) };
+  const explanation = describeFirstDifference(comparison, { left, right });
+  const outcomes = outcomesOfSeeds(comparison.left, comparison.right);
+  return { left, right, counts, first, explanation, ...(outcomes && { outcomes }) };
 }
 
 /** Returns the node whose perspective is offered first: the one at which the runs diverge. */

@@ -3,7 +3,6 @@
  * folder are read, or bundled files for a bundled scenario. A file outside the workspace is confined to its own folder.
  */
 import { Disposable, RelativePattern, Uri, workspace } from 'vscode';
-import { pathInside } from '../uris';
 import { readText } from '../files';
 import type { Files } from '../../scenario/parse/extend';
 import { isBundled } from '../bundled-files';
@@ -25,14 +24,13 @@ export function mayExtend(text: string): boolean {
   return text.includes('extend');
 }
 
-/** Loads the files that the scenario at `uri` extends. Returns undefined if it has no folder to resolve them in. */
+/** Loads the files that the scenario at `uri` extends. */
 export async function loadExtendedFiles(
   uri: Uri,
   text: string,
   read: (uri: Uri) => Promise<string | undefined> = currentText,
-): Promise<ExtendedFiles | undefined> {
+): Promise<ExtendedFiles> {
   const root = rootOf(uri);
-  if (root === undefined) return undefined;
   const [{ MAX_EXTENDED, extendedPath }, { SILENT }, { readYaml }] = await Promise.all([
     import('../../scenario/parse/extend'),
     import('../../scenario/parse/report'),
@@ -77,9 +75,8 @@ export async function filesIn(folder: Uri, pattern = /\.scenario\.yaml$/): Promi
 }
 
 /** Resolves a path relative to a scenario's root. */
-export function addressOf(uri: Uri, path: string): Uri | undefined {
-  const root = rootOf(uri);
-  return root && Uri.joinPath(root, path);
+export function addressOf(uri: Uri, path: string): Uri {
+  return Uri.joinPath(rootOf(uri), path);
 }
 
 /**
@@ -123,15 +120,7 @@ export function watchScenarios(changed: (uri: Uri) => void): Disposable & { watc
 }
 
 /** Returns the folder that `extend` paths are confined to. */
-function rootOf(uri: Uri): Uri | undefined {
+function rootOf(uri: Uri): Uri {
   if (isBundled(uri)) return uri.with({ path: '/' });
-  return workspaceFolderOf(uri) ?? (uri.scheme === 'untitled' ? undefined : Uri.joinPath(uri, '..'));
-}
-
-/** Returns the workspace folder of a file, or of an untitled document that has a path in one. */
-export function workspaceFolderOf(uri: Uri): Uri | undefined {
-  if (uri.scheme !== 'untitled') return workspace.getWorkspaceFolder(uri)?.uri;
-  return workspace.workspaceFolders
-    ?.map((folder) => folder.uri)
-    .find((folder) => pathInside(folder, folder.with({ path: uri.path })) !== undefined);
+  return workspace.getWorkspaceFolder(uri)?.uri ?? Uri.joinPath(uri, '..');
 }

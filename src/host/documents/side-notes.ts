@@ -1,6 +1,6 @@
 /**
  * Notes in a run's side file, `NAME.notes.md`: finds the file, rereads it on every edit, and pins its notes to each
- * view's run. For a bundled run, the file is in the workspace.
+ * feed's run. For a bundled run, the file is in the workspace.
  *
  * The parser is loaded only once such a file exists.
  */
@@ -11,6 +11,8 @@ import type { PinnedNote } from '../../rpc/messages';
 import type { SideFile } from '../../notes/own/side-file';
 import { isBundled } from '../bundled-files';
 import { DIAGNOSTIC_SOURCE, toDiagnostic } from './diagnostics';
+import { newSignal } from '../signal';
+import type { Signal } from '../signal';
 import type { Feed, LiveRun } from '../view/feed';
 import { nameInLink } from './run-address';
 import { runName } from '../../notes/own/run-name';
@@ -21,6 +23,20 @@ export interface SideNotes extends Disposable {
    * change.
    */
   follow(uri: Uri, feed: Feed, changed: () => void): Disposable;
+}
+
+interface FoundSide {
+  readonly uri: Uri;
+  readonly text: string;
+  /** Whether the file belongs to the bundled scenario of which the run is a copy. */
+  readonly isShared: boolean;
+}
+
+/** The one subscription that all views of a feed share. */
+interface Follower {
+  readonly changed: Signal<void>;
+  readonly subscription: Disposable;
+  views: number;
 }
 
 /** Each run's notes from `notes:`, to which the side file's notes are appended. */
@@ -47,17 +63,15 @@ export function sideFileCandidates(uri: Uri): readonly Uri[] {
  * Returns the run's side file with its current text, including unsaved edits, or undefined. Skips a file that belongs
  * to another run of the same name, except that the copy of a bundled scenario shares the notes on the original.
  */
-export async function findSide(
-  run: Uri,
-  read = textOf,
-): Promise<{ readonly uri: Uri; readonly text: string } | undefined> {
-  let shared: { readonly uri: Uri; readonly text: string } | undefined;
+export async function findSide(run: Uri, read = textOf): Promise<FoundSide | undefined> {
+  let shared: FoundSide | undefined;
   for (const uri of sideFileCandidates(run)) {
     const text = await read(uri);
     if (text === undefined) continue;
-    if (await belongsTo(uri, text, run)) return { uri, text };
+    if (await belongsTo(uri, text, run)) return { uri, text, isShared: false };
     const { areNotesOfOriginal } = await import('../../notes/own/side-owner');
-    if (areNotesOfOriginal(text, run.path.slice(run.path.lastIndexOf('/') + 1))) shared ??= { uri, text };
+    if (areNotesOfOriginal(text, run.path.slice(run.path.lastIndexOf('/') + 1)))
+      shared ??= { uri, text, isShared: true };
   }
   return shared;
 }
@@ -91,38 +105,53 @@ async function belongsTo(candidate: Uri, text: string, run: Uri): Promise<boolea
 
 export function createSideNotes(onError: (error: unknown) => void): SideNotes {
   const diagnostics = languages.createDiagnosticCollection(`${DIAGNOSTIC_SOURCE}-notes`);
+  const followers = new Map<Feed, Follower>();
   return {
-    follow(uri, feed, changed) {
-      let disposed = false;
-      let generation = 0;
-      const refresh = (): void => {
-        const current = ++generation;
-        read(uri, feed, () => !disposed && current === generation, changed).catch(onError);
-      };
-      const candidates = sideFileCandidates(uri);
-      const isCandidate = (other: Uri): boolean =>
-        candidates.some((candidate) => candidate.toString() === other.toString());
-      let lastFinished: LiveRun | undefined;
-      const subscriptions: { dispose(): void }[] = [
-        feed.changed(() => {
-          if (feed.run?.over !== true || feed.run === lastFinished) return;
-          lastFinished = feed.run;
-          refresh();
-        }),
-        workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-          if (contentChanges.length > 0 && isCandidate(document.uri)) refresh();
-        }),
-        ...candidates.map((candidate) => watchFile(candidate, refresh)),
-        workspace.onDidRenameFiles(refresh),
-      ];
-      refresh();
+    follow(uri, feed, onChanged) {
+      const changed = followers.get(feed)?.changed ?? newSignal<void>();
+      const follower = followers.get(feed) ?? { changed, subscription: watch(uri, feed, changed.fire), views: 0 };
+      followers.set(feed, follower);
+      follower.views += 1;
+      const listener = changed.on(onChanged);
       return new Disposable(() => {
-        disposed = true;
-        for (const each of subscriptions) each.dispose();
+        listener.dispose();
+        if (--follower.views > 0) return;
+        followers.delete(feed);
+        follower.subscription.dispose();
       });
     },
     dispose: () => diagnostics.dispose(),
   };
+
+  function watch(uri: Uri, feed: Feed, changed: () => void): Disposable {
+    let disposed = false;
+    let generation = 0;
+    const refresh = (): void => {
+      const current = ++generation;
+      read(uri, feed, () => !disposed && current === generation, changed).catch(onError);
+    };
+    const candidates = sideFileCandidates(uri);
+    const isCandidate = (other: Uri): boolean =>
+      candidates.some((candidate) => candidate.toString() === other.toString());
+    let lastFinished: LiveRun | undefined;
+    const subscriptions: { dispose(): void }[] = [
+      feed.changed(() => {
+        if (feed.run?.over !== true || feed.run === lastFinished) return;
+        lastFinished = feed.run;
+        refresh();
+      }),
+      workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+        if (contentChanges.length > 0 && isCandidate(document.uri)) refresh();
+      }),
+      ...candidates.map((candidate) => watchFile(candidate, refresh)),
+      workspace.onDidRenameFiles(refresh),
+    ];
+    refresh();
+    return new Disposable(() => {
+      disposed = true;
+      for (const each of subscriptions) each.dispose();
+    });
+  }
 
   async function read(uri: Uri, feed: Feed, isCurrent: () => boolean, changed: () => void): Promise<void> {
     const side = await readSide(uri);

@@ -9,7 +9,7 @@ import { HOST_COMMANDS } from '../../rpc/host-commands';
 import type { PerspectiveTable } from '../../rpc/messages';
 import type { ProtocolAction } from '../../rpc/protocol-status';
 import { RequestError, openChannel } from '../view/channel';
-import type { Changes } from '../scenario/changes';
+import type { Changes } from '../scenario/changes/changes';
 import { createPictureExport } from '../export/export-picture';
 import type { Feed, LiveRun } from '../view/feed';
 import { runDefault, setEditingField } from '../view/field-undo';
@@ -19,9 +19,10 @@ import { recordPrediction, resumePrediction } from '../notes/predictions';
 import { openSource } from '../open';
 import { newNonce, pageHtml } from '../view/page';
 import { startPump } from '../view/pump';
-import type { Seeds } from '../scenario/seeds';
-import type { Tables } from '../scenario/tables';
+import type { Seeds } from '../scenario/commands/seeds';
+import type { Tables } from '../scenario/commands/tables';
 import { viewSettings } from '../settings';
+import { newSignal } from '../signal';
 import type { View } from '../view/views';
 
 export interface ViewSource {
@@ -80,6 +81,7 @@ export function openView(
     if (feed.run?.number === number) return feed.run;
     throw new RequestError('The document has a newer run.');
   };
+  const stateSaved = newSignal<void>();
   let finder: Finder | undefined;
   const pictures = createPictureExport(() => view, host.memory);
   const channel = openChannel(
@@ -95,6 +97,7 @@ export function openView(
         protocols?.sendState(view);
       },
       stepped({ run, step, story, gestureEvent }) {
+        view.isReloading = !panel.visible;
         view.step = {
           run,
           event: step,
@@ -103,7 +106,10 @@ export function openView(
         };
         host.views.changed.fire(view);
       },
-      viewChanged: ({ view: changed }) => host.fileViews.set(uri, changed),
+      viewChanged({ view: changed }) {
+        host.fileViews.set(uri, changed);
+        stateSaved.fire();
+      },
       openLink: async ({ href, base }) =>
         base === ''
           ? (await import('../notes/run-locations')).openOwnLink(host, uri, href)
@@ -166,14 +172,14 @@ export function openView(
         clusterReport: ({ run }) => clusterLogsOf(shown(run).trace)?.report,
         logLine: ({ run, event }) => clusterLogsOf(shown(run).trace)?.lineOf(event),
         span: async ({ run, span }) => (await import('../view/explain-queries')).spanDetailOf(shown(run), span),
-        why: async (args) => (await import('../scenario/why-queries')).whyOf(shown(args.run), feed, args),
+        why: async (args) => (await import('../scenario/run/why-queries')).whyOf(shown(args.run), feed, args),
         remedies: async ({ run, event }) =>
-          (await import('../scenario/why-queries')).remediesOf(shown(run), feed, event),
-        whyOverview: async ({ run }) => (await import('../scenario/why-queries')).whyOverviewOf(shown(run), feed),
+          (await import('../scenario/run/why-queries')).remediesOf(shown(run), feed, event),
+        whyOverview: async ({ run }) => (await import('../scenario/run/why-queries')).whyOverviewOf(shown(run), feed),
         clockChanges: async (args) => (await import('../view/queries')).clockChangesOf(shown(args.run)),
         stateAt: async (args) => (await import('../view/queries')).statesAt(shown(args.run), args),
         figures: async (args) => (await import('../view/figure-queries')).figuresAt(shown(args.run), args),
-        spread: async ({ run, figure }) => (await import('../scenario/spreads')).advanceSpread(shown(run), figure),
+        spread: async ({ run, figure }) => (await import('../scenario/run/spreads')).advanceSpread(shown(run), figure),
         sequence: async (args) => (await import('../view/queries')).sequenceAround(shown(args.run), args),
         tracks: async (args) => (await import('../view/queries')).changesOf(shown(args.run), args),
         ledger: async (args) => (await import('../view/ledger-queries')).ledgerAt(shown(args.run), args),
@@ -204,18 +210,18 @@ export function openView(
           (await changes?.dragLimit(view, run, event)) ?? { no: 'only scenarios can be changed' },
         settings: async ({ run }) => {
           shown(run);
-          return (await import('../scenario/settings-queries')).settingsShown(
+          return (await import('../scenario/settings/settings-queries')).settingsShown(
             changes?.shownText(view),
             changes?.shownFiles(view),
           );
         },
         set: async ({ run, id, value }) => {
           shown(run);
-          return (await import('../scenario/settings-queries')).applySetting(changes, view, id, value);
+          return (await import('../scenario/settings/settings-queries')).applySetting(changes, view, id, value);
         },
         writeNote: async ({ run, note }) => {
           shown(run);
-          return { problem: (await (await import('../notes/note-commands')).writeNote(view, changes, note)) ?? '' };
+          return (await import('../notes/note-commands')).saveNoteForm(view, changes, note, stateSaved, host.onError);
         },
         notePreview: async ({ text }) => (await import('../../notes/pages')).readPage('', text).blocks,
         notePage: async ({ page }) => (await import('../notes/note-queries')).notePage(host, uri, page),
@@ -252,6 +258,7 @@ export function openView(
   panel.onDidChangeViewState((): void => {
     if (!panel.visible) {
       pump.hidden();
+      view.isReloading = true;
       host.fileViews.flush();
     }
     host.views.changed.fire(view);

@@ -16,7 +16,7 @@ import { exists, readText } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { linkedFile, nameInLink } from '../documents/run-address';
-import { pickScenario } from '../scenario/pick-scenario';
+import { pickScenario } from '../scenario/commands/pick-scenario';
 import { drawStory } from './story-picture';
 import { PICTURE_SUFFIX } from '../../notes/own/picture-path';
 

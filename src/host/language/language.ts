@@ -6,8 +6,8 @@ import { Disposable, languages, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
 import type { Host } from '../host';
 import { SCENARIO_FILES } from '../documents/scenario-files';
-import type { Seeds } from '../scenario/seeds';
-import type { ScenarioStore } from '../scenario/scenario-store';
+import type { Seeds } from '../scenario/commands/seeds';
+import type { ScenarioStore } from '../scenario/open/scenario-store';
 import { registerWritingCommands } from './writing-commands';
 
 export function registerLanguage(host: Host, store: ScenarioStore, seeds: Seeds): Disposable {

@@ -18,7 +18,7 @@ import {
 } from 'vscode';
 import type { CommentController, CommentThread, TextDocument, Uri } from 'vscode';
 import { SCENARIO_FILES } from '../documents/scenario-files';
-import type { ScenarioStore } from '../scenario/scenario-store';
+import type { ScenarioStore } from '../scenario/open/scenario-store';
 
 /** Debounce delay. It exceeds the time until a scenario is reparsed after a keystroke. */
 const DEBOUNCE_MS = 400;

@@ -6,9 +6,11 @@ import type { GalleryScenario } from '../../notes/gallery';
 import { markTerms } from '../../notes/mark-terms';
 import { readPage } from '../../notes/pages';
 import { nextScenario } from '../../notes/paths';
-import { openPrediction, titleOnPath } from '../../notes/predictions/all';
+import { puzzleOfScenario } from '../../puzzles/catalogue';
+import { PREDICTIONS, openPrediction, titleOnPath } from '../../notes/predictions/all';
 import { pose } from '../../notes/predictions/prediction';
 import { sectionsAbout, pageWithProgress } from '../../notes/shown';
+import { PUZZLES } from '../../puzzles/catalogue';
 import type { NotePage, Requests, SectionAbout } from '../../rpc/messages';
 import { termFinder } from '../../trace/labels/terms';
 import type { TermFinder } from '../../trace/labels/terms';
@@ -18,6 +20,7 @@ import type { LiveRun } from '../view/feed';
 import type { Host } from '../host';
 import { uriOf } from '../gallery';
 import { openDiagram } from '../open';
+import { isSameUri } from '../uris';
 import { scenarioIdOf } from './follow-reading';
 import { askPrediction } from './predictions';
 import { movedAnchorsOf } from '../../notes/moved-anchors';
@@ -39,19 +42,35 @@ export async function notePage(host: Host, uri: Uri, page: string): Promise<Note
 }
 
 export async function sectionsOf(host: Host, uri: Uri, run: LiveRun): Promise<SectionAbout[]> {
-  return sectionsAbout(await host.gallery(), scenarioIdOf(uri), isBundled(uri) ? [] : run.info.covers);
+  const { header, covers, hasCode } = run.info;
+  const puzzle = hasCode && PUZZLES.find(({ scenarios }) => scenarios.includes(uri.path.split('/').at(-1)!));
+  const subject = { id: scenarioIdOf(uri), page: puzzle?.see, model: header.model };
+  return sectionsAbout(await host.gallery(), { ...subject, covers: isBundled(uri) ? [] : covers });
 }
 
 export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['nextScenario']['result']> {
   const next = await scenarioAfter(host, uri);
-  return next === undefined ? [] : [{ title: titleOnPath(host.progress.now, next) }];
+  const puzzle = puzzleOfScenario(scenarioIdOf(uri));
+  return {
+    title: next && titleOnPath(host.progress.now, next),
+    questionTitle: PREDICTIONS.get(scenarioIdOf(uri) ?? '')?.title,
+    puzzle: puzzle && {
+      title: puzzle.title,
+      href: `../../puzzles/${puzzle.id}/${puzzle.scenarios[0]}`,
+      base: puzzle.see,
+    },
+  };
 }
 
+/** Opens the next scenario in place of the current one, unless that has a what-if, which closing would discard. */
 export async function openNextScenario(host: Host, uri: Uri): Promise<void> {
   const next = await scenarioAfter(host, uri);
   if (next === undefined) return;
+  const current = [...host.views.all].find((view) => view.panel.active && isSameUri(view.uri, uri));
   await askPrediction(host, uriOf(next));
   await openDiagram(uriOf(next));
+  // VS Code has already closed a preview tab.
+  if (current !== undefined && host.views.all.has(current) && !current.feed.run?.info.isWhatIf) current.panel.dispose();
 }
 
 /** Returns the open prediction of a view. Its choices don't apply to a run with another seed or to a variant. */

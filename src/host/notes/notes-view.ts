@@ -36,7 +36,7 @@ function watchNotes(refresh: () => void): Disposable {
     watcher.onDidChange(refresh),
     watcher.onDidDelete(refresh),
     workspace.onDidChangeWorkspaceFolders(refresh),
-    // A note in a scenario is an unsaved edit at first. VS Code coalesces frequent refreshes.
+    // Unsaved edits count too. VS Code coalesces frequent refreshes.
     workspace.onDidChangeTextDocument(
       ({ document }) => /\.(?:scenario\.yaml|notes\.md)$/.test(document.uri.path) && refresh(),
     ),

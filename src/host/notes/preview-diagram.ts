@@ -5,7 +5,7 @@ import { blockHtml } from '../export/block-picture';
 import type { BlockSource } from '../export/block-picture';
 import { exists } from '../files';
 import { isNotTrusted } from '../documents/code-problems';
-import { readScenario } from '../scenario/scenario-run';
+import { readScenario } from '../scenario/run/scenario-run';
 import { currentText, loadExtendedFiles, mayExtend } from '../documents/extended-files';
 import type { Cancellation } from '../slices';
 import { pinnedSideNotes } from '../documents/pinned-side-notes';

@@ -14,7 +14,7 @@ import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
 import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
 import { simulate } from '../code/simulate';
-import type { Check, CheckResult } from '../scenario/live-verdict';
+import type { Check, CheckResult } from '../scenario/open/live-verdict';
 import type { Cancellation } from '../slices';
 
 interface CheckedScenario {

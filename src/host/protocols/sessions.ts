@@ -5,13 +5,13 @@
 import type { Disposable, TextDocument, Uri } from 'vscode';
 import type { ProtocolAction, ProtocolStatus } from '../../rpc/protocol-status';
 import type { Host } from '../host';
-import type { OpenScenario } from '../scenario/open-scenario';
-import type { ScenarioStore } from '../scenario/scenario-store';
+import type { OpenScenario } from '../scenario/open/open-scenario';
+import type { ScenarioStore } from '../scenario/open/scenario-store';
 import type { Feed } from '../view/feed';
 import type { View } from '../view/views';
 import { isNotTrusted } from '../documents/code-problems';
-import { displayedFeed } from '../scenario/displayed-feed';
-import type { DisplayedFeed } from '../scenario/displayed-feed';
+import { displayedFeed } from '../scenario/run/displayed-feed';
+import type { DisplayedFeed } from '../scenario/run/displayed-feed';
 import type { ProtocolSession } from './session';
 
 export interface ProtocolSessions {

@@ -8,10 +8,10 @@ import { scalarAt } from '../../scenario/language/draft';
 import type { Files } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
 import type { Host } from '../host';
-import type { Check } from '../scenario/live-verdict';
+import type { Check } from '../scenario/open/live-verdict';
 import { mergedTree } from '../code/preload-code';
 import { runJob } from '../code/run-job';
-import { readScenario } from '../scenario/scenario-run';
+import { readScenario } from '../scenario/run/scenario-run';
 import { progressKey } from './puzzle-progress';
 import { readPuzzle, readPuzzleFile } from './solve-puzzle';
 

@@ -2,7 +2,8 @@
  * “Find a Failure…”: searches for faults that break a scenario's invariants or expectations, and opens the
  * counterexample as a new scenario.
  */
-import { ProgressLocation, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode';
+import { ProgressLocation, window } from 'vscode';
+import type { Uri } from 'vscode';
 import { boundsOf } from '../../explore/choices';
 import type { SearchFailure, Progress } from '../../explore/plan';
 import { findViolation, removeFaults, goalsOf, goalForInvariant } from '../../explore/goal';
@@ -18,14 +19,13 @@ import {
 } from '../../explore/summary';
 import type { SearchEnding } from '../../explore/summary';
 import { MODELS } from '../../models/registry';
+import { runName } from '../../notes/own/run-name';
 import type { Files } from '../../scenario/parse/extend';
 import { parseScenario } from '../../scenario/parse/parse';
 import type { Scenario } from '../../scenario/scenario';
-import { isBundled } from '../bundled-files';
-import { exists } from '../files';
-import { freeName } from '../free-name';
+import { canExtend, createScenario } from '../documents/create-scenario';
+import { nameOf } from '../files';
 import type { Host } from '../host';
-import { openRun } from '../notes/run-locations';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { reportCannotRun } from '../code/cannot-run';
 import { shownWhatIf } from '../code/shown-what-if';
@@ -150,7 +150,6 @@ async function openFound(
   found: SearchFailure,
   shrunk: ShrinkResult | undefined,
 ): Promise<Uri | undefined> {
-  const { uri, text, files, original, withoutFaults } = input;
   const message = searchFailureText(found, shrunk ?? { faults: found.faults, operations: [], runs: 0 });
   if (shrunk === undefined || found.goal === undefined) {
     await window.showErrorMessage(message);
@@ -160,46 +159,38 @@ async function openFound(
     await window.showInformationMessage(message);
     return undefined;
   }
-  const isSibling = !isBundled(uri) && uri.scheme !== 'untitled' && workspace.getWorkspaceFolder(uri) !== undefined;
-  const old = uri.path.slice(uri.path.lastIndexOf('/') + 1);
-  const address = (name: string): Uri =>
-    isSibling
-      ? Uri.joinPath(uri, '..', name).with({ scheme: 'untitled' })
-      : Uri.from({ scheme: 'untitled', path: name });
-  const isTaken = async (name: string): Promise<boolean> =>
-    workspace.textDocuments.some((document) => document.uri.toString() === address(name).toString()) ||
-    (isSibling && (await exists(Uri.joinPath(uri, '..', name))));
-  const name = await freeName(
-    `${old.replace(/\.scenario\.yaml$/, '')}-${found.goal.id.replace(/[^\w-]+/g, '-').slice(0, 40)}.scenario.yaml`,
-    isTaken,
-  );
-  const at = (files ?? (await loadExtendedFiles(uri, text))?.files)?.at ?? old;
-  const extend =
-    isSibling && !input.isWhatIf
-      ? { path: old, old: at, at: `${at.slice(0, at.lastIndexOf('/') + 1)}${name}` }
-      : undefined;
-  const content = await writeCounterexample(
-    { text, scenario: original, files, withoutFaults },
-    shrunk,
-    found.goal,
-    NEVER,
-    extend,
-  );
-  if (content === undefined) {
-    await window.showInformationMessage(
-      `${message} It can’t be written as a scenario. The faults: ${faultSentences(shrunk).join('; ')}.`,
-    );
-    return undefined;
-  }
-  const target = address(name);
-  const document = await workspace.openTextDocument(target);
-  const edit = new WorkspaceEdit();
-  edit.replace(target, new Range(0, 0, document.lineCount, 0), content);
-  await workspace.applyEdit(edit);
-  const extended = (await loadScenarioFiles(target, content))?.files;
-  const { scenario } = parseScenario(content, MODELS, extended);
-  const event = scenario === undefined ? -1 : findViolation(found.goal, (await simulate(scenario, NEVER))!.trace);
-  await openRun(host, target, ...(event < 0 ? [] : [{ kind: 'step' as const, event }]));
-  void window.showInformationMessage(`${message} The diagram shows the event that violates it. Press W to see why.`);
+  const { goal } = found;
+  let event = -1;
+  const target = await createScenario(host, {
+    name: `${runName(input.uri.path)}-${goal.id.replace(/[^\w-]+/g, '-').slice(0, 40)}.scenario.yaml`,
+    origin: input.uri,
+    async text(file) {
+      const text = await counterexampleFor(file, input, shrunk, goal);
+      const faults = faultSentences(shrunk).join('; ');
+      if (text !== undefined) event = await violationIn(file, text, goal);
+      else void window.showInformationMessage(`${message} It can’t be written as a scenario. The faults: ${faults}.`);
+      return text;
+    },
+    event: () => event,
+  });
+  if (target !== undefined)
+    void window.showInformationMessage(`${message} The diagram shows the event that violates it. Press W to see why.`);
   return target;
+}
+
+async function counterexampleFor(
+  target: Uri,
+  { uri, text, files, original, withoutFaults, isWhatIf }: SearchInput,
+  shrunk: ShrinkResult,
+  goal: Goal,
+): Promise<string | undefined> {
+  const { at } = files ?? (await loadExtendedFiles(uri, text)).files;
+  const paths = { path: nameOf(uri), old: at, at: at.slice(0, at.lastIndexOf('/') + 1) + nameOf(target) };
+  const extend = !isWhatIf && (await canExtend(uri, target)) ? paths : undefined;
+  return writeCounterexample({ text, scenario: original, files, withoutFaults }, shrunk, goal, NEVER, extend);
+}
+
+async function violationIn(uri: Uri, text: string, goal: Goal): Promise<number> {
+  const { scenario } = parseScenario(text, MODELS, (await loadScenarioFiles(uri, text))?.files);
+  return scenario === undefined ? -1 : findViolation(goal, (await simulate(scenario, NEVER))!.trace);
 }

@@ -42,7 +42,7 @@ export function registerTests(host: Host): Disposable {
       const test = (argument as FailureMenuArgs | undefined)?.test;
       const event = test && explorer?.tree.failures.get(test.id);
       if (test?.uri === undefined || event === undefined) return false;
-      const { openRun } = await import('../notes/run-locations');
+      const { openRun } = await import('../documents/open-run');
       return openRun(host, Uri.parse(test.id.replace(/#\d+$/, ''), true), { kind: 'step', event });
     }),
     commands.registerCommand('faultline.findFailure', async (argument: unknown) => {
@@ -58,9 +58,7 @@ export function registerTests(host: Host): Disposable {
 }
 
 function isWorkspaceScenario(uri: Uri): boolean {
-  return (
-    uri.path.endsWith('.scenario.yaml') && uri.scheme !== 'untitled' && workspace.getWorkspaceFolder(uri) !== undefined
-  );
+  return uri.path.endsWith('.scenario.yaml') && workspace.getWorkspaceFolder(uri) !== undefined;
 }
 
 function createExplorer(): { readonly tree: TestTree; readonly subscription: Disposable } {

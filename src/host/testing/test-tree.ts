@@ -118,7 +118,7 @@ export function createTestTree(controller: TestController): TestTree {
     const dependencies = await loadScenarioFiles(uri, text);
     extended.set(item.id, (dependencies?.uris ?? []).map(String));
     const [{ readScenario }, { spanLocation: placeOf }, { expectationText }] = await Promise.all([
-      import('../scenario/scenario-run'),
+      import('../scenario/run/scenario-run'),
       import('../../scenario/parse/locations'),
       import('../../scenario/run/expect'),
     ]);

@@ -7,15 +7,16 @@ import type { LiveRun } from './feed';
 
 const EVENTS_PER_SLICE = 1_000;
 
-/** Returns the large forms at a step. The first query for a late step extends the index; later ones are fast. */
+/** Returns the large forms at each step. The steps are in ascending order. The first query for a late step extends the index; later ones are fast. */
 export async function figuresAt(
   { trace }: LiveRun,
-  { step, viewer }: Requests['figures']['args'],
+  { steps, viewer }: Requests['figures']['args'],
 ): Promise<Requests['figures']['result']> {
   const [figures, states] = [figuresOf(trace), statesOf(trace)];
+  const step = steps.at(-1) ?? 0;
   await inSlices(
     () => (states.length > step || states.update(EVENTS_PER_SLICE)) && figures.update(step + 1, EVENTS_PER_SLICE),
     { isCancellationRequested: false },
   );
-  return figures.shownAt(step, viewer).map((data) => data ?? null);
+  return steps.map((each) => figures.shownAt(each, viewer).map((data) => data ?? null));
 }

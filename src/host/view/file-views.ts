@@ -42,8 +42,7 @@ export function openFileViews(memory: Memento): FileViews {
     of: (uri) => states.get(uri.toString()),
     set(uri, view) {
       const text = JSON.stringify(view);
-      // Skip untitled documents, whose URIs are reused for other files.
-      if (uri.scheme !== 'untitled' && text.length <= MAX_CHARS) put(uri.toString(), text);
+      if (text.length <= MAX_CHARS) put(uri.toString(), text);
     },
     flush: () => void memory.update(KEY, Object.fromEntries(states)),
     dispose: () => renaming.dispose(),

@@ -3,6 +3,7 @@ import { compareNodes } from '../../diagram/layout/equal-nodes';
 import { MAX_MOMENT_EVENTS } from '../../diagram/layout/moments';
 import type { Requests } from '../../rpc/messages';
 import { captionPhraseOf, phraseTextOf } from '../../trace/labels/phrases';
+import type { CaptionPhrase } from '../../trace/labels/phrases';
 import { statesOf } from '../../trace/state/state-index';
 import { createStoryReader } from '../../trace/story';
 import type { Trace } from '../../trace/trace';
@@ -64,7 +65,7 @@ export async function descriptionsIn(
       NEVER,
     );
   const words: { [offset: number]: string } = {};
-  const phrases: { [offset: number]: string } = {};
+  const phrases: { [offset: number]: CaptionPhrase } = {};
   for (let event = from; event < to; event++) {
     const [trace, i] =
       comparison === undefined

@@ -62,6 +62,8 @@ export interface RoleSpec {
   /** Range of the number of nodes with this role. */
   readonly min: number;
   readonly max: number;
+  /** Set if the model assumes that these nodes never crash: what a real system does otherwise, in a sentence. */
+  readonly ifCrashed?: string;
   /** Nodes with this role may call `ctx.power`. */
   readonly controlsPower?: true;
   // A model's roles have different states; each process sees its own, the kernel sees plain data.
@@ -70,11 +72,13 @@ export interface RoleSpec {
 }
 
 interface MessageSpec {
+  /** Its name in a sentence, after “the”: `write request`. By default, a caption quotes the label of its arrow. */
+  readonly noun?: string;
   readonly summary: string;
   /** Roles that send it and that receive it. */
   readonly from: readonly string[];
   readonly to: readonly string[];
-  /** The model assumes that this message is delivered: nothing retries it or recovers from its loss. */
+  /** The model assumes that this message is delivered. `Model.ifLost` says what a real system does otherwise. */
   readonly reliable?: true;
 }
 
@@ -186,7 +190,12 @@ export interface OperationView {
 
 /** A violation of an invariant. `events` are the evidence. */
 export interface Finding {
+  /** Part of the trace hash, so it never changes. */
   readonly detail: string;
+  /** The displayed text; by default, `detail`. */
+  readonly text?: string;
+  /** The words in the transcript of `faultline run`; by default, `text`. */
+  readonly transcript?: string;
   readonly events: readonly number[];
 }
 
@@ -195,6 +204,8 @@ export interface Invariant {
   readonly summary: string;
   /** Checked after every step that changed something, or only when the run is over. */
   readonly when: 'always' | 'end';
+  /** What the real protocol needs to guarantee it, if no design choice says so. Full sentences that name no node. */
+  readonly condition?: string;
   check(view: WorldView): Finding | undefined;
   /** At the end of a run: the reason why `check` did not cover this run, if any. The verdict is then "not checked". */
   skipped?(view: WorldView): string | undefined;
@@ -217,7 +228,7 @@ export type Settings = PlainObject | ((setup: Setup) => PlainObject);
 export interface DesignChoice {
   /** A noun phrase that fits after “Try” and “Without”: `an idempotency key`. */
   readonly name: string;
-  /** Absent or empty if parameters can't express the technique. *Why* then describes it without a run. */
+  /** Absent or empty if parameters can't express the technique. No run can check it then, so *Why* offers it only for the failure that a bundled scenario was written to show. */
   readonly params?: Settings;
   /** The settings that give up the technique, and their name if they have one. Boolean parameters are negated. */
   readonly opposite?: { readonly name?: string; readonly params: Settings };
@@ -261,6 +272,8 @@ export interface Model {
   readonly params: ParamSpecs;
   readonly roles: { readonly [role: string]: RoleSpec };
   readonly messages: { readonly [type: string]: MessageSpec };
+  /** What a real system does if a `reliable` message is lost, in full sentences. */
+  readonly ifLost?: string;
   readonly operations: { readonly [name: string]: OperationSpec };
   /**
    * The specifications of src/check/specification.ts that the operations follow, such as a register or a lock. Empty if

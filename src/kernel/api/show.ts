@@ -11,10 +11,10 @@ import type { Figure } from './figures';
 
 export interface Show {
   /**
-   * For each role: an outline on the lane with the node's phase and round. Roles set by `ctx.become` always have one.
+   * For each role: a block on the lane with the node's phase and round. Roles set by `ctx.become` always have one.
    */
   readonly bands?: { readonly [role: string]: BandShow };
-  /** For each role: an outline on the lane while the node believes that it holds a lease. */
+  /** For each role: a block on the lane while the node believes that it holds a lease. */
   readonly leases?: { readonly [role: string]: LeaseShow };
   /**
    * For each field of message bodies: the word before its value. `{ token: 'token' }` labels `Write` as `Write · token
@@ -39,17 +39,19 @@ export interface Show {
    *
    * `say` starts with a verb, which continues the name of the node; any other text is a whole sentence. If it is empty,
    * the step is about another event. For a violation, it is the short form that follows the cause in a step's caption.
+   * A rule matches the note of a fault, or the loss of unsynced writes, only if its `where` selects that event.
    * `story` has no effect. Besides the values of a label, `say` and `where` can use:
    * - `$receivers`: for a send, all receivers of its broadcast
    * - `$message`, `$type` and `$sender`: the body, type and sender of the message that the node handles or loses
    * - `$repeated`: whether the node has received an equal message before
    */
   readonly captions?: readonly Phrase[];
+  /** For each message type: its `noun`. Derived from the model's messages. */
+  readonly nouns?: { readonly [type: string]: string };
   /**
-   * Rewordings for the text of violations, which is hashed and so cannot change: each key is a phrase of the stored text,
-   * and its value is displayed instead. `{ 'whole again': 'healed' }`
-   * A key that begins with ^ matches only at the start.
-   * A key that equals a whole reason of `ctx.ignore` rewords that reason.
+   * Only in older traces, whose violations have no displayed text: each key is a phrase of the stored text, and its
+   * value is displayed instead. A key that begins with ^ matches only at the start. A key that equals a whole reason of
+   * `ctx.ignore` rewords that reason.
    */
   readonly violations?: { readonly [stored: string]: string };
   /** Further rewordings, which apply before `violations` and not to the transcript. */
@@ -67,6 +69,13 @@ export interface Show {
   readonly without?: readonly string[];
   /** Names of the nodes that are drawn as clients although they invoke no operation, such as scripted sessions. */
   readonly clients?: readonly string[];
+  /**
+   * The field of message bodies that identifies a request, which gives these messages the colour of its client. If the
+   * client does not send that field itself, `client` is a field that names the client.
+   */
+  readonly request?: { readonly id: string; readonly client?: string };
+  /** The ids of the invariants that are checked when the run ends. Derived from the model. */
+  readonly finalChecks?: readonly string[];
   /** Node names in the default order of their lanes. Derived from the scenario's clients and partitions. */
   readonly lanes?: readonly string[];
 }
@@ -140,8 +149,8 @@ export interface Routine {
   /** Only as the response to a routine message. */
   readonly answers?: true;
   /**
-   * Only if it repeats the previous message of its type on its link, after a timer or another such message. Flags that
-   * this periodic work sets again are omitted too.
+   * Only if it follows an earlier message of its type on its link, after a timer or another such message. During an
+   * operation, it must also be equal to it. Flags that this periodic work sets again are omitted too.
    */
   readonly repeats?: true;
   /** Only if the receiver ignores it for this reason: `{ type: 'RequestVoteReply', ignored: 'election is over' }`. */
@@ -176,7 +185,7 @@ export interface BandShow {
   readonly looks?: { readonly [name: string]: BandLook };
 }
 
-/** Kinds of roles: leader, candidate, follower or waiting, Byzantine, and any other phase. `rests` has no outline. */
+/** Kinds of roles: leader, candidate, follower or waiting, Byzantine, and any other phase. `rests` has no block. */
 export type BandLook = 'leads' | 'seeks' | 'rests' | 'lies' | 'works';
 
 export interface LeaseShow {

@@ -2,6 +2,7 @@
 import { cutPower, serializeSurvivingFiles, loseChanges } from './disk';
 import type { PowerCut } from './disk';
 import { ALL_FILES, KIND } from '../event';
+import type { UnsyncedChange } from '../event';
 import { serializeSurvivingPosix, losePosix } from './posix-files';
 import { emitCaused, emitNote } from '../state';
 import type { NodeState, WorldState } from '../state';
@@ -30,6 +31,7 @@ export function losePower(world: WorldState, node: NodeState, cut: PowerCut, cra
     );
   if (count === 0) return;
   const lost = Array.from({ length: count }, (_, i) => i + 1).filter((number) => !kept.includes(number));
+  const changes = unsyncedChanges(node);
   if (posix !== undefined) losePosix(posix, lost);
   else if (files !== undefined) loseChanges(files, lost);
   if (lost.length > 0)
@@ -38,6 +40,7 @@ export function losePower(world: WorldState, node: NodeState, cut: PowerCut, cra
       file: ALL_FILES,
       durable: false,
       lost,
+      facts: { lost: lost.map((number) => changes[number - 1]!), kept: changes.filter((_, i) => kept.includes(i + 1)) },
     });
   else
     emitCaused(world, node.index, KIND.disk, crashed, -1, `sync ${ALL_FILES}`, {
@@ -84,6 +87,18 @@ export function survivorsAt(node: NodeState): Survivors {
 
 /** Maximum number of changes whose subsets are enumerated: 4,096 subsets. */
 const MAX_TRIED = 12;
+
+function unsyncedChanges({ files, posix }: NodeState): UnsyncedChange[] {
+  if (posix === undefined)
+    return files!.unsynced.map((change) => ({ op: change.op, file: change.op === 'rename' ? change.to : change.file }));
+  const names = new Map([...posix.durable.names, ...posix.visible.names].map(([name, number]) => [number, name]));
+  return posix.unsynced.map((change) => {
+    if (change.of === 'contents') return { op: 'write', file: names.get(change.number) ?? 'a deleted file' };
+    const added = change.names.find(([, number]) => number !== null);
+    if (added === undefined) return { op: 'delete', file: change.names[0]![0] };
+    return { op: change.names.length > 1 ? 'rename' : 'create', file: added[0] };
+  });
+}
 
 function unsyncedCount({ files, posix }: NodeState): number {
   return (posix ?? files)?.unsynced.length ?? 0;

@@ -114,7 +114,8 @@ const acknowledgements: Monitor<{ readonly writes: Acknowledged[]; finding?: Fin
           status === 'ok' && returnedUs! < later.invokedUs && Number(result) >= timestamp,
       )!;
       state.finding = {
-        detail: `${describeWrite(later)} began after ${describeWrite(earlier)} was acknowledged`,
+        detail: `${describeWrite(later, 'write of ')} began after ${describeWrite(earlier, 'write of ')} was acknowledged`,
+        text: `${describeWrite(later)} started after ${describeWrite(earlier)} was acknowledged`,
         events: [earlier.invoke, later.invoke],
       };
     }
@@ -130,8 +131,8 @@ const externalConsistency: Invariant = {
   check: (view) => view.observe(acknowledgements).finding,
 };
 
-function describeWrite({ client, args: { value }, result }: OperationView): string {
-  return `${client}’s write of ${String(value)} (timestamp ${Number(result) / 1_000} ms)`;
+function describeWrite({ client, args: { value }, result }: OperationView, noun = ''): string {
+  return `${client}’s ${noun}${String(value)} (timestamp ${Number(result) / 1_000} ms)`;
 }
 
 export const model: Model = {
@@ -160,14 +161,22 @@ export const model: Model = {
     },
   },
   messages: {
-    Write: { summary: 'Asks a shard to write a value.', from: ['client'], to: ['shard'], reliable: true },
+    Write: {
+      noun: 'write request',
+      summary: 'Asks a shard to write a value.',
+      from: ['client'],
+      to: ['shard'],
+      reliable: true,
+    },
     Written: {
+      noun: 'acknowledgement',
       summary: 'Acknowledges a committed write, with its timestamp.',
       from: ['shard'],
       to: ['client'],
       reliable: true,
     },
   },
+  ifLost: 'A real client would time out and retry.',
   operations: {
     write: {
       summary: 'Write a value.',
@@ -204,7 +213,6 @@ export const model: Model = {
       { field: 'waiting', say: 'assigns the timestamp {added.last.timestamp:time}' },
       { timer: 'commit wait', say: 'ends its commit wait' },
     ],
-    violations: { 'began after': 'started after', 'write of ': '' },
   },
   designChoices: [
     {

@@ -153,6 +153,7 @@ const refusedOnlyIfExpired: Invariant = {
       if (ageUs > (view.params as Params).budget) continue;
       return {
         detail: `${id} refuses a request of ${request.client} as expired ${ageUs / 1_000} ms after it was made`,
+        text: `${id} rejects a request of ${request.client} as expired ${ageUs / 1_000} ms after it was made`,
         events: [request.invoke, event],
       };
     }
@@ -170,6 +171,7 @@ const noExpiredWork: Invariant = {
     if (last === undefined || last.waitedUs <= (view.params as Params).budget) return undefined;
     return {
       detail: `${id} begins to work on a request that has waited for ${last.waitedUs / 1_000} ms`,
+      text: `${id} starts a request that has waited for ${last.waitedUs / 1_000} ms`,
       events: view.changes(id, 'begun').slice(-1),
     };
   },
@@ -206,9 +208,10 @@ export const model: Model = {
     },
   },
   messages: {
-    Request: { summary: 'A request with its deadline.', from: ['client'], to: ['server'] },
-    Reply: { summary: 'The response to a request.', from: ['server'], to: ['client'] },
+    Request: { noun: 'request', summary: 'A request with its deadline.', from: ['client'], to: ['server'] },
+    Reply: { noun: 'response', summary: 'The response to a request.', from: ['server'], to: ['client'] },
     Expired: {
+      noun: 'rejection',
       summary: 'Rejects a request whose deadline passed before the server could start it.',
       from: ['server'],
       to: ['client'],
@@ -252,7 +255,6 @@ export const model: Model = {
       { sends: 'Reply', say: 'responds to request {operation}' },
       { field: 'refused', say: 'rejects the request as expired' },
     ],
-    violations: { refuses: 'rejects', 'begins to work on': 'starts' },
   },
   designChoices: [
     {

@@ -87,6 +87,7 @@ function measurementOf(operation: OperationView): Measurement {
 function violation(view: WorldView, { operation, trueUs, elapsedUs }: Measurement): Finding {
   return {
     detail: `${operation.client} measured ${elapsedUs / 1_000} ms for what took ${trueUs / 1_000} ms`,
+    text: `${operation.client} measured ${elapsedUs / 1_000} ms for a lookup that took ${trueUs / 1_000} ms`,
     events: [operation.invoke, ...view.changes(operation.client, 'sentUs').slice(-1)],
   };
 }
@@ -138,9 +139,16 @@ export const model: Model = {
     server: { summary: 'Responds after a fixed processing time.', names: ['dns'], min: 1, max: 1, process: server },
   },
   messages: {
-    Query: { summary: 'A lookup request.', from: ['client'], to: ['server'], reliable: true },
-    Answer: { summary: 'The response to a lookup.', from: ['server'], to: ['client'], reliable: true },
+    Query: { noun: 'query', summary: 'A lookup request.', from: ['client'], to: ['server'], reliable: true },
+    Answer: {
+      noun: 'response',
+      summary: 'The response to a lookup.',
+      from: ['server'],
+      to: ['client'],
+      reliable: true,
+    },
   },
+  ifLost: 'A real client would time out and retry.',
   operations: {
     lookup: { summary: 'Send one request and measure its round-trip time.', role: 'client', args: {} },
   },
@@ -167,7 +175,6 @@ export const model: Model = {
       { event: 'invoke', where: { f: 'lookup' }, say: 'starts a lookup' },
       { sends: 'Answer', say: 'responds to lookup {operation}' },
     ],
-    violations: { 'for what took': 'for a lookup that took' },
   },
   designChoices: [
     {

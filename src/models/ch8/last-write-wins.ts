@@ -146,6 +146,9 @@ const laterWriteSurvives: Invariant = {
           detail:
             `${node.id} drops ${write.value} (stamped ${write.timestamp / 1_000} ms by ${write.by}) for ` +
             `${kept.value} (stamped ${kept.timestamp / 1_000} ms by ${kept.by}), which came before it`,
+          text:
+            `${node.id} discards the later write ${write.value} (${write.timestamp / 1_000} ms by ${write.by}) and keeps the earlier write ` +
+            `${kept.value} (${kept.timestamp / 1_000} ms by ${kept.by})`,
           events: [...invokeEvents, ...view.changes(node.id, 'dropped').slice(-1)],
         };
       }
@@ -234,12 +237,6 @@ function show({ order }: PlainObject): Show {
       },
       { field: 'values', say: 'stores the value {values.last.value} from {$sender}' },
     ],
-    violations: {
-      ' drops ': ' discards the later write ',
-      '(stamped ': '(',
-      ') for ': ') and keeps the earlier write ',
-      ', which came before it': '',
-    },
   };
 }
 
@@ -269,6 +266,7 @@ export const model: Model = {
       process: client,
     },
     replica: {
+      ifCrashed: 'A real store repairs a replica that has missed a write, by read repair or anti-entropy.',
       summary: 'Accepts writes and replicates them to the other replicas.',
       names: ['node-1', 'node-2', 'node-3'],
       min: 1,
@@ -278,19 +276,28 @@ export const model: Model = {
   },
   messages: {
     Add: {
+      noun: 'write request',
       summary: 'Asks a replica to read the counter, add an amount and write the sum.',
       from: ['client'],
       to: ['replica'],
       reliable: true,
     },
-    Done: { summary: 'Acknowledges the write, with the new value.', from: ['replica'], to: ['client'], reliable: true },
+    Done: {
+      noun: 'acknowledgement',
+      summary: 'Acknowledges the write, with the new value.',
+      from: ['replica'],
+      to: ['client'],
+      reliable: true,
+    },
     Replicate: {
+      noun: 'replicated write',
       summary: 'A write with its timestamp and version vector.',
       from: ['replica'],
       to: ['replica'],
       reliable: true,
     },
   },
+  ifLost: 'A real client would retry, and a real store repairs a replica by read repair or anti-entropy.',
   operations: {
     add: {
       summary: 'Read the counter at the nearest replica, add an amount and write the sum.',

@@ -252,16 +252,28 @@ export const model: Model = {
     storage: { summary: 'Stores the leader’s writes.', names: ['storage'], min: 1, max: 1, process: storage },
   },
   messages: {
-    Acquire: { summary: 'Requests or renews the lease.', from: ['node'], to: ['lock-service'] },
+    Acquire: { noun: 'lease request', summary: 'Requests or renews the lease.', from: ['node'], to: ['lock-service'] },
     Granted: {
+      noun: 'lease grant',
       summary: 'Grants the lease for its full duration, with a fencing token.',
       from: ['lock-service'],
       to: ['node'],
     },
-    Denied: { summary: 'Refuses the lease, because another node holds it.', from: ['lock-service'], to: ['node'] },
-    Write: { summary: 'A write with the fencing token of the sender’s lease.', from: ['node'], to: ['storage'] },
-    Written: { summary: 'Acknowledges a write.', from: ['storage'], to: ['node'] },
+    Denied: {
+      noun: 'refusal',
+      summary: 'Refuses the lease, because another node holds it.',
+      from: ['lock-service'],
+      to: ['node'],
+    },
+    Write: {
+      noun: 'write request',
+      summary: 'A write with the fencing token of the sender’s lease.',
+      from: ['node'],
+      to: ['storage'],
+    },
+    Written: { noun: 'acknowledgement', summary: 'Acknowledges a write.', from: ['storage'], to: ['node'] },
     Rejected: {
+      noun: 'rejection',
       summary: 'Rejects a write, because the storage has seen a higher token.',
       from: ['storage'],
       to: ['node'],

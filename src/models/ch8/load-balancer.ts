@@ -267,7 +267,11 @@ const deadLeavesRotation: Invariant = {
       const checkedSinceUs = Math.max(crash?.timeUs ?? 0, runningSinceUs.get(id) ?? view.nowUs);
       // The tolerance of 1 % allows for a slow clock on the balancer.
       if (view.nowUs - checkedSinceUs <= (fall + 1) * inter * 1.01) continue;
-      return { detail: `${each.id} is down and gets requests`, events: crash === undefined ? [] : [crash.event] };
+      return {
+        detail: `${each.id} is down and gets requests`,
+        text: `${each.id} is down but still in the rotation`,
+        events: crash === undefined ? [] : [crash.event],
+      };
     }
     return undefined;
   },
@@ -275,6 +279,7 @@ const deadLeavesRotation: Invariant = {
 
 const healthyStays: Invariant = {
   id: 'healthy-stays',
+  condition: 'A load balancer can’t distinguish a failed server from lost or late health checks.',
   summary: 'A server that has been running all the time is never removed from the rotation.',
   when: 'always',
   check(view) {
@@ -343,7 +348,6 @@ function show({ fall, rise }: PlainObject, nodes: readonly Pick<NodeView, 'id' |
       { field: 'streak', where: { $type: 'Healthy' }, say: 'counts a passed check of {$sender}' },
       { field: 'streak', say: 'counts a failed health check' },
     ],
-    violations: { 'is down and gets requests': 'is down but still in the rotation' },
     routine: [{ type: 'Check' }, { type: 'Healthy' }],
   };
 }
@@ -380,10 +384,15 @@ export const model: Model = {
     },
   },
   messages: {
-    Check: { summary: 'A health check.', from: ['balancer'], to: ['server'] },
-    Healthy: { summary: 'The response to a health check.', from: ['server'], to: ['balancer'] },
-    Get: { summary: 'A client’s request.', from: ['balancer'], to: ['server'] },
-    Page: { summary: 'The response to a client’s request.', from: ['server'], to: ['balancer'] },
+    Check: { noun: 'health check', summary: 'A health check.', from: ['balancer'], to: ['server'] },
+    Healthy: {
+      noun: 'response to the health check',
+      summary: 'The response to a health check.',
+      from: ['server'],
+      to: ['balancer'],
+    },
+    Get: { noun: 'request', summary: 'A client’s request.', from: ['balancer'], to: ['server'] },
+    Page: { noun: 'response', summary: 'The response to a client’s request.', from: ['server'], to: ['balancer'] },
   },
   operations: {
     get: { summary: 'A client’s request arrives at the load balancer.', role: 'balancer', args: {} },

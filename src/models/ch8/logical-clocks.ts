@@ -239,13 +239,10 @@ const causeFirst: Invariant = {
       const [pair] = view.observe(anomalies).get(node.id)!.reversed;
       if (pair === undefined) continue;
       const { first, second } = pair;
-      return violation(
-        view,
-        node.id,
-        [second, first],
+      const text =
         `${node.id} shows “${first.text}” (${formatTimestamp(first.stamp)}) before “${second.text}” ` +
-          `(${formatTimestamp(second.stamp)}), which ${first.by} had read when writing it`,
-      );
+        `(${formatTimestamp(second.stamp)}), which ${first.by} had read`;
+      return { ...violation(view, node.id, [second, first], `${text} when writing it`), text };
     }
     return undefined;
   },
@@ -260,13 +257,13 @@ const orderIsCause: Invariant = {
       const [pair] = view.observe(anomalies).get(node.id)!.unfounded;
       if (pair === undefined) continue;
       const { first, second } = pair;
-      return violation(
-        view,
-        node.id,
-        [first, second],
+      const order =
         `${node.id} shows “${second.text}” (${formatTimestamp(second.stamp)}) after “${first.text}” ` +
-          `(${formatTimestamp(first.stamp)}), though neither writer had read the other’s`,
-      );
+        `(${formatTimestamp(first.stamp)})`;
+      return {
+        ...violation(view, node.id, [first, second], `${order}, though neither writer had read the other’s`),
+        text: `${order}, although they are concurrent`,
+      };
     }
     return undefined;
   },
@@ -281,12 +278,11 @@ const nearTrueTime: Invariant = {
     for (const { node, post, offsetUs } of timestampOffsets(view)) {
       // A reading is rounded down, so it can be up to one tick behind.
       if (offsetUs <= bound && offsetUs >= -bound - unit) continue;
-      return violation(
-        view,
-        node,
-        [post],
-        `“${post.text}” is stamped ${Math.abs(offsetUs) / 1_000} ms ${offsetUs > 0 ? 'after' : 'before'} the true time`,
-      );
+      const offset = `${Math.abs(offsetUs) / 1_000} ms ${offsetUs > 0 ? 'after' : 'before'} the true time`;
+      return {
+        ...violation(view, node, [post], `“${post.text}” is stamped ${offset}`),
+        text: `“${post.text}” has a timestamp ${offset}`,
+      };
     }
     return undefined;
   },
@@ -343,8 +339,9 @@ export const model: Model = {
     },
   },
   messages: {
-    Post: { summary: 'A post with its timestamp.', from: ['person'], to: ['person'], reliable: true },
+    Post: { noun: 'post', summary: 'A post with its timestamp.', from: ['person'], to: ['person'], reliable: true },
   },
+  ifLost: 'A real chat would resend the post until it is acknowledged.',
   operations: {
     post: {
       summary: 'Write a post.',
@@ -369,6 +366,7 @@ export const model: Model = {
       { sends: 'Post', say: '“{text}”, timestamp {stamp.count}' },
       { sends: 'Post', say: '“{text}”, {stamp.vector}' },
       { field: 'sideBySide', say: 'concurrent: {sideBySide.last}', story: true },
+      { field: 'clock', where: { $type: 'Post', 'clock.time': null }, say: 'counter {clock.count}', story: true },
       // The message shows the post and its timestamp, so the story omits the invocation.
       { event: 'invoke', story: false },
       { event: 'return', say: 'timestamp ({result.time:time}, {result.count})', story: false },
@@ -386,11 +384,6 @@ export const model: Model = {
       { field: 'sideBySide', say: 'detects that “{$message.text}” is concurrent with another post' },
       { field: 'page', where: { $type: 'Post' }, say: 'shows “{$message.text}” from {$sender}' },
     ],
-    violations: {
-      ' when writing it': '',
-      'is stamped': 'has a timestamp',
-      'though neither writer had read the other’s': 'although they are concurrent',
-    },
   },
   designChoices: [
     {

@@ -101,6 +101,7 @@ const agreeOnLink: Invariant = {
         if (!aState.reachable.includes(b.id) || bState.reachable.includes(a.id)) continue;
         return {
           detail: `${a.id} thinks that it reaches ${b.id}, and ${b.id} that it does not reach ${a.id}`,
+          text: `${a.id} sees ${b.id}, but ${b.id} does not see ${a.id}`,
           events: [a, b].flatMap(({ id }) => view.changes(id, 'reachable').slice(-1)),
         };
       }
@@ -143,8 +144,13 @@ export const model: Model = {
     },
   },
   messages: {
-    Ping: { summary: 'Requests a response. It also serves as a heartbeat.', from: ['node'], to: ['node'] },
-    Pong: { summary: 'The response to a ping.', from: ['node'], to: ['node'] },
+    Ping: {
+      noun: 'ping',
+      summary: 'Requests a response. It also serves as a heartbeat.',
+      from: ['node'],
+      to: ['node'],
+    },
+    Pong: { noun: 'response', summary: 'The response to a ping.', from: ['node'], to: ['node'] },
   },
   operations: {},
   show: {
@@ -176,7 +182,6 @@ export const model: Model = {
       { sends: 'Pong', say: 'responds to {$receivers}' },
       { event: 'deliver', where: { type: 'Pong', ignored: null }, say: 'gets a response from {$sender}' },
     ],
-    violations: { 'thinks that it reaches': 'sees', ', and': ', but', 'that it does not reach': 'does not see' },
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },
   designChoices: [

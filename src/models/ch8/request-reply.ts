@@ -258,11 +258,17 @@ export const model: Model = {
   },
   messages: {
     Charge: {
+      noun: 'request',
       summary: 'Asks the shop to charge an amount. A retry is identical to the first attempt.',
       from: ['client'],
       to: ['server'],
     },
-    Reply: { summary: 'Reports that an order was charged or refused.', from: ['server'], to: ['client'] },
+    Reply: {
+      noun: 'reply',
+      summary: 'Reports that an order was charged or refused.',
+      from: ['server'],
+      to: ['client'],
+    },
   },
   operations: {
     charge: {

@@ -101,6 +101,9 @@ const accuracy: Invariant = {
         detail:
           `${id} gave up request ${operation} after ${ms((view.params as Params).timeout)} and has the answer ` +
           `after ${ms(view.nowUs - invokedUs)}`,
+        text:
+          `${id} timed out on request ${operation} after ${ms((view.params as Params).timeout)} but got the response ` +
+          `after ${ms(view.nowUs - invokedUs)}`,
         events: [invoke, ...view.changes(id, 'givenUpTooEarly').slice(-1)],
       };
     }
@@ -144,6 +147,7 @@ const detectionTime: Invariant = {
       if (waitedUs <= (view.params as Params).patience) continue;
       return {
         detail: `${operation.client} waited ${ms(waitedUs)} for the answer to request ${operation.id}, which never came`,
+        text: `${operation.client} waited ${ms(waitedUs)} for the response to request ${operation.id}, which never came`,
         events: [operation.invoke],
       };
     }
@@ -190,11 +194,6 @@ function show(_: PlainObject, nodes: readonly { readonly role: string }[]): Show
       { sends: 'Reply', say: 'responds to request {operation}' },
       { field: 'givenUpTooEarly', say: 'gets response {givenUpTooEarly.last} too late' },
     ],
-    violations: {
-      'gave up request': 'timed out on request',
-      'and has the answer': 'but got the response',
-      'for the answer to': 'for the response to',
-    },
   };
 }
 
@@ -234,8 +233,8 @@ export const model: Model = {
     server: { summary: 'Responds to every request immediately.', names: ['shop'], min: 1, max: 1, process: server },
   },
   messages: {
-    Request: { summary: 'A request.', from: ['client', 'switch'], to: ['switch', 'server'] },
-    Reply: { summary: 'The response to a request.', from: ['server'], to: ['client'] },
+    Request: { noun: 'request', summary: 'A request.', from: ['client', 'switch'], to: ['switch', 'server'] },
+    Reply: { noun: 'response', summary: 'The response to a request.', from: ['server'], to: ['client'] },
   },
   operations: {
     ask: { summary: 'Send one request.', role: 'client', args: {} },

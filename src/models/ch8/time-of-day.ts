@@ -105,6 +105,7 @@ const timestampsIncrease: Invariant = {
       if (later === undefined || earlier === undefined || later.clockUs >= earlier.clockUs) continue;
       return {
         detail: `${id} stamps order ${later.order} ${later.stamp}, after order ${earlier.order} ${earlier.stamp}`,
+        text: `${id} timestamps order ${later.order} ${later.stamp}, after order ${earlier.order} ${earlier.stamp}`,
         events: view.changes(id, 'journal').slice(-2),
       };
     }
@@ -154,6 +155,7 @@ const serversAgree: Invariant = {
     if (skewed === undefined) return undefined;
     return {
       detail: skewed.map(({ server, stamp }) => `${server} stamps ${stamp}`).join(', ') + ' at the same moment',
+      text: skewed.map(({ server, stamp }) => `${server} shows ${stamp}`).join(', ') + ' at the same moment',
       events: skewed.map(({ event }) => event),
     };
   },
@@ -196,9 +198,22 @@ export const model: Model = {
     },
   },
   messages: {
-    Order: { summary: 'An order that needs a timestamp.', from: ['client'], to: ['server'], reliable: true },
-    Confirm: { summary: 'Confirms an order, with its timestamp.', from: ['server'], to: ['client'], reliable: true },
+    Order: {
+      noun: 'order',
+      summary: 'An order that needs a timestamp.',
+      from: ['client'],
+      to: ['server'],
+      reliable: true,
+    },
+    Confirm: {
+      noun: 'confirmation',
+      summary: 'Confirms an order, with its timestamp.',
+      from: ['server'],
+      to: ['client'],
+      reliable: true,
+    },
   },
+  ifLost: 'A real client would time out and retry.',
   operations: {
     order: { summary: 'Send one order to every server.', role: 'client', args: {} },
   },
@@ -225,7 +240,6 @@ export const model: Model = {
       { sends: 'Confirm', say: 'gives order {order} the timestamp {stamp}' },
       { field: 'latestStamp', say: '' },
     ],
-    violations: { ' stamps order': ' timestamps order', ' stamps ': ' shows ' },
   },
   invariants: [timestampsIncrease, serversAgree],
   designChoices: [

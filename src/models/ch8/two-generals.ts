@@ -136,6 +136,7 @@ export const model: Model = {
   },
   messages: {
     Messenger: {
+      noun: 'messenger',
       summary: '“Attack at dawn”, or the confirmation of the messenger before.',
       from: ['first', 'second'],
       to: ['first', 'second'],

@@ -328,6 +328,9 @@ const steadyDelay: Invariant = {
         detail:
           `${transport}: frame ${first!.frame} is heard ${first!.delayUs / 1_000} ms after it was spoken, frame ` +
           `${later.frame} after ${later.delayUs / 1_000} ms`,
+        text:
+          `${transport}: frame ${first!.frame} is played ${first!.delayUs / 1_000} ms after it was spoken, frame ` +
+          `${later.frame} after ${later.delayUs / 1_000} ms`,
         events: [first!.event, later.event],
       };
     }
@@ -370,13 +373,15 @@ export const model: Model = {
     },
   },
   messages: {
-    Frame: { summary: 'An audio frame.', from: ['speaker'], to: ['listener'] },
+    Frame: { noun: 'audio frame', summary: 'An audio frame.', from: ['speaker'], to: ['listener'] },
     Retransmit: {
+      noun: 'retransmitted frame',
       summary: 'A retransmitted frame, after a timeout or duplicate acknowledgements (TCP).',
       from: ['speaker'],
       to: ['listener'],
     },
     Ack: {
+      noun: 'acknowledgement',
       summary: 'A cumulative acknowledgement of all frames before the expected frame (TCP).',
       from: ['listener'],
       to: ['speaker'],
@@ -437,7 +442,6 @@ export const model: Model = {
       { timer: 'play udp', say: '' },
       { timer: 'play tcp', say: '' },
     ],
-    violations: { 'is heard': 'is played' },
     routine: [{ type: 'Ack' }],
   }),
   designChoices: [

@@ -103,6 +103,8 @@ function checkRead(view: WorldView, read: RegisterOp, completed: readonly Comple
   const value = String(read.value ?? 'nothing');
   return {
     detail: `${read.op.client} reads ${value}, although ${describeOp(newer)} had ended before`,
+    text: `${read.op.client} reads ${value}, although ${describeOp(newer)} had already completed`,
+    transcript: `${read.op.client} reads ${value}, although ${describeOp(newer)} had ended before`,
     events: invokeEvents(newer, read),
   };
 }

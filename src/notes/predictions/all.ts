@@ -1,16 +1,17 @@
-/** The predictions of all scenarios on the chapters' paths. */
+/** The predictions of all scenarios on the chapters' paths, and of those that have left a path. */
 import type { GalleryScenario } from '../gallery';
 import { isUnspoiled } from '../progress';
 import type { Progress } from '../progress';
 import { FAULTS } from './faults';
 import { FOUNDATIONS } from './foundations';
+import { OFF_PATH } from './off-path';
 import { PARTITIONING } from './partitioning';
 import type { Prediction } from './prediction';
 import { REPLICATION } from './replication';
 import { TRANSACTIONS } from './transactions';
 
 export const PREDICTIONS: ReadonlyMap<string, Prediction> = new Map(
-  Object.entries({ ...FOUNDATIONS, ...REPLICATION, ...PARTITIONING, ...TRANSACTIONS, ...FAULTS }),
+  Object.entries({ ...FOUNDATIONS, ...REPLICATION, ...PARTITIONING, ...TRANSACTIONS, ...FAULTS, ...OFF_PATH }),
 );
 
 /** Returns the prediction of a scenario, unless the user already knows its answer. */

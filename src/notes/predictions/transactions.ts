@@ -51,89 +51,96 @@ export const TRANSACTIONS: Predictions = {
     deciding: { kind: 'return', name: 'read' },
     fact: 'pumpkin 200, broccoli 400, sum 700',
   },
-  'isolation-dirty-read': {
-    title: 'No isolation: a read during another transaction',
-    setup: 'The database has no isolation. alice changes a price from 10 to 101, and has not committed.',
-    ask: 'bob’s read has reached the database. What does it return?',
-    choices: [
-      {
-        text: 'The committed price: 10.',
-        reason: 'That needs read committed, which keeps the committed version of the row.',
-      },
-      {
-        text: 'The price that alice has written: 101.',
-        right: true,
-        reason: 'This is a dirty read. alice will abort, so this price is never valid.',
-      },
-      { text: 'No price until alice’s transaction ends.', reason: 'Without isolation, a read takes no lock.' },
-    ],
-    lastShown: { kind: 'deliver', type: 'Read' },
-    deciding: { kind: 'send', type: 'Done', to: 'bob' },
-    fact: '101',
-  },
-  'isolation-dirty-read-prevented': {
-    title: 'Read committed: a read during another transaction',
+  'transfer-naive': {
+    title: 'No isolation: a read during a transfer',
     setup:
-      'The database uses read committed, as in PostgreSQL. alice changes a price from 10 to 101, and has not committed.',
-    ask: 'bob’s read has reached the database. What does it return?',
+      'The accounts “checking” and “savings” contain 100 and 50. alice transfers 30 with two separate writes, while bob adds up both accounts.',
+    ask: 'The store has applied alice’s first write. bob’s reads arrive before her second. What is his total?',
     choices: [
       {
-        text: 'The committed price: 10.',
+        text: 'A total of 150.',
+        reason: 'That needs isolation. The store doesn’t know that the two writes belong together.',
+      },
+      {
+        text: 'A total of 180.',
+        reason: 'That happens if bob reads “checking” before the first write, and “savings” after the second.',
+      },
+      {
+        text: 'A total of 120.',
         right: true,
-        reason: 'The database keeps the committed version until alice commits, so the read doesn’t wait.',
-      },
-      {
-        text: 'The price that alice has written: 101.',
-        reason: 'That would be a dirty read, which read committed prevents.',
-      },
-      {
-        text: 'No price until alice’s transaction ends.',
-        reason: 'Her lock blocks only other writers. Readers use the committed version.',
+        reason: '“checking” is already debited, but “savings” is not credited yet.',
       },
     ],
-    lastShown: { kind: 'deliver', type: 'Read' },
-    deciding: { kind: 'send', type: 'Done', to: 'bob' },
-    fact: 'price: 10',
+    lastShown: { kind: 'send', type: 'Done' },
+    deciding: { kind: 'violation', name: 'sum-is-constant' },
+    fact: '120',
   },
-  'isolation-read-skew': {
-    title: 'Read committed: two reads and a transfer',
+  'transfer-intents': {
+    title: 'Double collect: reads around the commit point',
     setup:
-      'The accounts “checking” and “savings” contain 100 and 50. At read committed, alice reads “checking”. Then bob transfers 30 to “savings” and commits.',
-    ask: 'alice now reads “savings” in the same transaction. What does she get?',
+      'alice transfers 30 with write intents. bob adds up both accounts, and repeats his reads until two rounds return the same versions.',
+    ask: 'bob read 100 in “checking” before the commit point. The intent of 80 in “savings” is now committed. Which total does he return?',
     choices: [
-      { text: 'A balance of 50.', reason: 'That needs one snapshot for her whole transaction.' },
-      { text: 'An abort.', reason: 'Read committed doesn’t track what a transaction has read.' },
       {
-        text: 'A balance of 80.',
+        text: 'A total of 150.',
         right: true,
         reason:
-          'Each statement sees the latest committed data. Her total is 180, because her two values never existed at the same time.',
+          'His second round finds new versions, so he discards the first. The next two rounds both return 70 and 80.',
       },
+      {
+        text: 'A total of 180.',
+        reason: 'That is the sum of his first round, which mixes an old and a new balance. He doesn’t return it.',
+      },
+      { text: 'No total, but an error.', reason: 'A changed version makes bob read again. It doesn’t abort his read.' },
     ],
-    lastShown: { kind: 'deliver', type: 'Read', nth: 2 },
-    deciding: { kind: 'send', type: 'Done', to: 'alice', nth: 2 },
-    fact: '80',
+    lastShown: { kind: 'deliver', type: 'CompareAndSet', nth: 3 },
+    deciding: { kind: 'return', node: 'bob' },
+    fact: '150',
   },
-  'isolation-read-skew-prevented': {
-    title: 'Snapshot isolation: two reads and a transfer',
+  'photos-output-not-synced': {
+    title: 'Photo service: a power failure after the delete',
     setup:
-      'The accounts “checking” and “savings” contain 100 and 50. With snapshot isolation, alice reads “checking”. Then bob transfers 30 to “savings” and commits.',
-    ask: 'alice now reads “savings” in the same transaction. What does she get?',
+      'The service writes a marked copy of a photo, syncs the copy, and renames it in “output”. It then deletes the original, and syncs “input”.',
+    ask: 'The power fails now. What is the worst that the disk can contain after the restart?',
     choices: [
       {
-        text: 'A balance of 50.',
-        right: true,
-        reason: 'All her reads use the snapshot from her first statement, so her total is correct.',
+        text: 'A complete copy, without the original.',
+        reason: 'That is possible, but not certain. Syncing a file doesn’t make its directory entry durable.',
       },
-      { text: 'A balance of 80.', reason: 'He committed after her snapshot was taken, so she doesn’t see his writes.' },
       {
-        text: 'An abort.',
-        reason: 'Snapshot isolation aborts a transaction only for a write conflict, and alice only reads.',
+        text: 'Neither the photo nor its copy.',
+        right: true,
+        reason: 'The delete is durable, but the name of the copy is not, because “output” was never synced.',
+      },
+      {
+        text: 'A truncated copy.',
+        reason: 'The contents of the copy were synced before the rename, so they are complete.',
       },
     ],
-    lastShown: { kind: 'deliver', type: 'Read', nth: 2 },
-    deciding: { kind: 'send', type: 'Done', to: 'alice', nth: 2 },
-    fact: '50',
+    lastShown: { kind: 'disk', name: 'sync input/' },
+    deciding: { kind: 'violation', name: 'no-photo-lost' },
+    fact: 'neither the photo',
+  },
+  'photos-safe': {
+    title: 'Directory sync: a power failure after the delete',
+    setup:
+      'The service writes a marked copy of a photo with 3 birds. It syncs the copy, renames it, and syncs “output”. Only then does it delete the original.',
+    ask: 'The power has failed. How many birds does the service count after the restart?',
+    choices: [
+      {
+        text: '0 birds, without any copy.',
+        reason: 'The sync of “output” made the name of the copy durable before the delete.',
+      },
+      { text: '6 birds, on two copies.', reason: 'The original is deleted, so the service doesn’t process it again.' },
+      {
+        text: '3 birds, on one copy.',
+        right: true,
+        reason: 'The contents and the name of the copy were durable before the original was deleted.',
+      },
+    ],
+    lastShown: { kind: 'crash' },
+    deciding: { kind: 'return', name: 'count' },
+    fact: '3 birds',
   },
   'isolation-lost-update': {
     title: 'Read committed: two concurrent increments',

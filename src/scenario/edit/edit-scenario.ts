@@ -193,7 +193,6 @@ function planChange(
     case 'move-operation':
     case 'remove-operation':
       return operationChange(draft, gesture);
-    case 'add-note':
     case 'change-note':
     case 'remove-note':
       return noteChange(draft, gesture);

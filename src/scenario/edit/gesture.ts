@@ -72,17 +72,15 @@ export type OperationGesture =
 
 /** Notes are identified by their zero-based index in file order. */
 export type NoteGesture =
-  | { readonly do: 'add-note'; readonly note: NoteItem }
   /** `as` also replaces the note's location, author and date. */
-  | { readonly do: 'change-note'; readonly note: number; readonly text: string; readonly as?: Omit<NoteItem, 'text'> }
+  | { readonly do: 'change-note'; readonly note: number; readonly text: string; readonly as?: NoteHead }
   | { readonly do: 'remove-note'; readonly note: number };
 
-/** A note on an event, on the events from `at` to `until`, on a lane, or (with none of these) on the whole run. */
-interface NoteItem {
+/** A note is on an event, on the events from `at` to `until`, on a lane, or (with none of these) on the whole run. */
+interface NoteHead {
   readonly at?: EventRule;
   readonly until?: EventRule;
   readonly lane?: string;
-  readonly text: string;
   readonly author?: string;
   readonly date?: string;
 }

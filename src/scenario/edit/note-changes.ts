@@ -1,4 +1,4 @@
-/** Converts gestures that add, edit or remove notes into changes of the scenario's `notes:`. */
+/** Converts gestures that edit or remove notes into changes of the scenario's `notes:`. */
 import type { Change, Refusal } from './change';
 import { refuse } from './change';
 import type { Draft } from './draft';
@@ -6,7 +6,6 @@ import type { NoteGesture } from './gesture';
 
 export function noteChange({ value }: Draft, gesture: NoteGesture): Change | Refusal {
   const notes = value.notes ?? [];
-  if (gesture.do === 'add-note') return { do: 'insert', path: ['notes'], at: notes.length, value: gesture.note };
   if (notes[gesture.note] === undefined) return refuse('no-note', 'this note is no longer there');
   if (gesture.do === 'remove-note') return { do: 'remove', path: ['notes', gesture.note] };
   if (gesture.as === undefined) return { do: 'set', path: ['notes', gesture.note, 'text'], value: gesture.text };

@@ -191,7 +191,7 @@ export function specSample(spec: ParamSpec, stops: TabStops): string {
 }
 
 /** Returns a flow map with the sample fields of a record. */
-export function recordSample(shape: RecordData, context: SampleContext, stops: TabStops): string | undefined {
+function recordSample(shape: RecordData, context: SampleContext, stops: TabStops): string | undefined {
   const fields = fieldsSample(shape, context, stops);
   return (
     fields && (fields.length === 0 ? '{}' : `{ ${fields.map(({ key, value }) => `${key}: ${value}`).join(', ')} }`)

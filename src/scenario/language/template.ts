@@ -1,23 +1,35 @@
 /** Generates a runnable, commented starter scenario from the metadata of a model. */
 import type { Model, ParamSpecs } from '../../kernel/api/model';
-import { scenario } from '../schema/scenario';
-import { FAULT_KINDS } from '../schema/faults';
+import { templateTitle } from '../changed-run';
+import { parseScenario } from '../parse/parse';
+import { runScenario } from '../run/run';
 import { rangeOf, defaultValueSource } from './docs';
 import { analyzeText } from './draft';
-import { recordSample } from './sample';
-import type { SampleContext } from './sample';
-import { plainText } from './snippet';
-import { shapeAtKey } from './walk';
+import { templateFaults } from './template-faults';
+
+/** Values that make a better start than the default, by model. With a known leader, a fault can name it. */
+const START_PARAMS: Readonly<Record<string, Readonly<Record<string, string>>>> = { raft: { start: 'leader' } };
 
 /** Returns the text, with LF line endings. Faults and expectations are commented out, for the user to enable. */
 export function newScenarioText(model: Model, models: readonly Model[]): string {
   const { scope, library } = analyzeText(`model: ${model.id}\n`, models);
   const nodes = [...(scope.nodes ?? [])];
+  const { decisive, others } = templateFaults({ scope, library }, (fault) => {
+    const { scenario } = parseScenario(templateText(model, nodes, fault ? [`  - ${fault}`] : []), models);
+    return scenario && runScenario(scenario);
+  });
+  return templateText(model, nodes, [
+    ...(decisive === undefined ? [] : [`  # - ${decisive} # changes the outcome`]),
+    ...others.map((fault) => `  # - ${fault}`),
+  ]);
+}
+
+function templateText(model: Model, nodes: readonly (readonly [string, string])[], faults: readonly string[]): string {
   const lines = [
     ...comment(`${model.title}. ${model.summary}`),
     ...comment(`Source: ${model.source}`),
     'faultline: 1',
-    `title: ${JSON.stringify(`${model.title}: what happens?`)}`,
+    `title: ${JSON.stringify(templateTitle(model))}`,
     `about: ${JSON.stringify(model.summary)}`,
     `model: ${model.id}`,
     '',
@@ -25,11 +37,11 @@ export function newScenarioText(model: Model, models: readonly Model[]): string 
       'params',
       '',
       Object.entries(model.params).map(([name, spec]) => [
-        `${name}: ${defaultValueSource(spec)}`,
+        `${name}: ${START_PARAMS[model.id]?.[name] ?? defaultValueSource(spec)}`,
         `${spec.summary} (${rangeOf(spec)})`,
       ]),
     ),
-    'seed: 1 # everything that chance decides follows from it',
+    'seed: 1 # determines every random choice',
     '',
     ...section(
       'nodes',
@@ -42,10 +54,7 @@ export function newScenarioText(model: Model, models: readonly Model[]): string 
     ...section('workload', '- ', workload(model, nodes)),
     '# The faults to inject. Uncomment a line to try it.',
     'faults:',
-    ...FAULT_KINDS.flatMap((kind) => {
-      const fault = faultOf(kind, { scope, library, path: ['faults', 0, kind], ancestors: [] });
-      return fault === undefined ? [] : [`  # - ${kind}: ${fault}`];
-    }),
+    ...faults,
     'until: 10s',
     '',
     '# What a run should show; one in which something fails exits with status 1.',
@@ -78,13 +87,6 @@ function workload(model: Model, nodes: readonly (readonly [string, string])[]): 
 function argsOf(specs: ParamSpecs): string {
   const entries = Object.entries(specs).map(([name, spec]) => `${name}: ${defaultValueSource(spec)}`);
   return entries.length === 0 ? '' : `, args: { ${entries.join(', ')} }`;
-}
-
-function faultOf(kind: string, context: SampleContext): string | undefined {
-  const fault = shapeAtKey(scenario, 'faults');
-  const shape = fault?.type === 'list' ? shapeAtKey(fault.of, kind) : undefined;
-  const sample = shape?.type === 'record' ? recordSample(shape, context, { next: 1 }) : undefined;
-  return sample === undefined ? undefined : plainText(sample);
 }
 
 function comment(text: string): string[] {

@@ -26,10 +26,13 @@ export function defaultLanesOf(
   );
   const clientIds = new Set(servers.length === 0 ? [] : clients.map(({ id }) => id));
   const wallsOf = (order: readonly string[]): number =>
-    partitions.slice(0, MAX_NODES).reduce((sum, groups) => sum + wallCount(order, groups), 0);
+    partitions
+      .slice(0, MAX_NODES)
+      .reduce((sum, groups) => sum + wallCount(order, groups) * MAX_NODES + unnamedBetween(order, groups).length, 0);
   const order = partitions
     .slice(0, MAX_NODES)
     .map((groups) => sidesTogether(base, groups, clientIds))
+    .flatMap((sorted, k) => [sorted, sidesAdjacent(sorted, partitions[k]!, clientIds)])
     .reduce((best, each) => (wallsOf(each) < wallsOf(best) ? each : best), base);
   return order.every((id, k) => id === nodes[k]!.id) ? undefined : order;
 }
@@ -53,6 +56,25 @@ function clientsOutside(nodes: Nodes, clients: Nodes, servers: Nodes): Nodes {
 function wallCount(order: readonly string[], groups: Groups): number {
   const sides = order.map((id) => groups.findIndex((group) => group.includes(id))).filter((side) => side >= 0);
   return sides.filter((side, k) => k > 0 && side !== sides[k - 1]).length;
+}
+
+/** Returns the lanes between the sides of a partition that are on neither side. Its bracket would seem to cut them off. */
+function unnamedBetween(order: readonly string[], groups: Groups): string[] {
+  const sideOf = (id: string | undefined): number =>
+    groups.findIndex((group) => id !== undefined && group.includes(id));
+  const isNamed = (id: string): boolean => sideOf(id) >= 0;
+  return order.filter((id, k) => {
+    const [left, right] = [sideOf(order.slice(0, k).findLast(isNamed)), sideOf(order.slice(k).find(isNamed))];
+    return !isNamed(id) && left >= 0 && right >= 0 && left !== right;
+  });
+}
+
+/** Moves the lanes between the sides of a partition behind its last lane, unless one of the sides is a client. */
+function sidesAdjacent(order: readonly string[], groups: Groups, clients: ReadonlySet<string>): string[] {
+  if (groups.flat().some((id) => clients.has(id))) return [...order];
+  const between = unnamedBetween(order, groups);
+  const rest = order.filter((id) => !between.includes(id));
+  return rest.toSpliced(rest.findLastIndex((id) => groups.flat().includes(id)) + 1, 0, ...between);
 }
 
 /** Sorts the lanes that a partition names by side, with clients at the outer edges. The other lanes keep their places. */

@@ -1,24 +1,33 @@
 /** Derives the lesson of a scenario from its run, on first use after the run has finished. */
 import type { World } from '../../kernel/world';
-import type { Lesson } from '../../trace/lesson';
+import type { Decisive, Lesson } from '../../trace/lesson';
 import type { PanelsData } from '../../trace/panels';
 import type { Trace } from '../../trace/trace';
 import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
 import { readRuns } from '../panels/runs';
 import type { Scenario } from '../scenario';
+import { conclusionAfter, findRecoveries } from './recovery';
 import { findDecisive, laterExpectedViolation, resultsIfMet } from './verdict';
 
 /** Panels index the whole run in one piece, so a longer run has none. */
 const MAX_PANEL_EVENTS = 50_000;
 
 export function createLesson({ verdict, panels, expect }: Scenario, world: World, trace: Trace): Lesson {
-  return {
-    decisive: onceOver(() => (verdict && findDecisive(verdict, world, trace)) ?? laterExpectedViolation(expect, trace)),
-    panels: onceOver(readPanels),
-  };
+  const recoveries = onceOver(() => findRecoveries(world.spec, trace));
+  return { recoveries, decisive: onceOver(readDecisive), panels: onceOver(readPanels) };
+
+  function readDecisive(): Decisive | undefined {
+    return (
+      (verdict && findDecisive(verdict, world, trace)) ??
+      conclusionAfter(recoveries()!, trace) ??
+      (verdict || panels ? laterExpectedViolation(expect, trace) : undefined)
+    );
+  }
 
   function readPanels(): PanelsData | undefined {
+    // A tape of user code replays its runs in order, so the longer run always precedes those of the panels.
+    recoveries();
     if (panels === undefined || trace.length > MAX_PANEL_EVENTS) return undefined;
     if (panels.is === 'frames')
       return readFrames(panels.frames, trace, resultsIfMet(expect, world, trace) !== undefined);

@@ -58,7 +58,7 @@ interface RunStats {
 export function startRun(scenario: Scenario, options?: WorldOptions): ScenarioRun {
   const world = createWorld(scenario.world, options);
   const trace = traceOf(headerOf(scenario), world.log);
-  if ((scenario.verdict ?? scenario.panels) !== undefined) attachLesson(trace, createLesson(scenario, world, trace));
+  attachLesson(trace, createLesson(scenario, world, trace));
   return { scenario, world, trace };
 }
 
@@ -133,7 +133,11 @@ export function headerOf({ title: displayTitle, storyOmits, world }: Scenario): 
           }),
         );
   const hints = typeof model.show === 'function' ? model.show(params, nodes) : model.show;
-  const show = storyOmits === undefined ? hints : { ...hints, without: storyOmits };
+  const nouns = Object.entries(model.messages).flatMap(([type, { noun }]) => (noun ? [[type, noun] as const] : []));
+  const named = nouns.length === 0 ? hints : { ...hints, nouns: Object.fromEntries(nouns) };
+  const finalChecks = model.invariants.filter(({ when }) => when === 'end').map(({ id }) => id);
+  const checked = finalChecks.length === 0 ? named : { ...named, finalChecks };
+  const show = storyOmits === undefined ? checked : { ...checked, without: storyOmits };
   const lanes = defaultLanesOf(world, hints?.clients);
   return {
     faultline: 1,

@@ -51,7 +51,7 @@ export function schemaOf(shape: ShapeData, models: readonly Model[]): Json {
     case 'number':
       return { type: shape.type, minimum: shape.min, maximum: shape.max };
     case 'duration': {
-      const pattern = shape.min < 0 ? DURATION_PATTERN : DURATION_PATTERN.replace('-?', '');
+      const pattern = shape.min < 0 ? DURATION_PATTERN : DURATION_PATTERN.replace('[+-]?', '\\+?');
       return {
         type: 'string',
         pattern: shape.word === undefined ? pattern : `${pattern}|^${shape.word}$`,

@@ -14,8 +14,8 @@ export const UNITS: { readonly [unit: string]: number } = {
   m: 60_000_000,
   h: 3_600_000_000,
 };
-export const DURATION_PATTERN = '^-?\\d+(\\.\\d+)?(us|ms|s|m|h)$';
-export const DRIFT_PATTERN = '^-?\\d+(\\.\\d{1,6})?ppm$';
+export const DURATION_PATTERN = '^[+-]?\\d+(\\.\\d+)?(us|ms|s|m|h)$';
+export const DRIFT_PATTERN = '^[+-]?\\d+(\\.\\d{1,6})?ppm$';
 
 const OTHER_SPELLINGS: { readonly [unit: string]: string } = {
   µs: 'us',
@@ -91,7 +91,8 @@ export function parseDuration(text: string): UnitResult {
     );
   }
   const canonical = `${number}${unit}`;
-  if (text !== canonical) return failure('wrong-type', 'write a duration without spaces, signs or commas', canonical);
+  if (text.replace(/^\+/, '') !== canonical)
+    return failure('wrong-type', 'write a duration without spaces or commas', canonical);
   const us = exactMicroseconds(whole, fraction, size);
   if (us === undefined) return failure('not-whole', 'a duration is a whole number of microseconds');
   if (!Number.isSafeInteger(us)) return failure('out-of-range', 'the duration is too long');

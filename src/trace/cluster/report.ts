@@ -1,4 +1,4 @@
-/** What the logs of a cluster prove: who led when, and the findings. It is attached to the trace of these logs. */
+/** What the logs of a cluster show: who led when, and the findings. It is attached to the trace of these logs. */
 import { countText } from '../../base/count';
 import type { Trace, TraceHeader } from '../trace';
 
@@ -36,17 +36,20 @@ export interface Leader {
 
 export interface ClusterFinding {
   readonly kind: 'no-leader' | 'failover' | 'two-leaders' | 'stale-leader' | 'diverged';
-  /** The earlier leader comes first. For `no-leader`: the nodes that had none, or else the leader that was lost. */
+  /** The earlier leader comes first. For `no-leader`: the nodes that complain, or else the leader. */
   readonly nodes: readonly string[];
   /**
-   * For `no-leader`: the proven time without a leader. For a failover: the time since the old leader's last sign of
-   * work. For two leaders: their overlap. Otherwise 0.
+   * For `no-leader`: the time from the leader's exit, or else the first complaint, to the election, the recovery or the
+   * last complaint. For a failover: the time since the old leader's exit or last line. For two leaders:
+   * their overlap. Otherwise 0.
    */
   readonly us: number;
-  /** For a failover: the proven time without a leader. */
+  /** For a failover: the time from the old leader's exit, or else from the first complaint, to the new leader. */
   readonly minUs?: number;
-  /** For `no-leader` and a failover: the number of elections without a winner. */
+  /** For `no-leader` and a failover: the number of candidacies, without the winning one. */
   readonly elections?: number;
+  /** For `diverged`: true if the protocol intends it, as when Raft truncates uncommitted entries. */
+  readonly isSafe?: boolean;
   readonly atUs: number;
   /** The time as the logs have it, or '' if they have none. */
   readonly when: string;
@@ -55,7 +58,28 @@ export interface ClusterFinding {
   /** The evidence and the consequence. */
   readonly detail: string;
   readonly event: number;
+  /** The rows of the lines that the text names, ascending. */
+  readonly events: readonly number[];
+  /** The rows at both ends of the longest length in the headline. */
+  readonly period?: { readonly from: number; readonly to: number } | undefined;
   readonly lesson: ClusterLesson;
+}
+
+/** The kinds of finding by severity, the worst first. A loss of contact and a failover differ only in their length. */
+const SEVERITY: { readonly [K in ClusterFinding['kind']]: number } = {
+  'two-leaders': 0,
+  diverged: 1,
+  'no-leader': 2,
+  failover: 2,
+  'stale-leader': 3,
+};
+
+/** Returns the finding at which a view opens: the longest of the most severe kind, or the first of equal ones. */
+export function worstFinding({ findings }: Pick<ClusterReport, 'findings'>): ClusterFinding | undefined {
+  // A divergence that the protocol intends loses no committed data.
+  const severityOf = ({ kind, isSafe }: ClusterFinding): number => (isSafe ? SEVERITY['stale-leader'] : SEVERITY[kind]);
+  const lengthOf = ({ us, minUs }: ClusterFinding): number => minUs ?? us;
+  return findings.toSorted((a, b) => severityOf(a) - severityOf(b) || lengthOf(b) - lengthOf(a))[0];
 }
 
 export interface RuleMatches {

@@ -196,8 +196,13 @@ export interface FailureFinding extends FindingBase, SpanError {
   readonly timedOut: boolean;
 }
 
-/** A successful span that changes data or passes work on, inside a server or consumer span. */
+/** Why the outcome of a write is unknown. */
+export type Doubt = 'no-response' | 'no-commit-response' | 'failed-statement';
+
+/** A span that changes data or passes work on, inside a server or consumer span, and that was not undone. */
 export interface Write {
+  /** Undefined if all the spans were committed. */
+  readonly doubt?: Doubt | undefined;
   readonly spans: readonly number[];
   /** The query, or the service and the name of the call. */
   readonly name: string;
@@ -228,9 +233,11 @@ export interface DuplicateFinding extends FindingBase {
   readonly write: Write | undefined;
 }
 
-/** The committed writes of one service for a request whose caller saw a failure. `us` is the sum of their durations. */
+/** The writes of one service for a request whose caller saw a failure. `us` is the sum of their durations. */
 export interface WriteFinding extends FindingBase {
   readonly kind: 'write';
+  /** Undefined if the writes were committed. */
+  readonly doubt?: Doubt | undefined;
   /** The distinct names of the writes, in order. */
   readonly names: readonly string[];
   /** The call that failed, unless it is the request of the whole trace. */

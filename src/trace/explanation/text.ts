@@ -4,6 +4,7 @@ import { truncateText } from '../../base/text';
 import { formatDuration } from '../../base/duration';
 import type {
   ComparedTimeRow,
+  Doubt,
   DuplicateFinding,
   Explanation,
   FailureFinding,
@@ -47,6 +48,11 @@ const MIN_SHARE = 0.05;
 const MAX_COMPARED_ROWS = 5;
 const MAX_WRITE_NAMES = 3;
 const TWICE = 'the work may have been done twice.';
+const DOUBT_TEXT: { readonly [K in Doubt]: string } = {
+  'no-response': 'the statement got no response',
+  'no-commit-response': 'the COMMIT got no response',
+  'failed-statement': 'another statement of the transaction failed',
+};
 
 /** Returns the entry of a trace in a list: `storefront POST /checkout · 547 ms · late response · 37 spans`. */
 export function traceLabel(summary: TraceSummary): string {
@@ -156,10 +162,13 @@ function latePhrase(finding: LateFinding): FindingPhrase {
   const phrase = { before: `${service} finished `, subject: shortName(name) };
   const gaveUp = `${caller} had given up${status === undefined ? '' : ` with status ${status}`}`;
   const late = ` ${formatDuration(us)} after ${isDisconnected ? `its connection to ${caller} had broken` : gaveUp}.`;
-  const written = write && `${quote(shortName(write.name))} completed ${isWriteLate ? 'after' : 'before'} that.`;
+  const written =
+    write?.doubt === undefined
+      ? write && `${quote(shortName(write.name))} completed ${isWriteLate ? 'after' : 'before'} that.`
+      : `The outcome of ${quote(shortName(write.name))} is unknown, because ${DOUBT_TEXT[write.doubt]}.`;
   if (!twice)
     return written === undefined ? { ...phrase, after: late } : { ...phrase, after: `${late} `, warning: written };
-  const other = `Another attempt ${(write?.spans.length ?? 0) > 1 ? 'completed it too' : 'also succeeded'}, so `;
+  const other = `Another attempt ${(write?.spans.length ?? 0) < 2 ? 'also succeeded' : write!.doubt ? 'sent it too' : 'completed it too'}, so `;
   return { ...phrase, after: [late, ...(written === undefined ? [] : [written]), other].join(' '), warning: TWICE };
 }
 
@@ -167,7 +176,12 @@ function duplicatePhrase({ service, name, spans, messageId, write }: DuplicateFi
   const times = spans.length === 2 ? 'twice' : `${grouped(spans.length)} times`;
   const runs = spans.length === 2 ? 'Both runs' : 'All runs';
   const request = messageId === undefined ? '' : ` for the message ${quote(messageId)}`;
-  const evidence = write === undefined ? 'succeeded' : `completed ${quote(shortName(write.name))}`;
+  const evidence =
+    write === undefined
+      ? 'succeeded'
+      : write.doubt === undefined
+        ? `completed ${quote(shortName(write.name))}`
+        : `sent ${quote(shortName(write.name))}. In at least one, ${DOUBT_TEXT[write.doubt]}. That outcome is unknown`;
   return {
     before: `${service} ran `,
     subject: shortName(name),
@@ -176,17 +190,25 @@ function duplicatePhrase({ service, name, spans, messageId, write }: DuplicateFi
   };
 }
 
-function writePhrase({ service, names, request }: WriteFinding): FindingPhrase {
+function writePhrase({ service, names, request, doubt }: WriteFinding): FindingPhrase {
   const more = names.length - MAX_WRITE_NAMES;
   const later = [
     ...names.slice(1, MAX_WRITE_NAMES).map((name) => quote(shortName(name))),
     ...(more > 0 ? [countText(more, 'more write')] : []),
   ];
   const call = request?.caller === undefined ? request?.target : `the call from ${request.caller} to ${request.target}`;
+  const [subject, others] = [shortName(names[0]!), later.map((name) => `, then ${name}`).join('')];
+  if (doubt !== undefined)
+    return {
+      before: `${service} sent `,
+      subject,
+      after: `${others}, and ${call ?? 'the request'} failed. `,
+      warning: `The outcome is unknown, because ${DOUBT_TEXT[doubt]}.`,
+    };
   return {
     before: `${service} completed `,
-    subject: shortName(names[0]!),
-    after: `${later.map((name) => `, then ${name}`).join('')}, although ${call ?? 'the request'} failed. `,
+    subject,
+    after: `${others}, although ${call ?? 'the request'} failed. `,
     // A later write may be the compensation of an earlier one.
     warning: `No span shows a rollback${later.length === 0 ? ', so the write may remain' : ''}.`,
   };

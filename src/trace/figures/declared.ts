@@ -12,11 +12,6 @@ const DISKS: Figure = { is: 'boxes', title: 'Files', files: true, story: false }
 // Every frame of the diagram needs the figures.
 const cache = new WeakMap<TraceHeader, readonly Figure[]>();
 
-/** Whether the header declares figures. They then replace the table of states. */
-export function declaresFigures({ show }: TraceHeader): boolean {
-  return (show?.figures?.length ?? 0) > 0;
-}
-
 /** Returns the figures of a trace. The disks get one if the header has file contents or declares no figure. */
 export function figuresIn(header: TraceHeader): readonly Figure[] {
   let figures = cache.get(header);

@@ -28,6 +28,8 @@ export interface FigureIndex {
 
 interface FigureChange extends LaneChange {
   readonly figure: number;
+  /** True for a new value of a cell. Its strip shows it even if the story omits the event. */
+  readonly isNewCell: boolean;
 }
 
 /** In a longer trace, an empty figure is shown, because a step must not wait for all later events. */
@@ -60,7 +62,16 @@ function createFigureIndex(trace: Trace): FigureIndex {
     readerOf(trace, figure, ({ event, part, key, boxes, isNew, place }) => {
       if (boxes.some(({ look }) => look !== 'plain')) used.add(index);
       if (figure.is === 'spread' || figure.lane === false) return;
-      changes.push({ event, part, key, boxes, place, figure: index, isNew: isNew && figure.story !== false });
+      changes.push({
+        event,
+        part,
+        key,
+        boxes,
+        place,
+        figure: index,
+        isNew: isNew && figure.story !== false,
+        isNewCell: isNew && figure.is === 'cells',
+      });
     }),
   );
   const readersByKind = EVENT_KINDS.map((_, kind) =>

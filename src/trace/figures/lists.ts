@@ -11,6 +11,9 @@ import type { Emit, FigureReader, Viewer } from './reader';
 import { isList, member, numberAt, pathsIn, textOf, valueAt } from './values';
 import type { Values } from './values';
 
+/** Gray for the first term, and the other colours that no client has. */
+const TERM_COLOURS = [5, 3, 4];
+
 /** Numbers of changed entries in the small form, and of entries in the large form. */
 const LANE_ENTRIES = 2;
 const LARGE_ENTRIES = 12;
@@ -219,8 +222,11 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
         ? [main]
         : [main, { name: '', detail: head.words.lost, boxes: lost, length: lists.lost.length }];
     });
+    // The lanes colour an entry by its writer, so a term never has the colour of a client.
     const withColour = (box: Box): Box =>
-      terms.has(box.note) ? { ...box, colour: colourCode('owner', terms.get(box.note)!) } : box;
+      terms.has(box.note)
+        ? { ...box, colour: colourCode('owner', TERM_COLOURS[terms.get(box.note)! % TERM_COLOURS.length]!) }
+        : box;
     const coloured = data.map((row) => ({ ...row, boxes: row.boxes.map(withColour) }));
     return { is: 'boxes', ...head, omitted, first: figure.first ?? 1, rows: coloured };
   }

@@ -5,13 +5,15 @@ import { isRetry, isTimeoutName } from '../missed';
 import { formatDuration } from '../../base/duration';
 import { kindOf, labelOf } from '../trace';
 import type { EventDetails, EventKind, Plain } from '../trace';
-import { deliveryText, lossText, peersText, sendText } from './caption-messages';
+import { deliveryWords, lossWords, peersOf, sendWords } from './caption-messages';
+import { powerCutWords } from './caption-power-cut';
 import type { CaptionSource } from './caption-source';
 import { fieldLabel } from './field-labels';
-import { PEERS } from './phrases';
 import { diskText, driftText, noteText } from './sentence';
 import { truncateText } from '../../base/text';
-import { listText, nodeText, proseValue, quoted, startsWithVerb } from './wording';
+import { listTemplate, literal, skeletonOf, template, withPeers } from './template';
+import type { Template } from './template';
+import { nodeText, proseValue, quoted, startsWithVerb } from './wording';
 
 /** The importance of an event within its step. */
 export const RANK = {
@@ -32,7 +34,7 @@ export const RANK = {
 
 export interface Clause {
   readonly event: number;
-  readonly text: string;
+  readonly text: Template;
   readonly rank: number;
   /** If false, the text starts with a verb, and continues the name of the node. */
   readonly hasSubject: boolean;
@@ -60,7 +62,7 @@ export function clauseOf(source: CaptionSource, events: readonly number[], mark:
   const kind = kindOf(source.columns, event);
   const words =
     kind === 'send' && mark.some((timer) => isRetry(source.columns, timer, event))
-      ? verb('retries', RANK.meaning)
+      ? verb(template`retries`, RANK.meaning)
       : wordsOf(source, events, kind);
   const isCause = CAUSES.has(kind) && words.rank > RANK.mechanics;
   return { event, text: words.text, rank: words.rank, hasSubject: words.hasSubject, isCause };
@@ -71,30 +73,36 @@ function wordsOf(source: CaptionSource, events: readonly number[], kind: EventKi
   const event = events[0]!;
   const standard = defaultWords(source, events, kind);
   if (kind === 'violation') return standard;
-  const isMessage = kind === 'send' || kind === 'deliver' || kind === 'lose';
-  const label = isMessage ? undefined : source.label(event);
-  const phrase = source.phrase(event) ?? (label && !startsWithVerb(label) ? undefined : label);
-  if (phrase === '') return standard.rank >= RANK.fault ? standard : { ...standard, rank: RANK.silent };
-  if (phrase !== undefined)
+  const phrase = source.phrase(event);
+  if (phrase !== undefined) {
+    const words = skeletonOf(phrase);
+    if (words === '') return standard.rank >= RANK.fault ? standard : { ...standard, rank: RANK.silent };
+    // The default words may add a value to a label, such as the duration to “times out”.
+    const isExtended =
+      phrase.isLabel === true && phrase.values.length === 0 && standard.text.literals[0]!.startsWith(words);
     return {
-      // The default words may add a value to a label, such as the duration to “times out”.
-      text:
-        phrase === label && standard.text.startsWith(label)
-          ? standard.text
-          : phrase.replaceAll(PEERS, () => peersText(source, events)),
+      text: isExtended ? standard.text : withPeers(phrase, () => peersOf(source, events)),
       rank: Math.max(standard.rank, PHRASE_RANKS[kind] ?? RANK.decision),
-      hasSubject: !startsWithVerb(phrase),
+      hasSubject: !startsWithVerb(words),
     };
+  }
+  const label = kind === 'send' || kind === 'deliver' || kind === 'lose' ? undefined : source.label(event);
   if (label === undefined || standard.rank > RANK.mechanics) return standard;
-  return kind === 'disk' ? verb(standard.text, RANK.result) : verb(`records ${quoted(label)}`, RANK.result);
+  return verb(kind === 'disk' ? standard.text : template`records ${quoted(label)}`, RANK.result);
 }
 
-function verb(text: string, rank: number): Words {
+function verb(text: Template, rank: number): Words {
   return { text, rank, hasSubject: false };
 }
 
-function sentence(text: string, rank: number): Words {
+function sentence(text: Template, rank: number): Words {
   return { text, rank, hasSubject: true };
+}
+
+/** Returns the template of a finished predicate, of which only the first word is known to be a verb. */
+function fromPredicate(text: string): Template {
+  const [first = ''] = text.split(' ', 1);
+  return template`${literal(first)}${text.slice(first.length)}`;
 }
 
 function defaultWords(source: CaptionSource, events: readonly number[], kind: EventKind): Words {
@@ -106,55 +114,57 @@ function defaultWords(source: CaptionSource, events: readonly number[], kind: Ev
     source.detail(event) as EventDetails[K] | undefined;
   switch (kind) {
     case 'send':
-      return verb(sendText(source, events), RANK.send);
+      return verb(sendWords(source, events), RANK.send);
     case 'deliver':
-      return verb(deliveryText(source, events), detail(kind)?.ignored === undefined ? RANK.arrival : RANK.result);
+      return verb(deliveryWords(source, events), detail(kind)?.ignored === undefined ? RANK.arrival : RANK.result);
     case 'lose':
-      return sentence(lossText(source, events), detail(kind)?.reason === 'in-flight' ? RANK.send : RANK.fault);
+      return sentence(lossWords(source, events), detail(kind)?.reason === 'in-flight' ? RANK.send : RANK.fault);
     case 'timer-set': {
       const due = detail(kind)?.due;
       const duration = due === undefined ? '' : ` for ${formatDuration(due - columns.t[event]!)}`;
-      return verb(`starts its “${label}” timer${duration}`, RANK.mechanics);
+      return verb(template`starts its “${label}” timer${duration}`, RANK.mechanics);
     }
     case 'timer': {
-      if (!isTimeoutName(label)) return sentence(`the “${label}” timer of ${node} fires`, RANK.mechanics);
+      if (!isTimeoutName(label)) return sentence(template`the “${label}” timer of ${node} fires`, RANK.mechanics);
       const set = columns.partner[event]!;
       const waitedUs = set < 0 || source.header.timed === false ? 0 : columns.t[event]! - columns.t[set]!;
-      return verb(`times out${waitedUs > 0 ? ` after ${formatDuration(waitedUs)}` : ''}`, RANK.result);
+      return verb(template`times out${waitedUs > 0 ? template` after ${formatDuration(waitedUs)}` : ''}`, RANK.result);
     }
     case 'timer-cancel':
-      return verb(`cancels its “${label}” timer`, RANK.mechanics);
+      return verb(template`cancels its “${label}” timer`, RANK.mechanics);
     case 'crash': {
       const { by, facts } = detail(kind) ?? {};
-      if (by !== undefined) return verb(`is switched off by ${nodeText(by)}`, RANK.fault);
-      return verb(facts?.powerCut ? 'loses power' : 'crashes', RANK.fault);
+      if (by !== undefined) return verb(template`is switched off by ${nodeText(by)}`, RANK.fault);
+      return verb(facts?.powerCut ? template`loses power` : template`crashes`, RANK.fault);
     }
     case 'restart': {
       const by = detail(kind)?.by;
-      return verb(by === undefined ? 'restarts' : `is switched on by ${nodeText(by)}`, RANK.fault);
+      return verb(by === undefined ? template`restarts` : template`is switched on by ${nodeText(by)}`, RANK.fault);
     }
     case 'pause':
-      return verb('is paused', RANK.fault);
+      return verb(template`is paused`, RANK.fault);
     case 'resume':
-      return verb('resumes', RANK.fault);
+      return verb(template`resumes`, RANK.fault);
     case 'partition':
-      return sentence(partitionCaption(detail(kind)), RANK.fault);
+      return sentence(partitionWords(detail(kind)), RANK.fault);
     case 'heal':
-      return sentence('the network partition heals', RANK.fault);
+      return sentence(template`the network partition heals`, RANK.fault);
     case 'clock': {
       const { clock, reading } = detail(kind) ?? {};
       const isTime = clock === 'wall' || clock === 'monotonic';
       const value = reading === undefined ? '' : `${proseValue(reading, isTime ? 'atUs' : '')} on `;
-      return verb(`reads ${value}its ${label} clock`, RANK.mechanics);
+      return verb(template`reads ${value}its ${label} clock`, RANK.mechanics);
     }
     case 'clock-set':
-      return sentence(`the clock of ${node} ${clockChangeText(detail(kind))}`, RANK.fault);
+      return sentence(template`the clock of ${node} ${clockChangeText(detail(kind))}`, RANK.fault);
     case 'disk': {
       const operation = detail(kind);
-      if (operation === undefined) return verb('uses its disk', RANK.mechanics);
-      if (operation.op !== 'lose') return verb(diskText({ ...operation, durable: true }), RANK.mechanics);
+      if (operation === undefined) return verb(template`uses its disk`, RANK.mechanics);
+      if (operation.op !== 'lose')
+        return verb(fromPredicate(diskText({ ...operation, durable: true })), RANK.mechanics);
       return verb(
-        `loses the unsynced writes of ${operation.file === ALL_FILES ? 'its disk' : operation.file}`,
+        powerCutWords(operation) ??
+          template`loses the unsynced writes of ${operation.file === ALL_FILES ? template`its disk` : operation.file}`,
         RANK.decision,
       );
     }
@@ -162,54 +172,68 @@ function defaultWords(source: CaptionSource, events: readonly number[], kind: Ev
       return stateWords(detail(kind), columns.t[event] === 0 && columns.cause[event]! < 0);
     case 'vote': {
       const vote = detail(kind);
-      if (vote === undefined) return verb('counts a vote', RANK.mechanics);
+      if (vote === undefined) return verb(template`counts a vote`, RANK.mechanics);
       const choice = vote.granted ? 'votes for' : 'refuses to vote for';
-      return sentence(`${nodeText(vote.voter)} ${choice} ${nodeText(vote.for)}`, RANK.mechanics);
+      return sentence(template`${nodeText(vote.voter)} ${choice} ${nodeText(vote.for)}`, RANK.mechanics);
     }
     case 'quorum': {
       const count = detail(kind);
-      if (count === undefined) return verb('counts the votes', RANK.result);
+      if (count === undefined) return verb(template`counts the votes`, RANK.result);
       const { have, of, need, reached } = count;
       return reached
-        ? verb(`has a quorum of ${have} of ${of}`, RANK.decision)
-        : verb(`has ${have} of the ${need} votes that it needs`, RANK.result);
+        ? verb(template`has a quorum of ${have} of ${of}`, RANK.decision)
+        : verb(template`has ${have} of the ${need} required votes`, RANK.result);
     }
     case 'invoke':
-      return verb(`calls ${callCaption(label, detail(kind))}`, RANK.call);
+      return verb(template`calls ${callCaption(label, detail(kind))}`, RANK.call);
     case 'return':
-      return verb(returnCaption(label, detail(kind)), RANK.result);
+      return verb(returnWords(label, detail(kind)), RANK.result);
     case 'decide': {
       const decision = detail(kind);
-      return verb(decision === undefined ? 'decides' : `decides ${quoted(proseValue(decision.value))}`, RANK.decision);
+      return verb(
+        decision === undefined ? template`decides` : template`decides ${quoted(proseValue(decision.value))}`,
+        RANK.decision,
+      );
     }
     case 'violation': {
       const text = truncateText(detail(kind)?.detail || `${label} is violated`, MAX_TEXT_CHARS);
-      return sentence(text.replace(/\.$/, ''), RANK.violation);
+      return sentence(template`${text.replace(/\.$/, '')}`, RANK.violation);
     }
     case 'note': {
       const note = detail(kind);
       const text = truncateText(note === undefined ? label : noteText(note), MAX_TEXT_CHARS);
-      if (note?.facts?.slow !== undefined) return verb(text, RANK.fault);
-      return verb(note?.log === undefined && startsWithVerb(text) ? text : `logs “${text}”`, RANK.result);
+      const { slow, lie, over } = note?.facts ?? {};
+      if (slow !== undefined) return verb(fromPredicate(text), RANK.fault);
+      if (lie !== undefined)
+        return verb(
+          over ? template`follows the protocol again` : template`deviates from the protocol (${lie})`,
+          RANK.fault,
+        );
+      return verb(
+        note?.log === undefined && startsWithVerb(text) ? fromPredicate(text) : template`logs “${text}”`,
+        RANK.result,
+      );
     }
     case 'begin':
-      return verb(`begins ${quoted(label)}`, RANK.call);
+      return verb(template`begins ${quoted(label)}`, RANK.call);
     case 'end': {
       const { status, detail: error } = detail(kind) ?? {};
       const begin = columns.partner[event]!;
-      const work = begin < 0 ? 'its work' : quoted(labelOf(columns, begin));
-      if (status !== 'fail') return verb(`ends ${work}`, RANK.mechanics);
-      return verb(`fails in ${work}${error ? ` (${error})` : ''}`, RANK.result);
+      const work = begin < 0 ? template`its work` : quoted(labelOf(columns, begin));
+      if (status !== 'fail') return verb(template`ends ${work}`, RANK.mechanics);
+      return verb(template`fails in ${work}${error ? ` (${error})` : ''}`, RANK.result);
     }
   }
 }
 
-export function partitionCaption(cut: EventDetails['partition'] | undefined): string {
-  if (cut === undefined) return 'the network is partitioned';
-  const names = (group: readonly string[]): string => listText(group.map(nodeText));
-  if (!('groups' in cut)) return `a one-way partition blocks messages from ${names(cut.from)} to ${names(cut.to)}`;
-  const [first = [], ...others] = cut.groups;
-  return `a network partition separates ${names(first)} from ${others.map(names).join(', and from ') || 'the others'}`;
+export function partitionWords(cut: EventDetails['partition'] | undefined): Template {
+  if (cut === undefined) return template`the network is partitioned`;
+  const names = (group: readonly string[]): Template => listTemplate(group.map(nodeText));
+  if (!('groups' in cut))
+    return template`a one-way partition blocks messages from ${names(cut.from)} to ${names(cut.to)}`;
+  const [first, second = template`the others`, ...others] = cut.groups.map(names);
+  const rest = others.reduce((all, group) => template`${all}, and from ${group}`, second);
+  return template`a network partition separates ${first ?? ''} from ${rest}`;
 }
 
 export function clockChangeText(change: EventDetails['clock-set'] | undefined): string {
@@ -220,10 +244,14 @@ export function clockChangeText(change: EventDetails['clock-set'] | undefined): 
 }
 
 function stateWords(change: EventDetails['state'] | undefined, isInitial: boolean): Words {
-  if (change?.role) return verb(`${isInitial ? 'starts as' : 'becomes'} ${change.role}`, RANK.decision);
+  if (change?.role)
+    return verb(template`${isInitial ? template`starts as` : template`becomes`} ${change.role}`, RANK.decision);
   const fields = Object.entries(change?.set ?? {}).slice(0, MAX_FIELDS);
   const settings = fields.map(([field, value]) => `“${fieldLabel(field)}” to ${proseValue(value, field)}`);
-  return verb(fields.length === 0 ? 'updates its state' : `sets ${listText(settings)}`, RANK.mechanics);
+  return verb(
+    fields.length === 0 ? template`updates its state` : template`sets ${listTemplate(settings)}`,
+    RANK.mechanics,
+  );
 }
 
 /** `charge(10)`, `write(x, 3)` */
@@ -235,13 +263,13 @@ function callCaption(name: string, call: { readonly key?: Plain; readonly value?
   return args.length === 0 ? name : `${name}(${args.join(', ')})`;
 }
 
-function returnCaption(name: string, returned: EventDetails['return'] | undefined): string {
+function returnWords(name: string, returned: EventDetails['return'] | undefined): Template {
   const call = callCaption(name, returned);
-  if (returned === undefined) return `completes ${call}`;
+  if (returned === undefined) return template`completes ${call}`;
   const { status, result } = returned;
-  if (status === 'unknown') return `does not know the outcome of ${call}`;
+  if (status === 'unknown') return template`does not know the outcome of ${call}`;
   const value = result === undefined ? undefined : result === null ? 'nothing' : `“${proseValue(result)}”`;
   if (status === 'fail')
-    return `gets ${value === undefined || result === null ? 'an error' : `the error ${value}`} for ${call}`;
-  return value === undefined ? `completes ${call}` : `gets ${value} for ${call}`;
+    return template`gets ${value === undefined || result === null ? 'an error' : `the error ${value}`} for ${call}`;
+  return value === undefined ? template`completes ${call}` : template`gets ${value} for ${call}`;
 }

@@ -4,7 +4,9 @@ import type { EventDetails } from '../trace';
 import { bodyValue } from './body-value';
 import type { CaptionSource } from './caption-source';
 import { plainText, truncateText } from '../../base/text';
-import { listText, nodeText, proseValue, quoted } from './wording';
+import { filled, listTemplate, literal, template } from './template';
+import type { Filling, Template } from './template';
+import { nodeText, proseValue, quoted } from './wording';
 
 const MAX_ARGUMENT_CHARS = 48;
 const MAX_CALL_CHARS = 160;
@@ -15,66 +17,84 @@ export function messageKey(source: CaptionSource, event: number): string | undef
   const kind = source.columns.kind[event];
   if (kind !== KIND.send && kind !== KIND.deliver && kind !== KIND.lose) return undefined;
   const { ignored, reason, duplicate } = (source.detail(event) ?? {}) as { readonly [field: string]: unknown };
+  const phrase = source.phrase(event);
   const sender = kind === KIND.lose ? endsOf(source, event).from : undefined;
-  return JSON.stringify([kind, source.phrase(event) || messageName(source, event), ignored, reason, duplicate, sender]);
+  return JSON.stringify([
+    kind,
+    phrase === undefined || filled(phrase) === '' ? messageName(source, event) : phrase,
+    ignored,
+    reason,
+    duplicate,
+    sender,
+  ]);
 }
 
 /** Lists the nodes at the other end of sends or deliveries. */
-export function peersText(source: CaptionSource, events: readonly number[]): string {
+export function peersOf(source: CaptionSource, events: readonly number[]): Template {
   const { node, partner } = source.columns;
   const inLaneOrder = events.toSorted((a, b) => (node[partner[a]!] ?? 0) - (node[partner[b]!] ?? 0));
-  return listText([...new Set(inLaneOrder.flatMap((each) => peerOf(source, each) ?? []))].map(nodeText));
+  return listTemplate([...new Set(inLaneOrder.flatMap((each) => peerOf(source, each) ?? []))].map(nodeText));
 }
 
-export function sendText(source: CaptionSource, sends: readonly number[]): string {
-  const peers = peersText(source, sends);
-  return `sends ${messageName(source, sends[0]!)}${peers && ` to ${peers}`}`;
+export function sendWords(source: CaptionSource, sends: readonly number[]): Template {
+  const peers = peersOf(source, sends);
+  return template`sends ${messageName(source, sends[0]!)}${peers.values.length === 0 ? '' : template` to ${peers}`}`;
 }
 
-export function deliveryText(source: CaptionSource, deliveries: readonly number[]): string {
+export function deliveryWords(source: CaptionSource, deliveries: readonly number[]): Template {
   const event = deliveries[0]!;
-  const peers = peersText(source, deliveries);
+  const peers = peersOf(source, deliveries);
   const { ignored, duplicate, log } = (source.detail(event) ?? {}) as Partial<EventDetails['deliver']>;
-  const message = `${messageName(source, event)}${peers && ` from ${peers}`}${duplicate ? ' again' : ''}`;
+  const senders = peers.values.length === 0 ? '' : template` from ${peers}`;
+  const message = template`${messageName(source, event)}${senders}${duplicate ? template` again` : ''}`;
   const logged = typeof log?.['event'] === 'string' ? truncateText(log['event'], MAX_LOGGED_CHARS) : '';
-  if (ignored !== undefined) return `ignores ${message} (${ignored})`;
-  return `receives ${message}${logged && ` and logs “${logged}”`}`;
+  if (ignored !== undefined) return template`ignores ${message} (${literal(ignored)})`;
+  return template`receives ${message}${logged && template` and logs “${logged}”`}`;
 }
 
 /** Describes the losses of one broadcast, in a sentence with its own subject. */
-export function lossText(source: CaptionSource, losses: readonly number[]): string {
+export function lossWords(source: CaptionSource, losses: readonly number[]): Template {
   const event = losses[0]!;
   const receivers = [...new Set(losses.flatMap((each) => endsOf(source, each).to ?? []))];
-  const message = routeText(messageName(source, event), endsOf(source, event).from, receivers);
+  const message = route(nounOf(source, event), endsOf(source, event).from, receivers);
   const detail = source.detail(event) as EventDetails['lose'] | undefined;
   switch (detail?.reason) {
     case undefined:
     case 'dropped':
-      return `${message} is lost`;
+      return template`${message} is lost`;
     case 'partition':
-      return `${message} is lost in the network partition`;
+      return template`${message} is lost in the network partition`;
     case 'receiver-down':
-      return `${message} is lost because ${receivers.length === 1 ? `${nodeText(receivers[0]!)} is` : 'they are'} down`;
+      return receivers.length === 1
+        ? template`${message} is lost because ${nodeText(receivers[0]!)} is down`
+        : template`${message} is lost because they are down`;
     case 'sender-down':
-      return `${message} is lost because its sender crashed`;
+      return template`${message} is lost because its sender crashed`;
     case 'queue-full':
-      return `${message} is dropped because the queue is full`;
+      return template`${message} is dropped because the queue is full`;
     case 'in-flight':
-      return `${message} is still in flight at the end`;
+      return template`${message} is still in flight at the end`;
     case 'not-sent':
-      return `${message} cannot be sent${detail.detail === undefined ? '' : ` (${detail.detail})`}`;
+      return template`${message} cannot be sent${detail.detail === undefined ? '' : template` (${detail.detail})`}`;
   }
 }
 
-/** Names the message of a send, a delivery or a loss: `“Reply charged” from the shop to alice`. */
+/** Names the message of a send, a delivery or a loss: `the reply from the shop to alice`. */
 export function messageCaption(source: CaptionSource, event: number): string {
   const { from, to } = endsOf(source, event);
-  return routeText(messageName(source, event), from, to === undefined ? [] : [to]);
+  return filled(route(nounOf(source, event), from, to === undefined ? [] : [to]));
 }
 
-export function routeText(name: string, from: string | undefined, to: readonly string[]): string {
-  const receivers = listText(to.map(nodeText));
-  return `${name}${from === undefined ? '' : ` from ${nodeText(from)}`}${receivers && ` to ${receivers}`}`;
+export function route(name: Filling, from: string | undefined, to: readonly string[]): Template {
+  const sender = from === undefined ? '' : template` from ${nodeText(from)}`;
+  return template`${name}${sender}${to.length === 0 ? '' : template` to ${listTemplate(to.map(nodeText))}`}`;
+}
+
+/** Returns the model's noun for a message, or else the label of its arrow. */
+function nounOf(source: CaptionSource, event: number): Filling {
+  const { nouns = {} } = source.header.show ?? {};
+  const type = labelOf(source.columns, event);
+  return Object.hasOwn(nouns, type) ? literal(`the ${nouns[type]}`) : messageName(source, event);
 }
 
 function endsOf(

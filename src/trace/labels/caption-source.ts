@@ -1,6 +1,7 @@
 /** The data of a run that captions need. In the view, an event's data is undefined until it is loaded. */
 import type { Decisive } from '../lesson';
 import type { Columns, EventDetail, TraceHeader } from '../trace';
+import type { CaptionPhrase } from './phrases';
 
 export interface CaptionSource {
   readonly columns: Columns;
@@ -10,6 +11,8 @@ export interface CaptionSource {
   /** The event's words on the diagram, from `show.says`. */
   label(event: number): string | undefined;
   /** The event's words in a caption, from `show.captions`. */
-  phrase(event: number): string | undefined;
+  phrase(event: number): CaptionPhrase | undefined;
+  /** Whether a note is pinned to the event. */
+  isNoted?(event: number): boolean;
   decisive?(): Decisive | undefined;
 }

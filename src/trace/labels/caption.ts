@@ -6,7 +6,7 @@ import { addTo } from '../../base/collections';
 import { isolateRtl } from '../../base/bidi';
 import { decisiveOf } from '../lesson';
 import { KIND, nodeOf } from '../trace';
-import type { Trace } from '../trace';
+import type { EventDetails, Trace } from '../trace';
 import { RANK, clauseOf } from './caption-clauses';
 import type { Clause } from './caption-clauses';
 import { messageKey } from './caption-messages';
@@ -14,19 +14,29 @@ import type { CaptionSource } from './caption-source';
 import { captionPhraseOf, phraseTextOf } from './phrases';
 import { oneLine } from '../../base/text';
 import { displayedDetail } from './violation';
-import { asSentence, listText, nodeText, pluralVerb } from './wording';
+import { filled, inPlural, listTemplate, literal, skeletonOf, template } from './template';
+import { asSentence, nodeText, withFullStop } from './wording';
 
 export { messageCaption } from './caption-messages';
 export type { CaptionSource };
 
+/** A clause with its subject. */
+interface Statement extends Clause {
+  /** Whether it starts with a node's name, which keeps its case. */
+  readonly startsWithName: boolean;
+  /** Whether a note is pinned to an event of its node. */
+  readonly isNoted: boolean;
+}
+
 /** Max number of events of one step that are considered. */
 const MAX_EVENTS = 200;
-/** A second clause is omitted if the sentence would have more words. */
-const MAX_SENTENCE_WORDS = 14;
+/** A second clause is omitted if the sentence would have more words. A name or a value counts as one word. */
+const MAX_SENTENCE_WORDS = 13;
 /** A second sentence is omitted if the caption would have more words. */
-const MAX_CAPTION_WORDS = 22;
+const MAX_CAPTION_WORDS = 20;
 
-export function captionSourceOf(trace: Trace): CaptionSource {
+/** `noted` lists the events with a pinned note. */
+export function captionSourceOf(trace: Trace, noted: readonly number[] = []): CaptionSource {
   return {
     columns: trace,
     header: trace.header,
@@ -34,6 +44,7 @@ export function captionSourceOf(trace: Trace): CaptionSource {
     detail: (event) => displayedDetail(trace, event),
     label: (event) => phraseTextOf(trace, event),
     phrase: (event) => captionPhraseOf(trace, event),
+    isNoted: (event) => noted.includes(event),
     decisive: () => decisiveOf(trace),
   };
 }
@@ -45,7 +56,8 @@ export function eventCaption(trace: Trace, event: number): string {
 
 /** Describes the main event among `events` as part of a sentence, without a capital letter or a full stop. */
 export function mainClause(source: CaptionSource, events: readonly number[]): string {
-  return displayed(statementsOf(source, events)[0]?.text ?? '');
+  const [main] = statementsOf(source, events);
+  return main === undefined ? '' : displayed(filled(main.text));
 }
 
 /** Returns the caption of a step: one or two complete sentences. */
@@ -53,27 +65,40 @@ export function stepCaption(source: CaptionSource, events: readonly number[]): s
   const [main, ...others] = statementsOf(source, events);
   if (main === undefined) return '';
   if (main.rank === RANK.violation) return displayed(violationCaption(source, events, main, others));
-  const other = others[0];
+  const [other] = others;
   const hasSecond =
-    other !== undefined && other.rank >= Math.min(main.rank, RANK.call) && countWords(main, other) <= MAX_CAPTION_WORDS;
+    other !== undefined &&
+    ((other.rank === RANK.fault && main.rank < RANK.fault) ||
+      (other.rank >= Math.min(main.rank, RANK.call) && countWords(main, other) <= MAX_CAPTION_WORDS));
   const told = hasSecond ? [main, other].sort((a, b) => a.event - b.event) : [main];
-  return displayed(told.map(({ text }) => asSentence(text)).join(' '));
+  return displayed(told.map(sentenceOf).join(' '));
 }
 
-/** States the decision that causes a violation, if there is room. Otherwise, prefers the scenario's own sentence. */
+/**
+ * The text of a violation describes the decision in its step, so that decision precedes only the model's short form.
+ * Without a cause in the step, prefers the scenario's own sentence.
+ */
 function violationCaption(
   source: CaptionSource,
   events: readonly number[],
-  violation: Clause,
-  others: readonly Clause[],
+  violation: Statement,
+  others: readonly Statement[],
 ): string {
-  const short = { ...violation, text: source.phrase(violation.event) || violation.text };
+  const detail = source.detail(violation.event) as EventDetails['violation'] | undefined;
+  const short = detail?.facts?.recovers ? undefined : source.phrase(violation.event);
   const cause = others.find(({ rank, isCause }) => rank === RANK.fault || (rank === RANK.decision && !isCause));
-  const fits = cause !== undefined && countWords(cause, short) <= MAX_CAPTION_WORDS && !short.text.includes('; ');
-  if (fits && cause.text !== short.text) return `${asSentence(cause.text)} ${asSentence(short.text)}`;
+  if (cause !== undefined && short !== undefined) return `${sentenceOf(cause)} ${asSentence(filled(short))}`;
+  if (cause?.rank === RANK.fault && countWords(cause) <= MAX_CAPTION_WORDS / 2)
+    return `${sentenceOf(cause)} ${sentenceOf(violation)}`;
+  if (cause !== undefined) return sentenceOf(violation);
   const decisive = source.decisive?.();
-  const text = decisive?.isFailure === true && events.includes(decisive.event) ? decisive.verdict : short.text;
-  return text.split('; ').map(asSentence).join(' ');
+  return decisive?.isFailure === true && events.includes(decisive.event)
+    ? asSentence(decisive.verdict)
+    : sentenceOf(violation);
+}
+
+function sentenceOf({ text, startsWithName }: Statement): string {
+  return startsWithName ? withFullStop(filled(text)) : asSentence(filled(text));
 }
 
 function displayed(text: string): string {
@@ -81,13 +106,16 @@ function displayed(text: string): string {
 }
 
 function countWords(...clauses: readonly Clause[]): number {
-  return clauses.reduce((sum, { text }) => sum + text.split(' ').length, 0);
+  return clauses.reduce((sum, { text }) => sum + skeletonOf(text).split(' ').length, 0);
 }
 
-/** Returns what each actor does, with its subject, the most important first. Nodes that do the same share a clause. */
-function statementsOf(source: CaptionSource, events: readonly number[]): Clause[] {
+/**
+ * Returns what each actor does: a violation first, then the actor that has a note, and then by importance. Nodes that
+ * do the same share a statement.
+ */
+function statementsOf(source: CaptionSource, events: readonly number[]): Statement[] {
   // Find describes every event of a run, so one event skips the grouping.
-  if (events.length === 1) return [withSubject(source, [clauseOf(source, events, events)])];
+  if (events.length === 1) return [withSubject(source, [clauseOf(source, events, events)], false)];
   const { kind, node } = source.columns;
   const marks = new Map<number | string, number[]>();
   for (const event of events.slice(0, MAX_EVENTS)) {
@@ -95,21 +123,27 @@ function statementsOf(source: CaptionSource, events: readonly number[]): Clause[
     else addTo(marks, kind[event] === KIND.violation ? `#${event}` : node[event]!, event);
   }
   const shared = new Map<string, Clause[]>();
+  const noted = new Set<string>();
   for (const mark of marks.values()) {
     const clause = markClause(source, mark);
-    addTo(shared, clause.text, clause);
+    const key = filled(clause.text);
+    addTo(shared, key, clause);
+    if (clause.rank > RANK.mechanics && mark.some((event) => source.isNoted?.(event))) noted.add(key);
   }
-  return [...shared.values()].map((clauses) => withSubject(source, clauses)).sort((a, b) => b.rank - a.rank);
+  const weightOf = ({ rank, isNoted }: Statement): number =>
+    rank === RANK.violation ? 2 * RANK.violation : rank + (isNoted ? RANK.violation : 0);
+  return [...shared]
+    .map(([key, clauses]) => withSubject(source, clauses, noted.has(key)))
+    .sort((a, b) => weightOf(b) - weightOf(a));
 }
 
-function withSubject(source: CaptionSource, clauses: readonly Clause[]): Clause {
+function withSubject(source: CaptionSource, clauses: readonly Clause[], isNoted: boolean): Statement {
   const clause = clauses[0]!;
-  if (clause.hasSubject) return clause;
+  if (clause.hasSubject) return { ...clause, startsWithName: false, isNoted };
   const { node } = source.columns;
-  const names = clauses
-    .toSorted((a, b) => node[a.event]! - node[b.event]!)
-    .map(({ event }) => nodeText(source.nodeName(event)));
-  return { ...clause, text: `${listText(names)} ${names.length > 1 ? pluralVerb(clause.text) : clause.text}` };
+  const names = clauses.toSorted((a, b) => node[a.event]! - node[b.event]!).map(({ event }) => source.nodeName(event));
+  const text = template`${listTemplate(names.map(nodeText))} ${names.length > 1 ? inPlural(clause.text) : clause.text}`;
+  return { ...clause, text, startsWithName: nodeText(names[0]!) === names[0], isNoted };
 }
 
 /** Returns the main clause of one node's events. A second clause joins it if the sentence stays short. */
@@ -117,24 +151,28 @@ function markClause(source: CaptionSource, events: readonly number[]): Clause {
   const groups = new Map<number | string, number[]>();
   for (const event of events) addTo(groups, messageKey(source, event) ?? event, event);
   const clauses = [...groups.values()].map((group) => clauseOf(source, group, events)).sort((a, b) => b.rank - a.rank);
-  const main = clauses[0]!;
+  // A note on an event without words of its own, such as an arrival, is about what the node does next.
+  const noted = clauses.find(({ event, rank }) => rank >= RANK.meaning && source.isNoted?.(event) === true);
+  const main = noted === undefined || clauses[0]!.rank === RANK.fault ? clauses[0]! : noted;
   const other = clauses.find((clause) => canJoin(main, clause));
   if (other === undefined) return main;
   const [first, second] = [main, other].sort((a, b) => a.event - b.event) as [Clause, Clause];
-  const verb = `${first.text.split(' ', 1)[0]} `;
+  const verb = `${first.text.literals[0]!.split(' ', 1)[0]} `;
   const { kind } = source.columns;
+  const [start = '', ...literals] = second.text.literals;
   const rest =
-    kind[first.event] === kind[second.event] && second.text.startsWith(verb)
-      ? second.text.slice(verb.length)
+    kind[first.event] === kind[second.event] && start.startsWith(verb)
+      ? { ...second.text, literals: [start.slice(verb.length), ...literals] }
       : second.text;
-  return { ...main, text: `${first.text}${first.text.includes(',') ? ',' : ''} and ${rest}` };
+  const and = literal(skeletonOf(first.text).includes(',') ? ', and ' : ' and ');
+  return { ...main, text: template`${first.text}${and}${rest}` };
 }
 
 /** A cause, such as a timeout, joins its effect. Any other clause joins if it is as important, or has a phrase. */
 function canJoin(main: Clause, other: Clause): boolean {
-  if (other.text === main.text || main.hasSubject || other.hasSubject) return false;
+  if (main.hasSubject || other.hasSubject || filled(other.text) === filled(main.text)) return false;
   const [first, second] = main.event < other.event ? [main, other] : [other, main];
-  if (first.text.includes(' and ') || second.text.includes(' and ') || first.text.includes(' because ')) return false;
+  if (/ and | because /.test(skeletonOf(first.text)) || skeletonOf(second.text).includes(' and ')) return false;
   const isRelated = first.isCause ? second.rank >= RANK.send : other.rank >= Math.min(main.rank, RANK.meaning);
   return isRelated && countWords(main, other) + 2 <= MAX_SENTENCE_WORDS;
 }

@@ -7,6 +7,7 @@ import { shortText, truncatedLine } from '../../base/text';
 import { diskText, driftText, noteText, statusText } from './sentence';
 import { formatMoment } from '../../base/time';
 import { sizeText } from './wording';
+import { fieldLabel, timeOf } from './field-labels';
 
 /** A record or list with a longer text is summarized by its size. */
 const NESTED_CHARS = 14;
@@ -104,9 +105,15 @@ function stateText(detail: NonNullable<Fields>): string {
   const set = (detail['set'] ?? {}) as PlainObject;
   const parts: string[] = [];
   if (typeof detail['role'] === 'string' && detail['role'] !== '') parts.push(`→ ${str(detail['role'])}`);
-  for (const [field, value] of Object.entries(set).slice(0, 4))
-    parts.push(`${truncatedLine(field, 24)} ${valueText(value)}`);
+  for (const [field, value] of Object.entries(set).slice(0, 4)) parts.push(fieldText(field, value));
   return parts.join(', ');
+}
+
+/** `askedUs: 17100000` is “asked 17.1 s”, and `writing: null` is “writing: none”. */
+function fieldText(field: string, value: Plain): string {
+  const time = timeOf(field, value);
+  if (time !== undefined) return `${fieldLabel(field)} ${time}`;
+  return `${truncatedLine(field, 24)}${value === null ? ': none' : ` ${valueText(value)}`}`;
 }
 
 /** Formats a value. A long record or list is summarized by its size, which still shows whether it grows or shrinks. */

@@ -14,12 +14,15 @@ import { formatMoment, formatTime } from '../../base/time';
 import { truncateText, oneLine, plainText } from '../../base/text';
 import { labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
-import { listText, nodeText } from './wording';
+import { filled, listTemplate, literal, skeletonOf, template } from './template';
+import type { Filling, Template } from './template';
+import { nodeText, startsWithVerb } from './wording';
 
 export interface PhraseMatch {
   readonly phrase: Phrase;
   /** The rendered phrase; undefined if the event keeps its default description. */
   readonly words?: string;
+  readonly template?: Template;
 }
 
 /** Maximum length of one value in a phrase, and of the whole phrase. */
@@ -47,14 +50,22 @@ export function phraseTextOf(trace: Trace, i: number, isTranscript = false): str
   return isReset(trace, i) ? '' : matchPhrase(trace, i, isTranscript)?.words;
 }
 
-/** The placeholder that a caption keeps until it is known which messages share the sentence. */
-export const PEERS = '{$peers}';
-
-/** Returns the words that `show.captions` has for event `i`, or undefined if it has none. */
-export function captionPhraseOf(trace: Trace, i: number): string | undefined {
-  const phrases = phrasesOf(trace.header.show?.captions)?.get(trace.kind[i]!);
-  return firstMatch(trace, i, phrases, false)?.words;
+/** The words of an event in a caption, and whether they are its label on the diagram. */
+export interface CaptionPhrase extends Template {
+  readonly isLabel?: true;
 }
+
+/** Returns the words that `show.captions` has for event `i`, or else its label if that is empty or starts with a verb. */
+export function captionPhraseOf(trace: Trace, i: number): CaptionPhrase | undefined {
+  const kind = trace.kind[i]!;
+  const own = firstMatch(trace, i, phrasesOf(trace.header.show?.captions)?.get(kind), false)?.template;
+  if (own !== undefined || LABELS_NO_CAPTION.has(kind)) return own;
+  const label = isReset(trace, i) ? literal('') : matchPhrase(trace, i)?.template;
+  const words = label && skeletonOf(label);
+  return words === '' || (words !== undefined && startsWithVerb(words)) ? { ...label!, isLabel: true } : undefined;
+}
+
+const LABELS_NO_CAPTION: ReadonlySet<number> = new Set([KIND.send, KIND.deliver, KIND.lose, KIND.violation]);
 
 /** Whether event `i` sets the initial state of a node, which includes the changes of its start handler. */
 function isInitialState({ kind, cause }: Trace, i: number): boolean {
@@ -109,10 +120,10 @@ function firstMatch(
       !Object.entries(phrase.where).every(([path, expected]) => deepEqual(valueAtPath(path, value) ?? null, expected))
     )
       continue;
-    const template = isTranscript ? (phrase.transcript ?? phrase.say) : phrase.say;
-    if (template === undefined || !isChange) return { phrase };
-    const words = fillTemplate(template, value, isTranscript ? formatTime : formatMoment);
-    if (words !== undefined) return { phrase, words };
+    const say = isTranscript ? (phrase.transcript ?? phrase.say) : phrase.say;
+    if (say === undefined || !isChange) return { phrase };
+    const bound = bind(say, value, isTranscript ? formatTime : formatMoment);
+    if (bound !== undefined) return { phrase, words: textOf(bound), template: bound };
   }
   return undefined;
 }
@@ -122,11 +133,20 @@ function appliesTo(phrase: Phrase, trace: Trace, i: number): boolean {
   const label = trace.labels[trace.label[i]!];
   if (phrase.sends !== undefined) return label === phrase.sends;
   if (phrase.timer !== undefined) return label === phrase.timer;
-  if (phrase.field === undefined && phrase.becomes === undefined) return true;
+  if (phrase.field === undefined && phrase.becomes === undefined) return !isUnselectedFault(phrase, trace, i);
   const { set, role } = trace.detail(i) as EventDetails['state'];
   if (phrase.field !== undefined && !Object.hasOwn(set, phrase.field)) return false;
   if (phrase.becomes !== undefined && role !== phrase.becomes) return false;
   return phrase.after === undefined || roleBefore(trace, i) === phrase.after;
+}
+
+/** The kernel records some faults as notes or disk events. A rule for the protocol's own events must not word them. */
+function isUnselectedFault({ where = {} }: Phrase, trace: Trace, i: number): boolean {
+  const { kind, cause } = trace;
+  if (kind[i] === KIND.disk) return kind[cause[i]!] === KIND.crash && where['op'] === undefined;
+  if (kind[i] !== KIND.note) return false;
+  const isFault = kind[cause[i]!] === KIND.crash || (trace.detail(i) as EventDetails['note']).facts !== undefined;
+  return isFault && !Object.keys(where).some((path) => path === 'text' || path.startsWith('facts.'));
 }
 
 /** Returns the role that the node of event `i` had before that event. */
@@ -169,6 +189,8 @@ function valuesAt(phrase: Phrase, trace: Trace, i: number): Values {
 }
 
 const CONTEXT_NAMES: ReadonlySet<string> = new Set(['$receivers', '$sender', '$type', '$message', '$repeated']);
+/** The value of a placeholder that stays open until it is known which messages share the sentence. */
+const PEERS: PlainObject = {};
 /** Max length of the chain of causes from an event to the message that its node handles. */
 const MAX_CAUSES = 8;
 /** Max distance in events between a message and its repetition. */
@@ -237,22 +259,43 @@ function memberOf(value: PlainObject | readonly Plain[], part: string): Plain | 
 }
 
 /** Fills in a template. Returns undefined if a placeholder has no value. */
-export function fillTemplate(
-  template: string,
-  values: Values,
-  timeText: (us: number) => string = formatTime,
-): string | undefined {
-  let isComplete = true;
-  const text = template.replace(PLACEHOLDER, (_, path: string, format: string | undefined) => {
-    const value = format === 'delta' ? asDelta(valueAtPath(path, values)) : valueAtPath(path, values);
-    if (value === undefined || value === null || value === '') isComplete = false;
-    if (format === 'time' && typeof value === 'number') return timeText(value);
-    if (format === 'count' && Number.isInteger(value)) return grouped(value as number);
-    if (format === 'list' && itemsOf(value).length === 0) isComplete = false;
-    if (format === 'list') return listText(itemsOf(value).map(formatValue));
-    return truncateText(formatValue(value), VALUE_CHARS);
-  });
-  return isComplete ? oneLine(truncateText(text, MAX_CHARS)) : undefined;
+export function fillTemplate(say: string, values: Values): string | undefined {
+  const bound = bind(say, values, formatTime);
+  return bound && textOf(bound);
+}
+
+function textOf(bound: Template): string {
+  return oneLine(truncateText(filled(bound), MAX_CHARS));
+}
+
+/** Looks up and formats the values of a phrase. Returns undefined if a placeholder has no value. */
+function bind(say: string, values: Values, timeText: (us: number) => string): Template | undefined {
+  // Each literal is followed by the path and the format of a placeholder.
+  const parts = say.split(PLACEHOLDER);
+  const fillings: Filling[] = [];
+  for (let k = 1; k < parts.length; k += 3) {
+    const filling = fillingOf(valueAtPath(parts[k]!, values), parts[k + 1], timeText);
+    if (filling === undefined) return undefined;
+    fillings.push(filling);
+  }
+  return template(
+    parts.filter((_, k) => k % 3 === 0),
+    ...fillings,
+  );
+}
+
+function fillingOf(
+  raw: Plain | undefined,
+  format: string | undefined,
+  timeText: (us: number) => string,
+): Filling | undefined {
+  if (raw === PEERS) return null;
+  const value = format === 'delta' ? asDelta(raw) : raw;
+  if (value === undefined || value === null || value === '') return undefined;
+  if (format === 'time' && typeof value === 'number') return timeText(value);
+  if (format === 'count' && Number.isInteger(value)) return grouped(value as number);
+  if (format !== 'list') return truncateText(formatValue(value), VALUE_CHARS);
+  return itemsOf(value).length === 0 ? undefined : listTemplate(itemsOf(value).map(formatValue));
 }
 
 /**

@@ -1,6 +1,7 @@
-/** Display text of violations. Their stored text is part of the trace hash, so `show.violations` rewords it. */
+/** Display text of violations. Their stored text is part of the trace hash, so the displayed text is a fact beside it. */
 import { KIND } from '../../kernel/event';
 import type { EventDetail, EventDetails } from '../../kernel/event';
+import { recoveryAt } from '../lesson';
 import type { Trace } from '../trace';
 import { withoutHiddenFields } from './hidden-fields';
 import { displayedIgnoreReason } from './ignore-reasons';
@@ -24,15 +25,25 @@ export function displayedDetail(trace: Trace, i: number, isTranscript = false): 
     return { ...delivery, ignored: isReworded ? rewordings[ignored]! : displayedIgnoreReason(ignored) };
   }
   if (trace.kind[i] !== KIND.violation) return detail;
-  const violation = detail as EventDetails['violation'];
+  const { facts, ...violation } = detail as EventDetails['violation'];
+  const recovery = isTranscript ? undefined : recoveryAt(trace, i);
+  if (recovery !== undefined) return { ...violation, detail: recovery.text, facts: { recovers: true } };
+  const text = (isTranscript ? facts?.transcript : undefined) ?? facts?.text;
+  if (typeof text === 'string') return { ...violation, detail: text };
+  const stored = isTranscript ? rewordings : { ...violationCaptions, ...rewordings };
+  return { ...violation, detail: reworded(violation.detail, stored) };
+}
+
+/** Applies the rewordings in the header of an older trace. Quotations are the user's values, so they stay. */
+function reworded(detail: string, rewordings: { readonly [stored: string]: string }): string {
   // The ^ lets a key match the start of the text.
-  let text = `^${violation.detail}`;
-  for (const [stored, displayed] of Object.entries(
-    isTranscript ? rewordings : { ...violationCaptions, ...rewordings },
-  )) {
-    const reworded = stored === '' ? text : text.split(stored).join(displayed);
+  let text = `^${detail}`;
+  for (const [stored, displayed] of Object.entries(rewordings)) {
+    if (stored === '') continue;
+    const parts = text.split(/(?<=“)([^“”]*)(?=”)/);
+    const next = parts.map((part, k) => (k % 2 === 1 ? part : part.split(stored).join(displayed))).join('');
     // A trace file can supply rewordings that multiply the text.
-    if (reworded.length <= MAX_REWORDED_CHARS) text = reworded;
+    if (next.length <= MAX_REWORDED_CHARS) text = next;
   }
-  return { ...violation, detail: text.replace(/^\^/, '') };
+  return text.replace(/^\^/, '');
 }

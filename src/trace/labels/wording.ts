@@ -33,8 +33,11 @@ const FUNCTION_WORDS =
 
 /** Adds the capital letter and the full stop. */
 export function asSentence(text: string): string {
-  const capitalized = text.replace(FUNCTION_WORDS, (word) => word[0]!.toUpperCase() + word.slice(1));
-  return /[.?!…]$/.test(text) ? capitalized : `${capitalized}.`;
+  return withFullStop(text.replace(FUNCTION_WORDS, (word) => word[0]!.toUpperCase() + word.slice(1)));
+}
+
+export function withFullStop(text: string): string {
+  return /[.?!…]$/.test(text) ? text : `${text}.`;
 }
 
 /** Words at the start of a phrase that end like a verb. */
@@ -46,7 +49,7 @@ export function startsWithVerb(phrase: string): boolean {
   return /^(?:[a-z]+s|cannot|can’t)$/.test(first) && !PLURAL_NOUNS.test(first) && !phrase.endsWith('?');
 }
 
-/** Rewrites a clause for several subjects: its first verb, a verb after a conjunction, and “its”. */
+/** Rewrites the skeleton of a predicate for several subjects: its first verb, a verb after a conjunction, and “its”. */
 export function pluralVerb(clause: string): string {
   return clause
     .replace(/(^| and | but )([a-z]+s)\b(?![^“]*”)/g, (whole, before: string, verb: string) =>
@@ -87,15 +90,4 @@ function wholeText(value: Plain, field: string, maxChars: number, depth: number)
   if (items.includes(undefined) || text.length > maxChars) return undefined;
   // A list of numbers would read as a count.
   return Array.isArray(value) && typeof value[0] === 'number' ? `[${text}]` : text;
-}
-
-/** Ten years before the run starts, which is earlier than any skewed clock. */
-const EARLIEST_US = -10 * 365 * 24 * 3600 * 1e6;
-const MAX_CELL_CHARS = 24;
-
-/** Formats a value for a table of states, with a dash if it is not set. A time of 0 or before any clock is not. */
-export function cellText(field: string, value: Plain): string {
-  const isUnsetTime = timeOf(field, value) !== undefined && (value === 0 || Number(value) < EARLIEST_US);
-  const isEmpty = value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0);
-  return isUnsetTime || isEmpty ? '–' : proseValue(value, field, MAX_CELL_CHARS);
 }

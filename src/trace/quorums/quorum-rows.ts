@@ -49,6 +49,7 @@ export function createQuorumRows(trace: Trace): (event: number) => QuorumRow | u
   /** Refusals that have not arrived yet, by the trigger of the handler that sent them. */
   const inFlight = new Map<number, { readonly tally: Tally; readonly voter: string }>();
   const refusals = new WeakMap<Tally, Set<string>>();
+  const refusedAtUs = new WeakMap<Tally, number>();
   /** Each node's latest round without a quorum. */
   const waiting = new Map<number, Tally>();
   const unansweredRowAt = createUnansweredRounds(trace);
@@ -105,7 +106,10 @@ export function createQuorumRows(trace: Trace): (event: number) => QuorumRow | u
     const { tally, voter } = refusal;
     if ((tally.counter || tally.candidate) !== nodeOf(trace, i)) return undefined;
     inFlight.delete(handler);
-    if ((trace.detail(i) as EventDetails['deliver']).ignored !== undefined) return undefined;
+    // The first refusal may end the round. Those that arrive with it are drawn in the same row, so they count too.
+    const isIgnored = (trace.detail(i) as EventDetails['deliver']).ignored !== undefined;
+    if (isIgnored && refusedAtUs.get(tally) !== trace.t[i]) return undefined;
+    refusedAtUs.set(tally, trace.t[i]!);
     refusals.set(tally, (refusals.get(tally) ?? new Set<string>()).add(voter));
     return tally.crossed >= 0 || castVotes.hasNoCounts() ? undefined : failedRow(tally);
   }

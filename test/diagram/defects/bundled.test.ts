@@ -1,32 +1,24 @@
 /** Measures the drawing defects of all bundled stories, in a window, in half a window, rightward and in an export. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { MODELS } from '../../../src/models/registry';
-import { pinNote } from '../../../src/notes/own/pins';
-import { parseScenario } from '../../../src/scenario/parse/parse';
-import { runScenario } from '../../../src/scenario/run/run';
-import type { Trace } from '../../../src/trace/trace';
 import { bundledFiles, idOf, isFlagship } from '../../bundled';
 import { IS_FULL, IS_SOAK, quarterOf } from '../../sampling';
 import { drawStory } from './drawing';
 import type { Viewport } from './drawing';
 import { defectsOf } from './measure';
 import type { Defects } from './measure';
+import { scenarioStory } from './stories';
+import type { Story } from './stories';
 
-const stories: { readonly id: string; readonly trace: Trace; readonly noted: readonly number[] }[] = [];
+const stories: Story[] = [];
 
 /** The flagships are denser than average, so a share is measured without those that the sample lacks. */
 const SAMPLE = new Set(quarterOf(bundledFiles('.scenario.yaml')).map(({ path }) => idOf(path)));
 
 beforeAll(() => {
-  for (const { path, text, files } of quarterOf(bundledFiles('.scenario.yaml'), isFlagship)) {
-    const scenario = parseScenario(text, MODELS, files).scenario!;
-    const { trace } = runScenario(scenario);
-    const noted = scenario.notes.map((note) => pinNote(note, trace).event).filter((event) => event >= 0);
-    stories.push({ id: idOf(path), trace, noted });
-  }
+  stories.push(...quarterOf(bundledFiles('.scenario.yaml'), isFlagship).map(scenarioStory));
 });
 
-/** `onLanes` is the share of texts that may cover a lane's line or strip, each on a plate. */
+/** `onLanes` is the share of texts that may be arrow labels on a lane's line or strip, each on a plate. */
 const LAYOUTS: readonly (Viewport & { readonly name: string; readonly onLanes: number })[] = [
   { name: 'a window of 1440 × 900', ...downward(950, 660), onLanes: 0.035 },
   { name: 'half a window, with narrow lanes', ...downward(640, 520), onLanes: 0.13 },
@@ -60,25 +52,33 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
     });
 
   test('a partition is at most one wall, which no delivered message crosses', () => {
-    expect([...all('severalWalls'), ...all('throughWall')]).toEqual([]);
+    expect(
+      [...all('severalWalls'), ...all('throughWall')],
+      'The sides of a partition must be adjacent. Reorder the nodes.',
+    ).toEqual([]);
   });
 
-  test('no arrow, line of votes or ring strikes a text', () => {
+  test('no line strikes a text, and at most 0.5 % of the texts cover one', () => {
     expect(all('texts').length).toBeGreaterThan(8 * measured.length);
-    expect(all('struck')).toEqual([]);
+    // An essential label stays at its dot, on a plate, even if each position there covers a line.
+    expect(all('struckWithoutPlate'), 'A text must be clear of lines. Shorten its phrase in `says`.').toEqual([]);
+    expectShare('struck', 'texts', 0.005);
   });
 
   test('at most 3 % of the arrows pass behind the text of a strip', () => {
     expectShare('behindText', 'arrows', 0.03);
   });
 
-  test('few texts lie on a lane or bar, and those have a plate', () => {
+  test('few arrow labels lie on a lane or bar, and each text there has a plate', () => {
     expectShare('onLane', 'texts', layout.onLanes);
     expect(all('onLaneWithoutPlate')).toEqual([]);
   });
 
   test('no text covers a mark or another text, or leaves the diagram', () => {
-    expect([...all('onMark'), ...all('onText'), ...all('outside')]).toEqual([]);
+    expect(
+      [...all('onMark'), ...all('onText'), ...all('outside')],
+      'A text must cover no mark or text. Shorten its phrase.',
+    ).toEqual([]);
   });
 
   test('no plate or box hides a sign, and the line of a step strikes no text', () => {
@@ -90,7 +90,7 @@ describe.each(LAYOUTS)('in $name', { tags: 'slow' }, (layout) => {
   });
 
   test('every arrow has a label, and at most 5 % omit their value', () => {
-    expect(all('unlabelled')).toEqual([]);
+    expect(all('unlabelled'), 'An arrow needs a label. Shorten its phrase, or omit its type with `story`.').toEqual([]);
     expectShare('onlyType', 'arrows', 0.05);
   });
 

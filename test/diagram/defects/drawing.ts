@@ -6,7 +6,7 @@ import { PARTS } from '../../../src/diagram/frame';
 import type { Layer } from '../../../src/diagram/layer';
 import { heightOf, yOf } from '../../../src/diagram/layout/axis';
 import { fitText } from '../../../src/diagram/layout/labels';
-import { laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
+import { laneIndexOf, laneX, layoutLanes } from '../../../src/diagram/layout/lanes';
 import { fitLanes, fitStory } from '../../../src/diagram/fit';
 import { withStrips } from '../../../src/diagram/strips/layout';
 import { layOutPage } from '../../../src/formats/svg/page';
@@ -17,6 +17,8 @@ import { DEFAULT_VIEW } from '../../../webview/store/view-state';
 import { measuredPx } from './font';
 import { edgesOf, polylinesOf } from './geometry';
 import type { Edge, Point } from './geometry';
+import { conclusionOf } from '../../../src/diagram/conclusion';
+import type { Subject } from '../../../src/diagram/layout/labels';
 
 /** The size of the diagram in a window, and its lane widths. Without a size, the story is drawn as an export. */
 export interface Viewport {
@@ -45,12 +47,28 @@ export interface Drawing {
   /** The size on screen. */
   readonly size: Point;
   readonly fits: boolean;
+  readonly hasSentence: boolean;
+  readonly rows: readonly { readonly events: readonly number[]; readonly us: number; readonly y: number }[];
+  /** The labels that were requested and not drawn. */
+  readonly omitted: readonly { readonly event: number; readonly text: string }[];
   /** The x of each node's lane, and the visible parts of the line at each step. */
   readonly laneXs: readonly number[];
   readonly stepLines: readonly Edge[];
 }
 
-const BOLD = ['main', 'safe', 'violation', 'quorum', 'overlap', 'disjoint', 'decide', 'crash', 'result', 'leads'];
+const BOLD = [
+  'main',
+  'safe',
+  'violation',
+  'quorum',
+  'overlap',
+  'disjoint',
+  'decide',
+  'crash',
+  'result',
+  'leads',
+  'later',
+];
 const [ASCENT_PX, DESCENT_PX] = [8, 2];
 
 /** Returns the input of the renderer, before the rows have grown if the viewport has a size. */
@@ -89,6 +107,7 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
   const axis = viewport.size === undefined ? window.axis : fitStory(window, viewport.size.alongPx);
   const shapes: DrawnShape[] = [];
   const texts: DrawnText[] = [];
+  const drawnKeys = new Set<number>();
   const onScreen = ([x, y]: Point): Point => (window.rightward ? [y, x] : [x, y]);
   const layerOf = (layer: string): Layer => {
     const element = (key: number, className: string) => ({
@@ -124,6 +143,7 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
           corner(left, DESCENT_PX),
           first,
         ]);
+        if (layer === 'labels') drawnKeys.add(Math.floor(key));
         texts.push({ ...element(key, className), text, edges });
       },
     };
@@ -144,18 +164,38 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
     { layers, grid: other, times: layerOf('times'), ghosts: other, changes: other },
     { ...window, axis, bottom },
   );
+  // Equal texts of one mark are drawn once.
+  const isSameText = (a: Subject, b: Subject | undefined): boolean =>
+    a === b || (a.text === b?.text && 'y' in a && 'y' in b && a.x === b.x && a.y === b.y) || a.text === '';
   const alongPx = bottom + (window.rightward ? (window.printed?.beyondPx ?? 0) : 0);
   return {
     shapes,
     texts,
     size: onScreen([window.contentWidthPx, alongPx]),
-    laneXs: window.rightward ? [] : trace.header.nodes.map((_, node) => laneX(window.lanes, node)),
+    laneXs: window.rightward
+      ? []
+      : trace.header.nodes.map((_, node) =>
+          laneIndexOf(window.lanes, node) < 0 ? Infinity : laneX(window.lanes, node),
+        ),
     // An export has no step line.
     stepLines: (viewport.size === undefined ? [] : (axis.moments?.all ?? [])).flatMap(({ events: [step] }) => {
       const ends = [0, ...nowLineGaps(frame, step!).flat(), window.contentWidthPx];
       const points = ends.map((x) => onScreen([x, yOf(axis, step!)]));
       return edgesOf(points).filter((_, k) => k % 2 === 0);
     }),
+    hasSentence: conclusionOf(window.scene) !== undefined,
+    rows: (axis.moments?.all ?? []).map(({ events }) => ({
+      events,
+      us: trace.t[events[0]!]!,
+      y: yOf(axis, events[0]!),
+    })),
+    omitted: frame.labelRequests
+      .filter(
+        ({ subject }, _, all) =>
+          subject !== undefined &&
+          !all.some(({ subject: other, label }) => isSameText(subject, other) && drawnKeys.has(Math.floor(label.key))),
+      )
+      .map(({ label }) => label),
     fits: bottom <= (viewport.size?.alongPx ?? 0),
   };
 }

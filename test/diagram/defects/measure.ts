@@ -104,8 +104,13 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
           !is(text, 'badge-number', 'tick-count') && !captions.includes(text) && lines.some((line) => hits(text, line)),
       )
       .map(quote),
+    struckWithoutPlate: words
+      .filter((text) => lines.some((line) => hits(text, line)))
+      .filter(({ edges }) => !plates.some((plate) => edges.every(([corner]) => contains(plate.edges, corner))))
+      .map(quote),
     behindText: arrows.filter((arrow) => captions.some((text) => hits(text, arrow))).map(name),
-    onLane: [...new Set([...onLanes, ...onStrips])].map(quote),
+    // The label of a dot may lie on the lane of that dot, and on no other (rules.ts).
+    onLane: [...new Set([...onLanes, ...onStrips])].filter((text) => is(text, 'type')).map(quote),
     onLaneWithoutPlate: [...onLanes, ...onStrips]
       .filter(({ edges }) => !plates.some((plate) => edges.every(([corner]) => contains(plate.edges, corner))))
       .map(quote),

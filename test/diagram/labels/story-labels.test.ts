@@ -92,7 +92,7 @@ test('the texts of one mark are separated', () => {
   expect(run.draw().texts).toEqual(['ISR size 0;', 'no leader']);
 });
 
-test('a crash is only a block, and each violation only a ring in the row of its cause', () => {
+test('a crash is only a block, the first violation only a ring, and a final check has no mark', () => {
   const run = script('a', 'b');
   const cause = run.add({ t: 0, node: 'a', kind: 'note', text: 'writes' });
   const violation = { kind: 'violation', cause, detail: 'it is not safe', events: [cause] } as const;
@@ -102,7 +102,7 @@ test('a crash is only a block, and each violation only a ring in the row of its 
   const { texts, shapes } = run.draw();
   expect(texts.filter((text) => /safe|crashed|down/.test(text))).toHaveLength(1);
   expect(new Set(shapes('decisive').map(({ at }) => at))).toEqual(new Set(shapes('mark').map(({ at }) => at)));
-  expect(shapes('mark')).toHaveLength(2);
+  expect(shapes('mark')).toHaveLength(1);
 });
 
 test('a message of a Byzantine node is marked from the start of that role', () => {
@@ -239,6 +239,9 @@ test('the measurement finds each kind of defect in a faulty drawing', () => {
     texts: [text(2, 'Write', 'type'), text(1, '+3'), text(1, 'L 1'), text(0, 'x', 'strip-text')],
     size: [105, 40],
     fits: true,
+    hasSentence: false,
+    rows: [],
+    omitted: [],
     laneXs: [0, 100, 200],
     stepLines: [
       [

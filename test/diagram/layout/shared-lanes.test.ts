@@ -155,7 +155,7 @@ describe('the picture of a shared lane', () => {
     const svg = svgOf(paxos());
     expect(svg).toContain('>a1, a2, a3<');
     expect(count(svg, 'message delivered')).toBe(2);
-    expect(count(svgOf(paxos(), { laneOwners: [] }), 'message delivered')).toBe(5);
+    expect(count(svgOf(paxos(), { laneOwners: [] }), 'message delivered')).toBe(6);
   });
 
   test('has the time of its last row if time runs rightward', () => {

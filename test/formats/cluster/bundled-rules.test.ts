@@ -156,7 +156,7 @@ describe('MongoDB', () => {
       m1: [transition('01:00', 'PRIMARY', 'SECONDARY')],
       m2: ['01:00 21438,', transition('01:01', 'SECONDARY', 'PRIMARY'), '01:26 21331,'],
     });
-    expect(report.findings).toMatchObject([{ kind: 'failover', us: 26e6, minUs: 25e6 }]);
+    expect(report.findings).toMatchObject([{ kind: 'failover', us: 26e6, minUs: 26e6 }]);
   });
 
   it('reports a secondary that cannot see a majority', () => {

@@ -27,13 +27,21 @@ export function recording(name: string, collection = 'clusters'): Logs {
 /** Opens a folder of logs, or one log. */
 export function openLogs(logs: Logs | string, patternFile?: string) {
   const text = typeof logs === 'string' ? logs : joinLogs(logs);
-  const patterns = patternFile === undefined ? [] : [parsePatterns('own.log-patterns.yaml', patternFile).patterns!];
-  return summary(open(text, { patterns }));
+  return summary(open(text, { patterns: patternsOf(patternFile) }));
 }
 
 /** Reads a folder without detecting its format, which is faster. */
-export function readLogs(logs: Logs) {
-  return summary(readAll(clusterLog.read!({}), joinLogs(logs)));
+export function readLogs(logs: Logs, patternFile?: string) {
+  return summary(readAll(clusterLog.read!({ patterns: patternsOf(patternFile) }), joinLogs(logs)));
+}
+
+/** Returns the text of the bundled pattern file that applied, for use as a user's own. */
+export function userCopyOf({ report }: ReturnType<typeof summary>): string {
+  return readFileSync(join(root, 'media', 'log-patterns', report.rules[0]!.file), 'utf8');
+}
+
+function patternsOf(patternFile: string | undefined) {
+  return patternFile === undefined ? [] : [parsePatterns('own.log-patterns.yaml', patternFile).patterns!];
 }
 
 function joinLogs(logs: Logs): string {

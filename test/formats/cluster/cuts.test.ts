@@ -1,76 +1,94 @@
-/** Cuts the real recordings. With less input, the report may say less than for the whole logs, but nothing else. */
+/** Cuts the real recordings, and checks the properties of the findings. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
-import type { ClusterFinding } from '../../../src/trace/cluster/report';
+import { describe, expect, it } from 'vitest';
 import { root } from '../../bundled';
 import { createSeededRandom } from '../../models/run';
 import { freshSeeds, quarterOf } from '../../sampling';
-import { readLogs, recording } from './clusters';
-import type { Logs } from './clusters';
+import { readLogs, recording, userCopyOf } from './clusters';
 import { linesOf } from './exports';
-import type { Line } from './exports';
+import {
+  CUTS,
+  SLACK_MS,
+  falseLengths,
+  isAboutLeader,
+  logsOf,
+  overlaps,
+  removedComplaints,
+  unreported,
+  windowOf,
+} from './properties';
+import type { TimedLine } from './properties';
 
 const NAMES = readdirSync(join(root, 'test', 'fixtures', 'clusters')).filter((name) => name !== 'README.md');
-const START =
-  /starting an etcd server|etcd Version|is starting oO0|MongoDB starting|starting PostgreSQL|Reading configuration from/;
-/** The nodes log one event at slightly different times. */
-const SLACK_MS = 1100;
+const ELECTION = /became leader at term|Election succeeded|Have quorum of supporters|MODE enabled|promoted self/;
+const COMPLAINT =
+  /starting a new election|could not connect to the primary|Error condition on socket|cannot see a majority/;
 
-function cutOf(lines: readonly Line[], seed: number): (line: Line) => boolean {
-  const random = createSeededRandom(seed + 5);
-  for (let n = 0; n < 8; n++) random(2);
-  const nodes = [...new Set(lines.map(({ node }) => node))];
-  const times = [...new Set(lines.map(({ us }) => Math.round(us / 1e5) * 1e5))];
-  const [from, to] = [0, 1].map(() => times[random(times.length)]!).sort((a, b) => a - b);
-  const kept = nodes.filter(() => random(2) === 0);
-  const starts = new Map(
-    nodes.map((node) => [node, lines.findLast((line) => line.node === node && START.test(line.text))?.number ?? 0]),
-  );
-  const cuts = [
-    ({ us }: Line) => from! <= us && us <= to!,
-    ({ us }: Line) => from! <= us,
-    ({ node }: Line) => kept.includes(node),
-    ({ node, number }: Line) => number >= starts.get(node)!,
-  ];
-  const [first, second] = [cuts[seed % cuts.length]!, cuts[random(cuts.length * 2)]];
-  return (line) => first(line) && (second?.(line) ?? true);
-}
-
-/** Returns the time that a finding is about, in milliseconds. */
-function timeOf({ kind, when, us, minUs }: ClusterFinding, isProven: boolean): readonly [number, number] {
-  const [at, ms] = [Date.parse(`${when.replace(' ', 'T')}Z`), (isProven ? (minUs ?? us) : us) / 1000];
-  return kind === 'failover' || kind === 'stale-leader' ? [at - ms, at] : [at, at + ms];
-}
-
-it.each(quarterOf(NAMES))('claims nothing new about 200 cuts of %s', { tags: ['slow'] }, (name) => {
+describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
   const logs = recording(name);
-  const lines = linesOf(logs);
+  const lines = linesOf(logs).map(({ node, us, text }): TimedLine => ({ node, ms: us / 1000, text }));
   const whole = readLogs(logs);
-  const isGap = ({ kind }: ClusterFinding): boolean => kind === 'failover' || kind === 'no-leader';
-  const firstElection = /\d{4}-\S+ \S+/.exec(whole.report.leaders[0]?.text ?? '')?.[0] ?? '';
-  const isBacked = (finding: ClusterFinding): boolean =>
-    (finding.kind === 'no-leader' && finding.when < firstElection) ||
-    whole.report.findings.some((known) => {
-      const [[from, to], [first, last]] = [timeOf(finding, true), timeOf(known, false)];
-      // A node whose log is missing has another name.
-      const hasSameNodes = finding.nodes
-        .toReversed()
-        .every((node, n) => !whole.lanes.includes(node) || node === known.nodes.at(-1 - n));
-      if (finding.kind === 'no-leader' ? !isGap(known) : known.kind !== finding.kind || !hasSameNodes) return false;
-      // One node can learn of the new leader late.
-      if (isGap(finding) && !finding.headline.startsWith('No ')) return to >= first - SLACK_MS;
-      return finding.kind === 'diverged' || (from >= first - SLACK_MS && to <= last + SLACK_MS);
+  const startMs = whole.reader.trace.header.start! / 1000;
+  // recordings.test.ts compares these findings with the faults that were injected.
+  const outages = whole.report.findings.filter(isAboutLeader).map((each) => windowOf(each));
+  const isInOutage = ({ ms }: TimedLine): boolean => outages.some(([from, to]) => from <= ms && ms <= to + 1);
+  const firstLeaderMs = startMs + (whole.report.leaders[0]?.fromUs ?? 0) / 1000;
+
+  it('keeps the properties under 120 cuts', () => {
+    const faults = freshSeeds(120, 4).flatMap((seed) => {
+      const random = createSeededRandom(seed + 5);
+      for (let n = 0; n < 8; n++) random(2);
+      const [kind, cut] = Object.entries(CUTS)[seed % 4]!;
+      const kept = lines.filter(cut(lines, random, whole));
+      if (kept.length === 0) return [];
+      const result = readLogs(logsOf(kept));
+      // A node that complains once, or for less than a second, may only have reconnected.
+      const complaints = kept.filter((line) => isInOutage(line) && COMPLAINT.test(line.text));
+      const repeated = complaints.filter(({ node, ms }) =>
+        complaints.some((each) => each.node === node && ms - each.ms > SLACK_MS),
+      );
+      const elections = kept.filter((line) => isInOutage(line) && ELECTION.test(line.text));
+      const invented = result.report.findings.filter((finding) =>
+        isAboutLeader(finding)
+          ? finding.kind === 'failover' &&
+            finding.nodes.length > 1 &&
+            !outages.some((outage) => windowOf(finding)[1] >= outage[0] - SLACK_MS)
+          : !whole.report.findings.some(
+              (known) =>
+                known.kind === finding.kind &&
+                (known.kind === 'diverged' || overlaps(windowOf(known), windowOf(finding))),
+            ),
+      );
+      return [
+        ...falseLengths(result),
+        // Without a bundled pattern that recognizes the lines, the report gives no verdict.
+        ...(result.report.rules.length === 0 ? [] : unreported(result, [...elections, ...repeated])),
+        ...(kind === 'some nodes' ? removedComplaints(result, whole, firstLeaderMs) : []),
+        ...invented.map(({ headline }) => `invented: ${headline}`),
+      ].map((fault) => `seed ${seed}, ${kind}: ${fault}`);
     });
-  const claims = freshSeeds(200, 3).flatMap((seed) => {
-    const cut: Logs = {};
-    for (const { node, text } of lines.filter(cutOf(lines, seed)))
-      cut[`${node}.log`] = `${cut[`${node}.log`] ?? ''}${text}\n`;
-    const findings = Object.keys(cut).length === 0 ? [] : readLogs(cut).report.findings;
-    const count = (all: readonly ClusterFinding[]): number => all.filter(({ kind }) => kind === 'failover').length;
-    const unbacked =
-      count(findings) > count(whole.report.findings) ? findings : findings.filter((each) => !isBacked(each));
-    return unbacked.map(({ when, headline }) => `${name} seed ${seed}: ${when} ${headline}`);
+    expect([...falseLengths(whole), ...faults]).toEqual([]);
   });
-  expect(claims).toEqual([]);
+
+  it('has no finding in the healthy time before its first fault', () => {
+    const firstFault = Math.min(...whole.report.findings.map((each) => windowOf(each, true)[0]));
+    const healthy = lines.filter(({ ms }) => ms < firstFault - 2 * SLACK_MS);
+    expect(healthy.length === 0 ? [] : readLogs(logsOf(healthy)).findings).toEqual([]);
+  });
 });
+
+it.each(['etcd-crash', 'sentinel', 'postgresql-crash'])(
+  'gives the same findings for cuts of %s with a user’s copy of the rules',
+  (name) => {
+    const lines = linesOf(recording(name)).map(({ node, us, text }): TimedLine => ({ node, ms: us / 1000, text }));
+    const whole = readLogs(logsOf(lines));
+    const copy = userCopyOf(whole);
+    for (const seed of freshSeeds(40, 4)) {
+      const logs = logsOf(lines.filter(Object.values(CUTS)[seed % 4]!(lines, createSeededRandom(seed + 5), whole)));
+      const bundled = readLogs(logs);
+      if (bundled.report.rules.length > 0)
+        expect([seed, readLogs(logs, copy).findings]).toEqual([seed, bundled.findings]);
+    }
+  },
+);

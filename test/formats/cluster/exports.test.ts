@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { createTimeReader } from '../../../src/formats/logs/line-time';
 import { clusterLogsOf } from '../../../src/trace/cluster/report';
-import { from, openLogs, recording, shifted } from './clusters';
+import { fullTest } from '../../full-test';
+import { from, openLogs, recording, shifted, userCopyOf } from './clusters';
 import { EXPORTS, byTime, joined, journal } from './exports';
 import type { Line } from './exports';
 
@@ -16,6 +17,12 @@ describe.each(RECORDINGS)('%s', (name) => {
     const { lanes, leaders, findings } = openLogs(logs);
     for (const [kind, exported] of Object.entries(EXPORTS))
       expect({ kind, ...openLogs(exported(logs)) }, kind).toMatchObject({ lanes, leaders, findings });
+  });
+
+  fullTest('has the same result or refusal with a user’s copy of the rules', () => {
+    const copy = userCopyOf(openLogs(logs));
+    for (const text of [EXPORTS['grep']!(logs), Object.values(logs).join(''), joined(byTime(logs))])
+      expect(openLogs(text, copy).findings).toEqual(openLogs(text).findings);
   });
 
   it.each([1, -1])('has the same result after cat, in the order %d, except for the names', (order) => {

@@ -1,5 +1,6 @@
 /** Tests the findings for outages, excerpts and planned changes. The READMEs of the fixtures say what happened. */
 import { describe, expect, it } from 'vitest';
+import { worstFinding } from '../../../src/trace/cluster/report';
 import { storyEvents } from '../../../src/trace/story';
 import { from, openLogs, readLogs, recording } from './clusters';
 import type { Logs } from './clusters';
@@ -19,43 +20,102 @@ rules:
 `;
 
 it.each([
-  [
-    'lost-quorum',
-    ['no-leader cp-1 9.0'],
-    /^cp-1 had no leader for at least 9 s, and no later .* 7 times without success, and no line shows a response/,
-  ],
-  [
-    'same-leader',
-    ['no-leader kv1 1.4'],
-    /^No leader for 1.4 s. Then kv1 was the leader again in term 7. kv1 stepped down, because kv3 was in term 6/,
-  ],
-  ['not-elected', ['no-leader sentinel 46.2'], /“aborts: not-elected” \(2 times\)/],
+  ['lost-quorum', ['no-leader cp-1 9.0'], /^cp-1 reported no leader repeatedly over 9 s. No matched line .* 7 times/],
+  ['same-leader', ['failover kv1 0.0', 'no-leader kv1 1.4'], /again in term 7, 1.4 s after kv1 stepped down/],
+  ['not-elected', ['no-leader sentinel 0.0'], /a recovery in the remaining 46.2 s.*“aborts: not-elected”/],
   ['switch-master', ['failover 10.4.0.11:6379 10.4.0.12:6379 1.2'], /to 10.4.0.12:6379 in epoch 7/],
-  ['mongodb-secondary', ['failover db-1:27017 db-2:27017 10.6'], /^db-3 had no primary for at least 10.6 s/],
-  ['mongodb-journal', ['failover db-1 db-2 0.3'], /^No primary for 299 ms. Failover/],
-  ['etcd-window', ['failover kv1 kv2 1.1', 'stale-leader kv1 kv2 7.8'], /kv1 stalled for 8.8 s/],
+  ['mongodb-secondary', ['failover db-1:27017 db-2:27017 10.6'], /logged by db-3 10.6 s after it reported db-1:27017/],
+  ['mongodb-journal', ['failover db-1 db-2 0.3'], /^Failover from db-1 to db-2 in term 8, 299 ms after db-1 stepped/],
+  ['etcd-window', ['failover kv1 kv2 1.1', 'stale-leader kv1 kv2 7.8'], /1.1 s after kv1 stalled/],
   ['fresh-config', ['failover 10.4.0.11:6379 10.4.0.12:6379 1.1'], /in epoch 1/],
-  ['patroni', ['failover pg-a pg-b 28.0'], /^pg-a had no primary for at least 28 s. Failover from pg-a to pg-b/],
+  ['patroni', ['failover pg-a pg-b 28.0'], /^Failover from pg-a to pg-b, logged by pg-a 28 s after pg-a stepped down/],
   ['redis-cluster', [], /^These logs are from Redis or Valkey in cluster mode, which the bundled rules do not cover.$/],
+  ['zookeeper-3.3', [], /^zk3 was the leader from .* Only leadership was examined.$/],
+  ['mongo-elections', ['failover db-1 0.1', 'failover db-1 db-2 0.0'], /\nHandover from db-1 to db-2 in term 8/],
+  ['two-restarts', ['no-leader db 0.0', 'no-leader db 0.0'], /^db reported its upstream unreachable. \n/],
+  ['journal', ['failover pg-1 pg-2 31.2'], /^Failover from pg-1 to pg-2, 31.2 s after pg-1 last logged/],
+  [
+    'mongo-window',
+    ['failover db 0.2'],
+    /^db became the primary in term 7, 200 ms after it logged “no primary for 10000/,
+  ],
+  [
+    'etcd-lost-election',
+    ['failover 2b3c4d5e6f708192 5.4'],
+    /in term 9, logged by db 5.42 s after it reported no leader/,
+  ],
+  ['standby', ['failover  0.0'], /^db followed a change from timeline 3 to 4/],
+  ['switchover', ['failover pg-1 pg-2 0.1'], /60 ms after pg-1 shut down and 1.61 s after pg-1 initiated it/],
+  ['demoted', ['no-leader pg-1 0.0'], /^pg-1 stepped down.* pg-1 logged “cannot reach the leader lock”/],
+  ['lock-owner', ['failover pg-1 pg-2 0.0'], /^Failover from pg-1 to pg-2/],
 ])('reads the excerpt %s', (name, findings, text) => {
   const result = openLogs(excerpt(name));
   expect([result.findings, textOf(result)]).toEqual([findings, expect.stringMatching(text)]);
 });
 
 it.each([
-  [
-    'etcd-quorum-lost',
-    /^No leader for at least 29.1 s. Then etcd-1 was the leader again .* 9 times .* could not reach etcd-0 and etcd-2/,
-  ],
-  ['valkey-no-quorum', /^No master for at least 26.8 s.* sentinel-0 could not reach sentinel-1 and sentinel-2/],
-  [
-    'etcd-two-failovers',
-    /^No leader for at least 2.23 s. Failover from etcd-2 to etcd-1 in term 3. etcd-0 lost contact with etcd-2/,
-  ],
+  ['etcd-quorum-lost', /^etcd-1 became the leader again in term 3, 26.3 s after etcd-1 stepped down.* etcd-0 unreach/],
+  ['valkey-no-quorum', /^cache-0 became the master again, 26.8 s after cache-1 .* sentinel-1 unreachable/],
   ['etcd-planned', /^Handover from etcd-2 to etcd-0.*\nHandover from etcd-0 to etcd-2/],
   ['mongodb-crash', /Failover from mongo1.*\nHandover from mongo2 to mongo1/],
-  ['patroni-crash', /^Handover from pg-0 to pg-1.*\nNo primary for at least 26.1 s. Failover from pg-1 to pg-0/],
+  ['patroni-crash', /^Handover from pg-0 to pg-1.*\nFailover from pg-1 to pg-0 in timeline 3, 26.1 s after pg-2/],
+  ['zookeeper-pause-and-crash', /\nFailover from zk3 to zk2 in epoch 3, 12.9 s after zk2 reported no leader\./],
+  [
+    'etcd-all-killed',
+    /3 ms after etcd-0 reported no leader and 30.4 s after etcd-1 last logged. Restarted meanwhile: etcd-0, etcd-1 and etcd-2/,
+  ],
+  ['mongodb-window', /^mongo-1 became the primary in term 2, 214 ms after it logged “no primary for 5000 ms”/],
+  [
+    'postgresql-standbys-refused',
+    /^db2 and db3 reported their upstream unreachable, and logged a recovery 20.2 s later. db1 kept logging/,
+  ],
+  [
+    'postgresql-cascade',
+    /^db3 reported its upstream unreachable, and logged a recovery 25 s later. Restarted meanwhile: db2/,
+  ],
+  [
+    'postgresql-primary-down',
+    /^db3 and db2 reported their upstream unreachable repeatedly over 15.7 s. No matched line shows a recovery/,
+  ],
+  ['postgresql-promoted-by-mistake', /^Failover from db1 to db2.* No matched line shows that db1 stopped/],
+  [
+    'patroni-failsafe',
+    /^pg-0 was the primary .* at [\d:.]+ Logged: “cannot reach the leader lock”. Only leadership was examined.$/,
+  ],
+  ['etcd-follower-paused', /^etcd-1 was the leader .* Reported unreachable: etcd-0/],
+  ['etcd-lone-survivor', /^Failover from etcd-1 to etcd-2 in term 3, 41.9 s after etcd-2 reported etcd-1 unreachable/],
+  [
+    'postgresql-broken-standby',
+    /^db3 reported .* repeatedly over 45 s.*\nFailover from db1 to db2 in timeline 2, 6.04 s after db2/,
+  ],
+  ['postgresql-primary-paused', /^db2 and db3 reported their upstream unreachable, and logged a recovery 41.3 s later/],
+  [
+    'valkey-no-good-replica',
+    /reported cache-0 unreachable, and logged a recovery 36.5 s later.*“aborts: no-good-slave”/,
+  ],
+  ['zookeeper-quorum-lost', /^zk3 became the leader again in epoch 2, 40.9 s after zk3 stepped down/],
+  ['etcd-no-space', /^etcd-0 was the leader .* Logged: “alarm raised: NOSPACE”/],
+  ['etcd-leader-removed', /^Failover from etcd-0 to etcd-1 .*“removed member etcd-0”/],
 ])('words the findings of %s', (name, text) => expect(textOf(readLogs(recording(name)))).toMatch(text));
+
+it.each([
+  ['zookeeper-pause-and-crash', /^Failover from zk3 to zk2/],
+  ['sentinel', /were both master/],
+  ['etcd-partition', /^etcd1 reported no leader/],
+])('opens %s at its worst finding', (name, headline) =>
+  expect(worstFinding(readLogs(recording(name)).report)!.headline).toMatch(headline),
+);
+
+it.each(['mongodb-crash', 'patroni-crash'])('finds no overlap in %s if grep drops the end of a role', (name) => {
+  const { findings } = readLogs(filtered(recording(name), (line) => /elect|vote|promot|failover/i.test(line)));
+  expect(findings.filter((each) => /^(stale|two)/.test(each))).toEqual([]);
+});
+
+it('keeps a new primary in its role beside a standby that was not redirected', () =>
+  expect(readLogs(recording('postgresql-broken-standby')).report.leaders.at(-1)).toMatchObject({
+    node: 'db2',
+    end: 'open',
+  }));
 
 it('draws the first suspicion, and the crash at its time', () => {
   const { events, reader } = readLogs(recording('etcd-two-failovers'));
@@ -88,7 +148,7 @@ describe('without a finding', () => {
   it('says who led, and until which line', () => {
     const start = filtered(recording('etcd-two-failovers'), (line) => /T08:46:[12]/.test(line));
     expect(textOf(readLogs(start))).toMatch(
-      /^etcd-2 was the leader in term 2 from \S+ 08:46:16.753 until its last line at 08:46:17.163. No rule for etcd matched/,
+      /^etcd-2 was the leader in term 2 from \S+ 08:46:16.753 until its last line at 08:46:17.163. Only leadership/,
     );
   });
 
@@ -108,7 +168,9 @@ describe('without a finding', () => {
     expect(textOf(openLogs(logs, rules))).toContain(
       'the roles leading and looking. If one of them leads, set leaderRole',
     );
-    expect(textOf(openLogs(logs, `leaderRole: LEADING\n${rules}`))).toMatch(/no leader .*Failover from n1 to n2/i);
+    expect(textOf(openLogs(logs, `leaderRole: LEADING\n${rules}`))).toMatch(
+      /^Failover from n1 to n2, about 6 s after n1 last logged/,
+    );
   });
 });
 
@@ -140,13 +202,18 @@ describe('a role needs evidence', () => {
     expect(readLogs(window).findings).toEqual(['failover etcd1 etcd2 1.0', 'stale-leader etcd1 etcd2 9.0']);
   });
 
-  it.each([/T18:47:42/, /T18:47:(3[6-9]|4)/])('claims no outage if the election precedes the window %s', (window) => {
-    const { findings } = readLogs(filtered(recording('etcd-json'), (line) => window.test(line))).report;
-    expect(findings.map(({ headline }) => headline)).toEqual(['Failover from etcd1 to etcd2 in term 3.']);
-  });
+  it.each([/T18:47:42/, /T18:47:(3[6-9]|4)/])(
+    'names the node that logged an election before the window %s',
+    (window) => {
+      const { findings } = readLogs(filtered(recording('etcd-json'), (line) => window.test(line))).report;
+      expect(findings.map(({ headline }) => headline)).toEqual([
+        expect.stringMatching(/^Failover from etcd1 to etcd2 in term 3, logged by etcd1/),
+      ]);
+    },
+  );
 
   it('claims no outage while a follower has a leader that no line names', () =>
-    expect(readLogs(only(recording('zookeeper'), 'zk1', 'zk3')).findings).toEqual(['no-leader zk3 zk1 0.9']));
+    expect(readLogs(only(recording('zookeeper'), 'zk1', 'zk3')).findings).toEqual(['no-leader zk3 0.9']));
 
   it('does not take the log of the new master for that of the old one if a sentinel reports the switch late', () => {
     const { 'redis3.log': master, 'sentinel1.log': sentinel } = recording('sentinel-partition');
@@ -193,7 +260,7 @@ describe('a role needs evidence', () => {
       'n2.log': '10:00:00 is follower\n10:00:02 is leader',
     };
     expect(openLogs(logs, String.raw`rules: [{ match: 'is (?<role>\w+)', role: $role }]`).findings).toEqual([
-      'failover n1 n2 3.0',
+      'failover n1 n2 2.0',
     ]);
   });
 

@@ -6,9 +6,10 @@ import { compileExpression } from '../../../src/formats/cluster/expression';
 import { readAll } from '../../../src/formats/format';
 import { detectFormat } from '../../../src/formats/formats';
 import { parsePatterns } from '../../../src/log-patterns/parse';
+import { clusterLogsOf } from '../../../src/trace/cluster/report';
 import { root } from '../../bundled';
 import { arrows } from '../drawn';
-import { openLogs, recording, summary } from './clusters';
+import { openLogs, readLogs, recording, summary } from './clusters';
 import { fullTest } from '../../full-test';
 
 /** The first example of the documentation. */
@@ -44,7 +45,7 @@ it('reads a Raft with the example of the documentation, and counts the lines of 
 
 it('reports two leaders in one term, even without times', () => {
   const logs = { 'a1.log': 'became leader in term 3', 'b2.log': 'became leader in term 3' };
-  expect(openLogs(logs, RAFT).findings).toEqual(['two-leaders a1 b2 0.0']);
+  expect(openLogs(logs, RAFT).findings).toEqual(['failover a1 0.0', 'two-leaders a1 b2 0.0']);
 });
 
 it('reports a stale leader once, however many leaders follow', () => {
@@ -77,6 +78,34 @@ it('splits one file by the group that names the writer', () => {
   expect([lanes, findings]).toEqual([
     ['S1', 'S2'],
     ['failover S1 S2 0.6', 'stale-leader S1 S2 0.6'],
+  ]);
+});
+
+it.each([
+  ['won the election', [], 'Add the group (?<node>…) to the rule at own.log-patterns.yaml:3'],
+  ['WRITER won the election', ['failover n1 n3 0.1'], undefined],
+])('gives the role in “%s” only to the writer of the line', (words, findings, noVerdict) => {
+  const rules = String.raw`rules:
+  - { match: '(?<node>n\d) became (?<role>follower|candidate) in term (?<term>\d+)', role: $role, term: $term }
+  - { match: 'won the election for term (?<term>\d+)', role: leader, term: $term }`;
+  const election = (second: number, term: number, winner: string, voters: string[]): string[] => [
+    `10:00:0${second}.000 ${winner} became candidate in term ${term}`,
+    ...voters.map((voter) => `10:00:0${second}.010 ${voter} became follower in term ${term}`),
+    `10:00:0${second}.020 ${winner} became candidate in term ${term}`,
+    `10:00:0${second}.100 ${words.replace('WRITER', winner)} for term ${term} with votes from ${voters.join(', ')}`,
+  ];
+  const lines = [...election(0, 1, 'n1', ['n2', 'n3']), ...election(5, 2, 'n3', ['n1', 'n2'])];
+  const result = readLogs({ 'test.log': lines.join('\n') }, rules);
+  expect([result.findings, clusterLogsOf(result.reader.trace)!.noVerdict]).toEqual([
+    findings,
+    noVerdict && expect.stringContaining(noVerdict),
+  ]);
+});
+
+it('splits the text of a divergence before it fills in the values', () => {
+  const rules = `rules: [{ match: 'dropped (?<what>.*)', diverged: { text: 'dropped $what. It is lost.' } }]`;
+  expect(openLogs({ 'n1.log': '10:00:00 dropped Mr. Smith' }, rules).report.findings).toMatchObject([
+    { headline: 'n1 dropped Mr. Smith.', detail: 'It is lost.' },
   ]);
 });
 

@@ -64,7 +64,7 @@ const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: 
   },
   'etcd-partition': {
     leaders: ['etcd1 2', 'etcd2 3'],
-    findings: ['failover etcd1 etcd2 0.2', 'diverged etcd1 0.0'],
+    findings: ['failover etcd1 etcd2 0.2', 'no-leader etcd1 8.2', 'diverged etcd1 0.0'],
   },
   'sentinel-partition': {
     leaders: ['redis1', 'redis3 1'],
@@ -72,11 +72,16 @@ const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: 
   },
   'mongodb-partition': {
     leaders: ['mongo1 1', 'mongo3 2'],
-    findings: ['failover mongo1 mongo3 1.1', 'stale-leader mongo1 mongo3 0.0', 'diverged mongo1 0.0'],
+    findings: [
+      'failover mongo1 mongo3 1.1',
+      'no-leader mongo1 13.2',
+      'stale-leader mongo1 mongo3 0.0',
+      'diverged mongo1 0.0',
+    ],
   },
   'postgresql-crash': { leaders: ['pg1 1', 'pg2 2'], findings: ['failover pg1 pg2 5.7'] },
   'redis-one-port': { leaders: ['redis-2', 'redis-3 1'], findings: ['failover redis-2 redis-3 16.1'] },
-  'etcd-quorum-lost': { leaders: ['etcd-1 2', 'etcd-1 3'], findings: ['no-leader etcd-1 29.1'] },
+  'etcd-quorum-lost': { leaders: ['etcd-1 2', 'etcd-1 3'], findings: ['no-leader etcd-1 26.3'] },
   'etcd-two-failovers': {
     leaders: ['etcd-2 2', 'etcd-1 3', 'etcd-2 4'],
     findings: ['failover etcd-2 etcd-1 23.8', 'failover etcd-1 etcd-2 22.0'],
@@ -90,7 +95,7 @@ const TRUTH: { [name: string]: { leaders: string[]; findings: string[]; votes?: 
     findings: ['no-leader cache-0 26.8', 'diverged cache-2 0.0', 'diverged cache-1 0.0'],
   },
   'postgresql-primary-down': { leaders: [], findings: ['no-leader db3 db2 15.7'] },
-  'postgresql-crash-recovery': { leaders: ['db1 3'], findings: ['no-leader db2 db3 1.1'] },
+  'postgresql-crash-recovery': { leaders: ['db1 3'], findings: ['no-leader db1 1.1'] },
   'postgresql-rewind': {
     leaders: ['db1 1', 'db1 1', 'db2 2', 'db1 3'],
     findings: ['no-leader db1 3.8', 'failover db1 db2 0.7', 'failover db2 db1 4.4', 'diverged db2 0.0'],
@@ -142,10 +147,6 @@ it.each([
   expect([minUs! / 1e6 <= seconds + 0.005, seconds <= us / 1e6]).toEqual([true, true]);
 });
 
-it.each(['etcd-partition', 'mongodb-partition'])('gives only a lower bound for the outage in %s', (name) =>
-  expect(openLogs(recording(name)).report.findings[0]!.headline).toMatch(/ for at least [\d.]+ m?s\. Failover/),
-);
-
 it('draws a stall, and a crash that follows the last line', () => {
   const times = (name: string, kind: string): number[] =>
     openLogs(recording(name))
@@ -165,9 +166,7 @@ it('omits unmatched lines from the story, and saves a trace that opens without p
   const notes = storyEvents(reader.trace)
     .map((i) => events[i]!)
     .filter(({ kind }) => kind === 'note');
-  expect(new Set(notes.map(({ text }) => text))).toEqual(
-    new Set(['replaces its data', 'suspects the master', '2 agree: master is down', '3 agree: master is down']),
-  );
+  expect(new Set(notes.map(({ text }) => text))).toEqual(new Set(['suspects the master']));
   const saved = open(writeAll(formatById('jsonl')!, reader.trace));
   expect([saved.problems, saved.trace.length]).toEqual([[], events.length]);
 });
@@ -258,10 +257,8 @@ describe('incomplete logs', () => {
     expect([kinds(findings), lanes.length]).toEqual([kinds(TRUTH[name]!.findings), starts.length]);
   });
 
-  it('gives no time for an election that only the old leader reports', () =>
-    expect(openLogs(recording('etcd-json')['etcd1.log']!).report.findings[0]!.detail).toContain(
-      'at which log learned of the change',
-    ));
+  it('names the node that reports an election, if the winner has no log', () =>
+    expect(openLogs(recording('etcd-json')['etcd1.log']!).report.findings[0]!.headline).toContain('logged by log'));
 
   it('reports a standby that is restarted as a primary', () => {
     const logs = recording('postgresql-crash');

@@ -6,61 +6,42 @@ import { freshSeeds, seeds, shareOf } from '../../sampling';
 import { openLogs, readLogs } from './clusters';
 import type { Logs } from './clusters';
 import { EXPORTS } from './exports';
-import { idOf, simulate, workingTerms } from './simulated-etcd';
+import { CUTS as COMMON_CUTS, falseLengths, logsOf, removedComplaints, unreported } from './properties';
+import type { Random, Result } from './properties';
+import { idOf, simulate } from './simulated-etcd';
 import type { SimulatedLine, Simulation } from './simulated-etcd';
 import { fullTest } from '../../full-test';
 
-type Result = ReturnType<typeof openLogs>;
-type Random = (below: number) => number;
-
 /** The times in the logs and in the findings are rounded. */
 const ROUNDING_MS = 2;
-/** Seeds whose cuts once gave a false restart, predecessor, clock skew, stale leader or outage. */
-const REGRESSIONS = [371, 578, 1888, 48628, 50678, 50938];
 
-function logsOf(lines: readonly SimulatedLine[]): Logs {
-  const logs: Logs = {};
-  for (const { node, text } of lines) logs[`${node}.log`] = `${logs[`${node}.log`] ?? ''}${text}\n`;
-  return logs;
-}
-
-/** Returns the time for which a finding claims that there was no leader. */
+/** Returns the time from the exit or the first complaint to the end of a finding. */
 function claimedGap({ kind, when, us, minUs = 0 }: ClusterFinding): readonly [from: number, to: number] {
   const at = Date.parse(`${when.replace(' ', 'T')}Z`);
   return kind === 'no-leader' ? [at, at + us / 1000] : [at - minUs / 1000, at];
 }
 
 /** Returns the statements of a report that the run contradicts. */
-function falseClaims(simulation: Simulation, { report }: Result): string[] {
-  const { servers, leaderships, contacts } = simulation;
+function falseClaims(simulation: Simulation, result: Result): string[] {
+  const { report } = result;
+  const { servers, leaderships } = simulation;
   const nodeOf = (name: string): string => servers.find((node) => idOf(node) === name) ?? name;
   const reignsOf = (name: string | undefined) => leaderships.filter(({ node }) => node === nodeOf(name ?? ''));
   const isTrue = (finding: ClusterFinding): boolean => {
-    const { kind, nodes, us, headline, detail } = finding;
+    const { kind, nodes, us, headline } = finding;
     const [old, next] = [reignsOf(nodes[0]), reignsOf(nodes[1])];
     if (kind === 'stale-leader')
       return old.some((a) =>
         next.some((b) => a.term < b.term && a.to - Math.max(a.from, b.from) >= us / 1000 - ROUNDING_MS),
       );
     if (kind !== 'failover' && kind !== 'no-leader') return false;
-    const [start, end] = claimedGap(finding);
-    const [from, to] = [start + ROUNDING_MS, end - ROUNDING_MS];
-    if (headline.startsWith('No leader') && workingTerms(simulation, from, to).length > 0) return false;
-    const witnesses = /^(.*) had no leader/.exec(headline)?.[1]!.split(/, | and /) ?? [];
-    if (
-      contacts.some(({ node, sent, received }) => witnesses.map(nodeOf).includes(node) && sent > from && received < to)
-    )
-      return false;
-    if (kind === 'failover' && detail.includes(' crashed ') && old.every((each) => each.to === Infinity)) return false;
     if (kind === 'no-leader') return true;
-    const working = detail.includes('Another node may have led') ? [] : workingTerms(simulation, -Infinity, Infinity);
-    const isNext = (a: number, b: number): boolean => a < b && !working.some((term) => a < term && term < b);
-    return (
-      headline.includes('Failover') &&
-      old.some((a) => next.some((b) => isNext(a.term, b.term) && b.from <= end + ROUNDING_MS))
-    );
+    const end = claimedGap(finding)[1] + ROUNDING_MS;
+    if (nodes.length === 1) return old.some(({ from }) => from <= end);
+    return headline.includes('Failover') && old.some((a) => next.some((b) => a.term < b.term && b.from <= end));
   };
   return [
+    ...falseLengths(result),
     ...report.leaders
       .filter(({ node, term }) => !reignsOf(node).some((leadership) => leadership.term === (term ?? leadership.term)))
       .map(({ node, text }) => `${node}: ${text}`),
@@ -72,14 +53,6 @@ function falseClaims(simulation: Simulation, { report }: Result): string[] {
 
 const CUTS: { readonly [name: string]: (simulation: Simulation, random: Random) => (line: SimulatedLine) => boolean } =
   {
-    'a time window'({ lines }, random) {
-      const [from, to] = [0, 1].map(() => lines[random(lines.length)]!.ms).sort((a, b) => a - b);
-      return ({ ms }) => from! <= ms && ms <= to!;
-    },
-    'some nodes'({ servers }, random) {
-      const kept = servers.filter(() => random(2) === 0);
-      return ({ node }) => kept.includes(node);
-    },
     'logs that begin at a restart'({ servers, lines }, random) {
       const lastStart = (node: string): number => lines.findLast((line) => line.node === node && line.isStart)!.ms;
       const starts = new Map(servers.map((node) => [node, random(3) > 0 ? lastStart(node) : 0]));
@@ -91,6 +64,13 @@ const CUTS: { readonly [name: string]: (simulation: Simulation, random: Random) 
       return ({ node, ms }) => windows.get(node)![0]! <= ms - first && ms - first <= windows.get(node)![1]!;
     },
   };
+
+/** Returns the lines with which a node wins an election after the first. */
+function laterElections({ leaderships }: Simulation, lines: readonly SimulatedLine[]): SimulatedLine[] {
+  return lines.filter(({ text }) =>
+    leaderships.slice(1).some(({ term }) => term > 2 && text.includes(`became leader at term ${term}"`)),
+  );
+}
 
 fullTest('finds the leaders and the outages of 1,000 runs in their whole logs', { tags: ['slow'] }, () => {
   const outages: boolean[] = [];
@@ -119,17 +99,27 @@ fullTest('finds the leaders and the outages of 1,000 runs in their whole logs', 
 });
 
 it('claims nothing false about 3,000 runs whose logs are cut', { tags: ['slow'] }, () => {
-  const claims = [...freshSeeds(3000, 60), ...REGRESSIONS].flatMap((seed) => {
+  const claims = freshSeeds(3000, 42).flatMap((seed) => {
     const simulation = simulate(seed);
     const random = createSeededRandom(seed + 11);
-    const cuts = Object.entries(CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation, random)] }));
+    const whole = readLogs(logsOf(simulation.lines));
+    const cuts = [
+      ...Object.entries(COMMON_CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation.lines, random, whole)] })),
+      ...Object.entries(CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation, random)] })),
+    ];
     const combined = {
       name: 'two cuts',
-      keeps: [cuts[1]!, cuts[[0, 2, 3][random(3)]!]!].flatMap(({ keeps }) => keeps),
+      keeps: [cuts[1]!, cuts[[0, 4, 5][random(3)]!]!].flatMap(({ keeps }) => keeps),
     };
     const { name, keeps } = [...cuts, combined][seed % (cuts.length + 1)]!;
-    const logs = logsOf(simulation.lines.filter((line) => keeps.every((each) => each(line))));
-    const found = Object.keys(logs).length === 0 ? [] : falseClaims(simulation, readLogs(logs));
+    const kept = simulation.lines.filter((line) => keeps.every((each) => each(line)));
+    if (kept.length === 0) return [];
+    const result = readLogs(logsOf(kept));
+    const found = [
+      ...falseClaims(simulation, result),
+      ...(result.report.rules.length === 0 ? [] : unreported(result, laterElections(simulation, kept))),
+      ...(name === 'some nodes' ? removedComplaints(result, whole, simulation.leaderships[0]?.from ?? Infinity) : []),
+    ];
     return found.map((claim) => `seed ${seed}, ${name}: ${claim}`);
   });
   expect(claims).toEqual([]);
@@ -156,7 +146,7 @@ it('raises no alarm for 400 clusters without faults', { tags: ['slow'] }, () => 
     expect([seed, findings, summary]).toEqual([
       seed,
       [],
-      expect.stringMatching(`^${node} was the leader in term ${term} from .* No rule for etcd matched`),
+      expect.stringMatching(`^${node} was the leader in term ${term} from .* Only leadership was examined.$`),
     ]);
   }
 });

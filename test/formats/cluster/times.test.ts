@@ -1,6 +1,7 @@
 /** Tests that the axis and the findings show the times of day that the logs have. */
 import { expect, it } from 'vitest';
 import { formatById } from '../../../src/formats/formats';
+import { clusterLogsOf } from '../../../src/trace/cluster/report';
 import { open } from '../drawn';
 import { openLogs } from './clusters';
 import { writeAll } from '../write-all';
@@ -41,4 +42,24 @@ it('puts the ticks of an axis to scale at round times of day', () => {
 it('counts from the first line if the times are not times of day', () => {
   const { reader, report } = failoverAt('000100', '002600');
   expect([reader.trace.header.start, report.findings[0]!.when]).toEqual([undefined, '2.5 s']);
+});
+
+it.each([
+  ['2026-03-09 09:14:00.000', 'Mar  9 09:14:02.000', '2026-03-09 09:14:02.000'],
+  ['2026-12-31 23:59:59.000', 'Jan  1 00:00:01.000', '2027-01-01 00:00:01.000'],
+  ['Feb 28 23:59:59.000', '2026-03-01 00:00:01.000', '2026-03-01 00:00:01.000'],
+  ['Dec 31 23:59:59.000', 'Jan  1 00:00:01.000', '01-01 00:00:01.000'],
+  ['2026-03-09 23:59:59.000', '00:00:01.000', '2026-03-10 00:00:01.000'],
+])('puts the logs with the times %s and %s on one calendar', (first, second, when) =>
+  expect(
+    openLogs({ 'n1.log': `${first} now leader 1`, 'n2.log': `${second} now leader 2` }, RULES).report.findings,
+  ).toMatchObject([{ when, us: 2e6 }]),
+);
+
+it.each([
+  ['10:05:00 now leader 1\n10:05:01 a\n10:05:02 b\n10:00:00 now follower 2', 'a role would end before it begins'],
+  ['000100 now leader 1', 'counts from a start'],
+])('gives no verdict for an impossible time: %s', (n1, reason) => {
+  const { findings, reader } = openLogs({ 'n1.log': n1, 'n2.log': '10:06:00 now leader 2' }, RULES);
+  expect([findings, clusterLogsOf(reader.trace)!.noVerdict]).toEqual([[], expect.stringContaining(reason)]);
 });

@@ -4,7 +4,7 @@ import { comparison } from '../../../src/host/compare/comparison';
 import { blockHtml } from '../../../src/host/export/block-picture';
 import { preloadCode } from '../../../src/host/code/preload-code';
 import { lineOfEvent } from '../../../src/host/view/run-code';
-import { runLive } from '../../../src/host/scenario/scenario-run';
+import { runLive } from '../../../src/host/scenario/run/scenario-run';
 import { statesAt } from '../../../src/host/view/queries';
 import { MODELS } from '../../../src/models/registry';
 import { openDraft } from '../../../src/scenario/edit/draft';

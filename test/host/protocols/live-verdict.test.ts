@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CheckControl, CheckResult } from '../../../src/host/scenario/live-verdict';
+import type { CheckControl, CheckResult } from '../../../src/host/scenario/open/live-verdict';
 import { KIND } from '../../../src/trace/trace';
 import { CODE, EXAMPLE, SCENARIO, UNSAFE_CODE, lineOf, openProtocol } from './open-protocol';
 

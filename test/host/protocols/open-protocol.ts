@@ -1,12 +1,12 @@
 /** Opens a scenario with a user-written protocol as the extension host does, with its files in memory. */
 import type { SearchDriver } from '../../../src/explore/search';
-import { displayedFeed } from '../../../src/host/scenario/displayed-feed';
+import { displayedFeed } from '../../../src/host/scenario/run/displayed-feed';
 import { exampleProject } from '../../../src/own/example';
-import { startLiveVerdict } from '../../../src/host/scenario/live-verdict';
-import type { Check } from '../../../src/host/scenario/live-verdict';
+import { startLiveVerdict } from '../../../src/host/scenario/open/live-verdict';
+import type { Check } from '../../../src/host/scenario/open/live-verdict';
 import { preloadCode } from '../../../src/host/code/preload-code';
 import { searchCheck } from '../../../src/host/protocols/search-check';
-import { openScenario } from '../../../src/host/scenario/open-scenario';
+import { openScenario } from '../../../src/host/scenario/open/open-scenario';
 import { yieldToEventLoop } from '../../../src/host/slices';
 import type { Files } from '../../../src/scenario/parse/extend';
 import { createCodeLoader } from '../../../src/host/code/remote-protocols';

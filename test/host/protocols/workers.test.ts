@@ -6,7 +6,7 @@ import { createCodeLoader } from '../../../src/host/code/remote-protocols';
 import { runJob } from '../../../src/host/code/run-job';
 import { simulate } from '../../../src/host/code/simulate';
 import { createWorkerPool } from '../../../src/host/code/worker-pool';
-import { readScenario } from '../../../src/host/scenario/scenario-run';
+import { readScenario } from '../../../src/host/scenario/run/scenario-run';
 import { NEVER } from '../../../src/host/slices';
 import type { JobName } from '../../../src/jobs/jobs';
 import { runScenario, sourcesOf } from '../../../src/scenario/run/run';

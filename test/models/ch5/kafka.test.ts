@@ -146,12 +146,18 @@ describe('each broker in turn loses power or is partitioned at a random time, ov
     },
   );
 
-  test.each([
-    ['acks 1', { acks: '1' }],
-    ['electing the last ISR member despite data loss', { eligible: false, minInsync: 1 }],
-  ])('%s: some runs lose acknowledged records', (_, params) => {
+  test(
+    'without eligible replicas, a restarted broker still leaves the ISR, so no record is lost',
+    { tags: 'slow' },
+    () => {
+      for (const seed of seeds(200))
+        expect([seed, runWithRandomFaults(seed, { eligible: false, minInsync: 1 })]).toEqual([seed, []]);
+    },
+  );
+
+  test('acks 1: some runs lose acknowledged records', () => {
     expect(
-      shareOf(seeds(200), (seed) => runWithRandomFaults(seed, params).includes('acknowledged-survives')),
+      shareOf(seeds(200), (seed) => runWithRandomFaults(seed, { acks: '1' }).includes('acknowledged-survives')),
     ).toBeGreaterThan(0.1);
   });
 });

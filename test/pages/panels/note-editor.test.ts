@@ -13,16 +13,13 @@ afterAll(() => stage?.close());
 
 const editor = () => view.page.locator('fl-note-editor');
 const field = () => view.page.getByRole('textbox', { name: 'Text of the note, in Markdown' });
-const notes = (): Promise<string> =>
-  view.page.locator('fl-notes-panel').evaluate((panel) => panel.shadowRoot!.textContent!);
+const notes = (): Promise<string> => view.page.getByRole('note').first().innerText();
 
 async function openEditor(): Promise<void> {
   await view.page.locator('.diagram .view').focus();
   await view.page.keyboard.press('a');
   await expect
-    .poll(() =>
-      view.page.evaluate(() => document.activeElement?.shadowRoot?.activeElement?.shadowRoot?.activeElement?.localName),
-    )
+    .poll(() => view.page.evaluate(() => document.activeElement?.shadowRoot?.activeElement?.localName))
     .toBe('textarea');
 }
 
@@ -40,7 +37,6 @@ test('writes, previews and pins a note with the keyboard', async () => {
   await view.screenshot('note-editor-dark');
   await field().press('ControlOrMeta+Enter');
   await expect.poll(() => editor().count()).toBe(0);
-  await view.page.getByRole('button', { name: /All notes/ }).click();
   await expect.poll(notes).toContain('lane shop');
 });
 
@@ -77,7 +73,7 @@ test('keeps a draft after a reload, a new run, a cancel and a rejected save', as
   expect(await field().inputValue()).toBe('half a thought');
   await field().press('Escape');
   await expect.poll(() => editor().count()).toBe(0);
-  await view.page.getByRole('button', { name: 'Bring back the note that was cancelled' }).click();
+  await view.page.getByRole('button', { name: 'Restore the cancelled note' }).click();
   await expect.poll(() => field().inputValue()).toBe('half a thought');
   await field().fill('refuse me');
   await view.page.getByRole('button', { name: 'Save', exact: true }).click();

@@ -1,6 +1,7 @@
 /** Entry point of the panel test page: registers all panels and the functions that mount them. */
 import '../../../webview/features/events/event-panel';
 import '../../../webview/features/events/events-list';
+import '../../../webview/features/notes/chapter-page';
 import '../../../webview/features/notes/notes-panel';
 import '../../../webview/features/causality/perspective-panel';
 import '../../../webview/features/runs/runs-table';

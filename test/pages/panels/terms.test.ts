@@ -1,4 +1,4 @@
-/** Glossary terms, questions and the scenarios of a section in the notes panel. */
+/** Glossary terms, questions and the scenarios of a section on a chapter page. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { markTerms } from '../../../src/notes/mark-terms';
 import { readPage } from '../../../src/notes/pages';
@@ -65,7 +65,7 @@ beforeAll(async () => {
 afterAll(() => panels?.close());
 
 test('explains a term on hover or Enter, closes on Escape, and links to the glossary', async () => {
-  await panels.mount('fl-notes-panel', { page: PAGE, anchor: '', terms: TERMS });
+  await panels.mount('fl-chapter-page', { page: PAGE, anchor: '', terms: TERMS });
   const word = panels.page.getByRole('button', { name: 'lease, explained' });
   expect(await word.count()).toBe(1);
   await word.hover();
@@ -84,7 +84,7 @@ test('explains a term on hover or Enter, closes on Escape, and links to the glos
 });
 
 test('keeps the popup of a term within a narrow panel', async () => {
-  await panels.mount('fl-notes-panel', { page: PAGE, anchor: '', terms: TERMS });
+  await panels.mount('fl-chapter-page', { page: PAGE, anchor: '', terms: TERMS });
   await panels.page.getByRole('button', { name: 'quorum, explained' }).press('Enter');
   const box = (await panels.page.locator('.term-box').boundingBox())!;
   expect(box.x).toBeGreaterThanOrEqual(0);
@@ -92,7 +92,7 @@ test('keeps the popup of a term within a narrow panel', async () => {
 });
 
 test('marks a choice as right or wrong and shows the explanation', async () => {
-  await panels.mount('fl-notes-panel', { page: PAGE, anchor: '', terms: TERMS });
+  await panels.mount('fl-chapter-page', { page: PAGE, anchor: '', terms: TERMS });
   const question = panels.page.getByRole('group', { name: 'Question' }).first();
   expect(await question.innerText()).not.toContain('More than half.');
   await question.getByRole('button', { name: 'a clock' }).click();
@@ -109,30 +109,26 @@ test('marks a choice as right or wrong and shows the explanation', async () => {
 });
 
 test('links a section to its scenarios and to events of the run', async () => {
-  await panels.mount('fl-notes-panel', {
+  await panels.mount('fl-chapter-page', {
     page: PAGE,
     anchor: '',
     terms: TERMS,
     notes: [{ event: 4, see: 'ch8/pauses#the-lease' }],
-    current: 2,
-    about: [{ see: 'ch8/pauses#the-lease', title: 'The lease', of: 'Pauses' }],
+    events: [2],
   });
   await panels.page
     .getByRole('button', { name: /^Scenarios for this section \(1 of 1 stepped through\)/ })
     .press('Enter');
   await panels.page.locator('.after').getByRole('link', { name: 'The pause' }).click();
   await panels.page.getByRole('button', { name: 'step 5' }).click();
-  await panels.page.getByRole('button', { name: /^All notes here/ }).click();
-  await panels.page.getByRole('button', { name: 'The lease Pauses' }).click();
   expect(await panels.dispatched()).toEqual([
     { name: 'open-link', detail: { href: HREF, base: 'ch8/pauses' } },
     { name: 'go', detail: { index: 4 } },
-    { name: 'show-page', detail: { see: 'ch8/pauses#the-lease' } },
   ]);
 });
 
 test('has no accessibility violations in any theme', async () => {
-  await panels.mount('fl-notes-panel', { page: PAGE, anchor: '', terms: TERMS });
+  await panels.mount('fl-chapter-page', { page: PAGE, anchor: '', terms: TERMS });
   for (const name of Object.keys(THEMES) as ThemeName[]) {
     await panels.setTheme(name);
     expect(await panels.axe()).toEqual([]);

@@ -30,9 +30,9 @@ const SCENES: readonly { readonly name: string; readonly tag: string; readonly p
   {
     name: 'notes',
     tag: 'fl-notes-panel',
-    props: { notes: NOTES, current: 9, page: PAGE, anchor: 'lost-reply', listOpen: true },
+    props: { notes: [...NOTES, { event: 9, text: 'Mine.', side: true }], events: [9] },
   },
-  { name: 'notes-top', tag: 'fl-notes-panel', props: { notes: NOTES, current: 3, page: PAGE, anchor: '' } },
+  { name: 'chapter', tag: 'fl-chapter-page', props: { notes: NOTES, events: [3], page: PAGE } },
   { name: 'notes-none', tag: 'fl-notes-panel', props: {} },
   {
     name: 'perspective-same',

@@ -59,16 +59,14 @@ test('navigates to causes and effects, and lists the causal chain and dims the r
   await goTo(view, 12);
   await view.page.keyboard.press('w');
   const why = view.page.locator('.why-answer');
-  await expect
-    .poll(() => why.innerText())
-    .toMatch(/^Why it happened[^]*alice calls charge[^]*sends “Reply.*” to alice/);
+  await expect.poll(() => why.innerText()).toMatch(/^Why step 13 happened[^]*alice calls charge/);
   const dimmed = (): Promise<number> => view.page.locator('.picture .dim:visible').count();
   await expect.poll(dimmed).toBeGreaterThan(0);
   const before = await view.step();
   await view.page.keyboard.press('ControlOrMeta+ArrowUp');
   await expect.poll(() => view.step()).toBeLessThan(before);
   // The answer stays while stepping.
-  await expect.poll(() => why.innerText()).toMatch(/^Why step 13 happened/);
+  await expect.poll(() => why.innerText()).toMatch(/^Why step 13 happened[^]*sends “Reply.*” to alice/);
   await view.page.keyboard.press('ControlOrMeta+ArrowDown');
   await expect.poll(() => liveText(view)).toContain('Effect 1 of');
   const first = await view.step();
@@ -76,7 +74,8 @@ test('navigates to causes and effects, and lists the causal chain and dims the r
   await expect.poll(() => view.step()).toBeGreaterThan(first);
   await view.page.keyboard.press('Escape');
   await expect.poll(dimmed).toBe(0);
-  // A violation is explained without a key press, and the lost reply is part of its chain.
+  // The tab follows the step without dimming, and the lost reply is part of the violation's chain.
+  await view.tab('Why');
   await view.page.keyboard.press('v');
   await expect.poll(() => why.innerText()).toMatch(/from the shop to alice is lost[^]*the response was lost/);
   expect(await dimmed()).toBe(0);
@@ -92,9 +91,10 @@ test('navigates to causes and effects, and lists the causal chain and dims the r
 test('a remedy can be tried, and links to its scenario', async () => {
   const view = await stage.open({ scene: 'with-remedy' });
   await view.page.keyboard.press('v');
+  await view.page.getByRole('button', { name: 'Why, and what prevents it' }).click();
   const remedy = view.page.locator('.why-answer .remedies li');
   expect(await remedy.innerText()).toMatch(/^An idempotency key\. The shop recognizes the retry/);
-  await remedy.getByText('Try', { exact: true }).click();
+  await remedy.getByText('Try it', { exact: true }).click();
   await remedy.getByText('Open the scenario').click();
   const [tried, opened] = await view.page.evaluate(() =>
     window.fakeHost.received.filter(({ type }) => type === 'experiment' || type === 'openLink'),
@@ -112,14 +112,10 @@ test('the tables of a protocol with many fields do not cover Why in a low window
   await view.page.keyboard.press('v');
   await view.page.keyboard.press('w');
   await view.page.locator('.why-answer').waitFor();
-  await view.page.locator('.figures .figure').first().waitFor();
-  const { overflowPx, share } = await view.page.locator('.figures').evaluate((figures) => ({
-    overflowPx: figures.lastElementChild!.getBoundingClientRect().bottom - figures.getBoundingClientRect().bottom,
-    share: figures.clientHeight / figures.parentElement!.clientHeight,
-  }));
-  // The tables are higher than their usual share of the side area, and their box still contains them.
-  expect(share).toBeGreaterThan(0.62);
-  expect(overflowPx).toBeLessThanOrEqual(1);
+  // The tables would leave the tab too little height, so they are in Details.
+  await view.tab('Details');
+  await view.page.locator('#pane-figures .figure').first().waitFor();
+  expect(await view.page.locator('.top-figures').isVisible()).toBe(false);
   await view.close();
 });
 
@@ -127,7 +123,8 @@ test('reaches the causal chain of a violation with the keyboard', async () => {
   const view = await stage.open({ scene: 'reply-lost' });
   const { page } = view;
   await page.keyboard.press('v');
-  await page.locator('.why-answer').waitFor();
+  await page.keyboard.press('w');
+  await page.locator('.why-answer .step').first().waitFor();
   const inChain = () => page.evaluate(() => document.activeElement?.matches('.why-answer .step'));
   for (let tabs = 0; tabs < 80 && !(await inChain()); tabs++) await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');

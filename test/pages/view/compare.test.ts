@@ -102,8 +102,7 @@ test('hides times in the diagram and shows both in the pane when they differ', a
   await page.locator('.diagram .view').focus();
   await page.keyboard.press('d');
   await page.keyboard.press('ArrowDown');
-  // The pane is below the diagram, and renders when it is scrolled into view.
-  await page.locator('.pane.details').scrollIntoViewIfNeeded();
+  await view.pane('Event');
   const compared = page.locator('fl-compared-event .compared');
   await expect.poll(() => compared.innerText()).toMatch(/10 ms later in work 30 ms/);
   expect(await compared.locator('tr.differs').innerText()).toMatch(/Time\s+130 ms\s+140 ms/);
@@ -125,8 +124,8 @@ test('compares two seeds of an election and names the run of its quorums', async
   await expect.poll(() => page.locator('.picture .origin-sign').count()).toBeGreaterThan(0);
   // The quorum pane shows the rounds of one run, and names that run.
   await page.keyboard.press('End');
-  await page.locator('.pane.quorums h2 button').click();
-  await expect.poll(() => page.locator('.pane.quorums').innerText()).toMatch(/QUORUMS IN SEED [12]/i);
+  await view.pane('Quorums');
+  await expect.poll(() => page.locator('.pane .status').innerText()).toMatch(/In seed [12]/i);
   await expect
     .poll(() => page.locator('fl-ledger-panel').evaluate((panel) => panel.shadowRoot?.textContent ?? ''))
     .toContain('term');

@@ -68,6 +68,8 @@ test('scrolls to the span in a narrow window when a step selects another one', a
   const view = await stage.open({ spans: recorded('hotrod.jaeger.json'), first: true, width: 600, height: 800 });
   const { page } = view;
   const isInView = async (): Promise<boolean> => (await page.locator('.span-name').boundingBox())!.y < 780;
+  await view.tab('Findings');
+  await page.locator('.view').focus();
   await page.locator('.explanation-view .process').waitFor();
   expect(await isInView()).toBe(false);
   await page.keyboard.press('Home');

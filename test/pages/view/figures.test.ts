@@ -34,21 +34,17 @@ const send = (message: HostMessage): Promise<void> =>
   view.page.evaluate((each) => window.fakeHost.send(each as HostMessage), message as object);
 const lines = (): Promise<string[]> => view.page.locator('.figure li').allTextContents();
 
-test.each(['dark', 'light', 'high-contrast-light'] as const)(
-  'follows the step in place of the state table (%s)',
-  async (theme) => {
-    view = await stage.open({ trace: REPLICAS, first: true, theme });
-    await send({ type: 'goTo', event: 0 });
-    await expect.poll(lines).toEqual(['r1: x = red (stored)', 'r2: x = no value']);
-    await send({ type: 'goTo', event: 1 });
-    await expect.poll(lines).toEqual(['r1: x = red (stale)', 'r2: x = blue (stored)']);
-    expect(await view.page.locator('.figure text.lost').allTextContents()).toEqual(['red']);
-    await expect.poll(() => view.page.locator('.diagram .strip-text').allTextContents()).toContain('x: blue');
-    expect(await view.page.locator('.states').count()).toBe(0);
-    expect(await view.axe()).toEqual([]);
-    expect(await view.errors()).toEqual([]);
-  },
-);
+test.each(['dark', 'light', 'high-contrast-light'] as const)('follows the step (%s)', async (theme) => {
+  view = await stage.open({ trace: REPLICAS, first: true, theme });
+  await send({ type: 'goTo', event: 0 });
+  await expect.poll(lines).toEqual(['r1: x = red (stored)', 'r2: x = no value']);
+  await send({ type: 'goTo', event: 1 });
+  await expect.poll(lines).toEqual(['r1: x = red (stale)', 'r2: x = blue (stored)']);
+  expect(await view.page.locator('.figure text.lost').allTextContents()).toEqual(['red']);
+  await expect.poll(() => view.page.locator('.diagram .strip-text').allTextContents()).toContain('x: blue');
+  expect(await view.axe()).toEqual([]);
+  expect(await view.errors()).toEqual([]);
+});
 
 test('shows a node only its own data, and not that it is stale', async () => {
   view = await stage.open({ trace: REPLICAS });

@@ -10,7 +10,7 @@ import type { Stage, View } from '../harness';
 
 /** The editor in a window of 1280 × 720 with the side bar open. */
 const LAPTOP = { width: 924, height: 595 };
-const MAX_SCROLLING = 6;
+const MAX_SCROLLING = 3;
 
 let stage: Stage;
 let view: View;
@@ -108,30 +108,34 @@ test.each([false, true])('a scenario is drawn once by a slow host (question: %s)
     return seen;
   });
   await showBundled(view, 'last-write-loses', { asks });
-  // The figure or the question is requested no earlier than the labels.
-  await view.page.locator(asks ? 'fl-prediction-card' : '.figure').waitFor();
+  // The chapter page or the question is requested no earlier than the labels.
+  await view.page.locator(asks ? 'fl-prediction-card' : 'fl-chapter-page').waitFor();
   await changedFrames();
   expect(await pictures.evaluate((seen) => seen.size)).toBe(1);
 });
 
-test('a low window shows the panels or the diagram, and a high one shows both', async () => {
+test('a low window opens a long story on its panels, and a high one shows both', async () => {
   await open();
   await showBundled(view, 'raft-figure-8');
   const { page } = view;
+  await view.tab('Details');
   const shown = (): Promise<boolean[]> =>
     Promise.all(['.panels', '.view', '.figures'].map((selector) => page.locator(selector).isVisible()));
+  const toggle = page.getByRole('button', { name: 'Panels' });
+  await expect.poll(shown).toEqual([true, false, false]);
+  await toggle.click();
   await expect.poll(shown).toEqual([false, true, true]);
-  await page.getByRole('button', { name: 'Panels' }).click();
+  await toggle.click();
   await expect.poll(shown).toEqual([true, false, false]);
   expect(await page.locator('.panels').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   await page.setViewportSize({ width: 1400, height: 900 });
   await expect.poll(shown).toEqual([true, true, false]);
 });
 
-test('the toolbar and the side area round a time as the gutter does', async () => {
+test('the toolbar rounds a time as the gutter does', async () => {
   await open();
   await showBundled(view, 'raft-election');
   const times = (): Promise<(string | null)[]> =>
-    Promise.all(['.where .time', '.reading .at', '.time.current'].map((each) => view.page.textContent(each)));
-  await expect.poll(times).toEqual(['195 ms', '195 ms', '195 ms']);
+    Promise.all(['.where .time', '.time.current'].map((each) => view.page.textContent(each)));
+  await expect.poll(times).toEqual(['195 ms', '195 ms']);
 });

@@ -38,7 +38,7 @@ describe('reloading the page', () => {
     await reload(view);
     expect(await view.step()).toBe(14);
     expect(await view.page.locator('.spacing').getAttribute('aria-label')).toContain('Spacing: to scale');
-    expect(await view.page.locator('fl-event-panel').isVisible()).toBe(false);
+    expect(await view.page.locator('.pane-buttons [aria-pressed=true]').innerText()).toBe('Event');
     expect(await view.page.locator('.sash').getAttribute('aria-valuenow')).toBe(share);
     await view.show('Event list');
     await view.nextFrames();
@@ -77,6 +77,7 @@ test('saves each step before the next task, because a hidden tab is destroyed wi
 
 test('keeps the current event and its position on screen after an edit', async () => {
   const view = await stage.open({ scene: 'reply-lost', height: 600 });
+  await view.pane('Event');
   await view.page.keyboard.press('n');
   await view.announced();
   const before = await ringY(view);

@@ -29,24 +29,22 @@ test('stops at the question, hides the result, and leads to the deciding step', 
   await page.locator('.view').press('End');
   await expect.poll(position).toBe(atQuestion);
   expect(await page.locator('#app').innerText()).not.toMatch(/twice|violat|as expected/i);
-  expect(await page.locator('fl-notes-panel, .figures').count()).toBe(0);
+  expect(await page.locator('[role=tab], fl-chapter-page, .figures').count()).toBe(0);
   expect(await card.innerText()).not.toContain('doesn’t check the ledger');
   await view.screenshot('predict');
   expect(await view.axe()).toEqual([]);
 
   await card.getByRole('button', { name: 'only repeats its reply' }).click();
-  await expect.poll(() => card.innerText()).toContain('Wrong. The shop doesn’t check the ledger.');
-  expect(await card.getByRole('listitem').allInnerTexts()).toEqual([
-    expect.stringContaining('only repeats'),
-    expect.stringContaining('2 times'),
-  ]);
-  await expect.poll(() => page.locator('.reading .what').innerText()).toMatch(/charged 2 times|twice/);
+  const feedback = page.getByRole('group', { name: 'Answer' });
+  await expect.poll(() => feedback.innerText()).toMatch(/^Not quite\. The shop doesn’t check the ledger\.[^]*2 times/);
+  await expect.poll(() => view.announced()).toMatch(/^Not quite\.[^]*Step \d+ of/);
+  await expect.poll(() => page.locator('.step-text').innerText()).toMatch(/charged 2 times|twice/);
   await expect.poll(title).toBe('Lost reply: the retry charges twice');
   expect(await predicted()).toEqual([{ type: 'predicted', how: 'wrong' }]);
   expect(await view.axe()).toEqual([]);
-  // At any other step, the explanation makes room for the notes and for Why.
-  await page.locator('.view').press('Home');
-  await card.waitFor({ state: 'detached' });
+  // The diagram has the focus, and the next step ends the feedback.
+  await page.keyboard.press('Home');
+  await feedback.waitFor({ state: 'detached' });
 });
 
 test('reveals the run after Skip, or after a link to a hidden event', async () => {

@@ -1,4 +1,4 @@
-/** The size of the DOM is bounded regardless of the number of nodes and events, and collapsed panes do no work. */
+/** The size of the DOM is bounded regardless of the number of nodes and events, and hidden tabs do no work. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Page } from 'playwright-core';
 import { sharedStage } from '../harness';
@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => stage?.close());
 
-test('has at most 1,000 elements with 15 nodes, and does not update a collapsed pane', async () => {
+test('has at most 1,000 elements with 15 nodes, and does not update a hidden tab', async () => {
   const view = await stage.open({ scene: 'many:3000:15' });
   const { page } = view;
   await page.waitForFunction(() => Number(document.querySelector<HTMLInputElement>('.track input')!.max) === 2999);
@@ -32,53 +32,39 @@ test('has at most 1,000 elements with 15 nodes, and does not update a collapsed 
     page.evaluate(() =>
       (document.querySelector('fl-event-panel') as unknown as { event: { index: number } }).event.index.toString(),
     );
-  const panel = page.locator('.pane.details h2 button');
   await expect.poll(current).toBe('12');
-  await panel.click();
-  await page.focus('.view');
-  await page.keyboard.press('ArrowDown');
+  await view.tab('Notes');
+  await page.keyboard.press('ArrowRight');
   await expect.poll(() => view.step()).toBe(13);
-  // The expanded panes have been updated, so the collapsed pane would have been too.
-  await expect
-    .poll(() =>
-      page.evaluate(() => (document.querySelector('fl-state-panel') as unknown as { current: string }).current),
-    )
-    .not.toBe('');
+  await view.nextFrames();
   expect(await current()).toBe('12');
-  await panel.click();
+  await view.tab('Details');
   await expect.poll(current).toBe('13');
   expect(await view.errors()).toEqual([]);
   await view.close();
 });
 
 test.each(['everything', 'many:100000:5', 'many:3000:15'])(
-  'has at most 1,000 elements for %s with all panes open, at any zoom and scroll position',
+  'has at most 1,000 elements for %s in every pane, and at any zoom',
   async (scene) => {
     const view = await stage.open({ scene });
     const { page } = view;
-    // Some panes expand by themselves meanwhile.
-    const collapsed = page.locator('.pane.shut h2 button');
-    await expect
-      .poll(async () => {
-        if ((await collapsed.count()) > 0) await collapsed.first().click();
-        return collapsed.count();
-      })
-      .toBe(0);
     await page.focus('.view');
     for (let n = 0; n < 12; n++) await page.keyboard.press('ArrowDown');
-    for (const top of [0, 100_000]) {
-      await page.locator('#more').evaluate((side, to) => side.scrollTo(0, to), top);
-      // In the other scenes the side area is barely taller than the window.
-      if (scene === 'everything')
-        await expect.poll(() => page.locator(top === 0 ? '#pane-perspective > *' : '#pane-state > *').count()).toBe(0);
-      for (let zoom = 0; zoom < 8; zoom++) {
-        await page.keyboard.press(top === 0 ? '-' : '+');
-        await page.evaluate(async (frames) => {
-          for (let n = 0; n < frames; n++) await new Promise((resolve) => requestAnimationFrame(resolve));
-        }, SETTLED_FRAMES);
-        // Off-screen elements are released when an intersection observer reports them, which may take longer.
-        await expect.poll(() => elementsOf(page)).toBeLessThanOrEqual(MAX_ELEMENTS);
-      }
+    const expectBounded = async (): Promise<void> => {
+      await page.evaluate(async (frames) => {
+        for (let n = 0; n < frames; n++) await new Promise((resolve) => requestAnimationFrame(resolve));
+      }, SETTLED_FRAMES);
+      // Off-screen elements are released when an intersection observer reports them, which may take longer.
+      await expect.poll(() => elementsOf(page)).toBeLessThanOrEqual(MAX_ELEMENTS);
+    };
+    for (const key of '--------++++++++') {
+      await page.keyboard.press(key);
+      await expectBounded();
+    }
+    for (const pane of await page.locator('.pane-buttons button').allInnerTexts()) {
+      await view.pane(pane);
+      await expectBounded();
     }
     expect(await view.errors()).toEqual([]);
     await view.close();

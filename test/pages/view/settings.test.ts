@@ -26,8 +26,6 @@ test('keeps label, input and reset button on one line in a narrow side area', as
 test('changes, validates and resets settings, and runs many seeds', async () => {
   const view = await stage.open({ scene: 'reply-lost', width: 1300, height: 1000, theme: 'light' });
   const { page } = view;
-  const pane = page.locator('.pane.settings h2 button');
-  expect(await pane.getAttribute('aria-expanded')).toBe('false');
   await page.locator('.diagram .view').focus();
   await page.keyboard.press('p');
   const panel = page.locator('fl-settings-panel');
@@ -99,8 +97,8 @@ test('changes, validates and resets settings, and runs many seeds', async () => 
   );
   await expect.poll(() => seeds.locator('.problem').innerText()).toBe('The text has errors.');
 
-  // A state field sets the context of its menu. The pane renders only when it is visible.
-  await page.locator('.pane.state').scrollIntoViewIfNeeded();
+  // A state field sets the context of its menu.
+  await view.pane('State');
   const row = page.locator('fl-state-panel fl-value-tree').first().locator('.item').first();
   await row.dispatchEvent('contextmenu', { button: 0 });
   expect(JSON.parse((await page.locator('fl-state-panel').getAttribute('data-vscode-context'))!)).toMatchObject({
@@ -114,6 +112,8 @@ test('changes, validates and resets settings, and runs many seeds', async () => 
 
 test('has no settings or seeds pane for a recording', async () => {
   const view = await stage.open({ scene: 'untimed' });
-  expect(await view.page.locator('.pane.settings, .pane.seeds').count()).toBe(0);
+  const panes = await view.page.locator('.pane-buttons').innerText();
+  expect(panes).toContain('Event');
+  expect(panes).not.toMatch(/Parameters|Seeds/);
   await view.close();
 });

@@ -11,25 +11,47 @@ beforeAll(async () => {
 afterEach(() => view?.close());
 afterAll(() => stage?.close());
 
-test('initially shows event, note, page and states, with the other panes under “More”', async () => {
+const selectedTab = (): Promise<string> => view.page.locator('.side-tabs [aria-selected=true]').innerText();
+
+test('changes the tab only at a key or a click, and returns from it', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true });
   const { page } = view;
   await page.keyboard.press('n');
   await expect
-    .poll(() => page.locator('.reading .what').innerText())
-    .toMatch(/35 ms\s+“Reply charged” from the shop to alice is lost/);
-  await expect.poll(() => page.locator('.states').innerText()).toMatch(/ledger 1 entry/);
-  expect(await page.locator('fl-notes-panel').getByText('Only its answer died').isVisible()).toBe(true);
-  const more = page.locator('.more > h2 button');
-  // The expectations of a bundled scenario are hidden.
-  expect(await more.innerText()).toBe('More');
-  expect(await page.locator('.pane').count()).toBe(0);
-  // The key of a pane also expands “More”.
-  await page.keyboard.press('p');
-  await page.locator('fl-settings-panel').waitFor();
-  expect(await more.getAttribute('aria-expanded')).toBe('true');
-  await view.screenshot('more');
+    .poll(() => page.locator('.step-text .words').innerText())
+    .toBe('The shop did the work. Only its answer died.');
+  await page.keyboard.press('v');
+  await page.getByRole('button', { name: 'Why, and what prevents it' }).waitFor();
+  expect(await selectedTab()).toBe('Chapter');
+  for (const [key, tab] of [
+    ['w', 'Why'],
+    ['w', 'Chapter'],
+    ['p', 'Details'],
+    ['p', 'Chapter'],
+    ['w', 'Why'],
+    ['Escape', 'Chapter'],
+    ['a', 'Notes'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect.poll(selectedTab, { message: key }).toBe(tab);
+  }
   expect(await view.axe()).toEqual([]);
+});
+
+test('has one tab stop for the tabs, whose arrow keys do not step', async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true });
+  await view.page.getByRole('tab', { name: 'Chapter' }).focus();
+  for (const [key, tab] of [
+    ['ArrowLeft', 'Details'],
+    ['Home', 'Chapter'],
+    ['ArrowRight', 'Why'],
+    ['End', 'Details'],
+  ] as const) {
+    await view.page.keyboard.press(key);
+    await expect.poll(selectedTab, { message: key }).toBe(tab);
+  }
+  expect(await view.page.locator('[role=tab][tabindex="0"]:focus').innerText()).toBe('Details');
+  expect(await view.step()).toBe(0);
 });
 
 test('shows one execution of a log and offers the others', async () => {
@@ -51,104 +73,46 @@ test('shows one execution of a log and offers the others', async () => {
   expect(await view.axe()).toEqual([]);
 });
 
-test('expands the perspective pane only if the scenario names other runs', async () => {
+test('opens the perspective pane only if the scenario names other runs', async () => {
   view = await stage.open({ scene: 'reply-lost', query: '&compare' });
   const panel = view.page.locator('fl-perspective-panel');
   await expect.poll(() => panel.locator('.verdict').innerText()).toContain('alice cannot tell these two runs apart.');
-  // The pane is also scrolled into view.
-  await expect
-    .poll(() =>
-      panel
-        .getByText('sends Charge to shop')
-        .first()
-        .evaluate((cell) => cell.getBoundingClientRect().bottom),
-    )
-    .toBeLessThan(350);
   await view.screenshot('named-runs');
   expect(await view.axe()).toEqual([]);
-  const button = '.pane.perspective h2 button';
-  await view.page.click(button);
-  await expect.poll(() => panel.isVisible()).toBe(false);
   await view.close();
   view = await stage.open({ scene: 'reply-lost' });
-  await view.page.locator('.pane.state').waitFor();
-  expect(await view.page.locator(button).count()).toBe(0);
+  expect(await view.page.locator('.pane-buttons').innerText()).not.toContain('What a node sees');
 });
 
-test('hides the notes panel of a run without notes until it is requested', async () => {
-  view = await stage.open({ scene: 'untimed' });
-  const panel = view.page.locator('fl-notes-panel');
-  await expect.poll(() => panel.count()).toBe(0);
-  for (const shown of [1, 0]) {
-    await view.page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'toggleNotes' }));
-    await expect.poll(() => panel.count()).toBe(shown);
-  }
+test('shows a linked page in the first tab until the next step, also for a recording', async () => {
+  view = await stage.open({ scene: 'untimed', first: true });
+  expect(await selectedTab()).toBe('Details');
   await view.page.evaluate(() => window.fakeHost.send({ type: 'showPage', see: 'ch8/unreliable-networks' }));
-  await expect.poll(() => panel.count()).toBe(1);
-});
-
-test('renders off-screen panes lazily, and keeps their size, scroll position and focus', async () => {
-  view = await stage.open({ scene: 'everything' });
-  const { page } = view;
-  const scrollTo = (top: number): Promise<void> =>
-    page.locator('#more').evaluate((side, to) => side.scrollTo(0, to), top);
-  const childCount = (pane: string): Promise<number> => page.locator(`#pane-${pane} > *`).count();
-  for (const pane of ['underWay', 'quorums', 'operations', 'settings'])
-    await page.locator(`.pane.${pane} h2 button`).click();
-  await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'toggleSeeds' }));
-  await page
-    .locator('.side')
-    .evaluate((side) => side.dispatchEvent(new CustomEvent('show-perspective', { detail: { node: '' } })));
-  await page.locator('.pane.perspective').waitFor();
-  await expect.poll(() => page.locator('.pane.shut').count()).toBe(0);
-  await scrollTo(0);
-  await expect.poll(() => childCount('perspective')).toBe(0);
-  await expect.poll(() => childCount('state')).toBe(1);
-  await page.locator('.pane.state .card .title').first().click();
-  await page.locator('#pane-state').evaluate((body) => body.scrollTo(0, 40));
-  const height = await page.locator('#pane-state').evaluate((body) => body.clientHeight);
-
-  await scrollTo(100_000);
-  await expect.poll(() => childCount('perspective')).toBe(1);
-  await page.locator('.pane.settings').scrollIntoViewIfNeeded();
-  const field = page.locator('fl-settings-panel input[type=text]').first();
-  await field.fill('half a wor');
-  await page.focus('.view');
-  await expect.poll(() => childCount('state')).toBe(0);
-  expect(await page.locator('#pane-state').evaluate((body) => body.clientHeight)).toBe(height);
-
-  await field.focus();
-  await scrollTo(0);
-  await expect.poll(() => childCount('perspective')).toBe(0);
-  expect(await childCount('settings')).toBe(1);
-  expect(await page.locator('#pane-state').evaluate((body) => body.scrollTop)).toBe(40);
-  expect(await page.locator('.pane.state .card .title').first().getAttribute('aria-expanded')).toBe('false');
-
-  // A pane that a command opens is scrolled into view and rendered.
-  await page.focus('.view');
-  await page.evaluate(() =>
-    window.fakeHost.send({ type: 'seeds', open: true, state: { runs: 20, done: 0, going: false, stale: false } }),
-  );
-  await expect.poll(() => page.locator('#more').evaluate((side) => side.scrollTop)).toBeGreaterThan(0);
-  await page.locator('fl-seeds-panel').waitFor();
-  expect(await view.errors()).toEqual([]);
+  const article = view.page.getByRole('article');
+  await article.waitFor();
+  expect(await selectedTab()).toBe('Findings');
+  await view.page.keyboard.press('ArrowRight');
+  await article.waitFor({ state: 'detached' });
+  await view.page.evaluate(() => window.fakeHost.send({ type: 'showPage', see: 'ch8/missing' }));
+  expect(await view.page.getByRole('alert').innerText()).toContain('There is no page');
 });
 
 test('steps with keys after a click in the side area, except in scrollable text and inputs', async () => {
   view = await stage.open({ scene: 'reply-lost' });
   const { page } = view;
   const { keyboard } = page;
-  await page.locator('.pane.settings h2 button').click();
+  await view.pane('Parameters');
   await keyboard.press('ArrowRight');
   await expect.poll(() => view.step()).toBe(1);
-  await page.locator('fl-notes-panel .page').focus();
+  await view.tab('Chapter');
   await keyboard.press('ArrowDown');
   await keyboard.press('ArrowRight');
   await expect.poll(() => view.step()).toBe(2);
+  await view.tab('Details');
   await page.locator('fl-settings-panel input').first().focus();
   await keyboard.press('ArrowRight');
   await keyboard.press('n');
-  await page.locator('.pane.settings h2 button').focus();
+  await page.getByRole('button', { name: 'Parameters' }).focus();
   await keyboard.press('ArrowRight');
   await expect.poll(() => view.step()).toBe(3);
 });

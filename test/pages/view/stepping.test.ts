@@ -225,7 +225,7 @@ describe('the host', () => {
     await command('showDiagram');
     expect(await view.page.locator('.view').isVisible()).toBe(true);
     await command('toggleNotes');
-    expect(await view.page.locator('fl-notes-panel').isVisible()).toBe(false);
+    expect(await view.page.getByRole('tab', { selected: true }).innerText()).toBe('Chapter');
   });
 
   test('is notified of the current event', async () => {
@@ -251,19 +251,19 @@ describe('the mouse', () => {
 
   test('opens a note with a click on its badge', async () => {
     await press('n', 'ArrowUp');
-    await command('toggleNotes');
-    expect(await view.page.locator('fl-notes-panel').isVisible()).toBe(false);
+    await view.chooseInMenu('[aria-label="Hide the side area"]');
+    await view.nextFrames();
     await clickShape(view.page, '.badge');
     await view.nextFrames();
     expect(await view.step()).toBe(LOST);
-    await view.page.locator('fl-notes-panel').getByText('Only its answer died').waitFor();
+    await view.page.locator('.step-text').getByText('Only its answer died').waitFor();
   });
 
   test('shows a description of an event on hover', async () => {
     await press('n');
     const ring = (await view.page.locator('.ring').boundingBox())!;
     await view.page.mouse.move(ring.x + ring.width / 2, ring.y + ring.height / 2);
-    expect(await view.page.locator('.tip').innerText()).toMatch(/“Reply charged” from the shop to alice is lost/);
+    expect(await view.page.locator('.tip').innerText()).toMatch(/he reply from the shop to alice is lost/);
   });
 
   test('explains a glossary term in the hover', async () => {
@@ -282,9 +282,7 @@ describe('the mouse', () => {
 
 test('announces each step to screen readers', async () => {
   await press('n');
-  await expect
-    .poll(() => view.announced())
-    .toMatch(/Step 15 of 31, 35 ms: “Reply charged” from the shop to alice is lost/);
+  await expect.poll(() => view.announced()).toMatch(/Step 15 of 31, 35 ms: The reply from the shop to alice is lost/);
 });
 
 test('updates the panels on each step', async () => {
@@ -295,9 +293,8 @@ test('updates the panels on each step', async () => {
   await view.page.waitForFunction(() =>
     document.querySelector('fl-state-panel')!.shadowRoot!.textContent!.includes('alice'),
   );
-  await view.page.waitForFunction(() =>
-    document.querySelector('fl-notes-panel')!.shadowRoot!.textContent!.includes('The lost reply'),
-  );
+  await view.tab('Chapter');
+  await view.page.getByRole('heading', { name: 'The lost reply' }).waitFor();
 });
 
 test('keeps the current event visible when the window shrinks', async () => {

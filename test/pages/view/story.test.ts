@@ -66,13 +66,13 @@ test('selects the events of a mark in turn, and loses its message', async () => 
   expect(await currentRow()).toBe('Step 1 of 8');
 });
 
-test('has ten controls on the first diagram, and a usable menu in half a window', async () => {
+test('has eleven controls on the first diagram, and a usable menu in half a window', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story', width: 640 });
   const { page } = view;
-  await page.getByRole('button', { name: /^All notes here/ }).waitFor();
+  await page.getByRole('button', { name: 'Add a note' }).waitFor();
   // The links of the chapter page and the heads of the lanes are content.
-  const controls = page.locator(':is(.toolbar, .reading, .ways, .more) :is(button, input):visible');
-  expect(await controls.count()).toBe(10);
+  const controls = page.locator(':is(.toolbar, .step-text, .side-tabs) :is(button, input):visible');
+  expect(await controls.count()).toBe(11);
   await page.getByRole('button', { name: 'More controls' }).click();
   await view.screenshot('view-menu');
   expect(await view.axe()).toEqual([]);

@@ -39,7 +39,6 @@ const GESTURES: readonly Gesture['do'][] = [
   'expect',
   'expect-field',
   'expect-end',
-  'add-note',
   'change-note',
   'remove-note',
   'choose',
@@ -134,14 +133,6 @@ export function gestureOf({ what, a, b, c }: GestureSeed, draft: Draft, trace: T
       };
     case 'expect-end':
       return { do: what, node, field: pick(Object.keys(fieldsSet(trace, node)), b) ?? 'none' };
-    case 'add-note': {
-      const text = pick(NOTE_TEXTS, c)!;
-      if (b % 3 === 0) return { do: what, note: { text } };
-      return {
-        do: what,
-        note: b % 3 === 1 ? { lane: node, text } : { at: { kind: kindOf(trace, a % Math.max(1, trace.length)) }, text },
-      };
-    }
     case 'change-note':
       return { do: what, note: a % (draft.scenario.notes.length + 1), text: pick(NOTE_TEXTS, c)! };
     case 'remove-note':

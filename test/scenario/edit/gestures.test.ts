@@ -216,7 +216,6 @@ function expectOnlyRequestedChange(before: Draft, after: Draft, gesture: Gesture
 /** Returns the expected notes after the gesture. notes.test.ts checks where a new note is pinned. */
 function expectedNotes(notes: Scenario['notes'], gesture: Gesture): readonly object[] {
   const kept: object[] = notes.map(trimmed);
-  if (gesture.do === 'add-note') kept.push({ text: gesture.note.text });
   if (gesture.do === 'change-note') kept[gesture.note] = { ...kept[gesture.note], text: gesture.text };
   if (gesture.do === 'remove-note') kept.splice(gesture.note, 1);
   return kept;
@@ -337,7 +336,6 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: Gesture, tr
       if (gesture.field !== 'latency' && gesture.link === undefined)
         expect(edited.network[gesture.field], label).toBe(gesture.value ?? 0);
       break;
-    case 'add-note':
     case 'change-note':
     case 'remove-note':
     case 'expect':
@@ -376,7 +374,6 @@ const AFFECTED_PART: { readonly [K in Gesture['do']]: keyof Scenario['world'] } 
   expect: 'model',
   'expect-field': 'model',
   'expect-end': 'model',
-  'add-note': 'model',
   'change-note': 'model',
   'remove-note': 'model',
 };

@@ -38,33 +38,6 @@ function textAfter(text: string, gesture: Gesture): string {
   return applyEdit(text, edited.edit);
 }
 
-test('the first note creates the notes section', () => {
-  expect(
-    textAfter(BARE, {
-      do: 'add-note',
-      note: {
-        at: { kind: 'lose', type: 'Reply', from: 'shop', to: 'alice', nth: 1 },
-        text: 'The shop did the work.',
-        author: 'Anna',
-        date: '2026-11-23',
-      },
-    } as Gesture).slice(BARE.length),
-  ).toMatchInlineSnapshot(`
-    "notes:
-      - at: { kind: lose, type: Reply, from: shop, to: alice, nth: 1 }
-        text: The shop did the work.
-        author: Anna
-        date: "2026-11-23"
-    "
-  `);
-});
-
-test('appends a note, as a block scalar if it has several lines', () => {
-  expect(textAfter(NOTED, { do: 'add-note', note: { lane: 'shop', text: 'One.\n\n- two\n- three' } })).toBe(
-    NOTED.replace('until: 1s', '  - lane: shop\n    text: |-\n      One.\n\n      - two\n      - three\nuntil: 1s'),
-  );
-});
-
 test('changes or removes a note without touching anything else', () => {
   expect(textAfter(NOTED, { do: 'change-note', note: 0, text: 'Else.\nMore.' })).toBe(
     NOTED.replace('text: Only its answer died.', 'text: |-\n      Else.\n      More.'),
@@ -111,21 +84,20 @@ test('any note text either round-trips or is rejected', () => {
         ),
         { minLength: 1, maxLength: 4 },
       ),
-      fc.constantFrom('add', 0, 1),
+      fc.constantFrom(0, 1),
       fc.constantFrom('\n', '\r\n'),
       (lines, which, eol) => {
         const text = lines.join('\n');
         fc.pre(text.trim() !== '');
         const before = NOTED.replaceAll('\n', eol);
-        const gesture: Gesture =
-          which === 'add' ? { do: 'add-note', note: { text } } : { do: 'change-note', note: which as number, text };
+        const gesture: Gesture = { do: 'change-note', note: which, text };
         const edited = editScenario(draft(before), gesture);
         if (!edited.ok) {
           expect(['no-change', 'invalid', 'form']).toContain(edited.code);
           return;
         }
         const { scenario } = parseScenario(applyEdit(before, edited.edit), MODELS);
-        expect(scenario?.notes.at(which === 'add' ? -1 : (which as number))?.text).toBe(text);
+        expect(scenario?.notes.at(which)?.text).toBe(text);
       },
     ),
     { numRuns: scaled(60) },

@@ -1,6 +1,7 @@
 /** Tests the features generated from model metadata: scenario templates, model pages and quick fixes. */
 import { describe, expect, test } from 'vitest';
-import { MODELS } from '../../../src/models/registry';
+import type { Model } from '../../../src/kernel/api/model';
+import { MODELS, findModel } from '../../../src/models/registry';
 import { analyzeText } from '../../../src/scenario/language/draft';
 import { fixesFor } from '../../../src/scenario/language/fixes';
 import { expectationOffsets, outcomeTitle } from '../../../src/scenario/language/lenses';
@@ -8,13 +9,26 @@ import { findOnModelPage, modelPage } from '../../../src/scenario/language/model
 import type { SymbolKind } from '../../../src/scenario/language/occurrences';
 import { newScenarioText } from '../../../src/scenario/language/template';
 import { parseScenario } from '../../../src/scenario/parse/parse';
-import { advance, startRun } from '../../../src/scenario/run/run';
+import { outcomeKey } from '../../../src/scenario/run/outcome-key';
+import { advance, runScenario, startRun } from '../../../src/scenario/run/run';
+import { unmatchedProblems } from '../../../src/scenario/run/unmatched';
+import { find } from '../../../src/trace/match';
+import { nodeOf } from '../../../src/trace/trace';
 import { outlineOf as headingsOf } from '../../../src/notes/headings';
 import { quarterOf } from '../../sampling';
 
+const templates = new Map<Model, string>();
+
+function templateOf(model: Model): string {
+  if (!templates.has(model)) templates.set(model, newScenarioText(model, MODELS));
+  return templates.get(model)!;
+}
+
+const traceOf = (text: string) => runScenario(parseScenario(text, MODELS).scenario!).trace;
+
 describe('scenario template', () => {
-  test.each(MODELS)('for $id parses without problems and runs', (model) => {
-    const text = newScenarioText(model, MODELS);
+  test.each(MODELS)('for $id parses without problems and runs', { tags: 'slow' }, (model) => {
+    const text = templateOf(model);
     const { scenario, problems } = parseScenario(text, MODELS);
     expect(problems).toEqual([]);
     const run = startRun(scenario!);
@@ -23,11 +37,28 @@ describe('scenario template', () => {
     for (const { id } of model.invariants) expect(text).toContain(`# - holds: ${id} #`);
   });
 
+  test.each(quarterOf(MODELS))('for $id starts with a fault that changes the outcome', { tags: 'slow' }, (model) => {
+    const text = templateOf(model);
+    const enabled = text.replace(/# (- .* # changes the outcome)/, '$1');
+    expect(enabled).not.toBe(text);
+    // The outcome of these models is only the final state of their nodes.
+    if (!['logical-clocks', 'reachability', 'two-generals'].includes(model.id))
+      expect(outcomeKey(traceOf(enabled))).not.toBe(outcomeKey(traceOf(text)));
+    expect(unmatchedProblems(enabled, parseScenario(enabled, MODELS).scenario!, traceOf(enabled))).toEqual([]);
+  });
+
+  test('for Raft starts with a leader, which its crash hits', () => {
+    const text = newScenarioText(findModel('raft')!, MODELS);
+    const trace = traceOf(text);
+    const elected = find(trace, { kind: 'state', role: 'leader' });
+    expect([trace.t[elected], /crash: \{ node: (\w+)/.exec(text)![1]]).toEqual([0, nodeOf(trace, elected)]);
+  });
+
   test.each(quarterOf(MODELS))(
     'for $id stays valid when any one commented-out item is enabled',
     { tags: 'slow' },
     (model) => {
-      const text = newScenarioText(model, MODELS);
+      const text = templateOf(model);
       const commented = text.split('\n').flatMap((line, i) => (/^ {2}# - \w+: /.test(line) ? [i] : []));
       expect(commented.length).toBeGreaterThan(8);
       for (const lineIndex of commented) {

@@ -25,7 +25,7 @@ it("reports events, messages, losses, virtual time and the model's statistics", 
     { id: 'always-fine', holds: true },
   ]);
   expect(trace.header).toEqual({
-    show: { lanes: ['ann', 'room1', 'ben'] },
+    show: { finalChecks: ['heard-enough'], lanes: ['ann', 'room1', 'ben'] },
     faultline: 1,
     title: 'Two guests talk',
     model: 'chat',

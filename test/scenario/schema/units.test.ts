@@ -33,7 +33,7 @@ describe('parseDuration', () => {
     ['1,000,000us', 'wrong-type', '1000000us'],
     ['1toString', 'unknown-unit', undefined],
     ['1Constructor', 'unknown-unit', undefined],
-    ['+3s', 'wrong-type', '3s'],
+    ['+3 s', 'wrong-type', '3s'],
     ['10sec', 'unknown-unit', '10s'],
     ['10µs', 'unknown-unit', '10us'],
     ['3 Minutes', 'unknown-unit', '3m'],
@@ -127,4 +127,11 @@ describe('parseDrift', () => {
     const result = parseDrift(text);
     expect(!result.ok && [result.code, result.suggestion]).toEqual(['unknown-unit', suggestion]);
   });
+});
+
+it('accepts a plus sign, as in a clock jump or a drift', () => {
+  expect([parseDuration('+5s'), parseDrift('+200ppm')]).toEqual([
+    { ok: true, value: 5_000_000 },
+    { ok: true, value: 200 },
+  ]);
 });

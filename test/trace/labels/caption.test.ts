@@ -33,7 +33,7 @@ test.each([
   ['reply-lost', 3, 'The shop charges alice 10.'],
   ['reply-lost', 4, "The shop's reply is lost."],
   ['reply-lost', 5, 'alice times out after 100 ms and retries.'],
-  ['reply-lost', 7, 'The shop charges alice 10 again. Order 1 of alice is charged 2 times.'],
+  ['reply-lost', 7, 'Order 1 of alice is charged 2 times.'],
   ['reply-lost-with-key', 6, 'The shop recognizes the retry and returns the stored result.'],
   ['isolation-write-skew', 1, 'anna asks who is on call.'],
   ['isolation-write-skew', 4, 'ben reads that anna and ben are on call.'],
@@ -42,12 +42,12 @@ test.each([
   ['commit-in-doubt', 3, 'a, b and c vote yes, and are now in doubt.'],
   ['raft-election', 7, 's4 has 3 of 5 votes and becomes leader in term 1.'],
 ])('%s, step %d: %s', (id, step, caption) => {
-  expect(bundledStory(id).captions[step - 1]).toBe(caption);
+  expect(bundledStory(id).captions[step - 1], 'Restore the rule in `show.captions`, or update this row').toBe(caption);
 });
 
 test('a violation without a decision in its step has the verdict as its caption', () => {
   const { captions, verdict } = bundledStory('isolation-write-skew');
-  expect(captions[10]).toContain(verdict);
+  expect(captions[10], 'The step of the violation must state the `verdict` of the scenario').toContain(verdict);
 });
 
 const DEFECTS = {
@@ -70,7 +70,7 @@ test.each(quarterOf(FILES, isFlagship).map((file) => ({ file, id: idOf(file.path
         pattern.test(caption.replace(/“[^”]*”/g, '“”')) ? [`${defect}: ${caption}`] : [],
       ),
     );
-    expect(defects).toEqual([]);
+    expect(defects, 'A caption is one or two short sentences. Add or shorten a rule in `show.captions`').toEqual([]);
   },
 );
 
@@ -99,6 +99,21 @@ describe('without phrases for captions', () => {
     ['bookings at noon?', 's1 records “bookings at noon?”.'],
   ])('the label “%s” of a stored trace becomes a sentence', (say, caption) => {
     expect(captionOf(prepare, 1, { says: [{ field: 'promised', say }] })).toBe(caption);
+  });
+
+  test('a shared sentence inflects its verb, and no name', () => {
+    const steps = ['w1', 'w2'].flatMap((node, k) =>
+      ['redis', 'postgres'].map((to, j): Step => ({
+        t: 0,
+        node,
+        kind: 'send',
+        msg: 2 * k + j + 1,
+        to,
+        type: 'ping',
+        body: {},
+      })),
+    );
+    expect(captionOf(steps)).toBe('w1 and w2 send “ping” to redis and postgres.');
   });
 
   test('nodes that do the same share a sentence, and a third actor has none', () => {

@@ -47,12 +47,11 @@ smokeTest('loses a message by command, stays at the event, and ends the what-if 
   }
 });
 
-test('keeps a what-if as a minimal variant, and leaves the original and its notes alone', async () => {
+test('keeps a what-if as a minimal variant, and leaves the original alone', async () => {
   await autoSave('afterDelay');
   const { document, text } = await openCopy('kept');
   await vscode.commands.executeCommand('faultline.undoFault', { event: LOST_REPLY });
   assertEqual(await titleOf(document.uri), WITHOUT_LOSS);
-  assert(await vscode.commands.executeCommand('faultline.addNote', { event: INVOKE, text: 'Mine.' }), 'no note');
   assertEqual(await keptLines(), [
     'faultline: 1',
     'extend: kept.scenario.yaml',
@@ -66,12 +65,10 @@ test('keeps a what-if as a minimal variant, and leaves the original and its note
     '',
   ]);
   assertEqual([await savedText('kept.scenario.yaml'), document.isDirty], [text, false], 'the original');
-  assert((await savedText('kept.notes.md')).includes('Mine.'), 'the note is lost');
-  assertEqual(await savedText('variant.notes.md').catch(() => 'none'), 'none', 'notes of the variant');
   assertEqual(await titleOf(document.uri), ORIGINAL_TITLE);
   await closeAll();
   await autoSave('off');
-  for (const name of ['kept.scenario.yaml', 'kept.notes.md']) await removeFile(name);
+  await removeFile('kept.scenario.yaml');
 });
 
 test('keeps a what-if as a full copy after a conflicting edit, and leaves that edit alone', async () => {
@@ -88,7 +85,7 @@ test('keeps a what-if as a full copy after a conflicting edit, and leaves that e
   await removeFile('conflict.scenario.yaml');
 });
 
-test('moves a what-if with its renamed file, and restores it with its deleted file', async () => {
+test('moves a what-if with its renamed file, and ends it with its deleted file', async () => {
   const { document, text } = await openCopy('old-name');
   await vscode.commands.executeCommand('faultline.undoFault', { event: LOST_REPLY });
   const renamed = inWorkspace('new-name.scenario.yaml');
@@ -105,8 +102,7 @@ test('moves a what-if with its renamed file, and restores it with its deleted fi
   await vscode.commands.executeCommand('notifications.clearAll');
   await fileWith('new-name.scenario.yaml', text);
   await openView(renamed);
-  assertEqual(await titleOf(renamed), WITHOUT_LOSS, 'after the deletion');
-  await keptLines();
+  assertEqual(await titleOf(renamed), ORIGINAL_TITLE, 'after the deletion');
   await closeAll();
   await removeFile('new-name.scenario.yaml');
 });

@@ -236,13 +236,12 @@ test('creates a runnable scenario for a protocol', async () => {
   const uri = await vscode.commands.executeCommand<vscode.Uri | undefined>('faultline.newScenario', 'request-reply');
   assert(uri, 'no file was made');
   const document = await vscode.workspace.openTextDocument(uri);
-  assertEqual([document.languageId, document.isUntitled], ['yaml', true]);
-  // VS Code saves it to this path without a prompt, so the path must be in the workspace.
+  assertEqual([document.languageId, document.isUntitled], ['yaml', false]);
   assert(uri.path.startsWith(inWorkspace('').path), uri.path);
   const run = await (await extensionApi()).runOf(uri);
   assert(run !== undefined && run.events > 0, 'it does not run');
-  await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
   await closeAll();
+  await vscode.workspace.fs.delete(uri);
 });
 
 /** Creates a workspace file and waits until the language features are available for it. */

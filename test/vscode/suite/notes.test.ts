@@ -47,63 +47,19 @@ test('provides Markdown links only for valid locations', async () => {
   await removeFile('links.md');
 });
 
-test('adds a note to a scenario with one edit that undo reverts', async () => {
-  const api = await extensionApi();
-  const before = (await vscode.workspace.openTextDocument(bundled(SCENARIO))).getText();
-  const document = await fileWith('noted.scenario.yaml', before);
-  await openView(document.uri);
-  await api.runOf(document.uri);
-  assertEqual(
-    await vscode.commands.executeCommand('faultline.addNote', { event: LOST, text: 'My **own** words.' }),
-    true,
-    'written',
-  );
-  assertEqual(
-    document
-      .getText()
-      .split('\n')
-      .filter((line) => !before.split('\n').includes(line)),
-    ['  - at: { kind: lose, type: Reply, from: shop, to: alice }', '    text: "My **own** words."'],
-    'new lines',
-  );
-  await api.runOf(document.uri);
-  await vscode.commands.executeCommand('undo');
-  await until(vscode.workspace.onDidChangeTextDocument, () => document.getText() === before);
-  await vscode.commands.executeCommand('workbench.action.files.revert');
-  await closeAll();
-  await removeFile('noted.scenario.yaml');
-});
-
-test('adds notes to a lane and to the run, and edits one in place', async () => {
-  const api = await extensionApi();
-  const start = 'faultline: 1\ntitle: Told again\nmodel: request-reply\n';
+test('edits a note under `notes:` in place, and adds a new one to the notes file', async () => {
+  const start = 'faultline: 1\ntitle: Told again\nmodel: request-reply\nnotes:\n  - lane: shop\n    text: Slow.\n';
   const document = await fileWith('told-again.scenario.yaml', start);
   await openView(document.uri);
-  await api.runOf(document.uri);
-  for (const [command, text] of [
-    ['addNoteToLane', 'Slow.'],
-    ['addNoteToWhole', 'All of it.'],
-  ]) {
-    assertEqual(await vscode.commands.executeCommand(`faultline.${command}`, { node: 'shop', text }), true, text);
-    await api.runOf(document.uri);
-  }
-  assertEqual(document.getText(), `${start}notes:\n  - lane: shop\n    text: Slow.\n  - text: All of it.\n`, 'written');
-  assertEqual(
-    await vscode.commands.executeCommand('faultline.editNote', {
-      note: { text: 'Slow.', pin: 'Lane shop', after: 0 },
-      text: 'Slow on Mondays.',
-    }),
-    true,
-    'edited',
-  );
-  assertEqual(
-    document.getText(),
-    `${start}notes:\n  - lane: shop\n    text: Slow on Mondays.\n  - text: All of it.\n`,
-    'another text',
-  );
+  await (await extensionApi()).runOf(document.uri);
+  assertEqual(await vscode.commands.executeCommand('faultline.addNoteToWhole', { text: 'All of it.' }), true, 'added');
+  assert((await textOf('told-again.notes.md')).endsWith('## The whole run\n\nAll of it.\n'), 'not in the notes file');
+  const note = { text: 'Slow.', pin: 'Lane shop', after: 0 };
+  assertEqual(await vscode.commands.executeCommand('faultline.editNote', { note, text: 'Fast.' }), true, 'edited');
+  assertEqual(document.getText(), start.replace('Slow.', 'Fast.'), 'the scenario');
   await vscode.commands.executeCommand('workbench.action.files.revert');
   await closeAll();
-  await removeFile('told-again.scenario.yaml');
+  for (const name of ['told-again.scenario.yaml', 'told-again.notes.md']) await removeFile(name);
 });
 
 test('stores notes on a recorded trace in a notes file, and reports an unknown location there', async () => {

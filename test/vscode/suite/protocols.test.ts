@@ -197,8 +197,7 @@ test('applies a what-if to the scenario, or to a copy of the failing run, and fi
     (await api.runOf(found))?.verdicts.map(({ text, ok }) => [text, ok]),
     [['holds: acknowledged-writes-survive', false]],
   );
-  const kept = await commands.executeCommand<vscode.Uri>('faultline.keepVariant');
-  assert(kept.path.includes('/changed/') && (await api.runOf(kept)), `${kept.path} does not run`);
+  assert(found.path.includes('/changed/'), `${found.path} is not beside its scenario`);
   await discardAll();
 });
 

@@ -155,7 +155,6 @@ describe('settings', () => {
     const store = storeWith();
     store.receive({ type: 'settings', settings: SETTINGS });
     expect(store.view).toMatchObject({ spacing: 'scale', playSpeed: 5 });
-    expect(store.view.collapsed).toContain('notes');
   });
 
   test('do not override later choices of the user', () => {
@@ -165,10 +164,10 @@ describe('settings', () => {
   });
 
   test('apply when they are changed', () => {
-    const store = storeWith({ playSpeed: 1, settings: SETTINGS });
+    const store = storeWith({ playSpeed: 1, sideTab: 'details', settings: SETTINGS });
     store.receive({ type: 'settings', settings: { ...SETTINGS, spacing: 'even', showNotes: true } });
     expect(store.view).toMatchObject({ spacing: 'even', playSpeed: 1 });
-    expect(store.view.collapsed).not.toContain('notes');
+    expect(store.view.sideTab).toBeUndefined();
     const later = storeWith(store.view);
     later.receive({ type: 'settings', settings: { ...SETTINGS, spacing: 'compressed', showNotes: true } });
     expect(later.view).toMatchObject({ spacing: 'compressed', playSpeed: 1 });

@@ -18,8 +18,10 @@ test('round-trips through JSON', () => {
     tab: 'events',
     sideOpen: false,
     sideShare: 0.5,
-    collapsed: ['notes'],
-    opened: ['verdicts'],
+    lowerShare: 0.4,
+    sideTab: 'details',
+    pane: 'verdicts',
+    tabOpen: true,
     playSpeed: 10,
     clocks: 'vector',
     cones: true,
@@ -90,8 +92,7 @@ test('returns a valid view for any stored value', () => {
       expect(view.rowPx).toBeGreaterThanOrEqual(14);
       expect([...view.hiddenLanes, ...view.laneOrder].every((name) => typeof name === 'string')).toBe(true);
       expect(TABS).toContain(view.tab);
-      expect(view.collapsed.every((pane) => PANES.includes(pane))).toBe(true);
-      expect(view.opened.every((pane) => PANES.includes(pane))).toBe(true);
+      expect([undefined, ...PANES]).toContain(view.pane);
       expect(view.sideShare).toBeGreaterThanOrEqual(0.15);
       expect(view.sideShare).toBeLessThanOrEqual(0.75);
       expect(view.usPerPx).toBeGreaterThanOrEqual(0);
@@ -100,4 +101,19 @@ test('returns a valid view for any stored value', () => {
       if (view.step !== undefined) expect(Number.isFinite(view.step.t)).toBe(true);
     }),
   );
+});
+
+test.each([
+  [
+    { more: true, opened: ['state', 'quorums'] },
+    { sideTab: 'details', pane: 'quorums' },
+  ],
+  [{ collapsed: ['notes'] }, { sideTab: 'details', pane: undefined }],
+  [
+    { more: false, collapsed: ['state'] },
+    { sideTab: undefined, pane: undefined },
+  ],
+])('maps the panes of an earlier release, %j, to a tab', (stored, expected) => {
+  const { sideTab, pane } = readViewState(stored);
+  expect({ sideTab, pane }).toEqual(expected);
 });

@@ -57,6 +57,8 @@ const MAX_CHAR_PX = 13;
 const NAME_PX = 13 * 1.1;
 const TIGHT_NAME_PX = 11 * 1.1;
 /** Total horizontal padding of a name, and the width of its button. */
+/** The font size of a status, and the width of its icon and its outline. */
+const [STATUS_FONT_PX, STATUS_PAD_PX] = [10, 22];
 const PAD_PX = 4;
 const TOGGLE_PX = 16;
 /** Average width of a character in a role. */
@@ -241,9 +243,12 @@ export function createHeads(actions: LaneActions, onFocus: (node: number) => voi
     head.name.classList.toggle('wrapped', second !== undefined);
     setText(head.role, shortString(shortRole, 80));
     drawToggle(head, equal, members.length > 1);
-    const text = STATUS[status].text;
-    if (head.status.dataset['status'] === text) return;
-    head.status.dataset['status'] = text;
+    // The status takes the place of the role. Its icon remains if there is no space for both words.
+    const texts = shortRole === '' ? [] : [`${shortRole} · ${STATUS[status].text}`, shortRole];
+    const fitting = texts.find((each) => textWidthPx(each, STATUS_FONT_PX) + STATUS_PAD_PX <= availablePx);
+    const text = status === 'up' ? STATUS[status].text : (fitting ?? STATUS[status].text);
+    if (head.status.dataset['status'] === status + text) return;
+    head.status.dataset['status'] = status + text;
     head.status.textContent = text;
     if (STATUS[status].icon !== '') {
       const icon = document.createElement('span');

@@ -195,6 +195,15 @@ export const LEGEND_VIEWS: readonly LegendView[] = [
     isInUse: (store) => timeAxisOf(store).spacing === 'compressed',
   },
   {
+    name: 'wait',
+    description: 'A long wait. The rows of a story are not to scale, so the break states its length.',
+    shapes: [
+      { className: 'lane', d: 'M0 -12V-4M0 4V12', x: 0, y: 0 },
+      { className: 'wait-edge', d: 'M-27 -4H27M-27 4H27', x: 0, y: 0 },
+    ],
+    isInUse: ({ visible }) => visible.moments?.all.some(({ waitUs }) => waitUs > 0) === true,
+  },
+  {
     name: 'zigzag',
     description: 'A message from or to a hidden lane, with the name of the node.',
     shapes: [{ className: 'message delivered', d: 'M0 0L5 1L10 -4L15 7L20 -2L25 5L50 10', x: -26, y: -5 }],

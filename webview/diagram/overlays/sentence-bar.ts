@@ -1,7 +1,9 @@
-/** The bar below the diagram with the one sentence about the run. A click on it goes to the event with the ring. */
-import { conclusionOf } from '../../../src/diagram/conclusion';
+/** The bar below the diagram with the one sentence about the run. A click on it goes to its step. */
+import { conclusionOf, lookOfConclusion } from '../../../src/diagram/conclusion';
 import type { Run, Store } from '../../store/store';
 import type { Part } from '../../ui/part';
+
+const LOOK_NAMES = { failure: 'Failure', remedy: 'Remedy', outcome: 'Outcome' } as const;
 
 export function createSentenceBar(store: Store): Part & { readonly element: HTMLElement } {
   const element = document.createElement('button');
@@ -22,14 +24,15 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
         element.ariaLabel = null;
         return element.replaceChildren();
       }
-      const { event, verdict, isFailure } = conclusion;
+      const { event, verdict } = conclusion;
       // The details of a long trace are evicted from the cache, so a text that was loaded once is kept.
       if (verdict === '' && shown?.run === run && shown.event === event) return;
       if (verdict === '') run.details.want(event, event + 1);
       else shown = { run, event };
       if (element.textContent !== verdict) element.textContent = verdict;
-      element.className = `sentence-bar ${isFailure ? 'failure' : 'remedy'}`;
-      element.ariaLabel = `${isFailure ? 'Failure' : 'Remedy'}: ${verdict}`;
+      const look = lookOfConclusion(conclusion);
+      element.className = `sentence-bar ${look}`;
+      element.ariaLabel = `${LOOK_NAMES[look]}: ${verdict}`;
     },
   };
 }

@@ -35,8 +35,16 @@ export interface Camera {
 /** Maximum time by which the scrollbar lags behind the diagram. */
 const SCROLLBAR_LAG_MS = 100;
 
-/** Calls `onMove` after the user or a glide moves the viewport, and `onResize` after the viewport is resized. */
-export function createCamera(view: HTMLElement, canvas: HTMLElement, onMove: () => void, onResize: () => void): Camera {
+/**
+ * Calls `onMove` after the user or a glide moves the viewport, and `onResize` after the viewport is resized, with its
+ * previous size along the time axis.
+ */
+export function createCamera(
+  view: HTMLElement,
+  canvas: HTMLElement,
+  onMove: () => void,
+  onResize: (oldAlongPx: number) => void,
+): Camera {
   const scroll = createScrollModel();
   let widthPx = 0;
   let heightPx = 0;
@@ -47,6 +55,8 @@ export function createCamera(view: HTMLElement, canvas: HTMLElement, onMove: () 
   /** Last scrollbar position set. The browser reports the actual position in a scroll event. */
   let scrollbarPx = 0;
   let resizeFrame = 0;
+  /** The last visible size that `onResize` has handled. */
+  let handled = { widthPx, heightPx };
   /** Timer of the pending scrollbar sync. */
   let syncTimer: ReturnType<typeof setTimeout> | undefined;
   const glide = createGlide(
@@ -69,7 +79,11 @@ export function createCamera(view: HTMLElement, canvas: HTMLElement, onMove: () 
     heightPx = view.clientHeight;
     // Drawing can add a scrollbar and change the size again, so draw outside the observer to avoid a loop.
     cancelAnimationFrame(resizeFrame);
-    resizeFrame = requestAnimationFrame(onResize);
+    resizeFrame = requestAnimationFrame(() => {
+      const oldAlongPx = rightward ? handled.widthPx : handled.heightPx;
+      if (widthPx > 0) handled = { widthPx, heightPx };
+      onResize(oldAlongPx);
+    });
   }).observe(view);
   view.addEventListener('scroll', () => {
     const delta = (rightward ? view.scrollLeft : view.scrollTop) - scrollbarPx;

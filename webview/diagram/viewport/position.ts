@@ -20,7 +20,7 @@ export interface ViewportPosition {
   /** Updates the layout and the viewport position. Returns false while the layout is still being computed. */
   update(): boolean;
   /** Renders after a resize. Returns true if the viewport had to move to keep the current event in view. */
-  keepInView(render: () => void): boolean;
+  keepInView(oldAlongPx: number, render: () => void): boolean;
   /** Returns the view state, with the row height adjusted to fit the story. */
   effectiveView(): ViewState;
   /** Scrolls a lane into view. */
@@ -84,9 +84,9 @@ export function createViewportPosition({
     zoomAround: (at) => void (zoomAt = at),
   };
 
-  function keepInView(render: () => void): boolean {
+  function keepInView(oldAlongPx: number, render: () => void): boolean {
     const y = state.axis === undefined || shownStep < 0 ? -1 : yOf(state.axis, shownStep) - camera.along;
-    const wasInView = y >= 0 && y <= state.drawnAlongPx;
+    const wasInView = y >= 0 && y <= oldAlongPx;
     render();
     const { axis } = state;
     if (!wasInView || axis === undefined || camera.widthPx === 0) return false;

@@ -14,7 +14,7 @@ export interface CausalActions {
   toggleWhy(): void;
   /** Toggles the perspective of a node, by default the node of the current event. */
   toggleSeeAs(node?: string): void;
-  /** Closes the chain of causes, or else leaves the perspective. Returns false if neither is active. */
+  /** Leaves the *Why* tab, or else leaves the perspective. Returns false if neither is active. */
   dismiss(): boolean;
 }
 

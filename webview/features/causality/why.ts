@@ -1,32 +1,36 @@
 /**
- * The state of *Why*. At a violation it opens by itself, and closes at the next step. If the user opens it, or follows
- * one of its sentences, it stays until it is dismissed. It is never shown while a question is open. The diagram dims
- * the other events only while the user has opened it or points to it.
+ * The state of the *Why* tab. While the tab is shown, it explains the current step. An answer that the user asked for,
+ * or one about a violation, stays at earlier steps, so that the user can follow its causes. The diagram dims the other
+ * events only while the user has asked for the answer or points to it.
  */
 import type { Experiment, Remedies, WhyAnswer, WhyOverview } from '../../../src/rpc/why';
 import { markOf } from '../../../src/diagram/layout/moments';
 import { asSentence } from '../../../src/trace/labels/wording';
 import { KIND } from '../../../src/trace/trace';
 import type { Causal } from '../../store/causal';
-import { eventsOfStep, isLastStep } from '../../store/steps/step-position';
+import type { SideTabs } from '../../store/side-tabs';
+import { eventsOfStep } from '../../store/steps/step-position';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 
 export interface Why {
-  /** Undefined until the host has answered. */
+  /** The latest response of the host. While the next one is loading, it is about another step. */
   readonly answer: WhyAnswer | undefined;
   /** `pending` while they are being checked. */
   readonly remedies: Remedies | 'pending' | undefined;
-  /** The settings that prevent a violation, at the steps where they are shown. */
+  /** The settings that prevent a violation in a run without one. */
   readonly safeguards: WhyOverview['safeguards'];
-  readonly isOpen: boolean;
-  /** Opens it for the current step, or closes it if the user has opened it there or elsewhere. */
+  /** The violation at the current step, and the first one of the run. A node's perspective has neither. */
+  readonly violation: number | undefined;
+  readonly firstViolation: number | undefined;
+  /** True if the tab is shown and is about the current step. */
+  readonly explainsStep: boolean;
+  /** Explains the current step, or leaves the tab if the user has already asked about that step. */
   toggle(): void;
-  /** Opens it for the current step. */
   open(): void;
-  /** Returns false if it was closed. */
+  /** Leaves the tab. Returns false if it was not shown. */
   dismiss(): boolean;
-  /** Goes to an event of the answer, which stays open. */
+  /** Goes to an event of the answer, which stays. */
   goTo(event: number): void;
   /** Reports whether the pointer is on the sentences. */
   point(isPointed: boolean): void;
@@ -34,15 +38,15 @@ export interface Why {
   onChange(listener: () => void): void;
 }
 
-export function createWhy(store: Store, causal: Causal, transport: Transport): Why {
+export function createWhy(store: Store, causal: Causal, tabs: SideTabs, transport: Transport): Why {
   const listeners: (() => void)[] = [];
   let run: Run | undefined;
-  /** The event that the user asked about, and the violation whose answer the user closed. */
-  let pinned: number | undefined;
-  let dismissed: number | undefined;
-  /** Identifies the latest request. */
-  let key = '';
+  /** The event being explained, and whether the user has asked for it. */
   let subject: number | undefined;
+  let isAsked = false;
+  /** Identifies the subject, and the run and perspective in which it is explained. */
+  let key = '';
+  let isLoading = false;
   let answer: WhyAnswer | undefined;
   let remedies: Why['remedies'];
   let overview: WhyOverview | undefined;
@@ -64,22 +68,27 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
       return remedies;
     },
     get safeguards() {
-      if (run === undefined || run.seenBy !== undefined) return [];
-      const isDecisive = run.decisive !== undefined && eventsOfStep(store).includes(run.decisive.event);
-      return pinned !== undefined || isDecisive || isLastStep(store) ? (overview?.safeguards ?? []) : [];
+      return run?.seenBy === undefined ? (overview?.safeguards ?? []) : [];
     },
-    get isOpen() {
-      return subject !== undefined;
+    get violation() {
+      return violationHere();
+    },
+    get firstViolation() {
+      if (run === undefined || run.seenBy !== undefined) return undefined;
+      return run.columns.violations.length > 0 ? run.columns.violations.at(0) : overview?.violation;
+    },
+    get explainsStep() {
+      return explainsStep();
     },
     toggle() {
-      if (pinned === undefined) return open();
+      if (!isAsked || !explainsStep()) return open();
       dismiss();
       store.announce('Why is closed');
     },
     open,
     dismiss,
     goTo(event) {
-      pinned = subject;
+      [subject, isAsked] = [answer?.event, true];
       store.goTo(event);
       highlight();
     },
@@ -98,54 +107,73 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
     const { seenBy } = run;
     if (seenBy?.reader) return store.refuse('Answer or skip the question first');
     if (seenBy?.knows(store.step) === false) return store.refuse(`${seenBy.name} cannot know of this event`);
-    pinned = violationHere(run) ?? store.step;
-    shouldAnnounce = true;
-    if (!store.view.sideOpen) store.setView({ sideOpen: true });
-    update();
-    if (answer !== undefined) show(answer);
+    subject = violationHere() ?? store.step;
+    isAsked = shouldAnnounce = true;
+    tabs.open('why');
+    if (answer?.event === subject) show(answer);
   }
 
   function dismiss(): boolean {
-    if (subject === undefined) return false;
-    pinned = undefined;
-    dismissed = run && violationHere(run);
-    update();
+    if (tabs.shown !== 'why') return false;
+    tabs.leave();
     return true;
   }
 
-  function violationHere({ columns, seenBy }: Run): number | undefined {
-    if (seenBy !== undefined) return undefined;
-    return eventsOfStep(store).find((event) => columns.kind[event] === KIND.violation || event === overview?.violation);
+  function explainsStep(): boolean {
+    return subject !== undefined && eventsOfStep(store).includes(subject);
+  }
+
+  function isViolation(event: number): boolean {
+    return run!.columns.kind[event] === KIND.violation || event === overview?.violation;
+  }
+
+  function violationHere(): number | undefined {
+    return run?.complete === true && run.seenBy === undefined ? eventsOfStep(store).find(isViolation) : undefined;
   }
 
   function update(): void {
     if (store.run !== run) {
       ({ run } = store);
-      pinned = dismissed = overview = undefined;
+      subject = answer = overview = undefined;
       hasRequestedOverview = false;
     }
     if (run?.complete === true && !hasRequestedOverview) requestOverview(run);
-    if (run?.seenBy?.reader || (pinned !== undefined && run?.seenBy?.knows(pinned) === false)) pinned = undefined;
-    const violation = run?.complete === true && store.step < run.columns.length ? violationHere(run) : undefined;
-    if (violation !== dismissed) dismissed = undefined;
-    subject = pinned ?? (dismissed === undefined ? violation : undefined);
-    const next = subject === undefined ? '' : `${run!.number} ${subject} ${run!.seenBy !== undefined}`;
-    if (next === key) return highlight();
-    key = next;
-    answer = remedies = undefined;
+    const next = nextSubject();
+    if (next !== subject) isAsked = shouldAnnounce = false;
+    subject = next;
+    const nextKey = subject === undefined ? '' : `${run!.number} ${subject} ${run!.seenBy !== undefined}`;
+    if (nextKey === key) return highlight();
+    // The previous answer stays until the next one arrives, unless it could reveal what a node cannot know.
+    if (subject === undefined || run!.seenBy !== undefined) answer = undefined;
+    key = nextKey;
+    remedies = undefined;
     isPointed = false;
     highlight();
     notify();
-    if (subject !== undefined) request(run!, subject).catch(() => {});
+    void request();
   }
 
-  /** Rejects if the run is replaced, which also closes the answer. */
-  async function request({ number, info, seenBy, columns }: Run, event: number): Promise<void> {
-    const requested = key;
-    const response = await transport.request('why', { run: number, event, onlyKnown: seenBy !== undefined });
-    if (key !== requested) return;
-    const isViolation = columns.kind[event] === KIND.violation || event === overview?.violation;
-    const hasRemedies = isViolation && info.kind === 'scenario' && seenBy === undefined;
+  function nextSubject(): number | undefined {
+    if (tabs.shown !== 'why' || run === undefined || store.step >= run.columns.length) return undefined;
+    const isKnown = (event: number): boolean => run!.seenBy?.knows(event) !== false;
+    const stays = subject !== undefined && (isAsked || isViolation(subject)) && store.step <= store.endOf(subject);
+    if (stays && isKnown(subject!)) return subject;
+    return violationHere() ?? (isKnown(store.step) ? store.step : undefined);
+  }
+
+  /** One request is in flight at a time, so a held key skips the steps in between. */
+  async function request(): Promise<void> {
+    if (isLoading || run === undefined || subject === undefined) return;
+    const [requested, event, { number, info, seenBy }] = [key, subject, run];
+    isLoading = true;
+    // A request fails if the host has replaced the run.
+    const response = await transport
+      .request('why', { run: number, event, onlyKnown: seenBy !== undefined })
+      .catch(() => undefined);
+    isLoading = false;
+    if (key !== requested) return request();
+    if (response === undefined) return;
+    const hasRemedies = isViolation(event) && info.kind === 'scenario' && seenBy === undefined;
     if (hasRemedies) remedies = 'pending';
     show(response);
     if (!hasRemedies) return;
@@ -165,7 +193,7 @@ export function createWhy(store: Store, causal: Causal, transport: Transport): W
   }
 
   function highlight(): void {
-    const next = pinned !== undefined || isPointed ? answer : undefined;
+    const next = (isAsked && answer?.event === subject) || isPointed ? answer : undefined;
     if (next === highlighted) return;
     highlighted = next;
     causal.setWhy(next && eventsOf(run!, next));

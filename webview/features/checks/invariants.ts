@@ -52,6 +52,8 @@ export function invariantsAt(run: Run, step: number): readonly InvariantStatus[]
     const restoredAt = restoredBetween(run, id, event, step);
     run.details.want(event, event + 1);
     const detail = run.details.get(event) as EventDetails['violation'] | undefined;
+    if (detail?.facts?.recovers)
+      return { id, summary, state: 'unchecked', event: -1, count: 0, detail: detail.detail, evidence: [], fields: [] };
     const evidence = (detail?.events ?? []).filter((each) => each >= 0 && each < columns.length).slice(0, MAX_EVIDENCE);
     return {
       id,
@@ -107,11 +109,11 @@ export function invariantsTemplate(invariants: readonly InvariantStatus[]): Temp
   return html`<fl-invariants-list .invariants=${invariants}></fl-invariants-list>`;
 }
 
-/** Renders the status badge next to the pane's title. */
+/** Renders the status badge above the pane. */
 export function invariantsBadge(invariants: readonly InvariantStatus[]): TemplateResult {
   const broken = invariants.filter(({ state }) => state === 'broken' || state === 'violated').length;
   const unchecked = invariants.filter(({ state }) => state === 'unchecked').length;
   if (broken === 0 && unchecked > 0)
     return html`<span class="count">${icon('question')} ${unchecked} not checked</span>`;
-  return html`<span class="count ${broken === 0 ? 'met' : 'unmet'}">${icon(broken === 0 ? 'pass' : 'error')} ${broken === 0 ? 'hold' : `${broken} violated`}</span>`;
+  return html`<span class="count ${broken === 0 ? 'met' : 'unmet'}">${icon(broken === 0 ? 'pass' : 'error')} ${broken === 0 ? 'All hold' : `${broken} violated`}</span>`;
 }

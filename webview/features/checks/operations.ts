@@ -17,7 +17,7 @@ import { isTimed } from '../../store/event-labels';
 
 export interface OperationsController {
   template(): TemplateResult;
-  /** Renders the verdict badge next to the pane's title. */
+  /** Renders the verdict badge above the pane. */
   badge(): TemplateResult | string;
 }
 

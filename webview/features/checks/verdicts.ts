@@ -5,10 +5,27 @@ import { countVerdicts } from './verdict-list';
 import type { Run } from '../../store/store';
 import { icon } from '../../ui/icon';
 
-export function verdictsBadge({ verdicts }: Run, suffix = ''): TemplateResult {
-  const { met, undecided, status } = countVerdicts(verdicts);
-  const name = { met: 'pass', unmet: 'error', undecided: 'question' }[status];
-  return html`<span class="count ${status}">${icon(name)} ${met} of ${verdicts.length}${suffix}${undecided > 0 ? `, ${undecided} not checked` : ''}</span>`;
+const ICONS = { met: 'pass', unmet: 'error', undecided: 'question' } as const;
+
+/** The expectations of a bundled scenario are tests of Faultline, and would be green beside a violation. */
+export function showsVerdicts({ verdicts, info, seenBy }: Run): boolean {
+  return verdicts.length > 0 && !info.bundled && seenBy === undefined;
+}
+
+export function verdictsBadge({ verdicts }: Run): TemplateResult {
+  const { status } = countVerdicts(verdicts);
+  return html`<span class="count ${status}">${icon(ICONS[status])} ${verdictsText(verdicts)}</span>`;
+}
+
+/** Renders the badge without its text, for the label of a tab. */
+export function verdictsIcon({ verdicts }: Run): TemplateResult {
+  const [{ status }, text] = [countVerdicts(verdicts), verdictsText(verdicts)];
+  return html`<span class="count ${status}" role="img" aria-label=${text} title=${text}>${icon(ICONS[status])}</span>`;
+}
+
+function verdictsText(verdicts: Run['verdicts']): string {
+  const { met, undecided } = countVerdicts(verdicts);
+  return `${met} of ${verdicts.length} as expected${undecided > 0 ? `, ${undecided} not checked` : ''}`;
 }
 
 export function verdictsTemplate({ verdicts }: Run): TemplateResult {

@@ -1,9 +1,10 @@
 /** The side area for the logs of a cluster: the findings, the leaders, the current log line, and the user's rules. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { ref } from 'lit/directives/ref.js';
 import { countText } from '../../../src/base/count';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { CLUSTER_LESSONS, isClusterLog } from '../../../src/trace/cluster/report';
+import { CLUSTER_LESSONS, isClusterLog, worstFinding } from '../../../src/trace/cluster/report';
 import type {
   ClusterFinding,
   ClusterReport,
@@ -37,21 +38,26 @@ export function createClusterView(
   let loaded: { readonly run: number; report?: ClusterReport | undefined } | undefined;
   let current: { readonly run: number; readonly event: number; line?: LogPosition | undefined } | undefined;
   let selected: ClusterFinding | undefined;
+  // The diagram opens at the worst finding, whichever tab is shown.
+  store.on('progress', () => {
+    const { run } = store;
+    if (run?.complete === true && isClusterLog(run.info.header)) reportOf(run);
+  });
 
   return (run) => {
-    if (!isClusterLog(run.info.header) || !run.complete || run.seenBy !== undefined) return nothing;
+    if (!isClusterLog(run.info.header) || !run.complete) return nothing;
     const report = reportOf(run);
     if (report === undefined) return nothing;
     const { findings, leaders } = report;
     const rules = report.rules.filter(({ isBundled }) => !isBundled);
     const [shownFindings, shownLeaders] = [
-      limits.of('findings', INITIAL_FINDINGS),
+      Math.max(limits.of('findings', INITIAL_FINDINGS), selected === undefined ? 0 : findings.indexOf(selected) + 1),
       limits.of('leaders', INITIAL_LEADERS),
     ];
     const isLong = findings.length > INITIAL_LEADERS;
     return html`<div class="explanation-view cluster-view">
       <section class="findings" aria-labelledby="findings-title">
-        <h2 id="findings-title">Findings</h2>
+        <h2 id="findings-title" class="unseen">Findings</h2>
         ${findings.length === 0 ? html`<p>${unbroken(report.summary)}</p>` : html`<ul>${findings.slice(0, shownFindings).map((finding) => findingItem(finding, isLong))}</ul>`}
         ${limits.moreButton('findings', shownFindings, findings.length)}
       </section>
@@ -76,8 +82,8 @@ export function createClusterView(
     transport.request('clusterReport', { run }).then(
       (report) => {
         request.report = report;
-        const first = report?.findings[0];
-        if (first !== undefined && store.run?.number === run && store.view.step === undefined) select(first);
+        const worst = report && worstFinding(report);
+        if (worst !== undefined && store.run?.number === run && store.view.step === undefined) select(worst);
         onChange();
       },
       () => {},
@@ -114,7 +120,7 @@ export function createClusterView(
     const open = (href: string) => () => transport.send({ type: 'openLink', href, base: page });
     const isSelected = finding === selected && store.step === event;
     const isExpanded = !isLong || finding === selected;
-    return html`<li class="finding ${kind} ${isSelected ? 'selected' : ''}">
+    return html`<li class="finding ${kind} ${isSelected ? 'selected' : ''}" ${finding === selected ? ref(reveal) : nothing}>
       <button class="select" aria-pressed=${String(isSelected)} @click=${() => select(finding)}>
         ${icon(ICONS[kind])}<span><strong>${unbroken(headline)}</strong> ${isExpanded ? unbroken(detail) : nothing}</span>
       </button>
@@ -150,6 +156,11 @@ export function createClusterView(
       <p><code>${shortString(text, MAX_LINE_CHARS)}</code></p>
     </section>`;
   }
+}
+
+/** Scrolls the tab to a newly selected finding, once it is laid out. */
+function reveal(item: Element | undefined): void {
+  queueMicrotask(() => item?.scrollIntoView({ block: 'nearest' }));
 }
 
 /** Prevents a line break between a number and its unit. */

@@ -37,7 +37,7 @@ export function findingsSection(
     </li>`;
   };
   return html`<section class="findings" aria-labelledby="findings-title">
-    <h2 id="findings-title">Findings</h2>
+    <h2 id="findings-title" class="unseen">Findings</h2>
     ${findings.length === 0 ? html`<p class="healthy">${icon('pass')}<span>${NO_FINDINGS}</span></p>` : html`<ul>${findings.slice(0, shown).map(item)}</ul>`}
     ${limits.moreButton('findings', shown, findings.length)}
   </section>`;

@@ -139,7 +139,7 @@ export function createSpanSection(
 /** Scrolls to the section if the user cannot see its beginning, unless they are reading what follows it. */
 function revealSection(): void {
   const section = document.querySelector('.explanation-view .span');
-  const side = section?.closest('.side');
+  const side = section?.closest('.side-panel');
   if (!section || !side) return;
   const [{ top, bottom }, visible] = [section.getBoundingClientRect(), side.getBoundingClientRect()];
   const isBelow = top > visible.bottom - MIN_VISIBLE_PX;

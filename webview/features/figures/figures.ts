@@ -1,7 +1,11 @@
-/** The figures at the top of the side area. They show the current step, with one request in flight at a time. */
+/**
+ * The figures of the side area, at the current step. Their box is as high as they become in the run. To find that
+ * height, the figures of all steps are requested at once; a long run is sampled.
+ */
 import { html, nothing, render } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { FIGURE_FONT_PX } from '../../../src/diagram/figures/large';
+import { FIGURE_FONT_PX, drawFigure } from '../../../src/diagram/figures/large';
+import type { Layer } from '../../../src/diagram/layer';
 import type { FigureData } from '../../../src/trace/figures/data';
 import { figuresIn } from '../../../src/trace/figures/declared';
 import type { Viewer } from '../../../src/trace/figures/reader';
@@ -9,113 +13,145 @@ import { KIND } from '../../../src/trace/trace';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
 import { createRuler } from '../../ui/measure';
-import type { Part } from '../../ui/part';
 import { figureTemplate } from './figure-template';
 import { createSpreads } from './spreads';
 
-export interface Figures extends Part {
+export interface Figures {
   readonly element: HTMLElement;
+  /** Sets the width, and returns the height of the box: 0 if the run has no figures. */
+  reserve(run: Run, widthPx: number): number;
+  /** Draws the current step. While `isShown` is false, nothing is drawn or requested. */
+  render(run: Run, isShown: boolean): void;
 }
 
-/** The figures of one step, as one viewer sees them. */
+type StepFigures = readonly (FigureData | null)[];
+
+/** The figures of the steps that were requested together, by the last event of each step. */
 interface Loaded {
   readonly run: Run;
-  readonly step: number;
   readonly viewer: string;
-  readonly figures: readonly (FigureData | null)[];
+  readonly steps: ReadonlyMap<number, StepFigures>;
 }
 
-/** Limits of the width of a figure, and the space between two that are side by side. */
+/** Limits of the width of a figure. */
 const MIN_WIDTH_PX = 320;
 const MAX_WIDTH_PX = 520;
-const GAP_PX = 24;
-/** A response is drawn at once if nothing was drawn for this long. In a burst of steps, the side area's throttle applies. */
-const IDLE_MS = 100;
+/** The gaps between figures, and the vertical padding with the border, as in side.css. */
+const GAP_PX = { x: 24, y: 10 };
+const FRAME_PX = 9;
+/** The host indexes a trace up to the last requested step, so only the start of a very long one is sampled. */
+const MAX_SAMPLED = { steps: 120, events: 20_000 };
+const NO_LAYER: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {} };
 
-/** `requestRender` requests a throttled call of `render`. */
+/** `requestRender` requests a throttled call of `reserve` and `render`. */
 export function createFigures(store: Store, transport: Transport, requestRender: () => void): Figures {
   const element = document.createElement('section');
   element.className = 'figures';
   element.setAttribute('aria-label', 'Figures');
   element.tabIndex = 0;
-  element.hidden = true;
   const spreads = createSpreads(transport, requestRender);
   const ruler = createRuler();
-  let loaded: Loaded | undefined;
+  /** After an edit, the previous run's figures stay until the new ones arrive, so that the side area does not jump. */
+  let sample: Loaded | undefined;
+  let latest: Loaded | undefined;
+  let sampledRun: Run | undefined;
   let isLoading = false;
-  let isInView = false;
-  let widthPx = 0;
-  let loadedAtMs = -Infinity;
-  new ResizeObserver(([entry]) => {
-    const next = Math.floor(entry!.contentRect.width);
-    if (next === 0 || next === widthPx) return;
-    widthPx = next;
-    ruler.reset(`${FIGURE_FONT_PX}px ${getComputedStyle(element).fontFamily}`);
-    draw();
-  }).observe(element);
-  new IntersectionObserver((entries) => {
-    isInView = entries.at(-1)!.isIntersecting;
-    requestRender();
-  }).observe(element);
+  let drawn: StepFigures = [];
+  /** The inputs of the last measurement, and its results. */
+  let measured: readonly unknown[] = [];
+  let [figurePx, heightPx] = [0, 0];
   document.addEventListener('visibilitychange', requestRender);
 
   return {
     element,
-    render() {
-      void load();
-      draw();
+    reserve(run, widthPx) {
+      if (!mayHaveFigures(run)) return 0;
+      if (run.complete && sampledRun !== run) void loadSample(run);
+      // A run that is still growing has only its current step.
+      const basis = sample ?? latest;
+      if (basis === undefined) return 0;
+      const inputs = [basis, widthPx, ...figuresIn(basis.run.info.header).map((_, k) => spreads.of(basis.run, k))];
+      if (inputs.some((input, k) => input !== measured[k])) measure(basis, widthPx);
+      measured = inputs;
+      return heightPx;
+    },
+    render(run, isShown) {
+      if (!isShown || !mayHaveFigures(run)) return;
+      const [step, viewer] = [stepOf(run), JSON.stringify(viewerOf(run))];
+      const source = [sample, latest].find(
+        (each) => each?.run === run && each.viewer === viewer && each.steps.has(step),
+      );
+      if (source === undefined) void loadStep(run, step);
+      const isObserver = run.seenBy === undefined;
+      if (isObserver && document.visibilityState === 'visible') spreads.advance(run);
+      // In a burst of steps, the last response stands in. It must not come from another perspective.
+      const figures =
+        source?.steps.get(step) ?? (latest?.viewer === viewer ? [...latest.steps.values()][0] : undefined);
+      if (figures !== undefined) draw(run, isObserver ? withSpreads(run, figures) : figures);
+      else if (!isObserver) draw(run, []);
     },
   };
 
-  async function load(): Promise<void> {
-    const { run } = store;
-    if (isLoading || run === undefined || !store.view.sideOpen || !mayHaveFigures(run)) return;
-    const [step, viewer] = [stepOf(run), viewerOf(run)];
-    const viewerKey = JSON.stringify(viewer);
-    if (loaded?.run === run && loaded.step === step && loaded.viewer === viewerKey) return;
-    isLoading = true;
+  async function request(run: Run, steps: readonly number[], viewer: Viewer): Promise<Loaded> {
     // The host serves only the latest run.
-    const figures = await transport.request('figures', { run: run.number, step, viewer }).catch(() => []);
-    isLoading = false;
-    // An unchanged figure keeps its identity, so that it is not drawn again.
-    const before = loaded?.run === run ? loaded.figures : [];
-    const kept = figures.map((data, k) => (JSON.stringify(data) === JSON.stringify(before[k]) ? before[k]! : data));
-    loaded = { run, step, viewer: viewerKey, figures: kept };
-    if (performance.now() - loadedAtMs >= IDLE_MS) draw();
-    loadedAtMs = performance.now();
+    const figures = await transport.request('figures', { run: run.number, steps, viewer }).catch(() => []);
+    return { run, viewer: JSON.stringify(viewer), steps: new Map(steps.map((step, k) => [step, figures[k] ?? []])) };
+  }
+
+  async function loadSample(run: Run): Promise<void> {
+    sampledRun = run;
+    const rows = store.visible.steps?.all.map(({ events }) => store.endOf(events[0]!));
+    const all = rows?.filter((event, row) => row === 0 || event < MAX_SAMPLED.events);
+    const length = all?.length ?? Math.min(run.columns.length, MAX_SAMPLED.events);
+    const count = Math.min(length, MAX_SAMPLED.steps);
+    const indices = Array.from({ length: count }, (_, k) => Math.round((k * (length - 1)) / Math.max(1, count - 1)));
+    const loaded = await request(run, all ? indices.map((k) => all[k]!) : indices, { isObserver: true });
+    if (sampledRun === run) [sample, latest] = [loaded, latest?.run === run ? latest : undefined];
     requestRender();
   }
 
-  /** Returns the last event of the current row that the viewer may see. */
-  function stepOf({ seenBy, columns }: Run): number {
-    const end = Math.min(store.endOf(store.step), columns.length - 1);
-    return seenBy?.reader === true ? Math.min(end, seenBy.event) : end;
+  /** Requests a step that the sample lacks. One request is in flight at a time. */
+  async function loadStep(run: Run, step: number): Promise<void> {
+    if (isLoading) return;
+    isLoading = true;
+    latest = await request(run, [step], viewerOf(run));
+    isLoading = false;
+    requestRender();
   }
 
-  function draw(): void {
-    const { run } = store;
-    // After an edit, the previous run's figures stay until the new ones arrive, so that the side area does not jump.
-    const isValid = run !== undefined && mayHaveFigures(run) && loaded?.viewer === JSON.stringify(viewerOf(run));
-    if (!isValid || loaded === undefined) return show([]);
-    const shown = loaded.run;
-    const isObserver = run.seenBy === undefined;
-    if (isObserver && isInView && store.view.sideOpen && document.visibilityState === 'visible') spreads.advance(run);
-    show(loaded.figures.map((data, k) => data ?? (isObserver ? (spreads.of(shown, k) ?? null) : null)));
+  function stepOf({ columns }: Run): number {
+    return Math.min(store.endOf(store.step), columns.length - 1);
   }
 
-  function show(figures: readonly (FigureData | null)[]): void {
-    const run = loaded?.run;
-    const count = figures.filter((data) => data !== null).length;
-    const awaitsSpread =
-      figures.length > 0 &&
-      run?.info.kind === 'scenario' &&
-      figuresIn(run.info.header).some(({ is }) => is === 'spread');
-    element.hidden = count === 0 && !awaitsSpread;
-    const columns = Math.max(1, Math.min(count, Math.floor((widthPx + GAP_PX) / (MIN_WIDTH_PX + GAP_PX))));
-    const figurePx = Math.min(MAX_WIDTH_PX, Math.floor((widthPx + GAP_PX) / columns) - GAP_PX);
-    const templates = figures.map((data, figure) =>
-      guard([data, figurePx], () =>
-        data === null || run === undefined || widthPx === 0
+  function withSpreads(run: Run, figures: StepFigures): StepFigures {
+    return figures.map((data, k) => data ?? spreads.of(run, k) ?? null);
+  }
+
+  function measure({ run, steps }: Loaded, widthPx: number): void {
+    ruler.reset(`${FIGURE_FONT_PX}px ${getComputedStyle(document.body).fontFamily}`);
+    const all = [...steps.values()].map((figures) => withSpreads(run, figures).filter((data) => data !== null));
+    const count = Math.max(0, ...all.map(({ length }) => length));
+    const columns = Math.max(1, Math.min(count, Math.floor((widthPx + GAP_PX.x) / (MIN_WIDTH_PX + GAP_PX.x))));
+    figurePx = Math.min(MAX_WIDTH_PX, Math.floor((widthPx + GAP_PX.x) / columns) - GAP_PX.x);
+    const heightOf = (figures: readonly FigureData[]): number => {
+      const heights = figures.map((data) => drawFigure(NO_LAYER, { scene: run, ruler }, data, figurePx).heightPx);
+      let sum = FRAME_PX - GAP_PX.y;
+      for (let k = 0; k < heights.length; k += columns) sum += Math.max(...heights.slice(k, k + columns)) + GAP_PX.y;
+      return sum;
+    };
+    const distinct = new Map(all.map((figures) => [JSON.stringify(figures), figures]));
+    heightPx = count === 0 ? 0 : Math.max(...[...distinct.values()].map(heightOf));
+    element.style.setProperty('--height', `${heightPx}px`);
+  }
+
+  function draw(run: Run, figures: StepFigures): void {
+    // An unchanged figure keeps its identity, so that it is not drawn again.
+    drawn = figures.map((data, k) =>
+      data === drawn[k] || JSON.stringify(data) !== JSON.stringify(drawn[k]) ? data : drawn[k]!,
+    );
+    const templates = drawn.map((data, figure) =>
+      guard([data, figurePx, run], () =>
+        data === null || figurePx === 0
           ? nothing
           : figureTemplate({ scene: run, ruler }, data, figurePx, ({ line, seed }) =>
               transport.send({ type: 'seeds', wish: { what: 'openSpread', figure, line, seed } }),
@@ -137,6 +173,5 @@ function mayHaveFigures({ info, columns }: Run): boolean {
 }
 
 function viewerOf({ seenBy, columns }: Run): Viewer {
-  if (seenBy === undefined) return { isObserver: true };
-  return seenBy.reader ? { isObserver: false } : { isObserver: false, node: columns.nodeIndex(seenBy.name) };
+  return seenBy === undefined ? { isObserver: true } : { isObserver: false, node: columns.nodeIndex(seenBy.name) };
 }

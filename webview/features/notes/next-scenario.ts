@@ -1,34 +1,52 @@
-/** The button at the last step of a bundled scenario, which opens the next scenario of the chapter's path. */
+/** The last row of the side area: the links to the next bundled scenario, and to the puzzle of this one. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { Requests } from '../../../src/rpc/messages';
-import { isLastStep } from '../../store/steps/step-position';
+import type { NextOffers } from '../../../src/rpc/messages';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
+import { icon } from '../../ui/icon';
 
-/** Returns the template function. `onChange` is called when the host has named the next scenario. */
-export function createNextScenario(
-  store: Store,
-  transport: Transport,
-  onChange: () => void,
-): (run: Run) => TemplateResult | typeof nothing {
-  let next: Requests['nextScenario']['result'] | undefined;
-  return (run) => {
-    if (run.info.kind !== 'scenario' || !run.complete || run.seenBy !== undefined || !isLastStep(store)) return nothing;
-    if (next === undefined) {
-      next = [];
-      transport.request('nextScenario', { run: run.number }).then(
-        (response) => {
-          next = response;
-          if (response.length > 0) onChange();
-        },
-        // The button is optional, so a failure only leaves it out.
-        () => {},
-      );
-    }
-    const [scenario] = next;
-    if (scenario === undefined) return nothing;
-    const open = (): void => transport.send({ type: 'openNext' });
-    return html`<p class="next-scenario"><vscode-button @click=${open}>Next: ${scenario.title}</vscode-button></p>`;
+export interface NextScenario {
+  readonly isOffered: boolean;
+  readonly questionTitle: string | undefined;
+  template(): TemplateResult | typeof nothing;
+}
+
+export function createNextScenario(store: Store, transport: Transport, onChange: () => void): NextScenario {
+  let offers: NextOffers = {};
+  let request: Promise<void> | undefined;
+  /** The offers depend on the file, so one request serves all its runs. A failure only omits the row. */
+  const load = async ({ info, number }: Run): Promise<void> => {
+    if (info.kind !== 'scenario') return;
+    request ??= transport.request('nextScenario', { run: number }).then(
+      (response) => {
+        offers = response;
+        onChange();
+      },
+      () => {},
+    );
+    await request;
+  };
+  store.preload(load);
+  store.on('run', () => store.run && void load(store.run));
+  const isOffered = (): boolean => (offers.title ?? offers.puzzle) !== undefined;
+
+  return {
+    get isOffered() {
+      return isOffered();
+    },
+    get questionTitle() {
+      return offers.questionTitle;
+    },
+    template() {
+      if (!isOffered()) return nothing;
+      const { title, puzzle } = offers;
+      const solve = (): void => transport.send({ type: 'openLink', href: puzzle!.href, base: puzzle!.base });
+      // A title starts with its term, and the rest can reveal the outcome.
+      return html`<nav class="next" aria-label="Next">
+        ${title === undefined ? nothing : html`<button class="link" title=${title} @click=${() => transport.send({ type: 'openNext' })}><span>Next: ${title.split(': ')[0]}</span>${icon('chevron-right')}</button>`}
+        ${puzzle === undefined ? nothing : html`<button class="link puzzle" title="Solve the puzzle: ${puzzle.title}" @click=${solve}>Puzzle</button>`}
+      </nav>`;
+    },
   };
 }

@@ -11,8 +11,8 @@ import './note-diagram';
 export interface BlockOptions {
   /** Called instead of following a link. */
   readonly onLink: (href: string) => void;
-  /** Anchor of the heading to highlight, or ''. */
-  readonly anchor: string;
+  /** The level of the top heading, which comes directly below the title of the view. Default: 1. */
+  readonly topLevel?: number;
   /** Renders a glossary term. If it is absent or returns undefined, the term is plain text. */
   readonly term?: (anchor: string, text: string) => TemplateResult | undefined;
   /** Renders a quiz question. If it is absent, the question and its answer are a block quote. */
@@ -62,20 +62,9 @@ function renderBlock(block: Block, options: BlockOptions): TemplateResult {
   }
 }
 
-// The panel has its own title, so a level 1 heading becomes an h3.
-function renderHeading(block: Block & { readonly kind: 'heading' }, options: BlockOptions): TemplateResult {
-  const inline = renderInline(block.inline, options);
-  const highlightClass = block.anchor === options.anchor && options.anchor !== '' ? 'here' : '';
-  switch (Math.min(block.level, 4)) {
-    case 1:
-      return html`<h3 class="l1 ${highlightClass}" data-anchor=${block.anchor} tabindex="-1">${inline}</h3>`;
-    case 2:
-      return html`<h4 class="l2 ${highlightClass}" data-anchor=${block.anchor} tabindex="-1">${inline}</h4>`;
-    case 3:
-      return html`<h5 class="l3 ${highlightClass}" data-anchor=${block.anchor} tabindex="-1">${inline}</h5>`;
-    default:
-      return html`<h6 class="l4 ${highlightClass}" data-anchor=${block.anchor} tabindex="-1">${inline}</h6>`;
-  }
+function renderHeading({ level, inline }: Block & { readonly kind: 'heading' }, options: BlockOptions): TemplateResult {
+  const outlineLevel = Math.min(6, level - (options.topLevel ?? 1) + 2);
+  return html`<h3 class="l${level}" aria-level=${outlineLevel}>${renderInline(inline, options)}</h3>`;
 }
 
 export function renderInline(list: readonly Inline[], options: BlockOptions): (TemplateResult | string)[] {

@@ -7,6 +7,7 @@
  * - `words`: descriptions of the draft's first and last event
  * - `blocks`: the parsed text, in response to `preview-note`
  * - `file`: the file that gets the note, or ''
+ * - `keeps`: whether saving first keeps the what-if
  * - `saving`, `warning`: whether a save is in progress, and a message if it is slow or has failed
  *
  * Events: `change-note` {change}, `preview-note` {text}, `save-note`, `cancel-note`, `delete-note`
@@ -20,6 +21,7 @@ import { glyph } from '../../ui/glyphs';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 import { panelStyles } from '../../ui/panel-styles';
+import { shortcutKey } from '../../ui/shortcut-key';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { fieldStyles } from '../../ui/form-styles';
 
@@ -39,6 +41,7 @@ export class NoteEditor extends LitElement {
     file: {},
     warning: {},
     saving: { type: Boolean },
+    keeps: { type: Boolean },
     current: { type: Number },
     previewing: { state: true },
   };
@@ -49,6 +52,7 @@ export class NoteEditor extends LitElement {
   declare file: string;
   declare warning: string;
   declare saving: boolean;
+  declare keeps: boolean;
   declare current: number;
   declare previewing: boolean;
 
@@ -61,6 +65,7 @@ export class NoteEditor extends LitElement {
     this.file = '';
     this.warning = '';
     this.saving = false;
+    this.keeps = false;
     this.current = 0;
     this.previewing = false;
   }
@@ -70,7 +75,7 @@ export class NoteEditor extends LitElement {
     this.previewing = false;
     await this.updateComplete;
     const field = this.renderRoot.querySelector('textarea');
-    field?.focus();
+    field?.focus({ preventScroll: true });
     field?.setSelectionRange(field.value.length, field.value.length);
     this.scrollIntoView({ block: 'end' });
   }
@@ -105,10 +110,10 @@ export class NoteEditor extends LitElement {
       </div>
       <p class="problem" role="alert">${this.warning ? html`${glyph('warning')}<span>${this.warning}</span>` : nothing}</p>
       <div class="buttons">
-        <button class="action main" type="submit" ?disabled=${this.saving || draft.text.trim() === ''}>Save</button>
+        <button class="action main" type="submit" ?disabled=${this.saving || draft.text.trim() === ''}>${this.keeps ? 'Keep and Save' : 'Save'}</button>
         <button class="action" type="button" @click=${() => emit(this, 'cancel-note', {})}>Cancel</button>
         ${draft.editing ? html`<button class="action" type="button" @click=${() => emit(this, 'delete-note', {})}>Delete the Note</button>` : nothing}
-        <span class="quiet" id="help">Ctrl+Enter saves${this.file && ` in ${this.file}`}</span>
+        <span class="quiet" id="help">Ctrl+Enter ${this.keeps ? 'keeps the what-if and saves the note' : `saves${this.file && ` in ${this.file}`}`}</span>
       </div>
     </form>`;
   }
@@ -149,7 +154,7 @@ export class NoteEditor extends LitElement {
   #preview(): TemplateResult {
     if (this.draft.text.trim() === '') return html`<p class="quiet">There is nothing to preview yet.</p>`;
     if (this.blocks === undefined) return html`<p class="quiet">Reading the text…</p>`;
-    return html`<div class="written">${renderBlocks(this.blocks, { onLink: () => undefined, anchor: '' })}</div>`;
+    return html`<div class="written">${renderBlocks(this.blocks, { onLink: () => undefined })}</div>`;
   }
 
   #change(change: Partial<EditedNote>): void {
@@ -175,8 +180,10 @@ export class NoteEditor extends LitElement {
     if (event.key === 'Escape') {
       event.preventDefault();
       emit(this, 'cancel-note', {});
-    } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
+    } else if (['Enter', 's'].includes(shortcutKey(event)) && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
+      // VS Code would also run its own command for Ctrl+S.
+      event.stopPropagation();
       // Commit a pending edit in the focused field, such as the author.
       (this.renderRoot as ShadowRoot).activeElement?.dispatchEvent(new Event('change'));
       this.#save();
@@ -198,10 +205,7 @@ export class NoteEditor extends LitElement {
       display: flex;
       flex-direction: column;
       gap: 6px;
-      margin: 8px 8px 4px;
-      padding: 8px;
-      border: 1px solid var(--line);
-      border-inline-start: 3px solid var(--vscode-focusBorder);
+      padding: 8px 12px 0;
     }
     [hidden] {
       display: none;
@@ -232,6 +236,8 @@ export class NoteEditor extends LitElement {
     }
     .event .words {
       flex: 1 1 12ch;
+      min-width: 0;
+      overflow-wrap: anywhere;
     }
     textarea {
       min-width: 0;
@@ -282,12 +288,6 @@ export class NoteEditor extends LitElement {
       overflow: auto;
       padding: 4px 2px;
       overflow-wrap: anywhere;
-    }
-    .written > :first-child {
-      margin-top: 0;
-    }
-    .written :is(p, ul, ol, pre, blockquote, .wide) {
-      margin: 6px 0;
     }
     .problem:empty {
       display: none;

@@ -10,10 +10,9 @@ import type { Block } from '../../../src/rpc/messages';
 import { findNote } from '../../../src/rpc/named-note';
 import type { NoteOffer, NoteToWrite } from '../../../src/rpc/note-draft';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
-import type { NoteEditor } from './note-editor';
 import './note-editor';
 import { describeNoteTarget } from './pinned-notes';
-import { glyph } from '../../ui/glyphs';
+import { focusDiagram } from '../../ui/focus-diagram';
 import type { EditedNote, NoteDraft } from '../../store/note-draft';
 import { findBySignature, signatureOf } from '../../store/steps/step';
 import type { StepSignature } from '../../store/steps/step';
@@ -30,7 +29,7 @@ export interface NoteEditorController {
   template(): TemplateResult | typeof nothing;
 }
 
-/** `reveal` is called to show the pane before the editor takes the focus. */
+/** `reveal` is called to open the tab before the editor takes the focus. */
 export function createNoteEditorController(
   store: Store,
   transport: Transport,
@@ -62,7 +61,7 @@ export function createNoteEditorController(
       if (draft === undefined) {
         return cancelledDraft === undefined
           ? nothing
-          : html`<button class="row add-note" @click=${() => restore()}>${glyph('undo')}<span>Bring back the note that was cancelled</span></button>`;
+          : html`<p class="back"><button class="link" @click=${() => restore()}>Restore the cancelled note</button></p>`;
       }
       const edited = resolveEvents(run, draft);
       const describeEvent = (event: number): string =>
@@ -78,6 +77,7 @@ export function createNoteEditorController(
         .file=${draft.editing ? '' : file}
         .warning=${isSlow ? STILL_SAVING : problem && `Not saved: ${problem}.`}
         .saving=${saving}
+        .keeps=${isUnsaved(run) && draft.on !== 'kept'}
         @change-note=${(event: CustomEvent<{ readonly change: Partial<EditedNote> }>) => updateDraft(event.detail.change)}
         @preview-note=${(event: CustomEvent<{ readonly text: string }>) => void loadPreview(event.detail.text)}
         @save-note=${() => void save()}
@@ -94,19 +94,8 @@ export function createNoteEditorController(
 
   function focusEditor(): void {
     reveal();
-    // Poll for the editor: the pane renders in one of the next frames, or later if it is off screen.
-    let framesLeft = 300;
-    const poll = (): void => {
-      const editor = document.querySelector('fl-notes-panel')?.shadowRoot?.querySelector<NoteEditor>('fl-note-editor');
-      if (editor) {
-        document.querySelector('[data-pane="notes"]')?.scrollIntoView({ block: 'nearest' });
-        void editor.focusText();
-        return;
-      }
-      document.querySelector('[data-pane="notes"]')?.scrollIntoView({ block: 'nearest' });
-      if (framesLeft-- > 0) requestAnimationFrame(poll);
-    };
-    requestAnimationFrame(poll);
+    // The side area renders the editor in the next frame, before this callback.
+    requestAnimationFrame(() => void document.querySelector('fl-note-editor')?.focusText());
   }
 
   function updateDraft({ event, until, ...others }: Partial<EditedNote>): void {
@@ -169,7 +158,7 @@ export function createNoteEditorController(
     problem = '';
     setDraft(undefined);
     focusDiagram();
-    if (cancelledDraft !== undefined) store.announce('The note was cancelled. You can restore it in the notes pane');
+    if (cancelledDraft !== undefined) store.announce('The note was cancelled. You can restore it in the Notes tab');
   }
 
   function restore(): void {
@@ -190,10 +179,6 @@ export function createNoteEditorController(
     transport.send({ type: 'note', what: 'deleteNote', run: run.number, note });
     setDraft(undefined);
     focusDiagram();
-  }
-
-  function focusDiagram(): void {
-    document.querySelector<HTMLElement>('.diagram .view')?.focus({ preventScroll: true });
   }
 }
 
@@ -217,6 +202,11 @@ function draftOf(run: Run, offer: NoteOffer): NoteDraft {
     lane: note.lane ?? lane,
     editing: { note: offer.note, about: describeNoteTarget(note) },
   };
+}
+
+/** Returns true if no file specifies the run. A note needs one, so the host keeps the run first. */
+function isUnsaved({ info }: Run): boolean {
+  return (info.isWhatIf ?? info.tried ?? info.isFailingRun) !== undefined;
 }
 
 function signatureIn(run: Run, event: number | undefined): StepSignature | undefined {

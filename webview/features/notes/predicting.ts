@@ -1,14 +1,17 @@
 /**
  * Controller of a scenario's prediction. The later events stay hidden until the user answers or skips. An answer leads
- * to the deciding event, and its explanation closes at the next step.
+ * to the deciding event, and the feedback ends at the next step.
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { feedbackOn } from '../../../src/rpc/prediction';
 import type { PosedPrediction } from '../../../src/rpc/prediction';
 import type { Answered } from '../../../src/rpc/messages';
 import type { Causal } from '../../store/causal';
+import type { SideTabs } from '../../store/side-tabs';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
+import { focusDiagram } from '../../ui/focus-diagram';
 import './prediction-card';
 
 export interface Predicting {
@@ -16,10 +19,19 @@ export interface Predicting {
   start(): void;
   /** Reveals the run without an answer. Does nothing if no question is open. */
   skip(): void;
-  template(): TemplateResult | typeof nothing;
+  /** Renders the setup and the open question. */
+  question(): TemplateResult | typeof nothing;
+  /** Renders the feedback on the answer, until the next step. */
+  feedback(): TemplateResult | typeof nothing;
 }
 
-export function createPredicting(store: Store, transport: Transport, causal: Causal, onChange: () => void): Predicting {
+export function createPredicting(
+  store: Store,
+  transport: Transport,
+  causal: Causal,
+  tabs: SideTabs,
+  onChange: () => void,
+): Predicting {
   let isWanted = false;
   /** The run that is hidden or explained. */
   let subject: Run | undefined;
@@ -45,14 +57,14 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
       update();
     },
     skip,
-    template: () =>
+    question: () =>
       prediction === undefined
         ? nothing
-        : html`<fl-prediction-card
-            .prediction=${prediction}
-            .chosen=${chosen}
-            .actions=${{ choose, skip, close }}
-          ></fl-prediction-card>`,
+        : html`<p class="setup">${prediction.setup}</p><fl-prediction-card .prediction=${prediction} .actions=${{ choose, skip: skipByUser }}></fl-prediction-card>`,
+    feedback: () =>
+      prediction === undefined || chosen < 0
+        ? nothing
+        : html`<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(({ isRight, lead, text }) => html`<p class=${isRight ? 'right' : 'wrong'}><strong>${lead}</strong> ${text}</p>`)}</div>`,
   };
 
   function update(): void {
@@ -108,7 +120,15 @@ export function createPredicting(store: Store, transport: Transport, causal: Cau
     reveal();
     store.goTo(prediction.deciding);
     explainedStep = store.step;
-    onChange();
+    tabs.open('chapter');
+    focusDiagram();
+    const feedback = feedbackOn(prediction, choice).map(({ lead, text }) => `${lead} ${text}`);
+    store.announce(feedback.join(' ').replace(/\.$/, ''));
+  }
+
+  function skipByUser(): void {
+    skip();
+    focusDiagram();
   }
 
   function skip(): void {

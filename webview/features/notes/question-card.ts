@@ -59,7 +59,7 @@ export function questionCard(
 
 /** Renders inline content without term buttons, because a button must not contain other buttons. */
 function plainInline(inline: readonly Inline[], options: BlockOptions): ReturnType<typeof renderInline> {
-  return renderInline(inline, { anchor: options.anchor, onLink: options.onLink });
+  return renderInline(inline, { onLink: options.onLink });
 }
 
 const ANSWERED_LABELS: { readonly [A in Answered]: string } = {
@@ -76,7 +76,7 @@ export const questionStyles = css`
     border-inline-start: 3px solid var(--vscode-focusBorder);
     background: var(--vscode-textBlockQuote-background);
   }
-  .question :is(p, ul, ol) {
+  .written .question :is(p, ul, ol) {
     margin: 4px 0;
   }
   .question .of {
@@ -91,7 +91,7 @@ export const questionStyles = css`
     gap: 3px;
     margin-inline-start: auto;
   }
-  .question .choices {
+  .written .question .choices {
     list-style: none;
     padding: 0;
   }

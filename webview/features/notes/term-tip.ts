@@ -18,7 +18,6 @@ export interface TermTip {
   box(): TemplateResult | typeof nothing;
   /** Positions the tooltip next to its term. Call this after each update of the panel. */
   reposition(root: ParentNode, host: HTMLElement): void;
-  close(): void;
 }
 
 /** `onChange` requests a render of the panel. `openGlossary` opens the glossary page at a term. */
@@ -101,15 +100,13 @@ export function createTermTip(onChange: () => void, openGlossary: (anchor: strin
         MARGIN_PX,
         Math.min(termRect.left - hostRect.left, hostRect.width - box.offsetWidth - MARGIN_PX),
       );
-      const below = termRect.bottom - hostRect.top + 4;
-      const top =
-        below + box.offsetHeight > hostRect.height - MARGIN_PX
-          ? termRect.top - hostRect.top - box.offsetHeight - 4
-          : below;
+      // The panel scrolls inside its parent, which limits the space below the term.
+      const visibleBottom = host.parentElement!.getBoundingClientRect().bottom;
+      const fitsBelow = termRect.bottom + 4 + box.offsetHeight <= visibleBottom - MARGIN_PX;
+      const top = fitsBelow ? termRect.bottom + 4 : termRect.top - box.offsetHeight - 4;
       box.style.left = `${left}px`;
-      box.style.top = `${Math.max(MARGIN_PX, top)}px`;
+      box.style.top = `${Math.max(top, host.parentElement!.getBoundingClientRect().top) - hostRect.top}px`;
     },
-    close,
   };
 }
 
@@ -132,7 +129,7 @@ export const termStyles = css`
     z-index: 2;
     width: max-content;
     max-width: min(44ch, calc(100% - 12px));
-    max-height: 60%;
+    max-height: 200px;
     overflow-y: auto;
     padding: 6px 10px;
     color: var(--vscode-editorHoverWidget-foreground, var(--vscode-foreground));

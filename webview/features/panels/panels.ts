@@ -29,6 +29,8 @@ const PADDING_PX = { x: 24, y: 16 };
 const MIN_ZOOM = 0.75;
 /** The height of a typical story: per row, and for its heads, margins and sentence. */
 const STORY_PX = { row: 26, rest: 110 };
+/** A story that is higher than this many windows opens on its panels. */
+const LONG_STORY_WINDOWS = 1.5;
 /** The height that is left for a diagram that scrolls even without the panels. */
 const MIN_DIAGRAM_PX = 380;
 /** The dimmed future starts this far after the current stop, so that its marks and labels stay clear. */
@@ -38,12 +40,14 @@ interface Arrangement {
   readonly layout: PanelsLayout;
   /** True if the panels replace the diagram. */
   readonly isAlone: boolean;
+  /** True if the story needs several windows, so that the panels are the better overview. */
+  readonly isLong: boolean;
 }
 
 /** `stage` is the element that the panels share with the diagram. */
 export function createPanels(store: Store, stage: HTMLElement, requestRender: () => void): Panels {
   const ruler = createRuler();
-  /** The user's choice. Without one, the panels are open if they fit above the diagram. */
+  /** The user's choice. Without one, the panels are open if they fit above the diagram or the story is long. */
   let chosen: boolean | undefined;
   let [widthPx, heightPx] = [0, 0];
   let cached: (Arrangement & { readonly run: Run }) | undefined;
@@ -71,7 +75,7 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
       const { layout, isAlone } = arrangementOf(run);
       const end = store.endOf(store.step);
       const current = layout.panels.findLast(({ stops, along }) => along === undefined && isReached(stops[0], end));
-      return html`<section id="panels" class="panels ${isAlone ? 'alone' : ''}" aria-label="Panels" ?hidden=${!isOpenFor(run)}>
+      return html`<section id="panels" class="panels ${isAlone ? 'alone' : ''}" aria-label="Panels" data-run=${run.number} ?hidden=${!isOpenFor(run)}>
         <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${zoomOf(layout)}`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
       </section>`;
     },
@@ -88,7 +92,7 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
   }
 
   function isOpenFor(run: Run): boolean {
-    return chosen ?? !arrangementOf(run).isAlone;
+    return chosen ?? (!arrangementOf(run).isAlone || arrangementOf(run).isLong);
   }
 
   function arrangementOf(run: Run): Arrangement {
@@ -98,7 +102,8 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
     const row = layOut(false);
     const storyPx = (store.storyPosition?.rows ?? Infinity) * STORY_PX.row + STORY_PX.rest;
     const isAlone = heightPx - row.heightPx * zoomOf(row) < (storyPx <= heightPx ? storyPx : MIN_DIAGRAM_PX);
-    cached = { run, isAlone, layout: isAlone ? layOut(true) : row };
+    const isLong = Number.isFinite(storyPx) && storyPx > LONG_STORY_WINDOWS * heightPx;
+    cached = { run, isAlone, isLong, layout: isAlone ? layOut(true) : row };
     return cached;
   }
 

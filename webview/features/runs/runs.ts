@@ -4,6 +4,7 @@ import type { TableState, TableRequest } from '../../../src/rpc/table';
 import './runs-table';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
+import { focusDiagram } from '../../ui/focus-diagram';
 import { setHidden } from '../../ui/part';
 import type { Part } from '../../ui/part';
 
@@ -39,7 +40,7 @@ export function createRuns(store: Store, transport: Transport, onChange: () => v
         @open-run=${(event: CustomEvent<{ readonly run: number }>) => openRun(event.detail.run)}
         @stop-runs=${() => send({ what: 'stop' })}
         @run-again=${() => send({ what: 'run' })}
-        @leave-runs=${() => document.querySelector<HTMLElement>('.diagram .view')?.focus({ preventScroll: true })}
+        @leave-runs=${focusDiagram}
       ></fl-runs-table>`,
         element,
       );

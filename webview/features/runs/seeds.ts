@@ -5,13 +5,12 @@ import type { SeedsState, SeedsRequest } from '../../../src/rpc/seeds';
 import './seeds-panel';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
-import { icon } from '../../ui/icon';
 import { grouped } from '../../../src/base/count';
 
 export interface SeedsPane {
   template(): TemplateResult;
-  /** Renders the progress badge next to the pane's title. */
-  badge(): TemplateResult | string;
+  /** True once the host has reported on seeds. */
+  readonly isUsed: boolean;
   update(state: SeedsState): void;
 }
 
@@ -30,9 +29,8 @@ export function createSeeds(store: Store, transport: Transport, onChange: () => 
         @open-seed=${(event: CustomEvent<{ readonly seed: number }>) => send({ what: 'open', seed: event.detail.seed })}
       ></fl-seeds-panel>`;
     },
-    badge() {
-      if (state?.going !== true) return '';
-      return html`<span class="count">${icon('loading')} ${grouped(state.done)} of ${grouped(state.runs)}</span>`;
+    get isUsed() {
+      return state !== undefined && (state.going || state.result !== undefined);
     },
     update(next) {
       if (state?.going === true && !next.going && next.result !== undefined)

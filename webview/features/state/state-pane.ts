@@ -1,4 +1,4 @@
-/** Templates for the node states at the current event: the full pane, and a summary with one row per node. */
+/** The pane with the node states at the current event. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { NodeState } from '../../../src/rpc/messages';
@@ -11,7 +11,6 @@ import type { Run, Store } from '../../store/store';
 import { MAX_PINS } from '../../store/view-state';
 import { icon } from '../../ui/icon';
 import { brokenFields } from '../checks/invariants';
-import { stateTable } from './state-table';
 
 export function stateTemplate(
   run: Run,
@@ -34,14 +33,6 @@ export function stateTemplate(
           .comparable=${true}
           .reading=${!run.complete}
         ></fl-state-panel>${run.seenBy === undefined || run.seenBy.reader ? nothing : html`<p class="unknown">${icon('eye')}<span>What other nodes hold, <bdi>${run.seenBy.name}</bdi> cannot see.</span></p>`}`;
-}
-
-export function stateRows(run: Run, states: States, current: string): TemplateResult | typeof nothing {
-  return stateTable(
-    visibleStates(states.nodes, run),
-    states.previous === undefined ? undefined : visibleStates(states.previous, run),
-    current,
-  );
 }
 
 /** Returns true if a trace records no node state, as is typical for imported logs. */

@@ -15,18 +15,28 @@ const MAX_SPOKEN_EVENTS = 20;
 
 export function currentCaption(store: Store, run: Run): string {
   const events = knownEvents(store, run);
+  return captionOf(run, events.length > 0 ? events : [store.step]);
+}
+
+/** Returns the caption of a step with these events. */
+export function captionOf(run: Run, events: readonly number[]): string {
   // The label of a delivery is in the details of its send.
   for (const event of events.flatMap((each) => [each, run.columns.partner[each]!]))
     if (event >= 0) run.details.want(event, event + 1);
-  return events.length > 1 || events.includes(run.decisive?.event ?? -1)
+  return events.length > 1 || (events[0] === run.decisive?.event && run.seenBy?.knows(events[0]!) !== false)
     ? stepCaption(captionSource(run), events)
-    : asSentence(sentenceOf(run, events[0] ?? store.step));
+    : asSentence(sentenceOf(run, events[0]!));
 }
 
 /** Example: `Step 2 of 9, 25 ms: The shop receives Charge from alice.` */
 export function stepSentence(store: Store, run: Run): string {
+  return `${positionText(store, run)}: ${currentCaption(store, run)}`;
+}
+
+/** Example: `Step 2 of 9, 25 ms` */
+export function positionText(store: Store, run: Run): string {
   const time = isTimed(run) ? `, ${timeText(store, store.step)}` : '';
-  return `${stepCounter(stepPosition(store), run.complete).join('')}${time}: ${currentCaption(store, run)}`;
+  return `${stepCounter(stepPosition(store), run.complete).join('')}${time}`;
 }
 
 /** Returns a sentence for each event of the step that its caption omits, for those who cannot see the diagram. */
@@ -39,7 +49,8 @@ export function omittedSentences(store: Store, run: Run): string[] {
     .map(asSentence);
 }
 
-function knownEvents(store: Store, run: Run): number[] {
+/** Returns the events of the current step that the active perspective knows. */
+export function knownEvents(store: Store, run: Run): number[] {
   return eventsOfStep(store).filter((event) => run.seenBy?.knows(event) !== false);
 }
 

@@ -34,14 +34,17 @@ interface StoryInput {
 
 export const PROVISIONAL_STORY: Story = { hidden: undefined, eventCount: Infinity };
 
-/** Returns true if a run is shown as its story: by the user's choice, or by default for a scenario, spans or a cluster. */
+/** Returns true if a run is shown as its story: by the user's choice, or by default for a scenario, two of its seeds, spans or a cluster. */
 export function shouldShowStory(
   { info }: Pick<StoryInput, 'info'>,
   { show, settings }: Pick<ViewState, 'show' | 'settings'>,
 ): boolean {
   if (show !== 'auto') return show === 'story';
   const hasStory = info.kind === 'scenario' || info.hasSpans === true || isClusterLog(info.header);
-  return hasStory && info.comparison === undefined && settings?.show !== 'everything';
+  return (
+    (info.comparison === undefined ? hasStory : info.comparison.outcomes !== undefined) &&
+    settings?.show !== 'everything'
+  );
 }
 
 /**
@@ -54,7 +57,10 @@ export function storyFrom(hidden: Uint8Array, run: StoryInput, isPerspective: bo
   const omitted = isPerspective
     ? hidden.map((each, event) => (STORY_KINDS[kind[event]!] === 1 ? 0 : each))
     : hidden.slice();
-  const differences = run.ghost?.groups ?? (run.info.comparison === undefined ? undefined : run.columns.origins.groups);
+  const { comparison } = run.info;
+  // Two seeds differ in nearly every event, so their differences would bring back what the story omits.
+  const isSparse = comparison !== undefined && comparison.outcomes === undefined;
+  const differences = run.ghost?.groups ?? (isSparse ? run.columns.origins.groups : undefined);
   for (let k = 0; k < (differences?.length ?? 0); k++) omitted[differences!.at(k)] = 0;
   let eventCount = 0;
   for (const each of omitted) eventCount += 1 - each;

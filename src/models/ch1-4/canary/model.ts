@@ -34,6 +34,7 @@ const noFieldLost: Invariant = {
       if (records[user]?.[field] === undefined)
         return {
           detail: `the ${field} of ${user} is gone`,
+          text: `the ${field} of ${user} is lost`,
           events: [event, ...view.changes(db!.id, 'records').slice(-1)],
         };
     }
@@ -109,29 +110,58 @@ export const model: Model = {
     },
   },
   messages: {
-    Save: { summary: 'A request to set one field of a record.', from: ['client', 'router'], to: ['router', 'server'] },
-    Visit: { summary: 'A request for a page.', from: ['client', 'router'], to: ['router', 'server'] },
-    Served: { summary: 'The page.', from: ['server'], to: ['client'] },
-    Saved: { summary: 'Acknowledges a `Save`.', from: ['server'], to: ['client'] },
-    Failed: { summary: 'An error response.', from: ['server'], to: ['client'] },
-    Load: { summary: 'A request to read a record.', from: ['server'], to: ['store'] },
+    Save: {
+      noun: 'save request',
+      summary: 'A request to set one field of a record.',
+      from: ['client', 'router'],
+      to: ['router', 'server'],
+    },
+    Visit: {
+      noun: 'page request',
+      summary: 'A request for a page.',
+      from: ['client', 'router'],
+      to: ['router', 'server'],
+    },
+    Served: { noun: 'page', summary: 'The page.', from: ['server'], to: ['client'] },
+    Saved: { noun: 'acknowledgement', summary: 'Acknowledges a `Save`.', from: ['server'], to: ['client'] },
+    Failed: { noun: 'error response', summary: 'An error response.', from: ['server'], to: ['client'] },
+    Load: { noun: 'read request', summary: 'A request to read a record.', from: ['server'], to: ['store'] },
     Record: {
+      noun: 'record',
       summary: 'The current record. It also rejects a `Store` that is based on a stale version.',
       from: ['store'],
       to: ['server'],
     },
-    Store: { summary: 'A request to replace the whole record.', from: ['server'], to: ['store'] },
-    Stored: { summary: 'Acknowledges a `Store`.', from: ['store'], to: ['server'] },
-    Install: { summary: 'Switches a server to this version.', from: ['release'], to: ['server'], reliable: true },
-    Installed: { summary: 'Acknowledges an `Install`.', from: ['server'], to: ['release'] },
+    Store: {
+      noun: 'write request',
+      summary: 'A request to replace the whole record.',
+      from: ['server'],
+      to: ['store'],
+    },
+    Stored: { noun: 'acknowledgement', summary: 'Acknowledges a `Store`.', from: ['store'], to: ['server'] },
+    Install: {
+      noun: 'installation request',
+      summary: 'Switches a server to this version.',
+      from: ['release'],
+      to: ['server'],
+      reliable: true,
+    },
+    Installed: { noun: 'confirmation', summary: 'Acknowledges an `Install`.', from: ['server'], to: ['release'] },
     Route: {
+      noun: 'routing change',
       summary: 'The upgraded servers, and their share of the requests.',
       from: ['release'],
       to: ['router'],
       reliable: true,
     },
-    Report: { summary: 'The numbers of requests and errors since the last report.', from: ['server'], to: ['release'] },
+    Report: {
+      noun: 'error report',
+      summary: 'The numbers of requests and errors since the last report.',
+      from: ['server'],
+      to: ['release'],
+    },
   },
+  ifLost: 'A real deployment tool would retry until each server and the router confirm the change.',
   operations: {
     save: {
       summary: 'Set a field of a record.',

@@ -72,6 +72,5 @@ export function show({ bugPer10000 }: Params): Show {
       },
     ],
     routine: [{ type: 'Report', ignored: 'the release is over' }],
-    violations: { 'is gone': 'is lost' },
   };
 }

@@ -75,20 +75,27 @@ export const model: Model = {
     },
   },
   messages: {
-    Read: { summary: 'A request to read the value.', from: ['client'], to: ['replica'] },
-    Write: { summary: 'A request to write a value.', from: ['client'], to: ['replica'] },
-    Value: { summary: 'The result of a read.', from: ['replica'], to: ['client'] },
-    Written: { summary: 'Acknowledges a write.', from: ['replica'], to: ['client'] },
+    Read: { noun: 'read request', summary: 'A request to read the value.', from: ['client'], to: ['replica'] },
+    Write: { noun: 'write request', summary: 'A request to write a value.', from: ['client'], to: ['replica'] },
+    Value: { noun: 'response', summary: 'The result of a read.', from: ['replica'], to: ['client'] },
+    Written: { noun: 'acknowledgement', summary: 'Acknowledges a write.', from: ['replica'], to: ['client'] },
     Refuse: {
+      noun: 'refusal',
       summary: 'Rejects a request after a timeout. With `begun`, the write may still take effect.',
       from: ['replica'],
       to: ['client'],
     },
-    Get: { summary: 'Queries a replica for its value.', from: ['replica'], to: ['replica'] },
-    Got: { summary: 'The replica’s value and its version tag.', from: ['replica'], to: ['replica'] },
-    Put: { summary: 'Stores a value, unless the replica has a newer one.', from: ['replica'], to: ['replica'] },
-    Stored: { summary: 'Acknowledges a `Put`.', from: ['replica'], to: ['replica'] },
+    Get: { noun: 'read request', summary: 'Queries a replica for its value.', from: ['replica'], to: ['replica'] },
+    Got: { noun: 'response', summary: 'The replica’s value and its version tag.', from: ['replica'], to: ['replica'] },
+    Put: {
+      noun: 'write request',
+      summary: 'Stores a value, unless the replica has a newer one.',
+      from: ['replica'],
+      to: ['replica'],
+    },
+    Stored: { noun: 'acknowledgement', summary: 'Acknowledges a `Put`.', from: ['replica'], to: ['replica'] },
     Gossip: {
+      noun: 'gossip message',
       summary: 'The sender’s value, which it sends periodically.',
       from: ['replica'],
       to: ['replica'],
@@ -111,7 +118,6 @@ export const model: Model = {
   },
   objects: ['register'],
   show: {
-    violationCaptions: { 'had ended before': 'had already completed' },
     figures: [
       {
         is: 'cells',

@@ -99,10 +99,11 @@ export const model: Model = {
     },
   },
   messages: {
-    Request: { summary: 'A request for a page.', from: ['client'], to: ['frontend'] },
-    Part: { summary: 'A request for one part of a page.', from: ['frontend'], to: ['backend'] },
-    PartDone: { summary: 'The part, with its service time.', from: ['backend'], to: ['frontend'] },
+    Request: { noun: 'request', summary: 'A request for a page.', from: ['client'], to: ['frontend'] },
+    Part: { noun: 'request', summary: 'A request for one part of a page.', from: ['frontend'], to: ['backend'] },
+    PartDone: { noun: 'response', summary: 'The part, with its service time.', from: ['backend'], to: ['frontend'] },
     Response: {
+      noun: 'response',
       summary: 'The complete page, with the name of the part that arrived last.',
       from: ['frontend'],
       to: ['client'],

@@ -13,6 +13,8 @@ const sizeOf = (upload: OperationView): number => (upload.args as Operations['up
 
 const sameResponse: Invariant = {
   id: 'same-request-same-answer',
+  condition:
+    'Rebuilds keep the servers identical only if each change is in the recipe, and each server gets every rebuild.',
   summary: 'An upload that one server has accepted is not rejected later.',
   when: 'always',
   check({ operations }) {
@@ -28,6 +30,7 @@ const sameResponse: Invariant = {
       if (accepted !== undefined)
         return {
           detail: `${sizeOf(refused)} MB were accepted before, and are too large now`,
+          text: `${sizeOf(refused)} MB were accepted before, but are now rejected`,
           events: [accepted.invoke, refused.invoke],
         };
     }
@@ -44,6 +47,7 @@ const noDrift: Invariant = {
     return (
       drifted && {
         detail: `${drifted.id} has ${(drifted.state as ServerState).drift.join(', ')}`,
+        text: `${drifted.id} has drifted from its recipe: ${(drifted.state as ServerState).drift.join(', ')}`,
         events: view.changes(drifted.id, 'drift').slice(-1),
       }
     );
@@ -94,22 +98,40 @@ export const model: Model = {
   },
   messages: {
     Upload: {
+      noun: 'upload',
       summary: 'A request to upload a file of this size.',
       from: ['client', 'balancer'],
       to: ['balancer', 'server'],
     },
-    Accepted: { summary: 'Acknowledges an upload.', from: ['server'], to: ['client'] },
-    TooLarge: { summary: 'Rejects an upload that exceeds the limit.', from: ['server'], to: ['client'] },
-    Ping: { summary: 'A health check.', from: ['balancer'], to: ['server'] },
-    Pong: { summary: 'The response to a health check.', from: ['server'], to: ['balancer'] },
+    Accepted: { noun: 'acknowledgement', summary: 'Acknowledges an upload.', from: ['server'], to: ['client'] },
+    TooLarge: {
+      noun: 'rejection',
+      summary: 'Rejects an upload that exceeds the limit.',
+      from: ['server'],
+      to: ['client'],
+    },
+    Ping: { noun: 'health check', summary: 'A health check.', from: ['balancer'], to: ['server'] },
+    Pong: {
+      noun: 'response to the health check',
+      summary: 'The response to a health check.',
+      from: ['server'],
+      to: ['balancer'],
+    },
     Patch: {
+      noun: 'patch',
       summary: 'A manual change of one setting on one server.',
       from: ['operator'],
       to: ['server'],
       reliable: true,
     },
-    Build: { summary: 'Rebuilds the server from this recipe.', from: ['operator'], to: ['server'] },
+    Build: {
+      noun: 'rebuild request',
+      summary: 'Rebuilds the server from this recipe.',
+      from: ['operator'],
+      to: ['server'],
+    },
   },
+  ifLost: 'A real operator would see the error and apply the patch again.',
   operations: {
     upload: {
       summary: 'Upload a file.',
@@ -183,16 +205,13 @@ export const model: Model = {
       { sends: 'Accepted', say: 'accepts the upload' },
       { sends: 'TooLarge', say: 'rejects the upload as too large' },
     ],
-    violations: {
-      ' were accepted before, and are too large now': ' were accepted before, but are now rejected',
-      ' has ': ' has drifted from its recipe: ',
-    },
     routine: [{ type: 'Ping' }, { type: 'Pong' }],
   },
   invariants: [sameResponse, noDrift],
   designChoices: [
     {
       name: 'phoenix servers',
+      applies: ({ params }) => params['rebuildEvery'] === 0,
       protects: ['same-request-same-answer', 'no-drift'],
       effect: 'Every server is regularly rebuilt from one recipe, so the standby has the same configuration.',
       condition: 'Each change must be made in the recipe, and takes effect at the next rebuild.',

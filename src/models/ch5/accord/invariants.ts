@@ -84,6 +84,7 @@ const dependenciesComplete: Invariant = {
         if (omitted)
           return {
             detail: `“${later.txn}” does not know of “${omitted.txn}”`,
+            text: `“${later.txn}” lacks the dependency “${omitted.txn}”`,
             events: view.changes(id, 'txns').slice(-1),
           };
       }

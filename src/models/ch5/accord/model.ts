@@ -44,26 +44,57 @@ export const model: Model = {
     },
   },
   messages: {
-    PreAccept: { summary: 'Proposes the timestamp t0 for a transaction.', ...betweenReplicas },
+    PreAccept: {
+      noun: 'PreAccept request',
+      summary: 'Proposes the timestamp t0 for a transaction.',
+      ...betweenReplicas,
+    },
     PreAccepted: {
+      noun: 'PreAccept response',
       summary: 'Accepts t0 or proposes a later timestamp, and lists the dependencies.',
       ...betweenReplicas,
     },
     Accept: {
+      noun: 'Accept request',
       summary: 'The slow path or a recovery: proposes the final timestamp to a majority.',
       ...betweenReplicas,
     },
-    Accepted: { summary: 'Accepts the timestamp, and lists the dependencies before it.', ...betweenReplicas },
-    Commit: { summary: 'The final timestamp and dependencies of a transaction.', ...betweenReplicas },
-    Apply: { summary: 'The writes of an executed transaction.', ...betweenReplicas },
-    Recover: { summary: 'Starts the recovery of an incomplete transaction, with a new ballot.', ...betweenReplicas },
+    Accepted: {
+      noun: 'Accept response',
+      summary: 'Accepts the timestamp, and lists the dependencies before it.',
+      ...betweenReplicas,
+    },
+    Commit: {
+      noun: 'Commit message',
+      summary: 'The final timestamp and dependencies of a transaction.',
+      ...betweenReplicas,
+    },
+    Apply: { noun: 'Apply message', summary: 'The writes of an executed transaction.', ...betweenReplicas },
+    Recover: {
+      noun: 'recovery request',
+      summary: 'Starts the recovery of an incomplete transaction, with a new ballot.',
+      ...betweenReplicas,
+    },
     RecoverOk: {
+      noun: 'recovery response',
       summary: 'The replica’s state of the transaction, and the conflicting transactions that do not depend on it.',
       ...betweenReplicas,
     },
-    Nack: { summary: 'Rejects a request because a recovery has taken over the transaction.', ...betweenReplicas },
-    Fetch: { summary: 'Requests the transactions that this replica has missed.', ...betweenReplicas },
-    Fetched: { summary: 'The transactions that the requesting replica has not applied.', ...betweenReplicas },
+    Nack: {
+      noun: 'rejection',
+      summary: 'Rejects a request because a recovery has taken over the transaction.',
+      ...betweenReplicas,
+    },
+    Fetch: {
+      noun: 'fetch request',
+      summary: 'Requests the transactions that this replica has missed.',
+      ...betweenReplicas,
+    },
+    Fetched: {
+      noun: 'fetch response',
+      summary: 'The transactions that the requesting replica has not applied.',
+      ...betweenReplicas,
+    },
   },
   operations: {
     put: { summary: 'Write a key.', role: 'replica', args: { key, value: textArg('The value to write.', 'ann') } },
@@ -139,7 +170,6 @@ export const model: Model = {
       { sends: 'Apply', say: '' },
       ...READ_WRITE_CAPTIONS,
     ],
-    violations: { 'does not know of': 'lacks the dependency' },
     routine: [
       { type: 'Commit' },
       { type: 'Apply' },

@@ -21,6 +21,7 @@ const cacheCatchesUp: Invariant = {
         if (newest > position)
           return {
             detail: `${id} goes on saying ${quoted(value)}, and the database beside it has ${quoted(log[newest - 1]!.value)}`,
+            text: `${id} still returns ${quoted(value)}, but its database has ${quoted(log[newest - 1]!.value)}`,
             events: [view.changes(id, 'entries').at(-1)!],
           };
       }
@@ -40,6 +41,8 @@ const readYourWrites: Invariant = {
     return (
       stale && {
         detail: `reads ${quoted(stale.read.result)} after writing ${quoted((stale.before.args as Operations['put']).value)}`,
+        text: `the client reads ${quoted(stale.read.result)} after writing ${quoted((stale.before.args as Operations['put']).value)}`,
+        transcript: `reads ${quoted(stale.read.result)} after writing ${quoted((stale.before.args as Operations['put']).value)}`,
         events: [stale.before.invoke, stale.read.invoke],
       }
     );
@@ -63,6 +66,7 @@ const oneDatabaseRead: Invariant = {
         if (other !== undefined)
           return {
             detail: `two ask ${to} for “${key}” at once`,
+            text: `two web servers query ${to} for “${key}” concurrently`,
             events: [other, operation].map((id) => view.operations.find((each) => each.id === id)!.invoke),
           };
         selects.set(`${cache.id} ${key}`, operation);

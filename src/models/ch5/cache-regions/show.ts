@@ -65,11 +65,4 @@ export const show: Show = {
     ...READ_WRITE_CAPTIONS,
   ],
   routine: [{ type: 'Deleted' }, { type: 'Marked' }],
-  violationCaptions: { '^reads ': 'the client reads ' },
-  violations: {
-    'goes on saying': 'still returns',
-    'and the database beside it has': 'but its database has',
-    'two ask': 'two web servers query',
-    'at once': 'concurrently',
-  },
 };

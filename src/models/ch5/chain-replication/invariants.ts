@@ -65,6 +65,7 @@ const acknowledgedSurvives: Invariant = {
       if (lost !== undefined)
         return {
           detail: `${lost.client} was told that “${(lost.args as Operations['write']).value}” is written, and ${id} does not have it`,
+          text: `${lost.client} got an acknowledgement for “${(lost.args as Operations['write']).value}”, but ${id} does not have it`,
           events: [lost.invoke],
         };
     }
@@ -82,6 +83,7 @@ const doneOnce: Invariant = {
     return (
       server && {
         detail: `${server.id} has done a request twice`,
+        text: `${server.id} has applied a request twice`,
         events: view.changes(server.id, 'history').slice(-1),
       }
     );

@@ -48,6 +48,7 @@ const acknowledgedSurvives: Invariant = {
     return (
       write && {
         detail: `${leaderOf(view)!.id} lacks “${valueOf(write)}”, which got an ok`,
+        text: `${leaderOf(view)!.id} lacks “${valueOf(write)}”, which was acknowledged`,
         events: [write.invoke],
       }
     );
@@ -100,6 +101,7 @@ const keyUsedOnce: Invariant = {
     const [one, other] = duplicate;
     return {
       detail: `“${valueOf(one)}” and “${valueOf(other)}” both have number ${String(one.result)}`,
+      text: `“${valueOf(one)}” and “${valueOf(other)}” both have key ${String(one.result)}`,
       events: [one.invoke, other.invoke],
     };
   },

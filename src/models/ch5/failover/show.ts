@@ -78,9 +78,5 @@ export function show(params: PlainObject): Show {
       ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Heartbeat' }, { type: 'Alive' }, { type: 'Promoted' }, { type: 'Fetch' }],
-    violations: {
-      'which got an ok': 'which was acknowledged',
-      'both have number': 'both have key',
-    },
   };
 }

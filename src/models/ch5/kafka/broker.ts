@@ -115,7 +115,7 @@ function onPartition(ctx: BrokerContext, partition: Partition): void {
 function predatesRestart(ctx: BrokerContext, { isr, elr }: Partition): boolean {
   // Without an unclean election, a restarted broker leads only if no other replica is in the ISR or the ELR.
   const hasBetterReplica = isr.length > 1 || (elr.length > 0 && !ctx.params.unclean);
-  return ctx.params.eligible && (elr.includes(ctx.self) || (isr.includes(ctx.self) && hasBetterReplica));
+  return elr.includes(ctx.self) || (isr.includes(ctx.self) && hasBetterReplica);
 }
 
 function applyPartition(ctx: BrokerContext, partition: Partition): void {

@@ -107,15 +107,16 @@ function renewSession(ctx: ControllerContext, broker: string): void {
   ctx.setTimer(`${SESSION_TIMER}${broker}`, ctx.params.session, broker);
 }
 
-/** After an unclean shutdown a broker may have lost unflushed records, so KIP-966 removes it from the ISR and ELR. */
+/**
+ * A broker may have lost unflushed records in an unclean shutdown, so its restart counts as a failure, even within its
+ * session. KIP-966 removes it from the ISR and the ELR. Without KIP-966, the last member of the ISR stays.
+ */
 function onUncleanRestart(ctx: ControllerContext, broker: string): void {
   const { elr, isr, leader } = ctx.state;
   if (ctx.params.eligible) ctx.set({ elr: without(elr, broker), isr: without(isr, broker) });
+  else if (isr.length > 1) ctx.set({ isr: without(isr, broker) });
   if (leader === broker || leader === '') electLeader(ctx);
-  else if (ctx.params.eligible) announceReturn(ctx);
-  // A quorum may have no committed state yet that it could send.
-  else if (hasQuorum(ctx)) publish(ctx);
-  else sendPartition(ctx, broker);
+  else announceReturn(ctx);
 }
 
 /** Fences a broker whose session has expired: it leaves the ISR and cannot be elected. */

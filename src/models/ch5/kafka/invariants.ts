@@ -54,6 +54,7 @@ const committedSurvives: Invariant = {
       if (position === 0) continue;
       return {
         detail: `“${log[position - 1]!.value}” was committed, and ${leader.id} leads without it`,
+        text: `“${log[position - 1]!.value}” was committed, but ${leader.id} is the leader without it`,
         events: [view.changes(node.id, 'highWatermark').at(-1)!, view.changes(leader.id, 'role').at(-1)!],
       };
     }
@@ -77,6 +78,7 @@ const acknowledgedSurvives: Invariant = {
     return (
       record && {
         detail: `${leaderOf(view)!.id} lacks “${(record.args as Operations['enqueue']).value}”, which got an ok`,
+        text: `${leaderOf(view)!.id} lacks “${(record.args as Operations['enqueue']).value}”, which was acknowledged`,
         events: [record.invoke],
       }
     );
@@ -85,6 +87,7 @@ const acknowledgedSurvives: Invariant = {
 
 const sameOffsetSameRecord: Invariant = {
   id: 'same-offset-same-record',
+  condition: 'A follower repairs its log only after a controller has told it about the new leader.',
   summary: 'At the end, all running brokers have the same record at each offset below their high watermarks.',
   // A restarted broker may diverge until it has truncated its log, so this is checked only at the end.
   when: 'end',

@@ -47,21 +47,39 @@ export const model: Model = {
     },
   },
   messages: {
-    Produce: { summary: 'A request to append a record. A retry has the same id.', from: ['producer'], to: ['broker'] },
-    Produced: { summary: 'Acknowledges a record, as required by `acks`.', from: ['broker'], to: ['producer'] },
+    Produce: {
+      noun: 'produce request',
+      summary: 'A request to append a record. A retry has the same id.',
+      from: ['producer'],
+      to: ['broker'],
+    },
+    Produced: {
+      noun: 'acknowledgement',
+      summary: 'Acknowledges a record, as required by `acks`.',
+      from: ['broker'],
+      to: ['producer'],
+    },
     NotEnoughReplicas: {
+      noun: 'rejection',
       summary: 'Rejects a write because too few replicas are in sync.',
       from: ['broker'],
       to: ['producer'],
     },
     NotLeader: {
+      noun: 'redirect',
       summary: 'Redirects the client to the leader, if one is known.',
       from: ['broker'],
       to: ['producer', 'consumer'],
     },
-    Poll: { summary: 'Requests the record at an offset.', from: ['consumer'], to: ['broker'] },
-    Records: { summary: 'The requested record, if it is committed.', from: ['broker'], to: ['consumer'] },
+    Poll: { noun: 'poll', summary: 'Requests the record at an offset.', from: ['consumer'], to: ['broker'] },
+    Records: {
+      noun: 'poll response',
+      summary: 'The requested record, if it is committed.',
+      from: ['broker'],
+      to: ['consumer'],
+    },
     Fetch: {
+      noun: 'fetch request',
       summary:
         'A follower requests records from the end of its log. The offset tells the leader what the follower has ' +
         'stored.',
@@ -69,51 +87,65 @@ export const model: Model = {
       to: ['broker'],
     },
     Fetched: {
+      noun: 'fetch response',
       summary: 'The leader’s records from the requested offset, and its high watermark.',
       from: ['broker'],
       to: ['broker'],
     },
     OffsetForLeaderEpoch: {
+      noun: 'epoch query',
       summary: 'Requests the offset at which an epoch ends in the leader’s log.',
       from: ['broker'],
       to: ['broker'],
     },
     EpochEnd: {
+      noun: 'epoch response',
       summary: 'The end offset of the requested epoch in the leader’s log.',
       from: ['broker'],
       to: ['broker'],
     },
     AlterPartition: {
+      noun: 'ISR change',
       summary: 'The leader requests a change of the in-sync replicas.',
       from: ['broker'],
       to: ['controller'],
     },
     Partition: {
+      noun: 'partition state',
       summary: 'The state of the partition: its leader, leader epoch and in-sync replicas.',
       from: ['controller'],
       to: ['broker'],
     },
     BrokerHeartbeat: {
+      noun: 'heartbeat',
       summary: 'Renews a broker’s session and reports the epoch that the broker knows.',
       from: ['broker'],
       to: ['controller'],
     },
     AppendEntries: {
+      noun: 'AppendEntries request',
       summary: 'Replicates the decisions of the active controller. Without entries, it is a heartbeat.',
       from: ['controller'],
       to: ['controller'],
     },
     AppendEntriesReply: {
+      noun: 'AppendEntries response',
       summary: 'Reports how much of the metadata log a controller has stored.',
       from: ['controller'],
       to: ['controller'],
     },
     RequestVote: {
+      noun: 'vote request',
       summary: 'Requests a vote to become the active controller.',
       from: ['controller'],
       to: ['controller'],
     },
-    RequestVoteReply: { summary: 'Grants or refuses a vote.', from: ['controller'], to: ['controller'] },
+    RequestVoteReply: {
+      noun: 'vote response',
+      summary: 'Grants or refuses a vote.',
+      from: ['controller'],
+      to: ['controller'],
+    },
   },
   operations: {
     enqueue: {
@@ -270,6 +302,8 @@ export const model: Model = {
       },
       { field: 'elr', role: 'controller', say: 'removes {elr.last} from the ISR, but keeps it eligible' },
       { field: 'isr', role: 'controller', where: { 'quorum.role': 'follower' }, say: 'stores the ISR' },
+      { field: 'leader', role: 'controller', where: { leader: '' }, say: 'has no eligible leader' },
+      { field: 'leader', role: 'controller', say: 'elects {leader}' },
       { field: 'isr', role: 'controller', say: 'removes {removed:list} from the ISR' },
       { field: 'isr', role: 'controller', say: 'adds {added:list} to the ISR' },
       { field: 'highWatermark', say: 'sets its high watermark to {highWatermark}' },
@@ -277,11 +311,6 @@ export const model: Model = {
       { becomes: 'follower', role: 'controller', say: 'becomes a standby controller' },
       { becomes: 'leader', say: 'becomes leader of epoch {epoch}' },
     ],
-    violations: {
-      'was committed, and': 'was committed, but',
-      'which got an ok': 'which was acknowledged',
-      'leads without it': 'is the leader without it',
-    },
     routine: [
       { type: 'AppendEntries' },
       { type: 'AppendEntriesReply' },

@@ -29,6 +29,7 @@ const acknowledgedSurvives: Invariant = {
     return (
       write && {
         detail: `${primaryOf(view).id} lacks “${valueOf(write)}”, which got an ok`,
+        text: `${primaryOf(view).id} lacks “${valueOf(write)}”, which was acknowledged`,
         events: [write.invoke],
       }
     );
@@ -49,6 +50,7 @@ const standbyIsPrefix: Invariant = {
       if (standbyLog.length === 0 || log[standbyLog.length - 1]?.write === standbyLog.at(-1)!.write) continue;
       return {
         detail: `entry ${standbyLog.length} of ${standby.id} is not that of ${primary.id}`,
+        text: `entry ${standbyLog.length} of ${standby.id} differs from that of ${primary.id}`,
         events: view.changes(standby.id, 'log').slice(-1),
       };
     }
@@ -58,6 +60,7 @@ const standbyIsPrefix: Invariant = {
 
 const visibleAfterOk: Invariant = {
   id: 'visible-after-ok',
+  condition: 'A read must go to a server that has confirmed and applied the commit, also after a failover.',
   summary: 'A read that starts after a write was acknowledged returns that write or a later one.',
   when: 'end',
   check({ operations }) {
@@ -80,6 +83,7 @@ const visibleAfterOk: Invariant = {
       if (newest === undefined || (lastReturnUs.get(read.result) ?? 0) > newest.invokedUs) continue;
       return {
         detail: `${read.client} does not see “${valueOf(newest)}”, which was answered with ok before`,
+        text: `${read.client} does not see “${valueOf(newest)}”, which was already acknowledged`,
         events: [newest.invoke, read.invoke],
       };
     }

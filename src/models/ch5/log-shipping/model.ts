@@ -58,34 +58,40 @@ export const model: Model = {
     },
   },
   messages: {
-    Write: { summary: 'Requests the commit of a value.', from: ['client'], to: ['primary'] },
+    Write: { noun: 'write request', summary: 'Requests the commit of a value.', from: ['client'], to: ['primary'] },
     Ok: {
+      noun: 'acknowledgement',
       summary: 'Acknowledges a write, as required by `commit`.',
       from: ['primary', 'standby'],
       to: ['client'],
     },
-    Read: { summary: 'Requests the latest value.', from: ['client'], to: ['primary', 'standby'] },
+    Read: { noun: 'read request', summary: 'Requests the latest value.', from: ['client'], to: ['primary', 'standby'] },
     Value: {
+      noun: 'response',
       summary: 'The latest value that is visible on this database.',
       from: ['primary', 'standby'],
       to: ['client'],
     },
     Wal: {
+      noun: 'WAL record',
       summary: 'Log entries that the primary has flushed, starting at a position.',
       from: ['primary'],
       to: ['standby'],
     },
     Progress: {
+      noun: 'progress report',
       summary: 'The log positions that a standby has written, flushed and applied.',
       from: ['standby'],
       to: ['primary', 'standby'],
     },
     Start: {
+      noun: 'streaming request',
       summary: 'Requests the log after a position, following a restart or a gap.',
       from: ['standby'],
       to: ['primary'],
     },
     TooOld: {
+      noun: 'rejection',
       summary: 'Reports that the primary has deleted log entries that the standby needs.',
       from: ['primary'],
       to: ['standby'],

@@ -79,10 +79,5 @@ export function show(params: PlainObject): Show {
       ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Progress' }, { type: 'Wal', where: { entries: [] } }],
-    violations: {
-      'which got an ok': 'which was acknowledged',
-      'which was answered with ok before': 'which was already acknowledged',
-      'is not that of': 'differs from that of',
-    },
   };
 }

@@ -26,6 +26,7 @@ const noWriteVanishes: Invariant = {
     const { kept, lost } = leader.state.lost!;
     return {
       detail: `${leader.id} keeps ${quoted(kept)} and forgets ${quoted(lost)}`,
+      text: `${leader.id} keeps ${quoted(kept)} and discards ${quoted(lost)}`,
       events: view.changes(leader.id, 'lost').slice(-1),
     };
   },
@@ -41,6 +42,7 @@ const causeBeforeEffect: Invariant = {
     const { misses, value } = leader.state.tooEarly!;
     return {
       detail: `${leader.id} shows ${quoted(value)} and has not seen ${misses}`,
+      text: `${leader.id} shows ${quoted(value)} before it has received ${misses}`,
       events: view.changes(leader.id, 'tooEarly').slice(-1),
     };
   },
@@ -62,6 +64,10 @@ const leadersConverge: Invariant = {
               b === null || a === null
                 ? `${a === null ? first!.id : other.id} has never heard of “${key}”`
                 : `${key} is ${plainText(a!)} at ${first!.id} and ${plainText(b!)} at ${other.id}`,
+            text:
+              b === null || a === null
+                ? `${a === null ? first!.id : other.id} never received “${key}”`
+                : `${key} is ${plainText(a!)} at ${first!.id} and ${plainText(b!)} at ${other.id}`,
             events: [first!, other].flatMap(({ id }) => view.changes(id, 'values').slice(-1)),
           };
       }
@@ -72,6 +78,8 @@ const leadersConverge: Invariant = {
 
 const everyWriteCounts: Invariant = {
   id: 'every-write-counts',
+  condition:
+    'Replication is asynchronous, so a write spreads only while its leader, and each leader that forwards it, is up and reachable.',
   summary: 'At the end, a read includes every acknowledged write that no client has replaced or removed.',
   when: 'end',
   check(view) {
@@ -99,6 +107,7 @@ const everyWriteCounts: Invariant = {
       if (total > 0 && Number(value) < total)
         return {
           detail: `${key} is ${plainText(value)}, and ${total} were counted`,
+          text: `${key} is ${plainText(value)}, and ${total} increments were acknowledged`,
           events: [keyWrites.at(-1)!.invoke],
         };
       const found = new Set([value].flat(3));
@@ -107,6 +116,7 @@ const everyWriteCounts: Invariant = {
       if (lost !== undefined)
         return {
           detail: `${lost.client} wrote ${quoted(argsOf(lost).value)} to ${key}, and it is gone`,
+          text: `${lost.client} wrote ${quoted(argsOf(lost).value)} to ${key}, but the write is lost`,
           events: [lost.invoke],
         };
     }

@@ -68,12 +68,5 @@ export function show(params: PlainObject): Show {
       ...READ_WRITE_CAPTIONS,
     ],
     routine: [{ type: 'Missed' }],
-    violations: {
-      'and forgets': 'and discards',
-      'and has not seen': 'before it has received',
-      'has never heard of': 'never received',
-      'were counted': 'increments were acknowledged',
-      'and it is gone': 'but the write is lost',
-    },
   };
 }

@@ -25,6 +25,7 @@ const noEditLost: Invariant = {
     return (
       lost && {
         detail: `“${lost.text}” is gone, and nobody has seen it`,
+        text: `“${lost.text}” is lost, and no user chose to replace it`,
         events: [view.changes(view.byRole('server')[0]!.id, 'log').at(log.indexOf(lost))!],
       }
     );
@@ -46,6 +47,7 @@ const devicesAgree: Invariant = {
       if (differing !== undefined)
         return {
           detail: `${id} shows something else for “${differing}” than the server`,
+          text: `${id} shows a different version of “${differing}” than the server`,
           events: view.changes(id, 'notes').slice(-1),
         };
     }

@@ -52,21 +52,29 @@ export const model: Model = {
   },
   messages: {
     Push: {
+      noun: 'upload',
       summary: 'Unacknowledged local changes, and the device’s position in the server’s log.',
       from: ['device'],
       to: ['server'],
     },
     Pushed: {
+      noun: 'acknowledgement',
       summary: 'Acknowledges changes, and returns the notes that have changed.',
       from: ['server'],
       to: ['device'],
     },
     Pull: {
+      noun: 'request for changes',
       summary: 'Requests the changes after the device’s position in the server’s log.',
       from: ['device'],
       to: ['server'],
     },
-    Changes: { summary: 'The notes that have changed since that position.', from: ['server'], to: ['device'] },
+    Changes: {
+      noun: 'list of changes',
+      summary: 'The notes that have changed since that position.',
+      from: ['server'],
+      to: ['device'],
+    },
   },
   operations: {
     edit: {

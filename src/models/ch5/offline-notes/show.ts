@@ -59,7 +59,7 @@ export const show: Show = {
     { event: 'return', where: { f: 'read', status: 'ok' }, say: 'reads “{result}”' },
     { sends: 'Push', say: 'pushes its change to {$receivers}' },
     { field: 'log', where: { 'log.last.value': null }, say: 'merges the deletion' },
-    { field: 'log', say: 'merges the change to the {log.last.part}' },
+    { field: 'log', say: 'records the change to the {log.last.part}' },
     { sends: 'Pull', say: 'asks {$receivers} for changes' },
     { sends: 'Changes', say: 'sends its changes to {$receivers}' },
     { field: 'conflicts', where: { conflicts: [] }, say: 'has no conflict left' },
@@ -68,8 +68,4 @@ export const show: Show = {
     { field: 'notes', role: 'device', where: { $type: 'Pushed' }, say: 'gets the acknowledgement for its change' },
   ],
   routine: [{ type: 'Push' }, { type: 'Pushed' }, { type: 'Pull' }, { type: 'Changes' }],
-  violations: {
-    'is gone, and nobody has seen it': 'is lost, and no user chose to replace it',
-    'shows something else for': 'shows a different version of',
-  },
 };

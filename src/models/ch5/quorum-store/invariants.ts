@@ -77,6 +77,7 @@ const freshRead: Invariant = {
     const { read, write } = firstStale;
     return {
       detail: `${read.client} reads ${quoted(read.result)}, and “${valueOf(write)}” was written before`,
+      text: `${read.client} reads ${quoted(read.result)}, but “${valueOf(write)}” was already acknowledged`,
       events: [write.invoke, read.invoke],
     };
   },
@@ -92,6 +93,7 @@ const answeredInTime: Invariant = {
     if (deadline === 0 || slowestUs <= deadline) return undefined;
     return {
       detail: `${slowest!.client} has waited for ${Math.round(slowestUs / 1000)} ms`,
+      text: `${slowest!.client} waited ${Math.round(slowestUs / 1000)} ms`,
       events: [slowest!.invoke],
     };
   },
@@ -108,6 +110,7 @@ const acknowledgedSurvives: Invariant = {
       if (last === undefined || isAtLeast(versionOf(survivingSiblings(view, key)), last.version)) continue;
       return {
         detail: `“${valueOf(last.write)}” was written ok, and no replica has it`,
+        text: `“${valueOf(last.write)}” was acknowledged, but no replica has it`,
         events: [last.write.invoke],
       };
     }
@@ -124,6 +127,7 @@ const noWriteVanishes: Invariant = {
     return (
       lost && {
         detail: `“${valueOf(lost.write)}” is gone, and whoever wrote “${lost.instead}” had not seen it`,
+        text: `“${valueOf(lost.write)}” is lost: the client that wrote “${lost.instead}” had not seen it`,
         events: [lost.write.invoke],
       }
     );
@@ -132,6 +136,8 @@ const noWriteVanishes: Invariant = {
 
 const replicasConverge: Invariant = {
   id: 'replicas-converge',
+  condition:
+    'A replica that misses a write stays stale until a read repair, a hinted handoff or anti-entropy reaches it.',
   summary: 'At the end, all running home replicas of a key have the same version.',
   when: 'end',
   check(view) {
@@ -147,6 +153,8 @@ const replicasConverge: Invariant = {
         const [stale, newer] = [behind, ahead].map(({ stored }) => quoted(visibleValue(stored ?? [])));
         return {
           detail: `of ${key}, ${behind.id} has ${stale} and ${ahead.id} ${newer}`,
+          text: `for the key ${key}, ${behind.id} has ${stale} and ${ahead.id} ${newer}`,
+          transcript: `of ${key}, ${behind.id} has ${stale} and ${ahead.id} ${newer}`,
           events: [ahead, behind].flatMap(({ id }) => view.changes(id, 'values').slice(-1)),
         };
       }

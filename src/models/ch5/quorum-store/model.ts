@@ -54,34 +54,45 @@ export const model: Model = {
   },
   messages: {
     Put: {
+      noun: 'write request',
       summary: 'A value and its version. For a fallback replica, a hint names the home replica.',
       from: ['client'],
       to: ['replica'],
     },
     Stored: {
+      noun: 'acknowledgement',
       summary: 'Confirms that the replica has this version or a newer one.',
       from: ['replica'],
       to: ['client'],
     },
-    Get: { summary: 'Requests the value of a key.', from: ['client'], to: ['replica'] },
-    Value: { summary: 'The versions of the key that the replica has.', from: ['replica'], to: ['client'] },
+    Get: { noun: 'read request', summary: 'Requests the value of a key.', from: ['client'], to: ['replica'] },
+    Value: {
+      noun: 'response',
+      summary: 'The versions of the key that the replica has.',
+      from: ['replica'],
+      to: ['client'],
+    },
     Repair: {
+      noun: 'read repair',
       summary: 'Read repair: the newest version, for a replica that returned a stale one.',
       from: ['client'],
       to: ['replica'],
     },
     HandOff: {
+      noun: 'hinted handoff',
       summary: 'Hinted handoff: a write that a fallback replica has stored for the recipient.',
       from: ['replica'],
       to: ['replica'],
     },
-    Taken: { summary: 'Confirms a hinted handoff.', from: ['replica'], to: ['replica'] },
+    Taken: { noun: 'acknowledgement', summary: 'Confirms a hinted handoff.', from: ['replica'], to: ['replica'] },
     Compare: {
+      noun: 'anti-entropy request',
       summary: 'Anti-entropy: the hashes of some nodes of the Merkle tree.',
       from: ['replica'],
       to: ['replica'],
     },
     Entries: {
+      noun: 'anti-entropy response',
       summary: 'Anti-entropy: the keys and values in the leaves that differ.',
       from: ['replica'],
       to: ['replica'],

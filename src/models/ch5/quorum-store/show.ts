@@ -93,13 +93,5 @@ export function show(params: PlainObject): Show {
       { type: 'HandOff' },
       { type: 'Compare' },
     ],
-    violationCaptions: { '^of ': 'for the key ' },
-    violations: {
-      ', and “': ', but “',
-      'was written before': 'was already acknowledged',
-      'was written ok, and no replica has it': 'was acknowledged, but no replica has it',
-      'is gone, and whoever wrote': 'is lost: the client that wrote',
-      'has waited for': 'waited',
-    },
   };
 }

@@ -1,5 +1,5 @@
 /** Session guarantees of a user, and eventual convergence of the replicas. */
-import type { Invariant, WorldView } from '../../../kernel/api/model';
+import type { Finding, Invariant, WorldView } from '../../../kernel/api/model';
 import { staleReadFinder } from '../../parts/stale-read';
 import { userOf } from './state';
 import type { Entry, Operations, ReplicaState } from './state';
@@ -7,14 +7,17 @@ import type { Entry, Operations, ReplicaState } from './state';
 const logOf = (view: WorldView): readonly Entry[] => (view.byRole('leader')[0]!.state as ReplicaState).log;
 
 /** Builds the check of a session guarantee. `describe` gets the stale value and the one written or read earlier. */
-function sessionCheck(earlier: 'put' | 'get', describe: (now: string, before: string) => string): Invariant['check'] {
+function sessionCheck(
+  earlier: 'put' | 'get',
+  describe: (now: string, before: string) => Omit<Finding, 'events'>,
+): Invariant['check'] {
   const findStaleRead = staleReadFinder(earlier, logOf, userOf);
   return (view) => {
     const stale = findStaleRead(view);
     if (stale === undefined) return undefined;
     const { read, before } = stale;
     const expected = earlier === 'put' ? (before.args as Operations['put']).value : before.result;
-    return { detail: describe(quoted(read.result), quoted(expected)), events: [before.invoke, read.invoke] };
+    return { ...describe(quoted(read.result), quoted(expected)), events: [before.invoke, read.invoke] };
   };
 }
 
@@ -24,14 +27,20 @@ const readYourWrites: Invariant = {
   id: 'reads-own-write',
   summary: 'Read-after-write: a read on any device returns the user’s latest write or a newer one.',
   when: 'always',
-  check: sessionCheck('put', (now, before) => `reads ${now} after writing ${before}`),
+  check: sessionCheck('put', (now, before) => ({
+    detail: `reads ${now} after writing ${before}`,
+    text: `the client reads ${now} after writing ${before}`,
+  })),
 };
 
 const monotonicReads: Invariant = {
   id: 'reads-move-forward',
   summary: 'Monotonic reads: a user never reads an older value than in an earlier read.',
   when: 'always',
-  check: sessionCheck('get', (now, before) => `reads ${now} after ${before}`),
+  check: sessionCheck('get', (now, before) => ({
+    detail: `reads ${now} after ${before}`,
+    text: `the client reads ${now} after reading ${before}`,
+  })),
 };
 
 const replicasConverge: Invariant = {

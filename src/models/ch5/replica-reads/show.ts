@@ -13,7 +13,6 @@ export const show: Show = {
       words: { safe: 'applied' },
     },
   ],
-  violations: { 'after “': 'after reading “', '^reads ': 'the client reads ' },
   says: [
     { event: 'invoke', where: { f: 'put' }, say: 'writes “{value}”' },
     { event: 'invoke', where: { f: 'get' }, say: 'reads {key}' },

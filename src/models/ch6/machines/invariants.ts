@@ -35,6 +35,7 @@ const noQueueing: Invariant = {
       const local = field === 'disk' ? `the disk of ${id}` : `a CPU of ${id}`;
       return {
         detail: `a request waits for ${role === 'disk' ? 'the disk of all machines' : local}`,
+        text: `a request waits for ${role === 'disk' ? 'the shared disk' : local}`,
         events: view.changes(id, field).slice(-1),
       };
     }
@@ -72,6 +73,7 @@ const noChangeLost: Invariant = {
     return (
       lost && {
         detail: `${keyOf(lost)} is ${stored[keyOf(lost)] ?? 'gone'}, though ${valueOf(lost)} was written`,
+        text: `${keyOf(lost)} is ${stored[keyOf(lost)] ?? 'missing'}, though ${valueOf(lost)} was written`,
         events: [lost.invoke],
       }
     );
@@ -80,11 +82,18 @@ const noChangeLost: Invariant = {
 
 const everyRequestAnswered: Invariant = {
   id: 'every-request-answered',
+  condition: 'Without replication, a key is available only while its machine and its disk respond in time.',
   summary: 'Every request gets a response.',
   when: 'end',
   check(view) {
     const lost = view.operations.find(({ status }) => status === 'unknown');
-    return lost && { detail: `nobody could say where ${keyOf(lost)} lives`, events: [lost.invoke] };
+    return (
+      lost && {
+        detail: `nobody could say where ${keyOf(lost)} lives`,
+        text: `the request for ${keyOf(lost)} timed out`,
+        events: [lost.invoke],
+      }
+    );
   },
   skipped: ({ operations }) =>
     operations.some(({ status }) => status === undefined) ? 'a request is still pending' : undefined,

@@ -35,6 +35,7 @@ const movesLittle: Invariant = {
     if (version !== 2 || movedPercent <= 200 * minMovedFraction(view)) return undefined;
     return {
       detail: `${movedPercent} % of the keys moved, and ${Math.round(100 * minMovedFraction(view))} % would do`,
+      text: `${movedPercent} % of the keys moved, but ${Math.round(100 * minMovedFraction(view))} % would be enough`,
       events: view.changes(id, 'moved').slice(-1),
     };
   },
@@ -55,6 +56,7 @@ const evenLoad: Invariant = {
     return (
       overloaded && {
         detail: `${overloaded.id} has ${(overloaded.state as NodeState).keys} keys, and its share is ${Math.round(share)}`,
+        text: `${overloaded.id} has ${(overloaded.state as NodeState).keys} keys, but an even share is ${Math.round(share)}`,
         events: view.changes(overloaded.id, 'keys').slice(-1),
       }
     );
@@ -92,19 +94,28 @@ export const model: Model = {
   },
   messages: {
     Map: {
+      noun: 'new assignment',
       summary: 'The old and the new assignment of keys to nodes.',
       from: ['planner'],
       to: ['node'],
       reliable: true,
     },
-    Keys: { summary: 'Transfers keys to their new owner.', from: ['node'], to: ['node'], reliable: true },
+    Keys: {
+      noun: 'batch of keys',
+      summary: 'Transfers keys to their new owner.',
+      from: ['node'],
+      to: ['node'],
+      reliable: true,
+    },
     Sent: {
+      noun: 'confirmation',
       summary: 'Reports the number of keys that the node has sent.',
       from: ['node'],
       to: ['planner'],
       reliable: true,
     },
   },
+  ifLost: 'A real system retries until each node has confirmed the new assignment and its keys.',
   operations: {
     resize: {
       summary: 'Rebalance the keys over the given number of nodes.',

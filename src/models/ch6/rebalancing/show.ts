@@ -36,11 +36,6 @@ export function show(params: Params, nodes: readonly string[]): Show {
       { event: 'deliver', where: { type: 'Keys', ignored: null }, say: 'receives keys from {$sender}' },
       { field: 'moved', where: { resize: null }, say: 'counts that {movedPercent} % of all keys have moved' },
     ],
-    violations: {
-      ' moved, and': ' moved, but',
-      ' would do': ' would be enough',
-      ', and its share is': ', but an even share is',
-    },
     routine: [{ type: 'Sent' }],
   };
 }

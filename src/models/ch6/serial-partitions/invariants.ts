@@ -14,6 +14,7 @@ const neverIdle: Invariant = {
       if (stalled !== null && running === null && queue.length > 0)
         return {
           detail: `${id} does nothing, and ${queue.length === 1 ? 'a transaction waits' : `${queue.length} transactions wait`}`,
+          text: `${id} is blocked while ${queue.length === 1 ? 'a transaction waits' : `${queue.length} transactions wait`}`,
           events: view.changes(id, 'stalled').slice(-1),
         };
     }
@@ -42,6 +43,7 @@ const noHalfTransfer: Invariant = {
       ? undefined
       : {
           detail: `there should be ${expected}, and there are ${actual}`,
+          text: `the total should be ${expected}, but is ${actual}`,
           events: view.byRole('partition').flatMap(({ id }) => view.changes(id, 'accounts').slice(-1)),
         };
   },
@@ -54,7 +56,13 @@ const noDeadlock: Invariant = {
   when: 'end',
   check(view) {
     const stuck = view.operations.find(({ status }) => status === undefined);
-    return stuck && { detail: 'the partitions wait for each other', events: [stuck.invoke] };
+    return (
+      stuck && {
+        detail: 'the partitions wait for each other',
+        text: 'a transaction is blocked and never finishes',
+        events: [stuck.invoke],
+      }
+    );
   },
 };
 
@@ -77,6 +85,9 @@ const serializable: Invariant = {
         detail: ok
           ? 'a transaction was refused that was possible'
           : `${operation.client} was told “ok”, and there was not enough money`,
+        text: ok
+          ? 'a transaction failed although the balance was sufficient'
+          : `${operation.client} got an acknowledgement, but the balance was too low`,
         events: [operation.invoke],
       };
     }
@@ -91,6 +102,7 @@ const serializable: Invariant = {
     return (
       wrong && {
         detail: `${wrong.id} has other amounts than one order would give`,
+        text: `${wrong.id} has balances that differ from the serial execution`,
         events: view.changes(wrong.id, 'accounts').slice(-1),
       }
     );

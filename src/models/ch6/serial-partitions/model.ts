@@ -33,6 +33,7 @@ export const model: Model = {
   roles: {
     client: { summary: 'Deposits and transfers money.', names: ['alice'], min: 1, max: 16, process: client },
     partition: {
+      ifCrashed: 'A real system fails over to a replica of the partition, and the client retries.',
       summary: 'Stores a subset of the accounts, and runs one transaction at a time.',
       names: ['partition-1', 'partition-2'],
       min: 1,
@@ -40,6 +41,7 @@ export const model: Model = {
       process: partition,
     },
     coordinator: {
+      ifCrashed: 'A real system fails over to another coordinator, which finishes or aborts the transaction.',
       summary: 'Orders multi-partition transactions, and runs two-phase commit.',
       names: ['coordinator'],
       min: 1,
@@ -48,29 +50,57 @@ export const model: Model = {
     },
   },
   messages: {
-    Run: { summary: 'A single-partition transaction.', from: ['client'], to: ['partition'], reliable: true },
-    Begin: { summary: 'A multi-partition transaction.', from: ['client'], to: ['coordinator'], reliable: true },
+    Run: {
+      noun: 'request',
+      summary: 'A single-partition transaction.',
+      from: ['client'],
+      to: ['partition'],
+      reliable: true,
+    },
+    Begin: {
+      noun: 'request',
+      summary: 'A multi-partition transaction.',
+      from: ['client'],
+      to: ['coordinator'],
+      reliable: true,
+    },
     Fragment: {
+      noun: 'transaction fragment',
       summary: 'The part of a transaction that one partition executes.',
       from: ['coordinator', 'client'],
       to: ['partition'],
       reliable: true,
     },
     Ready: {
+      noun: 'vote',
       summary: 'The partition’s vote: whether its fragment succeeded.',
       from: ['partition'],
       to: ['coordinator', 'client'],
       reliable: true,
     },
-    Commit: { summary: 'The decision to commit.', from: ['coordinator', 'client'], to: ['partition'], reliable: true },
-    Abort: { summary: 'The decision to abort.', from: ['coordinator', 'client'], to: ['partition'], reliable: true },
+    Commit: {
+      noun: 'commit decision',
+      summary: 'The decision to commit.',
+      from: ['coordinator', 'client'],
+      to: ['partition'],
+      reliable: true,
+    },
+    Abort: {
+      noun: 'abort decision',
+      summary: 'The decision to abort.',
+      from: ['coordinator', 'client'],
+      to: ['partition'],
+      reliable: true,
+    },
     Done: {
+      noun: 'result',
       summary: 'The result of the transaction.',
       from: ['partition', 'coordinator'],
       to: ['client'],
       reliable: true,
     },
   },
+  ifLost: 'A real system would retransmit it, or time out and abort the transaction. That is no deadlock.',
   operations: {
     deposit: { summary: 'Deposit money into an account.', role: 'client', args: { to: account, amount } },
     transfer: {
@@ -146,15 +176,6 @@ export const model: Model = {
       { field: 'stalled', say: '' },
       { field: 'accounts', say: 'executes the transaction, which leaves {accounts}' },
     ],
-    violations: {
-      'there should be': 'the total should be',
-      ', and there are': ', but is',
-      'does nothing, and': 'is blocked while',
-      'the partitions wait for each other': 'a transaction is blocked and never finishes',
-      'was told “ok”, and there was not enough money': 'got an acknowledgement, but the balance was too low',
-      'a transaction was refused that was possible': 'a transaction failed although the balance was sufficient',
-      'has other amounts than one order would give': 'has balances that differ from the serial execution',
-    },
   },
   designChoices: [
     {

@@ -50,13 +50,33 @@ export const model: Model = {
     },
   },
   messages: {
-    Put: { summary: 'A request to write a key.', from: ['router', 'shard'], to: ['shard'] },
-    Get: { summary: 'A request to read a key.', from: ['router', 'shard'], to: ['shard'] },
-    Scan: { summary: 'A request to read a range of keys.', from: ['router', 'shard'], to: ['shard'] },
-    Result: { summary: 'The response to a request, with the rows that were read.', from: ['shard'], to: ['router'] },
-    Split: { summary: 'Transfers the upper half of a split range to its new shard.', from: ['shard'], to: ['shard'] },
-    Taken: { summary: 'Acknowledges a `Split`.', from: ['shard'], to: ['shard'] },
-    Map: { summary: 'Tells the router the new owner of a range.', from: ['shard'], to: ['router'] },
+    Put: { noun: 'write request', summary: 'A request to write a key.', from: ['router', 'shard'], to: ['shard'] },
+    Get: { noun: 'read request', summary: 'A request to read a key.', from: ['router', 'shard'], to: ['shard'] },
+    Scan: {
+      noun: 'scan request',
+      summary: 'A request to read a range of keys.',
+      from: ['router', 'shard'],
+      to: ['shard'],
+    },
+    Result: {
+      noun: 'response',
+      summary: 'The response to a request, with the rows that were read.',
+      from: ['shard'],
+      to: ['router'],
+    },
+    Split: {
+      noun: 'batch of keys',
+      summary: 'Transfers the upper half of a split range to its new shard.',
+      from: ['shard'],
+      to: ['shard'],
+    },
+    Taken: { noun: 'acknowledgement', summary: 'Acknowledges a `Split`.', from: ['shard'], to: ['shard'] },
+    Map: {
+      noun: 'partition map',
+      summary: 'Tells the router the new owner of a range.',
+      from: ['shard'],
+      to: ['router'],
+    },
   },
   operations: {
     put: {

@@ -49,6 +49,7 @@ const nothingLost: Invariant = {
       if ((actual.get(key) ?? 0) < min)
         return {
           detail: `there should be ${min} ${key}, and there are ${actual.get(key) ?? 0}`,
+          text: `there should be ${min} ${key}, but there are ${actual.get(key) ?? 0}`,
           events: lastChanges(view),
         };
     }
@@ -67,6 +68,7 @@ const servedOnce: Invariant = {
       if ((actual.get(key) ?? 0) > max)
         return {
           detail: `there should be ${max} ${key}, and there are ${actual.get(key)!}`,
+          text: `there should be ${max} ${key}, but there are ${actual.get(key)!}`,
           events: lastChanges(view),
         };
     }

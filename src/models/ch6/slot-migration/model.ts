@@ -22,6 +22,7 @@ export const model: Model = {
     'A slot migrates to another node while clients use its keys. Redirects route requests to the new owner, and request IDs prevent duplicate writes.',
   simplifications: [
     'The source node drives the migration; in Redis Cluster, an external tool sets the slot states and calls MIGRATE. So the target may not know of the migration yet, and the client then retries after its timeout.',
+    'The source node assigns the slot as soon as its last key has moved. Redis responds with ASK until the tool assigns the slot.',
     'Only requests for the key in transit wait; MIGRATE blocks the whole source node.',
     'Only the source and the target learn the new owner. There is no gossip, and there are no replicas.',
     'Request ids and deduplication are additions of this model. Redis applies a retried command again.',
@@ -44,13 +45,33 @@ export const model: Model = {
     },
   },
   messages: {
-    Add: { summary: 'A request to increase a counter.', from: ['client'], to: ['node'] },
-    Get: { summary: 'A request to read a counter.', from: ['client'], to: ['node'] },
-    Answer: { summary: 'The value of the counter after the request.', from: ['node'], to: ['client'] },
-    Moved: { summary: 'A permanent redirect: another node owns the slot.', from: ['node'], to: ['client'] },
-    Ask: { summary: 'A redirect for one request: this key has already migrated.', from: ['node'], to: ['client'] },
-    Keys: { summary: 'Transfers keys of a migrating slot, with their request IDs.', from: ['node'], to: ['node'] },
-    Taken: { summary: 'Acknowledges `Keys`.', from: ['node'], to: ['node'] },
+    Add: { noun: 'write request', summary: 'A request to increase a counter.', from: ['client'], to: ['node'] },
+    Get: { noun: 'read request', summary: 'A request to read a counter.', from: ['client'], to: ['node'] },
+    Answer: {
+      noun: 'response',
+      summary: 'The value of the counter after the request.',
+      from: ['node'],
+      to: ['client'],
+    },
+    Moved: {
+      noun: 'MOVED redirect',
+      summary: 'A permanent redirect: another node owns the slot.',
+      from: ['node'],
+      to: ['client'],
+    },
+    Ask: {
+      noun: 'ASK redirect',
+      summary: 'A redirect for one request: this key has already migrated.',
+      from: ['node'],
+      to: ['client'],
+    },
+    Keys: {
+      noun: 'batch of keys',
+      summary: 'Transfers keys of a migrating slot, with their request IDs.',
+      from: ['node'],
+      to: ['node'],
+    },
+    Taken: { noun: 'acknowledgement', summary: 'Acknowledges `Keys`.', from: ['node'], to: ['node'] },
   },
   operations: {
     add: {
@@ -117,7 +138,6 @@ export const model: Model = {
       { field: 'items', where: { $type: 'Keys' }, say: 'imports the first keys' },
       { field: 'items', where: { $type: 'Taken' }, say: 'deletes the keys that have moved' },
     ],
-    violations: { ', and there are': ', but there are' },
   },
   designChoices: [
     {

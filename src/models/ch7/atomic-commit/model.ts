@@ -40,12 +40,18 @@ const allAgree: Invariant = {
 
 const noneInDoubt: Invariant = {
   id: 'no-lock-for-ever',
+  condition:
+    'Two-phase commit is a blocking protocol: a participant in doubt waits until it reaches a node that knows the decision.',
   summary: 'At the end of the run, no participant is in doubt or holds a lock for an aborted transaction.',
   when: 'end',
   check(view) {
     const inDoubt = participantsIn(view, 'prepared').map(({ id }) => id);
     if (inDoubt.length > 0)
-      return { detail: `in doubt to the end, and with their locks: ${inDoubt.join(', ')}`, events: [] };
+      return {
+        detail: `in doubt to the end, and with their locks: ${inDoubt.join(', ')}`,
+        text: `still in doubt and holding locks: ${inDoubt.join(', ')}`,
+        events: [],
+      };
     const working = participantsIn(view, 'working').map(({ id }) => id);
     const isAborted =
       (view.byRole('coordinator')[0]!.state as CoordinatorState).decision === 'aborted' ||
@@ -78,6 +84,7 @@ export const model: Model = {
     'A coordinator asks all participants to prepare, and then tells them to commit. A participant that has voted Yes must wait for the decision, even if the coordinator crashes.',
   simplifications: [
     'A run has one transaction, and each participant starts with its row already written and locked.',
+    'A read needs a lock, so it waits for a prepared transaction, like `SELECT … FOR SHARE` in PostgreSQL. A plain `SELECT` reads a snapshot and does not wait.',
     'The transaction has no ID. A second `transact` after a restart of the coordinator therefore reuses the votes of the first, which real 2PC rules out.',
     'Prepare is sent once: a missing vote aborts the transaction. A lost decision is recovered when the participant inquires.',
     'Real participants abort an unprepared transaction when their connection breaks. Here the coordinator repeats Abort, or `patience` expires.',
@@ -110,29 +117,52 @@ export const model: Model = {
     },
   },
   messages: {
-    Transact: { summary: 'Requests the commit of the transaction.', from: ['client'], to: ['coordinator'] },
-    Result: { summary: 'The outcome of the transaction.', from: ['coordinator'], to: ['client'] },
-    Prepare: { summary: 'Asks whether the participant can commit.', from: ['coordinator'], to: ['participant'] },
+    Transact: {
+      noun: 'transaction request',
+      summary: 'Requests the commit of the transaction.',
+      from: ['client'],
+      to: ['coordinator'],
+    },
+    Result: { noun: 'result', summary: 'The outcome of the transaction.', from: ['coordinator'], to: ['client'] },
+    Prepare: {
+      noun: 'prepare request',
+      summary: 'Asks whether the participant can commit.',
+      from: ['coordinator'],
+      to: ['participant'],
+    },
     Yes: {
+      noun: 'Yes vote',
       summary: 'A vote to commit. The participant can commit even after a crash.',
       from: ['participant'],
       to: ['coordinator'],
     },
     No: {
+      noun: 'No vote',
       summary: 'A vote to abort. The participant has already aborted.',
       from: ['participant'],
       to: ['coordinator'],
     },
-    Commit: { summary: 'The transaction is committed.', from: ['coordinator', 'participant'], to: ['participant'] },
-    Abort: { summary: 'The transaction is aborted.', from: ['coordinator', 'participant'], to: ['participant'] },
-    Ack: { summary: 'Acknowledges the decision.', from: ['participant'], to: ['coordinator'] },
+    Commit: {
+      noun: 'commit decision',
+      summary: 'The transaction is committed.',
+      from: ['coordinator', 'participant'],
+      to: ['participant'],
+    },
+    Abort: {
+      noun: 'abort decision',
+      summary: 'The transaction is aborted.',
+      from: ['coordinator', 'participant'],
+      to: ['participant'],
+    },
+    Ack: { noun: 'acknowledgement', summary: 'Acknowledges the decision.', from: ['participant'], to: ['coordinator'] },
     Inquire: {
+      noun: 'inquiry',
       summary: 'An in-doubt participant requests the decision.',
       from: ['participant'],
       to: ['coordinator', 'participant'],
     },
-    Read: { summary: 'Requests the value of x.', from: ['client'], to: ['participant'] },
-    Value: { summary: 'The value of x.', from: ['participant'], to: ['client'] },
+    Read: { noun: 'read request', summary: 'Requests the value of x.', from: ['client'], to: ['participant'] },
+    Value: { noun: 'response', summary: 'The value of x.', from: ['participant'], to: ['client'] },
   },
   operations: {
     transact: { summary: 'Commit a transaction on all participants.', role: 'client', args: {} },
@@ -244,7 +274,6 @@ export const model: Model = {
         say: 'has an operator who will abort without a decision',
       },
     ],
-    violations: { 'in doubt to the end, and with their locks': 'still in doubt and holding locks' },
     routine: [{ type: 'Ack' }, { type: 'Inquire' }],
   },
   invariants: [allAgree, noneInDoubt],
@@ -261,7 +290,7 @@ export const model: Model = {
     {
       name: 'a replicated coordinator',
       protects: ['no-lock-for-ever'],
-      effect: 'A consensus algorithm such as Paxos replicates the decision, so one crash blocks no participant.',
+      effect: 'Consensus replicates the votes, as in Paxos Commit, so another coordinator can take over and decide.',
       condition: 'A majority of the replicas must be up and reachable.',
       cost: 'Each commit needs more messages.',
       see: 'ch7/atomic-commit#in-doubt-transactions',

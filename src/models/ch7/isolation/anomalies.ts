@@ -2,6 +2,7 @@
  * Detects isolation anomalies from the reads and writes of the transactions, at any isolation level. The names are from
  * Berenson et al. (1995). The codes in the summaries are from Adya, Liskov and O’Neil (ICDE 2000) and from Hermitage.
  */
+import type { Finding } from '../../../kernel/api/model';
 import { affects } from './records';
 import type { Database, Read, Transaction, Version } from './records';
 
@@ -31,7 +32,7 @@ export const ANOMALIES = {
 export type Anomaly = keyof typeof ANOMALIES;
 
 /** A description of the first occurrence of an anomaly, or undefined if there is none. */
-type Occurrence = string | undefined;
+type Occurrence = Omit<Finding, 'events'> | undefined;
 
 const committed = (db: Database): readonly Transaction[] =>
   [...db.transactions.values()].filter(({ state }) => state === 'committed');
@@ -71,7 +72,10 @@ function dirtyWrite(db: Database): Occurrence {
     const otherWins = (row: string): boolean => precedes(db, row, tx.writes.get(row), other.writes.get(row));
     const [lost, won] = [commonRows.find(otherWins), commonRows.find((row) => !otherWins(row))];
     if (lost === undefined || won === undefined) return undefined;
-    return `${lost} is as ${other.name} left it, and ${won} as ${tx.name} did`;
+    return {
+      detail: `${lost} is as ${other.name} left it, and ${won} as ${tx.name} did`,
+      text: `${lost} is stored as ${other.name} wrote it, but ${won} as ${tx.name} did`,
+    };
   });
 }
 
@@ -81,10 +85,12 @@ function dirtyRead(db: Database): Occurrence {
     if (read === undefined) continue;
     if (!read.dirty) {
       const { row, value, by } = read.omitted[0]!;
-      return `${tx.name} misses ${row} because of an uncommitted ${value === null ? 'delete' : 'update'} by ${by}`;
+      return {
+        detail: `${tx.name} misses ${row} because of an uncommitted ${value === null ? 'delete' : 'update'} by ${by}`,
+      };
     }
     const rows = read.rows.map(({ row, value }) => `${row} = ${String(value)}`);
-    return `${tx.name} reads ${rows.join(', ')}, which was not committed`;
+    return { detail: `${tx.name} reads ${rows.join(', ')}, which was not committed` };
   }
   return undefined;
 }
@@ -98,7 +104,12 @@ function readSkew(db: Database): Occurrence {
     );
     const [stale, fresh] = [rowsRead.find(({ isStale }) => isStale), rowsRead.find(({ isStale }) => !isStale)];
     if (stale === undefined || fresh === undefined) return undefined;
-    return `${reader.name} reads ${stale.row} from before ${writer.name}, and ${fresh.row} from after it`;
+    const detail = `${reader.name} reads ${stale.row} from before ${writer.name}, and ${fresh.row} from after it`;
+    return {
+      detail,
+      text: `${reader.name} reads ${stale.row} from before the commit of ${writer.name}, and ${fresh.row} from after it`,
+      transcript: detail,
+    };
   });
 }
 
@@ -111,7 +122,10 @@ function lostUpdate(db: Database): Occurrence {
         .at(-1);
       if (lastRead === undefined) continue;
       if (missedWrite(db, lastRead, row, other) && precedes(db, row, other.writes.get(row), version))
-        return `${tx.name} overwrites ${row} and has not seen what ${other.name} made of it`;
+        return {
+          detail: `${tx.name} overwrites ${row} and has not seen what ${other.name} made of it`,
+          text: `${tx.name} overwrites ${row} without reading the update that ${other.name} committed`,
+        };
     }
     return undefined;
   });
@@ -122,7 +136,11 @@ function phantom(db: Database): Occurrence {
     for (const [i, read] of tx.reads.entries()) {
       const reread = tx.reads.slice(i + 1).find(({ where }) => where === read.where);
       const newRow = reread?.rows.find(({ row, by }) => by !== tx.name && !read.rows.some((each) => each.row === row));
-      if (newRow !== undefined) return `${tx.name} looks again, and there is ${newRow.row}`;
+      if (newRow !== undefined)
+        return {
+          detail: `${tx.name} looks again, and there is ${newRow.row}`,
+          text: `${tx.name} repeats the search and finds the new row ${newRow.row}`,
+        };
     }
   }
   return undefined;
@@ -138,7 +156,7 @@ function writeSkew(db: Database): Occurrence {
   return findInPairs(db, committed(db), (tx, other) => {
     const haveDisjointWrites = ![...tx.writes.keys()].some((row) => other.writes.has(row));
     return haveDisjointWrites && hasAntiDependency(tx, other) && hasAntiDependency(other, tx)
-      ? `neither ${tx.name} nor ${other.name} has seen what the other wrote`
+      ? { detail: `neither ${tx.name} nor ${other.name} has seen what the other wrote` }
       : undefined;
   });
 }

@@ -30,8 +30,8 @@ const anomalyInvariants = Object.entries(ANOMALIES).map(([id, { summary, find }]
     summary,
     when: 'always',
     check(view) {
-      const detail = findAnomaly(view);
-      return detail === undefined ? undefined : { detail, events: lastStatement(view) };
+      const anomaly = findAnomaly(view);
+      return anomaly && { ...anomaly, events: lastStatement(view) };
     },
   };
 });
@@ -46,6 +46,7 @@ const serializable: Invariant = {
     if (hasSerialOrder(databaseIn(view), issued, initialRows(view.params as Params))) return undefined;
     return {
       detail: 'no order of the transactions explains what they have read and left',
+      text: 'no serial order gives these reads and this result',
       events: lastStatement(view),
     };
   },
@@ -75,6 +76,7 @@ export const model: Model = {
   simplifications: [
     'A statement locks all its rows at once, whereas PostgreSQL locks them one by one, so waits and deadlocks can differ for statements on several rows.',
     'At `ssi`, a transaction is aborted only when it commits, and predicates are exact. PostgreSQL aborts earlier and more often.',
+    'A transaction sees one version of each row. In PostgreSQL, a snapshot can contain a concurrently deleted row and the transaction’s own insert of the same key.',
     'A released row lock goes to the longest waiter. A deadlock is detected immediately, and the last transaction to wait is aborted.',
     'Sessions use reliable connections, which discard duplicates, and have no timeouts. The database learns of a crashed session only when that session restarts.',
     'Every commit is durable immediately, and old row versions are never removed.',
@@ -104,46 +106,75 @@ export const model: Model = {
     },
   },
   messages: {
-    Read: { summary: 'Reads the matching rows.', from: ['session'], to: ['database'], reliable: true },
-    Update: { summary: 'Updates the matching rows.', from: ['session'], to: ['database'], reliable: true },
-    Insert: { summary: 'Inserts a row.', from: ['session'], to: ['database'], reliable: true },
-    Delete: { summary: 'Deletes the matching rows.', from: ['session'], to: ['database'], reliable: true },
+    Read: { noun: 'query', summary: 'Reads the matching rows.', from: ['session'], to: ['database'], reliable: true },
+    Update: {
+      noun: 'update',
+      summary: 'Updates the matching rows.',
+      from: ['session'],
+      to: ['database'],
+      reliable: true,
+    },
+    Insert: { noun: 'insert', summary: 'Inserts a row.', from: ['session'], to: ['database'], reliable: true },
+    Delete: {
+      noun: 'delete request',
+      summary: 'Deletes the matching rows.',
+      from: ['session'],
+      to: ['database'],
+      reliable: true,
+    },
     Commit: {
+      noun: 'commit request',
       summary: 'Commits the transaction.',
       from: ['session'],
       to: ['database'],
       reliable: true,
     },
     Abort: {
+      noun: 'abort request',
       summary: 'Rolls the transaction back.',
       from: ['session'],
       to: ['database'],
       reliable: true,
     },
     Done: {
+      noun: 'response',
       summary: 'The result of a statement, and the rows that the transaction has locked.',
       from: ['database'],
       to: ['session'],
       reliable: true,
     },
-    Wait: { summary: 'The statement is blocked by these transactions.', from: ['database'], to: ['session'] },
+    Wait: {
+      noun: 'notice to wait',
+      summary: 'The statement is blocked by these transactions.',
+      from: ['database'],
+      to: ['session'],
+    },
     Aborted: {
+      noun: 'abort notice',
       summary: 'The database has aborted the transaction.',
       from: ['database'],
       to: ['session'],
       reliable: true,
     },
     Reset: {
+      noun: 'connection reset',
       summary: 'The server has restarted, so the connection and its open transaction are lost.',
       from: ['database', 'warehouse'],
       to: ['session'],
       reliable: true,
     },
-    Copy: { summary: 'Requests all committed rows.', from: ['warehouse'], to: ['database'] },
-    Rows: { summary: 'All committed rows.', from: ['database'], to: ['warehouse'] },
-    Report: { summary: 'Requests the sum of all rows.', from: ['session'], to: ['warehouse'], reliable: true },
-    Sum: { summary: 'The sum of all rows.', from: ['warehouse'], to: ['session'], reliable: true },
+    Copy: { noun: 'copy request', summary: 'Requests all committed rows.', from: ['warehouse'], to: ['database'] },
+    Rows: { noun: 'copy of the rows', summary: 'All committed rows.', from: ['database'], to: ['warehouse'] },
+    Report: {
+      noun: 'report query',
+      summary: 'Requests the sum of all rows.',
+      from: ['session'],
+      to: ['warehouse'],
+      reliable: true,
+    },
+    Sum: { noun: 'report', summary: 'The sum of all rows.', from: ['warehouse'], to: ['session'], reliable: true },
   },
+  ifLost: 'A real session uses a connection that retransmits. If that breaks, the database aborts the transaction.',
   operations: {
     read: { summary: 'Read the matching rows.', role: 'session', args: { where } },
     update: { summary: 'Update the matching rows.', role: 'session', args: { where, to } },

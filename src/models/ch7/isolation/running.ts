@@ -44,8 +44,8 @@ export function databaseIn(view: WorldView): Database {
 }
 
 /** Memoizes an anomaly search, so that it runs once after each statement. */
-export function oncePerStatement(find: (db: Database) => string | undefined): (view: WorldView) => string | undefined {
-  const results = new WeakMap<StatementLog, string | undefined>();
+export function oncePerStatement<T>(find: (db: Database) => T | undefined): (view: WorldView) => T | undefined {
+  const results = new WeakMap<StatementLog, T | undefined>();
   return (view) => {
     const issued = statementLogOf(view);
     if (!results.has(issued)) results.set(issued, find(databaseIn(view)));

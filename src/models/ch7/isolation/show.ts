@@ -90,9 +90,9 @@ export function showFor(params: Params, nodes: readonly Pick<NodeView, 'id' | 'r
       { event: 'deliver', where: { type: 'Wait', ignored: null }, say: 'waits for {$message.for}' },
       { sends: 'Read', where: { $type: null, where: '= on call' }, say: 'asks who is on call' },
       { event: 'invoke', where: { f: 'update' }, say: 'adds {value.to:delta} to “{value.where}”' },
-      { event: 'invoke', where: { f: 'update' }, say: 'sets “{value.where}” to “{value.to}”' },
+      { event: 'invoke', where: { f: 'update' }, say: 'issues an update of “{value.where}” to “{value.to}”' },
       { event: 'invoke', where: { f: 'insert' }, say: 'inserts “{value.row}” at “{value.to}”' },
-      { event: 'invoke', where: { f: 'commit' }, say: 'asks to commit' },
+      { event: 'invoke', where: { f: 'commit' }, say: 'issues a commit' },
       { event: 'invoke', where: { f: 'abort' }, say: 'asks to roll back' },
       {
         event: 'return',
@@ -127,16 +127,6 @@ export function showFor(params: Params, nodes: readonly Pick<NodeView, 'id' | 'r
       { sends: 'Sum', say: 'returns the sum {sum}' },
       { field: 'issued', say: '' },
     ],
-    violationCaptions: { ' from before ': ' from before the commit of ' },
-    violations: {
-      'no order of the transactions explains what they have read and left':
-        'no serial order gives these reads and this result',
-      'and has not seen what': 'without reading the update that',
-      'made of it': 'committed',
-      'looks again, and there is': 'repeats the search and finds the new row',
-      'is as': 'is stored as',
-      'left it, and': 'wrote it, but',
-    },
     routine: [{ type: 'Copy' }, { type: 'Rows' }],
   };
 }

@@ -47,6 +47,7 @@ const sameOrder: Invariant = {
       const [tx, otherTx] = difference.map((each) => describeTransaction(view, each));
       return {
         detail: `${first!.id} runs ${tx} first, and ${other.id} ${otherTx}`,
+        text: `${first!.id} runs ${tx} first, but ${other.id} starts with ${otherTx}`,
         events: lastChanges(view, [first!, other], 'done'),
       };
     }
@@ -71,6 +72,7 @@ const sumIsRight: Invariant = {
     if (sum === expected) return undefined;
     return {
       detail: `there should be ${expected}, and there are ${sum}`,
+      text: `the total should be ${expected}, but is ${sum}`,
       events: lastChanges(view, shards, 'balance'),
     };
   },
@@ -89,6 +91,7 @@ const noDeadlock: Invariant = {
     if (blocked === undefined) return undefined;
     return {
       detail: `${blocked.id} still waits with ${describeTransaction(view, stateOf(blocked).queue[0]!)}`,
+      text: `${blocked.id} is still blocked in ${describeTransaction(view, stateOf(blocked).queue[0]!)}`,
       events: lastChanges(view, [blocked], 'queue'),
     };
   },

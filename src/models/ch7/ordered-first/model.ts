@@ -10,7 +10,7 @@ import { client } from './client';
 import { coordinator } from './coordinator';
 import { invariants } from './invariants';
 import { shard } from './shard';
-import { showFor } from './show';
+import { show } from './show';
 import { params } from './state';
 
 const accountArg = (value: string, summary: string) =>
@@ -57,41 +57,59 @@ export const model: Model = {
   },
   messages: {
     Propose: {
+      noun: 'proposal',
       summary: 'A transaction for the shard to store. It does not execute yet.',
       from: ['client'],
       to: ['shard'],
       reliable: true,
     },
     Prepared: {
+      noun: 'confirmation',
       summary: 'The shard has stored the transaction, which must be planned before this deadline.',
       from: ['shard'],
       to: ['client'],
       reliable: true,
     },
     Plan: {
+      noun: 'planning request',
       summary: 'Requests a position in the global order. All shards have stored the transaction.',
       from: ['client'],
       to: ['coordinator'],
     },
     TooLate: {
+      noun: 'rejection',
       summary: 'The planning deadline has passed, so the transaction will never execute.',
       from: ['coordinator'],
       to: ['client'],
     },
-    Step: { summary: 'A plan step: the next transactions, in execution order.', from: ['coordinator'], to: ['shard'] },
+    Step: {
+      noun: 'plan step',
+      summary: 'A plan step: the next transactions, in execution order.',
+      from: ['coordinator'],
+      to: ['shard'],
+    },
     ReadSet: {
+      noun: 'read set',
+      reliable: true,
       summary: 'The result of this shard’s reads: whether it can execute its part.',
       from: ['shard'],
       to: ['shard'],
     },
     CatchUp: {
+      noun: 'catch-up request',
       summary:
         'Requests the plan steps and read sets that the shard has missed. It tells a client that the shard has restarted.',
       from: ['shard'],
       to: ['coordinator', 'shard', 'client'],
     },
-    Result: { summary: 'The outcome of the transaction on this shard.', from: ['shard'], to: ['client'] },
+    Result: {
+      noun: 'result',
+      summary: 'The outcome of the transaction on this shard.',
+      from: ['shard'],
+      to: ['client'],
+    },
   },
+  ifLost: 'A real shard resends its reads until they are acknowledged, and a real client retries its proposal.',
   operations: {
     transfer: {
       summary: 'Transfer money from one shard to another.',
@@ -105,7 +123,7 @@ export const model: Model = {
     double: { summary: 'Double the balance of every account.', role: 'client', args: {} },
   },
   objects: [],
-  show: (_, nodes) => showFor(nodes),
+  show,
   designChoices: [
     {
       name: 'a planned global order',

@@ -31,7 +31,11 @@ const noPhotoLost: Invariant = {
   check(view) {
     const counter = counterOf(view);
     if (!isIdle(counter) || hasOriginal(counter) || copiesOn(counter).complete.length > 0) return undefined;
-    return { detail: `${counter.id} has neither the photo nor a whole copy of it`, events: [] };
+    return {
+      detail: `${counter.id} has neither the photo nor a whole copy of it`,
+      text: `${counter.id} has neither the photo nor a complete copy of it`,
+      events: [],
+    };
   },
 };
 
@@ -55,7 +59,9 @@ const copiesAreComplete: Invariant = {
     const counter = counterOf(view);
     const { all, complete } = copiesOn(counter);
     const partial = counter.up ? all.find((file) => !complete.includes(file)) : undefined;
-    return partial === undefined ? undefined : { detail: `${partial} is not a whole copy`, events: [] };
+    return partial === undefined
+      ? undefined
+      : { detail: `${partial} is not a whole copy`, text: `${partial} is not a complete copy`, events: [] };
   },
 };
 
@@ -68,7 +74,11 @@ const birdsCountedOnce: Invariant = {
     const counter = counterOf(view);
     const isProcessed = isIdle(counter) && !hasOriginal(counter);
     if (total === undefined || total === BIRDS || (total < BIRDS && !isProcessed)) return undefined;
-    return { detail: `${total} birds were counted, and there are ${BIRDS}`, events: [] };
+    return {
+      detail: `${total} birds were counted, and there are ${BIRDS}`,
+      text: `${total} birds were counted, but the photo has ${BIRDS}`,
+      events: [],
+    };
   },
   skipped: (view) => (runningTotalOf(view) === undefined ? '`runningTotal` is off' : undefined),
 };

@@ -42,14 +42,21 @@ export const model: Model = {
   },
   messages: {
     Added: {
+      noun: 'notification',
       summary: 'Notifies the service of a durable photo in `input`.',
       from: ['camera'],
       to: ['counter'],
       reliable: true,
     },
-    Count: { summary: 'Requests the number of birds.', from: ['camera'], to: ['counter'] },
-    Birds: { summary: 'The number of birds.', from: ['counter'], to: ['camera'] },
+    Count: {
+      noun: 'request for the total',
+      summary: 'Requests the number of birds.',
+      from: ['camera'],
+      to: ['counter'],
+    },
+    Birds: { noun: 'total', summary: 'The number of birds.', from: ['counter'], to: ['camera'] },
   },
+  ifLost: 'A real service would also scan the folder for photos that it has missed.',
   operations: {
     add: { summary: 'Notify the service of the photo in `input`.', role: 'camera', args: {} },
     count: { summary: 'Query the number of birds on all photos.', role: 'camera', args: {} },
@@ -92,7 +99,6 @@ export const model: Model = {
       { event: 'disk', where: { op: 'write', file: 'output/total' }, say: 'writes the total {content}' },
       { event: 'disk', where: { op: 'lose' }, say: 'loses unsynced changes' },
     ],
-    violations: { 'a whole copy': 'a complete copy', 'counted, and there are': 'counted, but the photo has' },
   },
   designChoices: [
     {

@@ -111,8 +111,9 @@ function nextAction(ctx: CoordinatorContext, saga: number): Action | undefined {
   return step === undefined ? undefined : { type: 'Compensate', step };
 }
 
+/** A pending pivot may have committed and can't be compensated, so only its refusal aborts the saga. */
 function canAbort(ctx: CoordinatorContext, saga: number, next: Action): boolean {
-  return next.type === 'Do' && !isPastPivot(ctx, saga);
+  return next.type === 'Do' && next.step !== ctx.params.pivot && !isPastPivot(ctx, saga);
 }
 
 /** The pivot has no compensating transaction, so once it has completed, the saga can only go forward. */

@@ -27,6 +27,7 @@ const lastChange = (view: WorldView, node: NodeView, field: keyof ServiceState):
 
 const allOrCompensated: Invariant = {
   id: 'all-or-compensated',
+  condition: 'A saga finishes only if its coordinator and its services are reachable, or become reachable again.',
   summary: 'At the end of the run, each trip is booked at every service or at none.',
   when: 'end',
   check(view) {
@@ -35,6 +36,7 @@ const allOrCompensated: Invariant = {
       if (booked.length > 0 && booked.length < view.byRole('service').length)
         return {
           detail: `${client} has ${booked.map(({ id }) => id).join(' and ')}, and no trip`,
+          text: `${client} has ${booked.map(({ id }) => id).join(' and ')} booked, but no complete trip`,
           events: lastChange(view, booked[0]!, 'bookings'),
         };
     }
@@ -71,6 +73,7 @@ const noNeedlessRefusal: Invariant = {
       if (needless !== undefined)
         return {
           detail: `${needless.client} was refused, and now ${node.id} is free`,
+          text: `${needless.client} was refused, but now ${node.id} is free`,
           events: [...lastChange(view, node, 'refused'), ...lastChange(view, node, 'bookings')],
         };
     }
@@ -88,7 +91,6 @@ export const model: Model = {
   simplifications: [
     'Steps run one at a time under a single coordinator, whose log is durable immediately.',
     'A compensation always succeeds, and the coordinator retries it without limit.',
-    'If the pivot step times out, or is pending in a backward recovery, the coordinator compensates it like an earlier step. A real pivot would be retried until its outcome is known.',
     'Clients do not retry, and services keep their idempotency keys permanently.',
   ],
   params,
@@ -116,24 +118,36 @@ export const model: Model = {
     },
   },
   messages: {
-    Book: { summary: 'Requests a trip.', from: ['client'], to: ['coordinator'] },
-    Booked: { summary: 'All steps have completed.', from: ['coordinator'], to: ['client'] },
+    Book: { noun: 'booking request', summary: 'Requests a trip.', from: ['client'], to: ['coordinator'] },
+    Booked: { noun: 'confirmation', summary: 'All steps have completed.', from: ['coordinator'], to: ['client'] },
     Cancelled: {
+      noun: 'cancellation notice',
       summary: 'The saga has aborted, and its steps are compensated.',
       from: ['coordinator'],
       to: ['client'],
     },
-    Do: { summary: 'Requests a step. Every attempt has the same saga id.', from: ['coordinator'], to: ['service'] },
-    Done: { summary: 'The step has committed.', from: ['service'], to: ['coordinator'] },
-    Refused: { summary: 'The step has failed.', from: ['service'], to: ['coordinator'] },
-    Compensate: { summary: 'Requests the compensation of a step.', from: ['coordinator'], to: ['service'] },
+    Do: {
+      noun: 'booking request',
+      summary: 'Requests a step. Every attempt has the same saga id.',
+      from: ['coordinator'],
+      to: ['service'],
+    },
+    Done: { noun: 'confirmation', summary: 'The step has committed.', from: ['service'], to: ['coordinator'] },
+    Refused: { noun: 'refusal', summary: 'The step has failed.', from: ['service'], to: ['coordinator'] },
+    Compensate: {
+      noun: 'compensation request',
+      summary: 'Requests the compensation of a step.',
+      from: ['coordinator'],
+      to: ['service'],
+    },
     Compensated: {
+      noun: 'confirmation',
       summary: 'The service has no booking for this saga any more.',
       from: ['service'],
       to: ['coordinator'],
     },
-    Look: { summary: 'Requests the free capacity.', from: ['client'], to: ['service'] },
-    Free: { summary: 'The current free capacity.', from: ['service'], to: ['client'] },
+    Look: { noun: 'query', summary: 'Requests the free capacity.', from: ['client'], to: ['service'] },
+    Free: { noun: 'response', summary: 'The current free capacity.', from: ['service'], to: ['client'] },
   },
   operations: {
     book: { summary: 'Book a trip.', role: 'client', args: {} },
@@ -196,7 +210,6 @@ export const model: Model = {
       { field: 'log', say: '' },
       { timer: 'ask again', say: 'gets no response' },
     ],
-    violations: { ', and no trip': ' booked, but no complete trip', 'was refused, and now': 'was refused, but now' },
   },
   designChoices: [
     {

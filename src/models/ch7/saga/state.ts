@@ -22,7 +22,8 @@ export const params = {
     type: 'text',
     default: 'card',
     maxChars: 40,
-    summary: 'The step after which the saga can no longer abort. Later steps are retried until they succeed.',
+    summary:
+      'The step that cannot be compensated. It is retried until it commits or is refused, and later steps until they succeed.',
   },
   idempotent: {
     type: 'boolean',
@@ -41,7 +42,8 @@ export const params = {
     default: 5,
     min: 0,
     max: 100,
-    summary: 'The maximum number of retries of a step before the saga aborts. Compensations are retried without limit.',
+    summary:
+      'The maximum number of retries of a step before the pivot, after which the saga aborts. Other requests are retried without limit.',
   },
   timeout: {
     type: 'duration',

@@ -25,7 +25,12 @@ const saveIsAtomic: Invariant = {
     const editor = editorOf(view);
     if (!isIdle(editor) || ['old', 'new'].includes(listStatus(editor))) return undefined;
     const lines = linesOf(editor).map((line) => line ?? '(nothing)');
-    return { detail: `the list on ${editor.id} says: ${lines.join(', ') || 'nothing'}`, events: [] };
+    return {
+      detail: `the list on ${editor.id} says: ${lines.join(', ') || 'nothing'}`,
+      text: `the list on ${editor.id} ${lines.join(', ') === '' ? 'is empty' : `contains: ${lines.join(', ')}`}`,
+      transcript: `the list on ${editor.id} contains: ${lines.join(', ') || 'nothing'}`,
+      events: [],
+    };
   },
 };
 
@@ -52,7 +57,11 @@ const sumIsRight: Invariant = {
     const amounts = lines.map((line) => Number(/\d+$/.exec(line ?? '')?.[0] ?? 0));
     const sum = amounts.slice(0, -1).reduce((total, amount) => total + amount, 0);
     if (lines.length === 0 || sum === amounts.at(-1)) return undefined;
-    return { detail: `the items come to ${sum}, and the list says ${lines.at(-1) ?? 'nothing'}`, events: [] };
+    return {
+      detail: `the items come to ${sum}, and the list says ${lines.at(-1) ?? 'nothing'}`,
+      text: `the items add up to ${sum}, but the last line is ${lines.at(-1) ?? 'nothing'}`,
+      events: [],
+    };
   },
 };
 

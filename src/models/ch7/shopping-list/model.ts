@@ -34,13 +34,19 @@ export const model: Model = {
   },
   messages: {
     Replace: {
+      noun: 'save request',
       summary: 'Requests that “pumpkin 200” be replaced with “courgette 150”.',
       from: ['user'],
       to: ['editor'],
     },
-    Saved: { summary: 'Acknowledges that the new list is saved.', from: ['editor'], to: ['user'] },
-    Read: { summary: 'Requests the list.', from: ['user'], to: ['editor'] },
-    List: { summary: 'The lines of the list.', from: ['editor'], to: ['user'] },
+    Saved: {
+      noun: 'acknowledgement',
+      summary: 'Acknowledges that the new list is saved.',
+      from: ['editor'],
+      to: ['user'],
+    },
+    Read: { noun: 'read request', summary: 'Requests the list.', from: ['user'], to: ['editor'] },
+    List: { noun: 'response', summary: 'The lines of the list.', from: ['editor'], to: ['user'] },
   },
   operations: {
     replace: {
@@ -91,6 +97,7 @@ export const model: Model = {
       { event: 'invoke', where: { f: 'replace' }, say: 'replaces pumpkin with courgette in the list' },
       { event: 'invoke', where: { f: 'read' }, say: 'opens the list' },
       { event: 'return', where: { f: 'replace', status: 'ok' }, say: 'learns that the list is saved' },
+      { event: 'return', where: { f: 'read', status: 'unknown' }, say: 'gets no response to the read' },
       { event: 'return', where: { status: 'unknown' }, say: 'does not know whether the list is saved' },
       { sends: 'List', say: 'returns the list' },
       { sends: 'Saved', say: 'reports that the list is saved' },
@@ -103,12 +110,6 @@ export const model: Model = {
       { event: 'disk', where: { op: 'lose', 'lost.length': 1 }, say: 'loses one unsynced write' },
       { event: 'disk', where: { op: 'lose' }, say: 'loses {lost.length} unsynced writes' },
     ],
-    violationCaptions: { ' says: nothing': ' is empty' },
-    violations: {
-      ' says: ': ' contains: ',
-      'the items come to': 'the items add up to',
-      ', and the list says': ', but the last line is',
-    },
   },
   designChoices: [
     {

@@ -59,6 +59,7 @@ const commitsAreDurable: Invariant = {
     if (view.operations.some((operation) => wroteValue(operation) && isConcurrent(operation))) return undefined;
     return {
       detail: `“${valueWrittenBy(last)}” was committed, and the database says “${value}”`,
+      text: `“${valueWrittenBy(last)}” was committed, but the database contains “${value}”`,
       events: [last.invoke],
     };
   },
@@ -77,7 +78,11 @@ const neverCorrupt: Invariant = {
     }
     const [header, data] = contents.pages;
     if (header === pagesOf(data!)[0]) return undefined;
-    return { detail: `page 1 says “${header}”, and page 2 “${data}”`, events: [] };
+    return {
+      detail: `page 1 says “${header}”, and page 2 “${data}”`,
+      text: `page 1 contains “${header}”, and page 2 “${data}”`,
+      events: [],
+    };
   },
 };
 

@@ -28,6 +28,7 @@ export const model: Model = {
   simplifications: [
     'SQLite is a library in the process of each client. Here one node holds the files and the locks, and clients send requests to it.',
     'The database has one data page and a header page, and each page is one sector.',
+    'A writer syncs its journal before it requests the exclusive lock. SQLite takes the lock first, so the journal of a waiting writer is not synced yet.',
     'A blocked reader or writer waits without a busy timeout. A checkpoint never waits for readers and reports busy instead.',
     'The WAL header shares a sector with the first frame. After a reset, `normal` syncs it before that frame, as SQLite does; `full` and `extra` sync both at once, which saves one sync.',
     'Frames have no checksums. Instead, a commit invalidates a frame that a power cut has left behind a gap. After a process crash before a WAL sync and a later power cut, an old frame may still count.',
@@ -50,16 +51,23 @@ export const model: Model = {
     },
   },
   messages: {
-    Read: { summary: 'Starts a read transaction.', from: ['client'], to: ['database'] },
-    Page: { summary: 'The value that was read.', from: ['database'], to: ['client'] },
-    Update: { summary: 'Starts a write transaction, and commits it.', from: ['client'], to: ['database'] },
-    Committed: { summary: 'The update is committed.', from: ['database'], to: ['client'] },
+    Read: { noun: 'read request', summary: 'Starts a read transaction.', from: ['client'], to: ['database'] },
+    Page: { noun: 'page', summary: 'The value that was read.', from: ['database'], to: ['client'] },
+    Update: {
+      noun: 'update',
+      summary: 'Starts a write transaction, and commits it.',
+      from: ['client'],
+      to: ['database'],
+    },
+    Committed: { noun: 'acknowledgement', summary: 'The update is committed.', from: ['database'], to: ['client'] },
     Checkpoint: {
+      noun: 'checkpoint request',
       summary: 'Requests a checkpoint, which copies the write-ahead log into the database.',
       from: ['client'],
       to: ['database'],
     },
     Checkpointed: {
+      noun: 'confirmation',
       summary: 'The result of a checkpoint: a busy flag, the frames in the log, and the frames copied.',
       from: ['database'],
       to: ['client'],
@@ -177,7 +185,6 @@ export const model: Model = {
       { event: 'disk', where: { op: 'lose', 'lost.length': 1 }, say: 'loses one unsynced write' },
       { event: 'disk', where: { op: 'lose' }, say: 'loses {lost.length} unsynced writes' },
     ],
-    violations: { ', and the database says': ', but the database contains', 'page 1 says': 'page 1 contains' },
   },
   designChoices: [
     {

@@ -38,6 +38,7 @@ const sumIsConstant: Invariant = {
     return (
       wrong && {
         detail: `${wrong.client} finds ${String(wrong.result)}, and there are ${TOTAL}`,
+        text: `${wrong.client} reads a total of ${String(wrong.result)} instead of ${TOTAL}`,
         events: [wrong.invoke],
       }
     );
@@ -46,17 +47,23 @@ const sumIsConstant: Invariant = {
 
 const allOrNothing: Invariant = {
   id: 'transfer-all-or-nothing',
+  condition: 'A transfer can be finished or undone only while the store is up and reachable.',
   summary: 'At the end of the run, each transfer has changed both accounts or neither.',
   when: 'end',
   check(view) {
     const sum = ACCOUNT_NAMES.reduce((total, account) => total + committedBalance(stateOf(view), account), 0);
     if (sum === TOTAL) return undefined;
-    return { detail: `${sum} are left of ${TOTAL}`, events: lastChanges(view, ACCOUNT_NAMES) };
+    return {
+      detail: `${sum} are left of ${TOTAL}`,
+      text: `${sum} in total, instead of ${TOTAL}`,
+      events: lastChanges(view, ACCOUNT_NAMES),
+    };
   },
 };
 
 const noIntentLeft: Invariant = {
   id: 'no-intent-left',
+  condition: 'After a timeout or a crash, an intent stays until a later client finds and resolves it.',
   summary: 'At the end of the run, no account has an unresolved intent.',
   when: 'end',
   check(view) {
@@ -109,20 +116,23 @@ export const model: Model = {
     },
   },
   messages: {
-    Get: { summary: 'Requests the value of a key.', from: ['writer', 'reader'], to: ['store'] },
+    Get: { noun: 'read request', summary: 'Requests the value of a key.', from: ['writer', 'reader'], to: ['store'] },
     Value: {
+      noun: 'response',
       summary: 'The value of the key, its version, and its intent if it has one.',
       from: ['store'],
       to: ['writer', 'reader'],
     },
-    Put: { summary: 'Writes a key unconditionally.', from: ['writer', 'reader'], to: ['store'] },
+    Put: { noun: 'write request', summary: 'Writes a key unconditionally.', from: ['writer', 'reader'], to: ['store'] },
     CompareAndSet: {
+      noun: 'compare-and-set request',
       summary: 'Writes a key only if it still has this version.',
       from: ['writer', 'reader'],
       to: ['store'],
     },
-    Done: { summary: 'The write has succeeded.', from: ['store'], to: ['writer', 'reader'] },
+    Done: { noun: 'acknowledgement', summary: 'The write has succeeded.', from: ['store'], to: ['writer', 'reader'] },
     Conflict: {
+      noun: 'rejection',
       summary: 'The key has a different version, so the write has failed.',
       from: ['store'],
       to: ['writer', 'reader'],
@@ -197,11 +207,6 @@ export const model: Model = {
       },
       { field: 'records', say: 'marks “{records.last.key}” as {records.last.value}' },
     ],
-    violations: {
-      ' finds ': ' reads a total of ',
-      ', and there are': ' instead of',
-      'are left of': 'in total, instead of',
-    },
   }),
   designChoices: [
     {

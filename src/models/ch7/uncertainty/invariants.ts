@@ -114,6 +114,7 @@ const noStaleRead: Invariant = {
         if (write.returnedUs! <= read.invokedUs && isNewerThanRead(key, value))
           return {
             detail: `${read.client} misses “${value}”, which was there before`,
+            text: `${read.client} misses “${value}”, an earlier write`,
             events: [write.invoke, read.invoke],
           };
       }
@@ -136,7 +137,11 @@ const readsAreSnapshots: Invariant = {
       until = Math.min(until, timestampsOf(view, key).find((timestamp) => timestamp > atUs) ?? Infinity);
     }
     if (from < until) return undefined;
-    return { detail: `${read.client} reads values that were never there together`, events: [read.invoke] };
+    return {
+      detail: `${read.client} reads values that were never there together`,
+      text: `${read.client} reads values that never existed at the same time`,
+      events: [read.invoke],
+    };
   }),
   skipped: repeatedValue,
 };

@@ -36,7 +36,11 @@ const noInventedValue: Invariant = {
     );
     return isWritten
       ? undefined
-      : { detail: `${client} reads ${String(result)}, which nobody has written`, events: [invoke] };
+      : {
+          detail: `${client} reads ${String(result)}, which nobody has written`,
+          text: `${client} reads ${String(result)}, which no client has written`,
+          events: [invoke],
+        };
   }),
 };
 
@@ -59,6 +63,7 @@ const atomic: Invariant = {
       if (prematureRead !== undefined)
         return {
           detail: `${describeOp(prematureRead)} has no write it could come from`,
+          text: `${describeOp(prematureRead)} matches no write`,
           events: invokeEvents(prematureRead),
         };
     }
@@ -70,6 +75,7 @@ const atomic: Invariant = {
       if (other !== undefined)
         return {
           detail: `the operations on ${String(one.value ?? 'nothing')} and those on ${String(other.value ?? 'nothing')} cannot be put in one order`,
+          text: `the operations on ${String(one.value ?? 'the initial value')} and those on ${String(other.value ?? 'nothing')} are not linearizable`,
           events: invokeEvents(...one.ops, ...other.ops),
         };
     }
@@ -124,6 +130,7 @@ const lastCrashes: Monitor<Map<string, number>> = {
 
 const operationsFinish: Invariant = {
   id: 'operations-finish',
+  condition: 'An operation returns only while a quorum of the replicas is up and reachable.',
   summary:
     'Liveness: every operation returns, unless its client crashes. This is checked at the end, so the run must be long enough.',
   when: 'end',
@@ -137,6 +144,8 @@ const operationsFinish: Invariant = {
     if (open.length === 0) return undefined;
     return {
       detail: `${open.length} of ${view.operations.length} operations have not ended, the first is ${open[0]!.client}’s ${open[0]!.name}`,
+      text: `${open.length} of ${view.operations.length} operations have not returned, including ${open[0]!.client}’s ${open[0]!.name}`,
+      transcript: `${open.length} of ${view.operations.length} operations have not returned; the first is ${open[0]!.client}’s ${open[0]!.name}`,
       events: open.map(({ invoke }) => invoke),
     };
   },

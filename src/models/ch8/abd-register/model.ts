@@ -51,10 +51,15 @@ export const model: Model = {
     },
   },
   messages: {
-    Query: { summary: 'A request for the replica’s value and tag.', from: ['client'], to: ['replica'] },
-    Answer: { summary: 'The replica’s value and tag.', from: ['replica'], to: ['client'] },
-    Store: { summary: 'Stores a value, unless the replica has a higher tag.', from: ['client'], to: ['replica'] },
-    Ack: { summary: 'Acknowledges a `Store`.', from: ['replica'], to: ['client'] },
+    Query: { noun: 'query', summary: 'A request for the replica’s value and tag.', from: ['client'], to: ['replica'] },
+    Answer: { noun: 'response', summary: 'The replica’s value and tag.', from: ['replica'], to: ['client'] },
+    Store: {
+      noun: 'write request',
+      summary: 'Stores a value, unless the replica has a higher tag.',
+      from: ['client'],
+      to: ['replica'],
+    },
+    Ack: { noun: 'acknowledgement', summary: 'Acknowledges a `Store`.', from: ['replica'], to: ['client'] },
   },
   operations: {
     write: {
@@ -177,14 +182,6 @@ export const model: Model = {
       { type: 'Answer', ignored: 'no longer waiting' },
       { type: 'Ack', ignored: 'no longer waiting' },
     ],
-    violationCaptions: { 'had ended before': 'had already completed' },
-    violations: {
-      'which nobody has written': 'which no client has written',
-      'has no write it could come from': 'matches no write',
-      'operations on nothing': 'operations on the initial value',
-      'cannot be put in one order': 'are not linearizable',
-      'have not ended, the first is': 'have not returned; the first is',
-    },
   },
   stats(view) {
     const latencies = view.operations.flatMap(({ returnedUs, invokedUs }) =>

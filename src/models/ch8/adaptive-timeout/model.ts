@@ -35,13 +35,18 @@ const traffic: Monitor<{ pings: number; measurement?: { readonly event: number; 
 
 const accuracyOf = (detector: Detector, name: string): Invariant => ({
   id: `${detector}-accurate`,
+  condition: 'No detector can distinguish a crash from lost or late responses.',
   summary: `${name} does not suspect the server while it is running.`,
   when: 'always',
   check(view) {
     if (!stateOf(view).suspects.includes(detector)) return undefined;
     const suspicion = view.observe(suspicions).open.get(detector);
     if (suspicion?.mistaken !== true) return undefined;
-    return { detail: `${name} suspects the server, which runs`, events: [suspicion.event] };
+    return {
+      detail: `${name} suspects the server, which runs`,
+      text: `${name} suspects the server, which is running`,
+      events: [suspicion.event],
+    };
   },
 });
 
@@ -61,7 +66,11 @@ const measuredTruly: Invariant = {
     const actualUs = log.t[pong]! - log.t[ping]!;
     // The tolerance allows for drift of the monitor's clock.
     if (Math.abs(rttUs - actualUs) <= 2 + actualUs / 100) return undefined;
-    return { detail: `measured ${ms(rttUs)}, but the answer took ${ms(actualUs)}`, events: [ping, pong, event] };
+    return {
+      detail: `measured ${ms(rttUs)}, but the answer took ${ms(actualUs)}`,
+      text: `measured ${ms(rttUs)}, but the round trip took ${ms(actualUs)}`,
+      events: [ping, pong, event],
+    };
   },
 };
 
@@ -99,11 +108,13 @@ export const model: Model = {
   },
   messages: {
     Ping: {
+      noun: 'ping',
       summary: 'A numbered ping. A retransmission is identical to the first copy.',
       from: ['monitor'],
       to: ['server'],
     },
     Pong: {
+      noun: 'response',
       summary: 'The response to a ping. It identifies the ping, but not the copy.',
       from: ['server'],
       to: ['monitor'],
@@ -149,14 +160,13 @@ export const model: Model = {
       { sends: 'Pong', say: 'responds to ping {ping}' },
       { event: 'deliver', where: { type: 'Pong', ignored: null }, say: 'gets the response to ping {$message.ping}' },
     ],
-    violations: { 'which runs': 'which is running', 'the answer took': 'the round trip took' },
   },
   designChoices: [
     {
       name: 'the phi accrual detector',
       protects: ['fixed-accurate', 'tcp-accurate'],
       effect: 'It adapts to the measured intervals, so a slower network causes fewer false suspicions.',
-      condition: 'A sudden slowdown can still cause one.',
+      condition: 'A sudden slowdown or a lost response can still cause one.',
       cost: 'With a high threshold, it detects a crash later.',
       see: 'ch8/timeouts#phi-accrual-failure-detector',
       scenario: 'ch8/detectors-compared',

@@ -30,6 +30,7 @@ const skipped = (view: WorldView): string | undefined =>
 
 const ic1: Invariant = {
   id: 'ic1',
+  condition: 'The algorithm tolerates at most m faulty generals. A general that crashes or is late counts as one.',
   summary: 'IC1: all loyal lieutenants obey the same order.',
   when: 'always',
   check(view) {
@@ -46,6 +47,7 @@ const ic1: Invariant = {
 
 const ic2: Invariant = {
   id: 'ic2',
+  condition: 'The algorithm tolerates at most m faulty generals. A general that crashes or is late counts as one.',
   summary: 'IC2: if the commander is loyal, every loyal lieutenant obeys the commander’s order.',
   when: 'always',
   check(view) {
@@ -56,6 +58,8 @@ const ic2: Invariant = {
     if (other === undefined) return undefined;
     return {
       detail: `${general.id} is loyal and orders “${String(order)}”; ${other.id} is loyal and obeys “${stateOf(other).decision}”`,
+      text: `${general.id} orders “${String(order)}”, but ${other.id} obeys “${stateOf(other).decision}”, and both are loyal`,
+      transcript: `${general.id} is loyal and orders “${String(order)}”; ${other.id} is loyal and obeys “${stateOf(other).decision}”`,
       events: [...decisionEvent(view, general), ...decisionEvent(view, other)],
     };
   },
@@ -87,8 +91,15 @@ export const model: Model = {
     },
   },
   messages: {
-    Order: { summary: 'Oral: the commander’s order.', from: ['commander'], to: ['lieutenant'], reliable: true },
+    Order: {
+      noun: 'order',
+      summary: 'Oral: the commander’s order.',
+      from: ['commander'],
+      to: ['lieutenant'],
+      reliable: true,
+    },
     Relay: {
+      noun: 'relayed order',
       summary:
         'Oral: an order that the sender claims to have received, with its path. `general → lieutenant-1` is the general’s order as reported by lieutenant-1. With `combine`, it carries several orders.',
       from: ['lieutenant'],
@@ -96,12 +107,15 @@ export const model: Model = {
       reliable: true,
     },
     Signed: {
+      noun: 'signed order',
       summary: 'An order with the signatures of the commander and of all lieutenants that relayed it.',
       from: ['commander', 'lieutenant'],
       to: ['lieutenant'],
       reliable: true,
     },
   },
+  ifLost:
+    'The algorithm counts a lost message as a fault of its sender. Protocols for real networks, such as PBFT, retransmit.',
   operations: {},
   designChoices: [
     {

@@ -75,6 +75,7 @@ const noAnswerAfterDeath: Invariant = {
       detail:
         `${saw.by} was declared dead in epoch ${declaration.epoch}, and answers a later ${saw.f} of ${id} in ` +
         `epoch ${saw.epoch}`,
+      text: `${saw.by}, replaced in epoch ${declaration.epoch}, serves a ${saw.f} of ${id} in ` + `epoch ${saw.epoch}`,
       events: [declaration.event, invoke, ...view.changes(id, 'saw').slice(-1)],
     };
   },
@@ -106,37 +107,67 @@ export const model: Model = {
     },
   },
   messages: {
-    Request: { summary: 'A read or a write.', from: ['client'], to: ['member'] },
+    Request: { noun: 'request', summary: 'A read or a write.', from: ['client'], to: ['member'] },
     Reply: {
+      noun: 'response',
       summary: 'The result of a request, with the value and the primary’s epoch.',
       from: ['member'],
       to: ['client'],
     },
     NotPrimary: {
+      noun: 'redirect',
       summary: 'Rejects a request because this member is not the primary. The epoch identifies the primary.',
       from: ['member'],
       to: ['client'],
     },
-    Store: { summary: 'Replicates the value with its version.', from: ['member'], to: ['member'] },
-    Stored: { summary: 'Acknowledges a version (`trust: majority`).', from: ['member'], to: ['member'] },
-    Heartbeat: { summary: 'Shows that the primary of this epoch is running.', from: ['member'], to: ['member'] },
-    Alive: { summary: 'Acknowledges a heartbeat (`trust: majority`).', from: ['member'], to: ['member'] },
+    Store: {
+      noun: 'replicated write',
+      summary: 'Replicates the value with its version.',
+      from: ['member'],
+      to: ['member'],
+    },
+    Stored: {
+      noun: 'acknowledgement',
+      summary: 'Acknowledges a version (`trust: majority`).',
+      from: ['member'],
+      to: ['member'],
+    },
+    Heartbeat: {
+      noun: 'heartbeat',
+      summary: 'Shows that the primary of this epoch is running.',
+      from: ['member'],
+      to: ['member'],
+    },
+    Alive: {
+      noun: 'heartbeat response',
+      summary: 'Acknowledges a heartbeat (`trust: majority`).',
+      from: ['member'],
+      to: ['member'],
+    },
     Suspect: {
+      noun: 'vote request',
       summary: 'Reports that the sender has received no heartbeat from the primary of this epoch.',
       from: ['member'],
       to: ['member'],
     },
     Vote: {
+      noun: 'vote',
       summary: 'Votes for the primary of a new epoch, with the sender’s stored value.',
       from: ['member'],
       to: ['member'],
     },
     Declared: {
+      noun: 'decision of the majority',
       summary: 'Announces the new primary, after a majority has declared the old primary dead.',
       from: ['member'],
       to: ['member', 'client'],
     },
-    Outdated: { summary: 'Reports that the receiver’s epoch has ended.', from: ['member'], to: ['member'] },
+    Outdated: {
+      noun: 'rejection',
+      summary: 'Reports that the receiver’s epoch has ended.',
+      from: ['member'],
+      to: ['member'],
+    },
   },
   operations: {
     read: { summary: 'Read the register.', role: 'client', args: {} },
@@ -219,7 +250,6 @@ export const model: Model = {
       { event: 'quorum', where: { reached: true }, say: 'has {have} of {of} votes against {round.dead}' },
       ...READ_WRITE_CAPTIONS,
     ],
-    violations: { ' was declared dead in': ', replaced in', 'and answers a later': 'serves a' },
     routine: [
       { type: 'Heartbeat' },
       { type: 'Alive' },

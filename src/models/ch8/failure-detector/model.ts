@@ -47,7 +47,11 @@ const strongAccuracy: Invariant = {
       const suspicion = view.observe(suspicions).open.get(id);
       // A node that was rightly suspected may have restarted or joined, with its first heartbeat still in flight.
       if (isUp && suspicion?.mistaken !== false)
-        return { detail: `${id} is suspected and runs`, events: suspicion === undefined ? [] : [suspicion.event] };
+        return {
+          detail: `${id} is suspected and runs`,
+          text: `${id} is suspected but still running`,
+          events: suspicion === undefined ? [] : [suspicion.event],
+        };
     }
     return undefined;
   },
@@ -64,6 +68,7 @@ const sentOnce: Invariant = {
       const positions = byEmail.positions(inboxOf(receiver), duplicate.email).slice(0, 2);
       return {
         detail: `${receiver.id} has got e-mail ${duplicate.email} twice`,
+        text: `${receiver.id} has received e-mail ${duplicate.email} twice`,
         events: positions.map((position) => view.observe(inboxEvents).get(receiver.id)![position - 1]!),
       };
     }
@@ -135,7 +140,6 @@ function show({ background }: PlainObject): Show {
       { field: 'suspected', say: 'suspects {added:list}, because no heartbeat has arrived' },
       { field: 'suspected', say: 'stops suspecting {removed:list}' },
     ],
-    violations: { 'is suspected and runs': 'is suspected but still running', 'has got': 'has received' },
     routine: [{ type: 'Heartbeat' }, { type: 'Done' }],
   };
 }
@@ -180,21 +184,30 @@ export const model: Model = {
     },
   },
   messages: {
-    Job: { summary: 'Assigns an e-mail to a node.', from: ['dispatcher'], to: ['node'], reliable: true },
-    Done: { summary: 'Reports that the e-mail has been sent.', from: ['node'], to: ['dispatcher'], reliable: true },
+    Job: { noun: 'job', summary: 'Assigns an e-mail to a node.', from: ['dispatcher'], to: ['node'], reliable: true },
+    Done: {
+      noun: 'confirmation',
+      summary: 'Reports that the e-mail has been sent.',
+      from: ['node'],
+      to: ['dispatcher'],
+      reliable: true,
+    },
     Refused: {
+      noun: 'rejection',
       summary: 'Rejects a job because the node’s queue is full.',
       from: ['node'],
       to: ['dispatcher'],
       reliable: true,
     },
     Heartbeat: {
+      noun: 'heartbeat',
       summary: 'Shows that the node is running and has reached this point in its queue.',
       from: ['node'],
       to: ['dispatcher'],
     },
-    Email: { summary: 'An e-mail to a customer.', from: ['node'], to: ['customer'], reliable: true },
+    Email: { noun: 'e-mail', summary: 'An e-mail to a customer.', from: ['node'], to: ['customer'], reliable: true },
   },
+  ifLost: 'A real dispatcher would retry a job that is not confirmed in time.',
   operations: {
     email: { summary: 'Send an e-mail. Customers and nodes are chosen round-robin.', role: 'dispatcher', args: {} },
   },

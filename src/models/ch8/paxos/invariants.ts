@@ -39,10 +39,11 @@ const agreement: Invariant = {
     const [first, ...others] = chosen(view);
     const other = others.find(({ proposal }) => proposal.value !== first!.proposal.value);
     if (first === undefined || other === undefined) return undefined;
-    const describe = ({ proposal, acceptances }: Tally): string =>
-      `${proposal.value} (number ${proposal.number}, accepted by ${[...acceptances.keys()].join(', ')})`;
+    const describe = ({ proposal, acceptances }: Tally, separator: string): string =>
+      `${proposal.value} (number ${proposal.number}${separator} ${[...acceptances.keys()].join(', ')})`;
     return {
-      detail: `${describe(first)} and ${describe(other)} are both chosen`,
+      detail: `${describe(first, ', accepted by')} and ${describe(other, ', accepted by')} are both chosen`,
+      text: `${describe(first, ':')} and ${describe(other, ':')} are both chosen`,
       events: [...first.acceptances.values(), ...other.acceptances.values()],
     };
   },
@@ -58,6 +59,7 @@ const validity: Invariant = {
     if (invented === undefined) return undefined;
     return {
       detail: `${invented.proposal.value} is chosen, and nobody proposed it`,
+      text: `${invented.proposal.value} is chosen, and no proposer proposed it`,
       events: [...invented.acceptances.values()],
     };
   },

@@ -67,23 +67,41 @@ export const model: Model = {
   },
   messages: {
     Prepare: {
+      noun: 'prepare request',
       summary: 'Phase 1(a): requests a promise to reject proposals with lower numbers.',
       from: ['proposer'],
       to: ['acceptor'],
     },
     Promise: {
+      noun: 'promise',
       summary: 'Phase 1(b): the promise, with the highest-numbered proposal accepted so far.',
       from: ['acceptor'],
       to: ['proposer'],
     },
-    Accept: { summary: 'Phase 2(a): requests the acceptance of a proposal.', from: ['proposer'], to: ['acceptor'] },
-    Accepted: { summary: 'Phase 2(b): a proposal has been accepted.', from: ['acceptor'], to: ['learner'] },
+    Accept: {
+      noun: 'accept request',
+      summary: 'Phase 2(a): requests the acceptance of a proposal.',
+      from: ['proposer'],
+      to: ['acceptor'],
+    },
+    Accepted: {
+      noun: 'acceptance',
+      summary: 'Phase 2(b): a proposal has been accepted.',
+      from: ['acceptor'],
+      to: ['learner'],
+    },
     Reject: {
+      noun: 'rejection',
       summary: 'Rejects a Prepare or Accept, because the acceptor has promised a higher number.',
       from: ['acceptor'],
       to: ['proposer'],
     },
-    Chosen: { summary: 'A majority has accepted a proposal with this value.', from: ['learner'], to: ['proposer'] },
+    Chosen: {
+      noun: 'chosen value',
+      summary: 'A majority has accepted a proposal with this value.',
+      from: ['learner'],
+      to: ['proposer'],
+    },
   },
   operations: {
     propose: {
@@ -159,7 +177,6 @@ export const model: Model = {
       { field: 'promised', say: 'recovers its promise of number {promised} from its disk' },
       { event: 'timer-set', where: { name: 'retry' }, say: 'backs off until {due:time}' },
     ],
-    violations: { ', accepted by': ':', 'nobody proposed it': 'no proposer proposed it' },
     routine: [
       { type: 'Prepare' },
       { type: 'Promise' },

@@ -26,6 +26,7 @@ const agreement: Invariant = {
         else if (other.digest !== digest) {
           return {
             detail: `${other.node} commits ${other.digest} with number ${seq}, ${id} commits ${digest}, and both are correct`,
+            text: `${other.node} commits ${other.digest} with sequence number ${seq}, ${id} commits ${digest}, and both are correct`,
             events: [other.node, id].map((node) => view.observe(commitEvents).get(`${node} ${seq}`)!),
           };
         }
@@ -55,6 +56,7 @@ const oneOrder: Invariant = {
       if (next !== undefined && !isProperPrefix(list, next.list)) {
         return {
           detail: `one client was told [${list.join()}], another [${next.list.join()}]`,
+          text: `one client received [${list.join()}], another [${next.list.join()}]`,
           events: [invoke, next.invoke],
         };
       }

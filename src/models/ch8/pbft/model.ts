@@ -56,24 +56,43 @@ export const model: Model = {
   },
   messages: {
     Request: {
+      noun: 'request',
       summary: 'A client’s request, which a backup may forward to the primary.',
       from: ['client', 'replica'],
       to: ['replica'],
     },
-    PrePrepare: { summary: 'The primary assigns a sequence number to a request.', from: ['replica'], to: ['replica'] },
+    PrePrepare: {
+      noun: 'pre-prepare message',
+      summary: 'The primary assigns a sequence number to a request.',
+      from: ['replica'],
+      to: ['replica'],
+    },
     Prepare: {
+      noun: 'prepare message',
       summary: 'A backup has accepted this sequence number for this request.',
       from: ['replica'],
       to: ['replica'],
     },
-    Commit: { summary: 'The sender has a prepared certificate for this request.', from: ['replica'], to: ['replica'] },
-    Reply: { summary: 'The result of a request, sent by each replica.', from: ['replica'], to: ['client'] },
+    Commit: {
+      noun: 'commit message',
+      summary: 'The sender has a prepared certificate for this request.',
+      from: ['replica'],
+      to: ['replica'],
+    },
+    Reply: {
+      noun: 'reply',
+      summary: 'The result of a request, sent by each replica.',
+      from: ['replica'],
+      to: ['client'],
+    },
     ViewChange: {
+      noun: 'view-change message',
       summary: 'Requests the next view, with the sender’s prepared certificates.',
       from: ['replica'],
       to: ['replica'],
     },
     NewView: {
+      noun: 'new-view message',
       summary: 'Starts a view. It contains 2f + 1 view changes and the requests that must be proposed again.',
       from: ['replica'],
       to: ['replica'],
@@ -109,6 +128,7 @@ export const model: Model = {
   ],
   lies,
   show: {
+    request: { id: 'digest', client: 'request.client' },
     bands: {
       replica: {
         round: { field: 'view', word: 'view' },
@@ -163,7 +183,6 @@ export const model: Model = {
       { event: 'note', where: { text: 'lie: equivocate' }, say: 'starts to equivocate' },
       { event: 'note', where: { text: 'lie: silent' }, say: 'stops responding' },
     ],
-    violations: { 'with number': 'with sequence number', 'one client was told': 'one client received' },
     routine: [{ type: 'Prepare' }, { type: 'Commit' }, { type: 'Reply' }, { type: 'ViewChange' }, { type: 'NewView' }],
   },
   stats(view) {

@@ -1,6 +1,15 @@
 import { model } from '../../../../src/models/ch5/replica-reads/model';
 import { testFaultClasses } from '../../fault-classes';
 
+const ONE_WRITE = `
+nodes: { client: [alice] }
+workload:
+  - { at: 100ms, client: alice, op: put, args: { key: post, value: hello } }
+  - { at: 2s, client: alice, op: get, args: { key: post } }
+params: { readFrom: leader-after-write }
+until: 5s`;
+const MISSED_WRITE = 'faults: [ { crash: { node: follower-2, at: 50ms, restart: 500ms } } ]';
+
 testFaultClasses(model, {
   setups: [
     `
@@ -17,4 +26,6 @@ faults:
   - crash: { node: follower-2, at: 300ms, restart: 500ms }
 until: 10s`,
   ],
+  // A follower detects a gap only at the next write, so these setups have none.
+  lossBreaks: { Replicate: { setup: ONE_WRITE }, Resume: { setup: `${ONE_WRITE}\n${MISSED_WRITE}` } },
 });

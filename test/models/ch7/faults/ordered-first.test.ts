@@ -21,4 +21,14 @@ faults:
   - lose: { type: ReadSet, to: oslo, nth: 1 }
 until: 5s`,
   ],
+  // Only a retry of the client repeats a read set, and this setup ends before it.
+  lossBreaks: {
+    ReadSet: {
+      setup: `
+workload:
+  - { at: 0ms, client: alice, op: transfer }
+  - { at: 1s, client: bob, op: double }
+until: 2s`,
+    },
+  },
 });

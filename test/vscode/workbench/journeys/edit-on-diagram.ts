@@ -15,8 +15,7 @@ export async function editOnDiagram(workbench: Workbench): Promise<void> {
   const view = await workbench.webview(LOSS);
   await loseMessageAndUndo(workbench, view);
   await removeFaultWithKeys(workbench, view);
-  await keepInFileAndUndo(workbench, view, path, original);
-  await removeFaultWithKeys(workbench, view);
+  await undoAndRedoWithKeys(workbench, view, path, original);
   await dragDelivery(workbench, view);
   await expectValueAtEnd(workbench, view);
   await stopManySeeds(workbench, view);
@@ -57,26 +56,14 @@ async function removeFaultWithKeys({ page }: Workbench, view: Frame): Promise<vo
   await expect.poll(() => changeBanner(view)).toContain('violation');
 }
 
-/** Undo applies to the what-if while there is one, and to the document after *Keep*. Auto Save is on in a browser. */
-async function keepInFileAndUndo(workbench: Workbench, view: Frame, path: string, original: string): Promise<void> {
-  const expectEvents = (count: number): Promise<void> => expect.poll(() => eventCount(view)).toBe(count);
+/** Auto Save is on in a browser, and must not write a what-if. */
+async function undoAndRedoWithKeys(workbench: Workbench, view: Frame, path: string, original: string): Promise<void> {
   await workbench.page.keyboard.press('ControlOrMeta+Z');
-  await expectEvents(REPLY_LOST.events);
+  await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.events);
   await workbench.execute('redo');
-  await expectEvents(REPLY_LOST.withoutLoss);
+  await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.withoutLoss);
+  await expect.poll(() => changeBanner(view)).toContain('violation');
   expect([workbench.readFile(path), await workbench.page.locator('.tab.dirty').count()]).toEqual([original, 0]);
-  await view.getByRole('button', { name: 'Keep', exact: true }).click();
-  await expect.poll(() => workbench.readFile(path)).toBe(original.replace(/faults:\n.*\n/, ''));
-  await view.locator('.banner.change').waitFor({ state: 'detached' });
-
-  await workbench.execute('faultline.anotherSeed');
-  await expect.poll(() => changeBanner(view)).toMatch(/^What-if: seed 2/);
-  await view.locator('.diagram .view').press('ControlOrMeta+Z');
-  await view.locator('.banner.change').waitFor({ state: 'detached' });
-  await expectEvents(REPLY_LOST.withoutLoss);
-  await view.locator('.diagram .view').press('ControlOrMeta+Z');
-  await expect.poll(() => workbench.readFile(path)).toBe(original);
-  await expectEvents(REPLY_LOST.events);
 }
 
 async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
@@ -98,7 +85,8 @@ async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
 }
 
 async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void> {
-  await view.locator('.side').getByRole('button', { name: /^More/ }).click();
+  await view.getByRole('tab', { name: /^Details/ }).click();
+  await view.getByRole('button', { name: 'State', exact: true }).click();
   await view.locator('fl-state-panel .item[data-path]').first().click({ button: 'right' });
   await chooseMenuItem(workbench.page, 'Expect This Value at the End');
   await expect.poll(() => changeBanner(view)).toMatch(/; expect atEnd: /);

@@ -16,7 +16,7 @@ export async function exportAndThemes(workbench: Workbench): Promise<void> {
   await workbench.execute('notifications.clearAll');
   await workbench.execute('faultline.nextFault');
   await expectEvent(view, REPLY_LOST.loss);
-  await expandAllPanes(view);
+  await openDetails(view);
   for (const theme of Object.keys(THEMES) as Theme[]) {
     await workbench.setTheme(theme);
     await view.locator(`body[data-vscode-theme-kind="${THEMES[theme].bodyClass}"]`).waitFor();
@@ -56,13 +56,7 @@ async function exportSvg(workbench: Workbench): Promise<void> {
   expect(svg).not.toContain('prefers-color-scheme');
 }
 
-async function expandAllPanes(view: Frame): Promise<void> {
-  await view.getByRole('button', { name: /^More/, expanded: false }).click();
-  await view.locator('.side .pane h2 button').first().waitFor();
-  const collapsed = view.locator('.side .pane h2 button[aria-expanded="false"]');
-  for (let count = await collapsed.count(); count > 0; count = await collapsed.count()) {
-    await collapsed.first().click();
-    await expect.poll(() => collapsed.count()).toBeLessThan(count);
-  }
-  expect(await view.locator('.side .pane h2 button[aria-expanded="true"]').count()).toBeGreaterThanOrEqual(7);
+async function openDetails(view: Frame): Promise<void> {
+  await view.getByRole('tab', { name: /^Details/ }).click();
+  await expect.poll(() => view.locator('.pane-buttons button').count()).toBeGreaterThanOrEqual(6);
 }

@@ -1,4 +1,4 @@
-/** Searches for failures with the command and with VS Code's testing UI, and creates a scenario. */
+/** Searches for failures with the command and with VS Code's testing UI. */
 import { expect } from 'vitest';
 import { activeTab, chooseMenuItem, quickPickItem } from '../controls';
 import type { Workbench } from '../workbench';
@@ -15,7 +15,7 @@ expect:
 `;
 
 export async function findFailures(workbench: Workbench): Promise<void> {
-  for (const part of [openCounterexample, cancelLongSearch, runAsTest, createScenario]) {
+  for (const part of [openCounterexample, cancelLongSearch, runAsTest]) {
     await workbench.reset();
     await part(workbench);
   }
@@ -24,7 +24,7 @@ export async function findFailures(workbench: Workbench): Promise<void> {
 async function startSearch(workbench: Workbench, scenario: string, property: string): Promise<void> {
   await workbench.openFile(await workbench.copyScenario(scenario, FOLDER));
   await workbench.webview('.diagram path.mark');
-  await workbench.command('Faultline: Search for Failures…', 'Find a Failure');
+  await workbench.command('Faultline: Find a Failure…');
   await quickPickItem(workbench.page, property).click();
 }
 
@@ -32,7 +32,7 @@ async function openCounterexample(workbench: Workbench): Promise<void> {
   await startSearch(workbench, 'ch8/request-lost', 'charged-at-most-once');
   await activeTab(workbench.page, /request-lost-charged-at-most-once/).waitFor();
   const view = await workbench.webview(VIOLATION);
-  await expect.poll(() => view.locator('.reading').innerText()).toContain('charged 2 times');
+  await expect.poll(() => view.locator('.step-text').innerText()).toContain('charged 2 times');
   await workbench.screenshot('find-failure');
 }
 
@@ -71,17 +71,5 @@ async function runAsTest(workbench: Workbench): Promise<void> {
   await failure.click({ position: { x: 80, y: 10 } });
   await page.getByText('Show in the Diagram').first().click();
   const view = await workbench.webview(VIOLATION);
-  await expect.poll(() => view.locator('.reading').innerText()).toContain('charged 2 times');
-}
-
-/** A new scenario has the button that opens its diagram even before it is saved. */
-async function createScenario(workbench: Workbench): Promise<void> {
-  const { page } = workbench;
-  await workbench.command('Faultline: New Scenario');
-  await page.locator('.quick-input-widget input[placeholder*="protocol of the new scenario"]').fill('request-reply');
-  await quickPickItem(page, 'request-reply').click();
-  const group = page.locator('.editor-group-container', {
-    has: page.locator('.tab.active', { hasText: 'request-reply.scenario.yaml' }),
-  });
-  await expect.poll(() => group.getByRole('button', { name: 'Open Diagram to the Side' }).count()).toBe(1);
+  await expect.poll(() => view.locator('.step-text').innerText()).toContain('charged 2 times');
 }

@@ -71,7 +71,7 @@ async function openReplyLost(workbench: Workbench): Promise<Frame> {
 /** A what-if stays in memory, also across a reload. Only keeping it writes a file. */
 async function editBundledScenario(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
-  await expect.poll(() => view.locator('fl-notes-panel .page').innerText()).toContain('Lost reply');
+  await expect.poll(() => view.locator('fl-chapter-page article').innerText()).toContain('Lost reply');
   await workbench.screenshot('gallery');
   await view.locator('.view').press('Home');
   await view.locator('.view').press('ArrowRight');
@@ -91,6 +91,7 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.events);
 
   await view.locator('.view').press('v');
+  await view.getByRole('button', { name: 'Why, and what prevents it' }).click();
   await view.locator('.why-answer').getByText('Without this fault: no violation').waitFor();
   await view.getByRole('button', { name: 'Try an idempotency key' }).waitFor();
   await workbench.screenshot('why');
@@ -98,12 +99,12 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   await expect.poll(() => changeBanner(view)).toContain('No violation now');
   await workbench.reload();
   const reloaded = await workbench.webview('.banner.change');
-  await expect.poll(() => changeBanner(reloaded)).toMatch(/idempotencyKey true.\sNo violation now/);
+  await expect.poll(() => changeBanner(reloaded)).toMatch(/an idempotency key.\sNo violation now/);
   expect(existsSync(join(workbench.folder, COPIES[0]))).toBe(false);
   await reloaded.getByRole('button', { name: 'Keep' }).click();
   await activeTab(workbench.page, COPIES[0]).waitFor();
   expect(workbench.readFile(COPIES[0])).toMatch(
-    /^title: "Request and reply: idempotencyKey true"$[^]*idempotencyKey: true/m,
+    /^title: "Request and reply: an idempotency key"$[^]*idempotencyKey: true/m,
   );
   await expect.poll(() => workbench.page.locator('.tab.dirty').count()).toBe(0);
 }
@@ -118,14 +119,18 @@ async function trackReadingProgress(workbench: Workbench): Promise<void> {
   }
   await view.locator('.view').press('End');
   await expect.poll(() => chapter.innerText()).toContain('1 of 12 stepped through');
-  const next = view.locator('.next-scenario vscode-button');
+  const next = view.getByRole('button', { name: /^Next: / });
   await next.waitFor();
   await workbench.screenshot('next-scenario');
   await next.click();
   const remedy = await workbench.webview('fl-prediction-card');
   await remedy.getByRole('button', { name: 'only repeats its reply' }).click();
-  await remedy.getByText('Right answer').waitFor();
+  await remedy
+    .getByText(/^Right\. /)
+    .first()
+    .waitFor();
   await activeTab(workbench.page, 'reply-lost-with-key.scenario.yaml').waitFor();
+  await expect.poll(() => workbench.page.locator('.tabs-container .tab').count()).toBe(1);
   await workbench.page.locator('.part.sidebar .monaco-list-row.selected', { hasText: 'Idempoten' }).waitFor();
   await workbench.command('Faultline: Reset Reading Progress');
   await workbench.page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Reset' }).click();
@@ -137,8 +142,8 @@ async function searchNotes(workbench: Workbench): Promise<void> {
   await workbench.command('Faultline: Search Notes');
   await page.locator('.quick-input-widget input[placeholder*="notes" i]').fill('fencing sequencer storage refuses');
   await quickPickItem(page, 'Fencing token').click();
-  const view = await workbench.webview('fl-notes-panel');
-  await expect.poll(() => view.locator('fl-notes-panel .page').innerText()).toContain('Fencing token');
+  const view = await workbench.webview('fl-chapter-page');
+  await expect.poll(() => view.locator('fl-chapter-page article').innerText()).toContain('Fencing token');
 }
 
 async function copyToWorkspace(workbench: Workbench): Promise<void> {

@@ -51,7 +51,7 @@ async function saveAndAnnotate(workbench: Workbench): Promise<void> {
   const view = await workbench.webview(`body:not(:has(.banner.executions)) ${LOSS}`);
   await addNote(view, 'Here the *shop* had charged already.');
   await expect
-    .poll(() => view.locator('.pinned').allInnerTexts())
+    .poll(() => view.getByRole('note').allInnerTexts())
     .toContainEqual(expect.stringContaining('Here the shop had charged already.'));
   await workbench.screenshot('live-saved');
   const saved = readdirSync(folder).filter((name) => name.startsWith('received.'));

@@ -56,7 +56,7 @@ async function presentDocument(workbench: Workbench): Promise<void> {
   await workbench.execute('faultline.present');
   const player = await workbench.webview('#player .p-stage');
   const caption = (): Promise<string> => player.getByRole('status', { name: 'Caption' }).innerText();
-  expect(await caption()).toMatch(/Order 1 of alice is charged 2 times/);
+  expect(await caption()).toMatch(/charged twice/);
   await player.getByRole('button', { name: 'Try an idempotency key' }).click();
   await player.getByRole('button', { name: 'Undo' }).waitFor();
   await workbench.screenshot('present');

@@ -4,10 +4,9 @@ import { LOSS, REPLY_LOST, changeBanner, eventCount, expectEvent } from '../diag
 import type { Workbench } from '../workbench';
 
 export async function twoWindows(first: Workbench): Promise<void> {
-  // With auto save, the default in a browser, neither window would have unsaved edits.
-  await first.configure('files.autoSave', 'off');
-  onTestFinished(() => first.configure('files.autoSave'));
   const path = await first.copyScenario('ch8/reply-lost', 'windows');
+  // Without its statements about the run, *Keep* edits the file itself.
+  await first.writeFile(path, first.readFile(path).replace(/^(?:#|title:|about:).*\n|^expect:[^]*/gm, ''));
   const second = await first.secondWindow();
   onTestFinished(() => second.close());
   await Promise.all([first.openFile(path), second.openFile(path), second.waitForFileWatcher()]);
@@ -21,8 +20,6 @@ export async function twoWindows(first: Workbench): Promise<void> {
   await second.execute('faultline.anotherSeed');
   await expect.poll(() => changeBanner(secondView)).toMatch(/^What-if: seed 2/);
   await firstView.getByRole('button', { name: 'Keep', exact: true }).click();
-  await first.page.locator('.tab.dirty').waitFor();
-  await first.page.keyboard.press('ControlOrMeta+S');
   await expect.poll(() => first.readFile(path)).not.toContain('- lose: {');
 
   // The what-if of the second window now applies to the saved text.
@@ -30,8 +27,6 @@ export async function twoWindows(first: Workbench): Promise<void> {
   expect(await changeBanner(secondView)).toMatch(/^What-if: seed 2/);
   await second.screenshot('two-windows');
   await secondView.getByRole('button', { name: 'Keep', exact: true }).click();
-  await second.page.locator('.tab.dirty').waitFor();
-  await second.page.keyboard.press('ControlOrMeta+S');
   await expect.poll(() => first.readFile(path)).toContain('seed: 2');
   expect(first.readFile(path)).not.toContain('- lose: {');
 }

@@ -53,15 +53,14 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
 
   await addNote(view, 'Written where nothing is trusted.');
   await expect.poll(() => view.locator('fl-note-editor').count()).toBe(0);
-  // A note edits the scenario, and the next note needs the new run.
-  await view.locator('.pinned', { hasText: 'Written where nothing is trusted.' }).first().waitFor();
+  await view.locator('[role=note]', { hasText: 'Written where nothing is trusted.' }).first().waitFor();
   await undoInSecondNote(workbench, view);
-  await workbench.execute('workbench.action.files.save');
-  await expect.poll(() => workbench.readFile(SCENARIO)).toContain('Written where nothing is trusted.');
-  await view.getByRole('button', { name: /All notes/ }).click();
+  await expect.poll(() => workbench.readFile(NOTES_FILE)).toContain('Written where nothing is trusted.');
   await view.locator('fl-notes-panel').getByText('Written where nothing is trusted.').first().waitFor();
   await workbench.writeFile(NOTES_FILE, `# Notes on [The reply is lost](reply-lost.scenario.yaml)\n\n${NOTES}`);
-  await expect.poll(() => view.locator('fl-notes-panel .all li').count()).toBeGreaterThan(Object.keys(HOSTILE).length);
+  await expect
+    .poll(() => view.locator('fl-notes-panel fl-note-card').count())
+    .toBeGreaterThan(Object.keys(HOSTILE).length);
   await workbench.screenshot('untrusted');
 }
 

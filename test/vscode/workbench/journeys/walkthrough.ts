@@ -24,6 +24,7 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
   await expect.poll(() => view.evaluate(() => document.hasFocus())).toBe(true);
 
   await pressButton(page, 'Ask why', 'Go to the Violation');
+  await view.getByRole('button', { name: 'Why, and what prevents it' }).click();
   await view.locator('.why-answer').getByText('An idempotency key.').waitFor();
   await workbench.screenshot('walkthrough');
 
@@ -36,8 +37,7 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
 
   await pressButton(page, 'Open your own logs', 'Open Log…');
   await quickPickItem(page, 'shiviz/facebook.log').click();
-  // A ShiViz log has no node states, so the state pane starts collapsed.
-  const log = await workbench.webview('.pane.state.shut');
+  const log = await workbench.webview('.diagram :text("loadBalancer")');
   await expect.poll(() => currentEvent(log)).toMatch(/^#0 of \d\d/);
   await expect.poll(() => log.locator('.diagram').innerText()).toMatch(/alice[^]*loadBalancer[^]*eastDC/);
   await page.locator('.getting-started-step').first().waitFor();

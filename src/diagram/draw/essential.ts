@@ -1,0 +1,20 @@
+/** Finds the events of a short story whose labels are never omitted: faults, noted events, and the event of the ring. */
+import { KIND } from '../../trace/trace';
+import type { Frame } from '../frame';
+import { markAt } from '../labels/calls';
+import { isMessage } from '../mark-positions';
+import { ringedEvent } from './verdicts';
+
+const FAULTS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND.partition, KIND['clock-set']]);
+
+export function essentialEvents(frame: Frame, noted: ReadonlyMap<number, number>): ReadonlySet<number> {
+  const { kind, partner } = frame.scene.columns;
+  const ringed = ringedEvent(frame);
+  const events = [
+    ...frame.events.filter((event) => FAULTS.has(kind[event]!) || noted.has(event)),
+    // The ring of a violation is around the event that caused it.
+    ...(kind[ringed] === KIND.violation ? markAt(frame, ringed) : ringed < 0 ? [] : [ringed]),
+  ];
+  // The label of an arrow belongs to the end of its message.
+  return new Set(events.flatMap((event) => (isMessage(kind[event]!) ? [event, partner[event]!] : event)));
+}

@@ -1,0 +1,46 @@
+/** The label of a call in a user's protocol: its name and at most one short value. The caption has all arguments. */
+import { isRecord } from '../../base/plain';
+import { fieldLabel } from '../../trace/labels/field-labels';
+import type { Plain, PlainObject } from '../../trace/trace';
+
+export const RESPONSE_SUFFIX = 'Reply';
+const MAX_VALUE_CHARS = 14;
+const MAX_DEPTH = 2;
+/** Fields that identify a request or a round. Any other value says more. */
+const ID_FIELD = /^(?:#|id|op|seq|term|epoch|view|ballot|round)$|[a-z]Id$/;
+/** Fields whose value needs no name. */
+const PAYLOAD_FIELD = /^(?:value|result|command|data|item)$/;
+
+export function ownCallText(type: string, { '#': _id, ...body }: PlainObject): string {
+  if (!type.endsWith(RESPONSE_SUFFIX)) {
+    const values = Object.values(body);
+    const value = (values.length === 1 && shortValue(values[0]!)) || pick(body, MAX_DEPTH);
+    return value === '' ? type : `${type}(${value})`;
+  }
+  const { result, refused } = body;
+  if (refused !== undefined) return shortValue(refused) === '' ? 'refused' : `refused: ${shortValue(refused)}`;
+  if (result === undefined || result === null) return 'ok';
+  return `→\u00a0${shortValue(result) || pick(result, MAX_DEPTH) || 'ok'}`;
+}
+
+/** Returns the most telling value: a payload, a nested value, a flag, a text, and then the first number. */
+function pick(value: Plain, depth: number): string {
+  if (Array.isArray(value))
+    return value.length === 0 ? '' : shortValue(value.at(-1) as Plain) || pick(value.at(-1) as Plain, depth);
+  if (!isRecord(value) || depth === 0) return '';
+  const candidates = Object.entries(value).map(([field, each]): [rank: number, text: string] => {
+    const text = shortValue(each);
+    if (typeof each === 'object') return [PAYLOAD_FIELD.test(field) ? 0 : 1, pick(each, depth - 1)];
+    if (PAYLOAD_FIELD.test(field)) return [0, text];
+    if (typeof each === 'boolean') return [2, `${each ? '' : 'not '}${fieldLabel(field)}`];
+    if (typeof each === 'string') return [ID_FIELD.test(field) ? 5 : 3, text];
+    return [4, text === '' ? '' : `${fieldLabel(field)} ${text}`];
+  });
+  return candidates.filter(([, text]) => text !== '').sort(([a], [b]) => a - b)[0]?.[1] ?? '';
+}
+
+/** Returns '' for a collection and for a long text. */
+function shortValue(value: Plain): string {
+  const text = typeof value === 'object' ? '' : String(value);
+  return text.length <= MAX_VALUE_CHARS && !/[\p{Cc}\p{Cf}]/u.test(text) ? text : '';
+}

@@ -1,0 +1,107 @@
+/** Divides the time of a cluster at its changes of leader, and groups the spells in each interval into episodes. */
+import { endOf, lastLineBefore } from './leaderships';
+import type { Cluster } from './leaderships';
+import { between, isLaterTerm, lastAt, lastLineOf } from './run';
+import type { Leadership } from './run';
+import type { System } from './select';
+import { isAboutLeader, isRoutine, reachOf, spellsOf } from './spells';
+import type { Spell } from './spells';
+import { MAX_SILENCE_US, PROCESS_START_US, SAME_EVENT_US, TAKEOVER_US } from './tolerances';
+
+/** Spells that overlap, in order of their first line. */
+export type Episode = readonly Spell[];
+
+/** The time from the start of one leadership to the start of the next. */
+export interface Interval {
+  readonly cluster: Cluster;
+  /** Undefined before the first leader. */
+  readonly old: Leadership | undefined;
+  /** Undefined after the last leader. */
+  readonly next: Leadership | undefined;
+  /** The episodes that `next` does not end. */
+  readonly episodes: readonly Episode[];
+  /** The episode that lasts until `next`. It is empty if no node complained. */
+  readonly closing: Episode;
+  /** The complaints about nodes other than the leader. */
+  readonly aboutPeers: readonly Spell[];
+}
+
+export function intervalsOf(cluster: Cluster, system: System): Interval[] {
+  return cluster.eras.flatMap((era, n) => {
+    const chain: Leadership[] = [];
+    era.forEach((next, index) => {
+      if (takesOver(next, chain.at(-1), era[index + 1], system)) chain.push(next);
+    });
+    // The time between two eras belongs to neither.
+    const ends = [...(n === 0 ? [undefined] : []), ...chain, ...(n === cluster.eras.length - 1 ? [undefined] : [])];
+    return ends.slice(1).map((next, index) => intervalOf(ends[index], next, cluster, system));
+  });
+}
+
+/** False for a leader that the cluster does not follow, such as a node that restarts with its old role. */
+function takesOver(
+  next: Leadership,
+  current: Leadership | undefined,
+  after: Leadership | undefined,
+  { splitBrain }: System,
+): boolean {
+  if (current === undefined) return true;
+  if (!splitBrain && next.term !== undefined) {
+    // Delayed votes can elect a node after a majority has elected another in a higher term.
+    const isOvertaken = after !== undefined && isLaterTerm(after.term, next.term) && after.start.t < next.start.t;
+    if (isOvertaken && next.origin === 'promoted' && next.reportedBy === undefined) return false;
+    if (current.term !== undefined)
+      return next.term > current.term || (next.lane === current.lane && next.start.t <= (after?.start.t ?? Infinity));
+    if (current.reportedBy !== undefined) return true;
+  }
+  if (next.origin === 'promoted' || endOf(current) <= next.start.t) return true;
+  // A quiet leader crashes long after its last line. A former leader can restart and be demoted in that time.
+  if (current.end !== undefined && current.end.event.t <= next.start.t) return endOf(next) > endOf(current);
+  // Servers often all start as leaders, and all but one are then made followers.
+  const lastOf = ({ end, lane }: Leadership): number => end?.event.t ?? lastLineOf(lane);
+  return current.origin !== 'promoted' && current.end?.kind === 'stepped-down' && lastOf(current) < lastOf(next);
+}
+
+function intervalOf(
+  old: Leadership | undefined,
+  next: Leadership | undefined,
+  cluster: Cluster,
+  system: System,
+): Interval {
+  // The first line about a leader from before the logs can follow the first complaint about it.
+  const startOf = ({ start, origin }: Leadership): number => start.t - (origin === 'before' ? SAME_EVENT_US : 0);
+  const end = next === undefined ? Infinity : startOf(next);
+  const all = spellsOf(between(cluster.signals, old === undefined ? -Infinity : startOf(old), end), old?.lane);
+  const aboutPeers = all.filter((spell) => !isAboutLeader(spell, old?.lane));
+  const episodes: Spell[][] = [];
+  let reach = -Infinity;
+  for (const spell of all.filter((each) => isAboutLeader(each, old?.lane))) {
+    const to = next !== undefined && awaits(next, spell, old, system) ? end : reachOf(spell);
+    if (to < end - SAME_EVENT_US && isRoutine(spell, old)) continue;
+    if (spell.first.at.t > reach + SAME_EVENT_US || isFreshComplaint(spell, episodes.at(-1)!, next)) episodes.push([]);
+    episodes.at(-1)!.push(spell);
+    reach = Math.max(reach, to);
+  }
+  const closing = reach >= end - SAME_EVENT_US ? episodes.pop()! : [];
+  return { cluster, old, next, episodes, closing, aboutPeers };
+}
+
+/** True if a spell belongs to the election of `next`, although it ends earlier. */
+function awaits(next: Leadership, spell: Spell, old: Leadership | undefined, { splitBrain }: System): boolean {
+  const { lane, first, last, state, crash } = spell;
+  // The winner of an election can log it, which is a recovery, before a majority accepts its term.
+  if (state === 'recovered') return !splitBrain && lane === next.lane && next.start.t - last.t < TAKEOVER_US;
+  // A node that fails together with the leader cannot repeat its complaint.
+  if (state !== 'standing' || crash === undefined || old?.end === undefined) return false;
+  return Math.abs(lastLineBefore(old, next.start.t).t - first.at.t) < MAX_SILENCE_US && old.end.event.t <= crash.t;
+}
+
+/** True if the next leader begins to complain long after the others, which had a problem of their own until then. */
+function isFreshComplaint({ lane, first: { at } }: Spell, episode: Episode, next: Leadership | undefined): boolean {
+  const isFresh = episode.every((spell) => spell.lane !== lane) && at.t - episode[0]!.first.at.t > MAX_SILENCE_US;
+  // A node that was down could not complain earlier.
+  const since = episode[0]!.first.at.t - PROCESS_START_US;
+  return (
+    isFresh && lane === next?.lane && lane.signs[0]!.t <= since && (lastAt(lane.starts, at.t)?.t ?? since) <= since
+  );
+}

@@ -1,0 +1,162 @@
+/**
+ * Words the lines that evidence.ts has chosen. A sentence names lines, their writers and the time between them. It says
+ * “no matched line” instead of “no line”, and “repeatedly over 20 s” instead of “for 20 s”.
+ */
+import { countText } from '../../base/count';
+import { formatDuration } from '../../base/duration';
+import { listText } from '../../trace/labels/wording';
+import type { Change, Conduct, Context, Loss, Mark, TermChange } from './evidence';
+import type { Finding } from './finding';
+import { MAJORITY } from './patterns';
+import { isPeer } from './run';
+import type { Leadership, LogEvent, Signal } from './run';
+import type { System } from './select';
+import { SAME_EVENT_US } from './tolerances';
+
+type Text = Pick<Finding, 'headline' | 'detail'>;
+
+const MAX_NOTES = 3;
+const MAX_UNREACHABLE = 2;
+/** A shorter length would be printed in microseconds, which no clock of a cluster resolves. */
+const MIN_LENGTH_US = 1000;
+const SECOND_US = 1_000_000;
+const MARK_TEXT = {
+  stalled: 'stalled',
+  'stepped-down': 'stepped down',
+  'shut-down': 'shut down',
+  'last-line': 'last logged',
+  handover: 'initiated it',
+} as const;
+
+/** Returns the noun for the leader. A role such as LEADING is none. */
+export function leaderWord({ leaderRole }: System): string {
+  return leaderRole.endsWith('ing') ? 'leader' : leaderRole;
+}
+
+export function termText({ term }: Leadership, { termName }: System): string {
+  return term === undefined ? '' : ` in ${termName} ${term}`;
+}
+
+/** “Failover from a to b in term 3, 12.9 s after c reported no leader.” */
+export function changeText(change: Change, system: System): Text {
+  const { old, next, isFailover, isPlanned, to, marks, silence, conduct, unreachable } = change;
+  const leader = leaderWord(system);
+  const hasTwoNodes = isFailover && old !== undefined;
+  const event = hasTwoNodes
+    ? `${isPlanned ? 'Handover' : 'Failover'} from ${old.lane.name} to ${next.lane.name}`
+    : `${next.lane.name} became the ${leader}${next.lane === old?.lane ? ' again' : ''}`;
+  const isIndirect = next.shownAt !== undefined;
+  const subject = isIndirect || !hasTwoNodes ? to.node : undefined;
+  const isMeasurable = ({ at }: Pick<Mark, 'at'>): boolean => to.t - at.t >= MIN_LENGTH_US;
+  const lengths = marks.filter(isMeasurable).map((mark, n) => {
+    const writer = n === 0 && mark.kind === 'complaint' && mark.at.node === subject ? 'it' : mark.at.node;
+    return `${lengthText(mark.at, to)} after ${writer} ${markText(mark, system)}`;
+  });
+  const when = [isIndirect ? `logged by ${to.node}` : '', listText(lengths)].join(' ').trim();
+  const earlier = (at: LogEvent): string => (isMeasurable({ at }) ? ` ${lengthText(at, to)} earlier` : '');
+  const skipsTerms = old?.term !== undefined && next.term !== undefined && next.term > old.term + 1;
+  return {
+    headline: `${event}${termText(next, system)}${when === '' ? '' : `, ${when}`}.`,
+    detail: sentences(
+      ...contextSentences(change),
+      silence &&
+        !marks.includes(silence) &&
+        isMeasurable(silence) &&
+        `${silence.at.node} last logged${earlier(silence.at)}.`,
+      old === undefined ? `No matched line names the previous ${leader}.` : conductText(conduct, old),
+      ...unreachable.slice(0, MAX_UNREACHABLE).map((each) => `${reportText(each, system)}${earlier(each.at)}.`),
+      skipsTerms && `No matched line names a ${leader} between ${system.termName}s ${old.term} and ${next.term}.`,
+    ),
+  };
+}
+
+/** “b and c reported their upstream unreachable, and logged a recovery 20 s later. a kept logging.” */
+export function lossText(loss: Loss, system: System): Text {
+  const { old, exit, complaint, writers, otherWriters, to, hasRecovered, openUntil, conduct, unreachable } = loss;
+  const extent = ({ at }: Signal): string => {
+    if (hasRecovered) return `, and logged a recovery ${lengthText(at, to)} later`;
+    return to.t - at.t < SAME_EVENT_US ? '' : ` repeatedly over ${lengthText(at, to)}`;
+  };
+  const complained =
+    complaint && `${listText(writers)} ${complaintText(complaint, system, writers.length)}${extent(complaint)}.`;
+  const exited = exit && `${exit.at.node} ${markText(exit, system)}.`;
+  const isExitFirst = exit !== undefined && exit.at.t <= (complaint?.at.t ?? Infinity) + SAME_EVENT_US;
+  const remaining =
+    openUntil && openUntil.t - to.t >= SAME_EVENT_US ? ` in the remaining ${lengthText(to, openUntil)}` : '';
+  return {
+    headline: sentences(
+      ...(isExitFirst ? [exited, complained] : [complained, exited]),
+      conduct === 'kept-logging' && conductText(conduct, old!),
+      openUntil && `No matched line shows ${complaint ? 'a recovery' : `another ${leaderWord(system)}`}${remaining}.`,
+    ),
+    detail: sentences(
+      ...contextSentences(loss),
+      otherWriters.length > 0 && `${listText(otherWriters)} also reported a loss of contact.`,
+      conduct !== 'kept-logging' && old && conductText(conduct, old),
+      ...unreachable.slice(0, MAX_UNREACHABLE).map((each) => `${reportText(each, system)}.`),
+    ),
+  };
+}
+
+export function termChangeText({ from, to, writers }: TermChange, system: System): Text {
+  const { termName } = system;
+  return {
+    headline: `${listText(writers)} followed a change from ${termName} ${from} to ${to}.`,
+    detail: `No matched line names the ${leaderWord(system)} of ${termName} ${to}.`,
+  };
+}
+
+/** Quotes the last distinct notes. */
+export function notesText(notes: readonly Signal[]): string {
+  const texts = [...new Set(notes.map(({ text }) => `“${text}”`))];
+  return texts.slice(-MAX_NOTES).join(', ');
+}
+
+export function sentences(...parts: readonly (string | false | undefined)[]): string {
+  return parts.filter(Boolean).join(' ');
+}
+
+function markText(mark: Mark, system: System): string {
+  return mark.kind === 'complaint' ? complaintText(mark.signal, system, 1) : MARK_TEXT[mark.kind];
+}
+
+function reportText(signal: Signal, system: System): string {
+  return `${signal.lane.name} ${complaintText(signal, system, 1)}`;
+}
+
+function complaintText({ about, text, isCandidacy }: Signal, system: System, writers: number): string {
+  if (isCandidacy) return 'stood for election';
+  if (isPeer(about)) return `reported ${about} unreachable`;
+  if (text !== undefined) return `logged “${text}”`;
+  if (about === MAJORITY) return 'reported no majority';
+  // Without elections, a replica can follow another replica, and its complaint is about that server.
+  if (system.splitBrain) return `reported ${writers > 1 ? 'their' : 'its'} upstream unreachable`;
+  return `reported no ${leaderWord(system)}`;
+}
+
+function conductText(conduct: Conduct | undefined, { lane: { name } }: Leadership): string | undefined {
+  const texts = {
+    'no-log': `The log of ${name} is missing.`,
+    'kept-logging': `${name} kept logging.`,
+    'no-stop': `No matched line shows that ${name} stopped.`,
+  };
+  return conduct && texts[conduct];
+}
+
+function contextSentences({ restarted, candidacies, reasons, notes }: Context): (string | false)[] {
+  const candidates = [...new Set(candidacies.map(({ lane }) => lane.name))];
+  return [
+    reasons.length > 0 && `Shortly before, ${reasons[0]!.lane.name} logged ${notesText(reasons)}.`,
+    restarted.length > 0 && `Restarted meanwhile: ${listText(restarted)}.`,
+    candidacies.length > 1 &&
+      `${listText(candidates)} stood for election${candidacies.length > candidates.length ? ` ${countText(candidacies.length, 'time')}` : ''}.`,
+    notes.length > 0 && `Logged meanwhile: ${notesText(notes)}.`,
+  ];
+}
+
+/** A time in whole seconds is truncated, so a length that depends on one is rounded. */
+function lengthText(from: LogEvent, to: LogEvent): string {
+  const us = to.t - from.t;
+  if (Math.max(from.line.resolution, to.line.resolution) < SECOND_US) return formatDuration(us);
+  return `about ${formatDuration(Math.max(1, Math.round(us / SECOND_US)) * SECOND_US)}`;
+}

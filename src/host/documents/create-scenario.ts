@@ -1,0 +1,110 @@
+/** Creates a scenario file and opens its diagram. Every new scenario, copy, variant and counterexample is created here. */
+import { Uri, ViewColumn, window, workspace } from 'vscode';
+import { targetColumn } from '../active-file';
+import { exists, nameOf } from '../files';
+import { freeName } from '../free-name';
+import type { Host } from '../host';
+import { openDiagram, openSource } from '../open';
+import { isSameUri } from '../uris';
+import { isWritable } from '../writable';
+import { writeVerified } from '../write-file';
+import { goToLocation } from './open-run';
+import { findSide } from './side-notes';
+
+export interface NewScenario {
+  /** The proposed file name, which gets a number if it is in use. */
+  readonly name: string;
+  /** The scenario that it is derived from. The new file goes into the same folder, if that is writable. */
+  readonly origin?: Uri;
+  readonly promptsForName?: boolean;
+  /** Resolves to the content for the chosen target, or to undefined to cancel. */
+  text(target: Uri): string | Promise<string | undefined>;
+  /** Runs before the diagram opens. If it rejects, the new file is removed. */
+  onWritten?(target: Uri): Promise<void>;
+  /** Returns the event at which the diagram opens. */
+  event?(): number | undefined;
+  /** Opens the text, with the diagram beside it. */
+  readonly showsText?: boolean;
+}
+
+const EXTENSION = '.scenario.yaml';
+/** Names that scenario discovery matches and that every file system accepts. */
+const NAME = /^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.scenario\.yaml$/u;
+
+/** Resolves to the URI of the new file, or to undefined if the user cancels. Rejects with a `WriteError`. */
+export async function createScenario(host: Host, scenario: NewScenario): Promise<Uri | undefined> {
+  const column = targetColumn();
+  const target = await chooseTarget(host, scenario);
+  const text = target && (await scenario.text(target));
+  if (target === undefined || text === undefined) return undefined;
+  const isNew = !(await exists(target));
+  await writeVerified(target, text);
+  try {
+    await scenario.onWritten?.(target);
+  } catch (error) {
+    if (isNew) await workspace.fs.delete(target);
+    throw error;
+  }
+  if (scenario.showsText) await openSource(target, column);
+  await openDiagram(target, scenario.showsText ? ViewColumn.Beside : column);
+  const event = scenario.event?.();
+  if (event !== undefined && event >= 0) goToLocation(host, target, { kind: 'step', event }).catch(host.onError);
+  return target;
+}
+
+export function areSiblings(one: Uri, other: Uri): boolean {
+  return isSameUri(Uri.joinPath(one, '..'), Uri.joinPath(other, '..'));
+}
+
+/** Whether a new file can extend `origin`. Unsaved edits rule that out, because discarding them would change its run. */
+export async function canExtend(origin: Uri, target: Uri): Promise<boolean> {
+  const isDirty = workspace.textDocuments.some((document) => document.isDirty && isSameUri(document.uri, origin));
+  return areSiblings(origin, target) && !isSameUri(origin, target) && !isDirty && exists(origin);
+}
+
+async function chooseTarget(host: Host, { name, origin, promptsForName }: NewScenario): Promise<Uri | undefined> {
+  const roots = (workspace.workspaceFolders ?? []).filter(({ uri }) => isWritable(uri));
+  // The paths of a protocol's code are relative to the folder of its scenario.
+  const ownFolder = origin && isWritable(origin) ? Uri.joinPath(origin, '..') : undefined;
+  if (roots.length === 0) return askWhereToSave(ownFolder ?? host.homeFolder, name);
+  const placeHolder = 'Select a folder for the scenario';
+  const folder =
+    ownFolder ?? (roots.length === 1 ? roots[0] : await window.showWorkspaceFolderPick({ placeHolder }))?.uri;
+  const free = folder && (await freeUri(folder, name));
+  return free && promptsForName ? promptForName(free) : free;
+}
+
+async function askWhereToSave(folder: Uri | undefined, name: string): Promise<Uri | undefined> {
+  const chosen = await window.showSaveDialog({
+    title: 'Save Scenario',
+    filters: { Scenarios: ['yaml'] },
+    ...(folder && { defaultUri: await freeUri(folder, name) }),
+  });
+  if (chosen === undefined || chosen.path.endsWith(EXTENSION)) return chosen;
+  // Only a file with this extension opens as a diagram.
+  return freeUri(Uri.joinPath(chosen, '..'), nameOf(chosen).replace(/(?:\.scenario)?(?:\.ya?ml)?$/, EXTENSION));
+}
+
+async function promptForName(proposed: Uri): Promise<Uri | undefined> {
+  const value = nameOf(proposed);
+  const typed = await window.showInputBox({
+    title: 'Keep as a Variant',
+    prompt: 'Name of the new file',
+    value,
+    valueSelection: [0, value.length - EXTENSION.length],
+    async validateInput(name) {
+      if (!NAME.test(name)) return `A file name that ends in ${EXTENSION}`;
+      return (await exists(Uri.joinPath(proposed, '..', name))) ? 'A file with this name already exists' : undefined;
+    },
+  });
+  return typed === undefined ? undefined : Uri.joinPath(proposed, '..', typed);
+}
+
+/** A name is also in use if the notes of a deleted scenario still refer to it. */
+async function freeUri(folder: Uri, name: string): Promise<Uri> {
+  const isTaken = async (candidate: string): Promise<boolean> => {
+    const uri = Uri.joinPath(folder, candidate);
+    return (await exists(uri)) || (await findSide(uri))?.isShared === false;
+  };
+  return Uri.joinPath(folder, await freeName(name, isTaken));
+}

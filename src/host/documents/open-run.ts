@@ -1,0 +1,81 @@
+/** Opens the diagram of a run at a location. */
+import { commands, window } from 'vscode';
+import type { Uri } from 'vscode';
+import { locate } from '../../notes/own/location';
+import type { RunLocation } from '../../notes/own/location';
+import { nameOf } from '../files';
+import type { Host } from '../host';
+import { RECORDING_EDITOR, SCENARIO_EDITOR, TRACE_EDITOR, openDiagram } from '../open';
+import type { View } from '../view/views';
+
+/** Time after which a run is assumed to have failed, because the text has errors or the file is unreadable. */
+const RUN_TIMEOUT_MS = 60_000;
+
+/** Resolves to whether the diagram opened and, if there is a location, whether its run has it. */
+export async function openRun(host: Host, uri: Uri, location?: RunLocation, execution?: number): Promise<boolean> {
+  const editor = editorOf(uri);
+  try {
+    if (editor === SCENARIO_EDITOR) await openDiagram(uri);
+    else await commands.executeCommand('vscode.openWith', uri, editor);
+  } catch (error) {
+    void window.showErrorMessage(
+      `${nameOf(uri)} cannot be opened: ${error instanceof Error ? error.message : String(error)}`,
+    );
+    return false;
+  }
+  return location === undefined ? true : goToLocation(host, uri, location, execution);
+}
+
+function editorOf({ path }: Uri): string {
+  if (path.endsWith('.scenario.yaml')) return SCENARIO_EDITOR;
+  return path.endsWith('.trace.jsonl') ? TRACE_EDITOR : RECORDING_EDITOR;
+}
+
+/** Goes to a location in a diagram that is open or opening, once its run has finished. */
+export async function goToLocation(host: Host, uri: Uri, location: RunLocation, execution?: number): Promise<boolean> {
+  let view = await viewOf(host, uri);
+  if (view !== undefined && execution !== undefined) {
+    if (execution > (view.feed.run?.info.executions?.labels.length ?? 0)) {
+      void window.showWarningMessage(`This link doesn’t match the file: it has no execution ${execution}.`);
+      return false;
+    }
+    view.showExecution?.(execution);
+    view = await viewOf(host, uri, execution);
+  }
+  const run = view?.feed.run;
+  if (view === undefined || run === undefined) return false;
+  const found = locate(location, run.trace);
+  if (found.ok) view.send({ type: 'goTo', event: found.event });
+  else void window.showWarningMessage(`This link doesn’t match the run: ${found.message}.`);
+  return found.ok;
+}
+
+/** Resolves to a visible view of the file once it shows a finished run, or to undefined on timeout. */
+export function viewOf(host: Host, uri: Uri, execution?: number): Promise<View | undefined> {
+  return new Promise((resolve) => {
+    const subscriptions: { dispose(): void }[] = [];
+    const watched = new Set<View>();
+    const end = (view: View | undefined): void => {
+      clearTimeout(timer);
+      for (const each of subscriptions) each.dispose();
+      resolve(view);
+    };
+    const check = (): void => {
+      const views = [...host.views.all].filter(
+        (view) => view.uri.toString() === uri.toString() && view.viewType === editorOf(uri) && view.panel.visible,
+      );
+      const active = views.find(({ panel }) => panel.active);
+      for (const view of active ? [active] : views) {
+        const { run } = view.feed;
+        // The webview has loaded the run only once it has reported its step.
+        const isWanted = execution === undefined || run?.info.executions?.shown === execution;
+        if (run?.over === true && isWanted && view.step?.run === run.number && !view.isReloading) return end(view);
+        if (!watched.has(view)) subscriptions.push(view.feed.changed(check));
+        watched.add(view);
+      }
+    };
+    const timer = setTimeout(() => end(undefined), RUN_TIMEOUT_MS);
+    subscriptions.push(host.views.changed.on(check));
+    check();
+  });
+}

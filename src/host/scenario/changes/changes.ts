@@ -1,0 +1,192 @@
+/**
+ * Changes a scenario from its diagram. Each change is a step of a what-if, which stays in memory until the user keeps it.
+ * Only an edit of a note under `notes:` goes to the document at once.
+ */
+import { Range, WorkspaceEdit, workspace } from 'vscode';
+import type { Disposable, TextDocument, Uri } from 'vscode';
+import type { WhatIfAction } from '../../../rpc/messages';
+import type { Drag, DragLimit } from '../../../rpc/drag';
+import type { Experiment } from '../../../rpc/why';
+import type { Draft } from '../../../scenario/edit/draft';
+import type { Gesture } from '../../../scenario/edit/gesture';
+import type { Files } from '../../../scenario/parse/extend';
+import type { Host } from '../../host';
+import { SCENARIO_EDITOR } from '../../open';
+import { vscodePrompter } from '../../prompter';
+import type { View } from '../../view/views';
+import { CHANGED_SINCE, createDrafts, failingText, otherSeedMessage, reject } from './change-drafts';
+import type { ChangeCommand } from '../gestures/change-names';
+import { resolvePoint } from '../gestures/change-point';
+import type { ScenarioStore } from '../open/scenario-store';
+import { changesRun } from '../what-if/what-if';
+import type { KeepOptions } from './keep';
+import { watchWhatIfLifetime } from './what-if-lifetime';
+import { createWhatIfSteps } from './what-if-steps';
+
+export interface Changes extends Disposable {
+  /** Runs a command at the point in its menu argument, or else at the view's current step. */
+  run(command: ChangeCommand, view: View, argument: unknown): Promise<void>;
+  /** Applies a drag in the diagram. */
+  drag(view: View, run: number, drag: Drag): Promise<void>;
+  /** Returns how far an event can be dragged. */
+  dragLimit(view: View, run: number, event: number): Promise<DragLimit>;
+  /** Returns the commands that would be rejected at a point, or none if that cannot be determined. */
+  unavailable(view: View, run: number, event: number, node: string): Promise<readonly ChangeCommand[]>;
+  /** Applies an experiment of *Why*. */
+  experiment(view: View, run: number, experiment: Experiment): Promise<void>;
+  /** Increments the seed. */
+  anotherSeed(view: View): Promise<void>;
+  /** Applies the gesture that `plan` returns. Resolves to the reason for a failure, or to undefined. */
+  make(view: View, plan: (draft: Draft) => Gesture | { readonly problem: string }): Promise<string | undefined>;
+  /** Returns the text of the view's latest run. */
+  shownText(view: View): string | undefined;
+  /** Returns the files that this text extends. */
+  shownFiles(view: View): Files | undefined;
+  /** Sends the what-if to a newly opened view. */
+  sendWhatIf(view: View): void;
+  onWhatIf(view: View, action: WhatIfAction): Promise<void>;
+  hasWhatIf(view: View): boolean;
+  /** Puts the displayed run into a file. Resolves to that file, or to undefined if nothing was written. */
+  keep(view: View, options?: KeepOptions): Promise<Uri | undefined>;
+}
+
+const NOT_IN_A_FILE = 'this failing run is not in a file. Save it as a scenario first';
+
+export function createChanges(host: Host, store: ScenarioStore): Changes {
+  const drafts = createDrafts(store);
+  const whatIf = createWhatIfSteps(store);
+  const lifetime = watchWhatIfLifetime(host, store);
+  /** The files whose what-if is being kept. A second request, such as a repeated key, must not write it again. */
+  const keeping = new Set<string>();
+
+  return {
+    async run(command, view, argument) {
+      if (view.viewType !== SCENARIO_EDITOR) return;
+      const document = await workspace.openTextDocument(view.uri);
+      const draft = await drafts.draftFor(view, document);
+      if (draft === undefined) return;
+      const { run } = view.feed;
+      const point = run && (await resolvePoint(run.number, run.trace.length, view, argument));
+      if (run === undefined || point === undefined) return reject(view, CHANGED_SINCE);
+      const { gestureFor } = await import('../gestures/change-gesture');
+      const gesture = await gestureFor(command, point, draft, run.trace, vscodePrompter);
+      if (gesture === undefined) return;
+      if ('no' in gesture) return reject(view, gesture.no);
+      await change(view, draft, gesture);
+    },
+    async drag(view, number, drag) {
+      if (view.viewType !== SCENARIO_EDITOR) return;
+      const document = await workspace.openTextDocument(view.uri);
+      const draft = await drafts.draftFor(view, document);
+      if (draft === undefined) return;
+      const { run } = view.feed;
+      if (run?.number !== number) return reject(view, CHANGED_SINCE);
+      const { gestureOfDrag } = await import('../gestures/drag-gesture');
+      const gesture = await gestureOfDrag(drag, draft, run.trace, vscodePrompter);
+      if (gesture === undefined) return;
+      if ('no' in gesture) return reject(view, gesture.no);
+      await change(view, draft, gesture);
+    },
+    async dragLimit(view, number, event) {
+      const shown = await drafts.shownRun(view, number, event);
+      if (shown === undefined) return { no: CHANGED_SINCE };
+      return (await import('../gestures/drag-gesture')).dragLimit(shown.draft, shown.trace, event);
+    },
+    async unavailable(view, number, event, node) {
+      const shown = await drafts.shownRun(view, number, event);
+      if (shown === undefined) return [];
+      return (await import('../gestures/change-offers')).unavailableCommands(shown.draft, shown.trace, {
+        event,
+        node,
+        atUs: shown.trace.t[event]!,
+      });
+    },
+    async experiment(view, number, experiment) {
+      if (view.viewType !== SCENARIO_EDITOR) return;
+      const document = await workspace.openTextDocument(view.uri);
+      const draft = await drafts.draftFor(view, document);
+      if (draft === undefined) return;
+      if (view.feed.run?.number !== number) return reject(view, CHANGED_SINCE);
+      await change(view, draft, (await import('../../../why/gesture')).gestureOf(experiment));
+    },
+    async anotherSeed(view) {
+      if (view.viewType !== SCENARIO_EDITOR) return;
+      const document = await workspace.openTextDocument(view.uri);
+      const draft = await drafts.draftOrReject(view, document);
+      if (draft === undefined) return;
+      const { MAX_SEED } = await import('../../../scenario/schema/limits');
+      const { seed } = draft.scenario.world;
+      await change(view, draft, { do: 'set-seed', value: seed < MAX_SEED ? seed + 1 : 0 });
+    },
+    async make(view, plan) {
+      if (view.viewType !== SCENARIO_EDITOR) return 'only scenarios can be changed';
+      const document = await workspace.openTextDocument(view.uri);
+      const scenario = store.of(document);
+      if (scenario.problems.length === 0 && scenario.runText !== scenario.currentText) await scenario.settled();
+      const opened = await drafts.parse(document);
+      if (!opened.ok) return opened.message;
+      if (scenario.runText !== opened.draft.text) return CHANGED_SINCE;
+      const gesture = plan(opened.draft);
+      if ('do' in gesture && gesture.do.startsWith('expect') && scenario.trialSeed !== undefined)
+        return otherSeedMessage(scenario.trialSeed);
+      if ('problem' in gesture) return gesture.problem;
+      const isNote = gesture.do.endsWith('-note');
+      if (failingText(view) !== undefined && (isNote || gesture.do.startsWith('expect'))) return NOT_IN_A_FILE;
+      if (!isNote) return whatIf.add(view, opened.draft, gesture);
+      return changesRun(scenario.whatIf) ? 'keep or undo the what-if first' : writeNote(document, gesture);
+    },
+    shownText: (view) => store.find(view.uri)?.runText,
+    shownFiles: (view) => store.find(view.uri)?.files,
+    sendWhatIf: whatIf.reportTo,
+    async onWhatIf(view, action) {
+      if (view.viewType !== SCENARIO_EDITOR) return;
+      if (action === 'compare') await whatIf.compareWithBefore(view);
+      else if (action === 'keep') await keep(view);
+      else whatIf[action](view);
+    },
+    hasWhatIf: (view) => view.viewType === SCENARIO_EDITOR && whatIf.of(view).length > 0,
+    keep,
+    dispose: () => lifetime.dispose(),
+  };
+
+  async function change(view: View, draft: Draft, gesture: Gesture): Promise<void> {
+    const why = await whatIf.add(view, draft, gesture);
+    if (why !== undefined) reject(view, why);
+  }
+
+  async function writeNote(document: TextDocument, gesture: Gesture): Promise<string | undefined> {
+    const { editScenario } = await import('../../../scenario/edit/edit-scenario');
+    const opened = await drafts.parse(document, document.getText());
+    if (!opened.ok) return opened.message;
+    const edited = editScenario(opened.draft, gesture);
+    if (!edited.ok) return edited.message;
+    return (await replaceText(document, opened.draft.text, edited.draft.text)) ? undefined : CHANGED_SINCE;
+  }
+
+  async function keep(view: View, options: KeepOptions = {}): Promise<Uri | undefined> {
+    const [scenario, key] = [store.find(view.uri), view.uri.toString()];
+    if (view.viewType !== SCENARIO_EDITOR || scenario === undefined || keeping.has(key)) return undefined;
+    keeping.add(key);
+    try {
+      const seed = scenario.trialSeed;
+      const draft =
+        seed === undefined ? undefined : await drafts.draftOrReject(view, await workspace.openTextDocument(view.uri));
+      if (draft !== undefined) await change(view, draft, { do: 'set-seed', value: seed });
+      const isInFile = whatIf.of(view).length === 0 && failingText(view) === undefined;
+      if (isInFile && options.variant === undefined) return undefined;
+      return await (await import('./keep')).keep(host, view, scenario, whatIf, options);
+    } finally {
+      keeping.delete(key);
+    }
+  }
+}
+
+/** Changes a document's text in one minimal edit. Resolves to false if it is not `before` or VS Code rejects the edit. */
+async function replaceText(document: TextDocument, before: string, after: string): Promise<boolean> {
+  const { minimizeEdit } = await import('../../../scenario/edit/text-edit');
+  if (document.getText() !== before) return false;
+  const { start, end, text } = minimizeEdit(before, { start: 0, end: before.length, text: after });
+  const edit = new WorkspaceEdit();
+  edit.replace(document.uri, new Range(document.positionAt(start), document.positionAt(end)), text);
+  return workspace.applyEdit(edit);
+}

@@ -1,0 +1,118 @@
+/**
+ * *Keep*: puts the run that a view shows into a file. It edits the scenario itself only if that invalidates nothing
+ * that the user has written, and writes a variant otherwise. If a write fails, the what-if stays.
+ */
+import { Uri, window } from 'vscode';
+import { pinSideNote } from '../../../notes/own/pins';
+import { minimizeEdit } from '../../../scenario/edit/text-edit';
+import type { Trace } from '../../../trace/trace';
+import { editFile } from '../../documents/edit-file';
+import { currentText, filesIn, loadExtendedFiles, mayExtend } from '../../documents/extended-files';
+import { readSide } from '../../documents/side-notes';
+import { exists, nameOf } from '../../files';
+import type { Host } from '../../host';
+import { isSameUri } from '../../uris';
+import type { View } from '../../view/views';
+import { WriteError } from '../../write-file';
+import type { OpenScenario } from '../open/open-scenario';
+import { contradictionOf } from '../what-if/contradiction';
+import { changesRun } from '../what-if/what-if';
+import { failingText } from './change-drafts';
+import { writeVariant } from './variant-file';
+import type { WhatIfSteps } from './what-if-steps';
+
+export interface KeepOptions {
+  /** Writes a new file in any case. Without a name, the user is asked for one. */
+  readonly variant?: { readonly name: string | undefined };
+  /** Writes a note on the kept run. For a new file, it gets the text with which the notes file starts. */
+  readonly addNote?: (kept: Uri, initialText?: string) => Promise<void>;
+}
+
+const STATUS_MS = 10_000;
+
+/** Resolves to the file that has the run, or to undefined if the user cancels. Rejects with a `WriteError`. */
+export async function keep(
+  host: Host,
+  view: View,
+  scenario: OpenScenario,
+  whatIf: WhatIfSteps,
+  { variant, addNote }: KeepOptions,
+): Promise<Uri | undefined> {
+  await scenario.settled();
+  const { uri, feed, step } = view;
+  const { target } = whatIf.stateOf(view);
+  const steps = whatIf.of(view);
+  const text = failingText(view) ?? scenario.currentText;
+  const canEdit = target === 'file' && variant === undefined && (await exists(uri));
+  if (canEdit && steps.length === 0) return uri;
+  const obstacle = canEdit ? await obstacleToEdit(uri, scenario) : undefined;
+  if (canEdit && obstacle === undefined) {
+    await applyToFile(uri, scenario);
+    await addNote?.(uri);
+    return uri;
+  }
+  const kept = await writeVariant(host, {
+    source: uri,
+    text,
+    steps,
+    run: feed.run,
+    event: step?.run === feed.run?.number ? step?.event : undefined,
+    mayExtend: target === 'file',
+    name: variant?.name,
+    promptsForName: variant !== undefined && variant.name === undefined,
+    addNote,
+  });
+  if (kept === undefined) return undefined;
+  whatIf.end(view);
+  const reason = obstacle === undefined ? '' : `, because ${obstacle}`;
+  window.setStatusBarMessage(`Kept as a new scenario${reason}.`, STATUS_MS);
+  return kept;
+}
+
+/** Returns the reason why the what-if must not be applied to its own file, if there is one. */
+async function obstacleToEdit(uri: Uri, scenario: OpenScenario): Promise<string | undefined> {
+  const { original, run, parsed, whatIf } = scenario;
+  if (!changesRun(whatIf)) return undefined;
+  const contradiction = contradictionOf(original!, { scenario: parsed!.scenario!, run: run! }, whatIf);
+  if (contradiction !== undefined) return contradiction;
+  if (await losesNotedEvent(uri, original!.run.trace, run!.trace)) return 'one of your notes would lose its event';
+  const variant = await findVariantOf(uri);
+  return variant && `${nameOf(variant)} extends the original`;
+}
+
+async function losesNotedEvent(uri: Uri, before: Trace, after: Trace): Promise<boolean> {
+  const notes = (await readSide(uri))?.file.notes ?? [];
+  return notes.some(
+    (note) => pinSideNote(note, before).was === undefined && pinSideNote(note, after).was !== undefined,
+  );
+}
+
+/** Finds a scenario in the same folder that extends this one, and whose run would change with it. */
+async function findVariantOf(uri: Uri): Promise<Uri | undefined> {
+  const siblings = (await filesIn(Uri.joinPath(uri, '..'))).map((name) => Uri.joinPath(uri, '..', name));
+  const extendsIt = await Promise.all(
+    siblings.map(async (sibling) => {
+      const text = (await currentText(sibling)) ?? '';
+      return mayExtend(text) && (await loadExtendedFiles(sibling, text)).uris.some((base) => isSameUri(base, uri));
+    }),
+  );
+  return siblings.find((_, i) => extendsIt[i] === true);
+}
+
+/** Applies the what-if as one edit. The file is saved, unless the user has unsaved edits in it. */
+async function applyToFile(uri: Uri, scenario: OpenScenario): Promise<void> {
+  const steps = scenario.whatIf;
+  const { base, text } = steps.at(-1)!;
+  const edit = minimizeEdit(base, { start: 0, end: base.length, text });
+  try {
+    const problem = await editFile(uri, (current) =>
+      current === base ? { ok: true, edit } : { ok: false, message: 'it has changed in the meantime. Try again' },
+    );
+    if (problem !== undefined) throw new WriteError(`${nameOf(uri)} could not be saved: ${problem}`);
+  } catch (error) {
+    // The edit has ended the what-if, even if it was reverted afterwards.
+    scenario.setWhatIf(steps);
+    throw error;
+  }
+  scenario.setWhatIf([]);
+}

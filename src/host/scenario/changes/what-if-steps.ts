@@ -1,0 +1,136 @@
+/** The what-if that a view shows: that of its document, or that of a failing run that a search found. */
+import { commands } from 'vscode';
+import type { WhatIfState } from '../../../rpc/messages';
+import type { Draft } from '../../../scenario/edit/draft';
+import type { Gesture } from '../../../scenario/edit/gesture';
+import type { LiveRun } from '../../view/feed';
+import type { View } from '../../view/views';
+import { CHANGED_SINCE, failingText } from './change-drafts';
+import type { DisplayedFeed } from '../run/displayed-feed';
+import type { ScenarioStore } from '../open/scenario-store';
+import { describeSteps } from '../what-if/what-if';
+import type { WhatIfStep } from '../what-if/what-if';
+
+export interface WhatIfSteps {
+  of(view: View): readonly WhatIfStep[];
+  stateOf(view: View): WhatIfState;
+  /** Adds the step of a gesture on the run of `draft`. Resolves to the reason for a failure, or to undefined. */
+  add(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined>;
+  undo(view: View): void;
+  redo(view: View): void;
+  /** Removes all steps. */
+  end(view: View): void;
+  /** Sends the state to a newly opened view, now and whenever it changes. */
+  reportTo(view: View): void;
+  /** Compares the displayed run with the run before the what-if, or before the last edit of the document. */
+  compareWithBefore(view: View): Promise<void>;
+}
+
+/** An edited failing run: its steps, and the run before the last of them. */
+interface EditedFailure {
+  readonly steps: readonly WhatIfStep[];
+  readonly previous: LiveRun;
+  readonly original: LiveRun;
+}
+
+export function createWhatIfSteps(store: ScenarioStore): WhatIfSteps {
+  const editedFailures = new WeakMap<LiveRun, EditedFailure>();
+  /** The edited failing run that Redo shows after each failing run. */
+  const undoneFailures = new WeakMap<LiveRun, LiveRun>();
+  /** The state that each view has been told about, as JSON. */
+  const reported = new WeakMap<View, string>();
+
+  return { of: stepsOf, stateOf, add, undo, redo, end, reportTo, compareWithBefore };
+
+  function failureOf({ feed: { run } }: View): EditedFailure | undefined {
+    return run && editedFailures.get(run);
+  }
+
+  function stepsOf(view: View): readonly WhatIfStep[] {
+    return (failingText(view) === undefined ? store.find(view.uri)?.whatIf : failureOf(view)?.steps) ?? [];
+  }
+
+  function stateOf(view: View): WhatIfState {
+    const words = describeSteps(stepsOf(view));
+    const scenario = store.find(view.uri);
+    if (scenario === undefined || failingText(view) !== undefined)
+      return { words, canRedo: undoneFailures.has(view.feed.run!), target: 'copy' };
+    const [written, changed] = [scenario.written?.scenario, scenario.parsed?.scenario];
+    // A what-if that removes an inherited setting no longer extends the base file.
+    const isEdit = view.feed.run?.info.readOnly !== true && changed?.extended?.length === written?.extended?.length;
+    const target = scenario.hasConflict ? 'conflict' : isEdit ? 'file' : 'copy';
+    return { words, canRedo: scenario.undone.length > 0, target };
+  }
+
+  async function add(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined> {
+    const { nextStep, runEditedFailure } = await import('../what-if/what-if-edits');
+    const [scenario, { run }] = [store.find(view.uri), view.feed];
+    const isFailure = run !== undefined && draft.text === failingText(view);
+    if (scenario === undefined || (!isFailure && draft.text !== scenario.currentText)) return CHANGED_SINCE;
+    const previous = isFailure ? stepsOf(view) : scenario.whatIf;
+    const next = nextStep(previous, draft, gesture, (isFailure ? run : scenario.run)?.trace);
+    if (!next.ok) return next.message;
+    const steps = [...previous, next.step];
+    // Opening another file would replace a preview tab, and so end its what-if.
+    if (view.panel.active) void commands.executeCommand('workbench.action.keepEditor');
+    if (!isFailure) return void scenario.setWhatIf(steps);
+    const original = failureOf(view)?.original ?? run;
+    const edited = await runEditedFailure(next.draft, steps, original);
+    if (view.feed.run !== run) return CHANGED_SINCE;
+    editedFailures.set(edited, { steps, previous: run, original });
+    pin(view, edited);
+    return undefined;
+  }
+
+  function undo(view: View): void {
+    const [failure, scenario, steps] = [failureOf(view), store.find(view.uri), stepsOf(view)];
+    if (failure !== undefined) {
+      undoneFailures.set(failure.previous, view.feed.run!);
+      pin(view, failure.previous);
+    } else if (steps.length > 0) scenario?.setWhatIf(steps.slice(0, -1), [steps.at(-1)!, ...scenario.undone]);
+  }
+
+  function redo(view: View): void {
+    const scenario = store.find(view.uri);
+    const [next, ...later] = scenario?.undone ?? [];
+    if (failingText(view) !== undefined) pin(view, undoneFailures.get(view.feed.run!));
+    else if (next !== undefined) scenario?.setWhatIf([...scenario.whatIf, next], later);
+  }
+
+  function end(view: View): void {
+    if (failingText(view) === undefined) store.find(view.uri)?.setWhatIf([]);
+    else pin(view, failureOf(view)?.original);
+  }
+
+  function reportTo(view: View): void {
+    if (!reported.has(view)) {
+      const subscription = view.feed.changed((change) => change === 'grown' || report(view));
+      view.panel.onDidDispose(() => subscription.dispose());
+    }
+    reported.set(view, '');
+    report(view);
+  }
+
+  function report(view: View): void {
+    const state = stateOf(view);
+    if (reported.get(view) === JSON.stringify(state)) return;
+    reported.set(view, JSON.stringify(state));
+    view.send({ type: 'whatIf', state });
+  }
+
+  async function compareWithBefore(view: View): Promise<void> {
+    const { uri } = view;
+    const before = failureOf(view)?.original.code?.scenarioText ?? store.find(uri)?.textBefore;
+    if (before === undefined) return void (await commands.executeCommand('faultline.compareWith', uri));
+    const { storePreviousText } = await import('../../documents/previous-texts');
+    const whatIf = stepsOf(view).at(-1);
+    await commands.executeCommand('faultline.compare', {
+      left: { uri: uri.toString(), before: storePreviousText(before) },
+      right: { uri: uri.toString(), ...(whatIf && { before: storePreviousText(whatIf.text), isWhatIf: true }) },
+    });
+  }
+}
+
+function pin({ feed }: View, run: LiveRun | undefined): void {
+  if (run !== undefined) (feed as DisplayedFeed).pin(run);
+}

@@ -1,0 +1,75 @@
+/** “Open Scenario…”: lists the scenarios and traces of the workspace and the bundled scenarios, and searches them. */
+import { QuickPickItemKind, workspace } from 'vscode';
+import type { QuickPickItem } from 'vscode';
+import { chaptersOf } from '../../../notes/chapters';
+import type { Gallery, GalleryScenario } from '../../../notes/gallery';
+import type { SearchEntry } from '../../../notes/search/search-index';
+import { uriOf } from '../../gallery';
+import type { ListedFile } from '../../gallery-view';
+import type { Host } from '../../host';
+import { showSearchPick } from '../../search-pick';
+import type { SearchChoices } from '../../search-pick';
+import { titleOf, workspaceFiles } from '../../workspace-view';
+
+type ListedKinds = 'scenarios' | 'scenarios and traces';
+type Choice = QuickPickItem & { readonly file?: ListedFile };
+
+/** Resolves to undefined if the user cancels. */
+export function pickScenario(host: Host, kinds: ListedKinds = 'scenarios and traces'): Promise<ListedFile | undefined> {
+  const placeholder = 'Search scenarios by topic or title, such as “write skew” or “2PC”';
+  return showSearchPick(placeholder, loadChoices(host, kinds), ({ file }) => file);
+}
+
+async function loadChoices(host: Host, kinds: ListedKinds): Promise<SearchChoices<Choice>> {
+  const [files, gallery, { createScenarioSearch, noScenarioText }] = await Promise.all([
+    workspaceFiles().then((all) => all.filter(({ kind }) => kind === 'scenario' || kinds !== 'scenarios')),
+    host.gallery(),
+    import('../../../notes/search/scenarios'),
+  ]);
+  const own = await Promise.all(files.map(workspaceEntry));
+  const search = createScenarioSearch(gallery, own);
+  return {
+    all: [
+      ...(own.length > 0 ? [separator('In this workspace')] : []),
+      ...own.map(({ item }) => item),
+      ...byChapter(gallery),
+    ],
+    search(query) {
+      const found = search(query).map((item) => ('label' in item ? item : bundledChoice(item)));
+      return found.length > 0 ? found : [{ label: noScenarioText(query), alwaysShow: true }];
+    },
+  };
+}
+
+/** The user's own file outranks a bundled scenario with the same title or file name. */
+async function workspaceEntry(file: ListedFile): Promise<SearchEntry<Choice>> {
+  const title = await titleOf(file);
+  const path = workspace.asRelativePath(file.uri);
+  const fileName = path.slice(path.lastIndexOf('/') + 1);
+  return {
+    item: { label: title, description: path, alwaysShow: true, file },
+    title,
+    names: [title, path, fileName, fileName.split('.')[0]!].map((name) => ({ name, weight: 1.1 })),
+    text: '',
+  };
+}
+
+function byChapter(gallery: Gallery): Choice[] {
+  return chaptersOf(gallery).flatMap(({ title, topic, pages, rest }) => [
+    separator(topic === '' ? title : `${title} · ${topic}`),
+    ...[...pages.flatMap(({ scenarios }) => scenarios), ...rest].map(bundledChoice),
+  ]);
+}
+
+function bundledChoice(scenario: GalleryScenario): Choice {
+  return {
+    label: scenario.title,
+    description: scenario.topics.join(' · '),
+    alwaysShow: true,
+    file: { uri: uriOf(scenario), kind: 'scenario' },
+  };
+}
+
+function separator(label: string): Choice {
+  return { label, kind: QuickPickItemKind.Separator };
+}

@@ -1,0 +1,185 @@
+/**
+ * Checks a user-written protocol in the background after every edit, and shows the smallest failing run in place of the
+ * scenario's own. Independent of VS Code.
+ */
+import type { VerdictStatus } from '../../../rpc/protocol-status';
+import type { Scenario } from '../../../scenario/scenario';
+import type { OpenScenario } from './open-scenario';
+import { runLive } from '../run/scenario-run';
+import type { Cancellation } from '../../slices';
+import type { LiveRun } from '../../view/feed';
+import type { DisplayedFeed } from '../run/displayed-feed';
+
+interface Failure {
+  readonly scenario: Scenario;
+  /** The scenario as the text of a file in the folder of the checked scenario. */
+  readonly text: string;
+  /** The event that violates the rule, or the error in the code. */
+  readonly event: number;
+  readonly rule?: string | undefined;
+  /** One sentence for each injected fault. */
+  readonly faults: readonly string[];
+}
+
+export interface CheckResult extends VerdictStatus {
+  readonly failure?: Failure | undefined;
+}
+
+export interface CheckControl {
+  /** A cancelled check resolves to `stopped`, with what it has tried. */
+  readonly cancellation: Cancellation;
+  readonly hasTimeLimit: boolean;
+  onProgress(text: string): void;
+}
+
+export type Check = (control: CheckControl) => Promise<CheckResult>;
+
+export interface LiveVerdictOptions {
+  /** Returns the check of the current text, or undefined if it has none. */
+  checkOf(scenario: Scenario): Check | undefined;
+  onChange(): void;
+  onError(error: unknown): void;
+}
+
+export interface LiveVerdict {
+  readonly verdict: VerdictStatus | undefined;
+  readonly failing: { readonly run: LiveRun; readonly event: number } | undefined;
+  /** Selects the failing run or the scenario's own. The choice applies to later edits of the code too. */
+  showFailingRun(shouldShow: boolean): void;
+  /** Shows the scenario's own run until the code changes. */
+  showOwnRunOnce(): void;
+  stop(): void;
+  /** Checks again, without a time limit. */
+  restart(): void;
+  /** Resolves when the current check has ended. */
+  settled(): Promise<void>;
+  dispose(): void;
+}
+
+/** After an edit, the old failing run stays this long, so that the view does not alternate between two runs. */
+const HOLD_MS = 800;
+const PROGRESS_INTERVAL_MS = 250;
+const STARTING: VerdictStatus = { state: 'checking', text: 'Checking…' };
+
+export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, options: LiveVerdictOptions): LiveVerdict {
+  const { checkOf, onChange, onError } = options;
+  let verdict: VerdictStatus | undefined;
+  let failing: LiveVerdict['failing'];
+  let job: { isCancellationRequested: boolean } | undefined;
+  let pending: Promise<void> = Promise.resolve();
+  let holdTimer: ReturnType<typeof setTimeout> | undefined;
+  let checkedText: string | undefined;
+  let prefersOwnRun = false;
+  /** An edit of the scenario, such as a what-if, asks for the scenario's own run. */
+  let wasScenarioEdited = false;
+
+  const subscription = open.changed((change) => {
+    if (change === 'problems') start(true);
+  });
+  start(true);
+
+  return {
+    get verdict() {
+      return verdict;
+    },
+    get failing() {
+      return failing;
+    },
+    showFailingRun(shouldShow) {
+      prefersOwnRun = !shouldShow;
+      wasScenarioEdited = false;
+      display();
+    },
+    showOwnRunOnce() {
+      wasScenarioEdited = true;
+      display();
+    },
+    stop() {
+      if (job) job.isCancellationRequested = true;
+    },
+    restart: () => start(false),
+    settled: () => pending,
+    dispose() {
+      cancel();
+      subscription.dispose();
+    },
+  };
+
+  function cancel(): void {
+    if (job) job.isCancellationRequested = true;
+    job = undefined;
+    clearTimeout(holdTimer);
+  }
+
+  function start(hasTimeLimit: boolean): void {
+    cancel();
+    wasScenarioEdited = checkedText !== undefined && open.text !== checkedText;
+    checkedText = open.parsed && open.text;
+    const scenario = open.parsed?.scenario;
+    const check = scenario && checkOf(scenario);
+    verdict = check && STARTING;
+    // If the text has errors, the last good run stays, whichever it is.
+    if (scenario !== undefined) pending = run(check, hasTimeLimit).catch(onCheckError);
+    onChange();
+  }
+
+  async function run(check: Check | undefined, hasTimeLimit: boolean): Promise<void> {
+    const cancellation = (job = { isCancellationRequested: false });
+    const isCurrent = (): boolean => job === cancellation;
+    await open.settled();
+    if (!isCurrent()) return;
+    // An error in the scenario's own run needs no search.
+    if (check === undefined || open.run?.code?.error !== undefined) return finish(undefined, undefined);
+    holdTimer = setTimeout(dropFailingRun, wasScenarioEdited ? 0 : HOLD_MS);
+    let reportedMs = performance.now();
+    const onProgress = (text: string): void => {
+      if (!isCurrent() || performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
+      reportedMs = performance.now();
+      verdict = { state: 'checking', text };
+      onChange();
+    };
+    const { state, text, failure } = await check({ cancellation, hasTimeLimit, onProgress });
+    const found = isCurrent() && failure ? { run: await runFailure(failure), event: failure.event } : undefined;
+    if (isCurrent()) finish({ state, text }, found);
+  }
+
+  function finish(result: VerdictStatus | undefined, found: LiveVerdict['failing']): void {
+    cancel();
+    verdict = result;
+    failing = found;
+    display();
+  }
+
+  function onCheckError(error: unknown): void {
+    onError(error);
+    finish({ state: 'stopped', text: 'The check ended with an internal error. See the Faultline output.' }, undefined);
+  }
+
+  function dropFailingRun(): void {
+    failing = undefined;
+    display();
+  }
+
+  function display(): void {
+    feed.pin(prefersOwnRun || wasScenarioEdited ? undefined : failing?.run);
+    onChange();
+  }
+}
+
+async function runFailure({ scenario, text, event, rule, faults }: Failure): Promise<LiveRun> {
+  const injected = faults.length === 0 ? 'No further fault is needed' : faults.join('; ');
+  const described: Scenario = {
+    ...scenario,
+    title: rule === undefined ? 'Smallest failing run' : `Smallest failing run: ${rule}`,
+    about: `${injected[0]!.toUpperCase()}${injected.slice(1)}.`,
+    notes: [],
+  };
+  const writability = { readOnly: false, bundled: false, isFailingRun: true } as const;
+  const { run } = (await runLive(described, writability, { isCancellationRequested: false }, () => {}))!;
+  run.scenario = described;
+  run.code = { ...run.code!, scenarioText: text };
+  // The scenario of a failure expects the violation, but the view must not report it as a success.
+  const isInvariant = scenario.world.model.invariants.some(({ id }) => id === rule);
+  run.verdicts = rule === undefined ? [] : [{ text: isInvariant ? `holds: ${rule}` : rule, ok: false, event }];
+  return run;
+}

@@ -1,0 +1,100 @@
+/** Describes what an edit changed in a scenario. Independent of VS Code. */
+import { deepEqual } from '../../../base/plain';
+import type { FaultSpec, WorkloadItem } from '../../../kernel/api/spec';
+import type { Draft } from '../../../scenario/edit/draft';
+import { eventRuleText, faultText } from '../../../scenario/fault-text';
+import { expectationText } from '../../../scenario/run/expect';
+import { formatDuration } from '../../../scenario/schema/units';
+import { changedParams, hasParams, withParams } from '../../../why/parameters';
+import { settingsOf } from '../settings/scenario-settings';
+
+/** Returns a description such as `the first Reply from the shop to alice is lost`. */
+export function describeChange(before: Draft, after: Draft): string {
+  const fault = difference(before.scenario.world.faults, after.scenario.world.faults);
+  if (fault !== undefined)
+    return (
+      fault.added?.map((each) => faultText(each)).join('; ') ?? describeRemovedFaults(before, after, fault.removed!)
+    );
+  const operation = difference(before.scenario.world.workload, after.scenario.world.workload);
+  if (operation !== undefined)
+    return operation.added === undefined
+      ? `remove “${describeOperation(operation.removed!)}”`
+      : describeOperation(operation.added[0]!);
+  return (
+    describeRemovedCondition(before, after) ??
+    describeDesignChoice(before, after) ??
+    describeSetting(before, after) ??
+    describeExpectation(before, after) ??
+    'a change of the text'
+  );
+}
+
+function describeRemovedFaults(before: Draft, after: Draft, first: FaultSpec): string {
+  const others = before.scenario.world.faults.length - after.scenario.world.faults.length - 1;
+  return `remove “${faultText(first)}”${others === 0 ? '' : ` and ${others} more`}`;
+}
+
+function describeRemovedCondition(
+  { scenario: { world: old } }: Draft,
+  { scenario: { world } }: Draft,
+): string | undefined {
+  if (Object.keys(old.clocks).length > 0 && Object.keys(world.clocks).length === 0) return 'exact clocks';
+  const link = difference(old.network.links, world.network.links)?.removed;
+  return (
+    link && `the default link ${link.both ? 'between' : 'from'} ${link.from} ${link.both ? 'and' : 'to'} ${link.to}`
+  );
+}
+
+/** Names the design choice that the edit has made, such as `an idempotency key`, if it changed nothing else. */
+function describeDesignChoice({ scenario: { world: old } }: Draft, { scenario: { world } }: Draft): string | undefined {
+  return old.model.designChoices?.find((choice) => {
+    const params = changedParams(old, choice.params ?? {});
+    return hasParams({ params }) && deepEqual(withParams(old, params).params, world.params);
+  })?.name;
+}
+
+/** Describes a changed setting: `timeout 100ms`, or `timeout 50ms, the default` if it was removed from the text. */
+function describeSetting(before: Draft, after: Draft): string | undefined {
+  const old = new Map(settingsOf(before).sections.flatMap(({ settings }) => settings.map((each) => [each.id, each])));
+  const changed = settingsOf(after).sections.flatMap(({ settings }) =>
+    settings.filter(({ id, value, written }) => value !== old.get(id)?.value || written !== old.get(id)?.written),
+  );
+  // The first change is the latency's kind if that changed, and otherwise its parameter.
+  const first = changed[0];
+  if (first === undefined) return undefined;
+  const label = first.part === true ? `latency, ${first.label}` : first.label;
+  return `${label} ${first.value}${first.written ? '' : ', the default'}`;
+}
+
+function describeExpectation(before: Draft, after: Draft): string | undefined {
+  const [old, now] = [before, after].map(({ scenario }) => scenario.expect.map(expectationText)) as [
+    string[],
+    string[],
+  ];
+  const added = difference(old, now)?.added?.[0];
+  return added === undefined ? undefined : `expect ${added}`;
+}
+
+function describeOperation({ atUs, after, client, op }: WorkloadItem): string {
+  if (after !== undefined)
+    return `operation: ${client} ${op}${atUs === 0 ? '' : ` ${formatDuration(atUs)}`} after ${eventRuleText(after)}`;
+  return `operation: ${client} ${op} at ${formatDuration(atUs)}`;
+}
+
+/**
+ * Finds the first added or removed item. If the lengths are equal, returns all changed items, because one run of a
+ * table can change both a crash and the writes it keeps.
+ */
+function difference<T>(
+  before: readonly T[],
+  after: readonly T[],
+): { readonly removed: T | undefined; readonly added: readonly T[] | undefined } | undefined {
+  const [old, now] = [before, after].map((list) => list.map((item) => JSON.stringify(item))) as [string[], string[]];
+  const at = Array.from({ length: Math.max(old.length, now.length) }, (_, k) => k).find((k) => old[k] !== now[k]);
+  if (at === undefined) return undefined;
+  if (now.length < old.length) return { removed: before[at], added: undefined };
+  return {
+    removed: undefined,
+    added: now.length > old.length ? [after[at]!] : after.filter((_, k) => old[k] !== now[k]),
+  };
+}

@@ -1,0 +1,74 @@
+/** Creates the steps of a what-if, and moves them onto an edited document. Independent of VS Code. */
+import { MODELS } from '../../../models/registry';
+import { asChangedRun } from '../../../scenario/changed-run';
+import type { Refusal } from '../../../scenario/edit/change';
+import { openDraft } from '../../../scenario/edit/draft';
+import type { Draft } from '../../../scenario/edit/draft';
+import { editScenario } from '../../../scenario/edit/edit-scenario';
+import type { Gesture } from '../../../scenario/edit/gesture';
+import { applyPatch, patchBetween } from '../../../scenario/edit/patch';
+import { selfContained } from '../../../scenario/edit/what-if';
+import type { Files } from '../../../scenario/parse/extend';
+import type { Trace } from '../../../trace/trace';
+import { ghostBetween } from '../../documents/ghosts';
+import { NEVER } from '../../slices';
+import type { LiveRun } from '../../view/feed';
+import { describeChange } from './describe-change';
+import { runLive } from '../run/scenario-run';
+import { describeSteps } from './what-if';
+import type { WhatIfStep } from './what-if';
+
+/** Returns the step that follows `steps`. `draft` is the scenario after them, and `trace` is its run. */
+export function nextStep(
+  steps: readonly WhatIfStep[],
+  draft: Draft,
+  gesture: Gesture,
+  trace: Trace | undefined,
+): { readonly ok: true; readonly step: WhatIfStep; readonly draft: Draft } | Refusal {
+  // A variant cannot remove a setting that it inherits, so such a what-if continues on a self-contained copy.
+  let before =
+    gesture.do === 'remove' && gesture.paths.some(([key]) => key !== 'faults') ? selfContained(draft) : draft;
+  let edited = editScenario(before, gesture, trace);
+  if (!edited.ok && edited.code === 'extended') {
+    before = selfContained(draft);
+    edited = editScenario(before, gesture, trace);
+  }
+  if (!edited.ok) return edited;
+  const step = {
+    words: describeChange(before, edited.draft),
+    changesRun: !gesture.do.startsWith('expect'),
+    patch: patchBetween(before, edited.draft),
+    text: edited.draft.text,
+    base: steps.at(-1)?.base ?? draft.text,
+  };
+  return { ok: true, step, draft: edited.draft };
+}
+
+/** Applies the steps to a new text of the document. Returns undefined if it has errors or conflicts with them. */
+export function rebase(steps: readonly WhatIfStep[], base: string, files?: Files): readonly WhatIfStep[] | undefined {
+  const opened = openDraft(base, MODELS, files);
+  if (!opened.ok) return undefined;
+  const rebased: WhatIfStep[] = [];
+  let draft: Draft | undefined = opened.draft;
+  for (const step of steps) {
+    draft = applyPatch(draft, step.patch) ?? applyPatch(selfContained(draft), step.patch);
+    if (draft === undefined) return undefined;
+    rebased.push({ ...step, text: draft.text, base });
+  }
+  return rebased;
+}
+
+/** Runs an edit of a failing run. Its ghost is the `original` failing run. */
+export async function runEditedFailure(
+  { scenario, text }: Draft,
+  steps: readonly WhatIfStep[],
+  original: LiveRun,
+): Promise<LiveRun> {
+  const described = asChangedRun({ ...scenario, expect: [] }, describeSteps(steps));
+  const writability = { readOnly: false, bundled: false, isFailingRun: true, isWhatIf: true } as const;
+  const { run } = (await runLive(described, writability, NEVER, () => {}))!;
+  run.scenario = described;
+  run.code = { ...run.code!, scenarioText: text };
+  run.ghost = await ghostBetween(original.trace, run.trace, NEVER);
+  return run;
+}

@@ -1,0 +1,21 @@
+/** Makes the worst finding about a cluster the sentence below its diagram. */
+import { clusterLogsOf, worstFinding } from './cluster/report';
+import type { Decisive } from './decisive';
+import type { Trace } from './trace';
+
+/** Only a violation is red. The logs do not show whether a failover or a loss of contact did any harm. */
+export function clusterDecisive(trace: Trace): Decisive | undefined {
+  const report = clusterLogsOf(trace)?.report;
+  const finding = report && worstFinding(report);
+  if (finding === undefined) return undefined;
+  const { kind, event, headline, nodes, isSafe, period } = finding;
+  const isOverlap = kind === 'two-leaders' || kind === 'stale-leader';
+  const isFailure = kind === 'two-leaders' || (kind === 'diverged' && isSafe !== true);
+  return {
+    event,
+    verdict: headline,
+    isFailure,
+    ...(!isFailure && { isNeutral: true }),
+    ...(period && { period: isOverlap ? { ...period, nodes } : period }),
+  };
+}

@@ -1,0 +1,173 @@
+/** Finds the violations of the four rules of a story, from its geometry and its trace alone. */
+import { storyEvents } from '../../../src/trace/story';
+import { KIND, labelOf } from '../../../src/trace/trace';
+import type { EventDetails, Trace } from '../../../src/trace/trace';
+import type { Drawing, DrawnShape, DrawnText } from './drawing';
+import { distance, intersect } from './geometry';
+import type { Edge, Point } from './geometry';
+import type { Story } from './stories';
+
+/** The max distance from the glyphs of a label to the centre of its dot, or to its arrow. */
+const TOUCH_PX = 20;
+const UNITS_US: { readonly [unit: string]: number } = { µs: 1, ms: 1e3, s: 1e6, min: 6e7, h: 36e8, d: 864e8 };
+
+const is = ({ classes }: DrawnShape | DrawnText, ...names: string[]): boolean =>
+  names.some((name) => classes.includes(name));
+const gap = ([x1, y1]: Point, [x2, y2]: Point): number => Math.hypot(x2 - x1, y2 - y1);
+const lengthOf = (text: string): number =>
+  [...text.matchAll(/([\d.,]+)\s(µs|ms|s|min|h|d)\b/g)].reduce(
+    (sum, [, amount, unit]) => sum + Number(amount!.replaceAll(',', '')) * UNITS_US[unit!]!,
+    0,
+  );
+
+/** Returns the delivery that a node handles when an event happens, or -1. */
+function handled({ kind, node, t, cause }: Trace, event: number): number {
+  let i = event;
+  while (kind[i] !== KIND.deliver && node[cause[i]!] === node[event] && t[cause[i]!] === t[event]) i = cause[i]!;
+  return kind[i] === KIND.deliver ? i : -1;
+}
+
+/** Rule 1: each wait of more than 20 typical steps has a break with its length, or a block that states about that length. */
+export function unstatedWaits({ trace }: Story, { rows, shapes, texts }: Drawing): string[] {
+  const positive = (list: number[]): number[] => list.filter((us) => us > 5).sort((a, b) => a - b);
+  const intervals = rows.slice(1).map((row, k) => row.us - rows[k]!.us);
+  const latencies = positive(
+    shapes
+      .filter(
+        (shape) => is(shape, 'message') && trace.kind[shape.event] === KIND.deliver && trace.partner[shape.event]! >= 0,
+      )
+      .map(({ event }) => trace.t[event]! - trace.t[trace.partner[event]!]!),
+  );
+  // The slowest message and the median interval are upper bounds of any reasonable “typical step”.
+  const stepUs = Math.max(latencies.at(-1) ?? 0, positive(intervals)[positive(intervals).length >> 1] ?? Infinity);
+  return intervals.flatMap((us, k) => {
+    const isBetween = (y: number): boolean => rows[k]!.y < y && y < rows[k + 1]!.y;
+    const label = texts.find((text) => is(text, 'later') && isBetween(text.edges[0]![0][1] + 4));
+    const hasBreak = shapes.some((shape) => is(shape, 'wait') && isBetween(shape.at[1]));
+    if (hasBreak) return Math.abs(lengthOf(label?.text ?? '') / us - 1) < 0.02 ? [] : [`${label?.text} for ${us} µs`];
+    const isStated = texts.some((text) => is(text, 'duration') && Math.abs(Math.log(lengthOf(text.text) / us)) < 0.25);
+    return us > 20 * stepUs && !isStated ? [`${us} µs after ${rows[k]!.us} µs`] : [];
+  });
+}
+
+/** Rule 2: the lines of a label, taken together, touch its dot or arrow, and reach no block or wall of another lane. */
+export function strayLabels({ trace }: Story, { shapes, texts, laneXs, rows }: Drawing): string[] {
+  const labels = new Map<string, DrawnText[]>();
+  const keyOf = (text: DrawnText): string =>
+    is(text, 'type', 'lose', 'cut') || trace.kind[text.event] === KIND.lose
+      ? `${text.event} ${text.classes.join()}`
+      : `${laneXs[trace.node[text.event]!]} ${rows.findIndex(({ events }) => events.includes(text.event))} mark`;
+  for (const text of texts.filter((each) => is(each, 'label') && !is(each, 'later', 'folded')))
+    labels.set(keyOf(text), [...(labels.get(keyOf(text)) ?? []), text]);
+  const blocks = shapes.filter((shape) => is(shape, 'strip', 'strip-block') && !is(shape, 'hatch'));
+  return [...labels.values()].flatMap((lines) => {
+    const [{ event }] = lines as [DrawnText];
+    const edges = lines.flatMap((line) => line.edges);
+    const toPoint = (point: Point): number => Math.min(...edges.map((edge) => distance(edge, point)));
+    const toEdge = (other: Edge): number =>
+      Math.min(...other.map(toPoint), ...edges.map((edge) => (intersect(edge, other) ? 0 : distance(other, edge[0]))));
+    const toShapes = (list: DrawnShape[]): number => Math.min(...list.flatMap((shape) => shape.edges.map(toEdge)));
+    const name = `“${lines.map(({ text }) => text).join(' ')}” of #${event}`;
+    if (
+      is(lines[0]!, 'type') ||
+      trace.kind[event] === KIND.lose ||
+      is(lines[0]!, 'cut') ||
+      trace.kind[event] === KIND.send
+    ) {
+      // Equal arrows share a label, which may end in the boxes of a figure.
+      const own = shapes.filter((shape) =>
+        is(lines[0]!, 'cut')
+          ? is(shape, 'wall', 'bracket')
+          : is(shape, 'message') && trace.label[shape.event] === trace.label[event],
+      );
+      edges.push(
+        ...shapes
+          .filter((shape) => is(shape, 'figure-box') && shape.event === trace.partner[event])
+          .flatMap((box) => box.edges),
+      );
+      return toShapes(own) > TOUCH_PX ? [`${name} is ${Math.round(toShapes(own))} px from its line`] : [];
+    }
+    const x = laneXs[trace.node[event]!]!;
+    const xOf = ({ edges: outline }: DrawnShape): number =>
+      outline.flat().reduce((sum, [each]) => sum + each, 0) / (2 * outline.length);
+    const isOwn = (shapeX: number): boolean =>
+      laneXs.every((other) => Math.abs(shapeX - x) <= Math.abs(shapeX - other));
+    const y = rows.find(({ events }) => events.includes(event))?.y;
+    const dots = shapes.filter(
+      (shape) => is(shape, 'dot', 'tick') && isOwn(shape.at[0]) && Math.abs(shape.at[1] - (y ?? NaN)) < 1,
+    );
+    // The outline of two quorums, and the edge of a block, have no dot.
+    const outlines = [...blocks, ...shapes.filter((shape) => is(shape, 'lane'))].filter((shape) => isOwn(xOf(shape)));
+    if (lines.every((line) => is(line, 'overlap')))
+      return toShapes(shapes.filter((shape) => is(shape, 'quorum-overlap'))) > TOUCH_PX
+        ? [`${name} is off its outline`]
+        : [];
+    const isOnEdge = dots.some(({ at }) => Math.abs(at[0] - x) > 1);
+    const px = Math.min(...dots.map(({ at }) => toPoint(at)), isOnEdge ? Infinity : toShapes(outlines));
+    if (px > TOUCH_PX) return [`${name} is ${Math.round(px)} px from its dot`];
+    const own = lines.filter((line) => !is(line, 'overlap')).flatMap((line) => line.edges);
+    const foreign = [...blocks.filter((block) => !isOwn(xOf(block))), ...shapes.filter((shape) => is(shape, 'wall'))];
+    const isCrossed = foreign.some((shape) => shape.edges.some((edge) => own.some((each) => intersect(each, edge))));
+    return isCrossed ? [`${name} reaches another block or a wall`] : [];
+  });
+}
+
+/** Rule 3: a drawn request for a vote has its response, and a drawn value has the message that brought it. */
+export function missingMessages({ trace, noted }: Story, { shapes, texts, laneXs, rows }: Drawing): string[] {
+  const { kind, node, partner, length } = trace;
+  const shown = new Set(storyEvents(trace, noted));
+  const arrows = shapes.filter((shape) => is(shape, 'message'));
+  // A shared lane draws one arrow for all of its nodes.
+  const isDrawn = (end: number): boolean =>
+    shown.has(end) &&
+    arrows.some(({ event }) => trace.label[event] === trace.label[end] && laneXs[node[event]!] === laneXs[node[end]!]);
+  const all = Array.from({ length }, (_, i) => i);
+  const voted = new Set(all.filter((i) => kind[i] === KIND.vote).map((i) => handled(trace, i)));
+  const responses = all.filter((send) => {
+    const request = kind[send] === KIND.send && partner[send]! >= 0 ? handled(trace, send) : -1;
+    if (request < 0 || partner[request]! < 0 || node[partner[send]!] !== node[partner[request]!]) return false;
+    const isVote = voted.has(request) || trace.header.show?.voteRequests?.includes(labelOf(trace, request)) === true;
+    return isVote && isDrawn(request) && !isDrawn(partner[send]!);
+  });
+  const values = texts.filter((text) => {
+    if (!is(text, 'strip-text', 'figure-text') || is(text, 'duration') || kind[text.event] !== KIND.state) return false;
+    const delivery = handled(trace, text.event);
+    // What a lane has before the first row is its initial state.
+    return delivery >= rows[0]!.events[0]! && partner[delivery]! >= 0 && !isDrawn(delivery);
+  });
+  return [
+    ...responses.map((send) => `the response #${send} ${labelOf(trace, send)}`),
+    ...values.map(({ text, event }) => `the message that brings “${text}” at #${event}`),
+  ];
+}
+
+/** Rule 4: a story with a sentence has one ring, on something that is drawn, and a final check has no row. */
+export function wrongRings({ trace }: Story, { shapes, rows, hasSentence }: Drawing): string[] {
+  const rings = shapes.filter((shape) => is(shape, 'decisive'));
+  const isAtEvent = ({ at }: DrawnShape): boolean =>
+    shapes.some((shape) =>
+      is(shape, 'mark', 'tick', 'stub')
+        ? gap(shape.at, at) < 1
+        : is(shape, 'strip-block', 'chip', 'strip-card', 'wall', 'bracket') &&
+          shape.edges.some((edge) => distance(edge, at) < 8),
+    );
+  const checks = new Set(trace.header.show?.finalChecks);
+  const isCheck = (event: number): boolean =>
+    trace.kind[event] === KIND.violation && checks.has((trace.detail(event) as EventDetails['violation']).invariant);
+  return [
+    ...(rings.length === Number(hasSentence) ? [] : [`${rings.length} rings`]),
+    ...rings
+      .filter((ring) => isCheck(ring.event) || !isAtEvent(ring))
+      .map(({ event }) => `a ring around nothing at #${event}`),
+    ...rows.filter(({ events }) => events.every(isCheck)).map(({ us }) => `a row for a final check at ${us} µs`),
+  ];
+}
+
+/** Rule 2: the label of a fault, of a noted event or of the ring is never omitted. */
+export function omittedEssentials({ trace, noted }: Story, { shapes, omitted }: Drawing): string[] {
+  const faults: readonly number[] = [KIND.lose, KIND.crash, KIND.pause, KIND.partition, KIND['clock-set']];
+  const marked = [...noted, ...shapes.filter((shape) => is(shape, 'decisive')).map(({ event }) => event)];
+  return omitted
+    .filter(({ event }) => faults.includes(trace.kind[event]!) || marked.includes(event))
+    .map(({ event, text }) => `“${text}” of #${event}`);
+}

@@ -1,0 +1,118 @@
+/** The text documents of a window: edits, saves, and reloads after a change on disk. */
+import type { Clock } from './clock';
+import type { Disk } from './disk';
+import { EventEmitter } from './values';
+import type { Position, Uri, WorkspaceEdit } from './values';
+
+export class TextDocument {
+  version = 1;
+  isDirty = false;
+  isClosed = false;
+
+  constructor(
+    readonly uri: Uri,
+    public text: string,
+    readonly save: () => Promise<boolean>,
+  ) {}
+
+  get lineCount(): number {
+    return this.text.split('\n').length;
+  }
+
+  getText(): string {
+    return this.text;
+  }
+
+  positionAt(offset: number): Position {
+    const lines = this.text.slice(0, offset).split('\n');
+    return { line: lines.length - 1, character: lines.at(-1)!.length };
+  }
+
+  offsetAt({ line, character }: Position): number {
+    return this.text.split('\n', line).reduce((offset, each) => offset + each.length + 1, character);
+  }
+}
+
+const AUTO_SAVE_MS = 1_000;
+
+export class Documents {
+  all: TextDocument[] = [];
+  readonly opened = new EventEmitter<TextDocument>();
+  readonly changed = new EventEmitter<{ document: TextDocument; contentChanges: object[] }>();
+  readonly saved = new EventEmitter<TextDocument>();
+  readonly closed = new EventEmitter<TextDocument>();
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly disk: Disk,
+    private readonly read: (uri: Uri) => Promise<string>,
+    private readonly hasAutoSave: boolean,
+  ) {
+    disk.changed.event(({ uri }) => {
+      const [document, text] = [this.find(uri), disk.files.get(uri.path)];
+      if (document?.isDirty === false && text !== undefined && text !== document.text) this.setText(document, text);
+    });
+  }
+
+  find(uri: Uri): TextDocument | undefined {
+    return this.all.find((document) => document.uri.toString() === uri.toString());
+  }
+
+  async open(uri: Uri): Promise<TextDocument> {
+    if (uri.scheme === 'untitled') throw new Error(`${uri.path} is not a file`);
+    const text = this.find(uri)?.text ?? (await this.read(uri));
+    return this.find(uri) ?? this.add(uri, text);
+  }
+
+  add(uri: Uri, text: string): TextDocument {
+    const save = (): Promise<boolean> => this.clock.call(() => document.isDirty && this.save(document));
+    const document: TextDocument = new TextDocument(uri, text, save);
+    this.all.push(document);
+    this.opened.fire(document);
+    return document;
+  }
+
+  edit(document: TextDocument, text: string): void {
+    document.isDirty = true;
+    this.setText(document, text);
+    const autoSave = (): unknown => document.isDirty && this.save(document);
+    if (this.hasAutoSave) this.clock.setTimeout(autoSave, AUTO_SAVE_MS);
+  }
+
+  async replace({ replacements }: WorkspaceEdit): Promise<void> {
+    for (const { uri, range, text } of replacements.toReversed()) {
+      const document = await this.open(uri);
+      const [start, end] = [document.offsetAt(range.start), document.offsetAt(range.end)];
+      this.edit(document, document.text.slice(0, start) + text + document.text.slice(end));
+    }
+  }
+
+  save(document: TextDocument): boolean {
+    if (document.isClosed) return false;
+    try {
+      this.disk.write(document.uri, document.text);
+    } catch {
+      return false;
+    }
+    document.isDirty = false;
+    this.saved.fire(document);
+    return true;
+  }
+
+  revert(document: TextDocument): void {
+    document.isDirty = false;
+    this.setText(document, this.disk.read(document.uri));
+  }
+
+  close(document: TextDocument): void {
+    this.all = this.all.filter((each) => each !== document);
+    document.isClosed = true;
+    this.closed.fire(document);
+  }
+
+  private setText(document: TextDocument, text: string): void {
+    document.text = text;
+    document.version += 1;
+    this.changed.fire({ document, contentChanges: [{}] });
+  }
+}

@@ -1,0 +1,64 @@
+/** The page of a diagram: it records what the host sends, and reports its step as the real page does. */
+import type { DocumentInfo, HostMessage, PinnedNote, Verdict, ViewMessage } from '../../../../src/rpc/messages';
+import type { NoteOffer, NoteToWrite, NoteWritten } from '../../../../src/rpc/note-draft';
+
+/** The part of the view state that outlives a hidden page. */
+export interface PageState {
+  draft?: NoteToWrite | undefined;
+}
+
+export class Page {
+  run = -1;
+  info: DocumentInfo | undefined;
+  notes: readonly PinnedNote[] = [];
+  verdicts: readonly Verdict[] = [];
+  /** The packed columns of the run. */
+  events = '';
+  length = 0;
+  step = 0;
+  whatIf = '';
+  offer: NoteOffer | undefined;
+  /** The commands that the host has sent. */
+  commands: string[] = [];
+  /** The reasons for a rejected change, and the errors in the note form. */
+  refusals: string[] = [];
+  formErrors: string[] = [];
+
+  constructor(
+    readonly send: (message: ViewMessage) => void,
+    readonly state: PageState,
+  ) {}
+
+  goTo(step: number): void {
+    this.step = Math.min(step, this.length - 1);
+    this.send({ type: 'stepped', run: this.run, step: this.step });
+  }
+
+  saveNote(note: NoteToWrite): void {
+    this.state.draft = note;
+    this.send({ type: 'request', id: 1, method: 'writeNote', args: { run: this.run, note } });
+  }
+
+  receive(message: HostMessage): void {
+    if (message.type === 'open') Object.assign(this, { run: message.run, info: message.info, events: '', length: 0 });
+    if (message.type === 'open' || message.type === 'annotations')
+      Object.assign(this, { notes: message.notes, verdicts: message.verdicts });
+    else if (message.type === 'columns') {
+      this.events += Buffer.from(message.chunk.packed).toString('hex');
+      this.length += message.chunk.count;
+    } else if (message.type === 'complete') this.goTo(this.step);
+    else if (message.type === 'goTo') this.goTo(message.event);
+    else if (message.type === 'whatIf') this.whatIf = message.state.words;
+    else if (message.type === 'writeNote') this.offer = message.offer;
+    else if (message.type === 'command') this.commands.push(message.command);
+    else if (message.type === 'refused') this.refusals.push(message.reason);
+    else if (message.type === 'failure') this.formErrors.push(message.message);
+    else if (message.type === 'response') this.onNoteWritten(message.result as NoteWritten);
+  }
+
+  private onNoteWritten({ problem }: NoteWritten): void {
+    if (problem !== '') return void this.formErrors.push(problem);
+    this.state.draft = undefined;
+    this.send({ type: 'viewChanged', view: {} });
+  }
+}

@@ -1,0 +1,283 @@
+/** A fake VS Code window that runs the real extension. Its methods are what a user does outside a diagram. */
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { bundledGallery, root } from '../../../bundled';
+import { Clock } from './clock';
+import { Disk } from './disk';
+import { Documents } from './documents';
+import type { TextDocument } from './documents';
+import type { Extension } from './extension';
+import { Tabs } from './tabs';
+import type { Panel, Tab } from './tabs';
+import { Disposable, EventEmitter, TabInputCustom, TabInputText, Uri, inert, matchesGlob, orInert } from './values';
+import type { RelativePattern, Renamed, WorkspaceEdit } from './values';
+
+export interface WindowOptions {
+  readonly hasFolder: boolean;
+  readonly hasAutoSave: boolean;
+}
+
+interface TreeProvider {
+  getChildren(item?: unknown): Promise<unknown[]>;
+  getTreeItem(item: unknown): { command?: { command: string; arguments: unknown[] } };
+}
+
+export const FOLDER = '/work';
+/** The folder that the user selects in a save dialog. */
+export const CHOSEN_FOLDER = '/chosen';
+export const DIAGRAM = 'faultline.scenario';
+const EXTENSION = new Uri('extension', '/');
+
+const KEYBINDINGS: { key: string; command: string }[] = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+  .contributes.keybindings;
+
+let galleryJson: string | undefined;
+
+export class FakeWindow {
+  readonly clock = new Clock();
+  readonly disk = new Disk(this.clock);
+  readonly documents: Documents;
+  readonly tabs = new Tabs(this.clock, async (uri, panel) => this.resolveEditor(await this.documents.open(uri), panel));
+  readonly trees = new Map<string, TreeProvider>();
+  /** The warnings and errors that the user sees, and the errors in the log. */
+  alerts: string[] = [];
+  logged: unknown[] = [];
+  dialogs = 0;
+  private readonly commands = new Map<string, (...args: never[]) => unknown>();
+  private readonly state = new Map<string, string>();
+  private readonly willRename = new EventEmitter<{ files: Renamed[]; waitUntil(edit: Promise<WorkspaceEdit>): void }>();
+  private readonly renamed = new EventEmitter<{ files: Renamed[] }>();
+  private readonly deleted = new EventEmitter<{ files: Uri[] }>();
+  private readonly watchers: Disposable[] = [];
+  private subscriptions: Disposable[] = [];
+  private resolveEditor: (document: TextDocument, panel: Panel) => void = () => {};
+  private bundled: Record<'stat' | 'readFile' | 'readDirectory', (uri: Uri) => Promise<never>> | undefined;
+
+  constructor(
+    private readonly extension: Extension,
+    readonly options: WindowOptions,
+  ) {
+    const read = async (uri: Uri): Promise<string> => Buffer.from(await this.readFile(uri)).toString();
+    this.documents = new Documents(this.clock, this.disk, read, options.hasAutoSave);
+    this.activate();
+  }
+
+  async execute(command: string, ...args: unknown[]): Promise<unknown> {
+    const [uri, second, third] = args as [Uri, never, never];
+    const columnOf = (options?: number | { viewColumn?: number }): number | undefined =>
+      typeof options === 'object' ? options.viewColumn : options;
+    if (command === 'vscode.open') return this.tabs.open(new TabInputCustom(uri, DIAGRAM), columnOf(second));
+    if (command === 'vscode.openWith')
+      return this.clock.call(() => this.tabs.open(new TabInputCustom(uri, second), columnOf(third)));
+    if (command === 'workbench.action.files.save') return this.clock.call(() => this.saveActive());
+    if (command.startsWith('faultline.')) return this.commands.get(command)!(...(args as never[]));
+    return undefined;
+  }
+
+  /** Runs the command that the manifest binds to Ctrl+S in a diagram, or else VS Code's own. */
+  pressSave(): Promise<unknown> {
+    const binding = KEYBINDINGS.find(({ key }) => key === 'ctrl+s');
+    return this.execute(binding?.command ?? 'workbench.action.files.save');
+  }
+
+  async saveAs(tab: Tab, target: Uri): Promise<void> {
+    const source = await this.documents.open(tab.input.uri);
+    this.disk.write(target, '');
+    const document = await this.documents.open(target);
+    this.documents.edit(document, source.text);
+    await this.clock.call(() => this.documents.save(document));
+    if (source.isDirty) this.documents.revert(source);
+    await this.clock.call(() => this.tabs.replace(tab, target));
+  }
+
+  /** VS Code can report a rename before or after it replaces the tabs. */
+  async rename(file: Renamed, areTabsFirst = false): Promise<void> {
+    const edits: Promise<WorkspaceEdit>[] = [];
+    this.willRename.fire({ files: [file], waitUntil: (edit) => edits.push(edit) });
+    for (const edit of await Promise.all(edits)) await this.applyEdit(edit);
+    this.disk.write(file.newUri, this.disk.read(file.oldUri));
+    this.disk.delete(file.oldUri);
+    const document = this.documents.find(file.oldUri);
+    if (document?.isDirty) this.documents.edit(await this.documents.open(file.newUri), document.text);
+    if (!areTabsFirst) this.renamed.fire({ files: [file] });
+    for (const tab of this.tabsOf(file.oldUri)) await this.clock.call(() => this.tabs.replace(tab, file.newUri));
+    if (document) this.documents.close(document);
+    if (areTabsFirst) await this.clock.call(() => this.renamed.fire({ files: [file] }));
+  }
+
+  async delete(uri: Uri): Promise<void> {
+    this.disk.delete(uri);
+    for (const tab of this.tabsOf(uri)) await this.tabs.close(tab);
+    const document = this.documents.find(uri);
+    if (document) this.documents.close(document);
+    await this.clock.call(() => this.deleted.fire({ files: [uri] }));
+  }
+
+  /** VS Code closes a document some time after its last tab. */
+  releaseDocuments(): void {
+    for (const document of this.documents.all)
+      if (!document.isDirty && this.tabsOf(document.uri).length === 0) this.documents.close(document);
+  }
+
+  /** The tabs, the workspace state and the unsaved texts survive. */
+  async reload(): Promise<void> {
+    this.close();
+    this.documents.all = this.documents.all.filter(({ isDirty }) => isDirty);
+    this.activate();
+    await this.tabs.updatePanels();
+  }
+
+  close(): void {
+    Disposable.from(...this.subscriptions).dispose();
+    for (const tab of this.tabs.tabs) tab.panel = undefined;
+    const { opened, changed, saved, closed } = this.documents;
+    for (const emitter of [opened, changed, saved, closed, this.tabs.changed, this.willRename, this.renamed])
+      emitter.dispose();
+    for (const watcher of this.watchers.splice(0)) watcher.dispose();
+    this.clock.clear();
+  }
+
+  tabsOf(uri: Uri): Tab[] {
+    return this.tabs.tabs.filter(({ input }) => input.uri.toString() === uri.toString());
+  }
+
+  private saveActive(): void {
+    const document = this.documents.find(this.tabs.activeTabGroup.activeTab!.input.uri)!;
+    if (document.isDirty) this.documents.save(document);
+  }
+
+  private async applyEdit(edit: WorkspaceEdit): Promise<boolean> {
+    await this.documents.replace(edit);
+    for (const file of edit.renames) await this.rename(file);
+    return true;
+  }
+
+  private async readFile(uri: Uri): Promise<Uint8Array> {
+    if (uri.scheme === 'faultline') return this.bundled!.readFile(uri);
+    if (uri.scheme !== EXTENSION.scheme) return Buffer.from(this.disk.read(uri));
+    if (uri.path === '/dist/gallery.json') return Buffer.from((galleryJson ??= JSON.stringify(bundledGallery())));
+    return uri.path.startsWith('/dist/') ? Buffer.from('') : readFileSync(join(root, uri.path));
+  }
+
+  private activate(): void {
+    const { state } = this;
+    const memento = {
+      keys: () => [...state.keys()],
+      get: (key: string, fallback?: unknown) => (state.has(key) ? JSON.parse(state.get(key)!) : fallback),
+      async update(key: string, value: unknown) {
+        if (value === undefined) state.delete(key);
+        else state.set(key, JSON.stringify(value));
+      },
+    };
+    this.subscriptions = [];
+    const { subscriptions } = this;
+    const context = { extensionUri: EXTENSION, subscriptions, workspaceState: memento, globalState: memento };
+    const vscode = {
+      workspace: orInert(this.workspaceApi()),
+      window: orInert(this.windowApi()),
+      commands: {
+        executeCommand: this.execute.bind(this),
+        registerCommand: (name: string, run: () => unknown) => (this.commands.set(name, run), inert),
+      },
+      languages: orInert({
+        match: ({ pattern }: { pattern?: string }, { uri }: TextDocument) => Number(matchesGlob(pattern ?? '', uri)),
+      }),
+      TreeItem: class {},
+    };
+    this.extension.activate(context, vscode, this.clock);
+  }
+
+  private workspaceApi(): object {
+    const { clock, disk, documents } = this;
+    const folders = this.options.hasFolder ? [{ uri: Uri.file(FOLDER), name: 'work', index: 0 }] : undefined;
+    const folderOf = (uri: Uri): object | undefined =>
+      uri.scheme === 'file' && `${uri.path}/`.startsWith(`${FOLDER}/`) ? folders?.[0] : undefined;
+    return {
+      isTrusted: true,
+      workspaceFolders: folders,
+      getWorkspaceFolder: folderOf,
+      asRelativePath: (uri: Uri) => (folderOf(uri) ? posix.relative(FOLDER, uri.path) : uri.path),
+      getConfiguration: () => ({ get: (_: string, fallback?: unknown) => fallback }),
+      get textDocuments() {
+        return documents.all;
+      },
+      openTextDocument: (uri: Uri) => clock.call(() => documents.open(uri)),
+      applyEdit: (edit: WorkspaceEdit) => clock.call(() => this.applyEdit(edit)),
+      findFiles: (glob: string) =>
+        clock.call(() => disk.uris().filter((uri) => folderOf(uri) && matchesGlob(glob, uri))),
+      decode: async (bytes: Uint8Array) => Buffer.from(bytes).toString(),
+      encode: async (text: string) => Buffer.from(text),
+      registerFileSystemProvider: (scheme: string, provider: never) => {
+        if (scheme === 'faultline') this.bundled = provider;
+        return inert;
+      },
+      createFileSystemWatcher: (glob: string | RelativePattern) => {
+        const subscriptions: Disposable[] = [];
+        const on = (wanted: string) => (listener: (uri: Uri) => void) => {
+          const each = disk.changed.event(
+            ({ kind, uri }) => kind === wanted && matchesGlob(glob, uri) && listener(uri),
+          );
+          subscriptions.push(each);
+          return each;
+        };
+        const watcher = new Disposable(() => Disposable.from(...subscriptions).dispose());
+        this.watchers.push(watcher);
+        return { ...watcher, onDidCreate: on('create'), onDidChange: on('change'), onDidDelete: on('delete') };
+      },
+      onDidOpenTextDocument: documents.opened.event,
+      onDidChangeTextDocument: documents.changed.event,
+      onDidSaveTextDocument: documents.saved.event,
+      onDidCloseTextDocument: documents.closed.event,
+      onWillRenameFiles: this.willRename.event,
+      onDidRenameFiles: this.renamed.event,
+      onDidDeleteFiles: this.deleted.event,
+      fs: {
+        isWritableFileSystem: (scheme: string) => ({ file: true, faultline: false })[scheme],
+        readFile: (uri: Uri) => clock.call(() => this.readFile(uri)),
+        writeFile: (uri: Uri, bytes: Uint8Array) => clock.call(() => disk.write(uri, Buffer.from(bytes).toString())),
+        delete: (uri: Uri) => clock.call(() => disk.delete(uri)),
+        stat: (uri: Uri) => clock.call(() => (uri.scheme === 'faultline' ? this.bundled!.stat(uri) : disk.stat(uri))),
+        readDirectory: (uri: Uri) =>
+          clock.call(() => (uri.scheme === 'faultline' ? this.bundled!.readDirectory(uri) : disk.list(uri))),
+      },
+    };
+  }
+
+  /** The user accepts every proposed value, selects the first item of a list, and ignores notifications. */
+  private windowApi(): object {
+    const { clock } = this;
+    const alert = (message: string): Promise<void> => clock.call(() => void this.alerts.push(message));
+    return {
+      tabGroups: this.tabs,
+      activeTextEditor: undefined,
+      visibleTextEditors: [],
+      showErrorMessage: alert,
+      showWarningMessage: alert,
+      showInformationMessage: () => clock.call(() => undefined),
+      showInputBox: ({ value }: { value: string }) => clock.call(() => value),
+      showQuickPick: (items: unknown[]) => clock.call(() => items[0]),
+      showSaveDialog: ({ defaultUri }: { defaultUri?: Uri }) =>
+        clock.call(() => {
+          if (defaultUri && posix.dirname(defaultUri.path) === '/')
+            this.logged.push('A dialog proposes the root folder.');
+          return Uri.file(`${CHOSEN_FOLDER}/saved-${++this.dialogs}.scenario.yaml`);
+        }),
+      showTextDocument: (target: Uri | TextDocument, options?: { viewColumn?: number }) =>
+        clock.call(async () => {
+          const { uri } = await this.documents.open(target instanceof Uri ? target : target.uri);
+          await this.tabs.open(new TabInputText(uri), options?.viewColumn);
+        }),
+      withProgress: (_: unknown, task: (progress: object, token: object) => unknown) =>
+        task(inert, { isCancellationRequested: false, onCancellationRequested: inert }),
+      createOutputChannel: () => orInert({ error: (error: unknown) => this.logged.push(error) }),
+      createTreeView: (id: string, { treeDataProvider }: { treeDataProvider: TreeProvider }) => {
+        this.trees.set(id, treeDataProvider);
+        return orInert({ visible: false });
+      },
+      registerCustomEditorProvider: (viewType: string, provider: { resolveCustomTextEditor(): void }) => {
+        if (viewType === DIAGRAM) this.resolveEditor = provider.resolveCustomTextEditor.bind(provider);
+        return inert;
+      },
+    };
+  }
+}

@@ -1,0 +1,159 @@
+/** A reader at a fake window: the model of what they have written, and the rules that hold after each action. */
+import { posix } from 'node:path';
+import { expect } from 'vitest';
+import { find } from '../../../src/trace/match';
+import type { EventRule } from '../../../src/trace/match';
+import { bundledFiles } from '../../bundled';
+import type { WriteFailure } from './fake/disk';
+import type { Page } from './fake/page';
+import type { Tab } from './fake/tabs';
+import { Uri } from './fake/values';
+import { CHOSEN_FOLDER, FOLDER } from './fake/window';
+import type { FakeWindow } from './fake/window';
+import { freshRun } from './fresh-run';
+import type { FreshRun } from './fresh-run';
+
+export interface Note {
+  text: string;
+  readonly at: EventRule;
+}
+
+/** The effects that the user asks for with an action. Everything else must stay as it is. */
+export interface Asked {
+  /** The existing files that may change or disappear, as a pattern for their paths. */
+  readonly writes?: RegExp;
+  /** The number of scenario files that may appear. */
+  readonly creates?: number;
+  /** `text` can change the run of any file, because other files extend the edited one. */
+  readonly changes?: 'what-if' | 'text' | 'kept file';
+  readonly failure?: WriteFailure | undefined;
+  readonly alert?: RegExp;
+}
+
+const BUNDLED = new Map(bundledFiles('.scenario.yaml').map(({ path, text }) => [path.slice('media'.length), text]));
+export const REPLY_LOST = new Uri('faultline', '/scenarios/ch8/reply-lost.scenario.yaml');
+/** A copy with the name of a bundled scenario shares its notes file. */
+const ORIGINALS = new Map([...BUNDLED.keys()].map((path) => [`${FOLDER}/${posix.basename(path)}`, path]));
+const WRITE_REASON = { denied: /permission denied/, full: /disk may be full/ };
+
+export class Reader {
+  /** The notes of each scenario, by path. */
+  readonly notes = new Map<string, Note[]>();
+  /** The what-if of each scenario, by path. `events` is unknown after an edit of the text. */
+  readonly whatIfs = new Map<string, { readonly words: string; events: string | undefined }>();
+  private count = 0;
+
+  constructor(readonly window: FakeWindow) {}
+
+  get tab(): Tab | undefined {
+    return this.window.tabs.activeTabGroup.activeTab;
+  }
+
+  get uri(): Uri {
+    return this.tab!.input.uri;
+  }
+
+  /** The page of the active tab, if that is a diagram. */
+  get page(): Page | undefined {
+    return this.tab?.panel?.page;
+  }
+
+  get scenarios(): Uri[] {
+    return this.window.disk.uris().filter(({ path }) => path.endsWith('.scenario.yaml'));
+  }
+
+  unique(prefix: string): string {
+    return `${prefix}-${++this.count}`;
+  }
+
+  notesOf(path: string): Note[] | undefined {
+    return this.notes.get(path) ?? this.notes.get(ORIGINALS.get(path) ?? path);
+  }
+
+  readonly textOf = (path: string): string | undefined =>
+    BUNDLED.get(path) ?? this.window.documents.find(Uri.file(path))?.text ?? this.window.disk.files.get(path);
+
+  runOf(path: string): FreshRun {
+    return freshRun(path, this.textOf);
+  }
+
+  /** Performs an action and waits until the window is idle. Then updates the model with `expected`, and checks it. */
+  async act(asked: Asked, action: () => unknown, expected?: (created: Uri | undefined) => void): Promise<void> {
+    const { window } = this;
+    const { disk } = window;
+    const files = new Map(disk.uris().map(({ path }) => [path, [disk.files.get(path), this.textOf(path)]]));
+    const runs = new Map(this.scenarios.map(({ path }) => [path, this.runOf(path)]));
+    const active = this.tab?.input.uri.path;
+    Object.assign(disk, { failure: asked.failure, failed: [] });
+    let isDone = false;
+    // VS Code shows the error of a command that the user runs.
+    Promise.resolve(action())
+      .catch((error: Error) => (disk.failed.length > 0 ? window.alerts.push(error.message) : window.logged.push(error)))
+      .finally(() => (isDone = true));
+    await window.clock.settle();
+    disk.failure = undefined;
+    expect(window.logged, 'logged errors').toEqual([]);
+    expect(isDone, 'the action has ended').toBe(true);
+    this.checkAlerts(asked);
+
+    const created = this.scenarios.filter(({ path }) => !files.has(path));
+    expect(created.length, 'new scenarios').toBeLessThanOrEqual(asked.creates ?? 0);
+    for (const { path } of created) expect([FOLDER, CHOSEN_FOLDER]).toContain(posix.dirname(path));
+    for (const [path, texts] of files)
+      if (asked.writes?.test(path) !== true) expect([disk.files.get(path), this.textOf(path)], path).toEqual(texts);
+    if (asked.changes === 'text') for (const whatIf of this.whatIfs.values()) whatIf.events = undefined;
+    else this.checkRuns(runs, asked.changes === 'kept file' ? active : undefined);
+    if (asked.changes === 'what-if') this.recordWhatIf();
+    expected?.(created.at(-1));
+    for (const path of this.whatIfs.keys())
+      if (!window.tabs.tabs.some(({ input }) => input.uri.path === path && 'viewType' in input))
+        this.whatIfs.delete(path);
+    for (const { input, panel } of window.tabs.tabs) if (panel?.page) this.checkPage(input.uri.path, panel.page);
+    this.checkNotesAreStored();
+  }
+
+  private recordWhatIf(): void {
+    const { whatIf: words, events } = this.page!;
+    if (words === '') this.whatIfs.delete(this.uri.path);
+    else this.whatIfs.set(this.uri.path, { words, events });
+  }
+
+  /** A failed write is reported with the file and the reason. Nothing else is reported. */
+  private checkAlerts({ failure, alert }: Asked): void {
+    const { alerts, disk, tabs } = this.window;
+    const pages = tabs.tabs.flatMap(({ panel }) => panel?.page ?? []);
+    const shown = [...alerts.splice(0), ...pages.flatMap(({ formErrors }) => formErrors.splice(0))];
+    const [failed] = disk.failed;
+    if (failed === undefined) return expect(shown, 'alerts').toEqual(alert ? [expect.stringMatching(alert)] : []);
+    expect(shown, 'alerts').toEqual([expect.stringContaining(posix.basename(failed))]);
+    expect(shown[0]).toMatch(WRITE_REASON[failure!.kind]);
+  }
+
+  /** Only the kept file has another run, and that run has all events that had a note. */
+  private checkRuns(before: Map<string, FreshRun>, kept: string | undefined): void {
+    for (const { path } of this.scenarios) {
+      const [old, now] = [before.get(path), this.runOf(path)];
+      if (old === undefined || old.events === now.events) continue;
+      expect(path, 'a file whose run has changed').toBe(kept);
+      const orphans = (this.notesOf(path) ?? []).filter(
+        ({ at }) => find(old.trace, at) >= 0 && find(now.trace, at) < 0,
+      );
+      expect(orphans, 'orphaned notes').toEqual([]);
+    }
+  }
+
+  private checkPage(path: string, page: Page): void {
+    const whatIf = this.whatIfs.get(path);
+    expect(page.whatIf, `the what-if of ${path}`).toBe(whatIf?.words ?? '');
+    if (whatIf !== undefined) whatIf.events ??= page.events;
+    expect(page.events === (whatIf ?? this.runOf(path)).events, `${path} shows its run`).toBe(true);
+    const shown = page.notes.filter(({ side }) => side).map(({ text }) => text);
+    expect(shown, `the notes of ${path}`).toEqual((this.notesOf(path) ?? []).map(({ text }) => text));
+  }
+
+  private checkNotesAreStored(): void {
+    const stored = [...this.window.disk.files].flatMap(([path, text]) => (path.endsWith('.notes.md') ? text : []));
+    const lost = [...this.notes.values()].flat().filter(({ text }) => !stored.some((file) => file.includes(text)));
+    expect(lost, 'notes that are not on disk').toEqual([]);
+  }
+}

@@ -1,0 +1,115 @@
+/** A random walk over a reader's actions, on the real extension in a fake window. reader.ts has the rules. */
+import fc from 'fast-check';
+import { beforeAll, expect, test } from 'vitest';
+import { RUN_SEED, scaled } from '../../sampling';
+import { ACTIONS } from './actions';
+import type { WriteFailure } from './fake/disk';
+import { loadExtension } from './fake/extension';
+import type { Extension } from './fake/extension';
+import { Uri } from './fake/values';
+import { FOLDER, FakeWindow } from './fake/window';
+import type { WindowOptions } from './fake/window';
+import { REPLY_LOST, Reader } from './reader';
+
+type Name = keyof typeof ACTIONS;
+type Start = keyof typeof STARTS;
+
+/** `own` is a copy of a lesson. `plain` states no outcome, so *Keep* can edit it. */
+const STARTS = {
+  own: Uri.file(`${FOLDER}/own.scenario.yaml`),
+  plain: Uri.file(`${FOLDER}/plain.scenario.yaml`),
+  bundled: REPLY_LOST,
+};
+const PLAIN = `faultline: 1
+model: request-reply
+network:
+  latency: 10ms
+workload:
+  - { at: 0ms, client: alice, op: charge }
+until: 1s
+`;
+const ACTIONS_PER_WALK = 40;
+
+let extension: Extension;
+beforeAll(async () => {
+  extension = await loadExtension();
+});
+
+async function startReader(start: Start, options: WindowOptions): Promise<Reader> {
+  const reader = new Reader(new FakeWindow(extension, options));
+  reader.window.disk.files.set(STARTS.own.path, reader.textOf(REPLY_LOST.path)!).set(STARTS.plain.path, PLAIN);
+  await reader.act({}, () => reader.window.execute('vscode.open', STARTS[start]));
+  return reader;
+}
+
+const mostly = (value: boolean): fc.Arbitrary<boolean> => fc.constantFrom(value, value, value, !value);
+const failures = fc.oneof(
+  { weight: 5, arbitrary: fc.constant(undefined) },
+  {
+    weight: 1,
+    arbitrary: fc.record({ kind: fc.constantFrom('denied', 'full'), suffix: fc.constantFrom('', '.notes.md') }),
+  },
+);
+const names = Object.entries(ACTIONS).flatMap(([name, { weight }]) => Array<Name>(weight).fill(name as Name));
+const commands = fc
+  .tuple(fc.noBias(fc.constantFrom(...names)), fc.noBias(fc.nat(40)), failures)
+  .map(([name, choice, failure]): fc.AsyncCommand<Reader, undefined> => ({
+    check: (reader) => ACTIONS[name].applies(reader as Reader),
+    run: (reader) => ACTIONS[name].run(reader, choice, failure),
+    toString: () => `${name}(${choice}${failure ? `, ${failure.kind} *${failure.suffix}` : ''})`,
+  }));
+
+test(
+  'a reader’s notes, what-ifs and files survive 1,000 random sequences of actions',
+  { tags: 'slow', timeout: 3_000_000 },
+  async () => {
+    await fc.assert(
+      fc.asyncProperty(
+        fc.constantFrom(...(Object.keys(STARTS) as Start[])),
+        fc.record({ hasFolder: mostly(true), hasAutoSave: mostly(false) }),
+        fc.commands([commands], { maxCommands: 2 * ACTIONS_PER_WALK, size: 'max' }),
+        async (start, options, actions) => {
+          const reader = await startReader(start, options);
+          await fc
+            .asyncModelRun(() => ({ model: reader, real: undefined }), actions)
+            .finally(() => reader.window.close());
+        },
+      ),
+      { numRuns: scaled(1_000), seed: RUN_SEED, includeErrorInReport: true },
+    );
+  },
+);
+
+/** The shortest sequences of known faults, which a sample of the walk can miss. The last column lists the new files. */
+test.each<[string, Start, string, string[], WriteFailure?]>([
+  ['a note in a what-if belongs to its variant', 'bundled', 'lose:2 note:20 undo myNotes', ['scenario', 'notes']],
+  ['Keep leaves a lesson as it is', 'own', 'try keep', ['scenario']],
+  ['Keep edits a file that states no outcome', 'plain', 'lose keep crash:9 save', []],
+  ['Keep edits a new scenario', 'plain', 'newScenario lose:1 keep', ['scenario']],
+  ['Keep leaves the run of a variant as it is', 'plain', 'try variant open:1 lose keep', ['scenario', 'scenario']],
+  ['Keep orphans no note', 'plain', 'note:16 crash:2 keep', ['notes', 'scenario']],
+  ['My Notes goes to the event in a hidden tab', 'own', 'note:9 open:1 note:5 myNotes', ['notes', 'notes']],
+  ['Ctrl+S keeps a what-if', 'own', 'try save', ['scenario']],
+  ['both views get a note', 'own', 'split note', ['notes']],
+  ['a what-if shows the notes of its file', 'own', 'note lose', ['notes']],
+  ['a what-if ends with a tab that was never shown', 'own', 'try open:1 reload closeTab open', []],
+  [
+    'a what-if follows a rename and Save As',
+    'own',
+    'note try rename rename:1 saveAs',
+    ['notes', 'scenario', 'scenario', 'notes'],
+  ],
+  ['a renamed copy keeps the notes that it shared', 'bundled', 'note copy rename', ['notes', 'scenario', 'notes']],
+  ['a counterexample is a file', 'bundled', 'findFailure', ['scenario']],
+  ['a failed write keeps the what-if', 'plain', 'lose keep variant note', [], { kind: 'denied', suffix: '' }],
+  ['a failed note keeps the what-if', 'own', 'try note', [], { kind: 'full', suffix: '.notes.md' }],
+])('%s', { tags: 'slow' }, async (_, start, sequence, created, failure) => {
+  const reader = await startReader(start, { hasFolder: true, hasAutoSave: false });
+  for (const [name, choice = 0] of sequence.split(' ').map((each) => each.split(':'))) {
+    expect(ACTIONS[name as Name].applies(reader), name).toBe(true);
+    await ACTIONS[name as Name].run(reader, Number(choice), failure);
+  }
+  reader.window.close();
+  const files = reader.window.disk.uris().filter(({ path }) => !/\/(?:own|plain)\.scenario\.yaml$/.test(path));
+  expect(files.map(({ path }) => (path.endsWith('.md') ? 'notes' : 'scenario')).sort()).toEqual(created.sort());
+});

@@ -1,0 +1,109 @@
+/** The side area stands still while a reader steps through a scenario, and shows the right chapter section. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { CHAPTERS } from '../../../src/notes/chapters';
+import { pathOf } from '../../../src/notes/paths';
+import { bundledGallery } from '../../bundled';
+import { quarterOf } from '../../sampling';
+import { showBundled } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage, View } from '../harness';
+
+const PATH = [...CHAPTERS.keys()].flatMap((chapter) => pathOf(bundledGallery(), chapter).map(({ id }) => id));
+
+let stage: Stage;
+let view: View;
+beforeAll(async () => {
+  stage = await sharedStage();
+});
+afterEach(() => view?.close());
+afterAll(() => stage?.close());
+
+/** Shows a scenario, and waits until the host has answered all that the side area needs. */
+async function show(id: string): Promise<void> {
+  await showBundled(view, id);
+  await view.page.evaluate(async () => {
+    for (let idle = 0; idle < 3; idle = window.fakeHost.pending > 0 ? 0 : idle + 1)
+      await new Promise(requestAnimationFrame);
+  });
+}
+
+/** Presses each key, and then measures the side area. Runs in the page. */
+async function measureAfter(keys: readonly string[]) {
+  const find = (selector: string) => document.querySelector<HTMLElement>(selector);
+  const steps = [];
+  for (const key of keys) {
+    find('.view')!.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    // A message about the view renders the side area in the next frame, also in a burst of steps.
+    window.fakeHost.send({ type: 'problems', problems: [] });
+    for (let n = 0; n < 2 || window.fakeHost.pending > 0; n++) await new Promise(requestAnimationFrame);
+    const [words, panel, figures] = [
+      find('.step-text .words')!,
+      find('#side-panel-chapter')!,
+      find('.top-figures .figures'),
+    ];
+    const heading = find('fl-chapter-page')?.shadowRoot!.querySelector('h3');
+    const [top, bottom] = [panel.getBoundingClientRect().top, panel.getBoundingClientRect().bottom];
+    const headingBox = heading?.getBoundingClientRect();
+    steps.push({
+      layout: [words, find('.side-tabs')!, panel].map((each) => JSON.stringify(each.getBoundingClientRect())).join(),
+      text: words.innerText,
+      isCut: [words, figures].some((each) => each !== null && each.scrollHeight > each.clientHeight),
+      // The heading and two lines of its text.
+      section: headingBox && headingBox.top >= top && headingBox.bottom + 40 <= bottom ? heading!.textContent : '',
+    });
+  }
+  return steps;
+}
+
+test.each([924, 462])(
+  'at %i × 595, the text of a step never moves and is never cut',
+  async (width) => {
+    view = await stage.open({ scene: 'none', first: true, query: '&story', width, height: 595 });
+    for (const id of quarterOf(PATH)) {
+      await show(id);
+      const count = Number(await view.page.locator('.track input').getAttribute('max'));
+      const steps = await view.page.evaluate(measureAfter, ['Home', ...Array<string>(count).fill('ArrowRight')]);
+      expect.soft(new Set(steps.map(({ layout }) => layout)).size, id).toBe(1);
+      expect
+        .soft(
+          steps.filter(({ isCut, text }) => isCut || text === ''),
+          id,
+        )
+        .toEqual([]);
+      if (width === 924)
+        expect
+          .soft(
+            steps.filter(({ section }) => section === ''),
+            id,
+          )
+          .toEqual([]);
+    }
+    expect(await view.errors()).toEqual([]);
+  },
+  300_000,
+);
+
+test('the section depends on the step, not on the way to it', async () => {
+  view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
+  await show('reply-lost');
+  const steps = await view.page.evaluate(measureAfter, ['Home', 'End', 'ArrowLeft', 'ArrowLeft', 'Home']);
+  expect(steps.map(({ section }) => section)).toEqual([
+    'Lost reply',
+    'Idempotency keys',
+    'Idempotency keys',
+    'Unknown outcome',
+    'Lost reply',
+  ]);
+});
+
+test('in a narrow editor, an opened tab takes the lower half, and a second click closes it', async () => {
+  view = await stage.open({ scene: 'none', first: true, query: '&story', width: 462, height: 595 });
+  await show('reply-lost');
+  const share = async (): Promise<number> => (await view.page.locator('.side').boundingBox())!.height / 595;
+  expect(await share()).toBeLessThan(0.25);
+  await view.tab('Chapter');
+  await expect.poll(share).toBeCloseTo(0.5, 1);
+  expect(await view.axe()).toEqual([]);
+  await view.tab('Chapter');
+  await expect.poll(share).toBeLessThan(0.25);
+});

@@ -1,0 +1,51 @@
+/** Compares the models with the outcomes that `npm run test:real` recorded on real systems. It needs no server. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { root } from '../bundled';
+import { nameOf, worldOf } from './experiment';
+import { EXPERIMENTS, SYSTEMS } from './lessons/all';
+import { TABLE_HEAD, checkedLessons, docsTable, summaryLines } from './published';
+import { readRecord } from './records';
+import { compare } from './suite';
+
+describe.each(SYSTEMS.map((system) => [system.name, system] as const))('%s', (_, system) => {
+  const experiments = EXPERIMENTS.filter((each) => each.system === system);
+  const { outcomes } = readRecord(system);
+
+  test('has one record for each experiment', () => {
+    expect(Object.keys(outcomes), `Run \`npm run test:real -- --record ${system.name.toLowerCase()}\``).toEqual(
+      experiments.map(nameOf),
+    );
+  });
+
+  test.each(experiments.map((each) => [nameOf(each), each] as const))('%s', (name, experiment) => {
+    const { scenario, statedDifference } = experiment;
+    const { verdict, details } = compare(experiment, outcomes[name] ?? []);
+    expect(outcomes[name]?.length, 'An experiment must observe something').toBeGreaterThan(0);
+    expect(
+      { verdict, details },
+      'The model must agree with the real system. Correct it, or state the difference in its simplifications',
+    ).toEqual({ verdict: statedDifference === undefined ? 'same' : 'stated difference', details: [] });
+    if (statedDifference !== undefined)
+      expect(worldOf(scenario).model.simplifications?.join(' ')).toContain(statedDifference);
+  });
+});
+
+test('the summaries and the docs name the lessons that agree with their records', { tags: ['slow'] }, () => {
+  const lessons = checkedLessons();
+  expectGenerated('src/scenario/checked-lessons.json', () => summaryLines(lessons));
+  expectGenerated('docs/protocols.md', (text) => {
+    const start = text.indexOf(TABLE_HEAD);
+    return text.slice(0, start) + docsTable(lessons) + text.slice(text.indexOf('\n\n', start) + 1);
+  });
+});
+
+function expectGenerated(path: string, generate: (text: string) => string): void {
+  const read = (): string => readFileSync(join(root, path), 'utf8').replaceAll('\r\n', '\n');
+  const expected = generate(read());
+  if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(join(root, path), expected);
+  expect(read(), `${path} is out of date. If the experiments still match their scenarios, run \`npm run golden\``).toBe(
+    expected,
+  );
+}

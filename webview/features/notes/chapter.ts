@@ -1,0 +1,95 @@
+/** Selects and loads the chapter section of the current step. A link replaces that section until the next step. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { NotePage, PinnedNote, SectionAbout } from '../../../src/rpc/messages';
+import type { Glossary } from '../../store/glossary';
+import { eventsOfStep } from '../../store/steps/step-position';
+import type { Run, Store } from '../../store/store';
+import type { Transport } from '../../store/transport';
+import type { PanelEvents } from '../../ui/emit';
+import './chapter-page';
+
+export interface Chapter {
+  /** Shows `chapter/page#heading`, or the section of the step again. */
+  show(see: string | undefined): void;
+  /** True while the section comes from a link. */
+  readonly isLinked: boolean;
+  sectionOf(run: Run): string | undefined;
+  /** The sections that discuss the run. The first is that of its model. */
+  readonly related: readonly SectionAbout[];
+  template(run: Run): TemplateResult | typeof nothing;
+}
+
+export function createChapter(store: Store, transport: Transport, glossary: Glossary, onChange: () => void): Chapter {
+  /** Each requested page, or the reason why it failed to load. Undefined while it is loading. */
+  const pages = new Map<string, NotePage | string | undefined>();
+  let linked: string | undefined;
+  let related: readonly SectionAbout[] | undefined;
+  store.on('step', () => (linked = undefined));
+  store.on('run', () => {
+    const { run } = store;
+    if (run !== undefined) void loadRelated(run);
+  });
+  glossary.onChange(onChange);
+
+  return {
+    show(see) {
+      linked = see;
+      onChange();
+    },
+    get isLinked() {
+      return linked !== undefined;
+    },
+    sectionOf,
+    get related() {
+      return related ?? [];
+    },
+    template(run) {
+      const see = sectionOf(run);
+      if (see === undefined)
+        return related === undefined ? nothing : html`<p class="empty">No chapter note is about this protocol.</p>`;
+      const [name = '', anchor = ''] = see.split('#');
+      if (!pages.has(name)) void loadPage(name);
+      const page = pages.get(name);
+      if (page === undefined) return nothing;
+      if (typeof page === 'string') return html`<p class="empty" role="alert">${page}</p>`;
+      return html`<fl-chapter-page
+        .page=${page}
+        .anchor=${page.moved !== undefined && Object.hasOwn(page.moved, anchor) ? page.moved[anchor] : anchor}
+        .terms=${glossary.terms}
+        .notes=${run.notes}
+        .events=${eventsOfStep(store)}
+        @answer-question=${({ detail }: CustomEvent<PanelEvents['answer-question']>) => transport.send({ type: 'answered', ...detail })}
+      ></fl-chapter-page>`;
+    },
+  };
+
+  function sectionOf({ notes }: Run): string | undefined {
+    return linked ?? sectionAt(notes, Math.max(...eventsOfStep(store))) ?? related?.[0]?.see;
+  }
+
+  async function loadPage(name: string): Promise<void> {
+    pages.set(name, undefined);
+    const describe = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+    pages.set(name, await transport.request('notePage', { page: name }).catch(describe));
+    onChange();
+  }
+
+  async function loadRelated(run: Run): Promise<void> {
+    // The request fails if the host has replaced the run. The new run then makes its own.
+    const response = await transport.request('sectionsAbout', { run: run.number }).catch(() => undefined);
+    if (store.run !== run || response === undefined) return;
+    related = response;
+    onChange();
+  }
+}
+
+/**
+ * Returns the section of the last note at or before an event, and otherwise that of the first note. A note on the whole
+ * run comes before every event.
+ */
+function sectionAt(notes: readonly PinnedNote[], event: number): string | undefined {
+  const linking = notes.filter(({ see, was }) => see !== undefined && was === undefined);
+  linking.sort((a, b) => a.event - b.event);
+  return (linking.findLast((note) => note.event <= event) ?? linking[0])?.see;
+}

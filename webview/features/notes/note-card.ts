@@ -1,0 +1,78 @@
+/**
+ * <fl-note-card>: one note in full, with its author and its actions.
+ *
+ * Properties:
+ * - `note`
+ * - `named`: the reference for editing the note, unless it is read-only
+ * - `located`: whether the card names the note's target, and links to it
+ *
+ * Events: `write-note` {what, note}, `go` {index}, `open-link` {href, base}
+ */
+import { LitElement, css, html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { shortString } from '../../../src/diagram/labels/plain-text';
+import type { PinnedNote } from '../../../src/rpc/messages';
+import type { NamedNote } from '../../../src/rpc/named-note';
+import { emit } from '../../ui/emit';
+import { panelStyles } from '../../ui/panel-styles';
+import { noteStyles } from './note-styles';
+import { describeNoteTarget, noteText } from './pinned-notes';
+
+class NoteCard extends LitElement {
+  static override properties = { note: { attribute: false }, named: { attribute: false }, located: { type: Boolean } };
+  declare note: PinnedNote;
+  declare named: NamedNote | undefined;
+  declare located: boolean | undefined;
+
+  protected override render(): TemplateResult {
+    const { note, named } = this;
+    const author = note.author === undefined ? (note.side === true ? 'Your note' : '') : shortString(note.author, 60);
+    const action = (what: 'editNote' | 'deleteNote', label: string): TemplateResult =>
+      html`<button class="see" @click=${() => emit(this, 'write-note', { what, note: named! })}>${label}</button>`;
+    const parts = [
+      ...(this.located === true ? [this.#target()] : []),
+      ...[author, shortString(note.date ?? '', 10)].filter((fact) => fact !== ''),
+      ...(named === undefined ? [] : [action('editNote', 'Edit')]),
+      ...(named === undefined || this.located !== true ? [] : [action('deleteNote', 'Delete')]),
+    ];
+    return html`<div class=${note.side === true ? 'own' : ''} role="note">
+      <div class="written" dir="auto">${noteText(note, this)}</div>
+      <p class="quiet facts">${parts.map((part, k) => html`${k === 0 ? nothing : ' · '}${part}`)}</p>
+    </div>`;
+  }
+
+  #target(): TemplateResult | string {
+    const { event } = this.note;
+    const target = describeNoteTarget(this.note);
+    return event < 0
+      ? target
+      : html`<button class="see" @click=${() => emit(this, 'go', { index: event })}>${target}</button>`;
+  }
+
+  static override styles = [
+    panelStyles,
+    noteStyles,
+    css`
+      :host {
+        margin: 8px 12px;
+        overflow-wrap: anywhere;
+      }
+      [role='note'] {
+        padding: 2px 8px 0;
+        border-inline-start: 3px solid var(--line);
+      }
+      [role='note'].own {
+        border-color: var(--vscode-charts-purple, var(--vscode-focusBorder));
+        background: var(--vscode-textBlockQuote-background);
+      }
+      .facts {
+        font-size: 0.92em;
+      }
+      .own .facts {
+        color: inherit;
+      }
+    `,
+  ];
+}
+
+if (!customElements.get('fl-note-card')) customElements.define('fl-note-card', NoteCard);

@@ -1,0 +1,131 @@
+/**
+ * The text of the current step: its author's notes, or else its caption. Its box is as high as the longest text of the
+ * run needs, so that nothing below it moves at a step.
+ */
+import { html, nothing, render } from 'lit';
+import type { TemplateResult } from 'lit';
+import { shortString } from '../../../src/diagram/labels/plain-text';
+import type { PinnedNote } from '../../../src/rpc/messages';
+import { captionOf, currentCaption } from '../../store/steps/step-caption';
+import type { Run, Store } from '../../store/store';
+import { emit } from '../../ui/emit';
+import type { Why } from '../causality/why';
+import { noteText, notesAt, notesOfStep } from './pinned-notes';
+
+export interface StepText {
+  readonly element: HTMLElement;
+  /** The height of the element, as of the last `render`. */
+  readonly heightPx: number;
+  render(run: Run, widthPx: number): void;
+}
+
+type Text = readonly PinnedNote[] | string;
+
+const MAX_CAPTION_CHARS = 300;
+/** The captions of a longer run are not measured. They get `UNMEASURED_LINES`, and a longer one scrolls. */
+const MAX_MEASURED = { events: 16_000, steps: 600 };
+const UNMEASURED_LINES = 3;
+/** Only the texts with the most characters are laid out. A paragraph counts as this many more. */
+const LAID_OUT_TEXTS = 24;
+const CHARS_PER_PARAGRAPH = 40;
+
+export function createStepText(store: Store, why: Why): StepText {
+  const element = document.createElement('section');
+  element.className = 'step-text';
+  const words = document.createElement('div');
+  words.className = 'words';
+  words.tabIndex = 0;
+  words.role = 'group';
+  words.ariaLabel = 'Text of the step';
+  const actions = document.createElement('div');
+  actions.className = 'actions';
+  element.append(words, actions);
+  /** The inputs of the last measurement. The first two are the run and the width. */
+  let measured: readonly unknown[] = [];
+  let [wordsPx, heightPx] = [0, 0];
+
+  return {
+    element,
+    get heightPx() {
+      return heightPx;
+    },
+    render(run, widthPx) {
+      const notes = notesOfStep(store, run).filter(isAuthors);
+      const caption = (): string => (store.step < run.columns.length ? currentCaption(store, run) : '');
+      render(textTemplate(notes.length > 0 ? notes : caption()), words);
+      render(actionsTemplate(run), actions);
+      reserveHeight(run, widthPx);
+    },
+  };
+
+  function textTemplate(text: Text): TemplateResult {
+    return typeof text === 'string'
+      ? html`<p dir="auto">${shortString(text, MAX_CAPTION_CHARS)}</p>`
+      : html`${text.map((note) => html`<div role="note" dir="auto">${noteText(note, element)}</div>`)}`;
+  }
+
+  function actionsTemplate({ info, columns }: Run): TemplateResult {
+    const offersWhy = why.violation !== undefined && !why.explainsStep;
+    const askWhy = (): void => {
+      words.focus();
+      why.open();
+    };
+    const label = info.kind === 'scenario' ? 'Why, and what prevents it' : 'Why it happened';
+    const canAddNote = columns.length > 0 && info.comparison === undefined;
+    return html`${offersWhy ? html`<button class="primary" title="${label} (W)" @click=${askWhy}>${label}</button>` : nothing}
+      ${canAddNote ? html`<button class="add-note" aria-label="Add a note" title="Add a note to this step (A)" @click=${() => emit(element, 'write-note', { what: 'addNote' })}>+ Note${offersWhy ? '' : ' (A)'}</button>` : nothing}`;
+  }
+
+  /** The height only grows for one run and width, so that a change of the view moves nothing either. */
+  function reserveHeight(run: Run, widthPx: number): void {
+    const hasCaptions = canMeasureCaptions(run);
+    const inputs = [run, widthPx, run.notes, hasCaptions && (store.visible.steps ?? true)];
+    if (inputs.every((input, k) => input === measured[k])) return;
+    const minPx = run === measured[0] && widthPx === measured[1] ? wordsPx : 0;
+    measured = inputs;
+
+    const texts = longest(hasCaptions ? allTexts(run) : notedTexts(run));
+    const probe = document.createElement('div');
+    probe.className = 'words probe';
+    probe.style.minHeight = `${hasCaptions ? 1 : UNMEASURED_LINES}lh`;
+    render(html`${texts.map((text) => html`<div>${textTemplate(text)}</div>`)}`, probe);
+    element.append(probe);
+    wordsPx = Math.max(minPx, Math.ceil(probe.getBoundingClientRect().height));
+    probe.remove();
+    words.style.height = `${wordsPx}px`;
+    heightPx = element.offsetHeight;
+  }
+
+  function canMeasureCaptions({ columns: { length }, complete, details, seenBy }: Run): boolean {
+    const steps = store.visible.steps?.all.length ?? length;
+    if (!complete || seenBy !== undefined || length > MAX_MEASURED.events || steps > MAX_MEASURED.steps) return false;
+    details.want(0, length);
+    return details.get(0) !== undefined && details.get(length - 1) !== undefined;
+  }
+
+  function allTexts(run: Run): Text[] {
+    const rows = store.visible.steps?.all.map(({ events }) => events);
+    return (rows ?? Array.from({ length: run.columns.length }, (_, event) => [event])).map((events) => {
+      const notes = notesAt(run.notes, events).filter(isAuthors);
+      return notes.length > 0 ? notes : captionOf(run, events);
+    });
+  }
+
+  function notedTexts({ notes }: Run): Text[] {
+    const { steps } = store.visible;
+    const authors = notes.filter(isAuthors);
+    return authors.map(({ event }) => notesAt(authors, steps?.all[steps.rowAt(event)]?.events ?? [event]));
+  }
+}
+
+function isAuthors({ side, text }: PinnedNote): boolean {
+  return side !== true && Boolean(text);
+}
+
+function longest(texts: readonly Text[]): Text[] {
+  const size = (text: Text): number =>
+    typeof text === 'string'
+      ? text.length
+      : text.reduce((sum, note) => sum + note.text!.length + CHARS_PER_PARAGRAPH, -CHARS_PER_PARAGRAPH);
+  return texts.toSorted((a, b) => size(b) - size(a)).slice(0, LAID_OUT_TEXTS);
+}

@@ -1,0 +1,108 @@
+/**
+ * The first tab: *Chapter* for a scenario, and *Findings* for a recording. Above that content are the feedback on an
+ * answer, the summary at the first step, and the reader's notes on the step.
+ */
+import { html, nothing, render } from 'lit';
+import type { TemplateResult } from 'lit';
+import { shortString } from '../../../src/diagram/labels/plain-text';
+import type { SectionAbout } from '../../../src/rpc/messages';
+import { nameNote } from '../../../src/rpc/named-note';
+import { createClusterView } from '../../features/cluster/cluster-view';
+import { createExplanationView } from '../../features/explain/explanation-view';
+import type { ExplanationView } from '../../features/explain/explanation-view';
+import { createChapter } from '../../features/notes/chapter';
+import '../../features/notes/note-card';
+import { notesOfStep } from '../../features/notes/pinned-notes';
+import type { Predicting } from '../../features/notes/predicting';
+import { hasFindings } from '../../store/side-tabs';
+import { isFirstStep } from '../../store/steps/step-position';
+import type { Run } from '../../store/store';
+import type { Pane } from '../../store/view-state';
+import { icon } from '../../ui/icon';
+import type { Services } from '../services';
+
+export interface FirstTab {
+  /** `linksToFigures` is true if the figures are in *Details*. */
+  render(run: Run, linksToFigures: boolean): void;
+  showPage(see: string): void;
+  /** The chapter sections that discuss the run. */
+  readonly related: readonly SectionAbout[];
+  readonly setTimeComparison: ExplanationView['setComparison'];
+}
+
+type Template = TemplateResult | typeof nothing;
+
+const MAX_SUMMARY_CHARS = 2_000;
+
+export function createFirstTab(
+  { store, transport, glossary, sideTabs }: Services,
+  panel: HTMLElement,
+  predicting: Predicting,
+  onChange: () => void,
+): FirstTab {
+  const chapter = createChapter(store, transport, glossary, onChange);
+  const explanationView = createExplanationView(store, transport, onChange);
+  const clusterView = createClusterView(store, transport, onChange);
+  /** Identifies what is at the top of the tab. When that changes, the tab scrolls to its top. */
+  let topKey = '';
+
+  return {
+    render(run, linksToFigures) {
+      const lead = chapter.isLinked
+        ? [backButton(run)]
+        : [predicting.feedback(), summary(run, linksToFigures), ownNotes(run)];
+      const isChapter = run.info.kind === 'scenario' || chapter.isLinked;
+      render(html`${lead}${isChapter ? chapter.template(run) : findings(run)}`, panel);
+      const hasLead = lead.some((each) => each !== nothing);
+      const key = `${isChapter ? chapter.sectionOf(run) : ''} ${hasLead ? store.step : ''}`;
+      if (key !== topKey) panel.scrollTop = 0;
+      topKey = key;
+    },
+    showPage: chapter.show,
+    get related() {
+      return chapter.related;
+    },
+    setTimeComparison: explanationView.setComparison,
+  };
+
+  function backButton({ info }: Run): TemplateResult {
+    const label = info.kind === 'trace' ? 'Back to the findings' : 'Back to the section of this step';
+    const back = (): void => {
+      panel.focus({ preventScroll: true });
+      chapter.show(undefined);
+    };
+    return html`<p class="back"><button class="link" @click=${back}>${icon('chevron-left')}${label}</button></p>`;
+  }
+
+  /** The summary can reveal the outcome, so a node's perspective omits it. */
+  function summary({ info, seenBy }: Run, linksToFigures: boolean): Template {
+    if (seenBy !== undefined || !isFirstStep(store) || (info.about ?? info.sameOutcome ?? info.compare) === undefined)
+      return nothing;
+    const link = (pane: Pane, label: string): TemplateResult =>
+      html`<button class="link" @click=${() => sideTabs.open('details', pane)}>${label}</button>`;
+    return html`<div class="summary">
+      ${info.about === undefined ? nothing : html`<p>${shortString(info.about, MAX_SUMMARY_CHARS)}</p>`}
+      ${info.sameOutcome === undefined ? nothing : html`<p class="quiet">${info.sameOutcome}</p>`}
+      ${info.compare === undefined ? nothing : link('perspective', `Compare what ${shortString(info.compare.node, 40)} sees in each run`)}
+      ${linksToFigures ? link('figures', 'Show the figure') : nothing}
+    </div>`;
+  }
+
+  function ownNotes(run: Run): Template {
+    const notes = notesOfStep(store, run).filter(({ side }) => side);
+    if (notes.length === 0) return nothing;
+    return html`${notes.map((note) => html`<fl-note-card .note=${note} .named=${nameNote(run.notes, run.notes.indexOf(note))}></fl-note-card>`)}`;
+  }
+
+  function findings(run: Run): Template {
+    if (run.seenBy !== undefined)
+      return html`<p class="empty">The findings are hidden while you see as <bdi>${run.seenBy.name}</bdi>.</p>`;
+    if (run.explanation !== undefined) return explanationView.template(run, run.explanation);
+    if (hasFindings(run)) return clusterView(run);
+    const { violations } = run.columns;
+    if (violations.length === 0)
+      return html`<p class="empty">Faultline looks for findings only in spans and in the logs of a cluster. This recording has neither.</p>`;
+    return html`<p class="empty">The recording reports a violation.
+      <button class="link" @click=${() => store.goTo(violations.at(0))}>Go to the first one</button></p>`;
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * The side area: the step's text, the figures, the tabs, the content of one tab, and *Next*. The height of each part
+ * depends on the run and the window, never on the step. Only the content of the tab scrolls.
+ */
+import { html, nothing, render } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { NoteOffer } from '../../../src/rpc/note-draft';
+import { whySection } from '../../features/causality/why-section';
+import type { ExplanationView } from '../../features/explain/explanation-view';
+import { createFigures } from '../../features/figures/figures';
+import { createNextScenario } from '../../features/notes/next-scenario';
+import type { NextScenario } from '../../features/notes/next-scenario';
+import { createNoteEditorController } from '../../features/notes/note-writing';
+import '../../features/notes/notes-panel';
+import { createPredicting } from '../../features/notes/predicting';
+import type { Predicting } from '../../features/notes/predicting';
+import { createStepText } from '../../features/notes/step-text';
+import { eventsOfStep } from '../../store/steps/step-position';
+import type { Run } from '../../store/store';
+import { SIDE_TABS } from '../../store/view-state';
+import type { SideTab } from '../../store/view-state';
+import { setHidden } from '../../ui/part';
+import type { Part } from '../../ui/part';
+import type { Services } from '../services';
+import { createDetails } from './details';
+import type { Details } from './details';
+import { createFirstTab } from './first-tab';
+import { createTabPanel, tabBar } from './tab-bar';
+
+export interface SideArea extends Part {
+  readonly element: HTMLElement;
+  readonly details: Details;
+  readonly predicting: Predicting;
+  readonly next: NextScenario;
+  /** Switches between the first tab and *Details*. */
+  toggleNotes(): void;
+  /** Opens the note editor. */
+  writeNote(offer: NoteOffer): void;
+  /** Shows `chapter/page#heading` in the first tab, until the next step. */
+  showPage(see: string): void;
+  readonly setTimeComparison: ExplanationView['setComparison'];
+}
+
+/** The figures move into *Details* if they would leave a tab less than this height. */
+const MIN_TAB_PX = 220;
+/** Heights and the horizontal padding, as in side.css. */
+const TAB_BAR_PX = 32;
+const NEXT_PX = 30;
+const PADDING_PX = 12;
+
+/** `requestRender` requests a throttled call of `render`. */
+export function createSideArea(services: Services, requestRender: () => void): SideArea {
+  const { store, transport, sideTabs, causal, why } = services;
+  const element = document.createElement('aside');
+  element.className = 'side';
+  element.setAttribute('aria-label', 'Step and notes');
+  const panels = Object.fromEntries(SIDE_TABS.map((tab) => [tab, createTabPanel(tab)])) as Record<SideTab, HTMLElement>;
+  const stepText = createStepText(store, why);
+  const figures = createFigures(store, transport, requestRender);
+  const predicting = createPredicting(store, transport, causal, sideTabs, requestRender);
+  const editor = createNoteEditorController(store, transport, requestRender, () => sideTabs.open('notes'));
+  const firstTab = createFirstTab(services, panels.chapter, predicting, requestRender);
+  const details = createDetails(services, panels.details, figures.element, requestRender);
+  const next = createNextScenario(store, transport, requestRender);
+  let [widthPx, heightPx] = [0, 0];
+
+  new ResizeObserver(([entry]) => {
+    if (entry!.contentRect.width === 0) return;
+    [widthPx, heightPx] = [Math.floor(entry!.contentRect.width), entry!.contentRect.height];
+    draw();
+  }).observe(element);
+  why.onChange(requestRender);
+  // The diagram's note badges emit this event too, so the listener is on the document.
+  document.addEventListener('show-note', showNote);
+  element.addEventListener('show-page', (event) => showPage((event as CustomEvent<{ see: string }>).detail.see));
+
+  return {
+    element,
+    render: draw,
+    details,
+    predicting,
+    next,
+    toggleNotes() {
+      if (sideTabs.shown !== 'chapter') sideTabs.open('chapter');
+      else if (sideTabs.isNarrow) store.setView({ tabOpen: false });
+      else sideTabs.open('details');
+    },
+    writeNote: editor.open,
+    showPage,
+    setTimeComparison: firstTab.setTimeComparison,
+  };
+
+  function draw(): void {
+    const { run, view } = store;
+    if (!view.sideOpen || widthPx === 0) return;
+    if (run === undefined) return void render(nothing, element);
+    // The figures and every tab can reveal the answer.
+    if (run.seenBy?.reader === true) return void render(predicting.question(), element);
+
+    if (!stepText.element.isConnected) render(template(run, false), element);
+    stepText.render(run, widthPx);
+    const figuresPx = figures.reserve(run, widthPx - 2 * PADDING_PX);
+    const tabPx = heightPx - stepText.heightPx - TAB_BAR_PX - (next.isOffered ? NEXT_PX : 0) - figuresPx;
+    const place = figuresPx === 0 ? 'none' : sideTabs.isNarrow || tabPx < MIN_TAB_PX ? 'details' : 'top';
+    render(template(run, place === 'top'), element);
+
+    const { shown } = sideTabs;
+    for (const tab of SIDE_TABS) setHidden(panels[tab], tab !== shown);
+    if (shown === 'chapter') firstTab.render(run, place === 'details');
+    else if (shown === 'why') render(whySection(store, why), panels.why);
+    else if (shown === 'notes') render(notesTab(run), panels.notes);
+    else if (shown === 'details') details.render(run, place === 'details', tabPx + figuresPx * Number(place !== 'top'));
+    figures.render(run, place !== 'details' || (shown === 'details' && details.shows('figures')));
+  }
+
+  function template(run: Run, hasFigures: boolean): TemplateResult {
+    return html`${stepText.element}<div class="top-figures" ?hidden=${!hasFigures}>${hasFigures ? figures.element : nothing}</div>
+      ${tabBar(store, sideTabs, run, panels)}${Object.values(panels)}${next.template()}`;
+  }
+
+  function notesTab(run: Run): TemplateResult {
+    return html`${editor.template()}<fl-notes-panel
+      ?hidden=${store.view.draft !== undefined}
+      .notes=${run.notes}
+      .events=${eventsOfStep(store)}
+      .about=${firstTab.related}
+      .fixed=${run.info.readOnly || run.info.bundled}
+    ></fl-notes-panel>`;
+  }
+
+  /** Reveals the notes of the step: the author's are its text, and the reader's are in the first tab and in *Notes*. */
+  function showNote(): void {
+    const events = eventsOfStep(store);
+    const hasOwn = store.run?.notes.some(({ event, side }) => side === true && events.includes(event));
+    if (hasOwn === true && sideTabs.shown !== 'notes') sideTabs.open('chapter');
+    else store.setView({ sideOpen: true });
+  }
+
+  function showPage(see: string): void {
+    firstTab.showPage(see);
+    sideTabs.open('chapter');
+  }
+}

@@ -1,0 +1,63 @@
+/** The row of tabs in the side area, and their panels. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { grouped } from '../../../src/base/count';
+import { showsVerdicts, verdictsIcon } from '../../features/checks/verdicts';
+import type { SideTabs } from '../../store/side-tabs';
+import type { Run, Store } from '../../store/store';
+import { SIDE_TABS } from '../../store/view-state';
+import type { SideTab } from '../../store/view-state';
+import { icon } from '../../ui/icon';
+
+export function createTabPanel(tab: SideTab): HTMLElement {
+  const panel = document.createElement('div');
+  panel.id = `side-panel-${tab}`;
+  panel.className = 'side-panel';
+  panel.role = 'tabpanel';
+  panel.tabIndex = 0;
+  panel.hidden = true;
+  panel.setAttribute('aria-labelledby', `side-tab-${tab}`);
+  return panel;
+}
+
+export function tabBar(store: Store, tabs: SideTabs, run: Run, panels: Record<SideTab, HTMLElement>): TemplateResult {
+  const close = (): void => store.setView({ tabOpen: false });
+  const onClick = (tab: SideTab, { detail: clicks }: MouseEvent): void => {
+    if (clicks > 0 && tabs.isNarrow && tab === tabs.shown) close();
+    else tabs.open(tab);
+    // A click moves the focus into the panel, as in VS Code, so that the arrow keys still step.
+    if (clicks === 0) return;
+    panels[tab].hidden = tabs.shown !== tab;
+    if (tabs.shown === tab) panels[tab].focus({ preventScroll: true });
+    else (document.activeElement as HTMLElement | null)?.blur();
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    const [at, count] = [SIDE_TABS.indexOf(tabs.selected), SIDE_TABS.length];
+    const to = { ArrowLeft: at + count - 1, ArrowRight: at + 1, Home: 0, End: count - 1 }[event.key];
+    if (to === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    tabs.open(SIDE_TABS[to % count]!);
+    (event.currentTarget as HTMLElement).querySelectorAll('button')[to % count]!.focus();
+  };
+  const button = (tab: SideTab): TemplateResult =>
+    html`<button role="tab" id="side-tab-${tab}" aria-controls=${panels[tab].id} aria-selected=${tab === tabs.shown} tabindex=${tab === tabs.selected ? 0 : -1} @click=${(event: MouseEvent) => onClick(tab, event)}>${labelOf(tab, run)}</button>`;
+  return html`<div class="side-tabs">
+    <div role="tablist" aria-label="Side area" @keydown=${onKey}>${SIDE_TABS.map(button)}</div>
+    ${tabs.isNarrow && tabs.shown !== undefined ? html`<button class="close" aria-label="Close the tab" title="Close the tab" @click=${close}>${icon('chevron-down')}</button>` : nothing}
+  </div>`;
+}
+
+function labelOf(tab: SideTab, run: Run): TemplateResult | string {
+  switch (tab) {
+    case 'chapter':
+      return run.info.kind === 'trace' ? 'Findings' : 'Chapter';
+    case 'why':
+      return 'Why';
+    case 'notes': {
+      const count = run.notes.filter(({ side }) => side).length;
+      return count === 0 ? 'Notes' : `Notes ${grouped(count)}`;
+    }
+    case 'details':
+      return showsVerdicts(run) ? html`Details${verdictsIcon(run)}` : 'Details';
+  }
+}

@@ -1,0 +1,68 @@
+/** The selected tab of the side area, and the selected pane of *Details*. Only the user's actions change them. */
+import { isClusterLog } from '../../src/trace/cluster/report';
+import type { Run, Store } from './store';
+import type { Pane, SideTab, ViewState } from './view-state';
+
+export interface SideTabs {
+  readonly selected: SideTab;
+  /** The tab whose content is on screen, if any. */
+  readonly shown: SideTab | undefined;
+  /** True if the side area is below the diagram, where a tab shows its content only while it is open. */
+  readonly isNarrow: boolean;
+  setNarrow(isNarrow: boolean): void;
+  open(tab: SideTab, pane?: Pane): void;
+  /** Restores the selection before the last `open`, or else the default one. */
+  leave(): void;
+}
+
+type Selection = Pick<ViewState, 'sideTab' | 'pane' | 'tabOpen'>;
+
+const DEFAULT_SELECTION: Selection = { sideTab: undefined, pane: undefined, tabOpen: false };
+
+export function createSideTabs(store: Store): SideTabs {
+  let isNarrow = false;
+  let previous = DEFAULT_SELECTION;
+  const selected = (): SideTab => store.view.sideTab ?? defaultTab(store.run, store.view);
+  return {
+    get selected() {
+      return selected();
+    },
+    get shown() {
+      const { run, view } = store;
+      const isHidden = run === undefined || run.seenBy?.reader === true || !view.sideOpen;
+      return isHidden || (isNarrow && !view.tabOpen) ? undefined : selected();
+    },
+    get isNarrow() {
+      return isNarrow;
+    },
+    setNarrow(value) {
+      if (value === isNarrow) return;
+      isNarrow = value;
+      // Only *Why* has state that depends on being shown. A render now would lose the diagram's current event.
+      if (selected() === 'why') store.setView({});
+    },
+    open(tab, next = store.view.pane) {
+      const { sideTab, pane, tabOpen } = store.view;
+      if (tab !== selected() || next !== pane || !tabOpen) previous = { sideTab, pane, tabOpen };
+      store.setView({ sideOpen: true, sideTab: tab, pane: next, tabOpen: isNarrow || tabOpen });
+    },
+    leave() {
+      const isSame = previous.sideTab === store.view.sideTab && previous.pane === store.view.pane && !isNarrow;
+      const selection = isSame ? DEFAULT_SELECTION : previous;
+      previous = DEFAULT_SELECTION;
+      store.setView(selection);
+    },
+  };
+}
+
+/** Returns true for the recordings that Faultline analyses: spans, and the logs of a cluster. */
+export function hasFindings({ info }: Run): boolean {
+  return info.hasSpans === true || isClusterLog(info.header);
+}
+
+function defaultTab(run: Run | undefined, { settings }: ViewState): SideTab {
+  if (run === undefined) return 'chapter';
+  if (run.info.comparison !== undefined) return 'details';
+  if (run.info.kind === 'trace') return hasFindings(run) ? 'chapter' : 'details';
+  return settings?.showNotes === false ? 'details' : 'chapter';
+}
