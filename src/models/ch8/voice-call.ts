@@ -279,6 +279,7 @@ const inOrder: Invariant = {
       if (wrong < 0) continue;
       return {
         detail: `${transport}: frame ${played[wrong]!} is played after frame ${played[wrong - 1]!}`,
+        text: `${transport.toUpperCase()} plays frame ${played[wrong]!} after frame ${played[wrong - 1]!}`,
         events: view.changes(listenerNode(view).id, transport).slice(-1),
       };
     }
@@ -305,6 +306,7 @@ const nothingLost: Invariant = {
         detail:
           `${transport}: ${lost.length === 1 ? `frame ${lost[0]!} was` : `frames ${lost.join(', ')} were`} never ` +
           'played',
+        text: `${transport.toUpperCase()} never plays frame${lost.length === 1 ? '' : 's'} ${lost.join(', ')}`,
         events: lost.map((frame) => spoken.get(frame)!.event),
       };
     }
@@ -329,8 +331,8 @@ const steadyDelay: Invariant = {
           `${transport}: frame ${first!.frame} is heard ${first!.delayUs / 1_000} ms after it was spoken, frame ` +
           `${later.frame} after ${later.delayUs / 1_000} ms`,
         text:
-          `${transport}: frame ${first!.frame} is played ${first!.delayUs / 1_000} ms after it was spoken, frame ` +
-          `${later.frame} after ${later.delayUs / 1_000} ms`,
+          `${transport.toUpperCase()} plays frame ${first!.frame} with a delay of ${first!.delayUs / 1_000} ms, but ` +
+          `frame ${later.frame} with ${later.delayUs / 1_000} ms`,
         events: [first!.event, later.event],
       };
     }
