@@ -131,7 +131,9 @@ describe('a process with a POSIX disk', () => {
   it('records the lost changes and notes an out-of-range change number', () => {
     const { log } = crashed(2, [2, 7]);
     const details = Array.from({ length: log.length }, (_, i) => log.detail(i));
-    expect(details).toContainEqual({ op: 'lose', file: '*', durable: false, lost: [1] });
+    const write = { op: 'write', file: 'list' };
+    const facts = { lost: [write], kept: [write] };
+    expect(details).toContainEqual({ op: 'lose', file: '*', durable: false, lost: [1], facts });
     expect(details).toContainEqual({ text: 'disk: there is no unsynced change 7; there are 2' });
     expect(details.filter((each) => (each as EventDetails['disk']).op === 'write')).toEqual([
       { op: 'write', file: 'list', durable: false, sector: 1, content: 'new' },
