@@ -55,6 +55,18 @@ test('the docs name each setting once', () => {
   ).toEqual([]);
 });
 
+test('a command that the docs name is in the Command Palette', () => {
+  const { commands, menus } = JSON.parse(textOf('package.json')).contributes as {
+    commands: { command: string; title: string }[];
+    menus: { commandPalette: { command: string; when?: string }[] };
+  };
+  const text = pages.map(textOf).join('\n');
+  const named = commands.filter(({ title }) => text.includes(`*${title}*`) || text.includes(`*Faultline: ${title}*`));
+  const hidden = new Set(menus.commandPalette.filter(({ when }) => when === 'false').map(({ command }) => command));
+  expect(named.length).toBeGreaterThan(20);
+  expect(named.filter(({ command }) => hidden.has(command)).map(({ title }) => title)).toEqual([]);
+});
+
 describe('docs/scenarios.md', () => {
   const text = textOf('docs/scenarios.md');
 

@@ -25,22 +25,29 @@ const PICKERS = {
 } as const;
 const EXCLUDED = '**/{node_modules,.git}/**';
 const MAX_LOGS = 500;
+const FOLDER_DIALOG = { canSelectFolders: true, canSelectFiles: false };
 
 export async function openRecording(host: Host, kind: keyof typeof PICKERS): Promise<void> {
   const { files, placeHolder, openLabel } = PICKERS[kind];
   const column = targetColumn();
   const chosen = await window.showQuickPick(choices(host, files), { placeHolder });
   if (chosen === undefined) return;
-  const dialog = chosen.isFolder ? { canSelectFolders: true, canSelectFiles: false } : { canSelectMany: true };
+  const dialog = chosen.isFolder ? FOLDER_DIALOG : { canSelectMany: true };
   const uris = chosen.uri ? [chosen.uri] : await window.showOpenDialog({ openLabel, ...dialog });
   if (uris !== undefined && uris.length > 0) await openAsDiagram(selectionUri(uris), column);
 }
 
-/** Opens the Explorer's selection as one run. VS Code passes the clicked item and the list of all selected items. */
+/**
+ * Opens the Explorer's selection as one run. VS Code passes the clicked item and the list of all selected items. The
+ * Command Palette passes neither, so a dialog asks for a folder.
+ */
 export async function openSelectedLogs(clicked: unknown, selected: unknown): Promise<void> {
   const items: readonly unknown[] = Array.isArray(selected) && selected.length > 0 ? selected : [clicked];
-  const uris = items.filter((item) => item instanceof Uri);
-  if (uris.length > 0) await openAsDiagram(selectionUri(uris));
+  const uris =
+    clicked === undefined
+      ? await window.showOpenDialog({ openLabel: 'Open Logs', ...FOLDER_DIALOG })
+      : items.filter((item) => item instanceof Uri);
+  if (uris !== undefined && uris.length > 0) await openAsDiagram(selectionUri(uris));
 }
 
 /** Opens any file as a diagram. The format is detected from its content. */
