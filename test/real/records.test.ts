@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { root } from '../bundled';
-import { nameOf, worldOf } from './experiment';
+import { modelOutcome, nameOf, worldOf } from './experiment';
 import { EXPERIMENTS, SYSTEMS } from './lessons/all';
 import { TABLE_HEAD, checkedLessons, docsTable, summaryLines } from './published';
 import { readRecord } from './records';
@@ -21,7 +21,7 @@ describe.each(SYSTEMS.map((system) => [system.name, system] as const))('%s', (_,
 
   test.each(experiments.map((each) => [nameOf(each), each] as const))('%s', (name, experiment) => {
     const { scenario, statedDifference } = experiment;
-    const { verdict, details } = compare(experiment, outcomes[name] ?? []);
+    const { verdict, details } = compare(experiment, modelOutcome(experiment), outcomes[name] ?? []);
     expect(outcomes[name]?.length, 'An experiment must observe something').toBeGreaterThan(0);
     expect(
       { verdict, details },

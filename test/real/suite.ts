@@ -35,15 +35,17 @@ export async function runAll(
   { report, isRecording }: SuiteOptions,
 ): Promise<Result[]> {
   const results: Result[] = [];
-  const queue = experiments.entries();
+  // The simulations run first, because they block the event loop that serves the proxies and the client timeouts.
+  const queue = experiments.map((experiment) => ({ experiment, model: modelOutcome(experiment) })).entries();
   async function work(): Promise<void> {
-    for (const [index, experiment] of queue) report((results[index] = await runOne(experiment, isRecording)));
+    for (const [index, { experiment, model }] of queue)
+      report((results[index] = await runOne(experiment, model, isRecording)));
   }
   await Promise.all(Array.from({ length: CONCURRENT_EXPERIMENTS }, work));
   return results;
 }
 
-async function runOne(experiment: Experiment, isRecording: boolean): Promise<Result> {
+async function runOne(experiment: Experiment, model: Outcome, isRecording: boolean): Promise<Result> {
   const missing = [...experiment.system.programs, ...(experiment.needs ?? [])].find((each) => !isInstalled(each));
   if (missing !== undefined)
     return { experiment, verdict: 'not run', details: [`${missing.name} is not on PATH (${missing.packages})`] };
@@ -53,7 +55,7 @@ async function runOne(experiment: Experiment, isRecording: boolean): Promise<Res
     timer = setTimeout(reject, MAX_EXPERIMENT_MS, new Error(`No result within ${MAX_EXPERIMENT_MS / 1000} s`));
   });
   try {
-    const result = compare(experiment, await Promise.race([realOutcome(experiment, lab), deadline]));
+    const result = compare(experiment, model, await Promise.race([realOutcome(experiment, lab), deadline]));
     return result.verdict === 'stated difference' && !isRecording ? compareWithRecord(result) : result;
   } catch (error) {
     return { experiment, verdict: 'error', details: [String(error), ...lastOutput(lab)] };
@@ -63,8 +65,7 @@ async function runOne(experiment: Experiment, isRecording: boolean): Promise<Res
   }
 }
 
-export function compare(experiment: Experiment, outcome: Outcome): Result {
-  const model = modelOutcome(experiment);
+export function compare(experiment: Experiment, model: Outcome, outcome: Outcome): Result {
   const isSame = isDeepStrictEqual(model, outcome);
   if (experiment.statedDifference === undefined)
     return { experiment, outcome, verdict: isSame ? 'same' : 'differs', details: differences('model', model, outcome) };

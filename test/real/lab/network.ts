@@ -40,7 +40,8 @@ export function createProxies(nodes: ReadonlyMap<string, Node>): Proxies {
   const isPartitioned = (from: string, to: string): boolean => (from === isolated) !== (to === isolated);
 
   async function senderOf({ remotePort = 0, localPort = 0 }: Socket): Promise<Node | undefined> {
-    const inode = await socketAt(remotePort, localPort);
+    // The table is no snapshot, so a read can miss a row while other sockets close.
+    const inode = (await socketAt(remotePort, localPort)) ?? (await socketAt(remotePort, localPort));
     if (inode === undefined) return undefined;
     return [...nodes.values()].find(({ processes }) => processes.some((each) => ownsSocket(each.pid, inode)));
   }
@@ -49,8 +50,10 @@ export function createProxies(nodes: ReadonlyMap<string, Node>): Proxies {
     client.on('error', ignoreReset);
     // Reading /proc is slow, and servers reconnect to an unreachable node many times a second.
     const sender = target.isUp && target.name !== isolated ? await senderOf(client) : undefined;
-    if (sender === undefined || client.destroyed || !target.isUp || isPartitioned(sender.name, target.name))
-      return void client.destroy();
+    if (client.destroyed) return;
+    // A reset leaves no TIME_WAIT row, which would slow down every read of the socket table for a minute.
+    if (sender === undefined || !target.isUp || isPartitioned(sender.name, target.name))
+      return void client.resetAndDestroy();
     const server = connect({ port: target.port, host: HOST, noDelay: true }).on('error', ignoreReset);
     forward(client, { from: sender.name, to: target.name, output: server, held: [] });
     forward(server, { from: target.name, to: sender.name, output: client, held: [] });

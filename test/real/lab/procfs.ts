@@ -3,6 +3,8 @@ import { readFileSync, readdirSync, readlinkSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 
 const LISTENING = '0A';
+/** The column of the inode in /proc/net/tcp, counted from the local address. */
+const INODE_COLUMN = 8;
 
 /** A process can exit between any two reads of /proc. */
 function unlessExited<T>(read: () => T, otherwise: T): T {
@@ -30,10 +32,25 @@ export function hasExited(pid: number): boolean {
 export async function socketAt(port: number, remotePort?: number): Promise<string | undefined> {
   const address = (each: number): string => `0100007F:${each.toString(16).toUpperCase().padStart(4, '0')}`;
   const ends = `${address(port)} ${remotePort === undefined ? `00000000:0000 ${LISTENING}` : address(remotePort)}`;
-  // The kernel scans its whole connection table for this file. A synchronous read would stall all proxies.
-  const rows = (await readFile('/proc/net/tcp', 'utf8')).split('\n');
-  const row = rows.find((each) => each.includes(ends));
-  return row?.trim().split(/\s+/)[9];
+  const table = await readSocketTable();
+  const at = table.indexOf(ends);
+  return at < 0 ? undefined : table.slice(at, table.indexOf('\n', at)).split(/\s+/)[INODE_COLUMN];
+}
+
+let currentRead: Promise<unknown> = Promise.resolve();
+let nextRead: Promise<string> | undefined;
+
+/**
+ * Returns /proc/net/tcp from a read that starts after this call. Concurrent callers share the read, because the kernel
+ * scans its whole connection table each time, and a cluster opens about a hundred connections when it starts.
+ */
+function readSocketTable(): Promise<string> {
+  nextRead ??= currentRead.then(() => {
+    nextRead = undefined;
+    return readFile('/proc/net/tcp', 'latin1');
+  });
+  currentRead = Promise.allSettled([nextRead]);
+  return nextRead;
 }
 
 /** Whether the process or one of its descendants has this socket open. */
