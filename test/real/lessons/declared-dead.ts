@@ -10,7 +10,7 @@ const isolatedPrimary = (scenario: string, w: 1 | 'majority'): Experiment => ({
   system: MONGODB,
   scenario,
   // MongoDB's primary steps down after the same timeout that starts an election, so the overlap is too short to hit.
-  condition: 'with a forced election',
+  condition: `with w: ${w} and a forced election`,
   model: (run) => responses(run, 'write', 'read'),
   async real(lab, observe) {
     const [oldPrimary, newPrimary] = await startReplicaSet(lab, ['node-1', 'node-2', 'node-3']);

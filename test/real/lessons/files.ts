@@ -6,7 +6,9 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { responses } from '../experiment';
 import type { Experiment } from '../experiment';
-import { KILLED, LINUX, runProgram } from '../servers/linux';
+import { LINUX, runProgram } from '../servers/linux';
+
+const KILLED = 'with a kill after the last surviving write instead of a power failure';
 
 const shoppingList = (scenario: string, method: string, killAfter: string): Experiment => ({
   system: LINUX,

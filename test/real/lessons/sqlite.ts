@@ -9,7 +9,6 @@ import type { Experiment, Observation } from '../experiment';
 import type { Lab } from '../lab/lab';
 import { EMULATED, STRACE, recordDisk } from '../lab/power-failure';
 import type { Shell } from '../lab/shell';
-import { KILLED } from '../servers/linux';
 import { SQLITE, createSqlite } from '../servers/sqlite';
 import type { Sqlite } from '../servers/sqlite';
 
@@ -75,7 +74,7 @@ const journalOfWaitingWriter: Experiment = {
 const killedDuringCommit: Experiment = {
   system: SQLITE,
   scenario: 'sqlite-journal-crash',
-  condition: KILLED,
+  condition: 'with a killed process instead of a power failure',
   needs: [STRACE],
   model: updateAndRead,
   async real(lab, observe) {

@@ -6,9 +6,6 @@ import type { System } from '../system';
 
 export const LINUX: System = { name: 'Linux', programs: [], releaseParts: 2, versionCommand: ['uname', '-r'] };
 
-/** A kill keeps the page cache, so it loses none of the calls that have returned. */
-export const KILLED = 'with a killed process instead of a power failure';
-
 /** Runs a program in the lab's directory, and returns its output. It gets SIGKILL after the step `killAfter`. */
 export async function runProgram(lab: Lab, name: string, args: readonly string[], killAfter?: string): Promise<string> {
   const command = [process.execPath, join(root, 'test/real/programs', `${name}.mjs`), ...args];
