@@ -14,6 +14,9 @@ expect:
 verdict:
   text: The log doesn’t hide the incomplete transfer, so bob’s total is 120 instead of 150.
 notes:
+  - at: { kind: crash }
+    see: ch7/transfer#atomicity
+    text: alice crashes before the second write. Her log contains the balance that “savings” must get.
   - at: { kind: violation }
     see: ch7/transfer#atomicity
-    text: "alice restarts and reads her log, so no money is lost. bob still sees half the transfer: the log provides atomicity, but not isolation."
+    text: bob sees the incomplete transfer, although no money is lost. The log provides atomicity, but not isolation.
