@@ -29,8 +29,11 @@ const PADDING_PX = { x: 24, y: 16 };
 const MIN_ZOOM = 0.75;
 /** The height of a typical story: per row, and for its heads, margins and sentence. */
 const STORY_PX = { row: 26, rest: 110 };
-/** A story that is higher than this many windows opens on its panels. */
-const LONG_STORY_WINDOWS = 1.5;
+/**
+ * A story that is higher than this many windows opens on its panels. Frames have the lower threshold, because they
+ * summarize the whole story, whereas the other panels show one aspect of it.
+ */
+const LONG_STORY_WINDOWS = { frames: 1.5, other: 2 };
 /** The height that is left for a diagram that scrolls even without the panels. */
 const MIN_DIAGRAM_PX = 380;
 /** The dimmed future starts this far after the current stop, so that its marks and labels stay clear. */
@@ -102,7 +105,8 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
     const row = layOut(false);
     const storyPx = (store.storyPosition?.rows ?? Infinity) * STORY_PX.row + STORY_PX.rest;
     const isAlone = heightPx - row.heightPx * zoomOf(row) < (storyPx <= heightPx ? storyPx : MIN_DIAGRAM_PX);
-    const isLong = Number.isFinite(storyPx) && storyPx > LONG_STORY_WINDOWS * heightPx;
+    const windows = LONG_STORY_WINDOWS[run.panels!.is === 'frames' ? 'frames' : 'other'];
+    const isLong = Number.isFinite(storyPx) && storyPx > windows * heightPx;
     cached = { run, isAlone, isLong, layout: isAlone ? layOut(true) : row };
     return cached;
   }
