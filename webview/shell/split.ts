@@ -10,6 +10,8 @@ import { DEFAULT_VIEW } from '../store/view-state';
 
 /** Below this width in pixels the side area moves below the diagram. */
 const NARROW_PX = 720;
+/** A window that is too low for the diagram above a tab, as at 200 % zoom, keeps them side by side if it can. */
+const LOW_WINDOW_PX = { maxHeight: 440, minWidth: 560 };
 const MIN_SHARE = 0.15;
 const MAX_SHARE = 0.75;
 
@@ -33,7 +35,9 @@ export function createSplit(
   let renderedKey = '';
 
   new ResizeObserver(() => {
-    if (element.clientWidth > 0) tabs.setNarrow(element.clientWidth < NARROW_PX);
+    // The window's height is used because a banner changes that of the element.
+    const minWidthPx = innerHeight <= LOW_WINDOW_PX.maxHeight ? LOW_WINDOW_PX.minWidth : NARROW_PX;
+    if (element.clientWidth > 0) tabs.setNarrow(element.clientWidth < minWidthPx);
     render();
   }).observe(element);
 
