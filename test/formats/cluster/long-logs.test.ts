@@ -65,11 +65,20 @@ fullTest('gives the same report without most of the unmatched lines, and keeps a
   const [full, thin] = [false, true].map(
     (reportOnly) => readAll(formatById('files')!.read!({ reportOnly }), logs.flat().join('\n')).trace,
   );
-  const [expected, report] = [full!, thin!].map((trace) =>
-    JSON.stringify(clusterLogsOf(trace)!.report, (key, value) => (key === 'event' ? undefined : value)),
-  );
-  expect(report).toBe(expected);
-  expect(report).toContain('stale-leader');
+  // The rows of the two traces differ, so each row is replaced by its line.
+  const [expected, report] = [full!, thin!].map((trace) => {
+    const { report, lineOf } = clusterLogsOf(trace)!;
+    const leaders = report.leaders.map((leader) => ({ ...leader, event: lineOf(leader.event) }));
+    const findings = report.findings.map((finding) => ({
+      ...finding,
+      event: lineOf(finding.event),
+      events: finding.events.map(lineOf),
+      period: finding.period && [finding.period.from, finding.period.to].map(lineOf),
+    }));
+    return { ...report, leaders, findings };
+  });
+  expect(report).toEqual(expected);
+  expect(report!.findings.map(({ kind }) => kind)).toEqual(['failover', 'stale-leader']);
   expect(full!.length).toBeGreaterThan(logs.flat().length - logs.length);
   expect(thin!.length).toBeLessThan(300);
 });
