@@ -122,11 +122,11 @@ test('a low window opens a long story on its panels, and a high one shows both',
   const shown = (): Promise<boolean[]> =>
     Promise.all(['.panels', '.view', '.figures'].map((selector) => page.locator(selector).isVisible()));
   const toggle = page.getByRole('button', { name: 'Panels' });
-  await expect.poll(shown).toEqual([true, false, false]);
+  await expect.poll(shown).toEqual([true, false, true]);
   await toggle.click();
   await expect.poll(shown).toEqual([false, true, true]);
   await toggle.click();
-  await expect.poll(shown).toEqual([true, false, false]);
+  await expect.poll(shown).toEqual([true, false, true]);
   expect(await page.locator('.panels').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
   await page.setViewportSize({ width: 1400, height: 900 });
   await expect.poll(shown).toEqual([true, true, false]);
