@@ -159,6 +159,8 @@ export function createDrawnWindow({
   function draw(): void {
     const { run, drawn } = state;
     if (state.axis === undefined || run === undefined || camera.widthPx === 0) return;
+    // A scroll or a resize can precede the first render of a new run, whose lanes the store already has.
+    if (run !== store.run) return;
     const whole = isShortStory(state.axis, state.lanes);
     if (!whole) storyFit.invalidate();
     else if (storyFit.update(state.axis, contentOf(run))) state.dirty = true;
