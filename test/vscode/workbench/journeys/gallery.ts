@@ -9,7 +9,7 @@ import { LOSS, REPLY_LOST, changeBanner, currentRow, eventCount } from '../diagr
 import { scrollToRow } from '../rows';
 import type { Workbench } from '../workbench';
 
-const COPIES = ['reply-lost-idempotencyKey-true.scenario.yaml', 'reply-lost.scenario.yaml'] as const;
+const COPIES = ['reply-lost-an-idempotency-key.scenario.yaml', 'reply-lost.scenario.yaml'] as const;
 
 export async function browseGallery(workbench: Workbench): Promise<void> {
   onTestFinished(() => COPIES.forEach((name) => rmSync(join(workbench.folder, name), { force: true })));
@@ -71,9 +71,12 @@ async function openReplyLost(workbench: Workbench): Promise<Frame> {
 /** A what-if stays in memory, also across a reload. Only keeping it writes a file. */
 async function editBundledScenario(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
-  await expect.poll(() => view.locator('fl-chapter-page article').innerText()).toContain('Lost reply');
-  await workbench.screenshot('gallery');
+  // The view reopens at the step of the question, which is the timeout.
+  const section = (): Promise<string> => view.locator('fl-chapter-page article').innerText();
+  await expect.poll(section).toMatch(/^Unknown outcome/);
   await view.locator('.view').press('Home');
+  await expect.poll(section).toMatch(/^Lost reply/);
+  await workbench.screenshot('gallery');
   await view.locator('.view').press('ArrowRight');
   await expect.poll(() => currentRow(view)).toMatch(/^Step 2 of /);
   await clickShape(view, '.mark.deliver', { button: 'right' });

@@ -1,6 +1,7 @@
 /** A workspace in Restricted Mode that contains hostile notes. */
 import type { Frame } from 'playwright-core';
 import { expect } from 'vitest';
+import { bodyText } from '../../../../src/notes/own/side-file';
 import { HOSTILE } from '../../../notes/hostile';
 import { quickInput, quickPickItem, statusBarItem } from '../controls';
 import { LOSS, addNote, currentRow } from '../diagram';
@@ -8,8 +9,9 @@ import type { Workbench } from '../workbench';
 
 const SCENARIO = 'ch8/reply-lost.scenario.yaml';
 const NOTES_FILE = 'ch8/reply-lost.notes.md';
+// `bodyText` closes an open code fence, which would absorb the notes after it.
 const NOTES = Object.entries(HOSTILE)
-  .map(([name, text]) => `## The whole\n\n*— ${name.replace(/[*,]/g, '')}*\n\n${text}\n\n`)
+  .map(([name, text]) => `## The whole\n\n*— ${name.replace(/[*,]/g, '')}*\n\n${bodyText(text)}\n\n`)
   .join('');
 
 export async function useUntrustedWorkspace(workbench: Workbench): Promise<void> {
@@ -58,9 +60,7 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await expect.poll(() => workbench.readFile(NOTES_FILE)).toContain('Written where nothing is trusted.');
   await view.locator('fl-notes-panel').getByText('Written where nothing is trusted.').first().waitFor();
   await workbench.writeFile(NOTES_FILE, `# Notes on [The reply is lost](reply-lost.scenario.yaml)\n\n${NOTES}`);
-  await expect
-    .poll(() => view.locator('fl-notes-panel fl-note-card').count())
-    .toBeGreaterThan(Object.keys(HOSTILE).length);
+  await expect.poll(() => view.locator('fl-notes-panel fl-note-card .own').count()).toBe(Object.keys(HOSTILE).length);
   await workbench.screenshot('untrusted');
 }
 
