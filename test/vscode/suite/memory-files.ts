@@ -34,7 +34,8 @@ export function memoryFiles(scheme: string, isReadonly: boolean) {
       readDirectory: () =>
         [...contents.keys()].map((path): [string, vscode.FileType] => [path.slice(1), vscode.FileType.File]),
       readFile: (uri) => lookUp(uri).bytes,
-      writeFile(uri, bytes) {
+      // A synchronous throw would block the file's queue in `workspace.fs.writeFile` permanently.
+      async writeFile(uri, bytes) {
         if (isReadonly) refuse(uri);
         if (full) throw vscode.FileSystemError.Unavailable('no space is left');
         put(uri.path, bytes.slice(0, maxBytes));
