@@ -8,7 +8,7 @@ import type { Trace } from '../trace/trace';
 import { findCauses } from './causes';
 import { createLab } from './experiment';
 import type { Lab } from './experiment';
-import { firstViolation } from './property';
+import { firstViolation, violationAt } from './property';
 import type { Violation } from './property';
 import { findRemedies, findSafeguards } from './remedies';
 import type { Steps } from './steps';
@@ -23,6 +23,8 @@ interface Safe {
   readonly violation?: undefined;
   /** How a longer run resolves each violation at the end of this one. */
   readonly recoveries?: readonly string[];
+  /** The first of those violations. */
+  readonly recovered?: Violation | undefined;
   readonly safeguards: readonly DesignChange[];
 }
 
@@ -44,8 +46,13 @@ export function* runExperiments(
   lab: Lab,
   violation = firstViolation(lab.scenario, lab.trace),
 ): Generator<void, Experiments> {
-  if (violation?.recovery !== undefined) return { recoveries: [violation.recovery], safeguards: [] };
-  if (violation === undefined) return { recoveries: recoveryLines(lab.trace), safeguards: yield* findSafeguards(lab) };
+  if (violation?.recovery !== undefined)
+    return { recoveries: [violation.recovery], recovered: violation, safeguards: [] };
+  if (violation === undefined) {
+    const [first] = recoveriesOf(lab.trace);
+    const recovered = first && violationAt(lab.scenario, lab.trace, first.event);
+    return { recoveries: recoveryLines(lab.trace), recovered, safeguards: yield* findSafeguards(lab) };
+  }
   return { violation, causes: yield* findCauses(lab, violation), remedies: yield* findRemedies(lab, violation) };
 }
 

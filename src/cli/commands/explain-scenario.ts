@@ -11,7 +11,8 @@ import { eventCaption } from '../../trace/labels/caption';
 import { labelOf } from '../../trace/trace';
 import { fileValues, hasParams } from '../../why/parameters';
 import { violationEvents } from '../../why/property';
-import { reportOf, whyLines } from '../../why/report';
+import { NO_REMEDIES } from '../../why/remedies';
+import { reportFrom, reportOf, whyLines } from '../../why/report';
 import type { WhyReport } from '../../why/report';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
@@ -125,19 +126,25 @@ function commandLines({ scenario: { world } }: Explained, report: WhyReport): st
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
-function reportJson({ scenario: { world }, steps }: Explained, report: WhyReport): object {
+function reportJson(run: Explained, report: WhyReport): object {
+  const {
+    scenario: { world },
+    trace,
+    steps,
+  } = run;
   const changeJson = ({ lead, text, params, violates, scenario }: DesignChange): object => {
     const values = fileValues(world, params);
     const [param, value] = Object.entries(values)[0] ?? [];
     return { param, value, params: values, violates, text: `${lead} ${text}`, scenario: scenario?.split('/').at(-1) };
   };
-  if (report.violation === undefined)
-    return {
-      causes: [],
-      remedies: [],
-      safeguards: report.safeguards.map(changeJson),
-      ...(report.recoveries?.length && { remarks: report.recoveries }),
-    };
+  if (report.violation === undefined) {
+    const safeguards = report.safeguards.map(changeJson);
+    if (report.recovered === undefined) return { causes: [], remedies: [], safeguards };
+    // A violation that a longer run resolves is still in the trace, so it has the fields of any other violation.
+    const causes = { needed: [], notNeeded: [], remarks: [] };
+    const recovered = reportFrom({ violation: report.recovered, causes, remedies: NO_REMEDIES }, trace, steps);
+    return { ...reportJson(run, recovered), remarks: report.recoveries, recovers: true, safeguards };
+  }
   const { violation, answer, causes, remedies } = report;
   const suspectJson = ({ kind, text, event, removal }: Suspect): object => ({
     kind,

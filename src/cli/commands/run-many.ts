@@ -42,13 +42,17 @@ function summary(title: string, { runs, seeds, expectations, invariants, stats }
   const row = (
     kind: string,
     name: string,
-    { held, rate, failedSeeds, detail }: Tally & { readonly detail?: string },
+    { held, rate, failedSeeds, notChecked, detail }: Tally & { readonly detail?: string },
   ) => [
     `  ${kind}`,
     name,
     `${held} of ${runs}`,
     `${(rate * 100).toFixed(1)} %`,
-    detail ?? (failedSeeds.length > 0 ? `not with seed ${failedSeeds.join(', ')}` : ''),
+    detail ??
+      [
+        ...(failedSeeds.length > 0 ? [`not with seed ${failedSeeds.join(', ')}`] : []),
+        ...(notChecked === undefined ? [] : [`not checked in ${notChecked} of ${runs}`]),
+      ].join('; '),
   ];
   const statRows = Object.entries(stats).map(([name, { min, p50, p90, p95, p99, p999, max, mean }]) => [
     `  ${name}`,

@@ -36,6 +36,8 @@ export interface Tally {
   readonly rate: number;
   /** The first seeds for which it failed. */
   readonly failedSeeds: readonly number[];
+  /** The number of runs that did not check the invariant, if there are any. It neither held nor failed in them. */
+  readonly notChecked?: number;
 }
 
 /** A multi-seed run in progress. */
@@ -88,7 +90,10 @@ export function startCounting(scenario: Scenario, runs: number): CountJob {
       if (!advance(run, maxSteps)) return false;
       const outcome = outcomeOf(run);
       outcome.expectations.forEach(({ ok }, i) => count(counts.expectations[i]!, ok, seed));
-      outcome.invariants.forEach(({ holds }, i) => count(counts.invariants[i]!, holds, seed));
+      outcome.invariants.forEach(({ holds, notChecked }, i) => {
+        if (notChecked === undefined) count(counts.invariants[i]!, holds, seed);
+        else counts.invariants[i]!.notChecked++;
+      });
       collect(values, outcome);
       run = undefined;
       done++;
@@ -130,11 +135,12 @@ export function withSeed(scenario: Scenario, seed: number): Scenario {
 
 interface Count {
   held: number;
+  notChecked: number;
   readonly failedSeeds: number[];
 }
 
 function newCount(): Count {
-  return { held: 0, failedSeeds: [] };
+  return { held: 0, notChecked: 0, failedSeeds: [] };
 }
 
 function count(into: Count, held: boolean, seed: number): void {
@@ -142,8 +148,13 @@ function count(into: Count, held: boolean, seed: number): void {
   else if (into.failedSeeds.length < MAX_STORED_SEEDS) into.failedSeeds.push(seed);
 }
 
-function tallyOf({ held, failedSeeds }: Count, runs: number): Tally {
-  return { held, rate: held / runs, failedSeeds: failedSeeds.slice(0, MAX_REPORTED_SEEDS) };
+function tallyOf({ held, notChecked, failedSeeds }: Count, runs: number): Tally {
+  return {
+    held,
+    rate: held / runs,
+    failedSeeds: failedSeeds.slice(0, MAX_REPORTED_SEEDS),
+    ...(notChecked > 0 && { notChecked }),
+  };
 }
 
 /**
