@@ -60,6 +60,7 @@ const logsAgree: Invariant = {
   id: 'logs-agree',
   summary: 'At the end, the logs of all running databases match at every position that they share.',
   when: 'end',
+  condition: 'An old leader repairs its log only after it has learned about the new leader and can reach it.',
   check(view) {
     const running = view.byRole('database').filter(({ up }) => up);
     for (const one of running) {

@@ -52,6 +52,7 @@ const leadersConverge: Invariant = {
   id: 'leaders-converge',
   summary: 'At the end, all running leaders have the same values.',
   when: 'end',
+  condition: 'A write reaches another leader only over a path of the topology whose leaders are up and connected.',
   check(view) {
     const [first, ...others] = leaders(view).filter(({ up }) => up);
     const { merge } = view.params as Params;
