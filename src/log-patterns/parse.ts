@@ -39,10 +39,7 @@ export function parsePatterns(file: string, source: string): ParsedPatterns {
       report.error('expression', tree!.span, `the expression needs the group (?<${group}>…)`);
   }
   if (brokenAt !== undefined) report.discardSemanticProblems(brokenAt);
-  // The YAML reader words its messages for scenarios.
-  const problems = report
-    .problems()
-    .map((problem) => ({ ...problem, message: problem.message.replace(/^a scenario /, 'a pattern file ') }));
+  const problems = report.problems();
   if (value === undefined || report.hasErrors) return { patterns: undefined, problems };
   const lineOf = (n: number): number => countLines(text.slice(0, rules[n]!.span.start)) + 1;
   return {

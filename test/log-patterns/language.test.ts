@@ -18,7 +18,7 @@ it.each([
   ['rules:\n  - role: leader', '2:5 '],
   ['rules:\n  - match: a\n    send: { to: b }', '3:5 '],
   ['time: x\nrules: [{ match: a }]', '1:7 the expression needs the group (?<time>…)'],
-  ['rules: &a [{ match: a }]', '1:11 a pattern file can’t have anchors'],
+  ['rules: &a [{ match: a }]', '1:11 YAML anchors and aliases are not supported'],
   ['', '1:1 a pattern file needs "rules"'],
 ])('refuses %j at its line', (text, expected) => {
   const { patterns, problems } = parsePatterns('', text);

@@ -129,7 +129,7 @@ function parseTokens(text: string, report: Pick<Report, 'error'>): CST.Token[] |
   let documents = 0;
   for (const token of tokens) {
     if (token.type === 'directive') {
-      report.error('yaml', spanFrom(token.offset, token.source.length), 'a scenario can’t have directives');
+      report.error('yaml', spanFrom(token.offset, token.source.length), 'YAML directives are not supported');
       continue;
     }
     if (token.type === 'document' && ++documents > 1) {
@@ -193,13 +193,13 @@ function treeOf(node: Node, depth: number, text: string, report: Pick<Report, 'e
     return undefined;
   }
   if (isAlias(node)) {
-    report.error('alias', span, 'a scenario can’t have anchors and aliases; write the value itself');
+    report.error('alias', span, 'YAML anchors and aliases are not supported; write the value itself');
     return undefined;
   }
   if (node.anchor !== undefined)
-    report.error('alias', span, `a scenario can’t have anchors and aliases; remove "&${node.anchor}"`);
+    report.error('alias', span, `YAML anchors and aliases are not supported; remove "&${node.anchor}"`);
   if (node.tag !== undefined)
-    report.error('tag', span, 'a scenario can’t have tags; remove the word that begins with "!"');
+    report.error('tag', span, 'YAML tags are not supported; remove the word that begins with "!"');
   if (isScalar(node)) return { kind: 'scalar', span, value: plainValue(node.value) };
   if (isSeq(node)) {
     const items: Tree[] = [];
@@ -242,7 +242,7 @@ function entriesOf(
     }
     const key = String(pair.key.value).normalize('NFC');
     if (pair.key.anchor !== undefined)
-      report.error('alias', keySpan, `a scenario can’t have anchors and aliases; remove "&${pair.key.anchor}"`);
+      report.error('alias', keySpan, `YAML anchors and aliases are not supported; remove "&${pair.key.anchor}"`);
     if (seen.has(key)) {
       report.error('duplicate-key', keySpan, `the key ${JSON.stringify(abbreviate(key))} is used twice`);
       continue;

@@ -603,7 +603,7 @@ describe('rejected gestures', () => {
     }
     expect(openDraft(chatScenario('seed: &a 3'), [chat])).toMatchObject({
       message:
-        'the scenario has errors, the first of them in line 4: a scenario can’t have anchors and aliases; remove "&a"',
+        'the scenario has errors, the first of them in line 4: YAML anchors and aliases are not supported; remove "&a"',
     });
   });
 });
