@@ -17,7 +17,10 @@ export type Mark =
   | { readonly kind: 'complaint'; readonly at: LogEvent; readonly signal: Signal };
 
 /** What the log of the old leader has at the time of a finding, if it shows no exit. */
-export type Conduct = 'no-log' | 'kept-logging' | 'no-stop';
+export type Conduct =
+  | { readonly kind: 'no-log' | 'no-stop' | 'kept-logging' }
+  /** The leader logged for most of that time, and `at` is the last line of its process. */
+  | { readonly kind: 'fell-silent'; readonly at: LogEvent };
 
 /** The other lines of the time of a finding. */
 export interface Context {
@@ -188,10 +191,12 @@ function silenceOf(old: Leadership | undefined, noticed: number, t: number): Mar
 }
 
 function conductOf(old: Leadership, from: number, to: number): Conduct | undefined {
-  if (!old.lane.hasLog) return 'no-log';
+  if (!old.lane.hasLog) return { kind: 'no-log' };
   const last = lastLineBefore(old, Math.min(to, endOf(old) - 1));
-  if (last.t > Math.max(from + SAME_EVENT_US, (from + to) / 2)) return 'kept-logging';
-  return endOf(old) === Infinity ? 'no-stop' : undefined;
+  if (last.t <= Math.max(from + SAME_EVENT_US, (from + to) / 2))
+    return endOf(old) === Infinity ? { kind: 'no-stop' } : undefined;
+  const final = lastLineBefore(old, endOf(old) - 1);
+  return to - final.t < SAME_EVENT_US ? { kind: 'kept-logging' } : { kind: 'fell-silent', at: final };
 }
 
 // Losses of contact
@@ -252,7 +257,7 @@ function lossOf(episode: Episode, exit: Mark | undefined, interval: Interval): L
     to,
     hasRecovered,
     openUntil,
-    conduct: hasRecovered && conduct === 'no-stop' ? undefined : conduct,
+    conduct: hasRecovered && conduct?.kind === 'no-stop' ? undefined : conduct,
   };
 }
 

@@ -142,8 +142,9 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     if (rule.stop === true) state.stop();
     remark(rule, groups);
     if (rule.diverged !== undefined) diverge(rule.diverged);
-    // The note of a complaint repeats it, whereas other notes can give its reason.
-    if (text !== undefined && (rule.suspects ?? MAJORITY) === MAJORITY) signal(rule, 'note', { text });
+    // The note of a complaint or a divergence repeats its finding, whereas other notes can give a reason.
+    const isContext = (rule.suspects ?? MAJORITY) === MAJORITY && rule.diverged === undefined;
+    if (text !== undefined && isContext) signal(rule, 'note', { text });
     if (rule.handover === true) signal(rule, 'handover');
     const [reached, suspected] = [subjectOf(rule.reaches), subjectOf(rule.suspects)];
     if (reached !== undefined) signal(rule, 'reaches', { about: reached });

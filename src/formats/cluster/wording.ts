@@ -54,16 +54,14 @@ export function changeText(change: Change, system: System): Text {
   });
   const when = [isIndirect ? `logged by ${to.node}` : '', listText(lengths)].join(' ').trim();
   const earlier = (at: LogEvent): string => (isMeasurable({ at }) ? ` ${lengthText(at, to)} earlier` : '');
+  const lastLogged = (at: LogEvent): string => `last logged${earlier(at)}`;
   const skipsTerms = old?.term !== undefined && next.term !== undefined && next.term > old.term + 1;
   return {
     headline: `${event}${termText(next, system)}${when === '' ? '' : `, ${when}`}.`,
     detail: sentences(
       ...contextSentences(change),
-      silence &&
-        !marks.includes(silence) &&
-        isMeasurable(silence) &&
-        `${silence.at.node} last logged${earlier(silence.at)}.`,
-      old === undefined ? `No matched line names the previous ${leader}.` : conductText(conduct, old),
+      silence && !marks.includes(silence) && isMeasurable(silence) && `${silence.at.node} ${lastLogged(silence.at)}.`,
+      old === undefined ? `No matched line names the previous ${leader}.` : conductText(conduct, old, lastLogged),
       ...unreachable.slice(0, MAX_UNREACHABLE).map((each) => `${reportText(each, system)}${earlier(each.at)}.`),
       skipsTerms && `No matched line names a ${leader} between ${system.termName}s ${old.term} and ${next.term}.`,
     ),
@@ -83,16 +81,19 @@ export function lossText(loss: Loss, system: System): Text {
   const isExitFirst = exit !== undefined && exit.at.t <= (complaint?.at.t ?? Infinity) + SAME_EVENT_US;
   const remaining =
     openUntil && openUntil.t - to.t >= SAME_EVENT_US ? ` in the remaining ${lengthText(to, openUntil)}` : '';
+  const loggedFor = (last: LogEvent): string => `kept logging for the first ${lengthText(complaint!.at, last)}`;
+  const conducted = old && conductText(conduct, old, loggedFor);
+  const hasLogged = conduct?.kind === 'kept-logging' || conduct?.kind === 'fell-silent';
   return {
     headline: sentences(
       ...(isExitFirst ? [exited, complained] : [complained, exited]),
-      conduct === 'kept-logging' && conductText(conduct, old!),
+      hasLogged && conducted,
       openUntil && `No matched line shows ${complaint ? 'a recovery' : `another ${leaderWord(system)}`}${remaining}.`,
     ),
     detail: sentences(
       ...contextSentences(loss),
       otherWriters.length > 0 && `${listText(otherWriters)} also reported a loss of contact.`,
-      conduct !== 'kept-logging' && old && conductText(conduct, old),
+      !hasLogged && conducted,
       ...unreachable.slice(0, MAX_UNREACHABLE).map((each) => `${reportText(each, system)}.`),
     ),
   };
@@ -134,13 +135,19 @@ function complaintText({ about, text, isCandidacy }: Signal, system: System, wri
   return `reported no ${leaderWord(system)}`;
 }
 
-function conductText(conduct: Conduct | undefined, { lane: { name } }: Leadership): string | undefined {
+/** `lastLineText` words the last line of a leader whose log ends within the time of the finding. */
+function conductText(
+  conduct: Conduct | undefined,
+  { lane: { name } }: Leadership,
+  lastLineText: (at: LogEvent) => string,
+): string | undefined {
+  if (conduct?.kind === 'fell-silent') return `${name} ${lastLineText(conduct.at)}.`;
   const texts = {
     'no-log': `The log of ${name} is missing.`,
     'kept-logging': `${name} kept logging.`,
     'no-stop': `No matched line shows that ${name} stopped.`,
   };
-  return conduct && texts[conduct];
+  return conduct && texts[conduct.kind];
 }
 
 function contextSentences({ restarted, candidacies, reasons, notes }: Context): (string | false)[] {

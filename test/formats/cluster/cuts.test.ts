@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { ClusterFinding } from '../../../src/trace/cluster/report';
 import { root } from '../../bundled';
 import { createSeededRandom } from '../../models/run';
 import { freshSeeds, quarterOf } from '../../sampling';
@@ -18,12 +19,15 @@ import {
   unreported,
   windowOf,
 } from './properties';
-import type { TimedLine } from './properties';
+import type { Result, TimedLine } from './properties';
 
 const NAMES = readdirSync(join(root, 'test', 'fixtures', 'clusters')).filter((name) => name !== 'README.md');
 const ELECTION = /became leader at term|Election succeeded|Have quorum of supporters|MODE enabled|promoted self/;
 const COMPLAINT =
   /starting a new election|could not connect to the primary|Error condition on socket|cannot see a majority/;
+
+const changesIn = ({ report }: Result): number =>
+  report.findings.filter(({ kind, nodes }) => kind === 'failover' && nodes.length > 1).length;
 
 describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
   const logs = recording(name);
@@ -35,12 +39,38 @@ describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
   const isInOutage = ({ ms }: TimedLine): boolean => outages.some(([from, to]) => from <= ms && ms <= to + 1);
   const firstLeaderMs = startMs + (whole.report.leaders[0]?.fromUs ?? 0) / 1000;
 
+  /** True if the whole logs show the same event. A node whose log is missing has another name. */
+  const isBacked = (finding: ClusterFinding): boolean => {
+    const { kind, nodes } = finding;
+    const isSame = (node: string, known: string | undefined): boolean => !whole.lanes.includes(node) || node === known;
+    // `falseLengths` checks the lines of a complaint.
+    if (kind === 'no-leader') return true;
+    const at = windowOf(finding)[1];
+    // A failover without a predecessor can be any election. Another node can log that election late.
+    if (kind === 'failover' && nodes.length === 1)
+      return whole.report.leaders.some(
+        ({ node, fromUs }) => isSame(nodes[0]!, node) && at >= startMs + fromUs / 1000 - SLACK_MS,
+      );
+    return whole.report.findings.some(
+      (known) =>
+        known.kind === kind &&
+        nodes.toReversed().every((node, n) => isSame(node, known.nodes.at(-1 - n))) &&
+        (kind === 'failover'
+          ? at >= windowOf(known)[1] - SLACK_MS
+          : kind === 'diverged' || overlaps(windowOf(known), windowOf(finding))),
+    );
+  };
+
   it('keeps the properties under 120 cuts', () => {
     const faults = freshSeeds(120, 4).flatMap((seed) => {
       const random = createSeededRandom(seed + 5);
       for (let n = 0; n < 8; n++) random(2);
       const [kind, cut] = Object.entries(CUTS)[seed % 4]!;
-      const kept = lines.filter(cut(lines, random, whole));
+      // Every third cut is also limited to a time window.
+      const keeps = [cut, ...(seed % 3 === 2 ? [CUTS['a time window']!] : [])].map((each) =>
+        each(lines, random, whole),
+      );
+      const kept = lines.filter((line) => keeps.every((each) => each(line)));
       if (kept.length === 0) return [];
       const result = readLogs(logsOf(kept));
       // A node that complains once, or for less than a second, may only have reconnected.
@@ -49,22 +79,13 @@ describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
         complaints.some((each) => each.node === node && ms - each.ms > SLACK_MS),
       );
       const elections = kept.filter((line) => isInOutage(line) && ELECTION.test(line.text));
-      const invented = result.report.findings.filter((finding) =>
-        isAboutLeader(finding)
-          ? finding.kind === 'failover' &&
-            finding.nodes.length > 1 &&
-            !outages.some((outage) => windowOf(finding)[1] >= outage[0] - SLACK_MS)
-          : !whole.report.findings.some(
-              (known) =>
-                known.kind === finding.kind &&
-                (known.kind === 'diverged' || overlaps(windowOf(known), windowOf(finding))),
-            ),
-      );
+      const invented = result.report.findings.filter((finding) => !isBacked(finding));
       return [
         ...falseLengths(result),
         // Without a bundled pattern that recognizes the lines, the report gives no verdict.
         ...(result.report.rules.length === 0 ? [] : unreported(result, [...elections, ...repeated])),
-        ...(kind === 'some nodes' ? removedComplaints(result, whole, firstLeaderMs) : []),
+        ...(kind === 'some nodes' && keeps.length === 1 ? removedComplaints(result, whole, firstLeaderMs) : []),
+        ...(changesIn(result) > changesIn(whole) ? ['more failovers than in the whole logs'] : []),
         ...invented.map(({ headline }) => `invented: ${headline}`),
       ].map((fault) => `seed ${seed}, ${kind}: ${fault}`);
     });

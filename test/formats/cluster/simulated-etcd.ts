@@ -19,10 +19,19 @@ interface Leadership {
   to: number;
 }
 
+/** A follower has accepted a request of the leader of `term`. */
+interface Contact {
+  readonly node: string;
+  readonly term: number;
+  readonly sent: number;
+  readonly received: number;
+}
+
 export interface Simulation {
   readonly servers: readonly string[];
   readonly lines: readonly SimulatedLine[];
   readonly leaderships: readonly Leadership[];
+  readonly contacts: readonly Contact[];
 }
 
 interface Server {
@@ -67,7 +76,8 @@ export function simulate(seed: number, hasFaults = true): Simulation {
   const state = new Map<string, Server>();
   const lines: SimulatedLine[] = [];
   const leaderships: Leadership[] = [];
-  const sends = new Map<number, { readonly body: EventDetails['send']['body'] }>();
+  const contacts: Contact[] = [];
+  const sends = new Map<number, { readonly ms: number; readonly body: EventDetails['send']['body'] }>();
   const isChatty = random(2) === 0;
   let ms = START_MS;
 
@@ -96,13 +106,14 @@ export function simulate(seed: number, hasFaults = true): Simulation {
   };
 
   const receive = (node: string, server: Server, { msg, from, type }: EventDetails['deliver']): void => {
-    const { body } = sends.get(msg)!;
+    const { ms: sent, body } = sends.get(msg)!;
     const term = Number(body['term']);
     if (term > server.term && type !== 'PreVote')
       raft(
         node,
         `[term: ${server.term}] received a ${TYPES[type]} message with higher term from ${idOf(from)} [term: ${term}]`,
       );
+    if (type === 'AppendEntries' && term >= server.term) contacts.push({ node, term, sent, received: ms });
     const isAwaited =
       type === 'PreVoteReply' ? server.role === 'pre-candidate' : server.role === 'candidate' && term === server.term;
     if (body['voteGranted'] !== undefined && isAwaited)
@@ -156,7 +167,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     if (deliver !== undefined) receive(node, server, deliver);
     if (changed !== undefined) change(node, server, changed.set);
     if (send !== undefined) {
-      sends.set(send.msg, { body: send.body });
+      sends.set(send.msg, { ms, body: send.body });
       if (server.isCampaigning && !/Reply|Append/.test(send.type))
         raft(node, `${POSITION} sent ${TYPES[send.type]} request to ${idOf(send.to)} at term ${server.term}`);
     }
@@ -179,5 +190,14 @@ export function simulate(seed: number, hasFaults = true): Simulation {
       server.pausedAt = undefined;
     }
   }
-  return { servers, lines, leaderships };
+  return { servers, lines, leaderships, contacts };
+}
+
+/** Returns the terms whose leader reached a majority with requests that it sent and that arrived in this time. */
+export function workingTerms({ servers, contacts }: Simulation, from: number, to: number): number[] {
+  const during = contacts.filter(({ sent, received }) => sent > from && received < to);
+  return [...new Set(during.map(({ term }) => term))].filter(
+    (term) =>
+      (new Set(during.filter((each) => each.term === term).map(({ node }) => node)).size + 1) * 2 > servers.length,
+  );
 }

@@ -8,12 +8,14 @@ import type { Logs } from './clusters';
 import { EXPORTS } from './exports';
 import { CUTS as COMMON_CUTS, falseLengths, logsOf, removedComplaints, unreported } from './properties';
 import type { Random, Result } from './properties';
-import { idOf, simulate } from './simulated-etcd';
+import { idOf, simulate, workingTerms } from './simulated-etcd';
 import type { SimulatedLine, Simulation } from './simulated-etcd';
 import { fullTest } from '../../full-test';
 
 /** The times in the logs and in the findings are rounded. */
 const ROUNDING_MS = 2;
+/** Seeds whose cuts once gave a false restart, predecessor, clock skew, stale leader or outage. */
+const REGRESSIONS = [371, 578, 1888, 48628, 50678, 50938];
 
 /** Returns the time from the exit or the first complaint to the end of a finding. */
 function claimedGap({ kind, when, us, minUs = 0 }: ClusterFinding): readonly [from: number, to: number] {
@@ -28,7 +30,7 @@ function falseClaims(simulation: Simulation, result: Result): string[] {
   const nodeOf = (name: string): string => servers.find((node) => idOf(node) === name) ?? name;
   const reignsOf = (name: string | undefined) => leaderships.filter(({ node }) => node === nodeOf(name ?? ''));
   const isTrue = (finding: ClusterFinding): boolean => {
-    const { kind, nodes, us, headline } = finding;
+    const { kind, nodes, us, headline, detail } = finding;
     const [old, next] = [reignsOf(nodes[0]), reignsOf(nodes[1])];
     if (kind === 'stale-leader')
       return old.some((a) =>
@@ -37,8 +39,15 @@ function falseClaims(simulation: Simulation, result: Result): string[] {
     if (kind !== 'failover' && kind !== 'no-leader') return false;
     if (kind === 'no-leader') return true;
     const end = claimedGap(finding)[1] + ROUNDING_MS;
-    if (nodes.length === 1) return old.some(({ from }) => from <= end);
-    return headline.includes('Failover') && old.some((a) => next.some((b) => a.term < b.term && b.from <= end));
+    const term = Number(/ in term (\d+)/.exec(headline)?.[1]);
+    const elected = reignsOf(nodes.at(-1)).find((each) => each.term === term && each.from <= end);
+    if (elected === undefined || nodes.length === 1) return elected !== undefined;
+    // A finding must disclose that another leader may have worked between its two.
+    const working = detail.includes('No matched line names a leader between')
+      ? []
+      : workingTerms(simulation, -Infinity, Infinity);
+    const isPrevious = (a: number): boolean => a < term && !working.some((each) => a < each && each < term);
+    return headline.includes('Failover') && old.some((each) => isPrevious(each.term));
   };
   return [
     ...falseLengths(result),
@@ -53,6 +62,14 @@ function falseClaims(simulation: Simulation, result: Result): string[] {
 
 const CUTS: { readonly [name: string]: (simulation: Simulation, random: Random) => (line: SimulatedLine) => boolean } =
   {
+    'a time window'({ lines }, random) {
+      const [from, to] = [0, 1].map(() => lines[random(lines.length)]!.ms).sort((a, b) => a - b);
+      return ({ ms }) => from! <= ms && ms <= to!;
+    },
+    'some nodes'({ servers }, random) {
+      const kept = servers.filter(() => random(2) === 0);
+      return ({ node }) => kept.includes(node);
+    },
     'logs that begin at a restart'({ servers, lines }, random) {
       const lastStart = (node: string): number => lines.findLast((line) => line.node === node && line.isStart)!.ms;
       const starts = new Map(servers.map((node) => [node, random(3) > 0 ? lastStart(node) : 0]));
@@ -99,28 +116,30 @@ fullTest('finds the leaders and the outages of 1,000 runs in their whole logs', 
 });
 
 it('claims nothing false about 3,000 runs whose logs are cut', { tags: ['slow'] }, () => {
-  const claims = freshSeeds(3000, 42).flatMap((seed) => {
+  const claims = [...freshSeeds(3000, 42), ...REGRESSIONS].flatMap((seed) => {
     const simulation = simulate(seed);
     const random = createSeededRandom(seed + 11);
     const whole = readLogs(logsOf(simulation.lines));
-    const cuts = [
-      ...Object.entries(COMMON_CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation.lines, random, whole)] })),
-      ...Object.entries(CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation, random)] })),
-    ];
+    // The regression seeds depend on the order of these cuts.
+    const cuts = Object.entries(CUTS).map(([name, cut]) => ({ name, keeps: [cut(simulation, random)] }));
     const combined = {
       name: 'two cuts',
-      keeps: [cuts[1]!, cuts[[0, 4, 5][random(3)]!]!].flatMap(({ keeps }) => keeps),
+      keeps: [cuts[1]!, cuts[[0, 2, 3][random(3)]!]!].flatMap(({ keeps }) => keeps),
     };
-    const { name, keeps } = [...cuts, combined][seed % (cuts.length + 1)]!;
-    const kept = simulation.lines.filter((line) => keeps.every((each) => each(line)));
-    if (kept.length === 0) return [];
-    const result = readLogs(logsOf(kept));
-    const found = [
-      ...falseClaims(simulation, result),
-      ...(result.report.rules.length === 0 ? [] : unreported(result, laterElections(simulation, kept))),
-      ...(name === 'some nodes' ? removedComplaints(result, whole, simulation.leaderships[0]?.from ?? Infinity) : []),
-    ];
-    return found.map((claim) => `seed ${seed}, ${name}: ${claim}`);
+    const filter = ['without one rule', 'grep'][seed % 4];
+    return [
+      [...cuts, combined][seed % (cuts.length + 1)]!,
+      ...(filter ? [{ name: filter, keeps: [COMMON_CUTS[filter]!(simulation.lines, random, whole)] }] : []),
+    ].flatMap(({ name, keeps }) => {
+      const kept = simulation.lines.filter((line) => keeps.every((each) => each(line)));
+      if (kept.length === 0) return [];
+      const result = readLogs(logsOf(kept));
+      return [
+        ...falseClaims(simulation, result),
+        ...(result.report.rules.length === 0 ? [] : unreported(result, laterElections(simulation, kept))),
+        ...(name === 'some nodes' ? removedComplaints(result, whole, simulation.leaderships[0]?.from ?? Infinity) : []),
+      ].map((claim) => `seed ${seed}, ${name}: ${claim}`);
+    });
   });
   expect(claims).toEqual([]);
 });
