@@ -10,6 +10,8 @@ import { selfContainedText } from '../../src/scenario/edit/what-if';
 import { runScenario } from '../../src/scenario/run/run';
 import { FAILURE_KINDS } from '../../src/scenario/scenario';
 import type { Scenario } from '../../src/scenario/scenario';
+import { recoveriesOf } from '../../src/trace/lesson';
+import { labelOf } from '../../src/trace/trace';
 import { findCauses } from '../../src/why/causes';
 import { createLab } from '../../src/why/experiment';
 import { gestureOf } from '../../src/why/gesture';
@@ -27,10 +29,11 @@ function open(text: string, files?: Draft['files']): Draft {
   return opened.draft;
 }
 
+/** Returns the invariants that a run violates, except those that hold again in a longer run. */
 function violatedIn(scenario: Scenario): string[] {
-  return runScenario({ ...scenario, expect: [] }).invariants.flatMap(({ id, holds, notChecked }) =>
-    holds || notChecked ? [] : [id],
-  );
+  const { trace, invariants } = runScenario({ ...scenario, expect: [] });
+  const resolved = recoveriesOf(trace).map(({ event }) => labelOf(trace, event));
+  return invariants.flatMap(({ id, holds, notChecked }) => (holds || notChecked || resolved.includes(id) ? [] : [id]));
 }
 
 const BUNDLED = bundledFiles('.scenario.yaml').map(({ path, text, files }) => ({
