@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Locator } from 'playwright-core';
 import type { WhatIfState } from '../../../src/rpc/messages';
+import { showBundled } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage } from '../harness';
 import { shapesOf } from '../../shapes';
@@ -13,6 +14,16 @@ beforeAll(async () => {
   stage = await sharedStage();
 });
 afterAll(() => stage?.close());
+
+test('the label of an arrow opens the menu of its message', async () => {
+  const view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
+  await showBundled(view, 'reply-lost');
+  const label = (await view.page.locator('.diagram text', { hasText: 'Charge 10' }).first().boundingBox())!;
+  await view.page.mouse.click(label.x + label.width / 2, label.y + label.height / 2, { button: 'right' });
+  const context = await view.page.locator('.diagram .view').getAttribute('data-vscode-context');
+  expect(JSON.parse(context!)).toMatchObject({ faultlineMessage: true });
+  await view.close();
+});
 
 test('sends edits for keys, sets the menu context, and shows the change banner with its actions', async () => {
   const view = await stage.open({ scene: 'reply-lost', width: 900, height: 800 });

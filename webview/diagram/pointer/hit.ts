@@ -5,6 +5,8 @@ import { mainEventOf, markOf } from '../../../src/diagram/layout/moments';
 
 const SPOT_PX = 13;
 const STROKE_PX = 7;
+/** The label along an arrow lies within this distance of its line. */
+export const LABEL_PX = 18;
 
 export interface Hit {
   /** The event, or -1 if none is near. */
@@ -22,6 +24,7 @@ export function eventAt(
   x: number,
   y: number,
   { left, right }: { readonly left: number; readonly right: number },
+  strokePx = STROKE_PX,
 ): Hit {
   let best = -1;
   let note = false;
@@ -38,7 +41,7 @@ export function eventAt(
     }
   }
   if (best >= 0) return { event: best, note, mark: !note };
-  let nearest = STROKE_PX;
+  let nearest = strokePx;
   for (const stroke of strokes) {
     const { distance, along } = projectOntoStroke(stroke, x, y);
     if (distance >= nearest) continue;

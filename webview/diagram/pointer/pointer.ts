@@ -21,7 +21,7 @@ import { pinnedAt } from '../../../src/diagram/draw/pins';
 import { describeTracksAt } from '../../../src/diagram/tracks/labels';
 import { isFogged } from '../../../src/diagram/emphasis';
 import { shortString } from '../../../src/diagram/labels/plain-text';
-import { eventAt, eventsOfMark } from './hit';
+import { LABEL_PX, eventAt, eventsOfMark } from './hit';
 import type { Hit } from './hit';
 import { gestureEventAt, momentContext } from './menu-context';
 import type { MenuTarget } from './menu-context';
@@ -139,13 +139,13 @@ export function listenToPointer(view: HTMLElement, targets: PointerTargets): voi
     view.scrollBy(event.shiftKey ? { top: delta } : { left: delta });
   }
 
-  function hitTest(event: MouseEvent, includeRows: boolean): Hit {
+  function hitTest(event: MouseEvent, includeRows: boolean, strokePx?: number): Hit {
     const frame = targets.frame();
     if (frame === undefined) return NO_HIT;
     const box = view.getBoundingClientRect();
     const { x, y } = targets.toDiagram(event.clientX - box.left, event.clientY - box.top);
     const inGutter = isInGutter(event);
-    const exact = inGutter ? NO_HIT : eventAt(frame.spots, frame.strokes, x, y, frame);
+    const exact = inGutter ? NO_HIT : eventAt(frame.spots, frame.strokes, x, y, frame, strokePx);
     if (exact.mark === true) return { ...exact, event: eventsOfMark(frame, exact.event)[0]! };
     if (exact.event >= 0 || !(includeRows || inGutter)) return exact;
     const nearest = nearestEvent(frame.axis, y);
@@ -178,7 +178,7 @@ export function listenToPointer(view: HTMLElement, targets: PointerTargets): voi
     };
     const byPointer = mouse.button === 2 || mouse.ctrlKey;
     if (!byPointer || frame === undefined || frame.scene !== run) return current;
-    const exact = hitTest(mouse, false).event;
+    const exact = hitTest(mouse, false, LABEL_PX).event;
     if (exact >= 0) return { event: gestureEventAt(targets.store, exact), node: nameOf(run.columns.node[exact]!) };
     const box = view.getBoundingClientRect();
     const { x, y } = targets.toDiagram(mouse.clientX - box.left, mouse.clientY - box.top);
