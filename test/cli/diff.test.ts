@@ -22,12 +22,11 @@ describe('diff', { tags: 'slow' }, () => {
       file('lost.scenario.yaml', lost),
     );
     expect([status, err]).toEqual([1, '']);
-    // The captions are tested in caption.test.ts.
-    expect(out.replace(/(Only in B|instead|before it): .*? (?=\(\d+ ms\))/g, '$1: … ')).toMatchInlineSnapshot(`
+    expect(out).toMatchInlineSnapshot(`
       "--- arrives.scenario.yaml (seed 1): One charge, 18 events
       +++ lost.scenario.yaml (seed 1): One charge, 18 events
       21 rows: 14 the same, 3 only in A, 3 only in B, 1 later in B.
-      The first difference: Only in B: … (35 ms). In A instead: … (40 ms). The last event both runs share before it: … (30 ms).
+      The first difference: Only in B: the shop's reply is lost (35 ms). In A instead: alice receives “Reply charged” from the shop (40 ms). The last event both runs share before it: the shop sends “Reply charged” to alice (30 ms).
 
       @@ rows 12 to 21 of 21 @@
          30.000 ms  shop: charge 1: alice pays 10 (sets ledger = [{client: alice, order: 1, amount: 10}])

@@ -142,7 +142,7 @@ describe('Markdown', { tags: 'slow' }, () => {
       true,
       '<p>The loss</p>',
     ]);
-    expect(open.captionOf(open.stepOfNote(caption!))).toMatch(/\blost\b/);
+    expect(open.captionOf(open.stepOfNote(caption!))).toBe("The shop's reply is lost.");
   });
 
   test('a part of a run has no Why, and no question about events outside it', async () => {
