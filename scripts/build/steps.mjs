@@ -12,6 +12,9 @@ import { sequenceDiagramsOnly } from './mermaid-plugin.mjs';
 import { alias, root } from '../shell.mjs';
 import { playerNotices, writeThirdPartyNotices } from './third-party.mjs';
 
+/** The entry points that `only` selects, if there are several. The notices in the player cover its worker too. */
+const REQUIRED_ENTRIES = { cli: ['cli', 'engine', 'player'], player: ['player', 'player-worker'] };
+
 /**
  * Builds every bundle, or just the one named by `only`. Returns false if a build failed. With `watch`, it returns after
  * the first build and keeps watching.
@@ -21,9 +24,7 @@ export async function buildAll({ watch = false, production = false, tests = fals
   const metafiles = [];
   let ok = true;
   for (const options of bundles({ production, tests })) {
-    const isPartOfCli = ['engine', 'player'].some((name) => name in options.entryPoints);
-    const isNeeded = only === undefined || only in options.entryPoints || (only === 'cli' && isPartOfCli);
-    if (!isNeeded) continue;
+    if (only !== undefined && !(REQUIRED_ENTRIES[only] ?? [only]).some((name) => name in options.entryPoints)) continue;
     if (watch) {
       const context = await esbuild.context(options);
       await context.watch();
@@ -35,7 +36,8 @@ export async function buildAll({ watch = false, production = false, tests = fals
   }
   if (ok) await writeGallery();
   if (ok && only === undefined) await writeScenarioSchema();
-  if (ok && production) writeThirdPartyNotices(metafiles);
+  // The notices describe a whole package: the VSIX, or the npm package of the CLI.
+  if (ok && production && (only === undefined || only === 'cli')) writeThirdPartyNotices(metafiles);
   return ok;
 }
 
