@@ -7,11 +7,10 @@ import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, wri
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { extensionReadme } from './build/extension-readme.mjs';
 import { manifestFor, repositoryAddress } from './build/repository.mjs';
 import { ensureDependencies } from './ensure-dependencies.mjs';
-import { copyTree, fail, findEditor, root, runEditor, say } from './shell.mjs';
+import { copyTree, fail, findEditor, isMain, root, runEditor, say } from './shell.mjs';
 
 export const vsix = join(root, 'faultline.vsix');
 
@@ -107,7 +106,7 @@ function newestMs(path) {
   return readdirSync(path).reduce((newest, name) => Math.max(newest, newestMs(join(path, name))), stats.mtimeMs);
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (isMain(import.meta.url)) {
   ensureDependencies();
   if (!(await packageVsix({ tests: process.argv.includes('--tests') }))) process.exitCode = 1;
   else if (process.argv.includes('--install')) install();

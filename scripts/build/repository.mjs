@@ -2,8 +2,7 @@
 //   node scripts/build/repository.mjs      writes its fields into package.json, before `npm pack` in a release
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { fail, root } from '../shell.mjs';
+import { fail, isMain, root } from '../shell.mjs';
 
 /** Returns the address, such as `https://github.com/OWNER/NAME`, or undefined if none is set. */
 export function repositoryAddress(value = process.env.FAULTLINE_REPOSITORY) {
@@ -25,5 +24,5 @@ export function manifestFor(address) {
   return `${JSON.stringify({ ...manifest, ...fields }, null, 2)}\n`;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href)
+if (isMain(import.meta.url))
   writeFileSync(join(root, 'package.json'), manifestFor(repositoryAddress() ?? fail('Set FAULTLINE_REPOSITORY.')));

@@ -4,10 +4,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { ensureDependencies } from '../ensure-dependencies.mjs';
 import { browserLocations } from '../platform.mjs';
-import { cacheDir, fail, findOnPath, root, run, say } from '../shell.mjs';
+import { cacheDir, fail, findOnPath, isMain, root, run, say } from '../shell.mjs';
 
 const names = [
   'chromium-headless-shell',
@@ -96,7 +95,7 @@ function checkLibraries(executable) {
   );
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (isMain(import.meta.url)) {
   ensureDependencies();
   ensureChromium();
 }

@@ -3,9 +3,8 @@
 // are compiled only if possible. Uses no packages, because it may run before they are installed.
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { hasServer, nodePackage } from '../platform.mjs';
-import { cacheDir, fail, findOnPath, npm, say } from '../shell.mjs';
+import { cacheDir, fail, findOnPath, isMain, npm, say } from '../shell.mjs';
 
 const serverVersion = '4.139.1';
 const nodeVersion = '24';
@@ -141,4 +140,4 @@ function isAlive(pid) {
   }
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) await ensureVscodeServer();
+if (isMain(import.meta.url)) await ensureVscodeServer();
