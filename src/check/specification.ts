@@ -226,7 +226,8 @@ function registerIsReadOnly({ f, result }: HistoryOperation): boolean {
   return f === 'read' || (f === 'cas' && result === false);
 }
 
-function fromAndTo(value: Plain): readonly [Plain, Plain] {
+/** Returns the expected value and the new value of a compare-and-set. */
+export function fromAndTo(value: Plain): readonly [Plain, Plain] {
   if (isList(value)) return [value[0] ?? null, value[1] ?? null];
   const { from = null, to = null } = (value ?? {}) as { readonly from?: Plain; readonly to?: Plain };
   return [from, to];

@@ -2,12 +2,15 @@
 import type { Plain } from '../../base/plain';
 import type { CheckResult } from '../../check/check';
 import { countText } from '../../base/count';
-import type { History } from '../../check/history';
+import type { History, HistoryOperation } from '../../check/history';
 import { TRANSACTION } from '../../check/isolation/transactions';
+import { fromAndTo } from '../../check/specification';
 import { FIELDS } from '../../trace/lines';
 import { KIND, labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { Run } from '../read-run';
+
+const READ = /^(?:read|get)$/i;
 
 /** Returns an error message if missing events could change the verdict, or if any verdict would be vacuous. */
 export function noVerdictError({ displayPath, trace, holes, hasCodeError }: Run, history: History): string | undefined {
@@ -26,7 +29,7 @@ export function noVerdictError({ displayPath, trace, holes, hasCodeError }: Run,
 export function assumptionsOf({ notes }: Run, history: History): readonly string[] {
   // A model defines the effect of its operations, so a simulated run needs no assumptions.
   if (notes === undefined) return [];
-  const updates = history.filter(({ f }) => !/^(?:read|get)$/i.test(f));
+  const updates = history.filter(({ f }) => !READ.test(f));
   const count = (wanted: string): number => updates.filter(({ status }) => status === wanted).length;
   const [failed, unknown] = [count('fail'), count('unknown')];
   return [
@@ -42,11 +45,17 @@ export function assumptionsOf({ notes }: Run, history: History): readonly string
 export function initialValueHint(result: CheckResult, history: History, initial: Plain | undefined): readonly string[] {
   if (result.verdict !== 'not-linearizable' || initial !== undefined) return [];
   const { f, result: value } = result.unplaced;
-  if (!/^(?:read|get)$/i.test(f) || typeof value === 'object' || value === undefined) return [];
-  const text = JSON.stringify(value);
-  // The value of a compare-and-set is a list.
-  const isWritten = history.some((each) => !/^(?:read|get)$/i.test(each.f) && [each.value].flat().includes(value));
-  return isWritten ? [] : [`No operation writes ${text}. If that is the initial value, pass it with --initial.`];
+  if (!READ.test(f) || typeof value === 'object' || value === undefined) return [];
+  if (history.some((operation) => mayWrite(operation, value))) return [];
+  return [`No operation writes ${JSON.stringify(value)}. If that is the initial value, pass it with --initial.`];
+}
+
+function mayWrite({ f, value = null, client }: HistoryOperation, wanted: Plain): boolean {
+  // The text after an append depends on the order of the earlier operations.
+  if (f === 'append') return typeof wanted === 'string' && wanted !== '';
+  if (f === 'cas') return fromAndTo(value)[1] === wanted;
+  if (f === 'create') return (value ?? client) === wanted;
+  return !READ.test(f) && value === wanted;
 }
 
 export function assumptionLines(assumptions: readonly string[]): readonly string[] {
