@@ -10,7 +10,7 @@ import { installedVersion } from './system';
 import type { System } from './system';
 
 const EXIT = { passed: 0, failed: 1, incomplete: 2 };
-const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };
+const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGTERM: 15 };
 
 /** Returns the exit status. */
 export async function main(args: readonly string[]): Promise<number> {

@@ -1,13 +1,13 @@
 /** Compares the models with the outcomes that `npm run test:real` recorded on real systems. It needs no server. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { root } from '../bundled';
 import { modelOutcome, nameOf, worldOf } from './experiment';
 import { EXPERIMENTS, SYSTEMS } from './lessons/all';
 import { TABLE_HEAD, checkedLessons, docsTable, summaryLines } from './published';
 import { readRecord } from './records';
-import { compare } from './suite';
+import { compare, hasPassed, runAll } from './suite';
 
 describe.each(SYSTEMS.map((system) => [system.name, system] as const))('%s', (_, system) => {
   const experiments = EXPERIMENTS.filter((each) => each.system === system);
@@ -30,6 +30,15 @@ describe.each(SYSTEMS.map((system) => [system.name, system] as const))('%s', (_,
     if (statedDifference !== undefined)
       expect(worldOf(scenario).model.simplifications?.join(' ')).toContain(statedDifference);
   });
+});
+
+test('a lesson whose server is missing is not run, and names the package', async () => {
+  vi.stubEnv('PATH', '');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const experiments = EXPERIMENTS.filter(({ scenario }) => scenario === 'reply-lost');
+  const results = await runAll(experiments, { report: () => {}, isRecording: false });
+  expect(results).toMatchObject([{ verdict: 'not run', details: [expect.stringContaining('Debian: postgresql')] }]);
+  expect(results.some(hasPassed)).toBe(false);
 });
 
 test('the summaries and the docs name the lessons that agree with their records', { tags: ['slow'] }, () => {

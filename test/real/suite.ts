@@ -1,12 +1,12 @@
 /** Runs experiments on their systems, and compares each outcome with the model's. */
 import { isDeepStrictEqual } from 'node:util';
+import { findOnPath } from '../../scripts/shell.mjs';
 import { modelOutcome, nameOf, realOutcome } from './experiment';
 import type { Experiment, Outcome } from './experiment';
 import { createLab } from './lab/lab';
 import type { Lab } from './lab/lab';
 import { DEADLINE_MS } from './lab/waiting';
 import { readRecord } from './records';
-import { isInstalled } from './system';
 
 /** Most of an experiment is waiting for a timeout, so several can share two cores. */
 const CONCURRENT_EXPERIMENTS = 4;
@@ -46,7 +46,8 @@ export async function runAll(
 }
 
 async function runOne(experiment: Experiment, model: Outcome, isRecording: boolean): Promise<Result> {
-  const missing = [...experiment.system.programs, ...(experiment.needs ?? [])].find((each) => !isInstalled(each));
+  const programs = [...experiment.system.programs, ...(experiment.needs ?? [])];
+  const missing = programs.find(({ name }) => findOnPath(name) === undefined);
   if (missing !== undefined)
     return { experiment, verdict: 'not run', details: [`${missing.name} is not on PATH (${missing.packages})`] };
   const lab = createLab();

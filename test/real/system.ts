@@ -1,6 +1,4 @@
 /** A real system, and the programs that its experiments need on `PATH`. */
-import { accessSync, constants } from 'node:fs';
-import { delimiter, join } from 'node:path';
 import type { Lab } from './lab/lab';
 
 export interface Program {
@@ -16,17 +14,6 @@ export interface System {
   readonly releaseParts: number;
   /** The command whose output contains the version. */
   readonly versionCommand: readonly string[];
-}
-
-export function isInstalled({ name }: Program): boolean {
-  return (process.env['PATH'] ?? '').split(delimiter).some((directory) => {
-    try {
-      accessSync(join(directory, name), constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
 }
 
 export async function installedVersion(lab: Lab, { versionCommand }: System): Promise<string> {

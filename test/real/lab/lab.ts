@@ -44,6 +44,8 @@ const openLabs = new Set<Lab>();
 
 /** Kills all processes and deletes all files. It is synchronous, so an exit handler can call it. */
 export function closeAllLabs(): void {
+  // The processes are killed first, so that a failed deletion in one lab leaves no server of another running.
+  for (const { processes } of openLabs) for (const each of processes) void each.kill();
   for (const lab of openLabs) lab.close();
 }
 
