@@ -1,6 +1,6 @@
 /**
- * Resolves the links in notes to a web page, another note, a bundled scenario or a puzzle. All other targets are
- * rejected, so a link cannot escape the bundled content.
+ * Resolves the links in notes to a web page, another note, a bundled scenario or log, or a puzzle. All other targets
+ * are rejected, so a link cannot escape the bundled content.
  */
 import type { Block, Inline } from '../rpc/messages';
 
@@ -13,10 +13,12 @@ export type LinkTarget =
    * location fragment (see own/location.ts), or ''.
    */
   | { readonly kind: 'scenario'; readonly path: string; readonly place: string }
+  | { readonly kind: 'log'; readonly path: string; readonly place: string }
   | { readonly kind: 'puzzle'; readonly id: string };
 
 const NOTES = 'media/notes/';
 const SCENARIOS = 'media/scenarios/';
+const LOGS = 'media/traces/';
 const PUZZLES = 'media/puzzles/';
 const WEB = /^https:\/\/[a-z\d-]+(?:\.[a-z\d-]+)*(?::\d+)?(?:[/?#]\S*)?$/i;
 /** Matches a relative path with an optional fragment: no scheme, host, query or leading slash. */
@@ -48,6 +50,7 @@ export function resolveLink(href: string, base: string): LinkTarget | undefined 
   const full = relative === '' ? undefined : resolveRelative(`${NOTES}${base}`, relative);
   if (full?.startsWith(SCENARIOS) && full.endsWith('.scenario.yaml'))
     return { kind: 'scenario', path: full, place: fragment };
+  if (full?.startsWith(LOGS) && full.endsWith('.log')) return { kind: 'log', path: full, place: fragment };
   const puzzle = full?.startsWith(PUZZLES) ? puzzleIdOf(full) : undefined;
   if (puzzle !== undefined) return { kind: 'puzzle', id: puzzle };
   if (anchor === undefined) return undefined;

@@ -92,7 +92,8 @@ describe.each(notes.map(({ path, text }) => [path, text] as const))('%s', (path,
       if (/^https:\/\//.test(href)) return false;
       const [file, anchor] = href.split('#') as [string, string?];
       const target = file === '' ? path : posix.join(posix.dirname(path), file);
-      if (puzzleIdOf(target) !== undefined) return !existsSync(join(root, target));
+      if (puzzleIdOf(target) !== undefined || /^media\/traces\/.*\.log$/.test(target))
+        return !existsSync(join(root, target));
       if (!paths.has(target)) return true;
       if (anchor !== undefined && target.endsWith('.scenario.yaml')) {
         const location = parseRunLocation(anchor);

@@ -42,6 +42,15 @@ describe('link resolution', () => {
     expect(resolveLink('../../puzzles/list/list.solution.ts', BASE)).toBeUndefined();
   });
 
+  test('resolves a link to a bundled log, and to no other file beside it', () => {
+    expect(resolveLink('../../traces/clusters/redis-split-brain.log', BASE)).toEqual({
+      kind: 'log',
+      path: 'media/traces/clusters/redis-split-brain.log',
+      place: '',
+    });
+    expect(resolveLink('../../traces/clusters/README.md', BASE)).toBeUndefined();
+  });
+
   test.each([
     '../../../package.json',
     '../../../../../etc/passwd.md',

@@ -17,6 +17,7 @@ export async function openLink(host: Host, view: View, href: string, base: strin
       view.send({ type: 'showPage', see: target.anchor === '' ? target.page : `${target.page}#${target.anchor}` });
       return;
     case 'scenario':
+    case 'log':
       await openRunLocation(host, bundledUri(target.path.replace(/^media\//, '')), target.place);
       return;
     case 'puzzle':
