@@ -8,6 +8,8 @@
  */
 import { KIND } from '../../kernel/event';
 import type { EventDetails } from '../../kernel/event';
+import { createEventIndex } from '../event-index';
+import type { EventIndex } from '../event-index';
 import { partitionText } from './sentence';
 import { createFilesHistory, syncStartOf } from '../state/files-history';
 import type { FileAt, FilesHistory } from '../state/files-history';
@@ -15,11 +17,7 @@ import { createPosixHistory } from '../state/posix-history';
 import { nodeOf } from '../trace';
 import type { Trace } from '../trace';
 
-export interface PendingIndex {
-  /** Number of events indexed so far. */
-  readonly length: number;
-  /** Indexes up to `maxEvents` new events. Returns true once the index is up to date. */
-  update(maxEvents?: number): boolean;
+export interface PendingIndex extends EventIndex {
   /** Returns the state after event `step`, with at most `maxItems` messages and timers each, oldest first. */
   at(step: number, maxItems: number): PendingAt;
 }
@@ -71,59 +69,50 @@ export function createPendingIndex(trace: Trace): PendingIndex {
   const checkpoints: Int32Array[] = [];
   const open = new Set<number>();
   const disks = new Map<number, FilesHistory>();
-  let length = 0;
   trace.header.nodes.forEach(({ id }, node) => {
     if (Object.keys(trace.header.files?.[id] ?? {}).length > 0) diskOf(node);
   });
 
-  return {
-    get length() {
-      return length;
-    },
-    update(maxEvents = Infinity) {
-      const stop = Math.min(trace.length, length + maxEvents);
-      for (; length < stop; length++) {
-        if (length % STRIDE === 0) checkpoints.push(Int32Array.from(open));
-        applyEvent(open, length);
-        if (open.size > MAX_OPEN) open.delete(open.values().next().value!);
-        if (trace.kind[length] === KIND.disk)
-          diskOf(trace.node[length]!).add(length, trace.detail(length) as EventDetails['disk']);
-      }
-      return length === trace.length;
-    },
-    at(step, maxItems) {
-      const last = Math.min(step, length - 1);
-      const openAtStep = new Set(last < 0 ? [] : checkpoints[Math.floor(last / STRIDE)]);
-      for (let i = Math.floor(Math.max(0, last) / STRIDE) * STRIDE; i <= last; i++) applyEvent(openAtStep, i);
-      const messages: MessageInFlight[] = [];
-      const timers: TimerPending[] = [];
-      const partitions: PartitionAt[] = [];
-      let [messageCount, timerCount] = [0, 0];
-      for (const i of openAtStep) {
-        if (trace.kind[i] === KIND.send) {
-          // Its fate is unrecorded, so it may have arrived long ago.
-          if (trace.partner[i]! < 0) continue;
-          if (messageCount++ < maxItems) messages.push(messageAt(i));
-        } else if (trace.kind[i] === KIND.partition) {
-          if (partitions.length < maxItems)
-            partitions.push({
-              start: i,
-              sides: partitionText(trace.detail(i) as EventDetails['partition']),
-              end: trace.partner[i]!,
-            });
-        } else if (timerCount++ < maxItems) timers.push(timerAt(i));
-      }
-      const nodes = [...disks].sort(([a], [b]) => a - b);
-      return {
-        messages,
-        timers,
-        cuts: partitions,
-        messageCount,
-        timerCount,
-        disks: nodes.flatMap(([node, files]) => diskAt(node, files.at(step))),
-      };
-    },
-  };
+  const index = createEventIndex(trace, (i) => {
+    if (i % STRIDE === 0) checkpoints.push(Int32Array.from(open));
+    applyEvent(open, i);
+    if (open.size > MAX_OPEN) open.delete(open.values().next().value!);
+    if (trace.kind[i] === KIND.disk) diskOf(trace.node[i]!).add(i, trace.detail(i) as EventDetails['disk']);
+  });
+  return Object.assign(index, { at });
+
+  function at(step: number, maxItems: number): PendingAt {
+    const last = Math.min(step, index.length - 1);
+    const openAtStep = new Set(last < 0 ? [] : checkpoints[Math.floor(last / STRIDE)]);
+    for (let i = Math.floor(Math.max(0, last) / STRIDE) * STRIDE; i <= last; i++) applyEvent(openAtStep, i);
+    const messages: MessageInFlight[] = [];
+    const timers: TimerPending[] = [];
+    const partitions: PartitionAt[] = [];
+    let [messageCount, timerCount] = [0, 0];
+    for (const i of openAtStep) {
+      if (trace.kind[i] === KIND.send) {
+        // Its fate is unrecorded, so it may have arrived long ago.
+        if (trace.partner[i]! < 0) continue;
+        if (messageCount++ < maxItems) messages.push(messageAt(i));
+      } else if (trace.kind[i] === KIND.partition) {
+        if (partitions.length < maxItems)
+          partitions.push({
+            start: i,
+            sides: partitionText(trace.detail(i) as EventDetails['partition']),
+            end: trace.partner[i]!,
+          });
+      } else if (timerCount++ < maxItems) timers.push(timerAt(i));
+    }
+    const nodes = [...disks].sort(([a], [b]) => a - b);
+    return {
+      messages,
+      timers,
+      cuts: partitions,
+      messageCount,
+      timerCount,
+      disks: nodes.flatMap(([node, files]) => diskAt(node, files.at(step))),
+    };
+  }
 
   /** Updates the set of open events for event `i`. */
   function applyEvent(into: Set<number>, i: number): void {

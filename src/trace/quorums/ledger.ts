@@ -8,6 +8,8 @@ import { firstWhere } from '../../base/binary-search';
 import { KIND } from '../../kernel/event';
 import type { Plain } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
+import { createEventIndex } from '../event-index';
+import type { EventIndex } from '../event-index';
 import type { LedgerRound } from './ledger-round';
 import { createNodeRoles } from './node-roles';
 import type { NodeRoles } from './node-roles';
@@ -19,11 +21,7 @@ import { plainText } from '../../base/text';
 import { deliveryOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 
-export interface Ledger {
-  /** Number of events indexed so far. */
-  readonly length: number;
-  /** Indexes up to `maxEvents` new events. Returns true once the ledger is up to date. */
-  update(maxEvents?: number): boolean;
+export interface Ledger extends EventIndex {
   /** Returns the last `count` rounds that had started by `step`. */
   at(step: number, count: number): LedgerPage;
 }
@@ -54,33 +52,23 @@ interface Round {
 
 export function createLedger(trace: Trace): Ledger {
   const tallies: Tally[] = [];
-  let length = 0;
   let full = false;
   const roles = createNodeRoles(trace);
   const reader = createTallyReader(trace, roles);
 
-  return {
-    get length() {
-      return length;
-    },
-    update(maxEvents = Infinity) {
-      const stop = Math.min(trace.length, length + maxEvents);
-      for (; length < stop; length++) {
-        const tally = reader.read(length);
-        if (tally?.firstEvent !== length) continue;
-        if (tallies.length < MAX_ROUNDS) tallies.push(tally);
-        else full = true;
-      }
-      return length === trace.length;
-    },
-    at(step, count) {
-      const begun = firstWhere(0, tallies.length, (i) => tallies[i]!.firstEvent > step);
-      const rounds = tallies
-        .slice(Math.max(0, begun - count), begun)
-        .map((tally) => toLedgerRound(tally, trace, roles));
-      return { rounds, begun, total: tallies.length, next: tallies[begun]?.firstEvent ?? -1, full };
-    },
-  };
+  const index = createEventIndex(trace, (i) => {
+    const tally = reader.read(i);
+    if (tally?.firstEvent !== i) return;
+    if (tallies.length < MAX_ROUNDS) tallies.push(tally);
+    else full = true;
+  });
+  return Object.assign(index, { at });
+
+  function at(step: number, count: number): LedgerPage {
+    const begun = firstWhere(0, tallies.length, (i) => tallies[i]!.firstEvent > step);
+    const rounds = tallies.slice(Math.max(0, begun - count), begun).map((tally) => toLedgerRound(tally, trace, roles));
+    return { rounds, begun, total: tallies.length, next: tallies[begun]?.firstEvent ?? -1, full };
+  }
 }
 
 export interface TallyReader {
