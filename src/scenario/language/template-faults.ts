@@ -30,23 +30,27 @@ const FAULT_US = 2_000_000;
 /** Once a fault changes the outcome, the search for one that violates an invariant stops after this many events. */
 const MAX_EVENTS = 10_000;
 
-export function templateFaults(context: Pick<SampleContext, 'scope' | 'library'>, runWith: RunWith): TemplateFaults {
+/** `known` is a fault that changes the outcome, and replaces the search. */
+export function templateFaults(
+  context: Pick<SampleContext, 'scope' | 'library'>,
+  runWith: RunWith,
+  known?: string,
+): TemplateFaults {
   const original = runWith()!;
   const [messages, nodes] = [messagePlaces(original.trace), nodePlaces(original.trace)];
   const candidates = new Map<string, string[]>(
     FAULT_KINDS.map((kind) => [kind, faultsAt(kind, MESSAGE_FAULTS.includes(kind) ? messages : nodes, context)]),
   );
   const searched = SEARCHED.flatMap((kind) => candidates.get(kind) ?? []);
-  const decisive = findDecisive(original, searched, runWith);
+  const decisive = known ?? findDecisive(original, searched, runWith);
   const others = [...candidates.values()].flatMap((faults) => (faults.includes(decisive!) ? [] : faults.slice(0, 1)));
   return { decisive, others };
 }
 
-/** Prefers a fault that violates an invariant, then one that changes a result, then one that changes a final state. */
+/** Prefers a fault that violates an invariant, then one that changes a result. */
 function findDecisive(original: Outcome, faults: readonly string[], runWith: RunWith): string | undefined {
-  const [key, states] = [outcomeKey(original.trace), finalStates(original.trace)];
+  const key = outcomeKey(original.trace);
   let found: string | undefined;
-  let fallback: string | undefined;
   let events = 0;
   for (const fault of faults) {
     if (found !== undefined && events > MAX_EVENTS) break;
@@ -54,18 +58,9 @@ function findDecisive(original: Outcome, faults: readonly string[], runWith: Run
     if (outcome === undefined) continue;
     if (outcome.invariants.some(({ holds }, i) => !holds && original.invariants[i]!.holds)) return fault;
     if (outcomeKey(outcome.trace) !== key) found ??= fault;
-    if (finalStates(outcome.trace) !== states) fallback ??= fault;
     events += outcome.trace.length;
   }
-  return found ?? fallback;
-}
-
-function finalStates(trace: Trace): string {
-  const states = new Map(trace.header.nodes.map(({ id }) => [id, {}]));
-  for (let i = 0; i < trace.length; i++)
-    if (trace.kind[i] === KIND.state)
-      Object.assign(states.get(nodeOf(trace, i)) ?? {}, (trace.detail(i) as EventDetails['state']).set);
-  return JSON.stringify([...states]);
+  return found;
 }
 
 /** Returns the sample of a kind of fault at each place. The sample decides which fields the fault has. */

@@ -3,21 +3,40 @@ import type { Model, ParamSpecs } from '../../kernel/api/model';
 import { templateTitle } from '../changed-run';
 import { parseScenario } from '../parse/parse';
 import { runScenario } from '../run/run';
+import type { Outcome } from '../run/run';
 import { rangeOf, defaultValueSource } from './docs';
 import { analyzeText } from './draft';
 import { templateFaults } from './template-faults';
 
-/** Values that make a better start than the default, by model. With a known leader, a fault can name it. */
-const START_PARAMS: Readonly<Record<string, Readonly<Record<string, string>>>> = { raft: { start: 'leader' } };
+interface Start {
+  readonly params?: Readonly<Record<string, string>>;
+  /** An operation after the generated ones, and its description. */
+  readonly operation?: readonly [string, string];
+  /** A fault that changes the outcome, in a form that the search does not try. */
+  readonly fault?: string;
+}
+
+/** Overrides for the models whose defaults give no run in which one fault changes the outcome. */
+const STARTS: Readonly<Record<string, Start>> = {
+  // A fault can name the leader only if the leader is known.
+  raft: { params: { start: 'leader' } },
+  // The generals must decide before the run ends.
+  'two-generals': { params: { messengers: '2', firstNeeds: '1', secondNeeds: '1', dawn: '5s' } },
+  'logical-clocks': {
+    operation: ['{ at: 200ms, client: bob, op: post, args: { text: "reply" } }', 'Reply to the first post.'],
+  },
+  reachability: { fault: 'partition: { at: 2s, from: [berlin], to: [tokyo] }' },
+};
 
 /** Returns the text, with LF line endings. Faults and expectations are commented out, for the user to enable. */
 export function newScenarioText(model: Model, models: readonly Model[]): string {
   const { scope, library } = analyzeText(`model: ${model.id}\n`, models);
   const nodes = [...(scope.nodes ?? [])];
-  const { decisive, others } = templateFaults({ scope, library }, (fault) => {
+  const runWith = (fault?: string): Outcome | undefined => {
     const { scenario } = parseScenario(templateText(model, nodes, fault ? [`  - ${fault}`] : []), models);
     return scenario && runScenario(scenario);
-  });
+  };
+  const { decisive, others } = templateFaults({ scope, library }, runWith, STARTS[model.id]?.fault);
   return templateText(model, nodes, [
     ...(decisive === undefined ? [] : [`  # - ${decisive} # changes the outcome`]),
     ...others.map((fault) => `  # - ${fault}`),
@@ -25,6 +44,7 @@ export function newScenarioText(model: Model, models: readonly Model[]): string 
 }
 
 function templateText(model: Model, nodes: readonly (readonly [string, string])[], faults: readonly string[]): string {
+  const { params, operation } = STARTS[model.id] ?? {};
   const lines = [
     ...comment(`${model.title}. ${model.summary}`),
     ...comment(`Source: ${model.source}`),
@@ -37,7 +57,7 @@ function templateText(model: Model, nodes: readonly (readonly [string, string])[
       'params',
       '',
       Object.entries(model.params).map(([name, spec]) => [
-        `${name}: ${START_PARAMS[model.id]?.[name] ?? defaultValueSource(spec)}`,
+        `${name}: ${params?.[name] ?? defaultValueSource(spec)}`,
         `${spec.summary} (${rangeOf(spec)})`,
       ]),
     ),
@@ -51,7 +71,7 @@ function templateText(model: Model, nodes: readonly (readonly [string, string])[
     'network:',
     '  latency: 10ms # or { uniform: [5ms, 15ms] }',
     '',
-    ...section('workload', '- ', workload(model, nodes)),
+    ...section('workload', '- ', [...workload(model, nodes), ...(operation ? [operation] : [])]),
     '# The faults to inject. Uncomment a line to try it.',
     'faults:',
     ...faults,

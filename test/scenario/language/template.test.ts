@@ -41,9 +41,7 @@ describe('scenario template', () => {
     const text = templateOf(model);
     const enabled = text.replace(/# (- .* # changes the outcome)/, '$1');
     expect(enabled).not.toBe(text);
-    // The outcome of these models is only the final state of their nodes.
-    if (!['logical-clocks', 'reachability', 'two-generals'].includes(model.id))
-      expect(outcomeKey(traceOf(enabled))).not.toBe(outcomeKey(traceOf(text)));
+    expect(outcomeKey(traceOf(enabled))).not.toBe(outcomeKey(traceOf(text)));
     expect(unmatchedProblems(enabled, parseScenario(enabled, MODELS).scenario!, traceOf(enabled))).toEqual([]);
   });
 
