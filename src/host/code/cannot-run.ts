@@ -18,9 +18,5 @@ export async function reportCannotRun(uri: Uri, problem: Problem): Promise<void>
   if (!(await window.showWarningMessage(message, 'Go to First Error'))) return;
   if (!isInCode(problem)) return showProblem(uri, problem);
   const { file, line, column } = problem.inFile;
-  await openSource(
-    addressOf(uri, file) ?? uri,
-    ViewColumn.Beside,
-    new Range(line - 1, column - 1, line - 1, column - 1),
-  );
+  await openSource(addressOf(uri, file), ViewColumn.Beside, new Range(line - 1, column - 1, line - 1, column - 1));
 }

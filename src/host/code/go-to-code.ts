@@ -16,8 +16,7 @@ export async function goToLineOfEvent(view: View, event: number): Promise<void> 
 }
 
 export async function goToCode(view: View, { file, line, column = 1 }: CodeLine & { column?: number }): Promise<void> {
-  const uri = addressOf(view.uri, file);
-  if (uri !== undefined) await openBesideDiagram(view, uri, new Range(line - 1, column - 1, line - 1, column - 1));
+  await openBesideDiagram(view, addressOf(view.uri, file), new Range(line - 1, column - 1, line - 1, column - 1));
 }
 
 /** Opens a file in a column that shows text, so that it does not cover the diagram. */

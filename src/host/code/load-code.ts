@@ -16,11 +16,11 @@ export async function withCode(
   extended: ExtendedFiles,
   read: (uri: Uri) => Promise<string | undefined>,
 ): Promise<ExtendedFiles> {
-  const loaded = await preloadCode(text, extended.files, loadCode, (path) => read(addressOf(uri, path)!));
+  const loaded = await preloadCode(text, extended.files, loadCode, (path) => read(addressOf(uri, path)));
   if (loaded === undefined) return extended;
   return {
     files: loaded.files,
-    uris: [...extended.uris, ...[...loaded.texts.keys()].map((path) => addressOf(uri, path)!)],
+    uris: [...extended.uris, ...[...loaded.texts.keys()].map((path) => addressOf(uri, path))],
     texts: new Map([...extended.texts, ...loaded.texts]),
   };
 }

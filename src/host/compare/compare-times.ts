@@ -1,6 +1,7 @@
 /** “Compare with…” for a trace with spans: subtracts the time table of another trace and shows the result beside it. */
 import { ProgressLocation, QuickPickItemKind, RelativePattern, Uri, window, workspace } from 'vscode';
 import type { CancellationToken, QuickPickItem } from 'vscode';
+import { nameOf } from '../files';
 import { resultOf } from '../slices';
 import { compareWithFile } from '../../formats/spans/span-file';
 import { compareTimes } from '../../explain/trace-list';
@@ -115,8 +116,4 @@ async function filesBeside(uri: Uri): Promise<Uri[]> {
 
 function group(label: string, choices: readonly Choice[]): readonly Choice[] {
   return choices.length === 0 ? [] : [{ label, kind: QuickPickItemKind.Separator }, ...choices];
-}
-
-function nameOf({ path }: Uri): string {
-  return path.slice(path.lastIndexOf('/') + 1);
 }

@@ -6,7 +6,7 @@
  */
 import { Disposable, FileSystemError, Uri, languages, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
-import { exists, readText, watchFile } from '../files';
+import { exists, nameOf, readText, watchFile } from '../files';
 import type { PinnedNote } from '../../rpc/messages';
 import type { SideFile } from '../../notes/own/side-file';
 import { isBundled } from '../bundled-files';
@@ -52,7 +52,7 @@ export function sideName(uri: Uri): string {
  * share a name. For a bundled run, there are candidates in each workspace folder.
  */
 export function sideFileCandidates(uri: Uri): readonly Uri[] {
-  const names = [sideName(uri), `${uri.path.slice(uri.path.lastIndexOf('/') + 1)}.notes.md`];
+  const names = [sideName(uri), `${nameOf(uri)}.notes.md`];
   const folders = isBundled(uri)
     ? (workspace.workspaceFolders ?? []).map((folder) => folder.uri)
     : [Uri.joinPath(uri, '..')];
@@ -70,8 +70,7 @@ export async function findSide(run: Uri, read = textOf): Promise<FoundSide | und
     if (text === undefined) continue;
     if (await belongsTo(uri, text, run)) return { uri, text, isShared: false };
     const { areNotesOfOriginal } = await import('../../notes/own/side-owner');
-    if (areNotesOfOriginal(text, run.path.slice(run.path.lastIndexOf('/') + 1)))
-      shared ??= { uri, text, isShared: true };
+    if (areNotesOfOriginal(text, nameOf(run))) shared ??= { uri, text, isShared: true };
   }
   return shared;
 }
@@ -96,7 +95,7 @@ export async function freeSide(run: Uri, folder: Uri): Promise<Uri> {
 
 async function belongsTo(candidate: Uri, text: string, run: Uri): Promise<boolean> {
   const { areNotesOf } = await import('../../notes/own/side-owner');
-  const declared = areNotesOf(text, isBundled(run) ? nameInLink(run) : run.path.slice(run.path.lastIndexOf('/') + 1));
+  const declared = areNotesOf(text, isBundled(run) ? nameInLink(run) : nameOf(run));
   if (declared !== undefined) return declared;
   // A file that names no owner belongs to the scenario of the same name, if there is one.
   const scenario = Uri.joinPath(candidate, '..', `${runName(run.path)}.scenario.yaml`);

@@ -4,6 +4,7 @@
  */
 import { Disposable, ProgressLocation, commands, languages, window } from 'vscode';
 import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext, Uri } from 'vscode';
+import { nameOf } from '../files';
 import { DIAGNOSTIC_SOURCE } from '../documents/diagnostics';
 import type { Host } from '../host';
 import { problemReporter, watchDocument } from '../recording/joined-logs';
@@ -135,8 +136,4 @@ function watch(uri: Uri, onChange: () => void): Disposable {
     timer = setTimeout(onChange, DEBOUNCE_MS);
   };
   return Disposable.from(watchDocument(uri, debounced), new Disposable(() => clearTimeout(timer)));
-}
-
-function nameOf(uri: Uri): string {
-  return uri.path.slice(uri.path.lastIndexOf('/') + 1);
 }

@@ -84,7 +84,7 @@ async function runOne(
   if (codeError !== undefined) {
     const { file, line, column } = codeError.location;
     const message = new TestMessage(codeError.message);
-    message.location = new Location(addressOf(item.uri!, file) ?? item.uri!, new Position(line - 1, column - 1));
+    message.location = new Location(addressOf(item.uri!, file), new Position(line - 1, column - 1));
     run.errored(item, message, elapsedMs());
     return appendTestOutput(run, `${item.label}: ${file}, line ${line}: ${codeError.message}`, item);
   }
@@ -126,7 +126,7 @@ function messageOf(
   if (event !== undefined) message.contextValue = 'faultline.failure';
   message.stackTrace = past.map((frame) => {
     const { source } = frame;
-    const inCode = source && new Location(addressOf(uri, source.file) ?? uri, new Position(source.line - 1, 0));
+    const inCode = source && new Location(addressOf(uri, source.file), new Position(source.line - 1, 0));
     const location = frame.at ? locationOf(frame.at, uri, read) : inCode;
     return new TestMessageStackFrame(frame.text, location?.uri, location?.range.start);
   });
@@ -139,10 +139,7 @@ function locationOf(
   { text, scenario }: { readonly text: string; readonly scenario: Scenario },
 ): Location {
   const { file, line, column } = spanLocation(text, scenario, span);
-  return new Location(
-    (file === undefined ? undefined : addressOf(uri, file)) ?? uri,
-    new Position(line - 1, column - 1),
-  );
+  return new Location(file === undefined ? uri : addressOf(uri, file), new Position(line - 1, column - 1));
 }
 
 function hasAncestorIn(item: TestItem, ids: ReadonlySet<string>): boolean {

@@ -137,7 +137,7 @@ export function createTestTree(controller: TestController): TestTree {
         const child = controller.createTestItem(
           `${item.id}#${i}`,
           expectationText(expectation),
-          (file === undefined ? undefined : addressOf(uri, file)) ?? uri,
+          file === undefined ? uri : addressOf(uri, file),
         );
         child.sortText = String(i).padStart(4, '0');
         child.range = new Range(line - 1, column - 1, endLine - 1, endColumn - 1);

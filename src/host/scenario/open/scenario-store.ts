@@ -62,7 +62,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
       },
       writability: { bundled, readOnly: bundled || !isWritable(document.uri) },
       onProblems(problems, code) {
-        const resolve = (path: string): Uri | undefined => addressOf(document.uri, path);
+        const resolve = (path: string): Uri => addressOf(document.uri, path);
         diagnostics.set(
           document.uri,
           problems.map((problem) => diagnosticOf(problem, resolve)),

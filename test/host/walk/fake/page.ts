@@ -1,5 +1,5 @@
 /** The page of a diagram: it records what the host sends, and reports its step as the real page does. */
-import type { DocumentInfo, HostMessage, PinnedNote, Verdict, ViewMessage } from '../../../../src/rpc/messages';
+import type { HostMessage, PinnedNote, ViewMessage } from '../../../../src/rpc/messages';
 import type { NoteOffer, NoteToWrite, NoteWritten } from '../../../../src/rpc/note-draft';
 
 /** The part of the view state that outlives a hidden page. */
@@ -9,9 +9,7 @@ export interface PageState {
 
 export class Page {
   run = -1;
-  info: DocumentInfo | undefined;
   notes: readonly PinnedNote[] = [];
-  verdicts: readonly Verdict[] = [];
   /** The packed columns of the run. */
   events = '';
   length = 0;
@@ -20,8 +18,7 @@ export class Page {
   offer: NoteOffer | undefined;
   /** The commands that the host has sent. */
   commands: string[] = [];
-  /** The reasons for a rejected change, and the errors in the note form. */
-  refusals: string[] = [];
+  /** The errors in the note form. */
   formErrors: string[] = [];
 
   constructor(
@@ -40,9 +37,8 @@ export class Page {
   }
 
   receive(message: HostMessage): void {
-    if (message.type === 'open') Object.assign(this, { run: message.run, info: message.info, events: '', length: 0 });
-    if (message.type === 'open' || message.type === 'annotations')
-      Object.assign(this, { notes: message.notes, verdicts: message.verdicts });
+    if (message.type === 'open') Object.assign(this, { run: message.run, events: '', length: 0 });
+    if (message.type === 'open' || message.type === 'annotations') this.notes = message.notes;
     else if (message.type === 'columns') {
       this.events += Buffer.from(message.chunk.packed).toString('hex');
       this.length += message.chunk.count;
@@ -51,7 +47,6 @@ export class Page {
     else if (message.type === 'whatIf') this.whatIf = message.state.words;
     else if (message.type === 'writeNote') this.offer = message.offer;
     else if (message.type === 'command') this.commands.push(message.command);
-    else if (message.type === 'refused') this.refusals.push(message.reason);
     else if (message.type === 'failure') this.formErrors.push(message.message);
     else if (message.type === 'response') this.onNoteWritten(message.result as NoteWritten);
   }
