@@ -40,6 +40,11 @@ export function followRuns(markdown: string, movedTo: MovedTo): TextEdit[] {
   return [...links, ...blocks].sort((a, b) => a.start - b.start);
 }
 
+export function extendPathOf(scenario: string): string | undefined {
+  const rawPath = EXTEND_LINE.exec(scenario)?.[2];
+  return rawPath && unquoted(rawPath);
+}
+
 /** Returns the edits that update the `extend:` path of a scenario. */
 export function followExtended(scenario: string, movedTo: MovedTo): TextEdit[] {
   const match = EXTEND_LINE.exec(scenario);
@@ -49,11 +54,15 @@ export function followExtended(scenario: string, movedTo: MovedTo): TextEdit[] {
 /** Returns the edit for a matched `key: path` line. `start` is the offset of the match in the text. */
 function pathEdits(match: RegExpExecArray | null, start: number, movedTo: MovedTo): TextEdit[] {
   const [, key = '', rawPath = ''] = match ?? [];
-  const to = rawPath === '' ? undefined : movedTo(rawPath.replace(/^(["'])(.*)\1$/, '$2'));
+  const to = rawPath === '' ? undefined : movedTo(unquoted(rawPath));
   const from = start + key.length;
   return to === undefined
     ? []
     : [{ start: from, end: from + rawPath.length, text: UNQUOTED_PATH.test(to) ? to : JSON.stringify(to) }];
+}
+
+function unquoted(rawPath: string): string {
+  return rawPath.replace(/^(["'])(.*)\1$/, '$2');
 }
 
 /** Returns one edit that updates a run's notes file, including its title, or undefined if nothing changes. */

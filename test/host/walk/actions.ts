@@ -6,7 +6,7 @@ import { nameNote } from '../../../src/rpc/named-note';
 import { find } from '../../../src/trace/match';
 import type { WriteFailure } from './fake/disk';
 import { TabInputCustom, Uri, ViewColumn } from './fake/values';
-import { DIAGRAM, FOLDER } from './fake/window';
+import { DIAGRAM, FOLDER, SUBFOLDER } from './fake/window';
 import { REPLY_LOST } from './reader';
 import type { Asked, Reader } from './reader';
 
@@ -136,9 +136,12 @@ function follow(reader: Reader, from: string, to: string, isMoved: boolean): voi
   if (isMoved) reader.notes.delete(from);
 }
 
+/** Some renames also move the file into a subfolder, or back. */
 function rename(reader: Reader, choice: number): Promise<void> {
   const { window, uri: oldUri } = reader;
-  const newUri = Uri.joinPath(oldUri, '..', `${reader.unique('renamed')}.scenario.yaml`);
+  const current = posix.dirname(oldUri.path);
+  const folder = window.options.hasFolder && choice % 4 >= 2 ? (current === FOLDER ? SUBFOLDER : FOLDER) : current;
+  const newUri = Uri.file(`${folder}/${reader.unique('renamed')}.scenario.yaml`);
   const renameAndSave = async (): Promise<void> => {
     await window.rename({ oldUri, newUri }, choice % 2 === 0);
     for (const document of window.documents.all) await document.save();

@@ -21,10 +21,11 @@ const cache = new Map<string, FreshRun>();
 
 export function freshRun(path: string, read: (path: string) => string | undefined): FreshRun {
   let key = path;
-  for (let name: string | undefined = posix.basename(path); name !== undefined;) {
-    const text: string = read(posix.join(path, '..', name)) ?? '';
+  for (let file: string | undefined = path; file !== undefined;) {
+    const text: string = read(file) ?? '';
     key += text;
-    name = /^extend: "?([^"\n]+)/m.exec(text)?.[1];
+    const base = /^extend: "?([^"\n]+)/m.exec(text)?.[1];
+    file = base && posix.join(file, '..', base);
   }
   if (cache.size > MAX_CACHED) cache.clear();
   if (!cache.has(key)) cache.set(key, run(path, read));

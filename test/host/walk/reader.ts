@@ -8,7 +8,7 @@ import type { WriteFailure } from './fake/disk';
 import type { Page } from './fake/page';
 import type { Tab } from './fake/tabs';
 import { Uri } from './fake/values';
-import { CHOSEN_FOLDER, FOLDER } from './fake/window';
+import { CHOSEN_FOLDER, FOLDER, SUBFOLDER } from './fake/window';
 import type { FakeWindow } from './fake/window';
 import { freshRun } from './fresh-run';
 import type { FreshRun } from './fresh-run';
@@ -98,7 +98,7 @@ export class Reader {
 
     const created = this.scenarios.filter(({ path }) => !files.has(path));
     expect(created.length, 'new scenarios').toBeLessThanOrEqual(asked.creates ?? 0);
-    for (const { path } of created) expect([FOLDER, CHOSEN_FOLDER]).toContain(posix.dirname(path));
+    for (const { path } of created) expect([FOLDER, SUBFOLDER, CHOSEN_FOLDER]).toContain(posix.dirname(path));
     for (const [path, texts] of files)
       if (asked.writes?.test(path) !== true) expect([disk.files.get(path), this.textOf(path)], path).toEqual(texts);
     if (asked.changes === 'text') for (const whatIf of this.whatIfs.values()) whatIf.events = undefined;

@@ -87,6 +87,8 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
   ['Keep edits a file that states no outcome', 'plain', 'lose keep crash:9 save', []],
   ['Keep edits a new scenario', 'plain', 'newScenario lose:1 keep', ['scenario']],
   ['Keep leaves the run of a variant as it is', 'plain', 'try variant open:1 lose keep', ['scenario', 'scenario']],
+  ['a moved variant still extends its original', 'plain', 'try variant rename:2 rename:3', ['scenario']],
+  ['Keep leaves a moved variant as it is', 'plain', 'try variant rename:2 open:1 lose keep', ['scenario', 'scenario']],
   ['Keep orphans no note', 'plain', 'note:16 crash:2 keep', ['notes', 'scenario']],
   ['My Notes goes to the event in a hidden tab', 'own', 'note:9 open:1 note:5 myNotes', ['notes', 'notes']],
   ['Ctrl+S keeps a what-if', 'own', 'try save', ['scenario']],

@@ -2,12 +2,14 @@
  * *Keep*: puts the run that a view shows into a file. It edits the scenario itself only if that invalidates nothing
  * that the user has written, and writes a variant otherwise. If a write fails, the what-if stays.
  */
-import { Uri, window } from 'vscode';
+import { Uri, window, workspace } from 'vscode';
 import { pinSideNote } from '../../../notes/own/pins';
 import { minimizeEdit } from '../../../scenario/edit/text-edit';
 import type { Trace } from '../../../trace/trace';
+import { areSiblings } from '../../documents/create-scenario';
 import { editFile } from '../../documents/edit-file';
 import { currentText, filesIn, loadExtendedFiles, mayExtend } from '../../documents/extended-files';
+import { SCENARIO_FILES } from '../../documents/scenario-files';
 import { readSide } from '../../documents/side-notes';
 import { exists, nameOf } from '../../files';
 import type { Host } from '../../host';
@@ -29,6 +31,7 @@ export interface KeepOptions {
 }
 
 const STATUS_MS = 10_000;
+const MAX_SEARCHED_FILES = 1_000;
 
 /** Resolves to the file that has the run, or to undefined if the user cancels. Rejects with a `WriteError`. */
 export async function keep(
@@ -36,18 +39,20 @@ export async function keep(
   view: View,
   scenario: OpenScenario,
   whatIf: WhatIfSteps,
-  { variant, addNote }: KeepOptions,
+  options: KeepOptions,
 ): Promise<Uri | undefined> {
+  const { variant, addNote } = options;
   await scenario.settled();
   const { uri, feed, step } = view;
   const { target } = whatIf.stateOf(view);
   const steps = whatIf.of(view);
   const text = failingText(view) ?? scenario.currentText;
   const canEdit = target === 'file' && variant === undefined && (await exists(uri));
-  if (canEdit && steps.length === 0) return uri;
   const obstacle = canEdit ? await obstacleToEdit(uri, scenario) : undefined;
+  // The checks apply only to these steps, and the user may have added or undone one since.
+  if (canEdit && scenario.whatIf !== steps) return keep(host, view, scenario, whatIf, options);
   if (canEdit && obstacle === undefined) {
-    await applyToFile(uri, scenario);
+    if (steps.length > 0) await applyToFile(uri, scenario);
     await addNote?.(uri);
     return uri;
   }
@@ -87,16 +92,18 @@ async function losesNotedEvent(uri: Uri, before: Trace, after: Trace): Promise<b
   );
 }
 
-/** Finds a scenario in the same folder that extends this one, and whose run would change with it. */
+/** Finds a scenario in the same folder or the workspace that extends this one, and whose run would change with it. */
 async function findVariantOf(uri: Uri): Promise<Uri | undefined> {
   const siblings = (await filesIn(Uri.joinPath(uri, '..'))).map((name) => Uri.joinPath(uri, '..', name));
+  const inWorkspace = await workspace.findFiles(SCENARIO_FILES.pattern, '**/node_modules/**', MAX_SEARCHED_FILES);
+  const candidates = [...siblings, ...inWorkspace.filter((each) => !areSiblings(each, uri))];
   const extendsIt = await Promise.all(
-    siblings.map(async (sibling) => {
-      const text = (await currentText(sibling)) ?? '';
-      return mayExtend(text) && (await loadExtendedFiles(sibling, text)).uris.some((base) => isSameUri(base, uri));
+    candidates.map(async (candidate) => {
+      const text = (await currentText(candidate)) ?? '';
+      return mayExtend(text) && (await loadExtendedFiles(candidate, text)).uris.some((base) => isSameUri(base, uri));
     }),
   );
-  return siblings.find((_, i) => extendsIt[i] === true);
+  return candidates.find((_, i) => extendsIt[i] === true);
 }
 
 /** Applies the what-if as one edit. The file is saved, unless the user has unsaved edits in it. */

@@ -23,6 +23,7 @@ interface TreeProvider {
 }
 
 export const FOLDER = '/work';
+export const SUBFOLDER = `${FOLDER}/moved`;
 /** The folder that the user selects in a save dialog. */
 export const CHOSEN_FOLDER = '/chosen';
 export const DIAGRAM = 'faultline.scenario';
