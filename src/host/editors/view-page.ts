@@ -138,7 +138,7 @@ export function openView(
       predicted: ({ how }) => recordPrediction(host, uri, how),
       editingField: ({ isEditing }) => setEditingField(view, isEditing),
       fieldCommandDeclined: ({ command }) => runDefault(command),
-      openNext: async () => (await import('../notes/note-queries')).openNextScenario(host, uri),
+      openNext: async () => (await import('../notes/note-queries')).openNextScenario(host, view, changes),
       drag: async ({ run, drag }) => changes?.drag(view, run, drag),
       dismissGhost: ({ run }) => dismissGhost?.(run),
       note: async ({ what, run, note, event }) =>

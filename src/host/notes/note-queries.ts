@@ -20,7 +20,8 @@ import type { LiveRun } from '../view/feed';
 import type { Host } from '../host';
 import { uriOf } from '../gallery';
 import { openDiagram } from '../open';
-import { isSameUri } from '../uris';
+import type { Changes } from '../scenario/changes/changes';
+import type { View } from '../view/views';
 import { scenarioIdOf } from './follow-reading';
 import { askPrediction } from './predictions';
 import { movedAnchorsOf } from '../../notes/moved-anchors';
@@ -63,14 +64,14 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
 }
 
 /** Opens the next scenario in place of the current one, unless that has a what-if, which closing would discard. */
-export async function openNextScenario(host: Host, uri: Uri): Promise<void> {
-  const next = await scenarioAfter(host, uri);
+export async function openNextScenario(host: Host, view: View, changes: Changes | undefined): Promise<void> {
+  const next = await scenarioAfter(host, view.uri);
   if (next === undefined) return;
-  const current = [...host.views.all].find((view) => view.panel.active && isSameUri(view.uri, uri));
+  const wasActive = view.panel.active;
   await askPrediction(host, uriOf(next));
   await openDiagram(uriOf(next));
   // VS Code has already closed a preview tab.
-  if (current !== undefined && host.views.all.has(current) && !current.feed.run?.info.isWhatIf) current.panel.dispose();
+  if (wasActive && host.views.all.has(view) && changes?.hasWhatIf(view) !== true) view.panel.dispose();
 }
 
 /** Returns the open prediction of a view. Its choices don't apply to a run with another seed or to a variant. */
