@@ -1,12 +1,12 @@
 /** A random walk over a reader's actions, on the real extension in a fake window. reader.ts has the rules. */
 import fc from 'fast-check';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { RUN_SEED, scaled } from '../../sampling';
 import { ACTIONS } from './actions';
 import type { WriteFailure } from './fake/disk';
 import { loadExtension } from './fake/extension';
 import type { Extension } from './fake/extension';
-import { Uri } from './fake/values';
+import { TabInputText, Uri } from './fake/values';
 import { FOLDER, FakeWindow } from './fake/window';
 import type { WindowOptions } from './fake/window';
 import { REPLY_LOST, Reader } from './reader';
@@ -106,12 +106,38 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
   ['a failed write keeps the what-if', 'plain', 'lose keep variant note', [], { kind: 'denied', suffix: '' }],
   ['a failed note keeps the what-if', 'own', 'try note', [], { kind: 'full', suffix: '.notes.md' }],
 ])('%s', { tags: 'slow' }, async (_, start, sequence, created, failure) => {
-  const reader = await startReader(start, { hasFolder: true, hasAutoSave: false });
+  const reader = await readerAfter(start, sequence, failure);
+  const files = reader.window.disk.uris().filter(({ path }) => !/\/(?:own|plain)\.scenario\.yaml$/.test(path));
+  expect(files.map(({ path }) => (path.endsWith('.md') ? 'notes' : 'scenario')).sort()).toEqual(created.sort());
+});
+
+async function perform(reader: Reader, sequence: string, failure?: WriteFailure): Promise<void> {
   for (const [name, choice = 0] of sequence.split(' ').map((each) => each.split(':'))) {
     expect(ACTIONS[name as Name].applies(reader), name).toBe(true);
     await ACTIONS[name as Name].run(reader, Number(choice), failure);
   }
-  reader.window.close();
-  const files = reader.window.disk.uris().filter(({ path }) => !/\/(?:own|plain)\.scenario\.yaml$/.test(path));
-  expect(files.map(({ path }) => (path.endsWith('.md') ? 'notes' : 'scenario')).sort()).toEqual(created.sort());
+}
+
+/** Starts a reader in a folder, and performs a sequence such as `lose:2 keep`. */
+async function readerAfter(start: Start, sequence: string, failure?: WriteFailure): Promise<Reader> {
+  const reader = await startReader(start, { hasFolder: true, hasAutoSave: false });
+  onTestFinished(() => reader.window.close());
+  await perform(reader, sequence, failure);
+  return reader;
+}
+
+test('Save As in the text editor copies the notes', { tags: 'slow' }, async () => {
+  const reader = await readerAfter('own', 'note');
+  const [{ window }, target] = [reader, Uri.file(`${FOLDER}/copy.scenario.yaml`)];
+  await reader.act({}, () => window.tabs.open(new TabInputText(STARTS.own)));
+  await reader.act({ creates: 1 }, () => window.saveAs(reader.tab!, target));
+  expect(window.disk.files.get(`${FOLDER}/copy.notes.md`)).toContain('Note-1.');
+});
+
+test('deleting a file offers to keep its what-if', { tags: 'slow' }, async () => {
+  const reader = await readerAfter('own', 'try');
+  await reader.act({ writes: /own/, alert: /own\.scenario\.yaml had a what-if/ }, () =>
+    reader.window.delete(STARTS.own),
+  );
+  expect(reader.scenarios).toEqual([STARTS.plain]);
 });

@@ -51,13 +51,15 @@ export function watchWhatIfLifetime(host: Host, store: ScenarioStore): Disposabl
     for (const { uri, steps } of take((each) => movedTo(each, files) !== undefined)) set(movedTo(uri, files)!, steps);
   }
 
-  /** *Save As* has no event of its own. It saves the text of the active diagram in a file that has no diagram yet. */
+  /** *Save As* has no event of its own. It saves the text of the active tab in a file that has no tab yet. */
   async function onSaved(copy: TextDocument): Promise<void> {
-    const source = diagramOf(window.tabGroups.activeTabGroup.activeTab);
+    const { activeTab } = window.tabGroups.activeTabGroup;
+    const source = activeTab?.input instanceof TabInputText ? activeTab.input.uri : diagramOf(activeTab);
     const original = source && workspace.textDocuments.find(({ uri }) => isSameUri(uri, source));
-    const isCopy = copy.uri.path.endsWith('.scenario.yaml') && original?.getText() === copy.getText();
+    const isCopy =
+      isScenario(copy) && original !== undefined && isScenario(original) && original.getText() === copy.getText();
     if (source === undefined || !isCopy || includes(shown, copy.uri) || hasTextTab(copy.uri)) return;
-    set(copy.uri, whatIfs.of(source));
+    if (diagramOf(activeTab) !== undefined) set(copy.uri, whatIfs.of(source));
     await (await import('../../documents/copy-side-notes')).copySideNotes(source, copy.uri);
   }
 
@@ -84,6 +86,10 @@ export function watchWhatIfLifetime(host: Host, store: ScenarioStore): Disposabl
 
 function diagramOf(tab: Tab | undefined): Uri | undefined {
   return tab?.input instanceof TabInputCustom && tab.input.viewType === SCENARIO_EDITOR ? tab.input.uri : undefined;
+}
+
+function isScenario({ uri }: TextDocument): boolean {
+  return uri.path.endsWith('.scenario.yaml');
 }
 
 function hasTextTab(uri: Uri): boolean {
