@@ -9,7 +9,7 @@ import { nameOf } from '../files';
 import { writeVerified } from '../write-file';
 import { findSide, freeSide, latestTextOf } from './side-notes';
 
-/** Does nothing if the copy already has a notes file. A copy of a bundled scenario shares the file of the same name. */
+/** Does nothing if the copy already has a notes file. */
 export async function copySideNotes(source: Uri, copy: Uri): Promise<void> {
   const notes = await findSide(source, latestTextOf);
   if (notes !== undefined) await createSide(copy, withOwner(notes.text, linkPath(nameOf(copy))));

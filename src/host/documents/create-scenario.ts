@@ -100,11 +100,11 @@ async function promptForName(proposed: Uri): Promise<Uri | undefined> {
   return typed === undefined ? undefined : Uri.joinPath(proposed, '..', typed);
 }
 
-/** A name is also in use if the notes of a deleted scenario still refer to it. */
+/** A name is also in use if it would bring the notes on a deleted or bundled scenario with it. */
 async function freeUri(folder: Uri, name: string): Promise<Uri> {
   const isTaken = async (candidate: string): Promise<boolean> => {
     const uri = Uri.joinPath(folder, candidate);
-    return (await exists(uri)) || (await findSide(uri))?.isShared === false;
+    return (await exists(uri)) || (await findSide(uri)) !== undefined;
   };
   return Uri.joinPath(folder, await freeName(name, isTaken));
 }

@@ -28,7 +28,7 @@ export interface SideNotes extends Disposable {
 interface FoundSide {
   readonly uri: Uri;
   readonly text: string;
-  /** Whether the file belongs to the bundled scenario of which the run is a copy. */
+  /** Whether the file belongs to the bundled scenario of the same name. Up to version 0.3, its copy wrote there too. */
   readonly isShared: boolean;
 }
 
@@ -48,15 +48,20 @@ export function sideName(uri: Uri): string {
 }
 
 /**
- * Returns the candidate side files: the usual name first, then the one with the run's full file name, for runs that
- * share a name. For a bundled run, there are candidates in each workspace folder.
+ * Returns the usual name first, then the one with the run's full file name, for runs that share a name. A bundled run
+ * has a third name, which its copy does not read.
  */
-export function sideFileCandidates(uri: Uri): readonly Uri[] {
+export function sideFileNames(uri: Uri): readonly string[] {
   const names = [sideName(uri), `${nameOf(uri)}.notes.md`];
+  return isBundled(uri) ? [...names, `${runName(uri.path)}.bundled.notes.md`] : names;
+}
+
+/** Returns the possible side files, in order. For a bundled run, there are candidates in each workspace folder. */
+export function sideFileCandidates(uri: Uri): readonly Uri[] {
   const folders = isBundled(uri)
     ? (workspace.workspaceFolders ?? []).map((folder) => folder.uri)
     : [Uri.joinPath(uri, '..')];
-  return names.flatMap((name) => folders.map((folder) => Uri.joinPath(folder, name)));
+  return sideFileNames(uri).flatMap((name) => folders.map((folder) => Uri.joinPath(folder, name)));
 }
 
 /**
@@ -89,6 +94,8 @@ export async function freeSide(run: Uri, folder: Uri): Promise<Uri> {
   const candidates = sideFileCandidates(run).filter(
     (candidate) => Uri.joinPath(candidate, '..').toString() === folder.toString(),
   );
+  // A scenario with the name of the bundled run would share a file with one of the other names.
+  if (isBundled(run) && (await exists(Uri.joinPath(folder, nameOf(run))))) return candidates.at(-1)!;
   for (const candidate of candidates) if ((await textOf(candidate)) === undefined) return candidate;
   return candidates.at(-1)!;
 }

@@ -70,7 +70,7 @@ function keeping(
       if (String(kept.violated) !== String(before.violated) && before.scenario.world.title.includes('twice'))
         expect([kept.scenario.title, kept.scenario.verdict]).toEqual([expect.not.stringContaining('twice'), undefined]);
       reader.whatIfs.delete(path);
-      const notes = (reader.notesOf(path) ?? []).filter(({ at }) => find(kept.trace, at) >= 0);
+      const notes = (reader.notes.get(path) ?? []).filter(({ at }) => find(kept.trace, at) >= 0);
       if (created && notes.length > 0) reader.notes.set(created.path, structuredClone(notes));
     } else expect(created, 'a new scenario').toBeUndefined();
     if (!hasFailed) andThen?.();
@@ -91,8 +91,8 @@ async function addNote(reader: Reader, choice: number, failure?: WriteFailure): 
   await keeping(reader, failure, save, () => {
     const { path } = reader.uri;
     const note = { text, at: ruleFor(reader.runOf(path).trace, event) };
-    if (reader.notesOf(path) === undefined) reader.notes.set(path, []);
-    reader.notesOf(path)!.push(note);
+    if (reader.notes.get(path) === undefined) reader.notes.set(path, []);
+    reader.notes.get(path)!.push(note);
     expect(reader.page!.notes.find((each) => each.text === text)?.event, 'the event of the note').toBe(event);
     expect(page.state.draft, 'the form of a saved note').toBeUndefined();
   });
@@ -100,7 +100,7 @@ async function addNote(reader: Reader, choice: number, failure?: WriteFailure): 
 
 function changeNote(isDeleted: boolean): Action['run'] {
   return (reader, choice, failure) => {
-    const [page, notes] = [reader.page!, reader.notesOf(reader.uri.path)!];
+    const [page, notes] = [reader.page!, reader.notes.get(reader.uri.path)!];
     const [old, text] = [pick(notes, choice), `${reader.unique('Edited')}.`];
     const note = nameNote(
       page.notes,
@@ -130,7 +130,7 @@ function editText(write: (reader: Reader, text: string) => void): Action['run'] 
 
 /** Moves or copies the model's notes and what-if to the scenario that replaces the active one. */
 function follow(reader: Reader, from: string, to: string, isMoved: boolean): void {
-  const [notes, shown] = [reader.notesOf(from), reader.whatIfs.get(from)];
+  const [notes, shown] = [reader.notes.get(from), reader.whatIfs.get(from)];
   if (notes) reader.notes.set(to, structuredClone(notes));
   if (shown) reader.whatIfs.set(to, { ...shown });
   if (isMoved) reader.notes.delete(from);
@@ -171,8 +171,8 @@ function create(weight: number, applies: Action['applies'], command: string, arg
       if (created === undefined) return;
       expect([reader.uri, reader.page !== undefined], 'the active diagram').toEqual([created, true]);
       expect(reader.runOf(created.path).unmet, 'unmet expectations').toEqual([]);
-      const notes = source === undefined ? undefined : reader.notesOf(source);
-      if (notes && reader.notesOf(created.path) !== notes) reader.notes.set(created.path, structuredClone(notes));
+      const notes = source === undefined ? undefined : reader.notes.get(source);
+      if (notes) reader.notes.set(created.path, structuredClone(notes));
     });
   };
   return { weight, applies, run };
@@ -215,7 +215,7 @@ function exportPage(reader: Reader): Promise<void> {
   const target = Uri.file(`${FOLDER}/page.html`);
   const write = (): unknown => reader.window.execute('faultline.exportPlayer', { target });
   return reader.act({ writes: /\.html$/ }, write, () => {
-    for (const { text } of reader.notesOf(reader.uri.path) ?? [])
+    for (const { text } of reader.notes.get(reader.uri.path) ?? [])
       expect(reader.window.disk.read(target).includes(text), `the export has ${text}`).toBe(true);
   });
 }

@@ -32,8 +32,6 @@ export interface Asked {
 
 const BUNDLED = new Map(bundledFiles('.scenario.yaml').map(({ path, text }) => [path.slice('media'.length), text]));
 export const REPLY_LOST = new Uri('faultline', '/scenarios/ch8/reply-lost.scenario.yaml');
-/** A copy with the name of a bundled scenario shares its notes file. */
-const ORIGINALS = new Map([...BUNDLED.keys()].map((path) => [`${FOLDER}/${posix.basename(path)}`, path]));
 const WRITE_REASON = { denied: /permission denied/, full: /disk may be full/ };
 
 export class Reader {
@@ -64,10 +62,6 @@ export class Reader {
 
   unique(prefix: string): string {
     return `${prefix}-${++this.count}`;
-  }
-
-  notesOf(path: string): Note[] | undefined {
-    return this.notes.get(path) ?? this.notes.get(ORIGINALS.get(path) ?? path);
   }
 
   readonly textOf = (path: string): string | undefined =>
@@ -135,7 +129,7 @@ export class Reader {
       const [old, now] = [before.get(path), this.runOf(path)];
       if (old === undefined || old.events === now.events) continue;
       expect(path, 'a file whose run has changed').toBe(kept);
-      const orphans = (this.notesOf(path) ?? []).filter(
+      const orphans = (this.notes.get(path) ?? []).filter(
         ({ at }) => find(old.trace, at) >= 0 && find(now.trace, at) < 0,
       );
       expect(orphans, 'orphaned notes').toEqual([]);
@@ -148,7 +142,7 @@ export class Reader {
     if (whatIf !== undefined) whatIf.events ??= page.events;
     expect(page.events === (whatIf ?? this.runOf(path)).events, `${path} shows its run`).toBe(true);
     const shown = page.notes.filter(({ side }) => side).map(({ text }) => text);
-    expect(shown, `the notes of ${path}`).toEqual((this.notesOf(path) ?? []).map(({ text }) => text));
+    expect(shown, `the notes of ${path}`).toEqual((this.notes.get(path) ?? []).map(({ text }) => text));
   }
 
   private checkNotesAreStored(): void {

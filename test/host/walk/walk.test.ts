@@ -101,7 +101,8 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
     'note try rename rename:1 saveAs',
     ['notes', 'scenario', 'scenario', 'notes'],
   ],
-  ['a renamed copy keeps the notes that it shared', 'bundled', 'note copy rename', ['notes', 'scenario', 'notes']],
+  ['a copy gets its own notes file', 'bundled', 'note copy note deleteNote open:3', ['notes', 'scenario', 'notes']],
+  ['a later note stays on the original', 'bundled', 'copy open:3 note myNotes open:2', ['scenario', 'notes']],
   ['a counterexample is a file', 'bundled', 'findFailure', ['scenario']],
   ['a failed write keeps the what-if', 'plain', 'lose keep variant note', [], { kind: 'denied', suffix: '' }],
   ['a failed note keeps the what-if', 'own', 'try note', [], { kind: 'full', suffix: '.notes.md' }],
@@ -140,4 +141,13 @@ test('deleting a file offers to keep its what-if', { tags: 'slow' }, async () =>
     reader.window.delete(STARTS.own),
   );
   expect(reader.scenarios).toEqual([STARTS.plain]);
+});
+
+test('a copy from version 0.3 shares the notes on its original until it is renamed', { tags: 'slow' }, async () => {
+  const reader = await readerAfter('bundled', 'note');
+  const copy = `${FOLDER}/reply-lost.scenario.yaml`;
+  reader.window.disk.files.set(copy, reader.textOf(REPLY_LOST.path)!);
+  reader.notes.set(copy, reader.notes.get(REPLY_LOST.path)!);
+  await perform(reader, 'open:2 editNote rename note open:3');
+  expect(reader.page!.notes.filter(({ side }) => side).map(({ text }) => text)).toEqual(['Edited-2.']);
 });
