@@ -103,15 +103,16 @@ test('gives each copy of a bundled scenario the notes on the original', async ()
   const title = `# Notes on “Lost reply” <!-- faultline:/${SCENARIO} -->`;
   await fileWith('reply-lost.notes.md', `${title}\n\n## The whole run\n\nMine.\n`);
   const copy = () => vscode.commands.executeCommand<vscode.Uri>('faultline.copyToWorkspace', original);
-  await (await extensionApi()).runOf(await copy());
+  const uri = await copy();
+  await (await extensionApi()).runOf(uri);
   await vscode.commands.executeCommand('faultline.addNote', { event: LOST, text: 'On the copy.' });
-  const second = (await copy()).path.replace(/.*\//, '');
-  const secondNotes = second.replace('scenario.yaml', 'notes.md');
-  const [shared, copied] = [await textOf('reply-lost.notes.md'), await textOf(secondNotes)];
-  assert(/Mine\.[^]*On the copy\./.test(shared), shared);
-  assertEqual(copied, shared.replace(title, `# Notes on [Lost reply](${second})`), 'the notes of the second copy');
+  const name = uri.path.replace(/.*\//, '');
+  const notesName = name.replace('scenario.yaml', 'notes.md');
+  const copied = await textOf(notesName);
+  assert(copied.startsWith(`# Notes on [Lost reply](${name})`) && /Mine\.[^]*On the copy\./.test(copied), copied);
+  assertEqual(await textOf('reply-lost.notes.md'), `${title}\n\n## The whole run\n\nMine.\n`, 'the original’s notes');
   await closeAll();
-  for (const name of ['reply-lost.notes.md', 'reply-lost.scenario.yaml', second, secondNotes]) await removeFile(name);
+  for (const each of ['reply-lost.notes.md', name, notesName]) await removeFile(each);
 });
 
 test('keeps a what-if if a full disk truncates its variant', async () => {
