@@ -13,7 +13,7 @@
  * 5. A message is shown with both its ends, and a broadcast to all its receivers, because a single arrow would suggest
  *    that only one node got it.
  * 6. A value or a role that a lane draws is shown with the message that brought it.
- * 7. A violation is shown with what triggered it, unless it is a final check.
+ * 7. A violation is shown with its trigger, or with an effect of that trigger, unless it is a final check.
  *
  * Any other routine message that is lost to a crashed node, a partition or the end of the run is omitted, because each
  * of these is shown anyway.
@@ -313,7 +313,13 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
 
   function showTrigger(violation: number): void {
     const trigger = triggerOf(trace, violation);
-    if (trace.kind[trigger] === KIND.deliver || trace.kind[trigger] === KIND.timer) show(trigger);
+    if (trace.kind[trigger] === KIND.deliver) show(trigger);
+    if (trace.kind[trigger] !== KIND.timer) return;
+    // A timer without a phrase has only its internal name, which adds nothing to a visible effect of its handler.
+    const hasVisibleEffect = hidden
+      .subarray(trigger, violation)
+      .some((isHidden, k) => isHidden === 0 && trace.kind[trigger + k] !== KIND.violation);
+    if (!hasVisibleEffect || matchPhrase(trace, trigger) !== undefined) show(trigger);
   }
 
   function showVotes(count: number): void {

@@ -178,6 +178,13 @@ describe('story', () => {
     expect(story(lost('receiver-down'))).toEqual([0, 1]);
   });
 
+  it('includes the timer that triggers a violation only if its handler has no other visible event', () => {
+    const timer = { t: 1, node: 'a', kind: 'timer', timer: 1, name: 'work' };
+    const violation = { t: 1, node: 'a', kind: 'violation', invariant: 'safe', detail: 'unsafe', events: [], cause: 0 };
+    expect(story([timer, violation])).toEqual([0, 1]);
+    expect(story([timer, { t: 1, node: 'a', kind: 'decide', value: 1, cause: 0 }, violation])).toEqual([1, 2]);
+  });
+
   it('includes the message that caused a story event, and ends the chain at the cause of a routine one', () => {
     const decided = [...exchange, { t: 3, node: 'a', kind: 'decide', value: 1, cause: 3 }];
     expect(story(decided, ROUTINE)).toEqual([0, 1, 2, 3, 5]);

@@ -54,6 +54,10 @@ test('a block that states a wait replaces its break', () => {
   expect(textsOf('reply-lost', 'later')).toEqual([]);
 });
 
+test('a violation adds no raw timer name to a story', () => {
+  expect(textsOf('reply-lost', 'label').filter((text) => text.includes('fires'))).toEqual([]);
+});
+
 test('a call of the sample protocol has its name and at most one value', () => {
   const labels = textsOf('own-raft', 'type');
   expect(labels).toEqual(expect.arrayContaining(['requestVote(term 1)', 'appendEntries(2)', 'submit(read)']));
