@@ -1,6 +1,7 @@
 /** The label of a call in a user's protocol: its name and at most one short value. The caption has all arguments. */
 import { isRecord } from '../../base/plain';
 import { fieldLabel } from '../../trace/labels/field-labels';
+import { proseValue } from '../../trace/labels/wording';
 import type { Plain, PlainObject } from '../../trace/trace';
 
 export const RESPONSE_SUFFIX = 'Reply';
@@ -11,8 +12,13 @@ const ID_FIELD = /^(?:#|id|op|seq|term|epoch|view|ballot|round)$|[a-z]Id$/;
 /** Fields whose value needs no name. */
 const PAYLOAD_FIELD = /^(?:value|result|command|data|item)$/;
 
-export function ownCallText(type: string, { '#': _id, ...body }: PlainObject): string {
-  if (!type.endsWith(RESPONSE_SUFFIX)) {
+export function ownCallText(type: string, { '#': id, ...body }: PlainObject): string {
+  // The name of a user's method may also end in the suffix.
+  const isResponse =
+    type.endsWith(RESPONSE_SUFFIX) &&
+    id !== undefined &&
+    Object.keys(body).every((field) => field === 'result' || field === 'refused');
+  if (!isResponse) {
     const values = Object.values(body);
     const value = (values.length === 1 && shortValue(values[0]!)) || pick(body, MAX_DEPTH);
     return value === '' ? type : `${type}(${value})`;
@@ -20,7 +26,9 @@ export function ownCallText(type: string, { '#': _id, ...body }: PlainObject): s
   const { result, refused } = body;
   if (refused !== undefined) return shortValue(refused) === '' ? 'refused' : `refused: ${shortValue(refused)}`;
   if (result === undefined || result === null) return 'ok';
-  return `→\u00a0${shortValue(result) || pick(result, MAX_DEPTH) || 'ok'}`;
+  // One item of a list would read as the whole result.
+  const value = Array.isArray(result) ? '' : shortValue(result) || pick(result, MAX_DEPTH);
+  return `→\u00a0${value || proseValue(result, '', MAX_VALUE_CHARS) || 'empty'}`;
 }
 
 /** Returns the most telling value: a payload, a nested value, a flag, a text, and then the first number. */
