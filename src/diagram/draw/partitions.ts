@@ -57,9 +57,17 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
   // A wall shows the sides by itself, unless some lanes are on neither. So does a bracket that joins two lanes.
   const isEvident = wallX === undefined ? sides.length === 2 && gaps[0]?.direction === 0 : sides.length === lanes.count;
   const groups = frame.whole && isEvident ? undefined : detail;
+  const otherXs = wallX === undefined && gaps.length > 0 ? gapsUnderBracket(frame, sides) : [];
   if (extent.begins)
-    requestLabel(frame, start, partitionText(groups, durationOf(frame, start, wallX === undefined)), x);
-  if (showsHeal) requestLabel(frame, heal, markText('heal', '', undefined), x);
+    requestLabel(frame, start, partitionText(groups, durationOf(frame, start, wallX === undefined)), x, otherXs);
+  if (showsHeal) requestLabel(frame, heal, markText('heal', '', undefined), x, otherXs);
+}
+
+/** Returns the middle of each gap between the lanes that a bracket spans. Strips may leave space in only one of them. */
+function gapsUnderBracket(frame: Frame, sides: readonly PartitionSide[]): number[] {
+  return nodesIn(frame)
+    .map((node) => laneX(frame.lanes, node) + frame.lanes.lanePx / 2)
+    .filter((x) => sides[0]!.x < x && x < sides.at(-1)!.x);
 }
 
 function partitionText(sides: ReturnType<typeof detailIn>, duration: string): string {
@@ -133,7 +141,7 @@ function drawBracket(frame: Frame, event: number, sides: readonly PartitionSide[
   frame.layers.lines.path(keyOf(event, 2), 'bracket', `M${left} 0H${right}${ticks}`, 0, y);
 }
 
-function requestLabel(frame: Frame, event: number, label: string, x: number): void {
+function requestLabel(frame: Frame, event: number, label: string, x: number, otherXs: readonly number[]): void {
   const { left, right, ruler, rightward, labelRequests } = frame;
   const y = yOf(frame.axis, event) - frame.base;
   const text = ruler.fit(label, rightward ? MAX_RIGHTWARD_PX : Math.max(80, right - left - 40));
@@ -143,6 +151,6 @@ function requestLabel(frame: Frame, event: number, label: string, x: number): vo
     priority: IMPORTANCE.partition,
     candidates: [4, 16].map((down) => ({ x: left + 22, y: y + down, anchor: 'start', widthPx })),
     rightward: [16, 29].map((down) => ({ x: y + 11, y: left + down, anchor: 'start', widthPx })),
-    subject: { text: label, x, y },
+    subject: { text: label, x, y, otherXs },
   });
 }

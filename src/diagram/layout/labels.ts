@@ -38,6 +38,8 @@ export interface PointSubject {
   readonly y: number;
   /** The node whose lane the point is on, if any. */
   readonly node?: number;
+  /** Other points of a line across the lanes, which the label may touch instead. */
+  readonly otherXs?: readonly number[];
 }
 
 export interface ArrowSubject {
