@@ -109,8 +109,8 @@ export function defectsOf(trace: Trace, { shapes, texts: allTexts, size, laneXs,
       .filter(({ edges }) => !plates.some((plate) => edges.every(([corner]) => contains(plate.edges, corner))))
       .map(quote),
     behindText: arrows.filter((arrow) => captions.some((text) => hits(text, arrow))).map(name),
-    // The label of a dot may lie on the lane of that dot, and on no other (rules.ts).
-    onLane: [...new Set([...onLanes, ...onStrips])].filter((text) => is(text, 'type')).map(quote),
+    onLane: [...new Set([...onLanes, ...onStrips])].map(quote),
+    arrowLabelsOnLane: [...new Set([...onLanes, ...onStrips])].filter((text) => is(text, 'type')).map(quote),
     onLaneWithoutPlate: [...onLanes, ...onStrips]
       .filter(({ edges }) => !plates.some((plate) => edges.every(([corner]) => contains(plate.edges, corner))))
       .map(quote),
