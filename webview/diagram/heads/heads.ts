@@ -56,9 +56,9 @@ const MAX_CHAR_PX = 13;
 /** Font size of a name, and of one that does not fit otherwise, scaled up for bold text. */
 const NAME_PX = 13 * 1.1;
 const TIGHT_NAME_PX = 11 * 1.1;
-/** Total horizontal padding of a name, and the width of its button. */
 /** The font size of a status, and the width of its icon and its outline. */
 const [STATUS_FONT_PX, STATUS_PAD_PX] = [10, 22];
+/** Total horizontal padding of a name, and the width of its button. */
 const PAD_PX = 4;
 const TOGGLE_PX = 16;
 /** Average width of a character in a role. */
