@@ -104,7 +104,13 @@ function isFirstElection(next: Leadership, { cluster }: Interval, system: System
   // The first elections can fail, so the first leader can have a later term.
   const isInitial = (change: LogEvent): boolean =>
     isLaterTerm(firstTerm + (change.detail['role'] === 'candidate' ? 1 : 0), termAfter(change));
-  return cluster.lanes.some(({ changes }) => changes.some(isInitial));
+  // A node that is new, or was down, starts in an early term although the others have moved on.
+  const advancedAt = Math.min(
+    ...cluster.lanes.map(
+      ({ changes }) => changes.find((each) => isLaterTerm(termAfter(each), firstTerm))?.t ?? Infinity,
+    ),
+  );
+  return cluster.lanes.some(({ changes }) => changes.some((each) => isInitial(each) && !(each.t > advancedAt)));
 }
 
 /** False if the lines show only that `next` is a leader, and not that it became one after another had the role. */
