@@ -52,13 +52,14 @@ rules:
     examples:
       - 'LOG:  started streaming WAL from primary at 0/3000000 on timeline 1'
       - 'LOG:  restarted WAL streaming at 0/4000000 on timeline 2'
-  # An ERROR comes from the primary, which is therefore running.
-  - match: 'could not receive data from WAL stream(?!: +ERROR)|terminating walreceiver due to timeout'
+  # The WAL receiver fails with FATAL. Logical replication, slot synchronization and pg_basebackup log the same words at
+  # another level. An ERROR after these words comes from the primary, which is therefore running.
+  - match: 'FATAL.*could not receive data from WAL stream(?!: +ERROR)|terminating walreceiver due to timeout'
     was: standby
     suspects: leader
     note: loses the WAL stream
     examples: ['FATAL:  could not receive data from WAL stream: server closed the connection unexpectedly']
-  - match: 'could not connect to the primary server'
+  - match: 'FATAL.*could not connect to the primary server'
     was: standby
     suspects: leader
     examples: ['FATAL:  streaming replication receiver "walreceiver" could not connect to the primary server: refused']

@@ -51,6 +51,13 @@ describe('PostgreSQL', () => {
   });
 
   it.each([
+    'ERROR:  could not receive data from WAL stream: server closed the connection unexpectedly',
+    'ERROR:  synchronization worker "slotsync worker" could not connect to the primary server: refused',
+  ])('takes a failure of another replication worker for no complaint: %s', (line) =>
+    expect(read({ pg1: primary, pg2: [...standby, `01:00 ${line}`, `01:05 ${line}`] }).findings).toEqual([]),
+  );
+
+  it.each([
     'FATAL:  could not receive data from WAL stream: ERROR:  requested starting point 0/8000000 is ahead of the WAL flush position of this server 0/6000148',
     'FATAL:  highest timeline 1 of the primary is behind recovery timeline 2',
   ])('says that a standby cannot follow: %s', (line) =>
