@@ -29,7 +29,7 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
   for (const each of run.leaderships.toSorted(order)) listOf(clusterOf(each.lane.name)).push(each);
   /** The logs that the remarks have identified, by the name that the other nodes use. */
   const aliases = new Map<string, string>();
-  const remarks = isTimed ? run.leaderRemarks.sort((a, b) => a.at.t - b.at.t) : [];
+  const remarks = isTimed ? inTimeOrder(run.leaderRemarks) : [];
   let ambiguous: LogEvent | undefined;
   for (const [n, remark] of remarks.entries()) {
     const { node, at, isFormer } = remark;
@@ -44,7 +44,7 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
     else if (apply(remark, aliases.get(node) ?? node, list, run, system)) list.sort(order);
   }
   const signals = new Map<string, Signal[]>();
-  for (const signal of isTimed ? run.signals.sort((a, b) => a.at.t - b.at.t) : []) {
+  for (const signal of isTimed ? inTimeOrder(run.signals) : []) {
     const name = (isShared ? signal.cluster : undefined) ?? clusterOf(signal.about, signal.at.node);
     listOf(name);
     addTo(signals, name, { ...signal, about: aliases.get(signal.about) ?? signal.about });
@@ -57,6 +57,11 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
     );
     return { eras: erasOf(list, lanes, system), signals: own, lanes };
   });
+}
+
+/** Omits the items of a log without times, which cannot be related to the lines of the other logs. */
+function inTimeOrder<T extends { readonly at: LogEvent }>(items: readonly T[]): T[] {
+  return items.filter(({ at }) => !Number.isNaN(at.t)).sort((a, b) => a.at.t - b.at.t);
 }
 
 /** Splits the list where the terms start again, as in a log of several tests, and orders each part by term. */

@@ -18,8 +18,9 @@ export function summaryOf(periods: readonly Period[], formatRange: FormatRange, 
     names.length > 0 && `${title}: ${listText([...new Set(names)])}.`;
   const namesOf = (applies: (lane: Lane) => boolean): string[] => lanes.filter(applies).map(({ name }) => name);
   const isStop = (event: LogEvent | undefined): boolean => event?.kind === 'crash';
-  const notes = run.signals.filter(({ kind }) => kind === 'note');
-  const unreachable = run.signals.filter(({ kind, about }) => kind === 'suspects' && isPeer(about));
+  const signals = run.signals.toSorted((a, b) => a.at.t - b.at.t || 0);
+  const notes = signals.filter(({ kind }) => kind === 'note');
+  const unreachable = signals.filter(({ kind, about }) => kind === 'suspects' && isPeer(about));
   const hasEnded = periods.length > 0 && periods.every(({ end }) => end !== 'open');
   return sentences(
     periods.length === 0 && noLeaderText(facts),

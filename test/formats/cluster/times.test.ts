@@ -63,3 +63,13 @@ it.each([
   const { findings, reader } = openLogs({ 'n1.log': n1, 'n2.log': '10:06:00 now leader 2' }, RULES);
   expect([findings, clusterLogsOf(reader.trace)!.noVerdict]).toEqual([[], expect.stringContaining(reason)]);
 });
+
+it('reads a log without times beside logs with times', () => {
+  const logs = { 'n1.log': '10:00:00 now leader 1', 'n2.log': '10:00:02 now leader 2', 'n3.log': 'lost\nlost' };
+  const rules = String.raw`rules:
+  - { match: 'now leader (?<term>\d)', role: leader, term: $term }
+  - { match: lost, suspects: leader }`;
+  const { findings, reader } = openLogs(logs, rules);
+  expect(findings).toEqual(['failover n1 n2 2.0']);
+  expect(reader.missing).toContainEqual(expect.stringContaining('No time is found in the log of n3'));
+});
