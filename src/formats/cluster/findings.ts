@@ -5,6 +5,7 @@
  * 3. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
 import { formatDuration } from '../../base/duration';
+import { UNKNOWN_NODE } from '../events/raw-event';
 import type { Interval } from './episodes';
 import { evidenceOf, termChangesOf } from './evidence';
 import type { Change, Loss, Mark, TermChange } from './evidence';
@@ -70,8 +71,9 @@ function lossFinding(loss: Loss, system: System): Finding {
   };
 }
 
+/** The last node of a failover is its new leader, so the followers that report the change cannot be its nodes. */
 function termChangeFinding(change: TermChange, system: System): Finding {
-  const unknown = { nodes: [], us: 0, minUs: 0, elections: 0 };
+  const unknown = { nodes: [UNKNOWN_NODE], us: 0, minUs: 0, elections: 0 };
   return { ...termChangeText(change, system), ...unknown, kind: 'failover', at: change.at, lesson: lessonOf(system) };
 }
 

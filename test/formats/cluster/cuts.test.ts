@@ -41,7 +41,8 @@ describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
 
   /** True if the whole logs show the same event. A node whose log is missing has another name. */
   const isBacked = (finding: ClusterFinding): boolean => {
-    const { kind, nodes } = finding;
+    const { kind } = finding;
+    const nodes = finding.nodes.filter((node) => node !== '?');
     const isSame = (node: string, known: string | undefined): boolean => !whole.lanes.includes(node) || node === known;
     // `falseLengths` checks the lines of a complaint.
     if (kind === 'no-leader') return true;

@@ -44,7 +44,7 @@ it.each([
     ['failover 2b3c4d5e6f708192 5.4'],
     /in term 9, logged by db 5.42 s after it reported no leader/,
   ],
-  ['standby', ['failover  0.0'], /^db followed a change from timeline 3 to 4/],
+  ['standby', ['failover ? 0.0'], /^db followed a change from timeline 3 to 4/],
   ['switchover', ['failover pg-1 pg-2 0.1'], /60 ms after pg-1 shut down and 1.61 s after pg-1 initiated it/],
   ['demoted', ['no-leader pg-1 0.0'], /^pg-1 stepped down.* pg-1 logged “cannot reach the leader lock”/],
   ['lock-owner', ['failover pg-1 pg-2 0.0'], /^Failover from pg-1 to pg-2/],

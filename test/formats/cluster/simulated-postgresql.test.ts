@@ -143,7 +143,7 @@ it('keeps the properties in the whole and the cut logs of 100 runs', { tags: ['s
     const invented = [...whole.report.findings, ...result.report.findings].filter((finding) => {
       const [{ nodes }, [from, to]] = [finding, windowOf(finding)];
       if (finding.kind === 'failover')
-        return nodes.length > 0 && !reignsOf(nodes.at(-1)).some((each) => each.from <= to);
+        return nodes[0] !== '?' && !reignsOf(nodes.at(-1)).some((each) => each.from <= to);
       return (
         finding.kind === 'two-leaders' &&
         !nodes.every((node) => reignsOf(node).some((each) => each.from <= to && each.to >= from))
