@@ -1,8 +1,7 @@
 /**
  * Finds the requests and messages that took effect more than once: they succeeded, or have the same write, which is
- * not idempotent. The attempts of a retry are one
- * request, and so are the deliveries of a message. The corresponding calls inside them are again one request each, so a
- * duplicate is found at any number of hops below the retry.
+ * not idempotent. The attempts of a retry are one request, and so are the deliveries of a message. The corresponding
+ * calls inside them are again one request each, so a duplicate is found at any number of hops below the retry.
  */
 import { addTo } from '../base/collections';
 import { SLICE } from '../base/job';
