@@ -3,7 +3,7 @@
  * length runs from one logged line to another. wording.ts turns the result into sentences.
  */
 import type { Episode, Interval } from './episodes';
-import { endOf, lastLineBefore, stallAt } from './leaderships';
+import { crashOf, endOf, lastLineBefore, stallAt } from './leaderships';
 import type { Cluster } from './leaderships';
 import { between, isLaterTerm, lastAt, lastLineOf, termAfter } from './run';
 import type { Lane, Leadership, LogEvent, Signal } from './run';
@@ -152,7 +152,7 @@ function changeOf(next: Leadership, interval: Interval, { splitBrain }: System, 
   const handover: Mark | undefined = announcement && { kind: 'handover', at: announcement.at };
   // An operator can promote a node beside a working leader, whose silence then means nothing.
   const isWorking = splitBrain && complaint === undefined && old !== undefined && old.held.t > t;
-  const silence = isMeasurable && exit === undefined && !isWorking ? silenceOf(old, noticed, t) : undefined;
+  const silence = isMeasurable && old && exit === undefined && !isWorking ? silenceOf(old, noticed, to.t) : undefined;
   // A complaint just before the election is a timeout, which does not show when the trouble began.
   const isTimeout = t - noticed < SAME_EVENT_US && noticed - (silence?.at.t ?? noticed) >= SAME_STEP_US;
   const marks = (
@@ -188,12 +188,13 @@ function exitOf(leadership: Leadership, t: number): Mark | undefined {
   return isInTime ? { kind: end.kind, at: end.event } : undefined;
 }
 
-/** Returns the last line of the leader before `t`, unless it kept logging after the first complaint. */
-function silenceOf(old: Leadership | undefined, noticed: number, t: number): Mark | undefined {
-  const at = old && lastLineBefore(old, t);
-  // The start of a leadership that only other nodes report is no line of the leader.
-  const isOwnLine = at !== undefined && (at !== old!.start || old!.shownAt === undefined);
-  return isOwnLine && at.t <= noticed + SAME_EVENT_US ? { kind: 'last-line', at } : undefined;
+/** Returns the last line of the leader's process up to `t`, unless it kept logging after the first complaint. */
+function silenceOf(old: Leadership, noticed: number, t: number): Mark | undefined {
+  // A leader can exit while its successor catches up, and the exit is then a later line.
+  if (exitOf(old, t) !== undefined) return undefined;
+  const at = lastAt(old.lane.signs, Math.min(t, crashOf(old)?.crash.t ?? endOf(old) - 1));
+  const isSilent = at !== undefined && at.t >= old.start.t && at.t <= noticed + SAME_EVENT_US;
+  return isSilent ? { kind: 'last-line', at } : undefined;
 }
 
 function conductOf(old: Leadership, from: number, to: number): Conduct | undefined {

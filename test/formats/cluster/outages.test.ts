@@ -111,6 +111,18 @@ it.each(['mongodb-crash', 'patroni-crash'])('finds no overlap in %s if grep drop
   expect(findings.filter((each) => /^(stale|two)/.test(each))).toEqual([]);
 });
 
+it('does not call a line the last if the old leader steps down while its successor catches up', () =>
+  expect(readLogs(recording('mongodb-partition')).report.findings[0]!.detail).not.toContain('last logged'));
+
+it('measures from the last line of a leader whose role ends at an unknown time', () => {
+  const logs = {
+    'n1.log': '10:00:00.000 is leader\n10:00:10.000 serves a read\n10:00:20.000 is follower',
+    'n2.log': '10:00:00.000 is follower\n10:00:11.000 is leader',
+  };
+  const { findings } = readLogs(logs, String.raw`rules: [{ match: 'is (?<role>\w+)', role: $role }]`).report;
+  expect(findings.at(-1)!.headline).toBe('Failover from n1 to n2, 1 s after n1 last logged.');
+});
+
 it('keeps a new primary in its role beside a standby that was not redirected', () =>
   expect(readLogs(recording('postgresql-broken-standby')).report.leaders.at(-1)).toMatchObject({
     node: 'db2',
