@@ -36,6 +36,9 @@ rules:
   - match: ' is starting oO0Oo'
     restart: true
     examples: ['# oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', '* oO0OoO0OoO0Oo Valkey is starting oO0OoO0OoO0Oo']
+  - match: ', pid=\d+, just started'
+    restart: true
+    examples: ['* Valkey version=9.1.0, bits=64, commit=30d80890, modified=0, pid=14957, just started']
   - match: ' is now ready to exit, bye bye'
     stop: true
     examples: ['# Valkey is now ready to exit, bye bye...']

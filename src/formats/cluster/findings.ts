@@ -12,10 +12,10 @@ import type { Change, Loss, Mark, TermChange } from './evidence';
 import type { Facts, Finding } from './finding';
 import { stallAt } from './leaderships';
 import type { Cluster } from './leaderships';
-import { indexAfter, isLaterTerm, lastLineOf } from './run';
+import { indexAfter, isLaterTerm, lastAt, lastLineOf } from './run';
 import type { Divergence, Leadership, Run } from './run';
 import type { System } from './select';
-import { CATCH_UP_US, CLOCK_ERROR_US } from './tolerances';
+import { CATCH_UP_US, CLOCK_ERROR_US, SAME_STEP_US } from './tolerances';
 import { changeText, leaderWord, lossText, termChangeText, termText } from './wording';
 
 /** Number of earlier leaderships that are compared with a new one. */
@@ -117,6 +117,9 @@ function overlap(old: Leadership, next: Leadership, { system, isTimed, areClocks
     return { kind: 'two-leaders', nodes, us, at, headline, detail, lesson: 'election-safety', violation };
   }
   if (us <= Math.max(CLOCK_ERROR_US, old.held.line.resolution, at.line.resolution)) return undefined;
+  // A shutdown is no evidence of the role if the node had found the new leader, because its step-down may be missing.
+  const contact = lastAt(old.lane.contacts, old.held.t)?.t ?? -Infinity;
+  if (!splitBrain && old.end?.kind === 'shut-down' && contact > at.t - SAME_STEP_US) return undefined;
   const stall = stallAt(old, at.t);
   const stalled =
     stall === undefined ? '' : ` ${nodes[0]} was stalled for ${formatDuration(stall.to.t - at.t)} of that time.`;

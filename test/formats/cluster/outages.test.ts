@@ -123,6 +123,14 @@ it('measures from the last line of a leader whose role ends at an unknown time',
   expect(findings.at(-1)!.headline).toBe('Failover from n1 to n2, 1 s after n1 last logged.');
 });
 
+it.each([
+  ['etcd-crash', / became \S+ at term/, []],
+  ['valkey-crash', / is starting oO0Oo/, ['two-leaders valkey2 valkey1 10.3']],
+])('invents no overlap in %s without the lines %s', (name, dropped, overlaps) => {
+  const { findings } = readLogs(filtered(recording(name), (line) => !dropped.test(line)));
+  expect(findings.filter((each) => /^(stale|two)/.test(each))).toEqual(overlaps);
+});
+
 it('keeps a new primary in its role beside a standby that was not redirected', () =>
   expect(readLogs(recording('postgresql-broken-standby')).report.leaders.at(-1)).toMatchObject({
     node: 'db2',
