@@ -19,9 +19,10 @@ export function messageKey(source: CaptionSource, event: number): string | undef
   const { ignored, reason, duplicate } = (source.detail(event) ?? {}) as { readonly [field: string]: unknown };
   const phrase = source.phrase(event);
   const sender = kind === KIND.lose ? endsOf(source, event).from : undefined;
+  const nameOf = kind === KIND.deliver ? arrivalName : messageName;
   return JSON.stringify([
     kind,
-    phrase === undefined || filled(phrase) === '' ? messageName(source, event) : phrase,
+    phrase === undefined || filled(phrase) === '' ? nameOf(source, event) : phrase,
     ignored,
     reason,
     duplicate,
@@ -46,7 +47,7 @@ export function deliveryWords(source: CaptionSource, deliveries: readonly number
   const peers = peersOf(source, deliveries);
   const { ignored, duplicate, log } = (source.detail(event) ?? {}) as Partial<EventDetails['deliver']>;
   const senders = peers.values.length === 0 ? '' : template` from ${peers}`;
-  const message = template`${messageName(source, event)}${senders}${duplicate ? template` again` : ''}`;
+  const message = template`${arrivalName(source, event)}${senders}${duplicate ? template` again` : ''}`;
   const logged = typeof log?.['event'] === 'string' ? truncateText(log['event'], MAX_LOGGED_CHARS) : '';
   if (ignored !== undefined) return template`ignores ${message} (${literal(ignored)})`;
   return template`receives ${message}${logged && template` and logs “${logged}”`}`;
@@ -88,6 +89,10 @@ export function messageCaption(source: CaptionSource, event: number): string {
 export function route(name: Filling, from: string | undefined, to: readonly string[]): Template {
   const sender = from === undefined ? '' : template` from ${nodeText(from)}`;
   return template`${name}${sender}${to.length === 0 ? '' : template` to ${listTemplate(to.map(nodeText))}`}`;
+}
+
+function arrivalName(source: CaptionSource, event: number): Filling {
+  return source.quotesLabels ? messageName(source, event) : nounOf(source, event);
 }
 
 /** Returns the model's noun for a message, or else the label of its arrow. */

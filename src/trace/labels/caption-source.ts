@@ -14,5 +14,7 @@ export interface CaptionSource {
   phrase(event: number): CaptionPhrase | undefined;
   /** Whether a note is pinned to the event. */
   isNoted?(event: number): boolean;
+  /** Whether an arrival quotes the label of its message, even if the model has a noun for it. */
+  readonly quotesLabels?: true;
   decisive?(): Decisive | undefined;
 }

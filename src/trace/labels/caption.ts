@@ -49,9 +49,12 @@ export function captionSourceOf(trace: Trace, noted: readonly number[] = []): Ca
   };
 }
 
-/** Returns the caption of one event as part of a sentence: `the shop charges alice 10`. */
+/**
+ * Returns the caption of one event as part of a sentence: `the shop charges alice 10`. It is read without the diagram,
+ * as in Find or a comparison, so an arrival quotes its label.
+ */
 export function eventCaption(trace: Trace, event: number): string {
-  return mainClause(captionSourceOf(trace), [event]);
+  return mainClause({ ...captionSourceOf(trace), quotesLabels: true }, [event]);
 }
 
 /** Describes the main event among `events` as part of a sentence, without a capital letter or a full stop. */

@@ -154,7 +154,7 @@ test('announces each cause on the way from a violation to its root', async () =>
     event = cause;
   }
   expect(causes.length).toBeGreaterThan(2);
-  expect(causes).toContainEqual(expect.stringMatching(/shop receives “Charge.*” from alice/));
+  expect(causes).toContainEqual(expect.stringMatching(/shop receives the request from alice/));
   expect(causes).toContainEqual(expect.stringMatching(/alice sends “Charge.*” to the shop/));
   expect(causes.at(-1)).toContain('alice calls charge');
   await view.close();

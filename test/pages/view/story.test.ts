@@ -39,7 +39,7 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await expect.poll(() => dimmed.count()).toBe(0);
   await expect
     .poll(() => view.announced())
-    .toMatch(/: alice gets “charged” for charge\(10\)\. alice receives “Reply charged” from the shop/);
+    .toMatch(/: alice gets “charged” for charge\(10\)\. alice receives the reply from the shop/);
   expect(await view.axe()).toEqual([]);
   expect(await view.errors()).toEqual([]);
 });

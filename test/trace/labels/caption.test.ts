@@ -4,7 +4,7 @@ import { MODELS } from '../../../src/models/registry';
 import { pinNote } from '../../../src/notes/own/pins';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
-import { captionSourceOf, stepCaption } from '../../../src/trace/labels/caption';
+import { captionSourceOf, eventCaption, stepCaption } from '../../../src/trace/labels/caption';
 import { decisiveOf } from '../../../src/trace/lesson';
 import { traceOf } from '../../../src/trace/trace';
 import type { Show } from '../../../src/trace/trace';
@@ -30,6 +30,7 @@ const bundledStory = (id: string): ReturnType<typeof storyOf> => storyOf(FILES.f
 
 test.each([
   ['reply-lost', 1, 'alice asks the shop to charge 10 for order 1.'],
+  ['reply-lost', 2, 'The shop receives the request from alice.'],
   ['reply-lost', 3, 'The shop charges alice 10.'],
   ['reply-lost', 4, "The shop's reply is lost."],
   ['reply-lost', 5, 'alice times out after 100 ms and retries.'],
@@ -91,6 +92,13 @@ describe('without phrases for captions', () => {
   test('the arrival stands for its handler', () => {
     const says = [{ sends: 'prepare', say: 'prepare(ballot {ballot})' }];
     expect(captionOf(prepare, 1, { says })).toBe('s1 receives prepare(ballot 2) from s3.');
+  });
+
+  test('a step names an arrival by its noun, and the caption of the event keeps the label', () => {
+    const show = { says: [{ sends: 'prepare', say: 'ballot {ballot}' }], nouns: { prepare: 'prepare request' } };
+    const plain = traceOfSteps(prepare);
+    expect(captionOf(prepare, 1, show)).toBe('s1 receives the prepare request from s3.');
+    expect(eventCaption(traceOf({ ...plain.header, show }, plain), 1)).toBe('s1 receives “ballot 2” from s3');
   });
 
   test.each([

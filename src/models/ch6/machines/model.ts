@@ -67,7 +67,7 @@ export const model: Model = {
       reliable: true,
     },
     Read: {
-      noun: 'disk read',
+      noun: 'read request',
       summary: 'A request to read the block from the shared disk.',
       from: ['machine'],
       to: ['disk'],
@@ -75,7 +75,7 @@ export const model: Model = {
     },
     Block: { noun: 'block', summary: 'The contents of the block.', from: ['disk'], to: ['machine'], reliable: true },
     Write: {
-      noun: 'disk write',
+      noun: 'write request',
       summary: 'A request to write the whole block, with one key changed.',
       from: ['machine'],
       to: ['disk'],
