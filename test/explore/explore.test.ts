@@ -107,6 +107,7 @@ describe('known failures with their faults removed', () => {
 test('reports the lasting disagreement of an asymmetric partition, but no transient one', { tags: 'slow' }, () => {
   const { exploring, scenario, goals, text } = explore(searchOf(texts.get('partition-one-way')!, 1), 8_000);
   expect(exploring.found).toBeUndefined();
+  expect(exploring.progress).toMatchObject({ complete: 1, share: 1 });
   const oneWay = parseScenario(text, MODELS).scenario!.world.faults;
   expect(tryRun(scenario, oneWay, goals).broken?.goal.id).toBe('agree-on-the-link');
 });
