@@ -54,22 +54,28 @@ function* runWithoutSuspects(lab: Lab, violation: Violation): Generator<void, Ca
 
   let removed = suspects;
   let trial = yield* run(removed);
+  // A later fault is no cause of this violation, but it can violate the same invariant again.
+  const later = verdictOf(trial, violation) === 'violated' ? all.filter((each) => !suspects.includes(each)) : [];
+  if (later.length > 0) trial = yield* run(all);
   const verdict = verdictOf(trial, violation);
   if (verdict === 'violated') {
-    const remark = `No fault is needed: ${violation.id} is also violated without ${namesOf(suspects)}.`;
+    const remark = `No fault is needed: ${violation.id} is also violated without ${namesOf(all)}.`;
     return { needed, notNeeded, remarks: [remark] };
   }
   if (verdict === 'unknown') return { needed, notNeeded, remarks };
   for (const suspect of suspects) {
     const fewer = removed.filter((each) => each !== suspect);
-    const next = yield* run(fewer);
+    const next = yield* run([...fewer, ...later]);
     if (verdictOf(next, violation) === 'holds') [removed, trial] = [fewer, next];
   }
   const others = notNeeded.filter((each) => !removed.includes(each));
   return {
-    needed: removed.map((suspect) => causeOf(suspect, removed, trial!, violation)),
+    needed: removed.map((suspect) => causeOf(suspect, removed, trial!, violation, later)),
     notNeeded: others,
-    remarks: ['Removing any single fault is not enough.', ...unneededRemark(others, lab.trace)],
+    remarks: [
+      ...(removed.length > 1 ? ['Removing any single fault is not enough.'] : []),
+      ...unneededRemark(others, lab.trace),
+    ],
   };
 }
 
@@ -81,7 +87,13 @@ function removalsOf(suspects: readonly Suspect[]): Cause['remove'] {
   return suspects.map(({ removal }) => removal);
 }
 
-function causeOf(suspect: Suspect, removed: readonly Suspect[], { violated }: Trial, { id }: Violation): Cause {
+function causeOf(
+  suspect: Suspect,
+  removed: readonly Suspect[],
+  { violated }: Trial,
+  { id }: Violation,
+  later: readonly Suspect[] = [],
+): Cause {
   const others = [...violated.keys()];
   const result =
     others.length === 0
@@ -95,7 +107,8 @@ function causeOf(suspect: Suspect, removed: readonly Suspect[], { violated }: Tr
         : suspect.removal.of === 'link'
           ? 'With the default link'
           : 'Without this fault';
-  return { ...suspect, proof: `${subject}: ${result}`, remove: removalsOf(removed) };
+  const proof = `${subject}${later.length === 0 ? '' : ', and without the faults after the violation'}: ${result}`;
+  return { ...suspect, proof, remove: removalsOf([...removed, ...later]) };
 }
 
 /** Names the kinds of the suspects: `the faults and the clock errors`. */
