@@ -28,9 +28,8 @@ expect:
   - holds: stamps-rise
   - event: { kind: return, status: ok, count: 6 }
 verdict:
-  at: { kind: violation, nth: 2 }
-  text: One server smears the leap second and one steps, so their clocks differ by up to half a second.
-  remedy: false
+  at: { kind: return, node: alice, nth: 4 }
+  text: The smearing server’s clock never steps back, so its timestamps keep increasing across the leap second.
 notes:
   - at: { kind: clock-set, node: smearing, nth: 1 }
     see: ch8/clocks#leap-smearing
