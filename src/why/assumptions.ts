@@ -2,7 +2,7 @@
 import type { WorldSpec } from '../kernel/api/spec';
 import type { Suspect } from '../rpc/why';
 import { listText, nodeText } from '../trace/labels/wording';
-import { KIND } from '../trace/trace';
+import { KIND, labelOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
 export function brokenAssumptions(
@@ -13,7 +13,8 @@ export function brokenAssumptions(
 ): string[] {
   const { model } = world;
   const losses: EventDetails['lose'][] = [];
-  for (let i = 0; i < violation; i++)
+  const invariant = model.invariants.find(({ id }) => id === labelOf(trace, violation));
+  for (let i = 0; i < violation && invariant?.failsDespiteRetry !== true; i++)
     if (trace.kind[i] === KIND.lose) losses.push(trace.detail(i) as EventDetails['lose']);
   const lost = losses
     .filter((loss) => model.messages[loss.type]?.reliable === true && causes.some((cause) => loses(world, cause, loss)))

@@ -206,6 +206,8 @@ export interface Invariant {
   readonly when: 'always' | 'end';
   /** What the real protocol needs to guarantee it, if no design choice says so. Full sentences that name no node. */
   readonly condition?: string;
+  /** Set if resending a lost `reliable` message would not prevent a violation. *Why* then omits `Model.ifLost`. */
+  readonly failsDespiteRetry?: true;
   check(view: WorldView): Finding | undefined;
   /** At the end of a run: the reason why `check` did not cover this run, if any. The verdict is then "not checked". */
   skipped?(view: WorldView): string | undefined;
@@ -228,7 +230,10 @@ export type Settings = PlainObject | ((setup: Setup) => PlainObject);
 export interface DesignChoice {
   /** A noun phrase that fits after “Try” and “Without”: `an idempotency key`. */
   readonly name: string;
-  /** Absent or empty if parameters can't express the technique. No run can check it then, so *Why* offers it only for the failure that a bundled scenario was written to show. */
+  /**
+   * Absent or empty if parameters can't express the technique. No run can check it then, so *Why* offers it only for
+   * the failure that a bundled scenario was written to show.
+   */
   readonly params?: Settings;
   /** The settings that give up the technique, and their name if they have one. Boolean parameters are negated. */
   readonly opposite?: { readonly name?: string; readonly params: Settings };

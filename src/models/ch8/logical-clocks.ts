@@ -250,6 +250,8 @@ const causeFirst: Invariant = {
 
 const orderIsCause: Invariant = {
   id: 'order-means-cause',
+  condition: 'A timestamp that is not a vector also orders posts that are concurrent.',
+  failsDespiteRetry: true,
   summary: 'A post is ordered after another post only if its writer had read that post.',
   when: 'always',
   check(view) {

@@ -44,6 +44,7 @@ const noFieldLost: Invariant = {
 
 const fewSeeErrors: Invariant = {
   id: 'few-see-errors',
+  condition: 'A canary judges a random sample of the requests, so it can miss a bug or detect it late.',
   summary: 'At most 5% of the requests fail during a release.',
   when: 'end',
   check({ operations }) {

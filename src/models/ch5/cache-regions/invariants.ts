@@ -51,11 +51,12 @@ const readYourWrites: Invariant = {
 
 const oneDatabaseRead: Invariant = {
   id: 'one-database-read',
+  condition: 'Without a valid lease on the key, each cache miss queries the database.',
   summary: 'Of the concurrent cache misses for one key, only one queries the database.',
   when: 'always',
   check(view) {
-    const selects = new Map<string, number>();
-    for (const [region, { state }] of view.byRole('web').entries()) {
+    const selects = new Map<string, { readonly web: string; readonly operation: number }>();
+    for (const [region, { id: web, state }] of view.byRole('web').entries()) {
       const cache = inRegion(view.byRole('cache'), region);
       const { leases } = cache.state as CacheState;
       for (const { type, to, body, operation, then } of Object.values((state as WebState).waiting)) {
@@ -66,10 +67,13 @@ const oneDatabaseRead: Invariant = {
         if (other !== undefined)
           return {
             detail: `two ask ${to} for “${key}” at once`,
-            text: `two web servers query ${to} for “${key}” concurrently`,
-            events: [other, operation].map((id) => view.operations.find((each) => each.id === id)!.invoke),
+            text:
+              other.web === web
+                ? `${web} has two pending queries to ${to} for “${key}”`
+                : `two web servers query ${to} for “${key}” concurrently`,
+            events: [other.operation, operation].map((id) => view.operations.find((each) => each.id === id)!.invoke),
           };
-        selects.set(`${cache.id} ${key}`, operation);
+        selects.set(`${cache.id} ${key}`, { web, operation });
       }
     }
     return undefined;

@@ -27,6 +27,8 @@ export function lostWrites(view: WorldView): readonly OperationView[] {
 
 const oneLeader: Invariant = {
   id: 'one-leader',
+  condition:
+    'Without fencing, a replaced leader that is still running, or restarts, accepts writes until it learns of its successor.',
   summary: 'At most one database accepts writes at any time.',
   when: 'always',
   check(view) {
@@ -41,6 +43,7 @@ const oneLeader: Invariant = {
 
 const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
+  condition: 'A failover loses each write that the promoted follower has not received.',
   summary: 'Every acknowledged write is in the log of the current leader.',
   when: 'always',
   check(view) {

@@ -69,6 +69,8 @@ function quoted(value: Plain | undefined): string {
 
 const freshRead: Invariant = {
   id: 'fresh-read',
+  condition:
+    'A read is guaranteed to return the latest write only if its quorum includes a replica that still has that write.',
   summary: 'A read returns the latest write that was acknowledged before it started, or a newer one.',
   when: 'always',
   check(view) {

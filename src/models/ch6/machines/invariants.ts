@@ -25,6 +25,7 @@ const valueOf = (put: OperationView): string => (put.args as Operations['put']).
 
 const noQueueing: Invariant = {
   id: 'nobody-waits',
+  condition: 'A request waits whenever other requests occupy the CPUs or the disk that it needs.',
   summary: 'No request queues for a CPU or a disk.',
   when: 'always',
   check(view) {

@@ -28,6 +28,7 @@ const isQuiescent = (view: WorldView): boolean =>
 
 const noHalfTransfer: Invariant = {
   id: 'no-half-transfer',
+  condition: 'This model assumes that no message is duplicated. A real system uses TCP, which discards duplicates.',
   summary: 'Transfers don’t change the total balance.',
   when: 'end',
   check(view) {
@@ -68,6 +69,7 @@ const noDeadlock: Invariant = {
 
 const serializable: Invariant = {
   id: 'serializable',
+  condition: 'Each transaction must run exactly once, and a speculative result must be held back until it is final.',
   summary: 'All results match a serial execution, in the order in which the partitions finished the transactions.',
   when: 'end',
   check(view) {

@@ -100,7 +100,7 @@ export const model: Model = {
       reliable: true,
     },
   },
-  ifLost: 'A real system would retransmit it, or time out and abort the transaction. That is no deadlock.',
+  ifLost: 'A real system would retransmit a lost message, or time out and abort the transaction. That is no deadlock.',
   operations: {
     deposit: { summary: 'Deposit money into an account.', role: 'client', args: { to: account, amount } },
     transfer: {

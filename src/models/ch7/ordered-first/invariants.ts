@@ -81,6 +81,8 @@ const sumIsRight: Invariant = {
 
 const noDeadlock: Invariant = {
   id: 'no-deadlock',
+  condition:
+    'This model resends a lost plan step or read set only when a client retries or a node restarts. A real system resends it until it is acknowledged.',
   summary: 'At the end of the run, no shard is waiting for another shard.',
   when: 'end',
   check(view) {

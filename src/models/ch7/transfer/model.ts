@@ -31,6 +31,7 @@ function committedBalance(state: StoreState, account: Account): number {
 
 const sumIsConstant: Invariant = {
   id: 'sum-is-constant',
+  condition: 'Separate reads of two accounts are no snapshot: a transfer can change the balances between them.',
   summary: `Every read of both accounts returns the initial total of ${TOTAL}.`,
   when: 'always',
   check(view) {

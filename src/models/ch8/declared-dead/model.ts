@@ -65,6 +65,7 @@ function staleReplies(view: WorldView): StaleReply[] {
 
 const noAnswerAfterDeath: Invariant = {
   id: 'no-answer-after-death',
+  condition: 'A primary that does not ask a majority serves requests until it learns that it has been replaced.',
   summary: 'A member that a majority has declared dead serves no request that starts after the declaration.',
   when: 'always',
   check(view) {
@@ -75,7 +76,7 @@ const noAnswerAfterDeath: Invariant = {
       detail:
         `${saw.by} was declared dead in epoch ${declaration.epoch}, and answers a later ${saw.f} of ${id} in ` +
         `epoch ${saw.epoch}`,
-      text: `${saw.by}, replaced in epoch ${declaration.epoch}, serves a ${saw.f} of ${id} in ` + `epoch ${saw.epoch}`,
+      text: `${saw.by}, replaced in epoch ${declaration.epoch}, serves a ${saw.f} of ${id} in epoch ${saw.epoch}`,
       events: [declaration.event, invoke, ...view.changes(id, 'saw').slice(-1)],
     };
   },

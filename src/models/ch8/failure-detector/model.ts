@@ -39,6 +39,8 @@ const inboxEvents: Monitor<Map<string, number[]>> = {
 
 const strongAccuracy: Invariant = {
   id: 'strong-accuracy',
+  condition: 'A failure detector can’t distinguish a crash from lost or late heartbeats.',
+  failsDespiteRetry: true,
   summary: 'No node becomes suspected while it is running.',
   when: 'always',
   check(view) {
@@ -59,6 +61,8 @@ const strongAccuracy: Invariant = {
 
 const sentOnce: Invariant = {
   id: 'sent-once',
+  condition: 'A job that is not confirmed may have run, so its reassignment can repeat the work.',
+  failsDespiteRetry: true,
   summary: 'No customer gets the same e-mail twice.',
   when: 'always',
   check(view) {
@@ -78,6 +82,8 @@ const sentOnce: Invariant = {
 
 const someNodeLeft: Invariant = {
   id: 'some-node-left',
+  condition: 'A failure detector can’t distinguish a crash from lost or late heartbeats.',
+  failsDespiteRetry: true,
   summary: 'While any node is running, at least one node is not suspected.',
   when: 'always',
   check(view) {
