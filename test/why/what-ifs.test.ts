@@ -12,6 +12,7 @@ import { decisiveOf, recoveriesOf } from '../../src/trace/lesson';
 import { labelOf } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { brokenAssumptions } from '../../src/why/assumptions';
+import { findCauses } from '../../src/why/causes';
 import { createLab } from '../../src/why/experiment';
 import { violationAt, violationEvents } from '../../src/why/property';
 import { findRemedies } from '../../src/why/remedies';
@@ -56,15 +57,34 @@ function singleFaults(scenario: Scenario, trace: Trace): FaultSpec[] {
   );
 }
 
+/** Returns up to `count` pauses and as many partitions, evenly spaced. Each ends after a tenth or a third of the run. */
+function temporaryFaults(scenario: Scenario, trace: Trace, count: number): FaultSpec[] {
+  const { untilUs } = scenario.world;
+  return (['pause', 'partition'] as const).flatMap((kind) =>
+    faultCandidates(trace, 0, untilUs, boundsOf({ ...scenario, explore: undefined }, { faults: 1, only: [kind] }))
+      .filter((_, i, all) => i % Math.ceil(all.length / count) === 0)
+      .map(({ fault }, i) => {
+        const forUs = Math.ceil(untilUs / (i % 2 === 0 ? 3 : 10));
+        return (
+          fault.kind === 'partition' ? { ...fault, untilUs: fault.atUs + forUs } : { ...fault, forUs }
+        ) as FaultSpec;
+      }),
+  );
+}
+
 test.each(quarterOf(REMEDIES))(
-  'each red what-if of %s has an assumption, a limit or a remedy',
+  'each red what-if of %s has an assumption or a condition',
   { tags: 'slow' },
   (_, original) => {
     const before = traceOf(original);
     const known = new Set(violationEvents(before).map((event) => labelOf(before, event)));
     const all = singleFaults(original, before);
     // The number of faults and the cost of each both grow with the run, so a run under load gets a sample.
-    const faults = IS_FULL && before.length < 2_000 ? all : sampleOf(all, 6).slice(0, IS_FULL ? 40 : 12);
+    const isComplete = IS_FULL && before.length < 2_000;
+    const faults = [
+      ...(isComplete ? all : sampleOf(all, 6).slice(0, IS_FULL ? 40 : 12)),
+      ...temporaryFaults(original, before, isComplete ? 20 : 2),
+    ];
     const unexplained = faults.flatMap((fault) => {
       const scenario = withFault(original, fault);
       const trace = traceOf(scenario);
@@ -76,10 +96,8 @@ test.each(quarterOf(REMEDIES))(
           scenario.world.faults.length,
         );
         if (brokenAssumptions(scenario.world, trace, added, event).length > 0) return [];
-        const { changes, remarks } = runToEnd(
-          findRemedies(createLab(scenario, trace), violationAt(scenario, trace, event)),
-        );
-        return changes.length + remarks.length > 0 ? [] : [`${id}: ${faultText(fault)}`];
+        const { remarks } = runToEnd(findRemedies(createLab(scenario, trace), violationAt(scenario, trace, event)));
+        return remarks.length > 0 ? [] : [`${id}: ${faultText(fault)}`];
       });
     });
     expect(
@@ -122,6 +140,26 @@ test('Why names a broken assumption first, and offers no remedy that the run has
   expect(lines.join('\n')).not.toContain('three generals');
 });
 
+test('Why names no lost message whose retry would not prevent the violation', () => {
+  const cut = { groups: [['node-1'], ['dispatcher', 'node-2', 'ann']] };
+  const text = whyOf('timeout-long', { kind: 'partition', atUs: 1, untilUs: 5_000_000, cut }).join('\n');
+  expect(text).toMatch(/^Step \d+ violates strong-accuracy/);
+  expect(text).toContain('lost or late heartbeats');
+});
+
+test('a repeated query of one web server is not attributed to two', () => {
+  const lines = whyOf('cache-invalidated-by-stream', { kind: 'lose', type: 'Row', from: 'db-west', nth: 1 });
+  expect(lines[0]).toContain('web-west has two pending queries');
+});
+
+test('a fault after the violation is no cause, and does not hide the earlier one', () => {
+  const scenario = BUNDLED.get('leap-second-smeared')!;
+  const trace = traceOf(scenario);
+  const violation = violationAt(scenario, trace, violationEvents(trace)[0]!);
+  const { needed, remarks } = runToEnd(findCauses(createLab(scenario, trace), violation));
+  expect([needed.map(({ removal }) => removal), remarks]).toEqual([[{ of: 'fault', index: 0 }], []]);
+});
+
 test.each([
   ['phoenix-overwrites-patch', '- Phoenix'],
   ['failed-write-appears', '- Read repair'],
@@ -136,9 +174,12 @@ test('a pivot that times out is retried, and never compensated', () => {
   expect(trace.labels).not.toContain('Compensate');
 });
 
-test('a remedy with a remaining violation leads with its verdict', () => {
-  expect(whyOf('serial-one-order').slice(0, 2)).toEqual([
-    BUNDLED.get('serial-one-order')!.verdict!.text,
-    expect.stringContaining('cost is a violation of never-idle'),
+test.each([
+  ['serial-one-order', 'never-idle'],
+  ['leap-second-smeared', 'servers-agree'],
+])('%s leads with its verdict, and names %s as the cost', (id, invariant) => {
+  expect(whyOf(id).slice(0, 2)).toEqual([
+    BUNDLED.get(id)!.verdict!.text,
+    expect.stringContaining(`cost is a violation of ${invariant}`),
   ]);
 });
