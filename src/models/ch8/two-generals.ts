@@ -89,7 +89,7 @@ const decisionOf = (node: NodeView) => (node.state as GeneralState).decision;
 
 const neverAlone: Invariant = {
   id: 'never-alone',
-  summary: 'The proposal to attack, or the acknowledgement of the previous message.',
+  summary: 'No general attacks alone.',
   when: 'end',
   check(view) {
     const alone = generals(view).find((node) => decisionOf(node) === 'attack');
@@ -137,7 +137,7 @@ export const model: Model = {
   messages: {
     Messenger: {
       noun: 'messenger',
-      summary: '“Attack at dawn”, or the confirmation of the messenger before.',
+      summary: 'The proposal to attack, or the acknowledgement of the previous message.',
       from: ['first', 'second'],
       to: ['first', 'second'],
     },
