@@ -89,7 +89,7 @@ describe('the writes of a failed request', () => {
     [
       'Query read timeout',
       [
-        'web sent INSERT INTO t, and the request failed. The outcome is unknown, because the statement got no response.',
+        'web sent INSERT INTO t, and the request failed. The outcome is unknown, because no span shows a response to the statement.',
       ],
     ],
     ['duplicate key value', []],

@@ -49,8 +49,8 @@ const MAX_COMPARED_ROWS = 5;
 const MAX_WRITE_NAMES = 3;
 const TWICE = 'the work may have been done twice.';
 const DOUBT_TEXT: { readonly [K in Doubt]: string } = {
-  'no-response': 'the statement got no response',
-  'no-commit-response': 'the COMMIT got no response',
+  'no-response': 'no span shows a response to the statement',
+  'no-commit-response': 'no span shows a response to the COMMIT',
   'failed-statement': 'another statement of the transaction failed',
 };
 
