@@ -3,6 +3,7 @@
  * counterexamples it writes.
  */
 import { describe, expect, it, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
 import { boundsOf, endedVariants, faultCandidates } from '../../src/explore/choices';
 import { startExploring } from '../../src/explore/explore';
 import type { ExploreJob } from '../../src/explore/explore';
@@ -15,15 +16,19 @@ import { search as searchToEnd, shrink } from '../../src/explore/search';
 import { serveSearch } from '../../src/explore/threads';
 import type { Thread } from '../../src/explore/threads';
 import { nothingFoundText, searchProgressText } from '../../src/explore/summary';
-import { tryRun } from '../../src/explore/try-run';
+import { tryRun, withFaults } from '../../src/explore/try-run';
 import type { FaultSpec } from '../../src/kernel/api/spec';
 import { MODELS } from '../../src/models/registry';
+import type { ExploredFaultKind } from '../../src/scenario/explore-options';
 import type { Files } from '../../src/scenario/parse/extend';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { standaloneText } from '../../src/scenario/parse/standalone';
 import { eventLine } from '../../src/trace/lines';
+import { findCauses } from '../../src/why/causes';
+import { createLab } from '../../src/why/experiment';
+import { violationAt } from '../../src/why/property';
 import { bundledFiles, idOf } from '../bundled';
 import { IS_SOAK, quarterOf } from '../sampling';
 import { fullTest } from '../full-test';
@@ -127,10 +132,8 @@ it.each(
     'raft-failover',
     'reads-sticky',
     'isolation-write-skew-locks',
-    // These inherit their bounds.
-    'cache-lease',
+    // This inherits its bounds.
     'commit-one-no',
-    'convergence-window',
     ...WITH_EXPLORE_BOUNDS,
   ]),
 )('%s tolerates every single fault', { tags: 'slow' }, (id) => {
@@ -139,6 +142,43 @@ it.each(
   expect(exploring.found?.faults).toBeUndefined();
   expect(exploring.progress).toMatchObject({ complete: 1, share: 1 });
 });
+
+/** The remedies whose model assumes that a message arrives, with the kinds of fault that they tolerate. */
+const ASSUME_DELIVERY: readonly (readonly [id: string, tolerated: readonly ExploredFaultKind[]])[] = [
+  ['cache-lease', ['delay', 'duplicate', 'crash', 'pause']],
+  ['convergence-window', ['delay', 'duplicate', 'crash', 'pause']],
+  ['eventually-consistent', ['delay', 'duplicate', 'crash', 'pause']],
+  ['machines-shared-nothing', ['delay', 'pause']],
+  ['order-proposer-dies', ['delay', 'duplicate', 'crash', 'pause']],
+  ['own-write-by-position', ['delay', 'duplicate', 'crash', 'pause']],
+  ['own-write-from-leader', ['delay', 'duplicate', 'crash', 'pause']],
+  ['rebalance-ring', ['delay', 'duplicate', 'crash', 'pause']],
+  ['serial-one-order', ['delay', 'duplicate', 'pause']],
+  ['version-vectors', ['delay', 'duplicate', 'pause']],
+];
+
+it.each(quarterOf(ASSUME_DELIVERY))(
+  '%s tolerates %j, and Why names the assumption that a loss breaks',
+  { tags: 'slow' },
+  (id, tolerated) => {
+    const { text, files } = bundled.get(id)!;
+    const search = searchOf(text, 1, files);
+    const { scenario, goals } = search;
+    const jobOf = (only: readonly ExploredFaultKind[]): ExploreJob =>
+      explore(
+        { ...search, exploring: startExploring(scenario, goals, boundsOf(scenario, { faults: 1, only })) },
+        20_000,
+      ).exploring;
+    const { found, progress } = jobOf(tolerated);
+    expect(found?.faults).toBeUndefined();
+    expect(progress).toMatchObject({ complete: 1, share: 1 });
+    const { faults, goal } = jobOf(['lose']).found!;
+    const lossy = withFaults(scenario, faults);
+    const { trace, broken } = tryRun(lossy, [], [goal!]);
+    const { assumptions } = runToEnd(findCauses(createLab(lossy, trace), violationAt(lossy, trace, broken!.event)));
+    expect(assumptions).toEqual([expect.stringMatching(/^This model assumes that \w+ arrives/)]);
+  },
+);
 
 it.each<[string, string, readonly FaultSpec[]]>([
   [

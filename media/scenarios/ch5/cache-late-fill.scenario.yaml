@@ -10,8 +10,6 @@ workload:
   - { at: 400ms, client: web-west, op: get, args: { key: page } }
 faults:
   - pause: { node: web-west, at: 199500us, for: 100ms }
-# An invalidation is sent only once, so a lost one leaves a stale page even with a lease.
-explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - violated: cache-catches-up
 verdict:

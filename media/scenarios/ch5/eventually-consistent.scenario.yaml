@@ -15,9 +15,6 @@ network:
 workload:
   - { at: 0ms, client: alice, op: put, args: { key: post, value: hello } }
 until: 1s
-# A follower detects a lost entry only at the next write, and this run has one write.
-# The leader stays up, because its crash can lose the request with which a restarted follower catches up.
-explore: { only: [delay, duplicate, crash, pause], nodes: [follower-1, follower-2, follower-3] }
 expect:
   - holds: replicas-converge
 verdict:

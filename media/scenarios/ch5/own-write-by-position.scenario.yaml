@@ -5,9 +5,6 @@ about: The leader returns the log position of alice’s post, and her read inclu
 topics: [log position, read-after-write consistency]
 covers: [R8]
 params: { readFrom: position }
-# A follower detects a lost entry only at the next write, and this run has one write.
-# The leader stays up, because its crash can lose the request with which a restarted follower catches up.
-explore: { only: [delay, duplicate, crash, pause], nodes: [follower-1, follower-2] }
 expect:
   - session: read-your-writes
   - holds: replicas-converge

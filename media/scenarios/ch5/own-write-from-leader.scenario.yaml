@@ -5,8 +5,6 @@ about: For one minute after a write, alice’s client reads from the leader. The
 topics: [read-after-write consistency]
 covers: [R8]
 params: { readFrom: leader-after-write }
-# A follower detects a lost entry only at the next write, and this run has one write.
-explore: { only: [delay, duplicate, crash, pause] }
 expect:
   - session: read-your-writes
   - holds: replicas-converge

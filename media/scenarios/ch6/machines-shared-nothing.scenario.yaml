@@ -6,8 +6,6 @@ topics: [shared nothing, scalability]
 covers: [P1]
 params: { architecture: shared-nothing }
 nodes: { client: [web], machine: [machine-1, machine-2] }
-# The model assumes reliable delivery, and retries no request after a crash.
-explore: { only: [delay, pause] }
 expect:
   - holds: nobody-waits
   - holds: every-request-answered

@@ -5,8 +5,6 @@ about: Each node has two positions on a hash ring, and a key belongs to the next
 topics: [consistent hashing, rebalancing, virtual nodes]
 covers: [P4]
 params: { strategy: ring, virtualNodes: 2 }
-# The planner sends the new assignment only once.
-explore: { only: [delay, duplicate, pause] }
 expect:
   - holds: moves-little
   - holds: even-load

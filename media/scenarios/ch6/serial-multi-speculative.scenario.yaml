@@ -5,8 +5,8 @@ about: A transfer between two partitions is undecided. partition-1 runs the next
 topics: [speculative execution, multi-partition transaction, serial execution]
 covers: [P6]
 params: { scheme: speculative }
-# The model assumes reliable delivery, and retries no request after a crash.
-explore: { only: [delay, pause] }
+# Requests use a connection, so no request is duplicated.
+explore: { only: [lose, delay, crash, pause, partition] }
 expect:
   - holds: never-idle
   - holds: no-half-transfer

@@ -5,8 +5,6 @@ about: alice and bob each send a transfer between the same two partitions. One c
 topics: [distributed deadlock, multi-partition transaction, serial execution]
 covers: [P6]
 params: { oneOrder: true }
-# The model assumes reliable delivery, and retries no request after a crash.
-explore: { only: [delay, pause] }
 expect:
   - holds: no-deadlock
   - holds: no-half-transfer

@@ -8,8 +8,8 @@ workload:
   - { at: 0ms, client: alice, op: deposit, args: { to: anna, amount: 30 } }
   - { at: 1ms, client: alice, op: deposit, args: { to: ben, amount: 10 } }
   - { at: 2ms, client: alice, op: deposit, args: { to: ben, amount: 20 } }
-# The model assumes reliable delivery, and retries no request after a crash.
-explore: { only: [delay, pause] }
+# Requests use a connection, so no request is duplicated.
+explore: { only: [lose, delay, crash, pause, partition] }
 expect:
   - holds: never-idle
   - holds: no-half-transfer

@@ -7,8 +7,8 @@ covers: [P6]
 workload:
   - { at: 0ms, client: alice, op: transfer, args: { from: ben, to: anna, amount: 300 } }
   - { at: 12ms, client: alice, op: deposit, args: { to: ben, amount: 10 } }
-# The model assumes reliable delivery, and retries no request after a crash.
-explore: { only: [delay, pause] }
+# Requests use a connection, so no request is duplicated.
+explore: { only: [lose, delay, crash, pause, partition] }
 expect:
   - holds: no-half-transfer
   - event: { kind: return, status: fail, count: 1 }

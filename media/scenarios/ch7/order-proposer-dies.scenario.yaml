@@ -6,8 +6,6 @@ topics: [deterministic transactions]
 covers: [T8]
 faults:
   - crash: { node: bob, after: { kind: send, node: bob, type: Plan } }
-# A lost read set is sent again only when its client retries, and bob has crashed.
-explore: { only: [delay, duplicate, pause] }
 expect:
   - holds: sum-is-right
   - holds: no-deadlock

@@ -18,8 +18,6 @@ workload:
   - { at: 30ms, client: alice, op: add, args: { amount: 1 } }
   - { at: 30ms, client: bob, op: add, args: { amount: 5 } }
 until: 100ms
-# Each write is replicated only once, so a replica that misses it stays stale.
-explore: { only: [delay, duplicate, pause] }
 expect:
   - holds: later-write-survives
   - holds: converged
