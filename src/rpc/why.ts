@@ -93,6 +93,8 @@ export interface WhyAnswer extends Chain {
   readonly event: number;
   /** What precedes the chain: a recovery, a broken assumption, or the remedy whose cost the violation is. */
   readonly lead?: readonly string[];
+  /** Set if the violation is the cost of the remedy that the scenario shows. */
+  readonly isCost?: true;
   /** The needed causes that have no sentence in the chain. */
   readonly otherCauses: readonly Cause[];
   readonly remarks: readonly string[];

@@ -83,7 +83,7 @@ function limitsOf(world: WorldSpec, choices: readonly DesignChoice[], { id }: Vi
   const chosen = choices.filter((each) => each.condition !== undefined && isChosen(world, each));
   return [
     ...(own === undefined ? [] : [own]),
-    ...chosen.map(({ name, condition }) => `This run already has ${name}, with this limit: ${condition}`),
+    ...chosen.map(({ name, condition }) => `The remedy in this run, ${name}, has a limit: ${condition}`),
   ];
 }
 

@@ -30,6 +30,7 @@ export function answerWhy(
   return {
     event,
     lead: proven === undefined ? [] : leadOf(proven),
+    ...(proven?.violation.costOf !== undefined && { isCost: true }),
     sentences,
     paths,
     otherCauses: needed.filter((cause) => sentences.every((sentence) => sentence.cause !== cause)),

@@ -326,6 +326,11 @@ describe('remedies', () => {
     expect(failure?.faults).toMatchObject([{ kind: 'power-cut' }]);
   });
 
+  it('are for a cost only in a scenario that shows a remedy', () => {
+    expect(explain(bundled('leap-second-smeared')).report).toMatchObject({ answer: { isCost: true } });
+    expect(explain(bundled('reply-lost')).report).not.toMatchObject({ answer: { isCost: true } });
+  });
+
   it('name another invariant that they break', () => {
     expect(explain(bundled('voice-over-tcp')).text).toMatch(/- UDP\..* This run then violates nothing-lost\./);
   });

@@ -81,7 +81,8 @@ function remediesTemplate(why: Why): Template {
   const { remedies } = why;
   if (remedies === undefined) return nothing;
   if (remedies === 'pending') return html`<p class="quiet" aria-busy="true">Looking for what prevents it…</p>`;
-  return html`${changesTemplate(why, 'What prevents it', remedies.changes)}${remarksTemplate(remedies.remarks)}`;
+  const heading = why.answer?.isCost ? 'What avoids the cost' : 'What prevents it';
+  return html`${changesTemplate(why, heading, remedies.changes)}${remarksTemplate(remedies.remarks)}`;
 }
 
 function changesTemplate(why: Why, heading: string, changes: readonly DesignChange[]): Template {
