@@ -44,6 +44,18 @@ test('opens at the first finding, and selects spans from the findings, the time 
   await view.close();
 });
 
+test('opens the findings for a comparison that the user has chosen', async () => {
+  const view = await stage.open({ spans: recorded('checkout-timeout.otlp.jsonl'), first: true, width: 600 });
+  await view.page.evaluate(() => {
+    const run = Number(document.querySelector('[data-run]')!.getAttribute('data-run'));
+    const other = { trace: 'ab12', service: 'storefront', name: 'POST /checkout', us: 100_000, spans: 1 };
+    window.fakeHost.send({ type: 'timeComparison', run, comparison: { other, time: [] } } as never);
+  });
+  await expect.poll(() => view.page.getByRole('heading', { name: 'Comparison' }).isVisible()).toBe(true);
+  expect(await view.errors()).toEqual([]);
+  await view.close();
+});
+
 test('shows an exception with its stack as text, and links its frames to the code', async () => {
   const markup = '<img src=x onerror=alert(1)>';
   const view = await open(recorded('checkout-exception.otlp.jsonl').replaceAll('CHF', markup));

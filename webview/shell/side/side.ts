@@ -38,6 +38,7 @@ export interface SideArea extends Part {
   writeNote(offer: NoteOffer): void;
   /** Shows `chapter/page#heading` in the first tab, until the next step. */
   showPage(see: string): void;
+  /** Shows the comparison that the user chose in *Findings*. */
   readonly setTimeComparison: ExplanationView['setComparison'];
 }
 
@@ -87,7 +88,10 @@ export function createSideArea(services: Services, requestRender: () => void): S
     },
     writeNote: editor.open,
     showPage,
-    setTimeComparison: firstTab.setTimeComparison,
+    setTimeComparison(run, comparison) {
+      firstTab.setTimeComparison(run, comparison);
+      sideTabs.open('chapter');
+    },
   };
 
   function draw(): void {
