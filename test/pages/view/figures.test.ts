@@ -46,6 +46,18 @@ test.each(['dark', 'light', 'high-contrast-light'] as const)('follows the step (
   expect(await view.errors()).toEqual([]);
 });
 
+test('moves the figure between Details and the top as the height of the window changes', async () => {
+  view = await stage.open({ trace: REPLICAS, height: 400 });
+  for (const [height, place] of [
+    [400, '#pane-figures'],
+    [800, '.top-figures'],
+    [400, '#pane-figures'],
+  ] as const) {
+    await view.page.setViewportSize({ width: 1200, height });
+    await expect.poll(() => view.page.locator(`${place} .figure`).isVisible(), { message: place }).toBe(true);
+  }
+});
+
 test('shows a node only its own data, and not that it is stale', async () => {
   view = await stage.open({ trace: REPLICAS });
   await send({ type: 'goTo', event: 2 });

@@ -61,7 +61,10 @@ export function createSideArea(services: Services, requestRender: () => void): S
   const predicting = createPredicting(store, transport, causal, sideTabs, requestRender);
   const editor = createNoteEditorController(store, transport, requestRender, () => sideTabs.open('notes'));
   const firstTab = createFirstTab(services, panels.chapter, predicting, requestRender);
-  const details = createDetails(services, panels.details, figures.element, requestRender);
+  // Lit does not notice that another template has taken a node, so the figures are moved between these two directly.
+  const figureHosts = { top: document.createElement('div'), details: document.createElement('div') };
+  figureHosts.top.className = 'top-figures';
+  const details = createDetails(services, panels.details, figureHosts.details, requestRender);
   const next = createNextScenario(store, transport, requestRender);
   let [widthPx, heightPx] = [0, 0];
 
@@ -101,12 +104,14 @@ export function createSideArea(services: Services, requestRender: () => void): S
     // The figures and every tab can reveal the answer.
     if (run.seenBy?.reader === true) return void render(predicting.question(), element);
 
-    if (!stepText.element.isConnected) render(template(run, false), element);
+    render(template(run), element);
     stepText.render(run, widthPx);
     const figuresPx = figures.reserve(run, widthPx - 2 * PADDING_PX);
     const tabPx = heightPx - stepText.heightPx - TAB_BAR_PX - (next.isOffered ? NEXT_PX : 0) - figuresPx;
     const place = figuresPx === 0 ? 'none' : sideTabs.isNarrow || tabPx < MIN_TAB_PX ? 'details' : 'top';
-    render(template(run, place === 'top'), element);
+    const figureHost = place === 'top' ? figureHosts.top : figureHosts.details;
+    if (figures.element.parentNode !== figureHost) figureHost.append(figures.element);
+    setHidden(figureHosts.top, place !== 'top');
 
     const { shown } = sideTabs;
     for (const tab of SIDE_TABS) setHidden(panels[tab], tab !== shown);
@@ -117,9 +122,8 @@ export function createSideArea(services: Services, requestRender: () => void): S
     figures.render(run, place !== 'details' || (shown === 'details' && details.shows('figures')));
   }
 
-  function template(run: Run, hasFigures: boolean): TemplateResult {
-    return html`${stepText.element}<div class="top-figures" ?hidden=${!hasFigures}>${hasFigures ? figures.element : nothing}</div>
-      ${tabBar(store, sideTabs, run, panels)}${Object.values(panels)}${next.template()}`;
+  function template(run: Run): TemplateResult {
+    return html`${stepText.element}${figureHosts.top}${tabBar(store, sideTabs, run, panels)}${Object.values(panels)}${next.template()}`;
   }
 
   function notesTab(run: Run): TemplateResult {
