@@ -82,9 +82,11 @@ export function createFigures(store: Store, transport: Transport, requestRender:
         (each) => each?.run === run && each.viewer === viewer && each.steps.has(step),
       );
       if (source === undefined) void loadStep(run, step);
+      // An older response must not replace these figures while the next step is loading.
+      else if (source === sample) latest = undefined;
       const isObserver = run.seenBy === undefined;
       if (isObserver && document.visibilityState === 'visible') spreads.advance(run);
-      // In a burst of steps, the last response stands in. It must not come from another perspective.
+      // The last response is the fallback in a burst of steps, unless it is for another perspective.
       const figures =
         source?.steps.get(step) ?? (latest?.viewer === viewer ? [...latest.steps.values()][0] : undefined);
       if (figures !== undefined) draw(run, isObserver ? withSpreads(run, figures) : figures);
