@@ -83,6 +83,19 @@ test('explains a term on hover or Enter, closes on Escape, and links to the glos
   expect(await panels.dispatched()).toEqual([{ name: 'show-page', detail: { see: 'glossary#lease' } }]);
 });
 
+test('closes the tooltip of a term when another section is shown', async () => {
+  const page = markTerms(
+    readPage('ch8/pauses', '# Pauses\n\n## One\n\nA lease ends.\n\n## Two\n\nA quorum decides.'),
+    termFinder(TERMS),
+  );
+  await panels.mount('fl-chapter-page', { page, anchor: 'one', terms: TERMS });
+  await panels.page.getByRole('button', { name: 'lease, explained' }).press('Enter');
+  await panels.page.locator('.term-box').waitFor();
+  await panels.change({ anchor: 'two' });
+  await panels.page.getByRole('button', { name: 'quorum, explained' }).waitFor();
+  expect(await panels.page.locator('.term-box').count()).toBe(0);
+});
+
 test('keeps the popup of a term within a narrow panel', async () => {
   await panels.mount('fl-chapter-page', { page: PAGE, anchor: '', terms: TERMS });
   await panels.page.getByRole('button', { name: 'quorum, explained' }).press('Enter');

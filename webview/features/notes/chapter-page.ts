@@ -9,7 +9,7 @@
  * Events: `go` {index}, `open-link` {href, base}, `show-page` {see}, `answer-question` {question, how}
  */
 import { LitElement, css, html, nothing } from 'lit';
-import type { TemplateResult } from 'lit';
+import type { PropertyValues, TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Answered, NotePage, PinnedNote, Question, SectionScenario } from '../../../src/rpc/messages';
 import type { Term } from '../../../src/trace/labels/terms';
@@ -62,8 +62,10 @@ class ChapterPage extends LitElement {
     this.events = [];
   }
 
-  protected override willUpdate(): void {
+  protected override willUpdate(changed: PropertyValues<this>): void {
     this.#tip.setTerms(this.terms);
+    // Lit can reuse the button of an open tooltip for a term of the new section.
+    if (changed.has('page') || changed.has('anchor')) this.#tip.close();
   }
 
   protected override updated(): void {

@@ -18,6 +18,7 @@ export interface TermTip {
   box(): TemplateResult | typeof nothing;
   /** Positions the tooltip next to its term. Call this after each update of the panel. */
   reposition(root: ParentNode, host: HTMLElement): void;
+  close(): void;
 }
 
 /** `onChange` requests a render of the panel. `openGlossary` opens the glossary page at a term. */
@@ -107,6 +108,7 @@ export function createTermTip(onChange: () => void, openGlossary: (anchor: strin
       box.style.left = `${left}px`;
       box.style.top = `${Math.max(top, host.parentElement!.getBoundingClientRect().top) - hostRect.top}px`;
     },
+    close,
   };
 }
 
