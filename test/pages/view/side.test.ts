@@ -54,6 +54,15 @@ test('has one tab stop for the tabs, whose arrow keys do not step', async () => 
   expect(await view.step()).toBe(0);
 });
 
+test('renumbers the steps of the notes when the story is toggled', async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
+  await view.tab('Notes');
+  const target = view.page.locator('fl-note-card .facts button').first();
+  await expect.poll(() => target.innerText()).toBe('step 4');
+  await view.page.keyboard.press('y');
+  await expect.poll(() => target.innerText()).toBe('step 15');
+});
+
 test('shows one execution of a log and offers the others', async () => {
   view = await stage.open({ scene: 'untimed', query: '&executions', width: 420 });
   const banner = view.page.locator('.banner.executions');

@@ -4,7 +4,7 @@
  * Properties:
  * - `note`
  * - `named`: the reference for editing the note, unless it is read-only
- * - `located`: whether the card names the note's target, and links to it
+ * - `target`: the description of the note's target, for a card in a list. Such a card also offers *Delete*.
  *
  * Events: `write-note` {what, note}, `go` {index}, `open-link` {href, base}
  */
@@ -16,24 +16,24 @@ import type { NamedNote } from '../../../src/rpc/named-note';
 import { emit } from '../../ui/emit';
 import { panelStyles } from '../../ui/panel-styles';
 import { noteStyles } from './note-styles';
-import { describeNoteTarget, noteText } from './pinned-notes';
+import { noteText } from './pinned-notes';
 
 class NoteCard extends LitElement {
-  static override properties = { note: { attribute: false }, named: { attribute: false }, located: { type: Boolean } };
+  static override properties = { note: { attribute: false }, named: { attribute: false }, target: {} };
   declare note: PinnedNote;
   declare named: NamedNote | undefined;
-  declare located: boolean | undefined;
+  declare target: string | undefined;
 
   protected override render(): TemplateResult {
-    const { note, named } = this;
+    const { note, named, target } = this;
     const author = note.author === undefined ? (note.side === true ? 'Your note' : '') : shortString(note.author, 60);
     const action = (what: 'editNote' | 'deleteNote', label: string): TemplateResult =>
       html`<button class="see" @click=${() => emit(this, 'write-note', { what, note: named! })}>${label}</button>`;
     const parts = [
-      ...(this.located === true ? [this.#target()] : []),
+      ...(target === undefined ? [] : [this.#targetLink(target)]),
       ...[author, shortString(note.date ?? '', 10)].filter((fact) => fact !== ''),
       ...(named === undefined ? [] : [action('editNote', 'Edit')]),
-      ...(named === undefined || this.located !== true ? [] : [action('deleteNote', 'Delete')]),
+      ...(named === undefined || target === undefined ? [] : [action('deleteNote', 'Delete')]),
     ];
     return html`<div class=${note.side === true ? 'own' : ''} role="note">
       <div class="written" dir="auto">${noteText(note, this)}</div>
@@ -41,9 +41,8 @@ class NoteCard extends LitElement {
     </div>`;
   }
 
-  #target(): TemplateResult | string {
+  #targetLink(target: string): TemplateResult | string {
     const { event } = this.note;
-    const target = describeNoteTarget(this.note);
     return event < 0
       ? target
       : html`<button class="see" @click=${() => emit(this, 'go', { index: event })}>${target}</button>`;

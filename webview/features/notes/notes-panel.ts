@@ -10,13 +10,14 @@
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import type { PinnedNote, SectionAbout } from '../../../src/rpc/messages';
 import { nameNote } from '../../../src/rpc/named-note';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import './note-card';
-import { notesAt } from './pinned-notes';
+import { describeNoteTarget, notesAt } from './pinned-notes';
 
 /** The number of cards that a list shows at first, and adds on request. */
 const PAGE_SIZE = 50;
@@ -61,8 +62,11 @@ class NotesPanel extends LitElement {
     const current = new Set(notesAt(notes, this.events));
     const shown = notes.filter((note, k) => k < this.limit || current.has(note));
     const card = (note: PinnedNote): TemplateResult => {
-      const named = this.fixed && note.side !== true ? undefined : nameNote(this.notes, this.notes.indexOf(note));
-      return html`<li aria-current=${current.has(note) ? 'step' : nothing}><fl-note-card located .note=${note} .named=${named}></fl-note-card></li>`;
+      // A new reference would render the card again at every step.
+      const named = guard([this.notes, note, this.fixed], () =>
+        this.fixed && note.side !== true ? undefined : nameNote(this.notes, this.notes.indexOf(note)),
+      );
+      return html`<li aria-current=${current.has(note) ? 'step' : nothing}><fl-note-card .note=${note} .target=${describeNoteTarget(note)} .named=${named}></fl-note-card></li>`;
     };
     return html`<h2>${title}</h2><ul>${shown.map(card)}</ul>
       ${shown.length === notes.length ? nothing : html`<button class="row" @click=${() => (this.limit += PAGE_SIZE)}>${notes.length - shown.length} more</button>`}`;
