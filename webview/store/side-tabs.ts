@@ -43,7 +43,7 @@ export function createSideTabs(store: Store): SideTabs {
     },
     open(tab, next = store.view.pane) {
       const { sideTab, pane, tabOpen } = store.view;
-      if (tab !== selected() || next !== pane || !tabOpen) previous = { sideTab, pane, tabOpen };
+      if (tab !== selected() || next !== pane || (isNarrow && !tabOpen)) previous = { sideTab, pane, tabOpen };
       store.setView({ sideOpen: true, sideTab: tab, pane: next, tabOpen: isNarrow || tabOpen });
     },
     leave() {

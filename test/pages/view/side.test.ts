@@ -63,6 +63,15 @@ test('renumbers the steps of the notes when the story is toggled', async () => {
   await expect.poll(() => target.innerText()).toBe('step 15');
 });
 
+test('returns from Why to the previous tab, also after a second question', async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true });
+  await view.tab('Notes');
+  for (const key of ['w', 'ArrowRight', 'w']) await view.page.keyboard.press(key);
+  await expect.poll(selectedTab).toBe('Why');
+  await view.page.keyboard.press('w');
+  await expect.poll(selectedTab).toBe('Notes');
+});
+
 test('shows one execution of a log and offers the others', async () => {
   view = await stage.open({ scene: 'untimed', query: '&executions', width: 420 });
   const banner = view.page.locator('.banner.executions');
