@@ -141,7 +141,9 @@ export function createWhy(store: Store, causal: Causal, tabs: SideTabs, transpor
     const next = nextSubject();
     if (next !== subject) isAsked = shouldAnnounce = false;
     subject = next;
-    const nextKey = subject === undefined ? '' : `${run!.number} ${subject} ${run!.seenBy !== undefined}`;
+    // The overview can reveal a violation after the answer has arrived without remedies.
+    const nextKey =
+      subject === undefined ? '' : `${run!.number} ${subject} ${run!.seenBy !== undefined} ${isViolation(subject)}`;
     if (nextKey === key) return highlight();
     // The previous answer stays until the next one arrives, unless it could reveal what a node cannot know.
     if (subject === undefined || run!.seenBy !== undefined) answer = undefined;

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import type { WhyOverview } from '../../../src/rpc/why';
+import { createWhy } from '../../../webview/features/causality/why';
+import { createCausal } from '../../../webview/store/causal';
+import { createStore } from '../../../webview/store/create-store';
+import { createSideTabs } from '../../../webview/store/side-tabs';
+import type { Transport } from '../../../webview/store/transport';
+import { DEFAULT_VIEW } from '../../../webview/store/view-state';
+import { LOST_REPLY, traceOfSteps } from '../../trace/traces';
+import { chunksOf } from '../chunks';
+
+test('requests the remedies if the overview reports a violation at the step that is already explained', async () => {
+  const store = createStore({
+    view: { ...DEFAULT_VIEW, sideTab: 'why' },
+    fetchDetails: () => Promise.resolve({ details: [] }),
+    fetchTracks: () => new Promise(() => undefined),
+  });
+  let sendOverview!: (overview: WhyOverview) => void;
+  const remedies = { changes: [], remarks: [] };
+  const responses = {
+    whyOverview: new Promise((resolve) => (sendOverview = resolve)),
+    why: { event: 0, sentences: [], paths: [], otherCauses: [], remarks: [] },
+    remedies,
+  };
+  const transport = { request: async (name: keyof typeof responses) => responses[name] } as unknown as Transport;
+  const why = createWhy(store, createCausal(store), createSideTabs(store), transport);
+  const trace = traceOfSteps(LOST_REPLY.filter(({ kind }) => kind !== 'violation'));
+  const info = {
+    title: '',
+    kind: 'scenario',
+    header: trace.header,
+    covers: [],
+    readOnly: false,
+    bundled: false,
+  } as const;
+  store.receive({ type: 'open', run: 1, info, notes: [], verdicts: [] });
+  for (const chunk of chunksOf(trace)) store.receive({ type: 'columns', run: 1, chunk });
+  store.receive({ type: 'complete', run: 1, total: trace.length, missing: [] });
+  await expect.poll(() => why.answer?.event).toBe(0);
+  expect(why.remedies).toBeUndefined();
+
+  sendOverview({ violation: 0, safeguards: [] });
+  await expect.poll(() => why.remedies).toBe(remedies);
+});
