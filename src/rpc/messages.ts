@@ -119,7 +119,7 @@ export interface DocumentInfo {
   readonly isFailingRun?: true;
   /** Set if a what-if has changed the run. */
   readonly isWhatIf?: true;
-  /** A short description, shown below the title. */
+  /** A short description, shown at the first step. */
   readonly about?: string;
   /** The last line of the summary, if this run was repeated on a real system: “Same outcome on PostgreSQL 15.” */
   readonly sameOutcome?: string;

@@ -16,10 +16,6 @@ export interface PanelEvents {
   'answer-question': { readonly question: string; readonly how: Answered };
   /** Mark or unmark an event for comparison. */
   'mark-event': { readonly index: number };
-  /** Toggle the chain of causes of the current event. */
-  'toggle-why': Record<string, never>;
-  /** Hide the chain of causes. */
-  'end-why': Record<string, never>;
   /** Toggle the cones of the current event. */
   'toggle-cones': Record<string, never>;
   /** Select or deselect a node for the comparison of two clocks. */

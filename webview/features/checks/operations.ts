@@ -1,6 +1,6 @@
 /**
  * Controller of the operations pane. It requests the table only while the pane is open. It requests the consistency
- * check as soon as a specification is set, because the pane's title shows the result.
+ * check as soon as a specification is set, because the diagram can show the result.
  */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
