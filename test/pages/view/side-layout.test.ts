@@ -96,6 +96,26 @@ test('the section depends on the step, not on the way to it', async () => {
   ]);
 });
 
+test('a text that is cut in a low window starts at its top at each step, and fits a higher window', async () => {
+  view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
+  // The style emulates the max height in a very low window.
+  const limit = await view.page.addStyleTag({ content: '.step-text .words { max-height: 20px }' });
+  await show('reply-lost');
+  const words = view.page.locator('.step-text .words');
+  expect(await view.page.evaluate(measureAfter, ['End', 'ArrowLeft'])).toMatchObject([{}, { isCut: true }]);
+  await words.evaluate(
+    (each) =>
+      new Promise((resolve) => {
+        each.addEventListener('scroll', resolve);
+        each.scrollTop = 5;
+      }),
+  );
+  expect(await view.page.evaluate(measureAfter, ['Home'])).toMatchObject([{ isCut: true }]);
+  expect(await words.evaluate((each) => each.scrollTop)).toBe(0);
+  await limit.evaluate((each: Element) => each.remove());
+  expect(await view.page.evaluate(measureAfter, ['End', 'ArrowLeft'])).toMatchObject([{}, { isCut: false }]);
+});
+
 test('in a narrow editor, an opened tab takes the lower half, and a second click closes it', async () => {
   view = await stage.open({ scene: 'none', first: true, query: '&story', width: 462, height: 595 });
   await show('reply-lost');

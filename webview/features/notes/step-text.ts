@@ -16,7 +16,8 @@ export interface StepText {
   readonly element: HTMLElement;
   /** The height of the element, as of the last `render`. */
   readonly heightPx: number;
-  render(run: Run, widthPx: number): void;
+  /** Takes the size of the side area. */
+  render(run: Run, widthPx: number, areaHeightPx: number): void;
 }
 
 type Text = readonly PinnedNote[] | string;
@@ -43,18 +44,22 @@ export function createStepText(store: Store, why: Why): StepText {
   /** The inputs of the last measurement. The first two are the run and the width. */
   let measured: readonly unknown[] = [];
   let [wordsPx, heightPx] = [0, 0];
+  /** The step whose text the reader has scrolled. Resetting the position at every step would force a layout. */
+  let scrolledAt: number | undefined;
+  words.addEventListener('scroll', () => (scrolledAt = words.scrollTop > 0 ? store.step : undefined));
 
   return {
     element,
     get heightPx() {
       return heightPx;
     },
-    render(run, widthPx) {
+    render(run, widthPx, areaHeightPx) {
+      if (scrolledAt !== undefined && scrolledAt !== store.step) [words.scrollTop, scrolledAt] = [0, undefined];
       const notes = notesOfStep(store, run).filter(isAuthors);
       const caption = (): string => (store.step < run.columns.length ? currentCaption(store, run) : '');
       render(textTemplate(notes.length > 0 ? notes : caption()), words);
       render(actionsTemplate(run), actions);
-      reserveHeight(run, widthPx);
+      reserveHeight(run, widthPx, areaHeightPx);
     },
   };
 
@@ -77,9 +82,9 @@ export function createStepText(store: Store, why: Why): StepText {
   }
 
   /** The height only grows for one run and width, so that a change of the view moves nothing either. */
-  function reserveHeight(run: Run, widthPx: number): void {
+  function reserveHeight(run: Run, widthPx: number, areaHeightPx: number): void {
     const hasCaptions = canMeasureCaptions(run);
-    const inputs = [run, widthPx, run.notes, hasCaptions && (store.visible.steps ?? true)];
+    const inputs = [run, widthPx, areaHeightPx, run.notes, hasCaptions && (store.visible.steps ?? true)];
     if (inputs.every((input, k) => input === measured[k])) return;
     const minPx = run === measured[0] && widthPx === measured[1] ? wordsPx : 0;
     measured = inputs;
@@ -87,6 +92,7 @@ export function createStepText(store: Store, why: Why): StepText {
     const texts = longest(hasCaptions ? allTexts(run) : notedTexts(run));
     const probe = document.createElement('div');
     probe.className = 'words probe';
+    probe.style.maxHeight = 'none';
     probe.style.minHeight = `${hasCaptions ? 1 : UNMEASURED_LINES}lh`;
     render(html`${texts.map((text) => html`<div>${textTemplate(text)}</div>`)}`, probe);
     element.append(probe);

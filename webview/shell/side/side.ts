@@ -105,7 +105,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
     if (run.seenBy?.reader === true) return void render(predicting.question(), element);
 
     render(template(run), element);
-    stepText.render(run, widthPx);
+    stepText.render(run, widthPx, heightPx);
     const figuresPx = figures.reserve(run, widthPx - 2 * PADDING_PX);
     const tabPx = heightPx - stepText.heightPx - TAB_BAR_PX - (next.isOffered ? NEXT_PX : 0) - figuresPx;
     const place = figuresPx === 0 ? 'none' : sideTabs.isNarrow || tabPx < MIN_TAB_PX ? 'details' : 'top';
