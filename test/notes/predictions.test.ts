@@ -31,6 +31,11 @@ test('the scenarios on the paths have a prediction with a title of its own', () 
   ).toEqual([]);
 });
 
+test('each choice ends with a full stop, because the feedback continues it with its reason', () => {
+  const choices = [...PREDICTIONS.values()].flatMap((each) => each.choices.map(({ text }) => text));
+  expect(choices.filter((text) => !/\.”?$/.test(text))).toEqual([]);
+});
+
 describe.each([...PREDICTIONS])('%s', (id, prediction) => {
   const hasFact = (text: string): boolean => text.toLowerCase().includes(prediction.fact.toLowerCase());
 

@@ -98,9 +98,12 @@ export const FAULTS: Predictions = {
       'alice measures each lookup with her time-of-day clock. During the second lookup, which takes 80 ms, NTP steps that clock back by 150 ms.',
     ask: 'Which duration does alice measure?',
     choices: [
-      { text: '80 ms', reason: 'A constant offset cancels out, but here the offset changes between the two readings.' },
-      { text: '230 ms', reason: 'That would be the result of a step forward.' },
-      { text: '−70 ms', right: true, reason: 'She reads 350 ms before the lookup and 280 ms after it.' },
+      {
+        text: '80 ms.',
+        reason: 'A constant offset cancels out, but here the offset changes between the two readings.',
+      },
+      { text: '230 ms.', reason: 'That would be the result of a step forward.' },
+      { text: '−70 ms.', right: true, reason: 'She reads 350 ms before the lookup and 280 ms after it.' },
     ],
     lastShown: { kind: 'clock-set' },
     deciding: { kind: 'return', nth: 2 },

@@ -97,9 +97,9 @@ export const FOUNDATIONS: Predictions = {
       'A page needs a response from each of 100 backends, and normally takes 50 ms. Each backend takes one second for 1% of its requests.',
     ask: 'What is the most likely response time of the page?',
     choices: [
-      { text: '50 ms', reason: 'All 100 responses are fast for only 37% of the pages.' },
-      { text: '60 ms', reason: 'The mean rises by 10 ms, but the page waits for the slowest response.' },
-      { text: '1.04 s', right: true, reason: 'At least one of 100 responses is slow for 63% of the pages.' },
+      { text: '50 ms.', reason: 'All 100 responses are fast for only 37% of the pages.' },
+      { text: '60 ms.', reason: 'The mean rises by 10 ms, but the page waits for the slowest response.' },
+      { text: '1.04 s.', right: true, reason: 'At least one of 100 responses is slow for 63% of the pages.' },
     ],
     lastShown: { kind: 'deliver', type: 'Request' },
     deciding: { kind: 'return' },

@@ -137,10 +137,10 @@ export const PARTITIONING: Predictions = {
     setup: 'Three nodes store 12,000 keys. The node of a key is its hash modulo the number of nodes.',
     ask: 'A fourth node joins. What share of the keys moves?',
     choices: [
-      { text: '24.9%', reason: 'A quarter is enough to fill the new node, but keys also move between the old nodes.' },
-      { text: '49.8%', reason: 'Half of the keys move if the number of nodes doubles.' },
+      { text: '24.9%.', reason: 'A quarter is enough to fill the new node, but keys also move between the old nodes.' },
+      { text: '49.8%.', reason: 'Half of the keys move if the number of nodes doubles.' },
       {
-        text: '74.8%',
+        text: '74.8%.',
         right: true,
         reason: 'A key stays only if its hash mod 3 equals its hash mod 4. That is true for a quarter of the keys.',
       },
@@ -154,13 +154,13 @@ export const PARTITIONING: Predictions = {
     setup: 'Three nodes store 12,000 keys in 120 partitions. The number of partitions never changes.',
     ask: 'A fourth node joins. What share of the keys moves?',
     choices: [
-      { text: '0%', reason: 'Without any move, the new node would own no partition and get no load.' },
+      { text: '0%.', reason: 'Without any move, the new node would own no partition and get no load.' },
       {
-        text: '24.9%',
+        text: '24.9%.',
         right: true,
         reason: 'The new node takes 30 whole partitions. No key moves between the old nodes.',
       },
-      { text: '74.8%', reason: 'That is the result of hash mod N. Here each key stays in its partition.' },
+      { text: '74.8%.', reason: 'That is the result of hash mod N. Here each key stays in its partition.' },
     ],
     lastShown: { kind: 'invoke' },
     deciding: { kind: 'return' },

@@ -34,16 +34,16 @@ export const TRANSACTIONS: Predictions = {
     ask: 'What does anna read after the restart?',
     choices: [
       {
-        text: '… pumpkin 200, broccoli 400, sum 700',
+        text: '… pumpkin 200, broccoli 400, sum 700.',
         right: true,
         reason: 'The journal still exists, so recovery restores the old lines from it.',
       },
       {
-        text: '… courgette 150, broccoli 400, sum 700',
+        text: '… courgette 150, broccoli 400, sum 700.',
         reason: 'The disk has this state after the crash, but recovery runs before any read.',
       },
       {
-        text: '… courgette 150, broccoli 400, sum 650',
+        text: '… courgette 150, broccoli 400, sum 650.',
         reason: 'A rollback journal has only the old lines. Completing the update would need a write-ahead log.',
       },
     ],
