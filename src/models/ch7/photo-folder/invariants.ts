@@ -33,7 +33,7 @@ const noPhotoLost: Invariant = {
     if (!isIdle(counter) || hasOriginal(counter) || copiesOn(counter).complete.length > 0) return undefined;
     return {
       detail: `${counter.id} has neither the photo nor a whole copy of it`,
-      text: `${counter.id} has neither the photo nor a complete copy of it`,
+      text: 'the disk has neither the photo nor a complete copy of it',
       events: [],
     };
   },
