@@ -30,8 +30,8 @@ export function ringEventOf(story: Story, event: number): number {
 }
 
 /**
- * Returns the last evidence of a final check. If some of it has no mark, such as the replica that never got a write, the
- * last fault is what the reader can see of it.
+ * Returns the last evidence of a final check. If some of it has no mark, such as the replica that never got a write, or
+ * if all of it precedes the first fault, the last fault is what the reader can see of the failure.
  */
 function evidenceOf({ scene: { columns, details }, axis }: Story, check: number): number {
   const { kind, partner } = columns;
@@ -45,7 +45,7 @@ function evidenceOf({ scene: { columns, details }, axis }: Story, check: number)
     return isMark(end) && !isHidden(axis.rows, end) ? end : (eventsAtMark(axis, end).findLast(isMark) ?? -1);
   });
   const last = marks.reduce((a, b) => Math.max(a, b), -1);
-  if (last >= 0 && !marks.includes(-1)) return last;
+  if (last >= Math.max(0, columns.faults.at(0)) && !marks.includes(-1)) return last;
   const visible = axis.moments!.all.flatMap(({ events }) => events.filter(isMark));
   const isFault = (event: number): boolean =>
     FAULTS.has(kind[event]!) &&

@@ -21,6 +21,8 @@ expect:
   - violated: no-edit-lost
   - holds: devices-agree
 verdict:
+  at: { kind: deliver, node: server, type: Push, from: laptop, nth: 2 }
+  remedy: false
   text: The laptop’s clock is ahead, so its older edit replaces the phone’s newer edit.
 notes:
   - at: { kind: partition }

@@ -1,6 +1,7 @@
 /** The rules of a story, on the bundled scenarios, the logs and the sample protocols, in the editor of a laptop. */
 import { beforeAll, expect, test } from 'vitest';
-import { bundledFiles, isFlagship } from '../../bundled';
+import { KIND } from '../../../src/trace/trace';
+import { bundledFiles, idOf, isFlagship } from '../../bundled';
 import { IS_FULL, quarterOf } from '../../sampling';
 import { drawStory } from './drawing';
 import type { Drawing } from './drawing';
@@ -52,6 +53,14 @@ test('the sample log fits one window, with the length of its two masters', () =>
 test('a block that states a wait replaces its break', () => {
   expect(textsOf('kafka-isr-shrinks-and-grows', 'later')).toEqual(['2.98 s later']);
   expect(textsOf('reply-lost', 'later')).toEqual([]);
+});
+
+test('the ring is at the fault if all evidence of a final check precedes it', () => {
+  const { trace, noted } = scenarioStory(
+    bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === 'voice-over-udp')!,
+  );
+  const rings = drawStory(trace, noted, LAPTOP).shapes.filter(({ classes }) => classes.includes('decisive'));
+  expect(rings.map(({ event }) => trace.kind[event])).toEqual([KIND.lose]);
 });
 
 test('a violation adds no raw timer name to a story', () => {
