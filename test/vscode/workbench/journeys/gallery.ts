@@ -167,7 +167,8 @@ async function copyToWorkspace(workbench: Workbench): Promise<void> {
 async function comparePerspectives(workbench: Workbench): Promise<void> {
   await workbench.reset();
   await workbench.openFile('ch8/cannot-tell-apart.scenario.yaml');
-  const view = await workbench.webview('fl-perspective-panel');
+  const view = await workbench.webview('.side .summary');
+  await view.getByRole('button', { name: 'Compare what alice sees in each run' }).click();
   await view.getByText('alice cannot tell these 3 runs apart.').waitFor();
   await expect.poll(() => view.locator('fl-perspective-panel thead th').count()).toBe(4);
   await workbench.screenshot('perspective');
