@@ -77,7 +77,7 @@ async function captureAll(theme, colorTheme) {
     await view.getByLabel('Last change').getByRole('button', { name: 'Undo' }).waitFor();
     await capture('change', '.banner.change', '.split');
     await page.keyboard.press('F1');
-    await page.keyboard.type('Faultline: Open Log');
+    await page.locator('.quick-input-widget input[type="text"]').fill('>Faultline: Open Log…');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Open Log…' }).first().click();
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'shiviz/facebook.log' }).click();
     view = await frameWith(page, '.diagram :text("loadBalancer")');
