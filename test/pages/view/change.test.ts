@@ -202,6 +202,11 @@ fullTest('navigates a table of runs with keys, and opens a run with Enter', asyn
       window.fakeHost.received.flatMap((message) => (message.type === 'table' ? [message.wish] : [])).at(-1),
     );
   const cells = page.locator('fl-runs-table .cell');
+  // The table is collapsed while the window is narrow.
+  await cells.first().waitFor();
+  await page.setViewportSize({ width: 450, height: 800 });
+  await expect.poll(() => cells.count()).toBe(0);
+  await page.setViewportSize({ width: 900, height: 800 });
   // The only tab stop is the current run.
   await expect
     .poll(() =>

@@ -30,13 +30,16 @@ export class RunsTable extends LitElement {
   /** Index of the hovered or focused run, or -1. */
   declare hovered: number;
   declare collapsed: boolean;
+  readonly #narrow = matchMedia('(width < 600px)');
 
   constructor() {
     super();
     this.state = undefined;
     this.hovered = -1;
-    // Start collapsed in a narrow pane, to leave space for the diagram.
-    this.collapsed = innerWidth < 600;
+    // A narrow editor needs the space for the diagram. The table follows the width until the first click.
+    this.collapsed = this.#narrow.matches;
+    this.#narrow.onchange = ({ matches }) => (this.collapsed = matches);
+    this.addEventListener('click', () => (this.#narrow.onchange = null));
   }
 
   /** Scrolls the cell of the current run into view. */
