@@ -32,6 +32,7 @@ export function show({ bugPer10000 }: Params): Show {
       { sends: 'Record', where: { record: {} }, say: 'no record yet' },
       { sends: 'Record', say: 'Record {record}' },
       { sends: 'Store', say: 'Store {record}' },
+      { sends: 'Stored', say: 'ok', transcript: '' },
       { sends: 'Install', say: 'Install {version} version' },
       { sends: 'Report', say: '{errors} of {requests} requests failed' },
       { sends: 'Route', say: 'Route {share}% to new' },
