@@ -28,6 +28,12 @@ export function attachLesson(trace: Trace, lesson: Lesson): void {
   lessons.set(trace, lesson);
 }
 
+/** Gives a wrapper of a trace the lesson of that trace. */
+export function shareLesson(trace: Trace, wrapper: Trace): void {
+  const lesson = lessons.get(trace);
+  if (lesson !== undefined) lessons.set(wrapper, lesson);
+}
+
 /** Returns undefined unless the trace is the run that its scenario's verdict was written for, or a log with a finding. */
 export function decisiveOf(trace: Trace): Decisive | undefined {
   return lessons.get(trace)?.decisive() ?? clusterDecisive(trace);

@@ -12,6 +12,7 @@ import { eventCaption } from '../labels/caption';
 import { describe } from '../labels/describe';
 import { markText } from '../labels/mark-text';
 import { displayedDetail } from '../labels/violation';
+import { shareLesson } from '../lesson';
 import { kindOf, labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { fieldMatches, valueMatches } from './fields';
@@ -49,6 +50,7 @@ export function createQueryMatcher(
   notes?: ReadonlyMap<number, string>,
 ): QueryMatcher {
   const detailed = withDetailCache(trace);
+  shareLesson(trace, detailed);
   const explained = explainedOf(trace);
   if (explained !== undefined) attachExplained(detailed, explained);
   return matcherOf({ trace, detailed, origins, notes }, query);

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { createJsonlReader } from '../../../src/formats/jsonl/read';
 import { MODELS } from '../../../src/models/registry';
 import { openDraft } from '../../../src/scenario/edit/draft';
+import { parseScenario } from '../../../src/scenario/parse/parse';
 import { runScenario } from '../../../src/scenario/run/run';
 import { createQueryMatcher } from '../../../src/trace/find/match';
 import { parseQuery } from '../../../src/trace/find/parse';
@@ -58,6 +59,12 @@ describe('each word of a caption, a sentence or a mark finds its event', () => {
   test('for every kind of event', () => {
     const trace = traceOfSteps(EVERY_KIND);
     expect(missedWords(trace, eventsOf(trace))).toEqual([]);
+  });
+
+  test('for a violation that a longer run resolves', () => {
+    const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === 'cap-neither')!;
+    const { trace } = runScenario(parseScenario(text, MODELS, files).scenario!);
+    expect(search(trace, '"the run ends before"').map((i) => kindOf(trace, i))).toEqual(['violation']);
   });
 
   const scenarios = sampleOf(bundledFiles('.scenario.yaml')).map((file) => ({ ...file, id: idOf(file.path) }));
