@@ -101,16 +101,10 @@ function isFirstElection(next: Leadership, { cluster }: Interval, system: System
   if (term !== undefined && term <= firstTerm) return true;
   if (cluster.lanes.some(({ contacts }) => lastAt(contacts, start.t - TAKEOVER_US) !== undefined)) return false;
   if (term === undefined) return lastAt(lane.starts, start.t) !== undefined || !rules.some(({ restart }) => restart);
-  // The first elections can fail, so the first leader can have a later term.
+  // The first elections can fail. Only logs of all nodes, each from the initial term, show that no node won them.
   const isInitial = (change: LogEvent): boolean =>
     isLaterTerm(firstTerm + (change.detail['role'] === 'candidate' ? 1 : 0), termAfter(change));
-  // A node that is new, or was down, starts in an early term although the others have moved on.
-  const advancedAt = Math.min(
-    ...cluster.lanes.map(
-      ({ changes }) => changes.find((each) => isLaterTerm(termAfter(each), firstTerm))?.t ?? Infinity,
-    ),
-  );
-  return cluster.lanes.some(({ changes }) => changes.some((each) => isInitial(each) && !(each.t > advancedAt)));
+  return cluster.hasAllLogs && cluster.lanes.every(({ changes }) => changes.some(isInitial));
 }
 
 /** False if the lines show only that `next` is a leader, and not that it became one after another had the role. */

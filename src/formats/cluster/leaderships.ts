@@ -1,6 +1,7 @@
 /** Completes the list of leaders with what the nodes report about each other, and orders it by cluster and term. */
 import { firstWhere } from '../../base/binary-search';
 import { addTo } from '../../base/collections';
+import { isMessage } from '../events/raw-event';
 import { indexAfter, infer, isLaterTerm, laneOf, lastAt, lastLineOf, roleDetail, termAfter } from './run';
 import type { Lane, LeaderRemark, Leadership, LogEvent, Run, Signal, Stall } from './run';
 import type { System } from './select';
@@ -13,6 +14,8 @@ export interface Cluster {
   readonly signals: readonly Signal[];
   /** The members that have a log. */
   readonly lanes: readonly Lane[];
+  /** False if a line names a node that has no log. */
+  readonly hasAllLogs: boolean;
 }
 
 /** A remark is about one of this many leaderships before or after it. */
@@ -49,14 +52,21 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
     listOf(name);
     addTo(signals, name, { ...signal, about: aliases.get(signal.about) ?? signal.about });
   }
+  const hasAllLogs = everyNodeHasLog(run);
   return [...lists].map(([name, list]) => {
     const own = signals.get(name) ?? [];
     const writers = new Set(own.map(({ at }) => at.node));
     const lanes = [...run.lanes.values()].filter(
       (lane) => lane.signs.length > 0 && (clusterOf(lane.name) === name || writers.has(lane.name)),
     );
-    return { eras: erasOf(list, lanes, system), signals: own, lanes };
+    return { eras: erasOf(list, lanes, system), signals: own, lanes, hasAllLogs };
   });
+}
+
+/** A peer without a log may have no lane yet. */
+function everyNodeHasLog({ lanes }: Run): boolean {
+  const peerHasLog = ({ detail }: LogEvent): boolean => lanes.has(String(detail['to'] ?? detail['from']));
+  return [...lanes.values()].every(({ hasLog, events }) => hasLog && events.filter(isMessage).every(peerHasLog));
 }
 
 /** Omits the items of a log without times, which cannot be related to the lines of the other logs. */
@@ -179,11 +189,11 @@ function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run,
 
 /** Creates the leadership that only a remark shows. A time that the leader's log does not cover is like a missing log. */
 function reported(
-  { at, term, isFormer }: LeaderRemark,
+  { at, term, isFormer, owners }: LeaderRemark,
   lane: Lane,
   list: readonly Leadership[],
   run: Run,
-  { leaderRole }: System,
+  { leaderRole, splitBrain }: System,
 ): Leadership {
   const isFirst = isFormer || (term === undefined && !list.some(({ start }) => start.t <= at.t));
   const hasMovedOn = lane.changes.some((change) => {
@@ -199,7 +209,10 @@ function reported(
   );
   const detail = { ...roleDetail(leaderRole, term), untimed: true };
   const start = infer(lane, { t, rank: -1, line: at.line }, 'state', detail);
-  const origin = isFirst ? 'before' : 'promoted';
+  // An elected leader whose log shows neither its own name nor its term nor an exit may be the one that the remark names.
+  const previous = splitBrain ? undefined : list.findLast((each) => each.start.t <= at.t);
+  const mayBeSame = previous && owners.includes(previous.lane.name) && previous.term === undefined && !previous.end;
+  const origin = isFirst || mayBeSame ? 'before' : 'promoted';
   const leadership: Leadership = {
     lane,
     term,

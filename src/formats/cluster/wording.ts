@@ -56,6 +56,7 @@ export function changeText(change: Change, system: System): Text {
   const earlier = (at: LogEvent): string => (isMeasurable({ at }) ? ` ${lengthText(at, to)} earlier` : '');
   const lastLogged = (at: LogEvent): string => `last logged${earlier(at)}`;
   const skipsTerms = old?.term !== undefined && next.term !== undefined && next.term > old.term + 1;
+  const lacksTerm = hasTwoNodes && old.term === undefined && next.term !== undefined && !system.splitBrain;
   return {
     headline: `${event}${termText(next, system)}${when === '' ? '' : `, ${when}`}.`,
     detail: sentences(
@@ -64,6 +65,7 @@ export function changeText(change: Change, system: System): Text {
       old === undefined ? `No matched line names the previous ${leader}.` : conductText(conduct, old, lastLogged),
       ...unreachable.slice(0, MAX_UNREACHABLE).map((each) => `${reportText(each, system)}${earlier(each.at)}.`),
       skipsTerms && `No matched line names a ${leader} between ${system.termName}s ${old.term} and ${next.term}.`,
+      lacksTerm && `No matched line names the ${system.termName} in which ${old.lane.name} led.`,
     ),
   };
 }

@@ -62,6 +62,12 @@ export function windowOf({ kind, when, us, minUs }: ClusterFinding, isLeast = fa
 /** Returns the findings whose longest length is not the time between two lines of the nodes that they name. */
 export function falseLengths({ report, lineOf, events, reader }: Result): string[] {
   const isShifted = reader.missing.some((note) => /clock of|time zone/.test(note));
+  // An arrival that is drawn later has neither the time of its line nor that of the corrected clock.
+  const isReordered = reader.missing.some((note) => note.includes('some arrivals are drawn later'));
+  const correctionMs = (node: string): number => {
+    const [, n, unit] = new RegExp(`clock of ${node} is at least ([\\d.]+) (\\S+)`).exec(reader.missing.join()) ?? [];
+    return unit === undefined ? 0 : Number(n) * UNIT_MS[unit]!;
+  };
   const isTrue = ({ headline, period }: ClusterFinding): boolean => {
     const lengths = [
       ...headline.matchAll(/(?:over ((?:[\d.]+ \w+ ?)+?)\.(?: |$)|((?:[\d.]+ \w+ )+)(?:after|later))/g),
@@ -75,9 +81,9 @@ export function falseLengths({ report, lineOf, events, reader }: Result): string
     const ends = [period!.from, period!.to].map((row) => ({ event: events[row]!, line: lineOf(row)! }));
     // The line that reports a stall states its length. A corrected clock differs from the times in its log.
     const [from, to] = ends.map(({ event, line }) =>
-      event.kind === 'pause' || isShifted
+      event.kind === 'pause' || (isShifted && !isReordered)
         ? (event.t + reader.trace.header.start!) / 1000
-        : (createTimeReader()(line.text)?.us ?? NaN) / 1000,
+        : (createTimeReader()(line.text)?.us ?? NaN) / 1000 + correctionMs(String(event.node)),
     );
     const printed = Math.max(...lengths);
     const tolerance = headline.includes('about ') || printed >= 60_000 ? 2000 : 20 + printed / 100;

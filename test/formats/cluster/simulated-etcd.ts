@@ -56,6 +56,8 @@ const TYPES: { readonly [type: string]: string } = {
   AppendEntries: 'MsgApp',
   AppendEntriesReply: 'MsgAppResp',
 };
+/** A new cluster of etcd starts in term 1, and the model in term 0. */
+const FIRST_TERM = 1;
 const POSITION = '[logterm: 1, index: 3]';
 
 export const idOf = (node: string): string => `${node.slice(1)}abc`.repeat(4);
@@ -107,7 +109,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
 
   const receive = (node: string, server: Server, { msg, from, type }: EventDetails['deliver']): void => {
     const { ms: sent, body } = sends.get(msg)!;
-    const term = Number(body['term']);
+    const term = Number(body['term']) + FIRST_TERM;
     if (term > server.term && type !== 'PreVote')
       raft(
         node,
@@ -127,7 +129,8 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     server: Server,
     set: Partial<{ role: string; currentTerm: number; leader: string | null }>,
   ): void => {
-    const { role = server.role, currentTerm: term = server.term, leader = server.leader } = set;
+    const { role = server.role, currentTerm, leader = server.leader } = set;
+    const term = currentTerm === undefined ? server.term : currentTerm + FIRST_TERM;
     if (role !== server.role || term !== server.term) {
       raft(node, `became ${role} at term ${term}`);
       endLeadership(node);
@@ -147,7 +150,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     Object.assign(server, { role, term, leader });
   };
 
-  for (const node of servers) start(node, 0);
+  for (const node of servers) start(node, FIRST_TERM);
   for (let i = 0; i < log.length; i++) {
     const node = servers[log.node[i]!];
     const server = state.get(node!);

@@ -14,8 +14,10 @@ import { fullTest } from '../../full-test';
 
 /** The times in the logs and in the findings are rounded. */
 const ROUNDING_MS = 2;
-/** Seeds whose cuts once gave a false restart, predecessor, clock skew, stale leader or outage. */
-const REGRESSIONS = [371, 578, 1888, 48628, 50678, 50938];
+/** Seeds whose cuts once gave a false restart, predecessor, clock skew, stale leader, outage or all-clear. */
+const REGRESSIONS = [
+  371, 578, 1888, 48628, 50678, 50938, 13136, 14597, 14980, 15092, 685954, 686874, 687535, 687553, 688218,
+];
 
 /** Returns the time from the exit or the first complaint to the end of a finding. */
 function claimedGap({ kind, when, us, minUs = 0 }: ClusterFinding): readonly [from: number, to: number] {
@@ -43,7 +45,7 @@ function falseClaims(simulation: Simulation, result: Result): string[] {
     const elected = reignsOf(nodes.at(-1)).find((each) => each.term === term && each.from <= end);
     if (elected === undefined || nodes.length === 1) return elected !== undefined;
     // A finding must disclose that another leader may have worked between its two.
-    const working = detail.includes('No matched line names a leader between')
+    const working = /No matched line names (a leader between|the term in which)/.test(detail)
       ? []
       : workingTerms(simulation, -Infinity, Infinity);
     const isPrevious = (a: number): boolean => a < term && !working.some((each) => a < each && each < term);
@@ -85,7 +87,7 @@ const CUTS: { readonly [name: string]: (simulation: Simulation, random: Random) 
 /** Returns the lines with which a node wins an election after the first. */
 function laterElections({ leaderships }: Simulation, lines: readonly SimulatedLine[]): SimulatedLine[] {
   return lines.filter(({ text }) =>
-    leaderships.slice(1).some(({ term }) => term > 2 && text.includes(`became leader at term ${term}"`)),
+    leaderships.slice(1).some(({ term }) => text.includes(`became leader at term ${term}"`)),
   );
 }
 
