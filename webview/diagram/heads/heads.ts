@@ -217,7 +217,9 @@ export function createHeads(actions: LaneActions, onFocus: (node: number) => voi
     const shortRole = fitRole(clock?.text && isAssigned ? role.replace(`${currentRole} · `, '') : role, availablePx);
     const members = nodesAt(lanes, laneIndex);
     const equal = actions.equalTo(node.id);
-    const key = `${laneX(lanes, lane)} ${lanes.lanePx} ${rightwardPx} ${run.number} ${members.join()} ${equal.length} ${role} ${status} ${lane === current}`;
+    const key = `${laneX(lanes, lane)} ${lanes.lanePx} ${rightwardPx} ${run.number} ${members.join()} ${equal.length} ${role} ${status}`;
+    // The current lane changes at most steps. Its class needs no layout, unlike the texts below.
+    head.element.classList.toggle('current', lane === current);
     if (head.renderedKey === key) return;
     head.renderedKey = key;
     const namePx = availablePx - (equal.length > 0 ? TOGGLE_PX : 0);

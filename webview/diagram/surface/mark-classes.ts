@@ -2,7 +2,11 @@
 const MARKS = { dim: / dim\b/, ahead: / ahead\b/ };
 export type Mark = keyof typeof MARKS;
 
+export function hasMark(className: string, name: Mark): boolean {
+  return MARKS[name].test(className);
+}
+
 export function withMark(className: string, name: Mark, enabled: boolean): string {
-  if (enabled === MARKS[name].test(className)) return className;
+  if (enabled === hasMark(className, name)) return className;
   return enabled ? `${className} ${name}` : className.replace(MARKS[name], '');
 }

@@ -6,7 +6,7 @@
 import type { Anchor, Layer, Slant } from '../../../src/diagram/layer';
 import { isolateRtl } from '../../../src/base/bidi';
 import { rightwardPath } from '../../../src/diagram/layout/rightward';
-import { withMark } from './mark-classes';
+import { hasMark, withMark } from './mark-classes';
 import type { Mark } from './mark-classes';
 import { round } from '../../../src/diagram/round';
 import { createShapes } from './shapes';
@@ -160,8 +160,13 @@ function createTexts(parent: SVGElement) {
       }
       for (const [key, props] of desired) {
         const slot = shown.get(key);
-        if (slot === undefined) additions.push([key, props]);
-        else if (!hasSameProps(slot.current, props)) updates.push([slot, props]);
+        if (slot === undefined) {
+          additions.push([key, props]);
+          continue;
+        }
+        // The mark `ahead` depends on the step, not on the drawing, so a redraw keeps it.
+        props.className = withMark(props.className, 'ahead', hasMark(slot.current.className, 'ahead'));
+        if (!hasSameProps(slot.current, props)) updates.push([slot, props]);
       }
     },
     /** Writes up to `maxElements` elements. Returns the number written, which is lower if none are left. */
