@@ -52,8 +52,10 @@ export async function openSessions(
     const inTransaction = new Set<string>();
     const requests: Pending<string>[] = [];
     const returns: number[] = [];
+    const sessionOf = (k: number): Session => sessions.get(steps[k]!.client)!;
+    let paused: Session[] = [];
     const isSettled = async (request: Pending<string>, k: number): Promise<boolean> =>
-      request.isDone || (await server.isBlocked(sessions.get(steps[k]!.client)!));
+      request.isDone || paused.includes(sessionOf(k)) || (await server.isBlocked(sessionOf(k)));
     const allSettled = async (): Promise<boolean> => {
       const doneBefore = requests.filter(({ isDone }) => isDone).length;
       for (const [k, request] of requests.entries()) if (!(await isSettled(request, k))) return false;
@@ -64,8 +66,15 @@ export async function openSessions(
       const begin = inTransaction.has(step.client) ? '' : BEGIN[level]!;
       if (step.op === 'commit' || step.op === 'abort') inTransaction.delete(step.client);
       else inTransaction.add(step.client);
-      requests.push(pending(execute(sessions.get(step.client)!, begin, step, level)));
+      // Sessions that wait for one row race for its new version. Pausing the later ones fixes the order of arrival.
+      paused = [...new Set(requests.flatMap(({ isDone }, k) => (isDone ? [] : sessionOf(k))))].slice(1);
+      for (const { pid } of paused) process.kill(pid, 'SIGSTOP');
+      requests.push(pending(execute(sessionOf(index), begin, step, level)));
       await until(allSettled);
+      while (paused.length > 0) {
+        process.kill(paused.shift()!.pid, 'SIGCONT');
+        await until(allSettled);
+      }
       for (const [k, { isDone }] of requests.entries()) if (isDone) returns[k] ??= index;
     }
     const responses = await Promise.all(requests.map(({ response }) => response));
