@@ -129,7 +129,7 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
     if (rule.restart === true) state.restart(rule);
     const [was, role] = [textOf(rule.was)?.toLowerCase(), textOf(rule.role)?.toLowerCase()];
     if (was !== undefined) state.was(was);
-    if (was !== undefined && was !== role && role === system.leaderRole) state.promoteFrom(was);
+    if (was !== undefined && was !== role && role === system.leaderRole) state.leaveRole(was);
     const stall = durationOf(textOf(rule.stall));
     if (stall > 0) state.stall(stall);
     if (rule.receive !== undefined) receive(rule, rule.receive);
@@ -236,6 +236,8 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names): 
       const isShared = candidacies.size > 1 && variablesIn(leader.term ?? '').some((each) => !(each in groups));
       const term = isShared ? candidacies.get(name ?? '') : termOf(leader.term);
       const isFormer = leader.former === true;
+      // A leader that calls itself the former leader has stepped down at a line that is missing.
+      if (isFormer && node === lane.name && !system.splitBrain) state.leaveRole('follower');
       if (node === undefined && termRemark && line.t - termRemark.at.t < CATCH_UP_US) termRemark.term = term;
       pending.push((at) => {
         const added = { at, node, term, isFormer, owners: node === undefined ? [] : names.possibleOwners(node) };

@@ -155,8 +155,12 @@ function apply(remark: LeaderRemark, node: string, list: Leadership[], run: Run,
   const latest = begun.at(-1);
   const isNamed = (each: Leadership): boolean => each.lane.name === node;
   const hasOwnTerms = term !== undefined && !system.splitBrain;
+  // The writer cannot know of an election in a later term than its own.
+  const ownChange = system.splitBrain ? undefined : lastAt(laneOf(run, at.node).changes, at.t);
+  const isFromBefore = (each: Leadership): boolean =>
+    each.origin === 'before' && !isLaterTerm(each.term, ownChange && termAfter(ownChange));
   const known = [...begun, ...list.slice(count, count + MAX_SEARCHED)].find(
-    (each) => isNamed(each) && (term === undefined ? each.origin === 'before' : each.term === term),
+    (each) => isNamed(each) && (term === undefined ? isFromBefore(each) : each.term === term),
   );
   // The log of a leader can begin later than the reports about it.
   if (known?.origin === 'before' && at.t < known.start.t && (term !== undefined || list[0]!.start.t > at.t)) {

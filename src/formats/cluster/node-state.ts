@@ -14,8 +14,8 @@ export interface NodeState {
   become(role: string | undefined, term: number | undefined, cause: LogEvent | undefined): void;
   /** Confirms the role. It also applies since the start of the log, unless the log has shown a role or a start. */
   was(role: string): void;
-  /** Is called for a line that promotes the node from `oldRole`. An earlier leadership has ended by then. */
-  promoteFrom(oldRole: string): void;
+  /** Is called for a line that shows that an earlier leadership has ended, and that the node then had `laterRole`. */
+  leaveRole(laterRole: string): void;
   ready(): void;
   restart(rule: Rule): void;
   stop(): void;
@@ -72,11 +72,11 @@ export function createNodeState(
     },
     become,
     was,
-    promoteFrom(oldRole) {
+    leaveRole(laterRole) {
       // Several lines can show one promotion.
       if (leadership === undefined || now() - leadership.start.t < TAKEOVER_US) return;
       end('last-line', leadership.held);
-      role = oldRole;
+      role = laterRole;
     },
     ready() {
       const current = leadership;

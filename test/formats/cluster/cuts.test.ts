@@ -22,6 +22,8 @@ import {
 import type { Result, TimedLine } from './properties';
 
 const NAMES = readdirSync(join(root, 'test', 'fixtures', 'clusters')).filter((name) => name !== 'README.md');
+/** A seed whose filter once joined two leaderships of one node. */
+const REGRESSIONS = [992819];
 const ELECTION = /became leader at term|Election succeeded|Have quorum of supporters|MODE enabled|promoted self/;
 const COMPLAINT =
   /starting a new election|could not connect to the primary|Error condition on socket|cannot see a majority/;
@@ -63,7 +65,7 @@ describe.each(quarterOf(NAMES))('%s', { tags: ['slow'] }, (name) => {
   };
 
   it('keeps the properties under 120 cuts', () => {
-    const faults = freshSeeds(120, 4).flatMap((seed) => {
+    const faults = [...freshSeeds(120, 4), ...REGRESSIONS].flatMap((seed) => {
       const random = createSeededRandom(seed + 5);
       for (let n = 0; n < 8; n++) random(2);
       const [kind, cut] = Object.entries(CUTS)[seed % 4]!;

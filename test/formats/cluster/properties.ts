@@ -79,6 +79,8 @@ export function falseLengths({ report, lineOf, events, reader }: Result): string
     );
     if (lengths.length === 0) return true;
     const ends = [period!.from, period!.to].map((row) => ({ event: events[row]!, line: lineOf(row)! }));
+    // A stall has no line at its start, so its time is unknown if its event is drawn later.
+    if (isReordered && ends[0]!.event.kind === 'pause') return true;
     // The line that reports a stall states its length. A corrected clock differs from the times in its log.
     const [from, to] = ends.map(({ event, line }) =>
       event.kind === 'pause' || (isShifted && !isReordered)
