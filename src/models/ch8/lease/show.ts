@@ -66,7 +66,11 @@ export function show(params: PlainObject): Show {
       { sends: 'Written', say: 'Written: ok' },
       { sends: 'Write', ...label('Write “{value}”') },
       { sends: 'Read', where: { withToken: true }, ...label('Read') },
-      { sends: 'Read', say: fencing ? 'Read, no token' : 'Read' },
+      // The body has the token for the invariant. If the label omitted its value, the arrow would add it as a tag.
+      {
+        sends: 'Read',
+        ...(fencing ? { say: 'Read, omits token {token}', transcript: 'Read, no token' } : { say: 'Read' }),
+      },
       { sends: 'Value', say: '“{value}”' },
       { sends: 'Value', say: 'no value' },
       { sends: 'Rejected', say: 'Rejected: has seen token {highestToken}' },
