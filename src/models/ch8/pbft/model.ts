@@ -174,7 +174,7 @@ export const model: Model = {
       { becomes: 'backup', say: 'becomes a backup in view {view}' },
       { sends: 'Request', where: { $type: 'Request' }, say: 'forwards the request of {client} to {$receivers}' },
       { sends: 'Request', say: 'asks {$receivers} to append {value}' },
-      { sends: 'PrePrepare', say: 'proposes {request.value} as #{seq} to {$receivers}' },
+      { sends: 'PrePrepare', say: 'proposes {request.value} (#{seq}) to {$receivers}' },
       { sends: 'Prepare', say: 'sends Prepare for #{seq}' },
       { sends: 'Commit', say: 'sends Commit for #{seq}' },
       { sends: 'ViewChange', say: 'votes for view {view}' },
