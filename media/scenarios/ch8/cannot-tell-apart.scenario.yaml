@@ -39,4 +39,4 @@ notes:
     text: alice times out. She has observed the same events in all three runs, so she can’t tell which fault occurred.
   - at: { kind: return, node: alice }
     see: ch8/unreliable-networks#indistinguishable-failures
-    text: alice gets “ok” at the same time in all three runs. In the run with the lost reply, she has been charged twice.
+    text: alice gets “charged” at the same time in all three runs. In the run with the lost reply, she has been charged twice.

@@ -28,7 +28,7 @@ notes:
     text: p1 has promises from a majority for proposal number 1, so it can propose “red”.
   - at: { kind: deliver, type: Prepare, from: p2 }
     see: ch8/consensus#livelock-duelling-proposers
-    text: The `Prepare` from p2 arrives first, with number 2. a1 promises to reject all lower numbers.
+    text: The `Prepare` from p2, with number 2, arrives before p1 can send its `Accept`. a1 promises to reject all lower numbers.
   - at: { kind: deliver, type: Accept, ignored: promised a higher number }
     see: ch8/consensus#livelock-duelling-proposers
     text: The `Accept` from p1 has number 1, which is lower than the promised number 2. The acceptor rejects “red”.

@@ -227,7 +227,8 @@ export const model: Model = {
       params: { decide: 'quorum' },
       opposite: { name: 'a local decision', params: { decide: 'own-belief' } },
       protects: ['one-owner', 'linearizable'],
-      effect: 'A majority must accept the new owner, and any majority includes the current owner.',
+      effect:
+        'A majority must accept the new owner, and any majority includes a node that has stored the current owner.',
       cost: 'It takes two round trips, and the minority side of a partition has no service.',
       see: 'ch8/majority#compare-and-set-through-a-quorum',
       scenario: 'ch8/lock-one-owner',
