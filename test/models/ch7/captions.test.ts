@@ -20,6 +20,8 @@ const read = (client: string, where = 'x'): string => `client: ${client}, op: re
 const update = (client: string): string => `client: ${client}, op: update, args: { where: x, to: '2' }`;
 const COMMIT = 'client: alice, op: commit';
 const ABORT = 'client: alice, op: abort';
+const WAL = 'model: sqlite\nparams: { journal: wal }';
+const CHECKPOINT = 'client: anna, op: checkpoint';
 const lock = (client: string): string => `client: ${client}, op: read-for-update, args: { where: x }`;
 
 test.each([
@@ -45,6 +47,17 @@ test.each([
     'bob learns that the transaction has failed (not enough money)',
     'model: ordered-first\nnodes: { client: [bob], coordinator: [plan], shard: [rome, oslo] }',
     ['client: bob, op: transfer, args: { from: rome, to: oslo, amount: 500 }'],
+  ],
+  ['anna learns that the WAL is empty', WAL, [CHECKPOINT]],
+  ['anna learns that the checkpoint covers 1 of 1 WAL pages', WAL, ['client: anna, op: update', CHECKPOINT]],
+  [
+    'anna learns that the checkpoint is blocked',
+    WAL,
+    [
+      'client: bob, op: read, args: { lasts: 500ms }',
+      'client: anna, op: update',
+      `${CHECKPOINT}, args: { mode: truncate }`,
+    ],
   ],
 ])('%s', (caption, keys, workload) => {
   expect(captionsOf(keys, workload)).toContain(caption);

@@ -91,6 +91,7 @@ export const model: Model = {
     ],
     captions: [
       { event: 'deliver', where: { type: 'Added', ignored: null }, say: 'notices the new photo' },
+      { event: 'deliver', where: { type: 'Birds', ignored: null }, say: 'receives the count from {$sender}' },
       { event: 'disk', where: { op: 'sync' }, say: 'syncs “{file}”' },
       { event: 'invoke', where: { f: 'add' }, say: 'adds the photo input/p1' },
       { event: 'invoke', where: { f: 'count' }, say: 'asks for the number of birds' },

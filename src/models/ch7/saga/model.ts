@@ -194,6 +194,8 @@ export const model: Model = {
     captions: [
       { event: 'return', where: { f: 'book', status: 'ok' }, say: 'learns that the trip is booked' },
       { event: 'return', where: { f: 'book', status: 'fail' }, say: 'learns that the trip is cancelled' },
+      { event: 'invoke', where: { f: 'look' }, say: 'queries the free capacity of {value.service}' },
+      { event: 'return', where: { f: 'look', status: 'ok' }, say: 'reads a free capacity of {result}' },
       { event: 'return', where: { status: 'unknown' }, say: 'does not know the outcome' },
       { sends: 'Do', say: 'asks {$receivers} to book for {client}' },
       { sends: 'Compensate', say: 'asks {$receivers} to cancel the booking of {client}' },

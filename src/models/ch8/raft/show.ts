@@ -68,12 +68,24 @@ export function showFor({ onlyCurrentTerm }: Params): Show {
     ],
     captions: [
       { event: 'return', where: { f: 'get', status: 'ok', result: [] }, say: 'reads no value' },
+      { event: 'return', where: { f: 'get', status: 'ok' }, say: 'reads {key} = [{result}]' },
+      { event: 'return', where: { f: 'append', status: 'ok' }, say: 'learns that {value} is appended to {key}' },
       { event: 'return', where: { status: 'ok' }, say: 'gets the acknowledgement for {key} = {value}' },
       { decides: true, say: 'commits entry {index}' },
       { becomes: 'candidate', say: 'becomes a candidate in term {currentTerm}' },
       { becomes: 'leader', say: 'becomes leader in term {currentTerm}' },
       { becomes: 'follower', say: 'becomes a follower in term {currentTerm}' },
       { field: 'commitIndex', say: 'commits entry {commitIndex}' },
+      {
+        field: 'log',
+        where: { $type: 'ClientRequest', '$message.op': 'get' },
+        say: 'appends the read of {$message.key} as entry {log.length}',
+      },
+      {
+        field: 'log',
+        where: { $type: 'ClientRequest', '$message.op': 'append' },
+        say: 'stores “append {$message.value} to {$message.key}” as entry {log.length}',
+      },
       {
         field: 'log',
         where: { $type: 'ClientRequest' },
@@ -90,6 +102,8 @@ export function showFor({ onlyCurrentTerm }: Params): Show {
         where: { facts: null },
         say: 'does not commit the entry, because it is from an earlier term',
       },
+      { sends: 'ClientRequest', where: { op: 'get' }, say: 'asks {$receivers} for {key}' },
+      { sends: 'ClientRequest', where: { op: 'append' }, say: 'asks {$receivers} to append {value} to {key}' },
       { sends: 'ClientRequest', say: 'asks {$receivers} to {op} {key} = {value}' },
       { sends: 'NotLeader', where: { leader: null }, say: 'responds that it knows no leader' },
       { sends: 'NotLeader', say: 'redirects {$receivers} to {leader}' },
