@@ -105,7 +105,8 @@ const timestampsIncrease: Invariant = {
       if (later === undefined || earlier === undefined || later.clockUs >= earlier.clockUs) continue;
       return {
         detail: `${id} stamps order ${later.order} ${later.stamp}, after order ${earlier.order} ${earlier.stamp}`,
-        text: `${id} timestamps order ${later.order} ${later.stamp}, after order ${earlier.order} ${earlier.stamp}`,
+        text: `${id} gives order ${later.order} the timestamp ${later.stamp}, although the earlier order ${earlier.order} has ${earlier.stamp}`,
+        transcript: `${id} timestamps order ${later.order} ${later.stamp}, after order ${earlier.order} ${earlier.stamp}`,
         events: view.changes(id, 'journal').slice(-2),
       };
     }

@@ -150,7 +150,12 @@ export const model: Model = {
       { decides: true, where: { value: 'stay' }, say: 'stays' },
       { sends: 'Messenger', where: { number: 1 }, say: '“attack at dawn”' },
       { sends: 'Messenger', say: 'message {number}: ack' },
-      { field: 'received', say: 'has received {received}', story: true },
+      {
+        field: 'received',
+        say: 'has received {received} in total',
+        transcript: 'has received {received}',
+        story: true,
+      },
       { timer: 'dawn', say: 'dawn' },
     ],
     captions: [
