@@ -163,10 +163,18 @@ export const model: Model = {
       { sends: 'RecoverOk', say: 'reports the write as {found.phase}' },
       { sends: 'Fetch', say: 'asks {$receivers} for the writes that it missed' },
       { sends: 'Fetched', say: 'sends the missed write “{txns.last.args.value}” to {$receivers}' },
-      // One message can unblock other writes, so its value may not be the one that is applied.
-      { field: 'values', where: { $type: 'Apply' }, say: 'applies a write, which leaves “{values}”' },
+      // A quorum would displace the commit and its path from the caption.
+      { event: 'quorum', where: { reached: true }, say: '' },
+      {
+        event: 'deliver',
+        where: { type: 'PreAccepted', ignored: 'already decided' },
+        say: 'ignores the late PreAccept response from {$sender}',
+      },
       { field: 'values', where: { $type: 'Fetched' }, say: 'applies the missed writes' },
-      { field: 'values', say: '' },
+      // One message can unblock other writes, so its value may not be the one that is applied.
+      { field: 'values', say: 'applies a write, which leaves “{values}”' },
+      { event: 'return', where: { f: 'get', status: 'ok', result: null }, say: 'reads nothing' },
+      { event: 'return', where: { f: 'get', status: 'ok' }, say: 'reads “{result}”' },
       { event: 'timer', say: 'stops waiting' },
       { sends: 'Apply', say: '' },
       ...READ_WRITE_CAPTIONS,
