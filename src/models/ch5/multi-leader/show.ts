@@ -68,6 +68,7 @@ export function show(params: PlainObject): Show {
       { field: 'tooEarly', say: 'applies “{$message.value}” before its cause' },
       { field: 'values', where: { $type: 'State' }, say: 'merges the state of {$sender}' },
       ...updateCaptions(params as Params),
+      { field: 'values', where: { $type: 'Add' }, say: 'stores “{latest.value}”' },
       { field: 'values', where: { $type: 'Remove' }, say: 'removes “{$message.value}” from “{$message.key}”' },
       { field: 'values', where: { $type: 'Increment' }, say: 'increments “{$message.key}”' },
       { field: 'values', say: 'stores “{$message.value}”' },
