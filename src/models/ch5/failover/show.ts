@@ -79,7 +79,7 @@ export function show(params: PlainObject): Show {
       { sends: 'Fetch', say: 'asks {$receivers} for the missing log entries' },
       { sends: 'Replicate', say: 'replicates “{entries.last.value}” to {$receivers}' },
       { sends: 'Ok', say: 'acknowledges the write' },
-      { timer: 'silence', say: 'gets no heartbeat from the leader' },
+      { timer: 'silence', say: 'suspects a leader failure' },
       { becomes: 'leader', atRestart: true, say: 'considers itself the leader of epoch {epoch}' },
       { becomes: 'leader', say: 'becomes leader of epoch {epoch}' },
       { field: 'discarded', say: 'truncates “{discarded.last.value}” from its log' },
