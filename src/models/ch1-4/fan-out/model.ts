@@ -150,6 +150,7 @@ export const model: Model = {
       { sends: 'Part', where: { $type: 'Request' }, say: 'queries {$receivers}' },
       { sends: 'PartDone', say: 'returns the requested part' },
       { sends: 'Response', say: 'has all parts now that the part “{slowest}” has arrived' },
+      { timer: 'hedge', where: { $hasEffect: true }, say: 'hedges the slow request' },
       { timer: 'slow part', say: 'finishes its slow request' },
     ],
   },
