@@ -198,6 +198,7 @@ export const model: Model = {
       { event: 'return', where: { f: 'upload', status: 'ok' }, say: 'gets the acknowledgement for the upload' },
       { event: 'return', where: { f: 'upload', status: 'fail' }, say: 'gets the error “{result}”' },
       { timer: 'build', say: 'is rebuilt from the recipe' },
+      { field: 'building', where: { building: false }, say: 'is rebuilt from the recipe' },
       { field: 'active', say: 'routes all requests to {active}' },
       { field: 'settings', where: { $type: 'Patch', drift: [] }, say: 'applies the patch and has no drift left' },
       { field: 'settings', where: { $type: 'Patch' }, say: 'applies the patch and now differs from the recipe' },

@@ -58,6 +58,13 @@ export const show: Show = {
     { event: 'return', where: { f: 'read' }, say: 'reads “{result.title}” and “{result.plan}”' },
     { event: 'return', where: { f: 'read', status: 'ok' }, say: 'reads “{result}”' },
     { event: 'return', where: { f: 'read', status: 'ok' }, say: 'finds no note' },
+    { field: 'made', where: { 'unsent.last.value': null }, say: 'deletes the note “{unsent.last.note}”' },
+    // A change names its field only if it doesn't contain the whole note.
+    {
+      field: 'made',
+      where: { 'unsent.last.value': { $sameAs: 'unsent.last.text' } },
+      say: 'sets the {unsent.last.part} to “{unsent.last.text}”',
+    },
     { sends: 'Push', say: 'pushes its change to {$receivers}' },
     { field: 'log', where: { 'log.last.value': null }, say: 'merges the deletion' },
     { field: 'log', say: 'records the change to the {log.last.part}' },

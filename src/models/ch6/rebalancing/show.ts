@@ -35,6 +35,7 @@ export function show(params: Params, nodes: readonly string[]): Show {
       { sends: 'Keys', say: 'hands keys over to {$receivers}' },
       { event: 'deliver', where: { type: 'Keys', ignored: null }, say: 'receives keys from {$sender}' },
       { event: 'deliver', where: { type: 'Sent', ignored: null }, say: '' },
+      { field: 'nodes', say: 'resizes the cluster to {nodes.length} nodes' },
       { field: 'moved', where: { resize: null }, say: 'counts that {movedPercent} % of all keys have moved' },
     ],
     routine: [{ type: 'Sent' }],
