@@ -119,7 +119,7 @@ export const model: Model = {
       opposite: { params: { salt: 0 } },
       protects: ['no-hot-shard'],
       applies: ({ params: { by } }) => by === 'hash',
-      effect: 'A suffix splits the hot key into four keys, which are likely to be on different shards.',
+      effect: 'A suffix splits the hot key into four keys, which are likely to spread over several shards.',
       cost: 'Each read must query all four keys.',
       see: 'ch6/sharding#hot-keys-and-salting',
       scenario: 'ch6/shard-hash-salted',
