@@ -20,6 +20,8 @@ until: 100ms
 expect:
   - violated: replicas-converge
 verdict:
+  at: { kind: return, name: get }
+  remedy: false
   text: Each replica keeps the write that arrives last, so the replicas end with different values.
 notes:
   - at: { kind: lose }
