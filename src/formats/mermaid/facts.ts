@@ -6,6 +6,7 @@ import type { TextFrame } from '../../diagram/frame';
 import { originGlyphOf } from '../../diagram/glyphs';
 import { markAt } from '../../diagram/labels/calls';
 import { isToldLater, markLabel } from '../../diagram/draw/mark-label';
+import { ringedEvent } from '../../diagram/draw/verdicts';
 import { isNetworkEvent } from '../../diagram/layout/equal-nodes';
 import type { Item, Position } from '../../diagram/layout/strips';
 import { isMessage } from '../../diagram/mark-positions';
@@ -108,9 +109,15 @@ function eventFacts({ frame, range, messages, isStory }: FactSources, replaced: 
     const text = [name, ...events.map((end) => nodes[node[end]!]!.id)].join(' ');
     for (const event of events) addTo(arrowTexts, event, text);
   }
+  const ringed = ringedEvent(frame);
+  // A ringed violation with a mark of its own needs a note. Otherwise the ring would be on an unrelated line.
+  const needsNote = (event: number): boolean =>
+    event === ringed && kind[event] === KIND.violation && markAt(frame, event).length === 1;
+  const isOmitted = (event: number): boolean =>
+    (isToldLater(frame, event) && !needsNote(event)) || isUnmarkedCheck(frame, event);
   const labelOf = (event: number): string => {
     if (isMessage(kind[event]!) || kind[event] === KIND.lose || isNetworkEvent(kind[event]!)) return '';
-    if (replaced.has(event) || (isStory && (isToldLater(frame, event) || isUnmarkedCheck(frame, event)))) return '';
+    if (replaced.has(event) || (isStory && isOmitted(event))) return '';
     const atMark = (): string[] => markAt(frame, event).flatMap((each) => arrowTexts.get(each) ?? []);
     const text = markLabel(frame, event, atMark, MAX_TEXT_CHARS)?.text;
     const sign = kind[event] === KIND.violation && !recovers(scene, event) ? '✗' : originGlyphOf(scene, event);
