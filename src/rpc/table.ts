@@ -6,6 +6,8 @@ export interface TableState {
   readonly isOnPath?: boolean;
   readonly title: { readonly rows: string; readonly columns: string };
   readonly rows: readonly string[];
+  /** True if the rows are crash points, which the table shows by their index. */
+  readonly hasCrashRows?: boolean;
   /** Empty if there is one axis, or if each row has its own columns. */
   readonly columns: readonly string[];
   /** The completed runs. */

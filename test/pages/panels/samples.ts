@@ -296,6 +296,7 @@ export function syntheticDetail(i: number): EventDetail {
 export const CRASHES: TableState = {
   going: false,
   title: { rows: 'laptop’s crash point', columns: '' },
+  hasCrashRows: true,
   rows: ['before the first step', 'list: courgette 150', 'list: sum 650', 'syncs list, sends Saved'],
   columns: [],
   runs: [

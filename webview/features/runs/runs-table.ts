@@ -14,9 +14,6 @@ import { panelStyles } from '../../ui/panel-styles';
 import { runsStyles } from './runs-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 
-/** Suffix of the title of an axis of crash points. */
-const CRASH_POINT = / crash point$/;
-
 /** The runs in one column that have the same result. */
 interface ResultGroup {
   readonly word: string;
@@ -112,7 +109,7 @@ export class RunsTable extends LitElement {
   #strip(state: TableState): TemplateResult {
     const columns = state.rows.map((_, row) => groupsOf(state.runs, row));
     const lineCount = Math.max(1, ...columns.map(({ length }) => length));
-    const isCrash = state.runs.length > 0 && CRASH_POINT.test(state.title.rows);
+    const isCrash = state.runs.length > 0 && state.hasCrashRows === true;
     return html`<table class="strip" aria-label=${`Results of ${countText(state.total, 'run')}, by ${state.title.rows}`}>
       <thead><tr><th class="corner">${state.title.rows}</th>${state.rows.map((label, row) => html`<th scope="col" title=${label}>${isCrash ? row : shortString(label, 30)}<span class="unseen">${isCrash ? label : ''}</span></th>`)}</tr></thead>
       <tbody>${Array.from({ length: lineCount }, (_, line) => html`<tr><td></td>${columns.map((groups) => html`<td>${groups[line] === undefined ? nothing : this.#cell(state, groups[line])}</td>`)}</tr>`)}</tbody>
@@ -160,9 +157,9 @@ function groupsOf(runs: readonly TableRun[], row: number): readonly ResultGroup[
 }
 
 /** Example: `laptop’s crash point 2, list: sum 650; unsynced write 1 of 2 survives`. */
-function describeRun({ title, rows, columns, runs }: TableState, run: number): string {
+function describeRun({ title, rows, hasCrashRows, columns, runs }: TableState, run: number): string {
   const { row, column, label } = runs[run]!;
-  const first = `${title.rows} ${CRASH_POINT.test(title.rows) ? `${row}, ` : ''}${rows[row]}`;
+  const first = `${title.rows} ${hasCrashRows ? `${row}, ` : ''}${rows[row]}`;
   const second = columns.length > 0 ? `${title.columns} ${columns[column]}` : label === rows[row] ? '' : label;
   return second === '' ? first : `${first}; ${second}`;
 }

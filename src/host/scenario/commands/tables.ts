@@ -148,6 +148,7 @@ async function stateOf({ table, scenario, running, shownHash }: Entry, uri: Uri)
     going: !isComplete,
     title: table.title,
     rows: table.rows,
+    hasCrashRows: scenario.vary?.rows.kind === 'crash',
     columns: table.columns,
     runs: table.cells.map(({ row, column, label, word, bad }) => ({ row, column, label, word, bad })),
     total: table.total,
