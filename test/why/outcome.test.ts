@@ -59,12 +59,33 @@ test('a lost Prepare aborts the transaction', async () => {
 
 test('a transaction that never starts is no repair', async () => {
   const { text } = await changeMessage('commit-in-doubt', 'Transact', 'alice');
-  expect(text).toBe('No violation now, but 2 operations of alice still time out.');
+  expect(text).toBe(
+    'No violation now, but 2 operations of alice still time out. This run does not trigger the scenario’s crash of tm.',
+  );
 });
 
 test('a lost write is no repair, although a read returns another value', async () => {
   const { text } = await changeMessage('list-in-place', 'Replace', 'anna');
   expect(text).toMatch(/^No violation now, but anna’s write still times out\. anna’s read now returns “apples/);
+});
+
+test.each([
+  ['photos-output-not-synced', 'No violation now'],
+  ['photos-safe', 'No invariant is violated'],
+])('a change that avoids the crash of %s says so', async (id, verdict) => {
+  const { text } = await changeMessage(id, 'Added', 'camera');
+  expect(text).toContain(`${verdict}, but this run does not trigger the scenario’s crash of the counter.`);
+});
+
+test('a fault is not named if the earlier run does not trigger it either', async () => {
+  const earlier = await changeMessage('photos-safe', 'Added', 'camera');
+  const { text } = (await tryWhatIf(earlier, { do: 'set-until', atUs: 2_000_000 }))!;
+  expect(text).toBe('The clients get the same responses. No invariant is violated.');
+});
+
+test('several different results are counted before their example', async () => {
+  const { text } = await changeMessage('last-write-loses', 'Add', 'alice', 50_000);
+  expect(text).toContain('2 results differ: alice gets the acknowledgement for the value 2 instead of 1, but');
 });
 
 test('a delayed stale write is still accepted', async () => {

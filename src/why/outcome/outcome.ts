@@ -1,6 +1,8 @@
 /** The outcome of a run as facts: its violations and what its clients get, compared with an earlier run if any. */
+import type { FaultSpec } from '../../kernel/api/spec';
 import { milestonesOf } from '../../scenario/run/milestones';
 import type { Milestones } from '../../scenario/run/milestones';
+import { unmatchedFaults } from '../../scenario/run/unmatched';
 import type { Scenario } from '../../scenario/scenario';
 import { decisiveOf, recoveriesOf, setDecisive } from '../../trace/lesson';
 import type { EventDetails, Trace } from '../../trace/trace';
@@ -40,6 +42,8 @@ export interface RunOutcome {
   readonly nodes: NodeDifference | undefined;
   /** Without an earlier run: the first response, or else the first new leader, that only a longer run has. */
   readonly sequel: Milestones['operations' | 'roles'][number] | undefined;
+  /** The first fault of both scenarios whose message or triggering event only the earlier run has. */
+  readonly untriggered: FaultSpec | undefined;
   readonly assumptions: readonly string[];
   readonly untilUs: number;
   readonly limitUs: number | undefined;
@@ -64,6 +68,7 @@ export function findOutcome(run: ObservedRun, original?: ObservedRun): RunOutcom
     failures: clientDifferences(after, undefined),
     nodes: before && clients.length === 0 ? nodeDifference(after, before) : undefined,
     sequel: before === undefined ? sequelOf(after) : undefined,
+    untriggered: original && untriggeredFault(run, original),
     assumptions: isAsWritten ? [] : assumptionsBrokenIn(scenario.world, trace, original?.trace),
     untilUs: after.untilUs,
     limitUs: after.limitUs,
@@ -113,6 +118,15 @@ function laterViolations({ scenario, longer }: ObservedRun, current: readonly Vi
 
 function except<T extends { readonly id: string }>(all: readonly T[], others: readonly { readonly id: string }[]): T[] {
   return all.filter(({ id }) => others.every((other) => other.id !== id));
+}
+
+function untriggeredFault(run: ObservedRun, original: ObservedRun): FaultSpec | undefined {
+  const unmatchedIn = ({ scenario, trace }: ObservedRun): FaultSpec[] =>
+    unmatchedFaults(scenario, trace).map(({ fault }) => scenario.world.faults[fault]!);
+  const oldUnmatched = unmatchedIn(original);
+  const triggered = original.scenario.world.faults.filter((each) => !('atUs' in each) && !oldUnmatched.includes(each));
+  const keys = new Set(triggered.map((each) => JSON.stringify(each)));
+  return unmatchedIn(run).find((each) => keys.has(JSON.stringify(each)));
 }
 
 function endsWithError(trace: Trace): boolean {

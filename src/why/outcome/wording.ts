@@ -1,6 +1,8 @@
 /** Words an outcome in at most two sentences. */
 import { grouped } from '../../base/count';
 import { formatMoment } from '../../base/time';
+import type { FaultSpec } from '../../kernel/api/spec';
+import { faultText } from '../../scenario/fault-text';
 import type { Operation } from '../../scenario/run/milestones';
 import type { StatedOutcome } from '../../trace/compare/ghost';
 import { asSentence, listText, nodeText, proseValue } from '../../trace/labels/wording';
@@ -11,7 +13,7 @@ import type { RunOutcome, Safety } from './outcome';
 
 /** The nouns for the names of operations. Any other name is quoted. */
 const NOUNS: ReadonlyMap<string, string> = new Map([
-  ...'read write commit update insert delete append increment scan search report upload patch edit release transfer deposit charge post lookup order call visit change'
+  ...'read write commit update insert delete append increment scan query search report upload patch edit release transfer deposit charge post lookup order call visit change'
     .split(' ')
     .map((name) => [name, name] as const),
   ...Object.entries({
@@ -60,26 +62,33 @@ function sentencesOf(clauses: readonly (string | undefined)[]): string[] {
 }
 
 function clausesOf(outcome: RunOutcome): (string | undefined)[] {
-  const { safety, clients, failures, nodes } = outcome;
+  const { safety, clients, failures, nodes, untriggered } = outcome;
   const [verdict, effect] = [safetyText(safety), effectText(outcome)];
   const difference = nodes?.kind.startsWith('same') ? undefined : effect;
+  // A run that avoids a fault does not show that the protocol tolerates it.
+  const caveat = untriggered && `this run does not trigger ${faultName(untriggered)}`;
   switch (safety.kind) {
     case 'error':
       return [verdict];
     case 'gone':
-      if (clients[0]?.isWorse) return [`${verdict}, but ${effectText(outcome, '')}`];
+      if (clients[0]?.isWorse) return [`${verdict}, but ${effectText(outcome, '')}`, caveat];
       // An operation that never takes effect violates nothing, so another value alone is no repair.
       if (failures.length > 0 && (clients.length === 0 || ['value', 'faster'].includes(clients[0]!.kind)))
-        return [`${verdict}, but ${clientText(failures[0]!, outcome, 'still ')}`, clients[0] && effect];
+        return [`${verdict}, but ${clientText(failures[0]!, outcome, 'still ')}`, clients[0] ? effect : caveat];
+      if (caveat !== undefined) return [`${verdict}, but ${caveat}`, difference];
       return [verdict, difference === undefined ? `Before: ${safety.text}` : effectText(outcome, '')];
     case 'none':
-      return [effect, verdict];
+      return [effect, caveat === undefined ? verdict : `${verdict}, but ${caveat}`];
     case 'still':
     case 'recovers':
       return difference === undefined ? [verdict, effect] : [difference, verdict];
     default:
       return [verdict, difference];
   }
+}
+
+function faultName(fault: FaultSpec): string {
+  return fault.kind === 'crash' ? `the scenario’s crash of ${nodeText(fault.node)}` : `the fault “${faultText(fault)}”`;
 }
 
 function safetyText(safety: Safety): string {
@@ -131,7 +140,7 @@ function clientText(difference: ClientDifference, outcome: RunOutcome, now: stri
       if (count > 1) return `another ${subject} succeed`;
       return `${operationText(after!, 'new ')} ${after!.result === undefined ? 'succeeds' : `returns ${valueText(after!)}`}`;
     case 'value':
-      return valueChangeText(before!, after!, now) + (count === 1 ? '' : ` (${grouped(count)} results differ)`);
+      return (count === 1 ? '' : `${grouped(count)} results differ: `) + valueChangeText(before!, after!, now);
     case 'slower':
     case 'faster': {
       const times = `${formatMoment(responseUs(after!))} instead of ${formatMoment(responseUs(before!))}`;
@@ -169,9 +178,12 @@ function waitText({ limitUs }: RunOutcome): string {
 /** Only the model's caption has the unit of a number, or the meaning of a record. */
 function valueChangeText(before: Operation, after: Operation, now: string): string {
   const isText = [before, after].every(({ result }) => typeof (result ?? '') === 'string');
-  if (!isText && before.caption && after.caption && before.caption !== after.caption)
-    return `${after.caption} (before: ${before.caption})`;
   const [old, value] = [valueText(before), valueText(after)];
+  if (!isText && before.caption && after.caption && before.caption !== after.caption) {
+    const stem = after.caption.slice(0, -value.length);
+    const differsOnlyInValue = after.caption === stem + value && before.caption === stem + old;
+    return `${after.caption} ${differsOnlyInValue ? `instead of ${old}` : `(before: ${before.caption})`}`;
+  }
   const verb = after.status === 'fail' ? 'fails with' : 'returns';
   return `${operationText(after)} ${now}${verb} ${old === value ? 'another value' : `${value} instead of ${old}`}`;
 }
