@@ -130,6 +130,11 @@ test('a broken assumption is named without a violation, also if the receiver is 
   for (const { assumptions } of [lost, down]) expect(assumptions[0]).toMatch(/^This model assumes that Keys arrives\./);
 });
 
+test('a broken assumption is named although the inherited verdict still applies', async () => {
+  const { assumptions } = await changeMessage('report-blocks-writer', 'Commit', 'bob');
+  expect(assumptions[0]).toMatch(/^This model assumes that Commit arrives\./);
+});
+
 test('the new violation is chosen over the old one', async () => {
   const { run, newViolation } = await changeMessage('transfer-naive', 'Done', 'store');
   expect(eventCaption(run.trace, newViolation!)).toBe('120 in total, instead of 150');

@@ -58,8 +58,9 @@ export function findOutcome(run: ObservedRun, original?: ObservedRun): RunOutcom
   const clients = clientDifferences(after, before);
   const current = violationsIn(run);
   const [later] = laterViolations(run, current);
-  // A scenario with a verdict was written for its faults, and explains them itself.
-  const isAsWritten = writtenVerdict(scenario, trace) !== undefined;
+  // A scenario with a verdict was written for its faults, and explains them itself. A what-if inherits the verdict.
+  const isAsWritten =
+    writtenVerdict(scenario, trace) !== undefined && scenario.verdict?.text !== original?.scenario.verdict?.text;
   return {
     isCompared: original !== undefined,
     safety: safetyOf(run, current, original),
