@@ -36,8 +36,8 @@ export function drawRing(pen: Pen, { rows: [now, before], moved }: RangesData, t
   if (moved !== undefined) {
     pen.text('figure-headline', percentText(moved.share), centre.x, centre.y - 4, 'middle');
     const source = moved.from.length === 1 ? `from ${moved.from[0]}` : `from ${moved.from.length} nodes`;
-    ['of the ring moved', source].forEach((line, k) =>
-      pen.text('figure-note', fitSmall(pen, line, 2 * BEFORE_PX.inner), centre.x, centre.y + 11 + k * 12, 'middle'),
+    ['of the ring moved', fitSmall(pen, source, 2 * BEFORE_PX.inner)].forEach((line, k) =>
+      pen.text('figure-note', line, centre.x, centre.y + 11 + k * 12, 'middle'),
     );
   }
   return centre.y + OUTER_PX + margin;
