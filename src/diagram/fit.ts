@@ -2,6 +2,7 @@
  * Fits a short story into a viewport. Its lanes and rows shrink to a min size, and only then does it scroll. Text keeps
  * its size.
  */
+import { KIND } from '../trace/trace';
 import { drawWindow } from './draw/window';
 import type { DrawWindowOptions, DrawnWindow } from './draw/window';
 import type { Frame, Surfaces } from './frame';
@@ -15,7 +16,7 @@ import { RIGHTWARD_STRETCH } from './layout/rightward';
 import { TIGHT_CLEARANCE_PX, clearMarks, rowAbove } from './placement/clear-marks';
 import type { Misfit } from './placement/place';
 import { reserveRowSpaces, rowYs, withRowYs } from './placement/row-space';
-import { isShortStory } from './placement/short-story';
+import { MIN_ROW_PX, isShortStory } from './placement/short-story';
 import { BOLD_WIDTH_FACTOR } from './ruler';
 import { fitStrips, gapsBelowTexts } from './strips/place';
 import { BREAK_ROW_PX } from './strips/breaks';
@@ -29,6 +30,8 @@ const MAX_NAME_PX = 124;
 /** Space after the last lane, for its labels. */
 export const TRAIL_PX = 64;
 const MIN_TRAIL_PX = 12;
+/** The trail after the client of a quorum, and the lane width below which the lanes need that space more. */
+const QUORUM_TRAIL = { px: 42, minLanePx: 96 };
 /** A name has a larger font than the ruler. */
 export const NAME_SCALE = (13 / 11) * BOLD_WIDTH_FACTOR;
 const NAME_PAD_PX = 12;
@@ -89,8 +92,22 @@ export function fitLanes(
   const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
   const gutterPx = gutterPxOf(scene, axis, ruler) + markersPx;
   const minLanePx = minLanePxFor(names, (word) => ruler.widthPx(word) * NAME_SCALE + NAME_PAD_PX);
-  const trailPx = clamp(widthPx - gutterPx - lanes.count * LANE_PX.ample, MIN_TRAIL_PX, TRAIL_PX);
+  const sparePx = (lanePx: number): number => widthPx - gutterPx - lanes.count * lanePx;
+  // Responses fill the inner side of a client's lane, so its count and its result need the outer side.
+  const minTrailPx = isQuorumClient(axis, nodeAt(lanes, lanes.count - 1))
+    ? clamp(sparePx(Math.max(minLanePx, QUORUM_TRAIL.minLanePx)), MIN_TRAIL_PX, QUORUM_TRAIL.px)
+    : MIN_TRAIL_PX;
+  const trailPx = clamp(sparePx(LANE_PX.ample), minTrailPx, TRAIL_PX);
   return layoutLanes(lanes.count, widthPx - trailPx, { gutterPx, minLanePx, maxLanePx: LANE_PX.max }, lanes.order);
+}
+
+/** Whether an operation of the node returns in the row of its quorum. */
+function isQuorumClient({ moments, columns }: Axis, node: number): boolean {
+  return moments!.all.some(({ events }) =>
+    [KIND.quorum, KIND.return].every((kind) =>
+      events.some((i) => columns.kind[i] === kind && columns.node[i] === node),
+    ),
+  );
 }
 
 /** Returns the width of the narrowest lanes whose heads can show these names. A name wraps after a separator. */
@@ -129,10 +146,40 @@ function fitLabels(options: FitOptions, frame: Frame, minGaps: LabelGaps, maxPx:
     const fits = (each: LabelGaps): boolean => heightOf(tightestRows(frame, each, maxPx)) <= maxPx;
     const [all, hidden, required] = GROWS_FOR.map((kinds) => grownFor(misfits.filter(({ is }) => kinds.includes(is))));
     // Only a required label makes a story scroll. If it scrolls anyway, no label needs to be omitted.
-    labelGaps = fits(all!) ? all! : fits(hidden!) || !fits(required!) ? hidden! : required!;
+    if (fits(all!)) labelGaps = all!;
+    else if (fits(hidden!) || !fits(required!)) labelGaps = hidden!;
+    else {
+      const shrunk = shrunkRows(options, frame, hidden!, maxPx);
+      if (shrunk !== undefined) return shrunk;
+      labelGaps = withFittingGaps(required!, hidden!, fits);
+    }
     axis = fitRows(frame, labelGaps, maxPx);
   }
-  return axis;
+  return nearlyFits(axis, maxPx) ? (shrunkRows(options, frame, labelGaps, maxPx) ?? axis) : axis;
+}
+
+/** Returns rows below their min distance, if the story then fits with all of its labels. */
+function shrunkRows(options: FitOptions, frame: Frame, labelGaps: LabelGaps, maxPx: number): Axis | undefined {
+  for (let shrinkPx = 1; shrinkPx <= STORY_ROW_PX.min - MIN_ROW_PX; shrinkPx++) {
+    const shrunk = spaceRows(frame, labelGaps, 0, TIGHT_CLEARANCE_PX, shrinkPx);
+    if (heightOf(shrunk) <= maxPx && draw(options, shrunk, true).misfits.every(({ is }) => is === 'on-lane'))
+      return shrunk;
+  }
+  return undefined;
+}
+
+function nearlyFits(axis: Axis, maxPx: number): boolean {
+  return heightOf(axis) > maxPx && heightOf(axis) <= NEAR_FIT * maxPx;
+}
+
+/** Adds each gap of `wanted` with which the story still fits. */
+function withFittingGaps(gaps: LabelGaps, wanted: LabelGaps, fits: (gaps: LabelGaps) => boolean): LabelGaps {
+  let result = gaps;
+  for (const [row, px] of wanted) {
+    const grown = new Map(result).set(row, px);
+    if (result.get(row) !== px && fits(grown)) result = grown;
+  }
+  return result;
 }
 
 function draw(options: FitOptions, axis: Axis, placesLabels: boolean): DrawnWindow {
@@ -168,17 +215,17 @@ function fitRows(frame: Frame, labelGaps: LabelGaps, maxPx: number): Axis {
 /** Arrows pass closer to the marks if that makes the story fit. */
 function tightestRows(frame: Frame, labelGaps: LabelGaps, maxPx: number): Axis {
   const axis = spaceRows(frame, labelGaps, 0);
-  if (heightOf(axis) <= maxPx || heightOf(axis) > NEAR_FIT * maxPx) return axis;
+  if (!nearlyFits(axis, maxPx)) return axis;
   const closer = spaceRows(frame, labelGaps, 0, TIGHT_CLEARANCE_PX);
   return heightOf(closer) <= maxPx ? closer : axis;
 }
 
 /** `ease` ranges from 0, where a row gets only the space that it needs, to 1 for the row height. */
-function spaceRows(frame: Frame, labelGaps: LabelGaps, ease: number, clearancePx?: number): Axis {
+function spaceRows(frame: Frame, labelGaps: LabelGaps, ease: number, clearancePx?: number, shrinkPx = 0): Axis {
   const { axis, lanes } = frame;
-  const minPx = minRowPx(frame);
+  const minPx = minRowPx(frame) - shrinkPx;
   const rowPx = minPx + (axis.rowPx - minPx) * ease;
-  const belowRowPx = (BREAK_ROW_PX * minPx) / STORY_ROW_PX.min;
+  const belowRowPx = (BREAK_ROW_PX * minRowPx(frame)) / STORY_ROW_PX.min;
   const breakGaps = new Map(
     lanes.strips?.breaks?.map(({ row, abovePx }) => [row, belowRowPx + abovePx + rowPx - minPx]),
   );

@@ -1,15 +1,20 @@
 /** The size of a story follows the size of its viewport. */
 import { expect, test } from 'vitest';
-import { fitStory } from '../../src/diagram/fit';
+import { fitLanes, fitStory } from '../../src/diagram/fit';
 import { heightOf } from '../../src/diagram/layout/axis';
-import { MODELS } from '../../src/models/registry';
-import { parseScenario } from '../../src/scenario/parse/parse';
-import { runScenario } from '../../src/scenario/run/run';
+import { withStrips } from '../../src/diagram/strips/layout';
 import { bundledFiles, idOf } from '../bundled';
-import { storyWindow } from './defects/drawing';
+import { drawStory, storyWindow } from './defects/drawing';
+import { defectsOf } from './defects/measure';
+import { scenarioStory } from './defects/stories';
 
-const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === 'paxos-duel')!;
-const { trace } = runScenario(parseScenario(text, MODELS, files).scenario!);
+/** The diagram in VS Code at 1280 × 720 with the side bar open, above a sentence of one line. */
+const LAPTOP = { timeDirection: 'down', size: { acrossPx: 629, alongPx: 473 } } as const;
+/** The approximate width of DejaVu Sans, a default font of Linux, relative to the font of the tests. */
+const WIDE_FONT_FACTOR = 1.14;
+
+const storyOf = (id: string) => scenarioStory(bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!);
+const { trace } = storyOf('paxos-duel');
 const windowOf = (acrossPx: number, alongPx: number) =>
   storyWindow(trace, [], { timeDirection: 'down', size: { acrossPx, alongPx } });
 
@@ -25,4 +30,34 @@ test('rows shrink with the viewport, down to the height of their content', () =>
   expect(heights[2]).toBeLessThanOrEqual(450);
   expect(heights[3]).toBeGreaterThan(300);
   expect(heights[4]).toBe(heights[3]);
+});
+
+test('leader-fails fits a laptop with a wide font, which wraps the texts of its strips', () => {
+  const story = storyOf('leader-fails');
+  const { acrossPx, alongPx } = LAPTOP.size;
+  const window = storyWindow(story.trace, story.noted, LAPTOP);
+  const ruler = { ...window.ruler, widthPx: (text: string) => window.ruler.widthPx(text) * WIDE_FONT_FACTOR };
+  const wide = { ...window, ruler, lanes: fitLanes({ ...window, ruler }, acrossPx) };
+  expect(heightOf(fitStory({ ...wide, lanes: withStrips(wide) }, alongPx))).toBeLessThanOrEqual(alongPx);
+});
+
+test('no label of quorum-overlaps covers a lane', () => {
+  const story = storyOf('quorum-overlaps');
+  expect(defectsOf(story.trace, drawStory(story.trace, story.noted, LAPTOP)).onLane).toEqual([]);
+});
+
+test.each([
+  ['quorum-too-small', LAPTOP.size],
+  ['staleness-wan-far', { acrossPx: 644, alongPx: 460 }],
+])('each ignored response of %s has its reason', (id, size) => {
+  const story = storyOf(id);
+  const { texts } = drawStory(story.trace, story.noted, { ...LAPTOP, size });
+  const words = texts.map(({ text }) => text).join(' ');
+  expect(words.match(/ignored: quorum already reached/g)).toHaveLength(4);
+});
+
+test('rows shrink below their min distance to make space for a label', () => {
+  const story = storyOf('phoenix-failover');
+  const { fits, omitted } = drawStory(story.trace, story.noted, { ...LAPTOP, size: { ...LAPTOP.size, alongPx: 459 } });
+  expect({ fits, omitted }).toEqual({ fits: true, omitted: [] });
 });

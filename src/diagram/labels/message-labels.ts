@@ -161,7 +161,8 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
     const delivered = group.filter(({ line }) => line.fate !== 'lost');
     const { line, text, className } = delivered[0] ?? group[0]!;
     const arrows = (delivered.length > 0 ? delivered : group).map((each) => each.line);
-    if (frame.whole) requestStoryLabel(frame, arrows, text, className);
+    const fallbacks = group.map((each) => each.line).filter((each) => !arrows.includes(each));
+    if (frame.whole) requestStoryLabel(frame, arrows, fallbacks, text, className);
     else requestLabel(frame, line, text, className);
   }
 }
@@ -169,6 +170,7 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
 function requestStoryLabel(
   frame: Frame,
   arrows: readonly MessageLine[],
+  fallbacks: readonly MessageLine[],
   { name, suffix }: ArrowText,
   className: string,
 ): void {
@@ -177,11 +179,12 @@ function requestStoryLabel(
   const text = `${name}${suffix}`.trim();
   const inset = frame.arrowInsets.get(send);
   if (text === '' && inset === undefined) return;
+  const based = (line: MessageLine): MessageLine => ({ ...line, y1: line.y1 - frame.base, y2: line.y2 - frame.base });
   frame.labelRequests.push({
     label: { key: keyOf(event, TYPE_PART), className, text, event, ...(inset && { inset }) },
     priority: IMPORTANCE.send,
     candidates: [],
-    subject: { text, arrows: arrows.map((line) => ({ ...line, y1: line.y1 - frame.base, y2: line.y2 - frame.base })) },
+    subject: { text, arrows: arrows.map(based), fallbacks: fallbacks.map(based) },
   });
 }
 

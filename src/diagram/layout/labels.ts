@@ -46,6 +46,8 @@ export interface ArrowSubject {
   readonly text: string;
   /** The arrows that the label applies to: several for a broadcast. */
   readonly arrows: readonly MessageLine[];
+  /** The lost messages of a broadcast that is partly delivered. The label stands at one rather than cover a lane. */
+  readonly fallbacks: readonly MessageLine[];
 }
 
 /** A request to place a label at the first free candidate. Requests with higher `priority` are placed first. */

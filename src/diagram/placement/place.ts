@@ -49,6 +49,9 @@ const NEAR_PX = 5;
 const AMBIGUITY_COST = 12;
 /** The label of an arrow prefers its line to its cross. */
 const OFF_LINE_COST = 80;
+/** The cost of the line of a lost message, and the same if the label also has a delivered one. */
+const LOST_COST = 20;
+const FALLBACK_COST = 120;
 /** Distance from the middle of a line to the y of its box. */
 const BASELINE_PX = 4;
 
@@ -219,9 +222,11 @@ function offerPositions(
 ): void {
   for (const anchor of anchors)
     aroundDot(sink, block, anchor, frame.rightward, 'arrows' in subject ? OFF_LINE_COST : 0);
-  for (const { x1, y1, x2, y2, self, fate } of 'arrows' in subject ? subject.arrows : []) {
+  if (!('arrows' in subject)) return;
+  const lostCost = subject.fallbacks.length > 0 ? FALLBACK_COST : LOST_COST;
+  for (const { x1, y1, x2, y2, self, fate } of [...subject.arrows, ...subject.fallbacks]) {
     const [from, to] = [onScreen(frame, x1, y1), onScreen(frame, x2, y2)];
-    if (!self) nextToArrow(sink, block, { x1: from.x, y1: from.y, x2: to.x, y2: to.y }, fate === 'lost' ? 20 : 0);
+    if (!self) nextToArrow(sink, block, { x1: from.x, y1: from.y, x2: to.x, y2: to.y }, fate === 'lost' ? lostCost : 0);
   }
 }
 

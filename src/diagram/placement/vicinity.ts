@@ -40,7 +40,7 @@ function vicinityOfPoint(frame: Frame, subject: PointSubject): Vicinity {
     node === undefined ? left <= x + 1 && x - 1 <= right : Math.abs((left + right) / 2 - x) < lanes.lanePx / 2 - 1;
   const nearby = frame.spots.filter((spot) => spot.note !== true && Math.abs(spot.y - base - y) < reachPx);
   const dots = nearby.filter((spot) => isOwn(spot.x, spot.x) && Math.abs(spot.y - base - y) < 1).map((spot) => spot.x);
-  const xs = node === undefined ? [x, ...(subject.otherXs ?? [])] : anchorXs(frame, node, y, dots);
+  const xs = [...(node === undefined ? [x] : anchorXs(frame, node, y, dots)), ...(subject.otherXs ?? [])];
   const anchors = xs.map((each) => onScreen(frame, each, y));
   const others = nearby.filter((spot) => !isOwn(spot.x, spot.x)).map((spot) => onScreen(frame, spot.x, spot.y - base));
   const barriers: Extent[] = [

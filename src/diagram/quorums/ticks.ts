@@ -186,7 +186,7 @@ function drawOverlap(frame: Frame, event: number, row: QuorumRow, bottom: number
   }
   const text = isJoined ? 'in both quorums' : comparison;
   if (shared.length > 0 && frame.whole)
-    requestLabel(frame, event, 0.2, 'overlap', text, shared[0]!, isJoined ? (top + bottom) / 2 : bottom - r);
+    requestLabel(frame, event, 0.2, 'overlap', text, shared[0]!, isJoined ? (top + bottom) / 2 : bottom - r, [-r, r]);
 }
 
 /** Returns the visible lanes that have only nodes with these names. */
@@ -195,6 +195,7 @@ function nodesOf({ lanes, scene }: Frame, names: readonly string[]): number[] {
   return lanesWithin(lanes, nodes);
 }
 
+/** `edgesPx` are the offsets from the lane to the edges of an outline, which the label may also touch. */
 function requestLabel(
   frame: Frame,
   event: number,
@@ -203,6 +204,7 @@ function requestLabel(
   text: string,
   node: number,
   y: number,
+  edgesPx: readonly number[] = [],
 ): void {
   const x = laneX(frame.lanes, node);
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
@@ -211,6 +213,6 @@ function requestLabel(
     label: { key: keyOf(event, PART) + part, className: `label ${look}`, text, event },
     priority: IMPORTANCE.quorum,
     candidates: [laneLabelBox(x + TICK_PX, below, widthPx, true), laneLabelBox(x - TICK_PX, below, widthPx, false)],
-    subject: { text, x, y, node },
+    subject: { text, x, y, node, otherXs: edgesPx.map((px) => x + px) },
   });
 }

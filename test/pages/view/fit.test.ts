@@ -11,7 +11,7 @@ import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 import { CRASHES } from '../panels/samples';
 
-/** The editor in a window of 1280 × 720 with the side bar open. */
+/** The editor in a window of 1280 × 720 with the side bar open. test/diagram/fit.test.ts covers a wider font. */
 const LAPTOP = { width: 924, height: 595 };
 const MAX_SCROLLING = 3;
 
