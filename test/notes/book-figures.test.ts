@@ -44,6 +44,7 @@ test.each([
   'DDIA 8-4 lock',
   'figure no. 8-4',
   'image 8-4',
+  'what does 8-4 show?',
   'figure 4 in chapter 8',
   'гл. 8, рис. 4',
   'рис. 8.4',
@@ -89,6 +90,9 @@ test.each([
   ['# Notes\nThe file is damaged (see Figure 8-4).', ['8-4, first', '8-4, second']],
   ['# Transactions\n![Рис. 8.4](a.png)', ['8-4, second', '8-4, first']],
   ['# Notes\nFigures 5-3 and 5-4', ['5-3, first', '5-4, first']],
+  ['# Notes\nFigures 5-3 to 5-5', ['5-3, first', '5-4, first', '5-5, first']],
+  ['# Notes\nрис. 5.3–5.5', ['5-3, first', '5-4, first', '5-5, first']],
+  ['# Notes\nFigure 5-3 - 1.5 s of lag', ['5-3, first']],
   ['# Notes\n8.4', undefined],
   ['```\nfigure 8-4', undefined],
 ])('the second line of %j links to %j', (markdown, labels) => {

@@ -12,12 +12,15 @@ export interface FigureMention {
 const FIGURE_WORD = String.raw`(?<!\p{L})(?:fig(?:ure)?s?|diagrams?|pic(?:ture)?s?|illustrations?|images?|рис|илл?|(?:рисун|картинк|иллюстраци|диаграмм|схем|фигур)\p{L}{1,4}|фиг)`;
 const NUMBER = String.raw`(?<!\d)(\d{1,2})(?:[._]|\s?[\p{Pd}−]\s?)(\d{1,2})(?!\.?\d)`;
 const NUMBERS = new RegExp(NUMBER, 'gu');
+const RANGE_WORD = String.raw`to|through|по|до|\.{2,3}|[\p{Pd}…]`;
+const RANGES = new RegExp(String.raw`${NUMBER}(?:\s?(?:${RANGE_WORD})\s?${NUMBER})?`, 'giu');
 const MENTIONS = new RegExp(
-  String.raw`${FIGURE_WORD}[\s.:_*#№-]{0,4}(?:(?:no|nr|number|номер)\.?\s?)?${NUMBER}(?:\s?(?:,|&|/|and|or|vs\.?|и|или)\s?${NUMBER})*`,
+  String.raw`${FIGURE_WORD}[\s.:_*#№-]{0,4}(?:(?:no|nr|number|номер)\.?\s?)?${NUMBER}(?:\s?(?:,|&|/|and|or|vs\.?|и|или|${RANGE_WORD})\s?${NUMBER})*`,
   'giu',
 );
 const FIGURE_WORDS = new RegExp(String.raw`${FIGURE_WORD}(?!\p{L})`, 'giu');
 const BOOK_WORDS = /(?<!\p{L})(?:ddia|kleppmann|book|the|in|of|from|книг[аеи]|из|во?)(?!\p{L})/giu;
+const QUESTION_WORDS = /(?<!\p{L})(?:what|does|is|shows?|explain|что|на|показ\p{L}+)(?!\p{L})/giu;
 const ONLY_A_NUMBER = /^[^\p{L}\d]*(\d{1,2})[^\p{L}\d]{1,3}(\d{1,2})[^\p{L}\d]*$/u;
 const BOOK_AND_NUMBER = new RegExp(String.raw`(?:ddia|kleppmann)[\s,:]+${NUMBER}`, 'iu');
 const CHAPTER_PART = /(?<!\p{L})(?:ch(?:apter)?|гл(?:ав[аеы])?)\.?\s?(\d{1,2})(?!\d)/iu;
@@ -49,7 +52,7 @@ export function withoutEditions(text: string): string {
 /** In running text, a number counts only after a word such as “figure” or “рис.”. */
 export function figuresInText(text: string): FigureMention[] {
   return [...text.matchAll(MENTIONS)].flatMap(({ 0: mention, index: start }) =>
-    [...mention.matchAll(NUMBERS)].map((match) => ({ number: numberOf(match), start, end: start + mention.length })),
+    [...mention.matchAll(RANGES)].flatMap(numbersInRange).map((number) => ({ number, start, end: start + mention.length })),
   );
 }
 
@@ -60,7 +63,8 @@ export function withoutFigures(text: string): string {
 
 /** A query may also be just the number, with any separator: “8.4”, “DDIA fig 8 4”, “figure 4 in chapter 8”. */
 export function figuresInQuery(query: string): string[] {
-  const alone = ONLY_A_NUMBER.exec(withoutEditions(query).replace(FIGURE_WORDS, ' ').replace(BOOK_WORDS, ' '));
+  const rest = withoutEditions(query).replace(FIGURE_WORDS, ' ').replace(BOOK_WORDS, ' ').replace(QUESTION_WORDS, ' ');
+  const alone = ONLY_A_NUMBER.exec(rest);
   if (alone !== null && Number(alone[1]) <= MAX_CHAPTER) return [numberOf(alone)];
   const mentions = figuresInText(query);
   if (mentions.length > 0) return mentions.map(({ number }) => number);
@@ -68,6 +72,13 @@ export function figuresInQuery(query: string): string[] {
   if (chapter !== undefined && figure !== undefined) return [`${Number(chapter)}-${Number(figure)}`];
   const afterBook = BOOK_AND_NUMBER.exec(query);
   return afterBook === null ? [] : [numberOf(afterBook)];
+}
+
+/** Expands “5-3 to 5-5”. A range stays in one chapter, so “figure 5-3 - 1.5 s of lag” names one figure. */
+function numbersInRange(range: readonly string[]): string[] {
+  const [chapter = 0, first = 0, lastChapter, last = 0] = range.slice(1).map(Number);
+  if (chapter !== lastChapter || last < first) return [numberOf(range)];
+  return Array.from({ length: last - first + 1 }, (_, i) => `${chapter}-${first + i}`);
 }
 
 function numberOf([, chapter, figure]: readonly string[]): string {
