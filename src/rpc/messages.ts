@@ -647,7 +647,7 @@ export type ViewMessage =
   /** A `fieldCommand` found no text field. */
   | { readonly type: 'fieldCommandDeclined'; readonly command: FieldCommand }
   /** Open the scenario that follows this one. */
-  | { readonly type: 'openNext'; readonly isSequence?: boolean }
+  | { readonly type: 'openNext' }
   | { readonly type: 'seeds'; readonly wish: SeedsRequest }
   | { readonly type: 'table'; readonly wish: TableRequest }
   | { readonly type: 'protocolAction'; readonly action: ProtocolAction }

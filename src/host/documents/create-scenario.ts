@@ -6,6 +6,7 @@ import { freeName } from '../free-name';
 import type { Host } from '../host';
 import { openDiagram, openSource } from '../open';
 import { isSameUri } from '../uris';
+import { keepViewFor } from '../view/kept-view';
 import { isWritable } from '../writable';
 import { writeVerified } from '../write-file';
 import { goToLocation } from './open-run';
@@ -34,6 +35,7 @@ const NAME = /^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.scenario\.yaml$/u;
 /** Resolves to the URI of the new file, or to undefined if the user cancels. Rejects with a `WriteError`. */
 export async function createScenario(host: Host, scenario: NewScenario): Promise<Uri | undefined> {
   const column = targetColumn();
+  const view = host.views.active();
   const target = await chooseTarget(host, scenario);
   const text = target && (await scenario.text(target));
   if (target === undefined || text === undefined) return undefined;
@@ -45,6 +47,7 @@ export async function createScenario(host: Host, scenario: NewScenario): Promise
     if (isNew) await workspace.fs.delete(target);
     throw error;
   }
+  if (view && scenario.origin && isSameUri(view.uri, scenario.origin)) keepViewFor(target, view, host.views.all);
   if (scenario.showsText) await openSource(target, column);
   await openDiagram(target, scenario.showsText ? ViewColumn.Beside : column);
   const event = scenario.event?.();

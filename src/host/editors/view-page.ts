@@ -109,6 +109,7 @@ export function openView(
         host.views.changed.fire(view);
       },
       viewChanged({ view: changed }) {
+        view.isSequence = 'tab' in changed && changed.tab === 'sequence';
         host.fileViews.set(uri, changed);
         stateSaved.fire();
       },
@@ -140,8 +141,7 @@ export function openView(
       predicted: ({ how }) => recordPrediction(host, uri, how),
       editingField: ({ isEditing }) => setEditingField(view, isEditing),
       fieldCommandDeclined: ({ command }) => runDefault(command),
-      openNext: async ({ isSequence = false }) =>
-        (await import('../notes/note-queries')).openNextScenario(host, view, changes, isSequence),
+      openNext: async () => (await import('../notes/note-queries')).openNextScenario(host, view, changes),
       drag: async ({ run, drag }) => changes?.drag(view, run, drag),
       dismissGhost: ({ run }) => dismissGhost?.(run),
       note: async ({ what, run, note, event }) =>

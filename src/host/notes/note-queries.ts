@@ -63,17 +63,12 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
 }
 
 /** Opens the next scenario in place of the current one, unless that has a what-if, which closing would discard. */
-export async function openNextScenario(
-  host: Host,
-  view: View,
-  changes: Changes | undefined,
-  isSequence: boolean,
-): Promise<void> {
+export async function openNextScenario(host: Host, view: View, changes: Changes | undefined): Promise<void> {
   const next = await scenarioAfter(host, view.uri);
   if (next === undefined) return;
   const wasActive = view.panel.active;
   await askPrediction(host, uriOf(next));
-  keepViewFor(uriOf(next), isSequence, host.views.all);
+  keepViewFor(uriOf(next), view, host.views.all);
   await openDiagram(uriOf(next));
   // VS Code has already closed a preview tab.
   if (wasActive && host.views.all.has(view) && changes?.hasWhatIf(view) !== true) view.panel.dispose();

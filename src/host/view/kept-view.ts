@@ -1,10 +1,10 @@
-/** Carries the choice between the two diagrams to the next scenario, whose page has not loaded yet. */
+/** Carries the choice between the two diagrams to the next scenario or to a variant, whose page has not loaded yet. */
 import type { Uri } from 'vscode';
 import type { View } from './views';
 
 let kept: { readonly uri: string; readonly isSequence: boolean } | undefined;
 
-export function keepViewFor(uri: Uri, isSequence: boolean, views: Iterable<View>): void {
+export function keepViewFor(uri: Uri, { isSequence = false }: View, views: Iterable<View>): void {
   kept = { uri: uri.toString(), isSequence };
   for (const view of views) if (view.panel.visible) applyKeptView(view);
 }

@@ -8,6 +8,7 @@ import { LOSS, REPLY_LOST, addNote, changeBanner, eventCount, expectEvent } from
 import type { Workbench } from '../workbench';
 
 const VARIANT = 'reply-lost-remove-first-Reply-shop-alice';
+const SEQUENCE = 'fl-sequence-view .messageText';
 
 export async function keepOwnWork(workbench: Workbench): Promise<void> {
   await workbench.configure('files.autoSave', 'off');
@@ -32,8 +33,11 @@ async function removeFault(workbench: Workbench, folder: string): Promise<Frame>
 
 async function saveAsVariant(workbench: Workbench): Promise<void> {
   await removeFault(workbench, 'saved');
+  await workbench.execute('faultline.showSequence');
+  await workbench.webview(SEQUENCE);
   await workbench.page.keyboard.press('ControlOrMeta+S');
   await activeTab(workbench.page, VARIANT).waitFor();
+  await workbench.webview(`body:has-text("Request and reply: remove") ${SEQUENCE}`);
   expect(filesIn(workbench, 'saved')).toEqual([`${VARIANT}.scenario.yaml`, 'reply-lost.scenario.yaml']);
 }
 
