@@ -45,8 +45,14 @@ export function earliestArrival(draft: Draft, trace: Trace, event: number): numb
     return refuse('lost', `this ${message.type} does not arrive; remove the fault that loses it first`);
   if (trace.kind[event] === KIND.deliver && (trace.detail(event) as EventDetails['deliver']).duplicate === true)
     return arrivedUs;
-  const own = ownFault(draft, trace, message, 'delay');
-  return arrivedUs - (own?.fault.kind === 'delay' ? own.fault.byUs : 0);
+  return arrivedUs - ownDelayUs(draft, trace, event);
+}
+
+/** Returns the delay of the fault that applies only to an event's message, or 0. A `delay` gesture replaces it. */
+export function ownDelayUs(draft: Draft, trace: Trace, event: number): number {
+  const message = messageOf(trace, event);
+  const own = message && ownFault(draft, trace, message, 'delay');
+  return own?.fault.kind === 'delay' ? own.fault.byUs : 0;
 }
 
 function lose(draft: Draft, trace: Trace, message: Message): Change | Refusal {

@@ -10,6 +10,7 @@ import { precheckGesture } from '../../../scenario/edit/edit-scenario';
 import type { Draft } from '../../../scenario/edit/draft';
 import type { Gesture } from '../../../scenario/edit/gesture';
 import { operationOf } from '../../../scenario/edit/fault-of-event';
+import { ownDelayUs } from '../../../scenario/edit/message-changes';
 import { justAfter } from '../../../scenario/edit/moment';
 import { formatDuration, parseDrift, parseDuration } from '../../../scenario/schema/units';
 import type { Trace } from '../../../trace/trace';
@@ -53,6 +54,8 @@ export function faultStartUs({ event, atUs }: GesturePoint, { scenario }: Draft,
   return atUs === trace.t[event] ? justAfter(trace, event, scenario.world.untilUs) : atUs;
 }
 
+const DEFAULT_DELAY_US = 50_000;
+
 const MESSAGE_COMMANDS: readonly ChangeCommand[] = [
   'loseMessage',
   'delayMessage',
@@ -95,7 +98,10 @@ export async function gestureFor(
     case 'delayMessage': {
       const rejection = rejectionOf({ do: 'delay', event, byUs: 1 });
       if (rejection !== undefined) return rejection;
-      const byUs = await duration('Delay This Message', 'Additional delay, for example 50ms or 1.5s', '50ms', 0);
+      const ownUs = ownDelayUs(draft, trace, event);
+      const prompt =
+        ownUs === 0 ? 'Additional delay, for example 50ms or 1.5s' : `New delay, instead of ${formatDuration(ownUs)}`;
+      const byUs = await duration('Delay This Message', prompt, formatDuration(ownUs + DEFAULT_DELAY_US), 0);
       return typeof byUs === 'number' ? { do: 'delay', event, byUs } : undefined;
     }
     case 'duplicateMessage': {
