@@ -14,9 +14,13 @@ export function markdownBlocks(text: string): readonly Block[] | undefined {
 
 /** Returns the notes that have a text, without its Markdown markup, for a picture that lists them. */
 export function plainNotes(notes: readonly PinnedNote[]): { event: number; text: string }[] {
-  return notes.flatMap(({ event, text }) =>
-    text === undefined ? [] : { event, text: plainText(readPage('', text).blocks) },
+  return notes.flatMap(({ event, text, author }) =>
+    text === undefined ? [] : { event, text: withAuthor(plainText(readPage('', text).blocks), author) },
   );
+}
+
+export function withAuthor(text: string, author: string | undefined): string {
+  return author && text !== '' ? `${text} — ${author}` : text;
 }
 
 function plainText(blocks: readonly Block[]): string {

@@ -177,3 +177,8 @@ test('escapes all text from a block', async () => {
   }
   expect(htmlText('<a href="x" onclick=\'y\'>&')).not.toMatch(/[<>"']/);
 });
+
+test('names the author of each note in a picture', () => {
+  const notes = ['Anna', 'Борис', undefined].map((author) => ({ event: 14, text: 'Why?', ...(author && { author }) }));
+  expect(plainNotes(notes).map(({ text }) => text)).toEqual(['Why? — Anna', 'Why? — Борис', 'Why?']);
+});
