@@ -1,6 +1,6 @@
 /** The small forms of figures: their track, which the strips draw, and the boxes on the arrows that carry data. */
 import type { Box } from '../../trace/figures/data';
-import { figuresIn, wordsOf } from '../../trace/figures/declared';
+import { figuresIn, laneWordsOf } from '../../trace/figures/declared';
 import { describeBoxes } from '../../trace/figures/describe';
 import { KIND } from '../../trace/trace';
 import { keyOf, onScreen } from '../frame';
@@ -45,7 +45,7 @@ export const smallFigures: Track = {
       const declared = figuresIn(info.header)[figure];
       if (declared === undefined || isOnArrow || boxes.length === 0 || (declared.is === 'boxes' && declared.link))
         continue;
-      parts.unshift(`${declared.title}: ${key && `${key}: `}${describeBoxes(boxes, { words: wordsOf(declared) })}`);
+      parts.unshift(`${declared.title}: ${key && `${key}: `}${describeBoxes(boxes, { words: laneWordsOf(declared) })}`);
     }
     return parts.join('; ');
   },

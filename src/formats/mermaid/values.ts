@@ -2,7 +2,7 @@
 import { shownBoxes } from '../../diagram/strips/state';
 import type { ValueChange } from '../../diagram/strips/values';
 import type { Box } from '../../trace/figures/data';
-import { wordsOf } from '../../trace/figures/declared';
+import { laneWordsOf } from '../../trace/figures/declared';
 import { describeBoxes } from '../../trace/figures/describe';
 import type { Figure } from '../../trace/trace';
 
@@ -38,7 +38,7 @@ export function valueTexts(changes: readonly ValueChange[]): ValueText[] {
 /** “stored” is omitted unless an entry may also be unsafe. */
 function boxesText(figure: Figure, boxes: readonly Box[]): string {
   const mayBeUnsafe = figure.is === 'boxes' && (figure.safe !== undefined || figure.files === true);
-  return describeBoxes(boxes, { words: { ...wordsOf(figure), ...(!mayBeUnsafe && { safe: '' }) } });
+  return describeBoxes(boxes, { words: { ...laneWordsOf(figure), ...(!mayBeUnsafe && { safe: '' }) } });
 }
 
 /** The first box of a file, or of one of several rows, is its name. */

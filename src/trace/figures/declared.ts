@@ -57,6 +57,11 @@ export function wordsOf(figure: Figure): FigureHead['words'] {
   return { ...defaultWords(figure), ...(figure.is === 'spread' ? {} : figure.words) };
 }
 
+/** A dashed box on a lane is a value that the event removes. In the large form, it can also be stale or in conflict. */
+export function laneWordsOf(figure: Figure): FigureHead['words'] {
+  return figure.is === 'cells' ? { ...wordsOf(figure), lost: 'discarded' } : wordsOf(figure);
+}
+
 function defaultWords(figure: Figure): FigureHead['words'] {
   if (figure.is === 'cells') return { safe: 'stored', pending: 'pending', lost: 'stale' };
   if (figure.is !== 'boxes') return { safe: '', pending: '', lost: 'stale' };

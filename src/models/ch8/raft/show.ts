@@ -17,7 +17,7 @@ export function showFor({ onlyCurrentTerm }: Params): Show {
         safe: 'commitIndex',
         completeOn: 'leader',
         carried: [{ sends: 'AppendEntries', list: 'entries' }],
-        words: { safe: 'committed', pending: 'not known to be committed', lost: 'conflicts with a committed entry' },
+        words: { safe: 'committed', pending: 'not known to be committed', lost: 'conflicting' },
       },
     ],
     says: [
