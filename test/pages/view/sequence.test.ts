@@ -75,3 +75,14 @@ test('marks the line of a reader’s note, and opens the note on a click', async
   await page.getByText('Of a reader').filter({ visible: true }).first().waitFor();
   expect(await view.errors()).toEqual([]);
 });
+
+test('exports the whole story as the window if all its lines are on screen', async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
+  const { page } = view;
+  await view.show('Sequence diagram');
+  await page.locator('.messageText').last().waitFor();
+  await page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'exportPicture' }));
+  const sent = await page.waitForFunction(() => window.fakeHost.received.find((each) => each.type === 'picture'));
+  const { whole, window: onScreen } = (await sent.jsonValue())!.scene.parts;
+  expect(onScreen!.total).toBe(whole!.total);
+});

@@ -84,7 +84,11 @@ export function createSequence(
 
   function onScreen(): { readonly from: number; readonly to: number } {
     const { from = 0, to = 0 } = document.querySelector('fl-sequence-view')?.linesOnScreen() ?? {};
-    const events = currentRunLines().slice(from, to).flat();
+    // An event without a line, such as the call that sends a request, is on screen with its row.
+    const events = currentRunLines()
+      .slice(from, to)
+      .flat()
+      .flatMap((event) => [event, ...rowOf(event)]);
     return events.length === 0 ? { from: 0, to: 0 } : { from: Math.min(...events), to: Math.max(...events) + 1 };
   }
 
@@ -154,11 +158,15 @@ export function createSequence(
     return loaded !== undefined && loaded.run === store.run ? loaded.lines : [];
   }
 
+  function rowOf(event: number): readonly number[] {
+    const { moments } = store.visible;
+    return moments?.all[moments.rowAt(event)]?.events ?? [event];
+  }
+
   /** Returns the lines of an event's row, or else those of the messages that it sends, or else the line before it. */
   function linesOfRow(step: number): number[] {
-    const { visible } = store;
     const lines = currentRunLines();
-    const row = visible.moments?.all[visible.moments.rowAt(step)]?.events ?? [step];
+    const row = rowOf(step);
     const where = (test: (events: readonly number[]) => boolean): number[] =>
       lines.flatMap((events, line) => (events.length > 0 && test(events) ? line : []));
     const own = where(([event]) => row.includes(event!));
