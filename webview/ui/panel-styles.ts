@@ -42,6 +42,9 @@ export const panelStyles = css`
     font-size: 1em;
     font-weight: 600;
   }
+  code {
+    font-family: var(--mono);
+  }
   .quiet {
     color: var(--vscode-descriptionForeground);
   }

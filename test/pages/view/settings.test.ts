@@ -1,6 +1,7 @@
 // @module-tag slow
 /** The panes for a scenario's parameters, seed and network, and for running many seeds. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { showBundled } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage } from '../harness';
 
@@ -21,6 +22,15 @@ test('keeps label, input and reset button on one line in a narrow side area', as
     .locator('fl-settings-panel .line')
     .filter({ has: view.page.getByRole('button', { name: /^retries: back/ }) });
   expect((await line.boundingBox())!.height).toBeLessThan(40);
+  await view.close();
+});
+
+test('formats the names in a description as code', async () => {
+  const view = await stage.open({ scene: 'none' });
+  await showBundled(view, 'photos-safe');
+  await view.tab('Details');
+  await view.pane('Checks');
+  await expect.poll(() => view.page.locator('fl-invariants-list code').allInnerTexts()).toContain('output');
   await view.close();
 });
 

@@ -9,6 +9,7 @@ import type { TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
+import { withInlineCode } from '../../ui/inline-code';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { grouped } from '../../../src/base/count';
@@ -77,7 +78,7 @@ export class InvariantsList extends LitElement {
       ${glyph(STATE_GLYPHS[state])}
       <div>
         <p><b><bdi>${shortString(id, 60)}</bdi></b> <span class=${state === 'broken' || state === 'violated' ? 'wrong' : 'quiet'}>${STATE_LABELS[state]}${state === 'unchecked' ? `: ${detail}` : ''}</span>${restoredAt === undefined || restoredAt < 0 ? nothing : html` <span class="quiet">since</span> <button class="link" @click=${() => emit(this, 'go', { index: restoredAt })}>${stepLabel(restoredAt)}</button>`}</p>
-        ${summary === '' ? nothing : html`<p class="quiet">${shortString(summary, 300)}</p>`}
+        ${summary === '' ? nothing : html`<p class="quiet">${withInlineCode(shortString(summary, 300))}</p>`}
         ${
           event < 0
             ? nothing

@@ -3,6 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { ProtocolAction, ProtocolStatus, PuzzleStatus, VerdictStatus } from '../../../src/rpc/protocol-status';
 import { icon } from '../../ui/icon';
+import { withInlineCode } from '../../ui/inline-code';
 
 type Send = (action: ProtocolAction) => void;
 type Template = TemplateResult | typeof nothing;
@@ -91,10 +92,6 @@ export function hintsTemplate(puzzle: PuzzleStatus | undefined, send: Send): Tem
     </div>
     ${iconButton('Close the hints', 'close', 'closeHints', send)}
   </div>`;
-}
-
-function withInlineCode(text: string): readonly unknown[] {
-  return text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
 }
 
 function textButton(label: string, action: ProtocolAction, send: Send, title?: string): TemplateResult {

@@ -15,6 +15,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Setting, SettingsPage, SettingsSection } from '../../../src/rpc/settings';
 import { glyph } from '../../ui/glyphs';
+import { withInlineCode } from '../../ui/inline-code';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortString } from '../../../src/diagram/labels/plain-text';
 import { settingsStyles } from '../../ui/form-styles';
@@ -99,7 +100,7 @@ export class SettingsPanel extends LitElement {
         }
       </div>
       ${problem === undefined ? nothing : html`<p class="problem" id="${name}-problem" role="alert">${glyph('warning')}<span>${shortString(problem, 300)}</span></p>`}
-      <p class="about" id="${name}-about">${description.join(' ')}</p>
+      <p class="about" id="${name}-about">${withInlineCode(description.join(' '))}</p>
     </div>`;
   }
 
