@@ -63,6 +63,8 @@ const PAD_PX = 4;
 const TOGGLE_PX = 16;
 /** Average width of a character in a role. */
 const ROLE_CHAR_PX = 5.6;
+/** A clock error is bold, and therefore wider than a role. */
+const CLOCK_CHAR_PX = 6.8;
 /** Maximum time to wait for a head to scroll into view before focusing it. */
 const FOCUS_TIMEOUT_MS = 500;
 const STATUS = {
@@ -276,7 +278,7 @@ function fitRole(role: string, availablePx: number): string {
   const parts = role.split(' · ');
   while (parts.length > 1 && parts.join(' · ').length * ROLE_CHAR_PX > availablePx) parts.splice(-2, 1);
   const text = parts.join(' · ');
-  return text.length * ROLE_CHAR_PX > availablePx ? text.replace(/^clock (?=\d)/, '') : text;
+  return text.length * CLOCK_CHAR_PX > availablePx ? text.replace(/^clock (?=\d)/, '') : text;
 }
 
 /** Returns a label such as `leader · term 3`, or '' if the node has no role at this step. */
