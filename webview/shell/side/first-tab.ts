@@ -92,7 +92,7 @@ export function createFirstTab(
       ${info.bookFigure === undefined ? nothing : html`<p class="quiet">${info.bookFigure}</p>`}
       ${info.sameOutcome === undefined ? nothing : html`<p class="quiet">${info.sameOutcome} <button class="link" @click=${openChecks}>How it was checked</button></p>`}
       ${info.compare === undefined ? nothing : link('perspective', `Compare what ${shortString(info.compare.node, 40)} sees in each run`)}
-      ${linksToFigures ? link('figures', 'Show the figure') : nothing}
+      ${linksToFigures ? link('figures', 'Show the data') : nothing}
     </div>`;
   }
 
