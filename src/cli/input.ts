@@ -83,7 +83,7 @@ export function readText(path: string): string | { readonly line: number; readon
 export function isScenario(path: string): boolean {
   const piped = pipedBytes(path);
   return piped === undefined
-    ? /\.scenario\.ya?ml$/.test(path)
+    ? /\.scenario\.ya?ml$/i.test(path)
     : /^\uFEFF?["']?faultline["']?\s*:/m.test(decodeUtf8(asUtf8(piped.subarray(0, 64 * 1024))));
 }
 

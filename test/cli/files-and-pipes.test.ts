@@ -33,6 +33,11 @@ describe('input', () => {
     expect([status, out]).toEqual([0, expect.stringMatching(/^--- <stdin> [^]*The same/)]);
   });
 
+  it('recognizes a scenario by an extension in upper case', async () => {
+    const { out } = await faultline('explain', file('upper.scenario.YAML', FAILING));
+    expect(out).toContain('alice asks the shop');
+  });
+
   // Creating a symbolic link needs privileges on Windows.
   if (process.platform !== 'win32')
     it.each([['run'], ['convert', '--to', 'text'], ['check', '--model', 'kv']])(
