@@ -52,7 +52,9 @@ export function withoutEditions(text: string): string {
 /** In running text, a number counts only after a word such as “figure” or “рис.”. */
 export function figuresInText(text: string): FigureMention[] {
   return [...text.matchAll(MENTIONS)].flatMap(({ 0: mention, index: start }) =>
-    [...mention.matchAll(RANGES)].flatMap(numbersInRange).map((number) => ({ number, start, end: start + mention.length })),
+    [...mention.matchAll(RANGES)]
+      .flatMap(numbersInRange)
+      .map((number) => ({ number, start, end: start + mention.length })),
   );
 }
 
