@@ -85,7 +85,7 @@ test('a fault is not named if the earlier run does not trigger it either', async
 
 test('several different results are counted before their example', async () => {
   const { text } = await changeMessage('last-write-loses', 'Add', 'alice', 50_000);
-  expect(text).toContain('2 results differ: alice gets the acknowledgement for the value 2 instead of 1, but');
+  expect(text).toContain('2 results differ: alice gets the acknowledgement for the value 2 (before: ');
 });
 
 test('a delayed stale write is still accepted', async () => {

@@ -178,12 +178,9 @@ function waitText({ limitUs }: RunOutcome): string {
 /** Only the model's caption has the unit of a number, or the meaning of a record. */
 function valueChangeText(before: Operation, after: Operation, now: string): string {
   const isText = [before, after].every(({ result }) => typeof (result ?? '') === 'string');
+  if (!isText && before.caption && after.caption && before.caption !== after.caption)
+    return `${after.caption} (before: ${before.caption})`;
   const [old, value] = [valueText(before), valueText(after)];
-  if (!isText && before.caption && after.caption && before.caption !== after.caption) {
-    const stem = after.caption.slice(0, -value.length);
-    const differsOnlyInValue = after.caption === stem + value && before.caption === stem + old;
-    return `${after.caption} ${differsOnlyInValue ? `instead of ${old}` : `(before: ${before.caption})`}`;
-  }
   const verb = after.status === 'fail' ? 'fails with' : 'returns';
   return `${operationText(after)} ${now}${verb} ${old === value ? 'another value' : `${value} instead of ${old}`}`;
 }
