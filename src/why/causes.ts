@@ -101,7 +101,7 @@ function causeOf(
       : `${id} holds, but ${listText(others)} ${others.length === 1 ? 'is' : 'are'} violated`;
   const subject =
     removed.length > 1
-      ? `Without ${removed.length === 2 ? 'both' : `all ${removed.length}`} of these faults`
+      ? `Without this fault and the other ${removed.length === 2 ? 'one' : removed.length - 1}`
       : suspect.kind === 'clocks'
         ? 'With exact clocks'
         : suspect.removal.of === 'link'

@@ -226,7 +226,7 @@ describe('causes', () => {
   it('names a pair if each of two faults suffices', () => {
     const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
     const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 60ms, for: 5ms } }]`));
-    expect(text.match(/Without both of these faults: no violation/g)).toHaveLength(2);
+    expect(text.match(/Without this fault and the other one: no violation/g)).toHaveLength(2);
     expect(text).toContain('also occurs without this: the shop is paused');
   });
 
