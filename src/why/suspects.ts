@@ -7,7 +7,7 @@ import { faultText } from '../scenario/fault-text';
 import { captionSourceOf, eventCaption, messageCaption } from '../trace/labels/caption';
 import { powerCutWords } from '../trace/labels/caption-power-cut';
 import { phraseTextOf } from '../trace/labels/phrases';
-import { driftText } from '../trace/labels/transcript';
+import { driftPredicate } from '../trace/labels/transcript';
 import { filled } from '../trace/labels/template';
 import { listText, nodeText } from '../trace/labels/wording';
 import { KIND, labelOf, nodeOf } from '../trace/trace';
@@ -95,7 +95,7 @@ function clockSuspects({ clocks }: WorldSpec): Suspect[] {
 function clockError(node: string, { offsetUs, driftPpm }: ClockSpec): string | undefined {
   const errors = [
     ...(offsetUs === 0 ? [] : [`is ${formatTime(Math.abs(offsetUs))} ${offsetUs < 0 ? 'behind' : 'ahead'}`]),
-    ...(driftPpm === 0 ? [] : [driftText(driftPpm).replace(/^clock /, '')]),
+    ...(driftPpm === 0 ? [] : [driftPredicate(driftPpm)]),
   ];
   return errors.length === 0 ? undefined : `the clock of ${node} ${errors.join(' and ')}`;
 }

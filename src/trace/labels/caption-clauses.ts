@@ -9,7 +9,7 @@ import { deliveryWords, lossWords, peersOf, sendWords } from './caption-messages
 import { powerCutWords } from './caption-power-cut';
 import type { CaptionSource } from './caption-source';
 import { fieldLabel } from './field-labels';
-import { diskText, driftText, noteText } from './transcript';
+import { diskText, driftPredicate, noteText } from './transcript';
 import { truncateText } from '../../base/text';
 import { listTemplate, literal, skeletonOf, template, withPeers } from './template';
 import type { Template } from './template';
@@ -246,7 +246,7 @@ export function partitionWords(cut: EventDetails['partition'] | undefined): Temp
 
 export function clockChangeText(change: EventDetails['clock-set'] | undefined): string {
   if (change === undefined) return 'is changed';
-  if (change.to === undefined) return change.drift ? driftText(change.drift).replace(/^clock /, '') : 'stops drifting';
+  if (change.to === undefined) return change.drift ? driftPredicate(change.drift) : 'stops drifting';
   const jumpUs = change.to - (change.from ?? 0);
   return `jumps ${jumpUs < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(jumpUs))}`;
 }

@@ -164,10 +164,14 @@ export function statusText(status: string): string {
 
 /** Formats a drift: `clock drifts by −11.6 ppm`, or from one percent on `clock runs 8.33 % slow`. */
 export function driftText(ppm: number): string {
-  if (ppm === 0) return 'clock drifts no longer';
+  return ppm === 0 ? 'clock drifts no longer' : `clock ${driftPredicate(ppm)}`;
+}
+
+/** Formats a nonzero drift for a sentence whose subject is the clock: `drifts by −11.6 ppm`, `runs 8.33 % slow`. */
+export function driftPredicate(ppm: number): string {
   const size = Math.abs(ppm);
-  if (size >= 10_000) return `clock runs ${Number((size / 10_000).toPrecision(3))} % ${ppm < 0 ? 'slow' : 'fast'}`;
-  return `clock drifts by ${ppm < 0 ? '−' : ''}${Number(size.toPrecision(3))} ppm`;
+  if (size >= 10_000) return `runs ${Number((size / 10_000).toPrecision(3))} % ${ppm < 0 ? 'slow' : 'fast'}`;
+  return `drifts by ${ppm < 0 ? '−' : ''}${Number(size.toPrecision(3))} ppm`;
 }
 
 function detailOf<K extends EventKind>(_kind: K, detail: EventDetail | undefined): EventDetails[K] | undefined {
