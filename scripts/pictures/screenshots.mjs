@@ -14,7 +14,7 @@ import { prepareWorkspace } from '../vscode/suite.mjs';
 import { logIn } from '../vscode/password.mjs';
 import { withoutGit } from '../vscode/profile.mjs';
 import { startServer } from '../vscode/server.mjs';
-import { waitForStableDom, openFile } from '../vscode/workbench-page.mjs';
+import { frameWith, waitForStableDom, openFile } from '../vscode/workbench-page.mjs';
 
 const DARK = 'Default Dark Modern';
 const LIGHT = 'Default Light Modern';
@@ -31,10 +31,13 @@ const NOTES = `# Designing Data-Intensive Applications
   - monotonic reads
   - read after write`;
 
-/** `play` operates the view, and calls `frame` for each frame of the picture. `only` selects an element to crop to. */
+/**
+ * `play` operates the view, and calls `frame` for each frame of the picture, with the new view if it has opened one.
+ * `only` selects an element to crop to.
+ */
 const SHOTS = [
   { name: 'reply-lost', theme: DARK, size: { width: 1100, height: 720 }, file: 'ch8/reply-lost', play: playStory },
-  { name: 'clocks', theme: LIGHT, size: LAPTOP, file: 'ch8/last-write-loses', play: showOutcome },
+  { name: 'comparison', theme: LIGHT, size: LAPTOP, file: 'ch8/lease-pause', play: showComparison },
   { name: 'votes', theme: LIGHT, size: LAPTOP, file: 'ch8/raft-election', play: showOutcome },
   { name: 'sequence', theme: LIGHT, size: { width: 1280, height: 900 }, file: 'ch8/raft-election', play: showSequence },
   { name: 'signs', theme: LIGHT, size: LAPTOP, file: 'ch8/reply-lost', play: showLegend, only: '.legend .picture' },
@@ -97,10 +100,10 @@ async function capture({ name, theme, size, file, recording, log, notes, play, o
     await page.goto(server.url);
     const view = await (notes ? openNotes(page) : openDiagram(page, recording ?? log ?? `${file}.scenario.yaml`));
     const frames = [];
-    await play(view, async (seconds) => {
+    await play(view, async (seconds, shown = view) => {
       await page.mouse.move(size.width / 2, 3);
-      await waitForStableDom(view);
-      const area = only === undefined ? page : view.locator(only).first();
+      await waitForStableDom(shown);
+      const area = only === undefined ? page : shown.locator(only).first();
       frames.push({ png: await area.screenshot({ animations: 'disabled', caret: 'hide' }), seconds });
     });
     writeFileSync(join(target, `${name}.png`), smallPng(frames));
@@ -150,6 +153,19 @@ async function showOutcome(view, frame) {
   await view.locator('fl-chapter-page article').waitFor();
   await view.page().keyboard.press('End');
   await frame();
+}
+
+/** Opens the scenario beside its first remedy, and goes to the last step. */
+async function showComparison(view, frame) {
+  const page = view.page();
+  await view.locator('fl-chapter-page article').waitFor();
+  await view.getByRole('button', { name: 'More controls' }).click();
+  await view.getByRole('button', { name: 'Compare with…' }).click();
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Remedy' }).first().click();
+  const pair = await frameWith(page, '.story-pair .diagram path.mark');
+  await pair.locator('.where').click();
+  await page.keyboard.press('End');
+  await frame(undefined, pair);
 }
 
 async function showSequence(view, frame) {
