@@ -1,6 +1,7 @@
 /**
  * The line that starts a signed note: `*— Anna, 2026-11-23*`. Markdown formatters rewrite it: they change the emphasis
- * to `_`, add or remove escapes, wrap the line, and indent or join it if no blank line precedes it.
+ * to `_`, add or remove escapes, and wrap the line. If no blank line precedes it, they also indent it, join it, or make
+ * it a row of the preceding table.
  */
 import { unescapedText } from '../markdown-text';
 import { storedAuthor } from './notes-name';
@@ -18,6 +19,8 @@ const NAME_AND_DATE = /^([^,]+?)(?:, (\d{4}-\d{2}-\d{2}))?$/;
 const DATE = /^\d{4}-\d{2}-\d{2}$/;
 /** Matches a dated author line that a formatter has made a part of the preceding paragraph, list item or quote. */
 const JOINED = /[ \t]([*_])— [^,—]{1,200}, \d{4}-\d{2}-\d{2}\1$/;
+/** The pipes at both ends of a row are optional. */
+const TABLE_ROW = /^[\s>]*(?:\|\s*)?([*_])— [^,—]{1,200}, \d{4}-\d{2}-\d{2}\1[\s|]*$/;
 const DATED_END = /\d{4}-\d{2}-\d{2}[*_]$/;
 const MAX_CHARS = 300;
 
@@ -38,6 +41,11 @@ export function joinedAuthorLineAt(line: string): number {
   const tail = line.slice(-MAX_CHARS);
   const match = JOINED.exec(tail);
   return match === null ? -1 : line.length - tail.length + match.index + 1;
+}
+
+/** Whether a line is a table row whose only content is a dated author line. */
+export function isAuthorRow(line: string): boolean {
+  return line.includes('|') && TABLE_ROW.test(line);
 }
 
 export function endsLikeAuthorLine(line: string): boolean {

@@ -4,7 +4,7 @@
  */
 import type { TextEdit } from '../../scenario/edit/text-edit';
 import { markdownText } from '../markdown-text';
-import { formatAuthorLine, joinedAuthorLineAt, parseAuthorLine } from './author-line';
+import { formatAuthorLine, isAuthorRow, joinedAuthorLineAt, parseAuthorLine } from './author-line';
 import { formatLocationHeading } from './location-heading';
 import type { NoteLocation } from './location-heading';
 import { MAX_CHARS, MAX_NOTES, parseNotesFile } from './notes-file';
@@ -157,6 +157,7 @@ function escapedLine({ text, isCode }: Line): string {
   if (isCode) return text;
   if (parseHeading(text) !== undefined)
     return text.replace(/#+(\S?)/, (_, next: string) => (next === '' ? '###' : `### ${next}`));
+  if (isAuthorRow(text)) return text.replace(/[*_]/, '\\$&');
   const indent = text.length - text.trimStart().length;
   const at = parseAuthorLine(text.slice(indent)) === undefined ? joinedAuthorLineAt(text.trimEnd()) : indent;
   return at < 0 ? text : `${text.slice(0, at)}\\${text.slice(at)}`;

@@ -2,7 +2,7 @@
 import { fencedBlocks, fencedLineFlags } from '../../base/code-fences';
 import type { FenceOptions } from '../../base/code-fences';
 import { lineStarts } from '../../scenario/parse/lines';
-import { endsLikeAuthorLine, joinedAuthorLineAt, parseAuthorLine } from './author-line';
+import { endsLikeAuthorLine, isAuthorRow, joinedAuthorLineAt, parseAuthorLine } from './author-line';
 import type { AuthorLine } from './author-line';
 import { parseLocationHeading } from './location-heading';
 
@@ -41,7 +41,9 @@ export function openFence(lines: readonly Line[]): string | undefined {
 }
 
 export function authorLineOf({ text, isCode, isJoined }: Line): AuthorLine | undefined {
-  return isCode ? undefined : parseAuthorLine(isJoined ? text.replace(/^[\s>]+/, '') : text);
+  if (isCode) return undefined;
+  if (isAuthorRow(text)) return parseAuthorLine(text.slice(text.search(/[*_]/), text.search(/[*_][\s|]*$/) + 1));
+  return parseAuthorLine(isJoined ? text.replace(/^[\s>]+/, '') : text);
 }
 
 /** Returns the lines with each author line on a line of its own, as it was before a formatter changed it. */

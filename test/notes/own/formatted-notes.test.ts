@@ -30,6 +30,8 @@ const BLOCKS = [
   '~~~\n## Lane code\n~~~',
   '<<<<<<< HEAD',
   '|a|b|\n|-|-|\n|1|2|',
+  '|a|b|\n|-|-|\n|*— me, 2026-01-02*|',
+  'a|b\n-|-\n*— me, 2026-01-02*|',
   '***',
   'a long line '.repeat(12),
 ];
@@ -81,7 +83,9 @@ test('a formatter and a byte-order mark change no author, date, location or run'
   );
 });
 
-test.each(['W0', '- W0', '> W0'])('merged notes stay separate and editable after a formatter: %s', async (first) => {
+const ENDINGS = ['W0', '- W0', '> W0', '|a|b|\n|-|-|\n|W0|2|', `|a|\n|-|\n|W0 ${'wide '.repeat(80)}|`];
+
+test.each(ENDINGS)('merged notes stay separate and editable after a formatter (%#)', async (first) => {
   const section = `*— A, 2026-11-23*\n\n${first}\n*— B, 2026-11-24*\n\nW1\n*— C, 2026-11-25*\n\nW2`;
   const source = `## Lane shop\n\n${section}\n\n## The whole run\n\nW3\n`;
   const expected = summaryOf(source);
