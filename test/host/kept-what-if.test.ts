@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
-import { whatIfContent } from '../../src/host/scenario/what-if/variant-content';
+import { isNamedByContent, whatIfContent } from '../../src/host/scenario/what-if/variant-content';
 import type { VariantContent } from '../../src/host/scenario/what-if/variant-content';
 import type { WhatIfStep } from '../../src/host/scenario/what-if/what-if';
 import { nextStep, withConsequence } from '../../src/host/scenario/what-if/what-if-edits';
@@ -193,6 +193,16 @@ test('a kept remedy has its outcome in green, the section of the remedy, and a l
   expect(scenario.notes).toMatchObject([
     { see: 'ch8/unreliable-networks#idempotency-keys', text: expect.stringContaining('(reply-lost.scenario.yaml)') },
   ]);
+});
+
+test.each([
+  ['outage-3fa81c20', true],
+  ['outage-20819934-2', true],
+  ['outage-20261123', false],
+  ['outage-20261123-2', false],
+  ['outage-20261123-seed-2-3fa81c20', true],
+])('the name %s ends with a hash: %s', (name, expected) => {
+  expect(isNamedByContent(`/club/${name}.scenario.yaml`)).toBe(expected);
 });
 
 test('a cancelled what-if has no content', async () => {

@@ -25,8 +25,10 @@ export interface VariantContent {
 }
 
 const HASH_DIGITS = 8;
+/** A date, as in `outage-20261123`, has as many digits as a hash. */
+const DATE = String.raw`(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d`;
 /** A name that is in use also gets a number. */
-const HASH_SUFFIX = new RegExp(`-[0-9a-f]{${HASH_DIGITS}}(?:-\\d+)?$`);
+const HASH_SUFFIX = new RegExp(`-(?!${DATE})[0-9a-f]{${HASH_DIGITS}}(?:-\\d+)?$`);
 const MAX_NAME_WORDS = 5;
 /** With these limits, the name of the variant and those of its notes files fit into 255 bytes. */
 const MAX_ORIGINAL_CHARS = 40;
