@@ -106,11 +106,12 @@ test('annotates an event with the start of its note', () => {
     notes: [
       { event: 9, text: 'Only its\nanswer died.' },
       { event: 9, see: 'ch8/clocks#drift' },
+      { event: 9, text: 'Why?', author: 'Anna', isInNotesFile: true },
       { event: -1, text: 'On the whole.' },
     ],
   };
   expect([9, 10].map((event) => rowAnnotation(run, event, false).includes('note'))).toEqual([true, false]);
-  expect(rowAnnotation(run, 9, false)).toContain('note: Only its answer died.; has a note');
+  expect(rowAnnotation(run, 9, false)).toContain('note: Only its answer died.; has a note; note: Anna: Why?');
   expect(
     rowAnnotation({ ...run, seenBy: { name: 'alice', event: 9, knows: () => true, last: () => 9 } }, 9, false),
   ).not.toContain('note');

@@ -10,6 +10,7 @@ import { describeTracksAfter } from '../../../src/diagram/tracks/labels';
 import { changeAt } from '../../../src/trace/state/track-changes';
 import { ORIGIN } from '../../../src/trace/compare/merged';
 import { stepLabel } from '../../ui/step-label';
+import { withByline } from '../../../src/base/byline';
 import { oneLine, truncatedLine } from '../../../src/base/text';
 import type { EventDetails } from '../../../src/trace/trace';
 import { KIND } from '../../../src/trace/trace';
@@ -164,7 +165,8 @@ function describeNotes({ notes, seenBy }: Run, event: number): readonly string[]
   if (seenBy !== undefined) return [];
   return notes
     .filter((note) => note.event === event)
-    .map(({ text }) =>
-      text === undefined ? 'has a note' : `note: ${truncatedLine(text.replace(/\s+/g, ' '), MAX_NOTE_CHARS)}`,
-    );
+    .map((note) => {
+      if (note.text === undefined) return 'has a note';
+      return `note: ${truncatedLine(withByline(note.text, note).replace(/\s+/g, ' '), MAX_NOTE_CHARS)}`;
+    });
 }
