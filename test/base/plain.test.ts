@@ -81,7 +81,7 @@ describe('freezePlain', () => {
   });
 });
 
-describe('plainText', () => {
+describe('canonicalText', () => {
   it('returns the same JSON for equal values', () => {
     fc.assert(
       fc.property(plain, (value) => {

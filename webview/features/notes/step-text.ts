@@ -56,7 +56,7 @@ export function createStepText(store: Store, why: Why): StepText {
     },
     render(run, widthPx, areaHeightPx) {
       if (scrolledAt !== undefined && scrolledAt !== store.step) [words.scrollTop, scrolledAt] = [0, undefined];
-      const notes = notesOfStep(store, run).filter(isAuthors);
+      const notes = notesOfStep(store, run).filter(isScenarioNote);
       const caption = (): string => (store.step < run.columns.length ? currentCaption(store, run) : '');
       render(textTemplate(notes.length > 0 ? notes : caption()), words);
       render(actionsTemplate(run), actions);
@@ -113,15 +113,15 @@ export function createStepText(store: Store, why: Why): StepText {
   function allTexts(run: Run): Text[] {
     const rows = store.visible.steps?.all.map(({ events }) => events);
     return (rows ?? Array.from({ length: run.columns.length }, (_, event) => [event])).map((events) => {
-      const notes = notesAt(run.notes, events).filter(isAuthors);
+      const notes = notesAt(run.notes, events).filter(isScenarioNote);
       return notes.length > 0 ? notes : captionOf(run, events);
     });
   }
 
   function notedTexts({ notes }: Run): Text[] {
     const { steps } = store.visible;
-    const authors = notes.filter(isAuthors);
-    return authors.map(({ event }) => notesAt(authors, steps?.all[steps.rowAt(event)]?.events ?? [event]));
+    const own = notes.filter(isScenarioNote);
+    return own.map(({ event }) => notesAt(own, steps?.all[steps.rowAt(event)]?.events ?? [event]));
   }
 }
 
@@ -130,7 +130,7 @@ function bylineTemplate({ author }: PinnedNote): TemplateResult | typeof nothing
   return author ? html`<b>${truncatedLine(author, MAX_AUTHOR_CHARS)}: </b>` : nothing;
 }
 
-function isAuthors({ isInNotesFile, text }: PinnedNote): boolean {
+function isScenarioNote({ isInNotesFile, text }: PinnedNote): boolean {
   return isInNotesFile !== true && Boolean(text);
 }
 
