@@ -8,6 +8,7 @@ import type { Thread } from '../explore/threads';
 import type { NodeFiles } from '../notes/own/node-disk';
 import type { ReceiverModule } from '../receiver/receiving';
 import { activate as start } from './activate';
+import { setGitCeilings } from './documents/repository';
 import { registerLive } from './live/live';
 import { openFirstScenario } from './first-scenario';
 import type { OpenFile } from './recording/trace-file';
@@ -20,6 +21,7 @@ export function activate(context: ExtensionContext): ReturnType<typeof start> {
   // The receiver is a separate bundle, because few users need it.
   const loadReceiver = (): ReceiverModule => require(`${context.extensionPath}/dist/receiver.js`) as ReceiverModule;
   const { open, chmod } = require('node:fs/promises') as Pick<NodeSystem, 'chmod'> & { readonly open: OpenFile };
+  setGitCeilings(process.env['GIT_CEILING_DIRECTORIES'], process.platform);
   return start(context, {
     registerExtras(host) {
       const { platform, execPath, env } = process;

@@ -1,7 +1,15 @@
 /** Detects a Git repository, in which other members may change the same files. */
 import { Uri, workspace } from 'vscode';
 import { exists, nameOf } from '../files';
-import { pathInside } from '../uris';
+import { isSameUri, pathInside } from '../uris';
+
+let ceilings: readonly Uri[] = [];
+
+/** Takes the value of `GIT_CEILING_DIRECTORIES`. `npm start` sets it, because its default folder is in Faultline's clone. */
+export function setGitCeilings(paths: string | undefined, platform: string): void {
+  const list = paths?.split(platform === 'win32' ? ';' : ':') ?? [];
+  ceilings = list.filter((path) => path !== '').map((path) => Uri.file(path));
+}
 
 /** A workspace inside a hidden folder of a repository, such as `.cache`, is normally not committed. */
 export async function isInRepository(folder: Uri): Promise<boolean> {
@@ -12,6 +20,7 @@ export async function isInRepository(folder: Uri): Promise<boolean> {
     const parent = Uri.joinPath(current, '..');
     const isBelowRoot = root !== undefined && pathInside(root, parent) !== undefined;
     if (parent.path === current.path || (!isBelowRoot && nameOf(current).startsWith('.'))) return false;
+    if (ceilings.some((ceiling) => isSameUri(ceiling, parent))) return false;
     current = parent;
   }
   return true;

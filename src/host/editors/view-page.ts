@@ -225,7 +225,7 @@ export function openView(
         },
         writeNote: async ({ run, note }) => {
           shown(run);
-          return (await import('../notes/note-commands')).saveNoteForm(view, changes, note, stateSaved, host.onError);
+          return (await import('../notes/note-commands')).saveNoteForm(host, view, changes, note, stateSaved);
         },
         notePreview: async ({ text }) => (await import('../../notes/pages')).readPage('', text).blocks,
         notePage: async ({ page }) => (await import('../notes/note-queries')).notePage(host, uri, page),

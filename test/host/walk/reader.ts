@@ -66,7 +66,10 @@ export class Reader {
   lastAuthor = '';
   private count = 0;
 
-  constructor(readonly window: FakeWindow) {}
+  constructor(readonly window: FakeWindow) {
+    // The reader has already seen the warning about unsigned notes, which shared-files.test.ts covers.
+    window.state.set(`faultline.warnedOfUnsignedNotes ${Uri.file(FOLDER).toString()}`, 'true');
+  }
 
   get tab(): Tab | undefined {
     return this.window.tabs.activeTabGroup.activeTab;

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { isNotesFile } from '../../../src/notes/own/notes-name';
 import { nameNote } from '../../../src/rpc/named-note';
 import { root } from '../../bundled';
 import { loadExtension } from './fake/extension';
@@ -83,6 +84,55 @@ test.each([
   await settled(window, window.execute('faultline.addNoteToWhole', { text: 'Second.' }));
   const holders = Object.entries(filesOf(window)).filter(([, stored]) => stored.includes('Second.'));
   expect(holders.map(([name]) => name)).toEqual([target]);
+});
+
+const notesFilesOf = (window: FakeWindow): string[] => Object.keys(filesOf(window)).filter(isNotesFile);
+
+/** Saves the note form, and resolves to its errors. */
+async function saveAs(author: string, window: FakeWindow): Promise<string[]> {
+  const page = pageOf(window);
+  await settled(window, page.saveNote({ place: { on: 'whole' }, text: 'Mine.', author, date: '' }));
+  return page.formErrors.splice(0);
+}
+
+test.each([
+  ['Anna', 'run.anna.notes.md'],
+  ['', 'run.notes.md'],
+])('the form warns once of an unsigned note in a repository, and then saves it as “%s”', async (author, file) => {
+  const window = await openAs('', { '.git/HEAD': '' });
+  expect(await saveAs(' ', window)).toEqual([expect.stringContaining('Type your name')]);
+  expect(notesFilesOf(window)).toEqual([]);
+  expect(await saveAs(author, window)).toEqual([]);
+  expect(notesFilesOf(window)).toEqual([file]);
+});
+
+/** The Node host takes the ceilings from its environment. */
+const WITH_CEILINGS = `
+  import { commands } from 'vscode';
+  import { setGitCeilings } from './documents/repository';
+  import { activate as start } from './extension-web';
+  export function activate(context) {
+    commands.registerCommand('faultline.setCeilings', (paths) => setGitCeilings(paths, 'linux'));
+    start(context);
+  }
+`;
+
+test('the search for a repository ends below a folder of GIT_CEILING_DIRECTORIES', async () => {
+  const withCeilings = await loadExtension(WITH_CEILINGS);
+  const cases = [
+    { repository: '/elsewhere', ceilings: undefined, warnings: 0 },
+    { repository: '/work', ceilings: undefined, warnings: 1 },
+    { repository: '/work', ceilings: '/elsewhere::/work', warnings: 0 },
+    { repository: '/work/my-notes', ceilings: '/work', warnings: 1 },
+  ];
+  for (const { repository, ceilings, warnings } of cases) {
+    const window = windowWith({ [`my-notes/${RUN}`]: SCENARIO }, withCeilings);
+    window.disk.files.set(`${repository}/.git/HEAD`, '');
+    await settled(window, window.execute('faultline.setCeilings', ceilings));
+    await settled(window, window.execute('vscode.open', Uri.file(`${FOLDER}/my-notes/${RUN}`)));
+    expect(await saveAs('', window), `${repository}, ${ceilings}`).toHaveLength(warnings);
+    window.close();
+  }
 });
 
 /** Tries the remedy and adds a note. Resolves to the scenario files of the clone. */
