@@ -1,5 +1,6 @@
 /** A note of a sequence diagram is short, and true when read alone. The oracle is the state in the trace. */
 import { expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
 import { entriesOf } from '../../src/base/persistent';
 import { isRecord } from '../../src/base/plain';
 import { sceneOf } from '../../src/diagram/content/scene-of';
@@ -58,6 +59,7 @@ test.each([
   ['list-in-place', 'File: […, courgette 150, …] (not synced)'],
   ['list-journal', 'syncs list […, pumpkin 200, …]\n'],
   ['follower-too-far-behind', 'Write-ahead log: [tea, bread] were deleted\n'],
+  ['raft-figure-8', ', [put 1] (term 1) was lost\n'],
   ['paxos-duel', '3 refused: a1, a2, a3\n'],
   ['kafka-isr-shrinks-and-grows', ': ISR: broker-1, broker-2, broker-3\n'],
 ])('%s has the note “%s”', (id, text) => {
@@ -92,10 +94,8 @@ function listClaimsOf({ id, trace, noted }: Story): { id: string; text: string; 
 }
 
 function laneNotesOf(trace: Trace, noted: readonly number[]): LaneNote[] {
-  const job = sceneOf(trace);
-  let next = job.next();
-  while (next.done !== true) next = job.next();
-  const { source, lines } = sequenceOf(next.value, { ...storyOptions(trace, noted), notes: [], viewPx: 830 });
+  const scene = runToEnd(sceneOf(trace));
+  const { source, lines } = sequenceOf(scene, { ...storyOptions(trace, noted), notes: [], viewPx: 830 });
   const statements = unwrapped(source)
     .split('\n')
     .filter((line) => /^ +(?:Note |n\d+-)/.test(line));
@@ -143,7 +143,7 @@ function describes(value: string, list: readonly string[]): boolean {
   if (value.startsWith('empty')) return list.length === 0;
   if (value.startsWith('length ')) return parseInt(value.slice('length '.length)) === list.length;
   // A position or a removal says nothing about the other entries.
-  if (/^applied \d|, deleted\b|^\[[^\]]*\](?: \([^)]*\))? (?:was|were) /.test(value)) return true;
+  if (/^applied \d|^\[[^\]]*\](?: \([^)]*\))? (?:was|were) /.test(value)) return true;
   const printed = /^\[(.*?)\](?:[ ,.]|$)/.exec(value)?.[1];
   if (printed === undefined) return false;
   const plain = (text: string): string => text.replace(/ \([^)]*\)|[“”]/g, '');

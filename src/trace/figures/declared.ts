@@ -59,7 +59,10 @@ export function wordsOf(figure: Figure): FigureHead['words'] {
 
 /** A dashed box on a lane is a value that the event removes. In the large form, it can also be stale or in conflict. */
 export function laneWordsOf(figure: Figure): FigureHead['words'] {
-  return figure.is === 'cells' ? { ...wordsOf(figure), lost: 'discarded' } : wordsOf(figure);
+  const words = wordsOf(figure);
+  if (figure.is === 'cells') return { ...words, lost: 'discarded' };
+  const isReplicatedLog = figure.is === 'boxes' && figure.completeOn !== undefined;
+  return isReplicatedLog ? { ...words, lost: 'lost' } : words;
 }
 
 function defaultWords(figure: Figure): FigureHead['words'] {
