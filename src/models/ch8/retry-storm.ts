@@ -210,7 +210,7 @@ export const model: Model = {
       // The figure shows the length of the queue.
       { field: 'queue', say: '' },
       { timer: 'timeout', say: 'times out', story: true },
-      { timer: 'backoff', say: 'ends its backoff', story: true },
+      { timer: 'backoff', say: 'ends the backoff', story: true },
       { sends: 'Request', say: 'attempt {attempt}' },
       { sends: 'Response', say: 'response {attempt}' },
     ],
