@@ -18,8 +18,21 @@ import type { View } from './harness';
 import type { HostedPair, HostedRun } from './scenes';
 
 /** Replaces the run of a view that was opened with `&story`. Resolves when the new run is drawn. */
-export async function showBundled({ page }: View, id: string, { asks = false } = {}): Promise<void> {
-  const json = JSON.stringify(await hostedRun(id));
+export async function showBundled(view: View, id: string, { asks = false } = {}): Promise<void> {
+  await showHosted(view, await hostedRun(id), asks);
+}
+
+/** Shows a comparison of which only one side runs, with the problems of the other side. */
+export async function showOnlySide(view: View, left: SideText, right: SideText): Promise<void> {
+  const { run, problems } = await comparedScenarios(left, right);
+  const { trace, info, notes, verdicts } = run!;
+  const lesson = { decisive: decisiveOf(trace), panels: undefined };
+  await showHosted(view, { jsonl: textOf(trace), info, notes, verdicts, ...lesson }, false);
+  await view.page.evaluate((each) => window.fakeHost.send({ type: 'problems', problems: each }), problems);
+}
+
+async function showHosted({ page }: View, hosted: HostedRun, asks: boolean): Promise<void> {
+  const json = JSON.stringify(hosted);
   const before = await page.evaluate(() =>
     Math.max(
       0,

@@ -8,7 +8,7 @@ import { pathOf } from '../../../src/notes/paths';
 import { bundledGallery } from '../../bundled';
 import { bundledSide } from '../../host/scenario-pair';
 import { quarterOf } from '../../sampling';
-import { showBundled, showPair } from '../bundled-run';
+import { showBundled, showOnlySide, showPair } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 
@@ -138,6 +138,18 @@ test('runs of different protocols have no matched steps, and equal runs have no 
   const fenced = bundledSide('lease-pause-fenced');
   await showPair(view, fenced, { ...fenced, changes: ['no change'] });
   expect(await texts('.pair-remark, .difference-sign')).toEqual(['The stories are the same']);
+  expect(await view.errors()).toEqual([]);
+});
+
+test.each([
+  ['has errors', 'model: ['],
+  ['is empty', ''],
+])('if one side %s, the other story is shown with a banner that names that side', async (_, text) => {
+  view = await openEmpty();
+  await showOnlySide(view, bundledSide('reply-lost'), { text });
+  const banner = await view.page.getByRole('alert').filter({ visible: true }).innerText();
+  expect(banner).toMatch(/^Only one side of the comparison runs\. Line \d+: B: /);
+  expect(await texts('.sentence-bar.failure')).toEqual([expect.stringContaining('charges her twice')]);
   expect(await view.errors()).toEqual([]);
 });
 
