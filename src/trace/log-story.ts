@@ -9,6 +9,7 @@
 import type { ClusterFinding, ClusterReport } from './cluster/report';
 import { bandLookOf } from './labels/role-styles';
 import { bandShow } from './periods/roles';
+import { isSendOrDelivery } from './kinds';
 import { KIND, labelOf, triggerOf } from './trace';
 import type { BandLook, EventDetails, Trace } from './trace';
 
@@ -66,8 +67,7 @@ export function createLogStoryReader(
     if (event < 0 || event >= length) return;
     hidden[event] = 0;
     const trigger = triggerOf(trace, event);
-    if ((kind[trigger] === KIND.deliver || kind[trigger] === KIND.send) && partner[trigger]! >= 0)
-      hidden[trigger] = hidden[partner[trigger]!] = 0;
+    if (isSendOrDelivery(kind[trigger]!) && partner[trigger]! >= 0) hidden[trigger] = hidden[partner[trigger]!] = 0;
   }
 
   function classify(i: number): void {

@@ -5,6 +5,7 @@ import type { Plain } from '../base/plain';
 import type { Routine } from '../kernel/api/show';
 import { KIND } from '../kernel/event';
 import type { EventDetails } from '../kernel/event';
+import { isSendOrDelivery } from './kinds';
 import { isBroadcast, requestOf } from './responses';
 import type { Repeats } from './story-repeats';
 import { labelOf, triggerOf } from './trace';
@@ -52,8 +53,7 @@ export function createStoryMessages(trace: Trace, repeats: Repeats | undefined):
   }
 
   function hasExcludedType(i: number): boolean {
-    const kind = trace.kind[i];
-    return (kind === KIND.send || kind === KIND.deliver) && without.has(trace.labels[trace.label[i]!]!);
+    return isSendOrDelivery(trace.kind[i]!) && without.has(labelOf(trace, i));
   }
 
   function isVoteRequest(delivery: number): boolean {
@@ -61,8 +61,7 @@ export function createStoryMessages(trace: Trace, repeats: Repeats | undefined):
   }
 
   function isRoutine(send: number): boolean {
-    const type = trace.labels[trace.label[send]!]!;
-    const rule = rules.get(type);
+    const rule = rules.get(labelOf(trace, send));
     if (rule === undefined) return false;
     const cause = trace.cause[send]!;
     const { body } = trace.detail(send) as EventDetails['send'];
@@ -92,7 +91,7 @@ export function createStoryMessages(trace: Trace, repeats: Repeats | undefined):
   }
 
   function isBackground(send: number): boolean {
-    return (flags[send]! & ROUTINE) !== 0 || without.has(trace.labels[trace.label[send]!]!);
+    return (flags[send]! & ROUTINE) !== 0 || without.has(labelOf(trace, send));
   }
 }
 

@@ -7,7 +7,7 @@ import { conclusionOf } from './conclusion';
 import { fateNames } from './fate';
 import { detailIn, labelAt } from './text-frame';
 import type { TextFrame } from './text-frame';
-import { isSendOrDelivery } from '../../trace/kinds';
+import { isMessageEvent } from '../../trace/kinds';
 import { positionOf } from '../structure/positions';
 import { isSuperseded } from './quorum-text';
 import { isTimed } from '../scene/scene';
@@ -39,7 +39,7 @@ export function markLabel(
   const { scene, whole } = frame;
   const [kind, node, detail] = [kindOf(scene.columns, i), scene.columns.node[i]!, detailIn(frame, i)];
   // A message's phrase is drawn on its line instead.
-  const phrase = isSendOrDelivery(KIND[kind]) || kind === 'lose' ? undefined : scene.details.description(i);
+  const phrase = isMessageEvent(KIND[kind]) ? undefined : scene.details.description(i);
   if (sendStandingFor(frame, i) >= 0 || (whole && phrase === undefined && isShownByLane(frame, i))) return undefined;
   // Every node has an initial role; only label role changes.
   const shownDetail = detail && kind === 'state' && scene.columns.cause[i]! < 0 ? { ...detail, role: '' } : detail;

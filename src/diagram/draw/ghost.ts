@@ -9,6 +9,7 @@ import type { Origin } from '../../trace/compare/merged';
 import { eventsBetween, yOf, yOfTime } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { laneIndexOf } from '../structure/lane-list';
+import { isPartitionOrHeal } from '../../trace/kinds';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import { eventSentence } from '../labels/event-labels';
 import { formatMoment } from '../../base/time';
@@ -215,7 +216,7 @@ function drawPast(frame: Frame, ghost: SceneGhost, from: number, to: number, lay
     const node = past.node[k]!;
     if (node === ABSENT || laneIndexOf(lanes, node) < 0) continue;
     const kind = past.kind[k]!;
-    if (kind === KIND.partition || kind === KIND.heal) continue;
+    if (isPartitionOrHeal(kind)) continue;
     // If too many events were removed between two rows, the count represents them. Messages whose send still exists are
     // drawn regardless.
     if (axis.spacing === 'even' && !(past.start[k]! >= 0) && isCramped(past.at, k)) continue;

@@ -122,7 +122,7 @@ function isBlockEdge(frame: Frame, i: number): boolean {
 
 function requestMarkLabel(frame: Frame, i: number, kind: EventKind, x: number, y: number, isNoted: boolean): void {
   const { lanes, scene } = frame;
-  if (isLabelDeferred(frame, i) || (kind === 'quorum' && isToldByTicks(frame, i, y))) return;
+  if (isLabelDeferred(frame, i) || (kind === 'quorum' && isShownByTicks(frame, i, y))) return;
   if (frame.whole && kind === 'deliver' && !isNoted && sharesDotWithAccepted(frame, i)) return;
   const label = markLabel(frame, i, () => arrowTextsAt(frame, i));
   if (label === undefined) return;
@@ -175,7 +175,7 @@ function sharesDotWithAccepted(frame: Frame, delivery: number): boolean {
 }
 
 /** Whether a count needs no label, because its ticks show it and its mark has the label of the resulting decision. */
-function isToldByTicks(frame: Frame, count: number, y: number): boolean {
+function isShownByTicks(frame: Frame, count: number, y: number): boolean {
   const { kind, node } = frame.scene.columns;
   return (
     hasTick(frame, laneX(frame.lanes, node[count]!), y) &&

@@ -10,7 +10,7 @@ import { KIND } from '../../trace/trace';
 import type { Frame } from './frame';
 import { lineOf } from './message-path';
 import { STATUS_KINDS } from '../scene/node-status';
-import { isSendOrDelivery } from '../../trace/kinds';
+import { isPartitionOrHeal, isSendOrDelivery } from '../../trace/kinds';
 
 /** Marks closer than `FAN_NEAR_PX` are fanned out, `FAN_PX` apart. */
 const FAN_NEAR_PX = 9;
@@ -61,7 +61,7 @@ export function pointOf(
 /** Returns the x of an event's mark. For a lost message, this is the lane that it did not reach. */
 export function markX(frame: Pick<Frame, 'axis' | 'lanes' | 'scene'>, event: number): number {
   const kind = frame.scene.columns.kind[event]!;
-  if (kind === KIND.partition || kind === KIND.heal) return networkX(frame, event);
+  if (isPartitionOrHeal(kind)) return networkX(frame, event);
   const { node, partner } = frame.scene.columns;
   const lane = node[event]!;
   if (laneHalfPx(frame.lanes, lane, event) === 0) return laneX(frame.lanes, lane) + fanOffsetPx(frame, event);

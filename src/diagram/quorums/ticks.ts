@@ -102,8 +102,8 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
     frame.rowSpaces.push({ event, abovePx: CLEARANCE_PX, belowPx: CLEARANCE_PX });
   }
   // “1 refused” would contradict a lane on which all nodes refuse.
-  const isToldByTicks = scene.columns.kind[event] === KIND.decide && hasTick(frame, xs[0]!, y);
-  if (row.text !== '' && !isToldByTicks && (row.granted.length > 0 || partly(row.refused).length === 0))
+  const isShownByTicks = scene.columns.kind[event] === KIND.decide && hasTick(frame, xs[0]!, y);
+  if (row.text !== '' && !isShownByTicks && (row.granted.length > 0 || partly(row.refused).length === 0))
     requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
   if (row.state === 'reached') drawOverlap(frame, event, row, top);
 }

@@ -8,6 +8,7 @@
  * are loaded.
  */
 import { firstWhere } from '../../base/binary-search';
+import { isSendOrDelivery } from '../../trace/kinds';
 import { EVENT_KINDS, KIND, triggerOf } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { IMPORTANCE } from './importance';
@@ -95,7 +96,7 @@ export function markOf(moments: Moments, { node, kind }: Columns, event: number)
 export function mainEventOf({ kind }: Columns, events: readonly number[]): number {
   const rank = (event: number): number =>
     // The role change or the timeout is the news, rather than the messages around it.
-    kind[event] === KIND.send || kind[event] === KIND.deliver ? 0 : IMPORTANCE[EVENT_KINDS[kind[event]!]!];
+    isSendOrDelivery(kind[event]!) ? 0 : IMPORTANCE[EVENT_KINDS[kind[event]!]!];
   return events.reduce((best, event) => (rank(event) > rank(best) ? event : best));
 }
 

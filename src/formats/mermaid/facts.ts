@@ -17,7 +17,7 @@ import { eventsShownByBox, valueChangesOf } from '../../diagram/content/values';
 import type { ValueChange } from '../../diagram/content/values';
 import type { Scene } from '../../diagram/scene/scene';
 import { isClusterLog } from '../../trace/cluster/report';
-import { isPartitionOrHeal, isSendOrDelivery } from '../../trace/kinds';
+import { isMessageEvent, isPartitionOrHeal } from '../../trace/kinds';
 import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
 import { KIND } from '../../trace/trace';
 import type { MessageLine } from './arrows';
@@ -27,8 +27,6 @@ import type { Fact, Paragraph } from './note-text';
 import { isFault, periodFacts } from './period-facts';
 import { valueTexts } from './values';
 import { voteParagraphs } from './votes';
-
-export type { Fact };
 
 /** Max length of a note or a sentence. A longer one would crowd the events out of Mermaid's limit. */
 export const MAX_TEXT_CHARS = 10_000;
@@ -156,7 +154,7 @@ function labelOf(frame: TextFrame, event: number, arrowTexts: ReadonlyMap<number
 /** A message is an arrow, and a partition is a note across all lanes. */
 function hasOwnLine({ columns }: Scene, event: number): boolean {
   const kind = columns.kind[event]!;
-  return isSendOrDelivery(kind) || kind === KIND.lose || isPartitionOrHeal(kind);
+  return isMessageEvent(kind) || isPartitionOrHeal(kind);
 }
 
 function isShownByHead(scene: Scene, event: number): boolean {
