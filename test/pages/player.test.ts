@@ -116,6 +116,31 @@ test('a choice leads to the step that shows its answer', async () => {
   expect(await page.getByRole('region', { name: 'Diagram' }).textContent()).toContain('3 of 5');
 });
 
+test('announces a question and its answer in a live region that stays in the page', { tags: 'slow' }, async () => {
+  const page = await open(PROJECTOR);
+  const region = (await page.getByRole('status', { name: 'Announcement' }).elementHandle())!;
+  const announced = () => region.evaluate((element) => (element.isConnected ? element.textContent : 'detached'));
+  const group = (name: string) => page.getByRole('group', { name });
+  expect(await announced()).toBe('');
+  await page.getByRole('link', { name: 'Lost reply' }).click();
+  await page.getByRole('slider', { name: 'Step' }).fill('6');
+  const choices = await group('Question').locator('button span').allInnerTexts();
+  const numbered = choices.map((choice, k) => `${k + 1}: ${choice}`).join(' ');
+  expect(await announced()).toContain(`What happens next? ${numbered} Press a number to answer.`);
+  for (const [key, verdict] of [
+    ['1', /^Not quite\./],
+    ['2', /^Right\./],
+  ] as const) {
+    await page.getByRole('slider', { name: 'Step' }).fill('6');
+    await press(page, key);
+    const shown = (await group('Answer').innerText()).replace(/\s+/g, ' ');
+    expect(shown).toMatch(verdict);
+    expect((await announced()).replace('Answer: ', '')).toBe(shown);
+  }
+  await press(page, 'Home');
+  expect(await announced()).toBe('');
+});
+
 test('steps with taps and swipes on a phone, in the dark theme', { tags: 'slow' }, async () => {
   const page = await open(PHONE, '#reply-lost/2');
   const touch = await page.context().newCDPSession(page);
@@ -169,6 +194,12 @@ test('has the remedy in view at the last step on a small phone', { tags: 'slow' 
   await press(page, '2', 'End');
   const remedy = (await page.getByRole('button', { name: 'Try an idempotency key' }).boundingBox())!;
   expect(remedy.y + remedy.height).toBeLessThanOrEqual((await page.locator('footer').boundingBox())!.y);
+});
+
+test('has touch targets for the steps on a phone in landscape', { tags: 'slow' }, async () => {
+  const page = await open({ viewport: { width: 740, height: 340 }, hasTouch: true }, '#reply-lost/2');
+  for (const name of ['Back', 'Next'])
+    expect((await page.getByRole('button', { name }).boundingBox())!.height).toBeGreaterThanOrEqual(44);
 });
 
 test('writes no file if a page fails', () => {

@@ -5,6 +5,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Page } from '../../src/player/deck';
+import { announcementTemplate } from './announcement';
 import { outcomeTemplate } from './offers';
 import type { Dialog, Player } from './player';
 import { omissionsTemplate, runSide, timelineSide } from './side';
@@ -16,7 +17,7 @@ const OVERVIEW_PX = 780;
 export function frameTemplate(player: Player, stepBar: HTMLElement): TemplateResult {
   const { page, dialog } = player;
   return html`${page ? html`${headerTemplate(player, page)}${bodyTemplate(player, page)}` : contentsTemplate(player)}
-    <footer>${stepBar}</footer>${dialog && dialogTemplate(player, dialog)}`;
+    <footer>${stepBar}${announcementTemplate(player)}</footer>${dialog && dialogTemplate(player, dialog)}`;
 }
 
 function contentsTemplate(player: Player): TemplateResult {

@@ -28,6 +28,16 @@ interface WhatIf {
   readonly from: number;
 }
 
+type Choice = Question['choices'][number];
+
+interface QuestionResult {
+  /** The reader's choice if it is right, or else the first right choice. */
+  readonly right: Choice | undefined;
+  /** The reader's choice if it is wrong. A skipped question has none. */
+  readonly wrong: Choice | undefined;
+  readonly isRight: boolean;
+}
+
 export type Dialog = { readonly is: 'section'; readonly see: string } | { readonly is: 'why' | 'overview' | 'puzzle' };
 
 export class Player {
@@ -80,6 +90,18 @@ export class Player {
   get question(): Question | undefined {
     const { open, step } = this;
     return open?.run.questions.find((question) => open.stepOfQuestion(question) === step);
+  }
+
+  /** The question whose answer the current step shows. */
+  get answered(): Question | undefined {
+    const { open, step } = this;
+    return open?.run.questions.find((question) => open.stepOfAnswer(question) === step);
+  }
+
+  resultOf(question: Question): QuestionResult {
+    const chosen = question.choices[this.answers.get(question) ?? SKIPPED];
+    if (chosen?.right === true) return { right: chosen, wrong: undefined, isRight: true };
+    return { right: question.choices.find((choice) => choice.right), wrong: chosen, isRight: false };
   }
 
   /** Returns the first question of a page that the reader has not yet passed. */

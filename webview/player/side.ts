@@ -16,10 +16,9 @@ type View = TemplateResult | typeof nothing;
 const FIGURE_MARGIN_PX = 7;
 
 export function runSide(player: Player, page: Page, open: OpenRun): TemplateResult {
-  const { step, marked, question, whatIf } = player;
+  const { step, marked, question, answered, whatIf } = player;
   const { run, steps } = open;
   const pending = whatIf ? undefined : player.openQuestionOf(page);
-  const answered = run.questions.find((each) => open.stepOfAnswer(each) === step);
   const isLast = step === player.count - 1;
   const isClosing = step === steps.length;
   // A note at the step of a question could give the answer away, so it follows the answer.
@@ -105,13 +104,11 @@ function questionTemplate(player: Player, { ask, choices }: Question): View {
   </div>`;
 }
 
-function answerTemplate({ answers }: Player, question: Question): View {
-  const chosen = question.choices[answers.get(question) ?? -1];
-  const right = chosen?.right === true ? chosen : question.choices.find((choice) => choice.right);
-  const wrong = chosen === right ? undefined : chosen;
+function answerTemplate(player: Player, question: Question): View {
+  const { right, wrong, isRight } = player.resultOf(question);
   return html`<div class="p-answer" role="group" aria-label="Answer">
     ${wrong && html`<div class="p-wrong"><b>Not quite.</b> ${unsafeHTML(wrong.reason)}</div>`}
-    <div><b>${chosen?.right === true ? 'Right. ' : ''}${unsafeHTML(right?.html)}</b> ${unsafeHTML(right?.reason)}</div>
+    <div><b>${isRight ? 'Right. ' : ''}${unsafeHTML(right?.html)}</b> ${unsafeHTML(right?.reason)}</div>
   </div>`;
 }
 
