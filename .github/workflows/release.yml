@@ -1,12 +1,12 @@
-# Builds the files of a release from a tag such as v0.2.0, and attaches them to a draft release.
+# Builds the files of a release from a tag such as v0.2.0, attaches them to a draft release,
+# and publishes the site with GitHub Pages.
 name: Release
 
 on:
   push:
     tags: ['v*']
 
-permissions:
-  contents: write
+permissions: {}
 
 env:
   FAULTLINE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
@@ -15,6 +15,8 @@ jobs:
   release:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    permissions:
+      contents: write
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -30,12 +32,17 @@ jobs:
           mkdir "$RUNNER_TEMP/release"
           npm run package
           cp faultline.vsix "$RUNNER_TEMP/release/faultline-${GITHUB_REF_NAME#v}.vsix"
-      - name: Export the player of each chapter
+      - name: Build the site, and copy its players to the release
         run: |
-          for folder in media/notes/ch*/; do
-            chapter=$(basename "$folder")
-            node dist/cli.js export "$chapter" --out "$RUNNER_TEMP/release/faultline-$chapter.html"
+          npm run site
+          for player in dist/site/ch*.html; do
+            cp "$player" "$RUNNER_TEMP/release/faultline-$(basename "$player")"
           done
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist/site
+          # A failed deployment can be retried while its artifact exists.
+          retention-days: 7
       - name: Build the npm package
         run: |
           node scripts/build/repository.mjs
@@ -46,3 +53,19 @@ jobs:
         run: |
           awk '/^## /{n++; next} n==1' CHANGELOG.md > "$RUNNER_TEMP/notes.md"
           gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file "$RUNNER_TEMP/notes.md" "$RUNNER_TEMP"/release/*
+
+  # The repository must enable Pages, and allow deployments from tags: see "Releasing" in docs/contributing.md.
+  deploy-site:
+    needs: release
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
+    concurrency: pages
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v5

@@ -1,0 +1,211 @@
+// @module-tag slow
+/** Writes the site in a checkout that has readers' notes, serves it from a subfolder, and reads it in Chromium. */
+import { execFile, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { gunzipSync } from 'node:zlib';
+import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { copyTree } from '../../scripts/shell.mjs';
+import { CHAPTERS } from '../../src/notes/chapters';
+import { sharedBrowser } from '../browser';
+import { root } from '../bundled';
+import { axeViolations } from './axe';
+
+const DEVICES = {
+  laptop: { viewport: { width: 1280, height: 720 } },
+  phone: { viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true },
+} satisfies Record<string, BrowserContextOptions>;
+const SUBFOLDER = '/club/faultline/';
+const NOTE_FOLDERS = ['.', 'my-notes', '.cache', 'media/scenarios/ch8', 'dist', 'temp'];
+/** The folders of `media/notes` are the oracle for the list of chapters. */
+const chapterIds = readdirSync(join(root, 'media/notes')).filter((name) => name.startsWith('ch'));
+
+// The space and the Cyrillic letters check the handling of paths.
+const checkout = mkdtempSync(join(tmpdir(), 'faultline сайт-'));
+const site = join(checkout, 'dist', 'site');
+const server = createServer(({ url }, response) => {
+  const name = url!.slice(SUBFOLDER.length) || 'index.html';
+  if (url!.startsWith(SUBFOLDER) && readdirSync(site).includes(name))
+    response.writeHead(200, { 'content-type': 'text/html' }).end(readFileSync(join(site, name)));
+  else response.writeHead(404).end();
+});
+let siteUrl: string;
+
+beforeAll(async () => {
+  for (const input of ['scripts', 'src', 'media', 'dist', 'package.json'])
+    copyTree(join(root, input), join(checkout, input));
+  symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'), 'junction');
+  writeInCheckout('.git/HEAD', '');
+  writeInCheckout('dist/site/removed-chapter.html', '');
+  for (const [k, folder] of NOTE_FOLDERS.entries())
+    writeInCheckout(
+      `${folder}/reply-lost.reader${k}.notes.md`,
+      `# [Run](faultline:/scenarios/ch8/reply-lost.scenario.yaml)\n\n## Lane shop\n\nPrivate-note-${k}\n`,
+    );
+  await writeSite();
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  siteUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}${SUBFOLDER}`;
+});
+afterAll(() => {
+  server.close();
+  rmSync(checkout, { recursive: true, force: true });
+});
+
+function writeInCheckout(path: string, text: string): void {
+  mkdirSync(dirname(join(checkout, path)), { recursive: true });
+  writeFileSync(join(checkout, path), text);
+}
+
+/** Even the temporary folder is inside the repository, so that each folder of an export has notes nearby. */
+function nodeInCheckout(...args: string[]): Promise<{ stdout: string }> {
+  const temp = join(checkout, 'temp');
+  const env = { ...process.env, TMPDIR: temp, TEMP: temp };
+  return promisify(execFile)(process.execPath, args, { cwd: checkout, env });
+}
+
+/** Runs `npm run site` without its build, which the test run has already done. */
+async function writeSite(): Promise<void> {
+  const source = `
+    const { writeSite } = await import('./scripts/build/site.mjs');
+    if (!writeSite(${JSON.stringify(site)}, undefined)) process.exitCode = 1;`;
+  await nodeInCheckout('--input-type=module', '--eval', source);
+}
+
+/** Returns the text of a page, with its compressed parts decompressed. */
+function contentOf(path: string): string {
+  return readFileSync(path, 'utf8').replace(/(?<=<script type="text\/plain" id="\w+">)[^<]+/g, (packed) =>
+    gunzipSync(Buffer.from(packed, 'base64')).toString(),
+  );
+}
+
+/** The test fails if the page logs an error, or sends a request outside the subfolder. */
+async function openIndex(options: BrowserContextOptions): Promise<Page> {
+  const page = await (await sharedBrowser()).newPage(options);
+  const problems: string[] = [];
+  await page.route(
+    (url) => !url.href.startsWith(siteUrl) && url.protocol !== 'blob:',
+    (route) => {
+      problems.push(route.request().url());
+      return route.abort();
+    },
+  );
+  page.on('pageerror', (error) => problems.push(error.message));
+  page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
+  onTestFinished(async () => {
+    await page.close();
+    expect(problems).toEqual([]);
+  });
+  await page.goto(siteUrl);
+  return page;
+}
+
+/** Returns the areas whose content is wider than they are, or that leave the screen. Only a diagram may pan. */
+function overflowingAreas(page: Page): Promise<string[]> {
+  return page
+    .locator('html, header, main, aside, footer')
+    .evaluateAll(
+      (areas, screenPx) =>
+        areas
+          .filter((area) => area.scrollWidth > area.clientWidth || area.getBoundingClientRect().right > screenPx + 0.5)
+          .map((area) => `${area.tagName} ${area.className}`),
+      page.viewportSize()!.width,
+    );
+}
+
+test('has the index and one player for each chapter, and no page of an earlier run', () => {
+  expect(readdirSync(site).sort()).toEqual([...chapterIds.map((id) => `${id}.html`), 'index.html'].sort());
+});
+
+test('has none of the notes that an export in the same checkout has', async () => {
+  await nodeInCheckout('dist/cli.js', 'export', 'reply-lost', '--out', 'control.html');
+  const notesIn = (path: string): string[] => contentOf(path).match(/Private-note-\d/g) ?? [];
+  expect(notesIn(join(checkout, 'control.html'))).toEqual(expect.arrayContaining(['Private-note-0', 'Private-note-1']));
+  expect(readdirSync(site).flatMap((name) => notesIn(join(site, name)))).toEqual([]);
+});
+
+test('keeps the previous site if an export fails', async () => {
+  const scenario = 'media/scenarios/ch1-4/snowflake-failover.scenario.yaml';
+  const pages = readdirSync(site);
+  writeInCheckout(scenario, 'model: [');
+  onTestFinished(() => copyTree(join(root, scenario), join(checkout, scenario)));
+  await expect(writeSite()).rejects.toThrow('snowflake-failover');
+  expect(readdirSync(site)).toEqual(pages);
+  expect(readdirSync(join(checkout, 'temp')).filter((name) => name.startsWith('faultline-site-'))).toEqual([]);
+});
+
+test('rejects a folder as an argument, and leaves that folder unchanged', () => {
+  const folder = join(checkout, 'my-notes');
+  const { status, stderr } = spawnSync(process.execPath, [join(root, 'scripts/site.mjs'), folder]);
+  expect([status, String(stderr)]).toEqual([1, expect.stringContaining('takes no arguments')]);
+  expect(existsSync(join(folder, 'reply-lost.reader1.notes.md'))).toBe(true);
+});
+
+test('the index names an address only if the repository has one', async () => {
+  const index = readFileSync(join(site, 'index.html'), 'utf8');
+  expect(index).not.toMatch(/https?:/);
+  expect(index).toContain('npm run install-in-vscode');
+  const source = `
+    const { indexHtml } = await import('./scripts/build/site-index.mjs');
+    console.log(indexHtml([], 'https://git.example.org/club/faultline'));`;
+  const { stdout } = await nodeInCheckout('--input-type=module', '--eval', source);
+  expect(stdout.match(/https?:[^"]*/g)).toEqual(['https://git.example.org/club/faultline/releases']);
+});
+
+describe.each(Object.entries(DEVICES))('on a %s', (_, device: BrowserContextOptions) => {
+  const activate = (control: Locator): Promise<void> => (device.hasTouch ? control.tap() : control.click());
+
+  test.each(['light', 'dark'] as const)('the index is legible in the %s theme', async (colorScheme) => {
+    const page = await openIndex({ ...device, colorScheme });
+    const background = await page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+    expect(background).toBe(colorScheme === 'light' ? 'rgb(255, 255, 255)' : 'rgb(13, 17, 23)');
+    expect(await page.getByRole('navigation').getByRole('link').count()).toBe(chapterIds.length);
+    expect(await overflowingAreas(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
+  });
+
+  test.each(chapterIds)('follows the link to %s, steps through its first page, and returns', async (id) => {
+    const page = await openIndex(device);
+    const [number, topic] = CHAPTERS.get(id)!;
+    await activate(page.getByRole('link', { name: number }));
+    const firstPage = page.getByRole('navigation', { name: 'Contents' }).getByRole('link').first();
+    await firstPage.waitFor();
+    expect([await page.title(), await overflowingAreas(page)]).toEqual([topic, []]);
+    await activate(firstPage);
+
+    const slider = page.getByRole('slider', { name: 'Step' });
+    const choices = page.getByRole('group', { name: 'Question' }).getByRole('button');
+    const position = async (): Promise<number> => Number(await slider.inputValue());
+    let answers = 0;
+    // An answer can change the number of steps.
+    while ((await position()) < Number(await slider.getAttribute('max'))) {
+      const step = await position();
+      const isAsking = (await choices.count()) > 0;
+      await activate(isAsking ? choices.first() : page.getByRole('button', { name: 'Next' }));
+      if (isAsking) answers++;
+      expect(await position()).toBeGreaterThan(step);
+      expect(await page.locator('[aria-current="step"]').isVisible()).toBe(true);
+      expect([step, await overflowingAreas(page)]).toEqual([step, []]);
+    }
+    expect(answers).toBeGreaterThan(0);
+
+    await page.goBack();
+    await firstPage.waitFor();
+    await page.goBack();
+    expect(page.url()).toBe(siteUrl);
+  });
+});
