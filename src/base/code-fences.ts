@@ -48,19 +48,34 @@ const THEMATIC_BREAK = /^ {0,3}(?:(?:\* *){3,}|(?:- *){3,}|(?:_ *){3,})$/;
 const HEADING = /^ {0,3}#{1,6}(?: |$)/;
 const HEADING_UNDERLINE = /^ {0,3}(?:=+|-+) *$/;
 const BLANK = /^ *$/;
+const FENCE_CHARS_OR_TAG = /```|~~~|</;
+const UNINDENTED = /^\S/;
 const TAB_WIDTH = 4;
 const CODE_INDENT = 4;
 /** Deeper markers are read as text, which bounds the work for one line. */
 const MAX_DEPTH = 40;
 
+/** A quick test, which is much faster on a whole document than on each of its lines. */
+export function mayHaveFence(text: string): boolean {
+  return text.includes('```') || text.includes('~~~');
+}
+
 /** `lines` have no line endings. */
 export function fencedBlocks(lines: readonly string[], { html = true }: FenceOptions = {}): FencedBlock[] {
-  if (!lines.some((line) => line.includes('```') || line.includes('~~~'))) return [];
+  if (!lines.some(mayHaveFence)) return [];
   const blocks: FencedBlock[] = [];
   let containers: readonly Container[] = [];
   let leaf = NONE;
-  for (const [index, line] of lines.entries()) {
-    const continued = continuedContainers(expandTabs(line), containers, leaf);
+  let candidate = -1;
+  for (let index = 0; index < lines.length; index++) {
+    // The lines before the next candidate matter only from the start of its top-level block.
+    if (index > candidate && leaf.kind !== 'fence' && leaf.kind !== 'html') {
+      candidate = nextCandidate(lines, index);
+      if (candidate === lines.length) break;
+      const start = topLevelStart(lines, index, candidate);
+      if (start !== undefined) [index, containers, leaf] = [start, [], NONE];
+    }
+    const continued = continuedContainers(expandTabs(lines[index]!), containers, leaf);
     const isInSameContainer = continued.containers.length === containers.length;
     if (leaf.kind === 'fence') {
       const isClosed = isInSameContainer && closes(continued.rest, leaf.fence);
@@ -97,6 +112,20 @@ export function fencedLineFlags(lines: readonly string[], options?: FenceOptions
   const flags = new Uint8Array(lines.length);
   for (const { first, last } of fencedBlocks(lines, options)) flags.fill(1, first, last + 1);
   return flags;
+}
+
+/** Returns the first line from `from` that may open a fence or an HTML block, or else the number of lines. */
+function nextCandidate(lines: readonly string[], from: number): number {
+  let index = from;
+  while (index < lines.length && !FENCE_CHARS_OR_TAG.test(lines[index]!)) index++;
+  return index;
+}
+
+/** Returns the last unindented line after an empty line, in `(after, last]`. Such a line closes all containers. */
+function topLevelStart(lines: readonly string[], after: number, last: number): number | undefined {
+  for (let index = last; index > after; index--)
+    if (lines[index - 1] === '' && UNINDENTED.test(lines[index]!)) return index;
+  return undefined;
 }
 
 function continuedContainers(line: string, open: readonly Container[], leaf: Leaf): Prefix {

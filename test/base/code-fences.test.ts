@@ -19,12 +19,16 @@ const line = fc
   // Unlike CommonMark, markdown-it continues a block quote at a marker that is indented by four columns.
   .filter((text) => !/(?: {4}|\t *)>/.test(text));
 
+/** The scanner skips the prose before a fence, so a document also has runs of lines without fences and tags. */
+const prose = fc.array(fc.constantFrom('', '', 'text', '  text', '- text', '1. text', '> text'), { maxLength: 5 });
+const lineOrProse = fc.oneof({ arbitrary: line, weight: 2 }, prose);
+
 describe('code fences', () => {
   it.each([true, false])('are those of markdown-it in generated documents (html: %s)', (html) => {
     const parser = new MarkdownIt('commonmark', { html });
     fc.assert(
-      fc.property(fc.array(line, { maxLength: 10 }), (generated) => {
-        const lines = [...generated, 'end'];
+      fc.property(fc.array(lineOrProse, { maxLength: 10 }), (generated) => {
+        const lines = [...generated.flat(), 'end'];
         const fences = parser.parse(lines.join('\n'), {}).filter(({ type }) => type === 'fence');
         const found = fencedBlocks(lines, { html }).map(({ first, last }) => [first, last + 1]);
         expect(found).toEqual(fences.map(({ map }) => map));

@@ -1,5 +1,5 @@
 /** Reads the lines of a user's study notes: which of them may name a topic, and under which headings and bullets. */
-import { fencedLineFlags } from '../../base/code-fences';
+import { fencedLineFlags, mayHaveFence } from '../../base/code-fences';
 import { memoize } from '../../base/memoize';
 import { withoutFigures } from '../book/numbers';
 import { UNKNOWN_PLACE, placeOfFile, placeOfHeading } from './book-place';
@@ -59,7 +59,7 @@ export function studyOutline(markdown: string, path = ''): StudyOutline {
   const parentOf = new Int32Array(lines.length);
   const headings: number[] = [];
   const enclosing: number[] = [];
-  const isFenced = fencedLineFlags(lines);
+  const isFenced = mayHaveFence(markdown) ? fencedLineFlags(lines) : new Uint8Array(lines.length);
   lines.forEach((line, i) => {
     const depth = (depths[i] = isFenced[i] === 1 ? 0 : depthOf(line, lines[i + 1]));
     if (depth === 0) return;
