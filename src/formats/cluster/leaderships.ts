@@ -65,21 +65,27 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
     listOf(name);
     addTo(signals, name, { ...signal, about: aliases.get(signal.about) ?? signal.about });
   }
-  const hasAllLogs = everyNodeHasLog(run);
+  const members = new Set([...run.lanes.values()].filter((lane) => !isUnrelated(lane)));
+  const hasAllLogs = everyNodeHasLog([...members]);
   return [...lists].map(([name, list]) => {
     const own = signals.get(name) ?? [];
     const writers = new Set(own.map(({ at }) => at.node));
-    const lanes = logged.filter((lane) => clusterOf(lane.name) === name || writers.has(lane.name));
+    const isInCluster = (lane: Lane): boolean => clusterOf(lane.name) === name || writers.has(lane.name);
+    const lanes = logged.filter((lane) => members.has(lane) && isInCluster(lane));
     return { eras: erasOf(list, lanes, system), signals: own, lanes, hasAllLogs };
   });
 }
 
+/** A log without a matched line or an inferred event shows no membership, so it must not affect an election. */
+function isUnrelated({ hasLog, signs, events }: Lane): boolean {
+  return hasLog && events.length === signs.length && signs.every(({ line }) => line.hits === undefined);
+}
+
 /** A peer without a log may have no lane yet. */
-function everyNodeHasLog({ lanes }: Run): boolean {
-  const peerHasLog = ({ detail }: LogEvent): boolean => lanes.has(String(detail['to'] ?? detail['from']));
-  return [...lanes.values()].every(
-    ({ hasLog, events }) => hasLog && events.filter(isRawSendOrDelivery).every(peerHasLog),
-  );
+function everyNodeHasLog(lanes: readonly Lane[]): boolean {
+  const names = new Set(lanes.map(({ name }) => name));
+  const peerHasLog = ({ detail }: LogEvent): boolean => names.has(String(detail['to'] ?? detail['from']));
+  return lanes.every(({ hasLog, events }) => hasLog && events.filter(isRawSendOrDelivery).every(peerHasLog));
 }
 
 /** Returns the lanes with lines, in an order that depends neither on their names nor on the order of the files. */

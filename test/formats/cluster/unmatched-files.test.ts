@@ -41,6 +41,29 @@ describe('a file that no rule matches', () => {
     expect(verdict({ ...servers, 'db3.log': UNORDERED })).toEqual(verdict(servers));
   });
 
+  const RAFT = String.raw`rules:
+  - { match: 'is (?<role>\w+) in (?<term>\d+)', role: $role, term: $term }
+  - { match: 'votes for (?<peer>\w+) in (?<term>\d+)', vote: { for: $peer, term: $term } }
+  - { match: starts, restart: true }`;
+  const FAILED_FIRST_ELECTION = {
+    'n1.log':
+      '10:00:00 is follower in 0\n10:00:01 is candidate in 1\n10:00:03 is candidate in 2\n10:00:04 is leader in 2',
+    'n2.log': '10:00:00 is follower in 0\n10:00:03 votes for n1 in 2',
+  };
+  const RESET_CLUSTER = {
+    'n1.log': '10:00:01 is leader in 2\n10:00:20 starts\n10:00:22 is follower in 2',
+    'n2.log': '10:00:01 is follower in 2\n10:00:20 starts\n10:00:21 is candidate in 2\n10:00:22 is leader in 2',
+  };
+
+  it.each([
+    ['the first leader of a cluster', FAILED_FIRST_ELECTION],
+    ['the first leader after a reset of all nodes', RESET_CLUSTER],
+  ])('in the system’s format does not turn %s into a finding', (_, logs) => {
+    const { findings, lanes } = openLogs({ ...logs, 'other.log': '10:00:00 idle\n10:00:30 idle' }, RAFT);
+    expect(lanes).toContain('other');
+    expect(findings).toEqual(openLogs(logs, RAFT).findings);
+  });
+
   it('differs from a node’s own log that is out of order, which allows no verdict', () => {
     const { findings, reader } = openLogs({ ...servers, 'db2.log': servers['db2.log'] + UNORDERED });
     expect(findings).toEqual([]);
