@@ -28,9 +28,14 @@ const pairKey = (a: string, b: string): string => `${a.length}:${a}${b}`;
 const keyOf = (operation: OperationView): string => (operation.args as { readonly key: string }).key;
 const byKeyAndValue = indexBy(({ key, value }: Entry) => pairKey(key, value));
 
+/** A compare-and-set is a write if it succeeds. */
+function accessOf({ name, result }: OperationView): string {
+  return name === 'cas' && result === true ? 'put' : name;
+}
+
 /** Returns the log position of the value that an operation wrote or read, or 0 if the log does not have it. */
 export function versionOf(log: readonly Entry[], operation: OperationView): number {
-  if (operation.name === 'put') return byWrite.lastPosition(log, operation.id);
+  if (accessOf(operation) === 'put') return byWrite.lastPosition(log, operation.id);
   if (typeof operation.result !== 'string') return 0;
   return byKeyAndValue.lastPosition(log, pairKey(keyOf(operation), operation.result));
 }
@@ -47,18 +52,19 @@ export function staleReadFinder(
   const monitor: Monitor<{ readonly sessions: Map<string, Observation[]>; latest?: StaleRead }> = {
     init: () => ({ sessions: new Map() }),
     onReturn(state, { operation }, view) {
-      const { name, status, client } = operation;
-      if (status !== 'ok' || (name !== 'get' && name !== earlier)) return;
+      const { status, client } = operation;
+      const access = accessOf(operation);
+      if (status !== 'ok' || (access !== 'get' && access !== earlier)) return;
       const id = pairKey(userOf(client), keyOf(operation));
       let session = state.sessions.get(id);
       if (session === undefined) state.sessions.set(id, (session = []));
       const version = versionOf(logOf(view), operation);
       // If several stale reads return at the same time, the first one is reported.
-      if (name === 'get' && state.latest?.read.returnedUs !== operation.returnedUs) {
+      if (access === 'get' && state.latest?.read.returnedUs !== operation.returnedUs) {
         const before = firstWithNewerVersion(session, operation, version);
         if (before !== undefined) state.latest = { read: operation, before };
       }
-      if (name === earlier)
+      if (access === earlier)
         session.push({ operation, version, maxVersion: Math.max(version, session.at(-1)?.maxVersion ?? 0) });
     },
   };

@@ -158,3 +158,13 @@ test(
     }
   },
 );
+
+test.each([
+  ['back', ['the client reads “back” after writing “away”']],
+  ['other', []],
+])('a compare-and-set from %s counts as the client’s own write only if it succeeds', (from, texts) => {
+  const cas: WorkloadItem = { atUs: 100_000, client: 'alice', op: 'cas', args: { key: 'status', from, to: 'away' } };
+  const workload = [put('bob', 0, 'back'), cas, get('alice', 110_000)];
+  const { violations } = run({ seed: 1, clients: ['alice', 'bob'], workload, lag: { kind: 'constant', us: 50_000 } });
+  expect(violations.map(({ facts }) => facts?.text)).toEqual(texts);
+});

@@ -1,5 +1,5 @@
 /** Session guarantees of a user, and eventual convergence of the replicas. */
-import type { Finding, Invariant, WorldView } from '../../../kernel/api/model';
+import type { Finding, Invariant, OperationView, WorldView } from '../../../kernel/api/model';
 import { staleReadFinder } from '../../parts/stale-read';
 import { userOf } from './state';
 import type { Entry, Operations, ReplicaState } from './state';
@@ -16,9 +16,13 @@ function sessionCheck(
     const stale = findStaleRead(view);
     if (stale === undefined) return undefined;
     const { read, before } = stale;
-    const expected = earlier === 'put' ? (before.args as Operations['put']).value : before.result;
+    const expected = earlier === 'put' ? writtenValue(before) : before.result;
     return { ...describe(quoted(read.result), quoted(expected)), events: [before.invoke, read.invoke] };
   };
+}
+
+function writtenValue({ name, args }: OperationView): string {
+  return name === 'cas' ? (args as Operations['cas']).to : (args as Operations['put']).value;
 }
 
 const quoted = (value: unknown): string => (value === null ? 'nothing' : `“${String(value)}”`);
