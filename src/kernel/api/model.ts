@@ -299,7 +299,7 @@ export interface Model {
   readonly messages: { readonly [type: string]: MessageSpec };
   /** What a real system does if a `reliable` message is lost, in full sentences. */
   readonly ifLost?: string;
-  /** Explains, in full sentences, a setup whose parts interfere with each other. The outcome shows it as a remark. */
+  /** Explains, in full sentences, a setup whose result is easy to misread. The outcome shows it as a remark. */
   readonly setupRemark?: (setup: Setup) => string | undefined;
   readonly operations: { readonly [name: string]: OperationSpec };
   /**

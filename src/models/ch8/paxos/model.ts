@@ -6,7 +6,7 @@
  * Requests go to all acceptors, and acceptors notify every learner. Learners notify the proposers, so that a client
  * operation can return.
  */
-import type { Model, Monitor } from '../../../kernel/api/model';
+import type { Model, Monitor, Setup } from '../../../kernel/api/model';
 import { acceptor } from './acceptor';
 import { invariants } from './invariants';
 import { learner } from './learner';
@@ -24,6 +24,12 @@ const progress: Monitor<{ prepares: number; decidedUs?: number }> = {
     state.decidedUs ??= timeUs;
   },
 };
+
+/** Storage that skips the sync can end a livelock, which would otherwise read as a remedy. */
+function skippedSyncRemark({ params: { storage, syncTime, backoff } }: Setup): string | undefined {
+  if (storage === 'synced' || syncTime === 0 || backoff !== 'none') return undefined;
+  return 'The acceptors don’t wait for a sync, so each phase is shorter. Without a random backoff, proposers can still livelock with other latencies.';
+}
 
 export const model: Model = {
   id: 'paxos',
@@ -197,6 +203,7 @@ export const model: Model = {
       { type: 'Chosen' },
     ],
   },
+  setupRemark: skippedSyncRemark,
   designChoices: [
     {
       name: 'stable storage',
