@@ -76,11 +76,14 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
       violates.length > 0 && `This run then violates ${listText(violates)}.`,
     ];
     const text = [effect, condition, cost, ...tradeOffs].filter(Boolean).join(' ');
-    const lead = `${name[0]!.toUpperCase()}${name.slice(1)}.`;
-    changes.push({ lead, text, action: `Try ${name}`, params, violates, see, scenario });
+    changes.push({ lead: leadOf(name), text, action: `Try ${name}`, params, violates, see, scenario });
   }
   const limits = lab.isAsWritten ? [] : limitsOf(world, relevant, violation, changes.length > 0);
   return { changes, remarks: [...rejections, ...limits] };
+}
+
+function leadOf(name: string): string {
+  return `${name[0]!.toUpperCase()}${name.slice(1)}.`;
 }
 
 /** Whether a verdict describes the result of an operation as the failure, and another run has the same result. */
@@ -134,7 +137,7 @@ function* findCorrections(lab: Lab): Generator<void, readonly DesignChange[]> {
     const params = changedParams(world, settings);
     const trial = yield* lab.run(withParams(world, params));
     if (trial === undefined || trial.violated.size > 0 || keepsResult(lab, trial.trace)) continue;
-    const lead = `${name[0]!.toUpperCase()}${name.slice(1)}.`;
+    const lead = leadOf(name);
     const text = [effect, cost].filter(Boolean).join(' ');
     corrections.push({ lead, text, action: `Try ${name}`, params, violates: [], see, scenario, isRemedy: true });
   }

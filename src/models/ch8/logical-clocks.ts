@@ -404,7 +404,7 @@ export const model: Model = {
       opposite: { name: 'Lamport clocks', params: { clock: 'lamport' } },
       protects: ['order-means-cause', 'cause-first'],
       effect: 'The timestamps order causes before their effects, and identify concurrent events.',
-      cost: 'Each timestamp has one number per node.',
+      cost: 'Each timestamp has one number per node, and the timestamps don’t decide which concurrent event wins.',
       see: 'ch8/logical-clocks#vector-clocks',
       scenario: 'ch8/chat-vector-clocks',
     },
