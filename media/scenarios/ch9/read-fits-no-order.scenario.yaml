@@ -33,7 +33,7 @@ verdict:
 notes:
   - at: { kind: return, node: carol, nth: 2 }
     see: ch9/linearizability#linearization-points
-    text: Both of carol’s reads overlap the write, so each may return either value. The write takes effect between them.
+    text: Both of carol’s reads overlap the write. Only the second read returns “B7”, so the write takes effect between them.
   - at: { kind: return, node: alice, nth: 2 }
     see: ch9/linearizability#linearization-points
     text: alice reads “C2”. bob has no response yet, but his compare-and-set must have taken effect before this read.

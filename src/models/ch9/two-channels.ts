@@ -153,7 +153,7 @@ export const model: Model = {
     'reads a stale file.',
   simplifications: [
     'The store has one file, and each replication message carries its whole content.',
-    'There is no failover. With failover, a leader must confirm that it still leads before it serves a read.',
+    'There is no failover. With failover, a leader must have every acknowledged write, and confirm that it still leads before it serves a read.',
     'The queue forwards each job immediately and does not redeliver it, so a crash of the queue or the worker can lose a job.',
     'A follower that was down receives the file only with the next write.',
   ],

@@ -194,7 +194,7 @@ export const model: Model = {
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['linearizable'],
       effect: 'All operations use one copy of the data, so each takes effect when the leader executes it.',
-      condition: 'With failover, the leader must also confirm that it is still the leader.',
+      condition: 'With failover, the leader must also have every acknowledged write, and confirm that it still leads.',
       cost: 'The followers serve no reads, and reads fail while the leader is unreachable.',
       see: 'ch9/linearizability#the-recency-guarantee',
       scenario: 'ch9/reads-overlap-write',
