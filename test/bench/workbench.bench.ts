@@ -1,7 +1,7 @@
 /**
  * Measures opening a recorded trace in a real VS Code, from the click in the Explorer until the first paint and until
- * the last event is loaded. A tiny trace gives the baseline: the time that VS Code itself takes to open a custom editor
- * with a webview.
+ * the last event is loaded. A tiny trace shows the part of the time that does not depend on the size.
+ * workbench-opening.bench.ts compares that part with an empty editor.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -38,7 +38,7 @@ export async function bench(): Promise<Figure[]> {
       if (size === SIZES[0]) baselineMs = firstMs;
       const note =
         size === SIZES[0]
-          ? `median of ${RUNS}; nearly all of it VS Code’s own`
+          ? `median of ${RUNS}`
           : `${Math.round(firstMs - baselineMs)} more than for ${SIZES[0]} events`;
       figures.push({
         name: `in VS Code, ${formatCount(size)} events: first paint`,

@@ -61,7 +61,16 @@ export interface DriverResponse {
   readonly error?: string;
 }
 
+/** Shows one word. The benchmarks use it as the time that VS Code itself takes to open a custom editor. */
+const emptyEditor: vscode.CustomTextEditorProvider = {
+  resolveCustomTextEditor(_document, { webview }) {
+    webview.options = { enableScripts: true };
+    webview.html = `<!DOCTYPE html><meta http-equiv="Content-Security-Policy" content="default-src 'none'"><p id="empty-editor">Empty</p>`;
+  },
+};
+
 export async function activate(context: vscode.ExtensionContext): Promise<void> {
+  context.subscriptions.push(vscode.window.registerCustomEditorProvider('driver.empty', emptyEditor));
   // The connection signals that the window is ready, so Faultline must be active first.
   await vscode.extensions.getExtension('faultline.faultline')!.activate();
   const socket = connect(Number(readFileSync(context.asAbsolutePath('port'), 'utf8')), '127.0.0.1').setNoDelay();

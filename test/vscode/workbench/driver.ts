@@ -18,6 +18,9 @@ const MANIFEST = {
   main: './extension.js',
   activationEvents: ['*'],
   capabilities: { untrustedWorkspaces: { supported: true } },
+  contributes: {
+    customEditors: [{ viewType: 'driver.empty', displayName: 'Empty', selector: [{ filenamePattern: '*.empty' }] }],
+  },
 };
 
 /** Calls a method of the driver in one window. */

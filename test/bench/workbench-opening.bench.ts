@@ -1,0 +1,109 @@
+/**
+ * Measures opening the scenarios of a path in a real VS Code, from the click until the first picture that responds to
+ * the right arrow key. The baseline is a custom editor that shows one word, opened in turn with the scenarios.
+ * FAULTLINE_BENCH_RUNS sets the number of scenarios.
+ */
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
+import { root } from '../../scripts/shell.mjs';
+import { startTestServer } from '../vscode/workbench/server';
+import { openWorkbench } from '../vscode/workbench/workbench';
+import type { Workbench } from '../vscode/workbench/workbench';
+import { median } from './figure';
+import type { Figure } from './figure';
+import { createClickTimer } from './first-picture';
+import type { ClickTimer } from './first-picture';
+
+const FIRST_SCENARIO = 'request-lost';
+/** The beginning of the path of chapter 8. */
+const PATH = [
+  'reply-lost',
+  'reply-lost-with-key',
+  'cannot-tell-apart',
+  'timeout-short',
+  'adaptive-timeouts',
+  'clock-step',
+  'clock-step-monotonic',
+  'last-write-loses',
+  'lease-pause',
+];
+const SCENARIOS = PATH.slice(0, Number(process.env['FAULTLINE_BENCH_RUNS'] ?? PATH.length));
+const EMPTY_FILE = 'baseline.empty';
+
+/** The times of one run, in milliseconds. */
+interface Times {
+  readonly openEmpty: number;
+  readonly open: number;
+  readonly returnToEmpty: number;
+  readonly returnToTab: number;
+  readonly next: number;
+}
+
+export async function bench(): Promise<Figure[]> {
+  const server = await startTestServer();
+  const workbench = await openWorkbench({ server, settings: { 'workbench.editor.enablePreview': false } });
+  try {
+    await writeFiles(workbench);
+    const time = await createClickTimer(workbench.page);
+    const firstMs = await time(explorerRow(workbench, fileOf(FIRST_SCENARIO)));
+    await workbench.execute('workbench.action.closeAllEditors');
+    await workbench.execute('faultline.openItem', PATH[0]);
+    const runs: Times[] = [];
+    for (const id of SCENARIOS) runs.push(await measureRun(workbench, time, id));
+    return [
+      { name: 'first scenario after the start', value: firstMs, unit: 'ms', note: 'one sample' },
+      figureOf('open the empty editor', runs, 'openEmpty'),
+      figureOf('open a scenario of a path', runs, 'open', 'openEmpty'),
+      figureOf('Next', runs, 'next', 'openEmpty'),
+      figureOf('return to the empty editor', runs, 'returnToEmpty'),
+      figureOf('return to a hidden scenario', runs, 'returnToTab', 'returnToEmpty'),
+    ];
+  } finally {
+    await workbench.close();
+    await server.stop();
+  }
+}
+
+async function writeFiles(workbench: Workbench): Promise<void> {
+  const folder = join(workbench.folder, 'a-path');
+  mkdirSync(folder);
+  for (const file of [FIRST_SCENARIO, ...SCENARIOS].map(fileOf))
+    copyFileSync(join(root, 'media/scenarios/ch8', file), join(folder, file));
+  writeFileSync(join(folder, EMPTY_FILE), '');
+  await workbench.execute('workbench.files.action.refreshFilesExplorer');
+  await explorerRow(workbench, 'a-path').click();
+}
+
+/** Starts and ends with one tab, which has a bundled scenario. Only those have *Next*. */
+async function measureRun(workbench: Workbench, time: ClickTimer, id: string): Promise<Times> {
+  const tabs = workbench.page.locator('.tab .label-name');
+  await skipQuestion(workbench);
+  const openEmpty = await time(explorerRow(workbench, EMPTY_FILE));
+  const open = await time(explorerRow(workbench, fileOf(id)));
+  const returnToEmpty = await time(tabs.filter({ hasText: EMPTY_FILE }));
+  const returnToTab = await time(tabs.first());
+  await workbench.execute('workbench.action.closeOtherEditors');
+  const view = await workbench.webview('.next');
+  const next = await time(view.getByRole('button', { name: /^Next: / }));
+  return { openEmpty, open, returnToEmpty, returnToTab, next };
+}
+
+async function skipQuestion(workbench: Workbench): Promise<void> {
+  const view = await workbench.webview('fl-prediction-card, .next');
+  if ((await view.locator('fl-prediction-card').count()) > 0) await view.getByRole('button', { name: 'Skip' }).click();
+}
+
+function figureOf(name: string, runs: readonly Times[], key: keyof Times, baseline?: keyof Times): Figure {
+  const medianOf = (each: keyof Times): number => median(runs.map((run) => run[each]));
+  const ratio = baseline === undefined ? '' : `; ${(medianOf(key) / medianOf(baseline)).toFixed(2)} × the empty editor`;
+  return { name, value: medianOf(key), unit: 'ms', note: `median of ${runs.length}${ratio}` };
+}
+
+function explorerRow({ page }: Workbench, name: string): Locator {
+  return page.locator('.explorer-folders-view .monaco-list-row').getByText(name, { exact: true });
+}
+
+function fileOf(id: string): string {
+  return `${id}.scenario.yaml`;
+}
