@@ -36,6 +36,7 @@ export function startApp(root: HTMLElement): void {
   handlePanelEvents(root, services, components);
   handleKeys({
     store,
+    frames: services.frames,
     player,
     causes: causalActions,
     lanes: laneActions,

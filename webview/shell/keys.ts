@@ -4,6 +4,7 @@
  */
 import { nextClocks } from '../features/clocks/clock-choice';
 import type { CausalActions } from '../features/causality/causal-actions';
+import { deferEarlyKeys } from './early-keys';
 import { toggleFoldHere } from './folds';
 import type { LaneActions } from '../store/lane-actions';
 import type { Player } from './player';
@@ -11,10 +12,12 @@ import { nextSpacing } from './spacing-choice';
 import { toggleTimeDirection } from './time-direction';
 import { toggleStory } from './view-choice';
 import type { Store } from '../store/store';
+import type { FrameQueue } from '../ui/frame-queue';
 import { shortcutKey } from '../ui/shortcut-key';
 
 export interface KeyTargets {
   readonly store: Store;
+  readonly frames: FrameQueue;
   readonly player: Player;
   readonly causes: CausalActions;
   readonly lanes: LaneActions;
@@ -45,8 +48,12 @@ const DIAGRAM_KEYS: readonly string[] = ['t', 'r', '+', '=', '-', '0'];
 /** Keys that scroll a focused text instead of stepping. */
 const SCROLL_KEYS: readonly string[] = [' ', 'ArrowUp', 'ArrowDown', 'PageUp', 'PageDown', 'Home', 'End'];
 
+/** The legend needs no run, and a digit must not answer a question that the user has not seen. */
+const NEVER_DEFERRED = /^[?1-9]$/;
+
 export function handleKeys({
   store,
+  frames,
   player,
   causes,
   lanes,
@@ -62,6 +69,7 @@ export function handleKeys({
   answer,
   openNext,
 }: KeyTargets): void {
+  const runWhenDrawn = deferEarlyKeys(store, frames);
   document.addEventListener('keydown', (event) => {
     if (event.defaultPrevented) return;
     const context = focusContextOf(event);
@@ -69,7 +77,7 @@ export function handleKeys({
     const causalMove = causalMoveOf(event);
     if (causalMove !== undefined) {
       event.preventDefault();
-      causes.goTo(causalMove);
+      runWhenDrawn(() => causes.goTo(causalMove));
       return;
     }
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -83,7 +91,8 @@ export function handleKeys({
         : actionOf(shortcutKey(event));
     if (action === undefined) return;
     event.preventDefault();
-    action();
+    if (NEVER_DEFERRED.test(shortcutKey(event))) action();
+    else runWhenDrawn(action);
   });
 
   function actionOf(key: string): (() => void) | undefined {
