@@ -24,6 +24,8 @@ export interface Camera {
   /** True if time runs rightward. Changing the direction scrolls back to the first lane. */
   readonly rightward: boolean;
   setRightward(rightward: boolean): void;
+  /** Reads the size before the observer reports it. This forces a layout, and does not call `onResize`. */
+  measure(): void;
   /** Sets the size of the whole diagram, along the time axis and across the lanes. */
   setContent(totalPx: number, contentAcrossPx: number): void;
   moveTo(along: number): void;
@@ -137,6 +139,11 @@ export function createCamera(
       scrollbarPx = 0;
       view.scrollTop = 0;
       view.scrollLeft = 0;
+    },
+    measure() {
+      widthPx = view.clientWidth;
+      heightPx = view.clientHeight;
+      if (widthPx > 0) handled = { widthPx, heightPx };
     },
     setContent(totalPx, contentAcrossPx) {
       scroll.resize(totalPx, alongPx());

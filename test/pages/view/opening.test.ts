@@ -1,0 +1,108 @@
+// @module-tag slow
+/** The first run of a view: its first picture is final, and a key that is pressed before that picture applies to it. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { showBundled } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage, View } from '../harness';
+
+declare global {
+  interface Window {
+    /** The distinct pictures that the page has painted since it has a run. */
+    pictures: string[];
+  }
+}
+
+let stage: Stage;
+let view: View;
+beforeAll(async () => {
+  stage = await sharedStage();
+});
+afterEach(() => view?.close());
+afterAll(() => stage?.close());
+
+async function openWithoutRun(width = 924): Promise<void> {
+  view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', width, height: 595 });
+  await view.page.evaluate(() => window.fakeHost.slow(30));
+  await settle();
+}
+
+async function settle(): Promise<void> {
+  await view.page.evaluate(async () => {
+    do await window.whenIdle();
+    while (window.fakeHost.pending > 0);
+  });
+}
+
+/** Runs in the page. A resize observer runs after the animation frame callbacks, and before the paint. */
+function recordPictures(): void {
+  window.pictures = [];
+  const record = (): void => {
+    if (document.querySelector('.where .index') === null) return;
+    const shown = [...document.querySelectorAll('h1, .where .index, .view, .panels, .stage :is(path, text)')];
+    const picture = shown.flatMap((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      const text = element.matches('.view') ? '' : element.textContent;
+      return width + height === 0
+        ? []
+        : [`${element.localName} ${[x, y, width, height].map(Math.round).join()} ${text}`];
+    });
+    const joined = picture.sort().join('\n');
+    if (joined !== window.pictures.at(-1)) window.pictures.push(joined);
+  };
+  const ticker = document.body.appendChild(document.createElement('div'));
+  ticker.style.cssText = 'position: fixed; width: 1px; animation: tick 1s linear infinite';
+  document.head.appendChild(document.createElement('style')).textContent = '@keyframes tick { to { width: 1000px } }';
+  new ResizeObserver(record).observe(ticker);
+}
+
+const SCENARIOS = ['reply-lost', 'clock-step', 'lease-pause', 'raft-election', 'split-brain', 'fan-out-tail'];
+const CASES = SCENARIOS.flatMap((id) => [
+  { id, asks: false, width: 924 },
+  { id, asks: true, width: 924 },
+]).concat({ id: 'reply-lost', asks: false, width: 600 }, { id: 'reply-lost', asks: true, width: 600 });
+
+test.each(CASES)('paints only the final picture of $id at $width px, question: $asks', async ({ id, asks, width }) => {
+  await openWithoutRun(width);
+  await view.page.evaluate(recordPictures);
+  await showBundled(view, id, { asks });
+  await settle();
+  const pictures = await view.page.evaluate(() => window.pictures);
+  expect(pictures[0]).toBe(pictures.at(-1));
+  expect(pictures).toHaveLength(1);
+  expect(await view.errors()).toEqual([]);
+});
+
+const KEY_SEQUENCES = [['ArrowRight'], ['End', 'ArrowLeft', 'ArrowLeft'], ['n', 'Shift+ArrowRight'], ['PageDown']];
+
+test.each(KEY_SEQUENCES.map((keys) => ({ keys })))(
+  '$keys lead to the same step before and after the run arrives',
+  async ({ keys }) => {
+    const pressKeys = async (): Promise<void> => {
+      for (const key of keys) await view.page.keyboard.press(key);
+    };
+    await openWithoutRun();
+    await showBundled(view, 'reply-lost');
+    await settle();
+    const firstStep = await view.step();
+    await pressKeys();
+    await settle();
+    const expected = await view.step();
+    expect(expected).not.toBe(firstStep);
+    await view.close();
+
+    await openWithoutRun();
+    await pressKeys();
+    await showBundled(view, 'reply-lost');
+    await settle();
+    expect(await view.step()).toBe(expected);
+  },
+);
+
+test('an early key neither answers a question nor steps past it', async () => {
+  await openWithoutRun();
+  for (const key of ['1', 'End']) await view.page.keyboard.press(key);
+  await showBundled(view, 'reply-lost', { asks: true });
+  await settle();
+  expect(await view.page.getByRole('group', { name: 'Prediction' }).count()).toBe(1);
+  expect(await view.page.locator('#app').innerText()).not.toMatch(/twice|violat/i);
+});
