@@ -1,63 +1,56 @@
 /**
- * Times a click in a VS Code window until a webview shows its first picture. The clock stops inside the webview, so the
+ * Times a click in a VS Code window until a webview shows its first picture. The clock stops inside the window, so the
  * polling of the test process is not part of the time.
  */
-import type { Locator, Page } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 
-interface FirstPicture {
-  /** Milliseconds since the epoch. */
-  readonly shownAt: number;
-  readonly responds: boolean;
-}
-
-/** Clicks the target, and resolves to the milliseconds until the next first picture. */
-export type ClickTimer = (target: Locator) => Promise<number>;
-
-const TIMEOUT_MS = 120_000;
 /** The pause before each click, in which the window finishes the work of the previous one. */
 const SETTLE_MS = 700;
 
-export async function createClickTimer(page: Page): Promise<ClickTimer> {
-  let onPicture: ((picture: FirstPicture) => void) | undefined;
-  await page.exposeFunction('reportFirstPicture', (picture: FirstPicture) => onPicture?.(picture));
-  await page.addInitScript(watchFirstPicture);
-  return async (target) => {
-    await target.hover();
-    await page.waitForTimeout(SETTLE_MS);
-    const reported = new Promise<FirstPicture>((resolve, reject) => {
-      onPicture = resolve;
-      setTimeout(() => reject(new Error('No picture was shown within two minutes')), TIMEOUT_MS).unref();
-    });
-    const clickedAt = Date.now();
-    await page.mouse.down();
-    await page.mouse.up();
-    const { shownAt, responds } = await reported;
-    if (!responds) throw new Error('The first picture does not respond to the right arrow key');
-    return shownAt - clickedAt;
-  };
+/** Clicks the target, and returns the milliseconds until a new webview shows a diagram or the empty editor's word. */
+export async function timeToPicture(target: Locator): Promise<number> {
+  const page = target.page();
+  await target.hover();
+  await page.waitForTimeout(SETTLE_MS);
+  const watcher = await page.evaluateHandle(watchFirstPicture);
+  const clickedAt = Date.now();
+  await page.mouse.down();
+  await page.mouse.up();
+  const shownAt = await watcher.evaluate((watching) => watching.shownAt);
+  return shownAt - clickedAt;
 }
 
-/** Runs in each frame. The picture is the word of the empty editor, or a diagram with a mark. */
-function watchFirstPicture(): void {
-  // VS Code nests two frames for a webview, and writes the page into the inner one.
-  if (window.parent === window.top) return;
-  const { reportFirstPicture } = window as unknown as { reportFirstPicture(picture: FirstPicture): void };
-  const position = (): string | undefined => document.querySelector<HTMLElement>('.where .index')?.dataset['event'];
-  const check = (): void => {
-    const isShown = window.frameElement?.id === 'active-frame';
-    const picture = isShown ? document.querySelector('#empty-editor, .diagram path.mark') : null;
-    if (picture === null) return void requestAnimationFrame(check);
-    const shownAt = Date.now();
-    if (picture.id === 'empty-editor') return reportFirstPicture({ shownAt, responds: true });
-    const before = position();
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
-    requestAnimationFrame(() =>
-      requestAnimationFrame(() => {
-        // An open question blocks the step, and a toast says so.
-        const isRefused = document.querySelector('.toast:not([hidden])') !== null;
-        reportFirstPicture({ shownAt, responds: isRefused || position() !== before });
-      }),
+/** Runs in the window, whose origin the webviews of the VS Code server share. Times are milliseconds since the epoch. */
+function watchFirstPicture(): { readonly shownAt: Promise<number> } {
+  const deadline = Date.now() + 120_000;
+  const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+  // VS Code nests two frames for a webview. The inner one has this id once it is visible.
+  const webviews = (): Document[] =>
+    [...document.querySelectorAll<HTMLIFrameElement>('iframe.webview')].flatMap(
+      (outer) => outer.contentDocument?.querySelector<HTMLIFrameElement>('#active-frame')?.contentDocument ?? [],
     );
-  };
-  requestAnimationFrame(check);
+  const before = webviews();
+  return { shownAt: waitForPicture() };
+
+  async function waitForPicture(): Promise<number> {
+    while (Date.now() < deadline) {
+      await nextFrame();
+      const view = webviews().find((each) => !before.includes(each));
+      if (view === undefined || view.querySelector('#empty-editor, .diagram path.mark') === null) continue;
+      const shownAt = Date.now();
+      if (view.querySelector('#empty-editor') === null) await checkStep(view);
+      return shownAt;
+    }
+    throw new Error('No picture was shown within two minutes');
+  }
+
+  async function checkStep(view: Document): Promise<void> {
+    const position = (): string | undefined => view.querySelector<HTMLElement>('.where .index')?.dataset['event'];
+    const first = position();
+    view.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
+    await nextFrame();
+    await nextFrame();
+    const hasQuestion = view.querySelector('fl-prediction-card') !== null;
+    if (position() === first && !hasQuestion) throw new Error('The first picture ignores the right arrow key');
+  }
 }

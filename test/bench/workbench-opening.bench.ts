@@ -12,8 +12,7 @@ import { openWorkbench } from '../vscode/workbench/workbench';
 import type { Workbench } from '../vscode/workbench/workbench';
 import { median } from './figure';
 import type { Figure } from './figure';
-import { createClickTimer } from './first-picture';
-import type { ClickTimer } from './first-picture';
+import { timeToPicture } from './first-picture';
 
 const FIRST_SCENARIO = 'request-lost';
 /** The beginning of the path of chapter 8. */
@@ -45,12 +44,11 @@ export async function bench(): Promise<Figure[]> {
   const workbench = await openWorkbench({ server, settings: { 'workbench.editor.enablePreview': false } });
   try {
     await writeFiles(workbench);
-    const time = await createClickTimer(workbench.page);
-    const firstMs = await time(explorerRow(workbench, fileOf(FIRST_SCENARIO)));
+    const firstMs = await timeToPicture(explorerRow(workbench, fileOf(FIRST_SCENARIO)));
     await workbench.execute('workbench.action.closeAllEditors');
     await workbench.execute('faultline.openItem', PATH[0]);
     const runs: Times[] = [];
-    for (const id of SCENARIOS) runs.push(await measureRun(workbench, time, id));
+    for (const id of SCENARIOS) runs.push(await measureRun(workbench, id));
     return [
       { name: 'first scenario after the start', value: firstMs, unit: 'ms', note: 'one sample' },
       figureOf('open the empty editor', runs, 'openEmpty'),
@@ -76,16 +74,16 @@ async function writeFiles(workbench: Workbench): Promise<void> {
 }
 
 /** Starts and ends with one tab, which has a bundled scenario. Only those have *Next*. */
-async function measureRun(workbench: Workbench, time: ClickTimer, id: string): Promise<Times> {
+async function measureRun(workbench: Workbench, id: string): Promise<Times> {
   const tabs = workbench.page.locator('.tab .label-name');
   await skipQuestion(workbench);
-  const openEmpty = await time(explorerRow(workbench, EMPTY_FILE));
-  const open = await time(explorerRow(workbench, fileOf(id)));
-  const returnToEmpty = await time(tabs.filter({ hasText: EMPTY_FILE }));
-  const returnToTab = await time(tabs.first());
+  const openEmpty = await timeToPicture(explorerRow(workbench, EMPTY_FILE));
+  const open = await timeToPicture(explorerRow(workbench, fileOf(id)));
+  const returnToEmpty = await timeToPicture(tabs.filter({ hasText: EMPTY_FILE }));
+  const returnToTab = await timeToPicture(tabs.first());
   await workbench.execute('workbench.action.closeOtherEditors');
   const view = await workbench.webview('.next');
-  const next = await time(view.getByRole('button', { name: /^Next: / }));
+  const next = await timeToPicture(view.getByRole('button', { name: /^Next: / }));
   return { openEmpty, open, returnToEmpty, returnToTab, next };
 }
 
