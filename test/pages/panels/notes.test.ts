@@ -1,6 +1,6 @@
 // @module-tag slow
 /** The chapter page and the list of notes. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { readPage } from '../../../src/notes/pages';
 import { openPanels } from './harness';
 import type { Panels } from './harness';
@@ -109,4 +109,14 @@ test('draws a Mermaid sequence diagram, and shows invalid or other diagrams as t
   expect(panels.errors).toEqual([]);
   expect(await panels.axe()).toEqual([]);
   await panels.screenshot('notes-diagram');
+});
+
+test('says that Mermaid failed to load, and shows the rest of the page', async () => {
+  // Mermaid loads once for each page, so this test needs its own.
+  const offline = await openPanels();
+  onTestFinished(() => offline.close());
+  await offline.page.route('**/mermaid.js', (route) => route.abort());
+  const page = readPage('ch8/x', '# Drawn\n\n```mermaid\nsequenceDiagram\n  alice->>shop: Charge\n```\n\nThe rest.\n');
+  await offline.mount('fl-chapter-page', { page });
+  await expect.poll(() => offline.text()).toMatch(/cannot be drawn: Mermaid could not be loaded\.\s*The rest\./);
 });
