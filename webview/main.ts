@@ -2,6 +2,10 @@
 import './webview.css';
 import { startApp } from './shell/app';
 import { defineControls } from './controls';
+import type { PageStart } from './store/transport';
+
+/** Defined by the page's inline script. Ends its buffering. */
+declare function takePageStart(): PageStart;
 
 defineControls();
-startApp(document.getElementById('app') ?? document.body);
+startApp(document.getElementById('app') ?? document.body, takePageStart());

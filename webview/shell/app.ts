@@ -5,21 +5,22 @@ import { gestureEventAt } from '../store/menu-context';
 import { followNewest } from '../features/live/following';
 import { stepPosition } from '../store/steps/step-position';
 import { connect } from '../store/transport';
+import type { PageStart } from '../store/transport';
 import type { PanelEvents } from '../ui/emit';
 import { keepUndoInPage } from '../ui/field-undo';
 import type { PageUndo } from '../ui/field-undo';
 import { runCommand } from './commands';
 import { createComponents } from './components';
 import type { Components } from './components';
-import { handleKeys } from './keys';
+import { createKeyHandler } from './keys';
 import { persistViewState } from './persist-view-state';
 import { scheduleRenders } from './render-scheduler';
 import { createServices } from './services';
 import type { Services } from './services';
 
-export function startApp(root: HTMLElement): void {
-  // The page starts listening before it is built and sends `ready` last, so no message is missed.
-  const transport = connect((message) => handleMessage(services, components, undo, message));
+export function startApp(root: HTMLElement, start: PageStart): void {
+  const onMessage = (message: HostMessage): void => handleMessage(services, components, undo, message);
+  const transport = connect(start, onMessage);
   const services = createServices(transport, root.dataset['left']);
   const components = createComponents(root, services, {
     requestRender: () => scheduler.requestRender(),
@@ -34,7 +35,7 @@ export function startApp(root: HTMLElement): void {
   followNewest(store, (isHeld) => transport.send({ type: 'hold', isHeld }));
   const undo = keepUndoInPage(changeLine, (isEditing) => transport.send({ type: 'editingField', isEditing }));
   handlePanelEvents(root, services, components);
-  handleKeys({
+  const onKeyDown = createKeyHandler({
     store,
     frames: services.frames,
     player,
@@ -52,9 +53,13 @@ export function startApp(root: HTMLElement): void {
     zoom: diagram.zoom,
     page: components.page,
   });
+  document.addEventListener('keydown', onKeyDown);
   reportUncaughtErrors((message) => transport.send({ type: 'defect', message }));
   scheduler.requestRender();
-  transport.send({ type: 'ready' });
+  // Keys come first, so that they wait for the first picture even if the buffered messages contain a whole run.
+  for (const event of start.keys) onKeyDown(event);
+  // Each message gets its own microtask, so that an exception in one does not discard the others.
+  for (const message of start.messages) queueMicrotask(() => onMessage(message));
 }
 
 /** Sends the current step to the host when it changes, or when its row in the story does. */

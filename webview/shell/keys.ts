@@ -51,7 +51,7 @@ const SCROLL_KEYS: readonly string[] = [' ', 'ArrowUp', 'ArrowDown', 'PageUp', '
 /** The legend needs no run, and a digit must not answer a question that the user has not seen. */
 const NEVER_DEFERRED = /^[?1-9]$/;
 
-export function handleKeys({
+export function createKeyHandler({
   store,
   frames,
   player,
@@ -68,9 +68,9 @@ export function handleKeys({
   addNote,
   answer,
   openNext,
-}: KeyTargets): void {
+}: KeyTargets): (event: KeyboardEvent) => void {
   const runWhenDrawn = deferEarlyKeys(store, frames);
-  document.addEventListener('keydown', (event) => {
+  return (event) => {
     if (event.defaultPrevented) return;
     const context = focusContextOf(event);
     if (context === 'elsewhere') return;
@@ -93,7 +93,7 @@ export function handleKeys({
     event.preventDefault();
     if (NEVER_DEFERRED.test(shortcutKey(event))) action();
     else runWhenDrawn(action);
-  });
+  };
 
   function actionOf(key: string): (() => void) | undefined {
     if (/^[1-9]$/.test(key)) return () => answer(Number(key) - 1);

@@ -1,7 +1,7 @@
 /**
  * The webview's side of the RPC protocol, and access to its persisted state.
  *
- * Messages that arrive before there is a listener are lost, so the page listens first and then sends `ready`.
+ * The page's inline script (src/host/view/page-start.ts) has already sent `ready`, and has buffered the host's messages.
  */
 import type { HostMessage, Requests, ViewMessage } from '../../src/rpc/messages';
 
@@ -10,7 +10,13 @@ interface VsCodeApi {
   getState(): unknown;
   setState(state: unknown): void;
 }
-declare function acquireVsCodeApi(): VsCodeApi;
+
+/** What the page has received before this bundle ran. */
+export interface PageStart {
+  readonly api: VsCodeApi;
+  readonly messages: readonly HostMessage[];
+  readonly keys: readonly KeyboardEvent[];
+}
 
 export interface Transport {
   send(message: ViewMessage): void;
@@ -22,9 +28,8 @@ export interface Transport {
   setState(state: object): void;
 }
 
-/** Connects to the host. `onMessage` receives every message except responses. Call this only once per page. */
-export function connect(onMessage: (message: HostMessage) => void): Transport {
-  const api = acquireVsCodeApi();
+/** Connects to the host. `onMessage` receives every later message except responses. Call this only once per page. */
+export function connect({ api }: PageStart, onMessage: (message: HostMessage) => void): Transport {
   const pending = new Map<number, { resolve(result: unknown): void; reject(reason: Error): void }>();
   let lastId = 0;
 

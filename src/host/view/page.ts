@@ -1,7 +1,8 @@
 /**
- * The initial HTML of a view: an empty element, one script, one style sheet, and a content security policy that blocks
- * everything else. All data arrives in messages.
+ * The initial HTML of a view: an empty element, the start script, the bundle, one style sheet, and a content security
+ * policy that blocks everything else. All data arrives in messages.
  */
+import { PAGE_START_SCRIPT } from './page-start';
 
 /** The part of VS Code's webview that the page needs, so that tests can fake it. */
 export interface PageHost {
@@ -42,6 +43,7 @@ export function pageHtml(host: PageHost, files: PageFiles, nonce: string, viewSt
 </head>
 <body>
 <div id="app" data-mermaid-src="${q(files.mermaid)}" data-nonce="${q(nonce)}"${view}></div>
+<script nonce="${q(nonce)}">${PAGE_START_SCRIPT}</script>
 <script nonce="${q(nonce)}" src="${q(files.script)}"></script>
 </body>
 </html>

@@ -1,5 +1,6 @@
 // @module-tag slow
 /** The first run of a view: its first picture is final, and a key that is pressed before that picture applies to it. */
+import type { Route } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { showBundled } from '../bundled-run';
 import { sharedStage } from '../harness';
@@ -105,4 +106,18 @@ test('an early key neither answers a question nor steps past it', async () => {
   await settle();
   expect(await view.page.getByRole('group', { name: 'Prediction' }).count()).toBe(1);
   expect(await view.page.locator('#app').innerText()).not.toMatch(/twice|violat/i);
+});
+
+test('keeps the run and the keys that arrive before the bundle', async () => {
+  view = await stage.open({ first: true, query: '&story&track-work' });
+  const { page } = view;
+  const bundle = new Promise<Route>((resolve) => void page.route('**/webview.js', resolve, { times: 1 }));
+  await page.reload({ waitUntil: 'commit' });
+  await page.waitForFunction(() => window.fakeHost?.received.some(({ type }) => type === 'ready'));
+  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
+  await (await bundle).continue();
+  await page.locator('.diagram path.mark').first().waitFor();
+  await settle();
+  expect(await page.locator('.where .index').innerText()).toMatch(/^Step 3 of /);
+  expect(await view.errors()).toEqual([]);
 });
