@@ -41,7 +41,7 @@ interface Times {
 
 export async function bench(): Promise<Figure[]> {
   const server = await startTestServer();
-  const workbench = await openWorkbench({ server, settings: { 'workbench.editor.enablePreview': false } });
+  const workbench = await openWorkbench({ server });
   try {
     await writeFiles(workbench);
     const firstMs = await timeToPicture(explorerRow(workbench, fileOf(FIRST_SCENARIO)));
@@ -75,9 +75,11 @@ async function writeFiles(workbench: Workbench): Promise<void> {
 
 /** Starts and ends with one tab, which has a bundled scenario. Only those have *Next*. */
 async function measureRun(workbench: Workbench, id: string): Promise<Times> {
-  const tabs = workbench.page.locator('.tab .label-name');
+  const tabs = workbench.page.locator('.tabs-container .tab');
   await skipQuestion(workbench);
+  await workbench.execute('workbench.action.keepEditor');
   const openEmpty = await timeToPicture(explorerRow(workbench, EMPTY_FILE));
+  await workbench.execute('workbench.action.keepEditor');
   const open = await timeToPicture(explorerRow(workbench, fileOf(id)));
   const returnToEmpty = await timeToPicture(tabs.filter({ hasText: EMPTY_FILE }));
   const returnToTab = await timeToPicture(tabs.first());
