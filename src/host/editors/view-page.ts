@@ -53,6 +53,12 @@ export interface ViewSource {
   swapSides?(): Promise<void>;
 }
 
+/**
+ * The views of one extension host share a nonce, because it is part of the key of Chromium's cache of compiled scripts.
+ * With its own nonce, each view would compile the bundle again.
+ */
+let nonce: string | undefined;
+
 /** Loads the page into the panel and streams the feed to it until the panel closes. */
 export function openView(
   host: Host,
@@ -275,10 +281,11 @@ export function openView(
     host.fileViews.flush();
   });
   webview.options = { enableScripts: true, localResourceRoots: [dist] };
+  nonce ??= newNonce();
   webview.html = pageHtml(
     webview,
     { script: file('webview.js'), style: file('webview.css'), mermaid: file('mermaid.js') },
-    newNonce(),
+    nonce,
     host.fileViews.of(uri),
   );
   return view;
