@@ -102,10 +102,10 @@ function viewHtml(origin: string, { theme, state, globals }: ViewSetup): string 
     NONCE,
   )
     .replace(
-      '<body>',
-      () =>
-        `<body class="${classes}" data-vscode-theme-kind="${classes.split(' ')[0]}"><script nonce="${NONCE}">${prelude}</script><script nonce="${NONCE}" src="/fake-host.js"></script>`,
+      '<title>',
+      () => `<script nonce="${NONCE}">${prelude}</script><script nonce="${NONCE}" src="/fake-host.js"></script><title>`,
     )
+    .replace('<body>', () => `<body class="${classes}" data-vscode-theme-kind="${classes.split(' ')[0]}">`)
     .replace('<html', () => `<html style="${style}"`);
 }
 

@@ -1,12 +1,14 @@
 /**
- * The inline script of a view's page. It sends `ready` while the browser still loads and compiles the view's bundle,
- * which saves one round trip to the host. It buffers messages and keys until the bundle takes them.
+ * The inline script of a view's page. It sends `ready`, and buffers messages and keys until the bundle takes them.
+ *
+ * VS Code gives a page neither messages nor the focus before its `load` event, which a script element in the HTML would
+ * delay. So the HTML only preloads the bundle, and the run arrives while the browser parses it.
  */
 import type { ViewMessage } from '../../rpc/messages';
 
 const READY: ViewMessage = { type: 'ready' };
 
-/** Defines `takePageStart()`, which webview/main.ts calls once. */
+/** Runs the preloaded bundle, and defines `takePageStart()`, which webview/main.ts calls once. */
 export const PAGE_START_SCRIPT = `{
   const start = { api: acquireVsCodeApi(), messages: [], keys: [] };
   const buffering = new AbortController();
@@ -18,4 +20,13 @@ export const PAGE_START_SCRIPT = `{
     return start;
   };
   start.api.postMessage(${JSON.stringify(READY)});
+
+  const bundle = document.createElement('script');
+  bundle.nonce = document.currentScript.nonce;
+  bundle.src = document.getElementById('bundle').href;
+  addEventListener('load', () => {
+    document.head.append(bundle);
+    // The browser would request the icon font only when it draws the first icon. Without the font, icons stay blank.
+    document.fonts.load('16px codicon').catch(() => {});
+  });
 }`;

@@ -28,7 +28,10 @@ export function contentSecurityPolicy(cspSource: string, nonce: string): string 
   ].join('; ');
 }
 
-/** Returns a view's HTML. `nonce` must be unique per page; `viewState` is the file's stored view state as JSON. */
+/**
+ * Returns a view's HTML. `nonce` must be random, and `viewState` is the file's stored view state as JSON. The start script
+ * precedes the style sheet, because it would otherwise wait for it.
+ */
 export function pageHtml(host: PageHost, files: PageFiles, nonce: string, viewState?: string): string {
   const q = escapeAttribute;
   const view = viewState === undefined ? '' : ` data-left="${q(viewState)}"`;
@@ -39,12 +42,12 @@ export function pageHtml(host: PageHost, files: PageFiles, nonce: string, viewSt
 <meta http-equiv="Content-Security-Policy" content="${q(contentSecurityPolicy(host.cspSource, nonce))}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Faultline</title>
+<link rel="preload" as="script" id="bundle" nonce="${q(nonce)}" href="${q(files.script)}">
+<script nonce="${q(nonce)}">${PAGE_START_SCRIPT}</script>
 <link rel="stylesheet" href="${q(files.style)}">
 </head>
 <body>
 <div id="app" data-mermaid-src="${q(files.mermaid)}" data-nonce="${q(nonce)}"${view}></div>
-<script nonce="${q(nonce)}">${PAGE_START_SCRIPT}</script>
-<script nonce="${q(nonce)}" src="${q(files.script)}"></script>
 </body>
 </html>
 `;
