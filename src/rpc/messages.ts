@@ -398,6 +398,8 @@ export type HostMessage =
       readonly decisive?: Decisive;
       readonly panels?: PanelsData;
       readonly order?: EffectOrder;
+      /** The responses to the requests that the view makes when it receives this message. */
+      readonly prefetched?: readonly { readonly request: Request; readonly result: unknown }[];
     }
   /** Notes and verdicts for a run whose trace was streamed. */
   | {
@@ -619,16 +621,13 @@ export interface Requests {
   };
 }
 
+export type Request = {
+  [K in keyof Requests]: { readonly method: K; readonly args: Requests[K]['args'] };
+}[keyof Requests];
+
 export type ViewMessage =
   | { readonly type: 'ready' }
-  | {
-      [K in keyof Requests]: {
-        readonly type: 'request';
-        readonly id: number;
-        readonly method: K;
-        readonly args: Requests[K]['args'];
-      };
-    }[keyof Requests]
+  | ({ readonly type: 'request'; readonly id: number } & Request)
   /** The user moved to another step. The host keeps it for commands and the status bar. */
   | {
       readonly type: 'stepped';
@@ -639,6 +638,8 @@ export type ViewMessage =
       /** The event of the same mark to which what-if commands apply, if it is not `step`. */
       readonly gestureEvent?: number;
     }
+  /** The side area shows a page of the chapter notes. */
+  | { readonly type: 'pageShown'; readonly page: string }
   /** The current view state, to be restored when the file is reopened. */
   | { readonly type: 'viewChanged'; readonly view: object }
   /** Open a link in a note: https, another page, or a scenario file. `base` is the page that contains it. */

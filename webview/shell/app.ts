@@ -1,6 +1,7 @@
 /** Starts the view: connects to the host, builds the page, and routes host messages, panel events and keys. */
 import type { HostMessage } from '../../src/rpc/messages';
 import type { StepPosition } from '../../src/base/step-counter';
+import { afterFrame } from '../store/after-frame';
 import { gestureEventAt } from '../store/menu-context';
 import { followNewest } from '../features/live/following';
 import { stepPosition } from '../store/steps/step-position';
@@ -19,8 +20,7 @@ import { createServices } from './services';
 import type { Services } from './services';
 
 export function startApp(root: HTMLElement, start: PageStart): void {
-  const onMessage = (message: HostMessage): void => handleMessage(services, components, undo, message);
-  const transport = connect(start, onMessage);
+  const transport = connect(start, (message) => handleMessage(services, components, undo, message));
   const services = createServices(transport, root.dataset['left']);
   const components = createComponents(root, services, {
     requestRender: () => scheduler.requestRender(),
@@ -56,10 +56,10 @@ export function startApp(root: HTMLElement, start: PageStart): void {
   document.addEventListener('keydown', onKeyDown);
   reportUncaughtErrors((message) => transport.send({ type: 'defect', message }));
   scheduler.requestRender();
-  // Keys come first, so that they wait for the first picture even if the buffered messages contain a whole run.
+  // The first run is laid out once, for the sizes that the parts of the page measure in the first frame.
+  const measured = new Promise<void>((resolve) => afterFrame(() => resolve()));
+  store.preload(() => measured);
   for (const event of start.keys) onKeyDown(event);
-  // Each message gets its own microtask, so that an exception in one does not discard the others.
-  for (const message of start.messages) queueMicrotask(() => onMessage(message));
 }
 
 /** Sends the current step to the host when it changes, or when its row in the story does. */

@@ -1,11 +1,11 @@
 /** An LRU cache of event details, fetched from the host one page at a time when they are needed on screen. */
 import type { Requests } from '../../src/rpc/messages';
+import { DETAILS_PAGE_SIZE as PAGE_SIZE } from '../../src/rpc/prefetch';
 import type { CaptionPhrase } from '../../src/trace/labels/phrases';
 import type { EventDetail } from '../../src/trace/trace';
 
 type Page = Requests['details']['result'];
 
-const PAGE_SIZE = 256;
 const MAX_CACHED_PAGES = 64;
 /** Maximum number of outstanding requests, so that fast scrolling does not queue thousands. */
 const MAX_IN_FLIGHT = 6;

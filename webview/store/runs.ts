@@ -36,10 +36,13 @@ export function createRunReceiver(
 ): (message: RunMessage) => void {
   /** A run that has been opened but is not shown yet. */
   let incoming: Run | undefined;
+  /** Settles when everything that the incoming run waits for has loaded. */
+  let loading: Promise<unknown> | undefined;
 
   return function receive(message) {
     if (message.type === 'open') {
       incoming = newRun(message);
+      loading = undefined;
       return;
     }
     const target =
@@ -67,20 +70,14 @@ export function createRunReceiver(
           show(target);
           return onComplete();
         }
-        void Promise.all([loadStory, loadLabels, loadExplanation, ...state.preloads].map((load) => load(target))).then(
-          () => {
-            if (target !== incoming) return;
-            show(target);
-            onComplete();
-          },
-        );
-        return;
+        return showWhenLoaded(target, [loadStory, loadLabels, loadExplanation, ...state.preloads]);
       case 'annotations':
         target.notes = message.notes;
         target.verdicts = message.verdicts;
         if (message.executions !== undefined) Object.assign(target.info, { executions: message.executions });
         // Events with a note are part of the story, so request it again.
         if (target === state.run && target.complete) void loadStory(target).then(hidden.refreshStory);
+        if (target === incoming && target.complete) showWhenLoaded(target, [loadStory]);
         return state.notify('annotations');
       case 'ghost':
         target.decisive = message.decisive ?? target.decisive;
@@ -90,6 +87,16 @@ export function createRunReceiver(
         return state.notify('annotations');
     }
   };
+
+  function showWhenLoaded(target: Run, loads: readonly ((run: Run) => Promise<void>)[]): void {
+    const loaded = Promise.all([loading, ...loads.map((load) => load(target))]);
+    loading = loaded;
+    void loaded.then(() => {
+      if (loading !== loaded || target !== incoming) return;
+      show(target);
+      onComplete();
+    });
+  }
 
   function show(next: Run): void {
     state.run = next;

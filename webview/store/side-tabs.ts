@@ -60,6 +60,11 @@ export function hasFindings({ info }: Run): boolean {
   return info.hasSpans === true || isClusterLog(info.header);
 }
 
+/** Whether the side area of a new page has the chapter note of this run selected. */
+export function opensOnChapter(run: Run, view: ViewState): boolean {
+  return run.info.kind === 'scenario' && view.sideOpen && (view.sideTab ?? defaultTab(run, view)) === 'chapter';
+}
+
 function defaultTab(run: Run | undefined, { settings }: ViewState): SideTab {
   if (run === undefined) return 'chapter';
   if (run.info.comparison !== undefined) return 'details';

@@ -28,24 +28,26 @@ export interface Transport {
   setState(state: object): void;
 }
 
-/** Connects to the host. `onMessage` receives every later message except responses. Call this only once per page. */
-export function connect({ api }: PageStart, onMessage: (message: HostMessage) => void): Transport {
+/**
+ * Connects to the host. `onMessage` receives every message except responses, beginning in a microtask. Call this only
+ * once per page.
+ */
+export function connect({ api, messages }: PageStart, onMessage: (message: HostMessage) => void): Transport {
   const pending = new Map<number, { resolve(result: unknown): void; reject(reason: Error): void }>();
   let lastId = 0;
+  /** The results that came with the message that is being handled, by request. Later, they could be stale. */
+  const prefetched = new Map<string, unknown>();
 
-  window.addEventListener('message', (event: MessageEvent<HostMessage>) => {
-    const message = event.data;
-    if (message.type !== 'response' && message.type !== 'failure') return onMessage(message);
-    const request = pending.get(message.id);
-    pending.delete(message.id);
-    if (message.type === 'response') request?.resolve(message.result);
-    else request?.reject(new Error(message.message));
-  });
+  // Each buffered message gets its own microtask, so that an exception in one does not discard the others.
+  for (const message of messages) queueMicrotask(() => receive(message));
+  window.addEventListener('message', (event: MessageEvent<HostMessage>) => receive(event.data));
 
   return {
     send: (message) => api.postMessage(message),
     request: (method, args) =>
       new Promise((resolve, reject) => {
+        const key = keyOf({ method, args });
+        if (prefetched.has(key)) return resolve(prefetched.get(key) as Requests[typeof method]['result']);
         const id = ++lastId;
         pending.set(id, { resolve: resolve as (result: unknown) => void, reject });
         api.postMessage({ type: 'request', id, method, args } as ViewMessage);
@@ -56,4 +58,25 @@ export function connect({ api }: PageStart, onMessage: (message: HostMessage) =>
       api.postMessage({ type: 'viewChanged', view: state });
     },
   };
+
+  function receive(message: HostMessage): void {
+    if (message.type === 'response' || message.type === 'failure') {
+      const request = pending.get(message.id);
+      pending.delete(message.id);
+      if (message.type === 'response') request?.resolve(message.result);
+      else request?.reject(new Error(message.message));
+      return;
+    }
+    if (message.type === 'complete')
+      for (const { request, result } of message.prefetched ?? []) prefetched.set(keyOf(request), result);
+    try {
+      onMessage(message);
+    } finally {
+      prefetched.clear();
+    }
+  }
+}
+
+function keyOf({ method, args }: { readonly method: string; readonly args: object }): string {
+  return `${method} ${JSON.stringify(args)}`;
 }

@@ -145,6 +145,7 @@ export function openView(
       swapSides: async () => swapSides?.(),
       change: async ({ run, what, event }) => changes?.run(what, view, { run, event }),
       answered: ({ question, how }) => host.progress.answered(question, how),
+      pageShown: ({ page }) => host.progress.opened(page),
       predicted: ({ how }) => recordPrediction(host, uri, how),
       editingField: ({ isEditing }) => setEditingField(view, isEditing),
       fieldCommandDeclined: ({ command }) => runDefault(command),

@@ -29,6 +29,8 @@ import { movedAnchorsOf } from '../../notes/moved-anchors';
 import { keepViewFor } from '../view/kept-view';
 
 let finder: TermFinder | undefined;
+/** The first picture of a scenario waits for its page, and a read is a round trip to the window. */
+const parsedPages = new Map<string, NotePage>();
 
 /**
  * Returns a page for the view of `uri`, with glossary terms marked, each section's scenarios, and the answered
@@ -36,8 +38,8 @@ let finder: TermFinder | undefined;
  */
 export async function notePage(host: Host, uri: Uri, page: string): Promise<NotePage> {
   const gallery = await host.gallery();
-  const parsed = { ...readPage(page, await textOf(page)), moved: movedAnchorsOf(page) };
-  host.progress.opened(page);
+  const parsed = parsedPages.get(page) ?? { ...readPage(page, await textOf(page)), moved: movedAnchorsOf(page) };
+  parsedPages.set(page, parsed);
   // The glossary defines its terms in place, so they are not marked.
   if (page === GLOSSARY_PAGE) return parsed;
   finder ??= termFinder(gallery.glossary);

@@ -4,7 +4,7 @@
  * Incoming messages are validated. Only our own script runs in the page, but it processes data from files, and a bug
  * there must not cause an exception here.
  */
-import type { HostMessage, Requests, ViewMessage } from '../../rpc/messages';
+import type { HostMessage, Request, Requests, ViewMessage } from '../../rpc/messages';
 
 /** The part of a webview that the channel needs. */
 export interface Transport {
@@ -22,9 +22,15 @@ export type ViewHandlers = NotificationHandlers & { readonly requests: RequestHa
 /** An expected request failure with a user-facing message, such as a request for an outdated run. It is not logged. */
 export class RequestError extends Error {}
 
+type Response =
+  | { readonly type: 'response'; readonly result: unknown }
+  | { readonly type: 'failure'; readonly message: string };
+
 export interface Channel {
   /** Resolves when the message has reached the page, or to false if the page is hidden or closed. */
   post(message: HostMessage): PromiseLike<boolean>;
+  /** Handles a request that the view has not sent yet. */
+  respond(request: Request): Promise<Response>;
   dispose(): void;
 }
 
@@ -32,16 +38,22 @@ export interface Channel {
 export function openChannel(transport: Transport, handlers: ViewHandlers, onError: (error: unknown) => void): Channel {
   const post = (message: HostMessage): PromiseLike<boolean> => transport.postMessage(message);
 
-  const respond = async (id: number, method: unknown, args: unknown): Promise<void> => {
+  const respond = async ({
+    method,
+    args,
+  }: {
+    readonly method?: unknown;
+    readonly args?: unknown;
+  }): Promise<Response> => {
     try {
       if (!isKeyOf(handlers.requests, method) || args === null || typeof args !== 'object') {
         throw new Error(`unknown request ${String(method)}`);
       }
       const handle = handlers.requests[method] as (args: unknown) => unknown;
-      await post({ type: 'response', id, result: await handle(args) });
+      return { type: 'response', result: await handle(args) };
     } catch (error) {
       if (!(error instanceof RequestError)) onError(error);
-      await post({ type: 'failure', id, message: error instanceof Error ? error.message : String(error) });
+      return { type: 'failure', message: error instanceof Error ? error.message : String(error) };
     }
   };
 
@@ -49,7 +61,7 @@ export function openChannel(transport: Transport, handlers: ViewHandlers, onErro
     if (message === null || typeof message !== 'object' || !('type' in message)) return;
     if (message.type === 'request') {
       const { id, method, args } = message as { id?: unknown; method?: unknown; args?: unknown };
-      if (typeof id === 'number') await respond(id, method, args);
+      if (typeof id === 'number') await post({ ...(await respond({ method, args })), id });
     } else if (message.type !== 'requests' && isKeyOf(handlers, message.type)) {
       const handle = handlers[message.type] as (message: unknown) => void | Promise<void>;
       await handle(message);
@@ -59,7 +71,7 @@ export function openChannel(transport: Transport, handlers: ViewHandlers, onErro
   const subscription = transport.onDidReceiveMessage((message) => {
     receive(message).catch(onError);
   });
-  return { post, dispose: () => subscription.dispose() };
+  return { post, respond, dispose: () => subscription.dispose() };
 }
 
 function isKeyOf<T extends object>(table: T, key: unknown): key is keyof T & string {

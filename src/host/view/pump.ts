@@ -37,7 +37,7 @@ const REPORT_MS = 100;
 
 /** Sends `feed` through `channel` once the page is ready. `nowMs` must be monotonic. */
 export function startPump(
-  channel: Channel,
+  channel: Pick<Channel, 'post'>,
   feed: Feed,
   onError: (error: unknown) => void,
   nowMs: () => number = () => performance.now(),

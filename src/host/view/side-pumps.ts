@@ -3,22 +3,23 @@ import { SIDES } from '../../base/pair';
 import type { SideIndex } from '../../base/pair';
 import type { Channel } from './channel';
 import type { Feed } from './feed';
+import { withPrefetch } from './prefetch';
 import { startPump } from './pump';
 import type { Pump } from './pump';
 
 /** Starts the pump of a feed, and one for each side if the feed is a comparison. */
 export function startPumps(channel: Channel, feed: Feed, onError: (error: unknown) => void): Pump {
-  const main = startPump(channel, feed, onError);
+  const prefetching = withPrefetch(channel, feed);
+  const main = startPump(prefetching, feed, onError);
   const sides = SIDES.map((side) =>
-    startPump(
-      { ...channel, post: (message) => channel.post({ type: 'side', side, message }) },
-      sideFeed(feed, side),
-      onError,
-    ),
+    startPump({ post: (message) => channel.post({ type: 'side', side, message }) }, sideFeed(feed, side), onError),
   );
   const all = [main, ...sides];
   return {
-    ready: () => all.forEach((pump) => pump.ready()),
+    ready() {
+      prefetching.ready();
+      for (const pump of all) pump.ready();
+    },
     annotate: () => main.annotate(),
     hidden: () => all.forEach((pump) => pump.hidden()),
     dispose: () => all.forEach((pump) => pump.dispose()),

@@ -10,6 +10,8 @@ declare global {
   interface Window {
     /** The distinct pictures that the page has painted since it has a run. */
     pictures: string[];
+    /** The distinct positions at which the page has painted the tabs of the side area. */
+    tabTops: Set<number>;
   }
 }
 
@@ -21,8 +23,8 @@ beforeAll(async () => {
 afterEach(() => view?.close());
 afterAll(() => stage?.close());
 
-async function openWithoutRun(width = 924): Promise<void> {
-  view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', width, height: 595 });
+async function openWithoutRun(width = 924, query = ''): Promise<void> {
+  view = await stage.open({ scene: 'none', first: true, query: `&story&track-work${query}`, width, height: 595 });
   await view.page.evaluate(() => window.fakeHost.slow(30));
   await settle();
 }
@@ -37,8 +39,11 @@ async function settle(): Promise<void> {
 /** Runs in the page. A resize observer runs after the animation frame callbacks, and before the paint. */
 function recordPictures(): void {
   window.pictures = [];
+  window.tabTops = new Set();
   const record = (): void => {
     if (document.querySelector('.where .index') === null) return;
+    const tabs = document.querySelector('.side-tabs');
+    if (tabs?.checkVisibility({ visibilityProperty: true })) window.tabTops.add(tabs.getBoundingClientRect().top);
     const shown = [...document.querySelectorAll('h1, .where .index, .view, .panels, .stage :is(path, text)')];
     const picture = shown.flatMap((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
@@ -70,7 +75,41 @@ test.each(CASES)('paints only the final picture of $id at $width px, question: $
   const pictures = await view.page.evaluate(() => window.pictures);
   expect(pictures[0]).toBe(pictures.at(-1));
   expect(pictures).toHaveLength(1);
+  expect(await view.page.evaluate(() => window.tabTops.size)).toBe(asks ? 0 : 1);
   expect(await view.errors()).toEqual([]);
+});
+
+const NO_RESPONSE_MS = 1e9;
+
+test.each(CASES)('draws $id at $width px without a round trip, question: $asks', async ({ id, asks, width }) => {
+  const finalPicture = async (): Promise<string | undefined> => {
+    await view.nextFrames();
+    return view.page.evaluate(() => window.pictures.at(-1));
+  };
+  await openWithoutRun(width);
+  await view.page.evaluate(recordPictures);
+  await showBundled(view, id, { asks });
+  await settle();
+  const expected = await finalPicture();
+  await view.close();
+
+  await openWithoutRun(width, '&prefetch');
+  await view.page.evaluate((ms) => window.fakeHost.slow(ms), NO_RESPONSE_MS);
+  await view.page.evaluate(recordPictures);
+  await showBundled(view, id, { asks });
+  expect(await finalPicture()).toBe(expected);
+});
+
+test('receives the chapter note with the run, and reports it as shown only when no question hides it', async () => {
+  const shownPages = (): Promise<string[]> =>
+    view.page.evaluate(() => window.fakeHost.received.flatMap((each) => (each.type === 'pageShown' ? each.page : [])));
+  await openWithoutRun(924, '&prefetch');
+  await showBundled(view, 'reply-lost', { asks: true });
+  expect(await shownPages()).toEqual([]);
+  await view.page.getByRole('button', { name: 'Skip' }).click();
+  await view.page.locator('fl-chapter-page p').first().waitFor();
+  expect(await shownPages()).toEqual(['ch8/unreliable-networks']);
+  expect(await view.page.evaluate(() => [...window.fakeHost.requested])).not.toContain('notePage');
 });
 
 const KEY_SEQUENCES = [['ArrowRight'], ['End', 'ArrowLeft', 'ArrowLeft'], ['n', 'Shift+ArrowRight'], ['PageDown']];
@@ -109,7 +148,7 @@ test('an early key neither answers a question nor steps past it', async () => {
 });
 
 test('keeps the run and the keys that arrive before the bundle', async () => {
-  view = await stage.open({ first: true, query: '&story&track-work' });
+  view = await stage.open({ first: true, query: '&story&track-work&prefetch' });
   const { page } = view;
   const bundle = new Promise<Route>((resolve) => void page.route('**/webview.js', resolve, { times: 1 }));
   await page.reload({ waitUntil: 'commit' });

@@ -20,6 +20,8 @@ export interface Figures {
   readonly element: HTMLElement;
   /** Sets the width, and returns the height of the box: 0 if the run has no figures. */
   reserve(run: Run, widthPx: number): number;
+  /** Whether the height of the box is unknown, because the figures of the first run have not arrived. */
+  readonly isPending: boolean;
   /** Draws the current step. While `isShown` is false, nothing is drawn or requested. */
   render(run: Run, isShown: boolean): void;
 }
@@ -64,6 +66,9 @@ export function createFigures(store: Store, transport: Transport, requestRender:
 
   return {
     element,
+    get isPending() {
+      return sampledRun !== undefined && (sample ?? latest) === undefined;
+    },
     reserve(run, widthPx) {
       if (!mayHaveFigures(run)) return 0;
       if (run.complete && sampledRun !== run) void loadSample(run);

@@ -1,8 +1,10 @@
 /** Selects and loads the chapter section of the current step. A link replaces that section until the next step. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { NotePage, PinnedNote, SectionAbout } from '../../../src/rpc/messages';
+import type { NotePage, SectionAbout } from '../../../src/rpc/messages';
+import { sectionAt } from '../../../src/rpc/note-section';
 import type { Glossary } from '../../store/glossary';
+import { opensOnChapter } from '../../store/side-tabs';
 import { eventsOfStep } from '../../store/steps/step-position';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
@@ -24,11 +26,14 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   /** Each requested page, or the reason why it failed to load. Undefined while it is loading. */
   const pages = new Map<string, NotePage | string | undefined>();
   let linked: string | undefined;
+  let shownPage: string | undefined;
   let related: readonly SectionAbout[] | undefined;
+  let relatedRun: Run | undefined;
+  store.preload(preload);
   store.on('step', () => (linked = undefined));
   store.on('run', () => {
     const { run } = store;
-    if (run !== undefined) void loadRelated(run);
+    if (run !== undefined && run !== relatedRun) void loadRelated(run);
   });
   glossary.onChange(onChange);
 
@@ -53,6 +58,8 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
       const page = pages.get(name);
       if (page === undefined) return nothing;
       if (typeof page === 'string') return html`<p class="empty" role="alert">${page}</p>`;
+      if (name !== shownPage) transport.send({ type: 'pageShown', page: name });
+      shownPage = name;
       return html`<fl-chapter-page
         .page=${page}
         .anchor=${page.moved !== undefined && Object.hasOwn(page.moved, anchor) ? page.moved[anchor] : anchor}
@@ -68,6 +75,16 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
     return linked ?? sectionAt(notes, Math.max(...eventsOfStep(store))) ?? related?.[0]?.see;
   }
 
+  /** Loads the section of the first step, so that the first picture has it. */
+  async function preload(run: Run): Promise<void> {
+    if (store.run !== undefined || !opensOnChapter(run, store.view)) return;
+    const relatedLoaded = loadRelated(run);
+    const noted = sectionAt(run.notes, 0);
+    if (noted === undefined) await relatedLoaded;
+    const name = (noted ?? related?.[0]?.see)?.split('#')[0];
+    await Promise.all([relatedLoaded, name !== undefined && !pages.has(name) && loadPage(name)]);
+  }
+
   async function loadPage(name: string): Promise<void> {
     pages.set(name, undefined);
     const describe = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -76,20 +93,11 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   }
 
   async function loadRelated(run: Run): Promise<void> {
+    relatedRun = run;
     // The request fails if the host has replaced the run. The new run then makes its own.
     const response = await transport.request('sectionsAbout', { run: run.number }).catch(() => undefined);
-    if (store.run !== run || response === undefined) return;
+    if (relatedRun !== run || response === undefined) return;
     related = response;
     onChange();
   }
-}
-
-/**
- * Returns the section of the last note at or before an event, and otherwise that of the first note. A note on the whole
- * run comes before every event.
- */
-function sectionAt(notes: readonly PinnedNote[], event: number): string | undefined {
-  const linking = notes.filter(({ see, was }) => see !== undefined && was === undefined);
-  linking.sort((a, b) => a.event - b.event);
-  return (linking.findLast((note) => note.event <= event) ?? linking[0])?.see;
 }

@@ -51,13 +51,13 @@ const PADDING_PX = 12;
 
 /** `requestRender` requests a throttled call of `render`. */
 export function createSideArea(services: Services, requestRender: () => void): SideArea {
-  const { store, transport, sideTabs, causal, why } = services;
+  const { store, transport, frames, sideTabs, causal, why } = services;
   const element = document.createElement('aside');
   element.className = 'side';
   element.setAttribute('aria-label', 'Step and notes');
   const panels = Object.fromEntries(SIDE_TABS.map((tab) => [tab, createTabPanel(tab)])) as Record<SideTab, HTMLElement>;
   const stepText = createStepText(store, why);
-  const figures = createFigures(store, transport, requestRender);
+  const figures = createFigures(store, transport, () => (awaitsFigures ? frames.nextFrame(draw) : requestRender()));
   const predicting = createPredicting(store, transport, causal, sideTabs, requestRender);
   const editor = createNoteEditorController(store, transport, requestRender, sideTabs);
   const firstTab = createFirstTab(services, panels.chapter, predicting, requestRender);
@@ -67,6 +67,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
   const details = createDetails(services, panels.details, figureHosts.details, requestRender);
   const next = createNextScenario(store, transport, requestRender);
   let [widthPx, heightPx] = [0, 0];
+  let awaitsFigures = false;
 
   new ResizeObserver(([entry]) => {
     if (entry!.contentRect.width === 0) return;
@@ -107,6 +108,10 @@ export function createSideArea(services: Services, requestRender: () => void): S
     render(template(run), element);
     stepText.render(run, widthPx, heightPx);
     const figuresPx = figures.reserve(run, widthPx - 2 * PADDING_PX);
+    // The figures would push the tabs down when they arrive.
+    awaitsFigures = figures.isPending;
+    element.classList.toggle('awaits-figures', awaitsFigures);
+    if (awaitsFigures) return;
     const tabPx = heightPx - stepText.heightPx - TAB_BAR_PX - (next.isOffered ? NEXT_PX : 0);
     const { shown } = sideTabs;
     const hasFigures = figuresPx > 0;

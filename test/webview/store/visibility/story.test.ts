@@ -56,6 +56,32 @@ async function openStore(
 }
 
 describe('story view', () => {
+  test('shows the story of the notes that arrive while the first story loads', async () => {
+    const withNotedEvent = OMITTED.with(1, 0);
+    const stories = [OMITTED, withNotedEvent];
+    const store = createStore({
+      view: DEFAULT_VIEW,
+      fetchDetails: () => Promise.resolve({ details: [] }),
+      fetchTracks: (_, from) => Promise.resolve({ from, to: from, of: {}, texts: [] }),
+      fetchStory: () => Promise.resolve({ omitted: stories.shift()!, likeness: [] }),
+    });
+    const firstStory = new Promise((resolve) => store.on('run', () => resolve(store.run?.omitted)));
+    const trace = traceOfRows(ROWS);
+    const info = {
+      title: 'T',
+      kind: 'scenario',
+      header: trace.header,
+      covers: [],
+      readOnly: false,
+      bundled: false,
+    } as const;
+    store.receive({ type: 'open', run: 1, info, notes: [], verdicts: [] });
+    for (const chunk of chunksOf(trace)) store.receive({ type: 'columns', run: 1, chunk });
+    store.receive({ type: 'complete', run: 1, total: trace.length, missing: [] });
+    store.receive({ type: 'annotations', run: 1, notes: [{ event: 1, text: 'mine' }], verdicts: [] });
+    expect(await firstStory).toEqual(withNotedEvent);
+  });
+
   test('separates and omits lanes only for the events that a question shows', async () => {
     const likeness: Likeness[] = [{ like: 0 }, { like: 0, until: 3 }, { like: 0, until: 3, isIdle: true }];
     const store = await openStore({}, {}, OMITTED, false, likeness);

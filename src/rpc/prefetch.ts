@@ -1,0 +1,25 @@
+/**
+ * The requests that a new page makes before it draws a scenario. The host sends their responses with the run, which
+ * saves a round trip. A request that is missing here is still answered in the normal way.
+ */
+import type { PinnedNote, Request } from './messages';
+import { sectionAt } from './note-section';
+
+/** The number of events in one request for details. */
+export const DETAILS_PAGE_SIZE = 256;
+
+/** Returns the requests for a complete run of `length` events. */
+export function firstRequests(run: number, length: number, notes: readonly PinnedNote[]): Request[] {
+  const requests: Request[] = [
+    { method: 'story', args: { run } },
+    { method: 'tracks', args: { run, from: 0, to: length } },
+    { method: 'prediction', args: { run } },
+    { method: 'nextScenario', args: { run } },
+    { method: 'sectionsAbout', args: { run } },
+  ];
+  for (let from = 0; from < length; from += DETAILS_PAGE_SIZE)
+    requests.push({ method: 'details', args: { run, from, to: Math.min(length, from + DETAILS_PAGE_SIZE) } });
+  const page = sectionAt(notes, 0)?.split('#')[0];
+  if (page !== undefined) requests.push({ method: 'notePage', args: { page } });
+  return requests;
+}
