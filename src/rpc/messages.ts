@@ -626,7 +626,9 @@ export type Request = {
 }[keyof Requests];
 
 export type ViewMessage =
-  | { readonly type: 'ready' }
+  /** With `isLoading`, the page only buffers messages until it sends `started`. */
+  | { readonly type: 'ready'; readonly isLoading?: boolean }
+  | { readonly type: 'started' }
   | ({ readonly type: 'request'; readonly id: number } & Request)
   /** The user moved to another step. The host keeps it for commands and the status bar. */
   | {

@@ -8,6 +8,9 @@ import { sectionAt } from './note-section';
 /** The number of events in one request for details. */
 export const DETAILS_PAGE_SIZE = 256;
 
+/** The details of a longer run would make one message too large. */
+export const MAX_PREFETCHED_EVENTS = 4_000;
+
 /** Returns the requests for a complete run of `length` events. */
 export function firstRequests(run: number, length: number, notes: readonly PinnedNote[]): Request[] {
   const requests: Request[] = [

@@ -59,6 +59,7 @@ export function startApp(root: HTMLElement, start: PageStart): void {
   // The first run is laid out once, for the sizes that the parts of the page measure in the first frame.
   const measured = new Promise<void>((resolve) => afterFrame(() => resolve()));
   store.preload(() => measured);
+  void measured.then(() => transport.send({ type: 'started' }));
   for (const event of start.keys) onKeyDown(event);
 }
 

@@ -95,16 +95,17 @@ export function openView(
   const channel = openChannel(
     webview,
     {
-      ready() {
+      ready({ isLoading }) {
         view.send({ type: 'settings', settings: viewSettings() });
         applyKeptView(view);
         resumePrediction(host, view);
-        pump.ready();
+        pump.ready(isLoading);
         changes?.sendWhatIf(view);
         seeds?.sendState(view);
         tables?.sendState(view);
         protocols?.sendState(view);
       },
+      started: () => pump.started(),
       stepped({ run, step, story, gestureEvent }) {
         view.isReloading = !panel.visible;
         view.step = {

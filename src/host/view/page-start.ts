@@ -6,7 +6,7 @@
  */
 import type { ViewMessage } from '../../rpc/messages';
 
-const READY: ViewMessage = { type: 'ready' };
+const READY: ViewMessage = { type: 'ready', isLoading: true };
 
 /** Runs the preloaded bundle, and defines `takePageStart()`, which webview/main.ts calls once. */
 export const PAGE_START_SCRIPT = `{

@@ -1,13 +1,10 @@
 /** Adds the responses for the first picture to the first run that a page receives. Independent of VS Code. */
 import type { HostMessage, Request } from '../../rpc/messages';
-import { firstRequests } from '../../rpc/prefetch';
+import { MAX_PREFETCHED_EVENTS, firstRequests } from '../../rpc/prefetch';
 import type { Channel } from './channel';
 import type { Feed } from './feed';
 
 type Complete = Extract<HostMessage, { readonly type: 'complete' }>;
-
-/** The details of a longer run would make one message too large. */
-const MAX_EVENTS = 4_000;
 
 export interface PrefetchingChannel extends Pick<Channel, 'post'> {
   /** Called when the page has started or restarted. */
@@ -32,7 +29,7 @@ export function withPrefetch(channel: Channel, feed: Feed): PrefetchingChannel {
 
   async function postWithResponses(message: Complete): Promise<boolean> {
     const { run } = feed;
-    if (run?.info.kind !== 'scenario' || run.compared !== undefined || message.total > MAX_EVENTS)
+    if (run?.info.kind !== 'scenario' || run.compared !== undefined || message.total > MAX_PREFETCHED_EVENTS)
       return channel.post(message);
     const [startedFor, notes] = [page, run.notes];
     const responses = await Promise.all(firstRequests(run.number, message.total, notes).map(responseTo));

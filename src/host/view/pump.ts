@@ -5,6 +5,7 @@
  * hidden page may never be acknowledged, so each `ready` starts with fresh state and abandons pending messages.
  */
 import type { HostMessage } from '../../rpc/messages';
+import { MAX_PREFETCHED_EVENTS } from '../../rpc/prefetch';
 import { decisiveOf, effectOrderOf, panelsOf, recoveriesOf } from '../../trace/lesson';
 import type { Ghost } from '../../trace/compare/ghost';
 import type { Channel } from './channel';
@@ -13,8 +14,9 @@ import type { Sent } from './chunks';
 import type { Feed, LiveRun } from './feed';
 
 export interface Pump {
-  /** Called when the page has started or restarted and has no data. */
-  ready(): void;
+  /** Called for a new page, which has no data. If it still loads its bundle, a long run waits for `started`. */
+  ready(isLoading?: boolean): void;
+  started(): void;
   /** Resends the run's notes after they have changed. */
   annotate(): void;
   /** Stops sending until the next `ready`. */
@@ -89,8 +91,9 @@ export function startPump(
   }
 
   return {
-    ready() {
+    ready(isLoading = false) {
       page = {
+        isLoading,
         inFlight: 0,
         shown: undefined,
         sent: NOTHING_SENT,
@@ -103,6 +106,11 @@ export function startPump(
       drain(page);
       if (feed.problems.length > 0) post(page, problemsMessage(feed));
       report(page);
+    },
+    started() {
+      if (page === undefined) return;
+      page.isLoading = false;
+      drain(page);
     },
     annotate() {
       if (page !== undefined) annotate(page);
@@ -119,6 +127,7 @@ export function startPump(
 
 /** The send state of one instance of the page. */
 interface Page {
+  isLoading: boolean;
   /** Number of unacknowledged messages. */
   inFlight: number;
   shown: LiveRun | undefined;
@@ -145,6 +154,9 @@ function nextMessage(page: Page, run: LiveRun, nowMs: number): HostMessage | und
     return { type: 'open', run: run.number, info: run.info, notes: run.notes, verdicts: run.verdicts };
   }
   const unsent = run.trace.length - page.sent.events;
+  const isLong = !run.over || run.trace.length > MAX_PREFETCHED_EVENTS;
+  // The transfer of a long run would take the processor from the page, and delay its first picture.
+  if (page.isLoading && isLong && page.sent.events > 0) return undefined;
   const shouldBatch = !run.over && page.sent.events > 0 && unsent < BATCH_EVENTS && nowMs - page.sentMs < BATCH_MS;
   const next = shouldBatch
     ? undefined

@@ -16,10 +16,11 @@ export function startPumps(channel: Channel, feed: Feed, onError: (error: unknow
   );
   const all = [main, ...sides];
   return {
-    ready() {
+    ready(isLoading) {
       prefetching.ready();
-      for (const pump of all) pump.ready();
+      for (const pump of all) pump.ready(isLoading);
     },
+    started: () => all.forEach((pump) => pump.started()),
     annotate: () => main.annotate(),
     hidden: () => all.forEach((pump) => pump.hidden()),
     dispose: () => all.forEach((pump) => pump.dispose()),
