@@ -61,7 +61,8 @@ export function createRunReceiver(
         target.restored = message.restored && eventsByInvariant(message.restored);
         target.unchecked = message.unchecked;
         target.resolved = message.resolved;
-        target.decisive = message.decisive;
+        // A `ghost` message has the newer one, and can arrive first.
+        target.decisive ??= message.decisive;
         target.panels = message.panels;
         target.placings = target.ownPlacings = message.order && placingsOf(message.order);
         state.progress = undefined;

@@ -2,6 +2,7 @@
 /** The first run of a view: its first picture is final, and a key that is pressed before that picture applies to it. */
 import type { Route } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import type { NoteEditor } from '../../../webview/features/notes/note-editor';
 import { showBundled } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
@@ -159,4 +160,35 @@ test('keeps the run and the keys that arrive before the bundle', async () => {
   await settle();
   expect(await page.locator('.where .index').innerText()).toMatch(/^Step 3 of /);
   expect(await view.errors()).toEqual([]);
+});
+
+test('tells the host that it has started, because a long run waits for that', async () => {
+  await openWithoutRun();
+  const types = (): Promise<string[]> => view.page.evaluate(() => window.fakeHost.received.map(({ type }) => type));
+  await expect.poll(types).toEqual(['ready', 'started']);
+});
+
+const offerNote = (event: number): Promise<void> =>
+  view.page.evaluate((each) => {
+    const offer = { run: 1, on: 'event', event: each, until: each, lane: '', author: '', date: '', file: '' } as const;
+    window.fakeHost.send({ type: 'writeNote', offer });
+  }, event);
+
+test('focuses a note form that opens before the figures arrive', async () => {
+  await openWithoutRun(924, '&prefetch');
+  await view.page.evaluate((ms) => window.fakeHost.slow(ms), NO_RESPONSE_MS);
+  await showBundled(view, 'reply-lost');
+  await offerNote(0);
+  const focused = () => view.page.evaluate(() => document.activeElement?.shadowRoot?.activeElement?.localName);
+  await expect.poll(focused).toBe('textarea');
+});
+
+test('pins a note to its event, although that event arrives after the form was requested', async () => {
+  view = await stage.open({ scene: 'many:100000:4', query: '&first-chunk-only' });
+  const lastEvent = Number(await view.page.locator('.track input').getAttribute('max'));
+  await offerNote(lastEvent + 10);
+  await view.nextFrames();
+  await view.page.evaluate(() => window.fakeHost.resume!());
+  const pinned = () => view.page.locator('fl-note-editor').evaluate((editor) => (editor as NoteEditor).draft?.event);
+  await expect.poll(pinned).toBe(lastEvent + 10);
 });

@@ -43,18 +43,12 @@ export function createNoteEditorController(
   let hasOpenedTab = false;
   let preview: { readonly text: string; readonly blocks: readonly Block[] } | undefined;
   let cancelledDraft: NoteDraft | undefined;
+  /** An offer whose events the page has not received yet. */
+  let waitingOffer: NoteOffer | undefined;
+  store.on('grew', () => waitingOffer && open(waitingOffer));
 
   return {
-    open(offer) {
-      const { run } = store;
-      const { draft } = store.view;
-      if (run === undefined || run.number !== offer.run) return;
-      if (draft !== undefined && isDirty(draft)) store.announce('Save or cancel the note that you are writing first');
-      else setDraft(draftOf(run, offer));
-      problem = '';
-      target = offer;
-      focusEditor();
-    },
+    open,
     template() {
       const { run } = store;
       const { draft } = store.view;
@@ -87,6 +81,22 @@ export function createNoteEditorController(
       ></fl-note-editor>`;
     },
   };
+
+  function open(offer: NoteOffer): void {
+    const { run } = store;
+    const { draft } = store.view;
+    waitingOffer = undefined;
+    if (run === undefined || run.number !== offer.run) return;
+    if (!run.complete && Math.max(offer.event, offer.until) >= run.columns.length) {
+      waitingOffer = offer;
+      return;
+    }
+    if (draft !== undefined && isDirty(draft)) store.announce('Save or cancel the note that you are writing first');
+    else setDraft(draftOf(run, offer));
+    problem = '';
+    target = offer;
+    focusEditor();
+  }
 
   function setDraft(draft: NoteDraft | undefined): void {
     store.setView({ draft });

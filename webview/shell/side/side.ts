@@ -108,8 +108,8 @@ export function createSideArea(services: Services, requestRender: () => void): S
     render(template(run), element);
     stepText.render(run, widthPx, heightPx);
     const figuresPx = figures.reserve(run, widthPx - 2 * PADDING_PX);
-    // The figures would push the tabs down when they arrive.
-    awaitsFigures = figures.isPending;
+    // The figures would push the tabs down when they arrive. A note form cannot wait, because it must get the focus.
+    awaitsFigures = figures.isPending && view.draft === undefined;
     element.classList.toggle('awaits-figures', awaitsFigures);
     if (awaitsFigures) return;
     const tabPx = heightPx - stepText.heightPx - TAB_BAR_PX - (next.isOffered ? NEXT_PX : 0);
