@@ -152,6 +152,18 @@ describe('the lines', () => {
     expect(notes.map(({ text }) => text)).toEqual([expect.stringMatching(/sends Put .* to replica-2 and replica-3$/)]);
   });
 
+  test('end an outage at its restart, although a note on another outage follows', () => {
+    const steps: Step[] = [
+      { t: 1000, node: 'q', kind: 'crash' },
+      note(2000, 'p', 'goes on'),
+      { t: 3000, node: 'r', kind: 'crash' },
+      { t: 4000, node: 'r', kind: 'restart' },
+    ];
+    const trace = traceOfSteps(steps, ['p', 'q', 'r']);
+    expect(textOf(trace)).toMatch(/restarted\n.*still down$/);
+    expect(orderDefects(trace, sequenceFor(trace))).toEqual([]);
+  });
+
   test('split the later of two messages that cross', () => {
     const steps = [
       send(0, 'p', 'q', 1),

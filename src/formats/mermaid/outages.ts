@@ -33,6 +33,8 @@ export function outageLines(statements: readonly Statement[]): OutageLines[] {
 
 export function withReminders(statements: readonly Statement[]): Statement[] {
   const lastLine = statements.findLast(isLine);
+  // A final note must not extend an outage that ends with the last line.
+  const end = statements.findLast((statement) => isLine(statement) || endsOutage(statement));
   /** For each current outage, the number of lines since its lane's last note. */
   const distances = new Map<Outage, number>();
   const result: Statement[] = [];
@@ -50,9 +52,9 @@ export function withReminders(statements: readonly Statement[]): Statement[] {
     const outage = outageOf(statement);
     if (outage !== undefined && statement.is === 'open') distances.set(outage, 0);
     if (outage !== undefined && statement.is === 'close') distances.delete(outage);
-    if (!isLine(statement)) continue;
-    for (const [each, distance] of distances) distances.set(each, isNoteOn(statement, each.lane) ? 0 : distance + 1);
-    if (statement === lastLine) remind(statement, isDueAtEnd);
+    if (isLine(statement))
+      for (const [each, distance] of distances) distances.set(each, isNoteOn(statement, each.lane) ? 0 : distance + 1);
+    if (statement === end && lastLine !== undefined) remind(lastLine, isDueAtEnd);
   }
   return result;
 }
@@ -69,6 +71,10 @@ function isDueAtEnd({ isOngoing }: Outage, distance: number): boolean {
 function outageOf(statement: Statement): Outage | undefined {
   if (statement.is !== 'open' && statement.is !== 'close') return undefined;
   return statement.band.look === 'partition' ? undefined : statement.band;
+}
+
+function endsOutage(statement: Statement): boolean {
+  return statement.is === 'close' && outageOf(statement)?.isOngoing === false;
 }
 
 function isNoteOn(line: Arrow | Note, lane: number): boolean {
