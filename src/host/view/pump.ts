@@ -155,7 +155,7 @@ function nextMessage(page: Page, run: LiveRun, nowMs: number): HostMessage | und
   }
   const unsent = run.trace.length - page.sent.events;
   const isLong = !run.over || run.trace.length > MAX_PREFETCHED_EVENTS;
-  // The transfer of a long run would take the processor from the page, and delay its first picture.
+  // The transfer of a long run would compete with the loading page for CPU time, and delay its first picture.
   if (page.isLoading && isLong && page.sent.events > 0) return undefined;
   const shouldBatch = !run.over && page.sent.events > 0 && unsent < BATCH_EVENTS && nowMs - page.sentMs < BATCH_MS;
   const next = shouldBatch
