@@ -37,6 +37,15 @@ test.each(pages)('every link in %s resolves', (path) => {
   expect(broken, 'A link must be an https address, or a relative path to an existing file and heading').toEqual([]);
 });
 
+test('the pages and headings of the released manual still exist', () => {
+  const released: Record<string, string[]> = JSON.parse(textOf('test/fixtures/released-manual.json'));
+  const missing = Object.entries(released).flatMap(([page, anchors]) => {
+    const current = anchorsOf(page);
+    return anchors.filter((anchor) => !current.includes(anchor)).map((anchor) => `${page}#${anchor}`);
+  });
+  expect(missing, 'Keep the heading of a moved section, with a link to its new place').toEqual([]);
+});
+
 test('the README links to every page', () => {
   const links = hrefsOf('README.md');
   expect(
