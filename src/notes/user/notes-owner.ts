@@ -146,7 +146,7 @@ function runsByName(folder: string, names: readonly string[]): ReadonlyMap<strin
 }
 
 /** Returns the one of `addresses` that is `wanted`, or else differs only in composition, or else only in case. */
-function closestSpelling(wanted: string, addresses: readonly string[]): string | undefined {
+export function closestSpelling(wanted: string, addresses: readonly string[]): string | undefined {
   if (addresses.includes(wanted)) return wanted;
   return (
     addresses.find((each) => each.normalize() === wanted.normalize()) ??
@@ -170,7 +170,7 @@ function scenarioName(stem: string): string {
 }
 
 /** A path cannot leave its file system: `..` stops at the root. */
-function resolved(folder: string, path: string): string {
+export function resolved(folder: string, path: string): string {
   const root = /^(?:[^/]*\/\/)?[^/]*\//.exec(folder)![0];
   const segments: string[] = [];
   for (const segment of `${folder.slice(root.length)}${path}`.split('/'))
