@@ -68,9 +68,12 @@ test('the docs name each setting once', () => {
 test('a command that the docs name is in the Command Palette', () => {
   const { commands, menus } = JSON.parse(textOf('package.json')).contributes as {
     commands: { command: string; title: string }[];
-    menus: { commandPalette: { command: string; when?: string }[] };
+    menus: Record<'commandPalette' | 'explorer/context', { command: string; when?: string }[]>;
   };
-  const text = pages.map(textOf).join('\n');
+  // The docs write an item of the Explorer's context menu in bold.
+  const text = commands
+    .filter(({ command }) => menus['explorer/context'].some((item) => item.command === command))
+    .reduce((rest, { title }) => rest.replaceAll(`**${title}**`, ''), pages.map(textOf).join('\n'));
   const named = commands.filter(({ title }) => text.includes(`*${title}*`) || text.includes(`*Faultline: ${title}*`));
   const hidden = new Set(menus.commandPalette.filter(({ when }) => when === 'false').map(({ command }) => command));
   expect(named.length).toBeGreaterThan(20);

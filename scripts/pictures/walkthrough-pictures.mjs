@@ -82,8 +82,9 @@ async function captureAll(theme, colorTheme) {
     await view.getByLabel('Last change').getByRole('button', { name: 'Undo' }).waitFor();
     await capture('change', '.banner.change', '.split');
     await page.keyboard.press('F1');
-    await page.locator('.quick-input-widget input[type="text"]').fill('>Faultline: Open Log…');
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Open Log…' }).first().click();
+    await page.locator('.quick-input-widget input[type="text"]').fill('>Faultline: Open Trace or Log…');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Open Trace or Log…' }).first().click();
+    await page.getByPlaceholder('Select a trace or a log').fill('facebook');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'shiviz/facebook.log' }).click();
     view = await frameWith(page, '.diagram :text("loadBalancer")');
     await capture('own', '.diagram');

@@ -16,7 +16,7 @@ import { countText } from '../base/count';
 import { isDone, stateOf, tallyOf, progressTallyText } from '../notes/progress';
 import type { Progress } from '../notes/progress';
 import { bundledUri, scenarioIdOf } from './bundled-files';
-import { REPEATED_SCENARIOS, chaptersOf, titleInBothEditions } from '../notes/chapters';
+import { REPEATED_SCENARIOS, chaptersOf, numberedName, titleInBothEditions } from '../notes/chapters';
 import type { Chapter, Page } from '../notes/chapters';
 import { GLOSSARY_PATH, uriOf } from './gallery';
 import type { Host } from './host';
@@ -148,13 +148,13 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
   const { None, Collapsed } = TreeItemCollapsibleState;
   switch (item.is) {
     case 'chapter': {
-      const row = new TreeItem(titleInBothEditions(item.chapter), Collapsed);
+      const row = new TreeItem(numberedName(item.chapter), Collapsed);
       row.id = item.chapter.id;
-      const done = progressTallyText(tallyOf(progress, scenariosIn(item.path), []));
-      row.description = [done, item.chapter.topic].filter((part) => part !== '').join(' · ');
-      row.tooltip = row.description;
-      // VS Code would otherwise announce only the tooltip.
-      row.accessibilityInformation = accessibleLabel(row);
+      const tally = tallyOf(progress, scenariosIn(item.path), []);
+      row.description = tally.stepped > 0 ? `${tally.stepped}/${tally.scenarios}` : '';
+      const details = [titleInBothEditions(item.chapter), item.chapter.topic, progressTallyText(tally)];
+      row.tooltip = details.filter((part) => part !== '').join(' · ');
+      row.accessibilityInformation = { label: row.tooltip };
       row.contextValue = 'chapter';
       return row;
     }

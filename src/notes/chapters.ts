@@ -42,6 +42,11 @@ export function titleInBothEditions({ id, title }: Chapter): string {
   return Object.hasOwn(SECOND_EDITION, id) ? `${title} (2nd ed. ${SECOND_EDITION[id]})` : title;
 }
 
+/** Example: “5. Replication”. The name identifies a chapter in both editions. */
+export function numberedName({ title, topic }: Chapter): string {
+  return topic === '' ? title : `${title.replace(/^Chapters? /, '')}. ${topic}`;
+}
+
 /** Omits empty chapters. A folder without a known title comes last, under its own name. */
 export function chaptersOf({ scenarios, notes }: Pick<Gallery, 'scenarios' | 'notes'>): Chapter[] {
   const found = new Set([...scenarios.map(({ chapter }) => chapter), ...notes.map(chapterOf)]);

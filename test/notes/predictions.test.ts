@@ -32,6 +32,14 @@ test('the scenarios on the paths have a prediction with a title of its own', () 
   ).toEqual([]);
 });
 
+test('titles differ within the words that the side bar shows at its default width', () => {
+  const visibleWords = (title: string): string => `${title} `.slice(0, 33).replace(/ [^ ]*$/, '');
+  const titles = [...PREDICTIONS.values(), ...gallery.scenarios].map(({ title }) => title);
+  const siblings = [titles.slice(0, PREDICTIONS.size), titles.slice(PREDICTIONS.size)];
+  const alike = siblings.flatMap((list) => list.map(visibleWords).filter((words, at, all) => all.indexOf(words) < at));
+  expect(alike).toEqual([]);
+});
+
 test('each choice ends with a full stop, because the feedback continues it with its reason', () => {
   const choices = [...PREDICTIONS.values()].flatMap((each) => each.choices.map(({ text }) => text));
   expect(choices.filter((text) => !/\.”?$/.test(text))).toEqual([]);

@@ -1,4 +1,4 @@
-/** “Open Trace…” and “Open Log…”: opens a workspace recording, a bundled one, or any file or folder as a diagram. */
+/** “Open Trace or Log…”: opens a file, a folder, a trace on a server or a bundled recording as a diagram. */
 import { QuickPickItemKind, Uri, commands, window, workspace } from 'vscode';
 import type { QuickPickItem, ViewColumn } from 'vscode';
 import { baseName } from '../../base/relative-path';
@@ -9,8 +9,11 @@ import { targetColumn } from '../active-file';
 import { RECORDING_EDITOR } from '../open';
 import { selectionUri } from './joined-logs';
 
-/** An item without `uri` opens a dialog. On Windows and Linux, one dialog cannot offer both files and folders. */
-type Choice = QuickPickItem & { readonly uri?: Uri; readonly isFolder?: true };
+/**
+ * An item without `uri` or `command` opens a dialog. On Windows and Linux, one dialog cannot offer both files and
+ * folders.
+ */
+type Choice = QuickPickItem & { readonly uri?: Uri; readonly isFolder?: true; readonly command?: string };
 
 const PICKERS = {
   log: {
@@ -27,6 +30,11 @@ const PICKERS = {
 } as const;
 const EXCLUDED = '**/{node_modules,.git}/**';
 const MAX_LOGS = 500;
+const FROM_SERVER: Choice = {
+  label: 'Trace on a Server…',
+  description: 'Jaeger or Tempo',
+  command: 'faultline.openFromServer',
+};
 const FOLDER_DIALOG = { canSelectFolders: true, canSelectFiles: false };
 
 export async function openRecording(host: Host, kind: keyof typeof PICKERS): Promise<void> {
@@ -34,14 +42,15 @@ export async function openRecording(host: Host, kind: keyof typeof PICKERS): Pro
   const column = targetColumn();
   const chosen = await window.showQuickPick(choices(host, files), { placeHolder });
   if (chosen === undefined) return;
+  if (chosen.command !== undefined) return commands.executeCommand(chosen.command);
   const dialog = chosen.isFolder ? FOLDER_DIALOG : { canSelectMany: true };
   const uris = chosen.uri ? [chosen.uri] : await window.showOpenDialog({ openLabel, ...dialog });
   if (uris !== undefined && uris.length > 0) await openAsDiagram(selectionUri(uris), column);
 }
 
 /**
- * Opens the Explorer's selection as one run. VS Code passes the clicked item and the list of all selected items. The
- * Command Palette passes neither, so a dialog asks for a folder.
+ * Opens the Explorer's selection as one run. VS Code passes the clicked item and the list of all selected items. A
+ * keybinding passes neither, so a dialog asks for a folder.
  */
 export async function openSelectedLogs(clicked: unknown, selected: unknown): Promise<void> {
   const items: readonly unknown[] = Array.isArray(selected) && selected.length > 0 ? selected : [clicked];
@@ -58,17 +67,22 @@ export async function openAsDiagram(uri: Uri, column?: ViewColumn): Promise<void
 }
 
 async function choices(host: Host, files: string): Promise<Choice[]> {
-  const [found, { logs }] = await Promise.all([findFiles(files, EXCLUDED, MAX_LOGS), host.gallery()]);
+  const [found, { logs }, registered] = await Promise.all([
+    findFiles(files, EXCLUDED, MAX_LOGS),
+    host.gallery(),
+    commands.getCommands(true),
+  ]);
   const own = found
     .map((uri): Choice => ({ label: workspace.asRelativePath(uri), uri }))
     .sort((a, b) => (a.label < b.label ? -1 : 1));
   return [
+    { label: 'File…', description: 'or several files, as one run' },
+    { label: 'Folder of Logs…', description: 'one log per node, as one run', isFolder: true },
+    // The web host does not register this command.
+    ...(registered.includes(FROM_SERVER.command!) ? [FROM_SERVER] : []),
     ...(own.length > 0 ? [separator('In this workspace'), ...own] : []),
     separator('Bundled with Faultline'),
     ...logs.map((log): Choice => ({ label: baseName(log.path), uri: uriOf(log) })),
-    separator('Elsewhere'),
-    { label: 'Another File…', description: 'or several files, as one run' },
-    { label: 'Folder of Logs…', description: 'one log per node, as one run', isFolder: true },
   ];
 }
 

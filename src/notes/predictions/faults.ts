@@ -241,7 +241,7 @@ export const FAULTS: Predictions = {
     fact: '3 of 5',
   },
   'generals-three-lieutenant-lies': {
-    title: 'Byzantine generals: one traitor among three',
+    title: 'Three Byzantine generals: one is a traitor',
     setup:
       'The loyal general orders “attack”, but the traitor lieutenant-2 relays “retreat”. Messages are not signed, and the default order is “retreat”.',
     ask: 'lieutenant-1 has received both messages. What does it do?',
@@ -267,7 +267,7 @@ export const FAULTS: Predictions = {
     fact: 'retreats',
   },
   'generals-four-lieutenant-lies': {
-    title: 'Byzantine generals: one traitor among four',
+    title: 'Four Byzantine generals: one is a traitor',
     setup:
       'The loyal general orders “attack”. Each of three lieutenants relays the order to the other two, but the traitor lieutenant-3 relays “retreat”. The default order is “retreat”.',
     ask: 'All messages have arrived. What does lieutenant-1 do?',

@@ -48,7 +48,7 @@ export const FOUNDATIONS: Predictions = {
     fact: 'accept',
   },
   'canary-too-small': {
-    title: 'Canary release: a decision after five requests',
+    title: 'Canary release: five requests before the decision',
     setup:
       'In the new version, 10% of the requests fail. The canary reports after five requests, and a single error causes a rollback.',
     ask: 'The canary has received its fifth request. Which report is the most likely?',
@@ -67,7 +67,7 @@ export const FOUNDATIONS: Predictions = {
     fact: '0 of 5',
   },
   'canary-rolled-back': {
-    title: 'Canary release: a decision after ten requests',
+    title: 'Canary release: ten requests before the decision',
     setup:
       '20% of the users get a new version, which runs on the server “canary”. The release manager tolerates an error rate of 10%.',
     ask: 'Of 33 requests so far, the canary has served 10, and 2 of those have failed. What does the manager do?',

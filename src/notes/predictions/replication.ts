@@ -179,7 +179,7 @@ export const REPLICATION: Predictions = {
     fact: 'nothing',
   },
   'two-centres-last-write': {
-    title: 'Write conflict: two leaders and last write wins',
+    title: 'Write conflict: last write wins with two leaders',
     setup:
       'alice adds milk to a cart in one data centre, and 20 ms later bob adds eggs in another. The leaders resolve conflicts by last write wins, and their clocks agree.',
     ask: 'Both writes are acknowledged. What does alice’s cart contain after replication?',
@@ -197,7 +197,7 @@ export const REPLICATION: Predictions = {
     fact: 'eggs',
   },
   'two-centres-siblings': {
-    title: 'Write conflict: two leaders and version vectors',
+    title: 'Write conflict: version vectors with two leaders',
     setup: 'alice adds milk and bob adds eggs to the same cart, in two data centres. Each cart has a version vector.',
     ask: 'Both writes are acknowledged. What does alice read after replication?',
     choices: [

@@ -52,7 +52,7 @@ export const TRANSACTIONS: Predictions = {
     fact: 'pumpkin 200, broccoli 400, sum 700',
   },
   'transfer-naive': {
-    title: 'No isolation: a read during a transfer',
+    title: 'No isolation: a transfer and a concurrent read',
     setup:
       'The accounts “checking” and “savings” contain 100 and 50. alice transfers 30 with two separate writes, while bob adds up both accounts.',
     ask: 'The store has applied alice’s first write. bob’s reads arrive before her second. What is his total?',

@@ -46,8 +46,8 @@ test('npm start has a password, keeps progress, and survives a second start', { 
         .join('\n'),
     )
     .toContain(NOTE);
-  const chapter = page.locator('.part.sidebar .monaco-list-row', { hasText: 'Chapter 8' }).first();
-  await expect.poll(() => chapter.innerText()).toMatch(/1 of \d+ stepped through/);
+  const chapter = page.locator('.part.sidebar .monaco-list-row', { hasText: '8. The Trouble' }).first();
+  await expect.poll(() => chapter.innerText()).toMatch(/1\/\d+/);
 
   // WSL cannot bind a socket in a clone on a Windows drive.
   expect(socketsBelow(join(cache, 'start-server'))).toEqual([]);
@@ -75,7 +75,7 @@ test('npm start has a password, keeps progress, and survives a second start', { 
   await submitPassword(page, second.password);
   await visibleWebview(page, '.diagram path.mark');
   if (!/faultline/i.test(await page.locator('.part.sidebar .composite.title h2').innerText())) await openChapters(page);
-  await expect.poll(() => chapter.innerText()).toMatch(/1 of \d+ stepped through/);
+  await expect.poll(() => chapter.innerText()).toMatch(/1\/\d+/);
 });
 
 async function start(cwd: string, cache: string) {

@@ -94,7 +94,7 @@ async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void
 }
 
 async function stopManySeeds(workbench: Workbench, view: Frame): Promise<void> {
-  await workbench.command('Faultline: Run Many Seeds…');
+  await workbench.command('Faultline: Search for Failures…', 'Run Many Seeds…');
   await answerPrompt(workbench.page, 'Number of runs', '100000');
   const seeds = view.locator('fl-seeds-panel');
   await seeds.getByText(/^[1-9][\d,]* runs?, seeds/).waitFor();

@@ -24,7 +24,7 @@ export async function findFailures(workbench: Workbench): Promise<void> {
 async function startSearch(workbench: Workbench, scenario: string, property: string): Promise<void> {
   await workbench.openFile(await workbench.copyScenario(scenario, FOLDER));
   await workbench.webview('.diagram path.mark');
-  await workbench.command('Faultline: Find a Failure…');
+  await workbench.command('Faultline: Search for Failures…', 'Find a Failure…');
   await quickPickItem(workbench.page, property).click();
 }
 

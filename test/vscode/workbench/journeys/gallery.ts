@@ -38,7 +38,7 @@ async function openGalleryWithKeyboard(workbench: Workbench): Promise<void> {
   await workbench.screenshot('installed');
   // Collapsing the other view leaves more room for the chapters.
   await page.locator('.pane-header', { hasText: 'In This Workspace' }).click();
-  await page.locator('.part.sidebar .monaco-list-row', { hasText: 'Chapter 8' }).first().click();
+  await page.locator('.part.sidebar .monaco-list-row', { hasText: '8. The Trouble' }).first().click();
   await (await galleryRow(workbench, 'chapter notes and')).click();
 }
 
@@ -120,14 +120,14 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
 
 async function trackReadingProgress(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
-  const chapter = await galleryRow(workbench, 'Chapter 8');
+  const chapter = await galleryRow(workbench, '8. The Trouble');
   await view.locator('.view').press('Home');
   for (let step = 2; step <= 5; step++) {
     await view.locator('.view').press('ArrowRight');
     await expect.poll(() => currentRow(view)).toMatch(`Step ${step} of `);
   }
   await view.locator('.view').press('End');
-  await expect.poll(() => chapter.innerText()).toContain('1 of 13 stepped through');
+  await expect.poll(() => chapter.innerText()).toContain('1/13');
   const next = view.getByRole('button', { name: /^Next: / });
   await next.waitFor();
   await workbench.screenshot('next-scenario');
@@ -143,7 +143,7 @@ async function trackReadingProgress(workbench: Workbench): Promise<void> {
   await workbench.page.locator('.part.sidebar .monaco-list-row.selected', { hasText: 'Idempoten' }).waitFor();
   await workbench.command('Faultline: Reset Reading Progress');
   await workbench.page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Reset' }).click();
-  await expect.poll(() => chapter.innerText()).not.toContain('stepped through');
+  await expect.poll(() => chapter.innerText()).not.toContain('/13');
 }
 
 async function searchNotes(workbench: Workbench): Promise<void> {

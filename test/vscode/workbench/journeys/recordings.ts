@@ -65,7 +65,7 @@ async function openFromServer(workbench: Workbench): Promise<void> {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
-  await workbench.command('Faultline: Open Trace from Server');
+  await workbench.command('Faultline: Open Trace or Log…', 'Trace on a Server…');
   await answerPrompt(page, 'Enter the address', `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
   await answerPrompt(page, 'Enter a trace ID', '0123456789abcdef');
   await answerPrompt(page, 'requires a token', 'open');
