@@ -37,7 +37,7 @@ export function modelOf(id: string, sources: ProtocolSources, runner: CodeRunner
   const members = new Set(code.match(/(?<=\.)[\w$]+/g));
   const fields = new Map<string, PlainObject>();
   const roles: Record<string, RoleSpec> = {};
-  for (const [role, { names, position, hidden }] of Object.entries(description.roles)) {
+  for (const [role, { names, position, hidden, mentionedRoles }] of Object.entries(description.roles)) {
     const values = runner.request('initialFields', names[0] ?? role, role, description.params, defaultNodes);
     if (isFailure(values)) return problemOf(values);
     fields.set(
@@ -57,6 +57,8 @@ export function modelOf(id: string, sources: ProtocolSources, runner: CodeRunner
       names,
       min: Math.min(1, names.length),
       max: MAX_NODES_PER_ROLE,
+      // A puzzle keeps its author's lanes, because its calls are in the answer, which changes with each edit.
+      ...(description.answered.length === 0 && { calls: mentionedRoles }),
       process: processOf(protocol, role),
     };
   }

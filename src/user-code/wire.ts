@@ -92,6 +92,8 @@ export interface RoleDescription {
   readonly files?: FileLines;
   /** Whether the class or its answer mentions `disk`. */
   readonly mentionsDisk: boolean;
+  /** The other roles that the class mentions, in source order. */
+  readonly mentionedRoles: readonly string[];
   readonly isClient: boolean;
   readonly methods: { readonly [name: string]: MethodDescription };
 }

@@ -74,6 +74,8 @@ export interface RoleSpec {
   readonly max: number;
   /** Set if the model assumes that these nodes never crash: what a real system does otherwise, in a sentence. */
   readonly ifCrashed?: string;
+  /** The other roles that this role calls, in the order of the calls. It affects only the order of the lanes. */
+  readonly calls?: readonly string[];
   /** Nodes with this role may call `ctx.power`. */
   readonly controlsPower?: true;
   // A model's roles have different states; each process sees its own, the kernel sees plain data.

@@ -86,7 +86,7 @@ export interface Show {
   readonly request?: { readonly id: string; readonly client?: string };
   /** The ids of the invariants that are checked when the run ends. Derived from the model. */
   readonly finalChecks?: readonly string[];
-  /** Node names in the default order of their lanes. Derived from the scenario's clients and partitions. */
+  /** Node names in the default order of their lanes. Derived from the scenario's clients, calls and partitions. */
   readonly lanes?: readonly string[];
 }
 

@@ -1,8 +1,10 @@
 /**
- * The default order of a scenario's lanes: clients outside, and the sides of a partition together. It depends only on
- * the scenario, so lanes do not move while a run is loading or when the seed changes.
+ * The default order of a scenario's lanes: clients outside, services in the order of their calls, and the sides of a
+ * partition together. It depends only on the scenario, so lanes do not move while a run is loading or when the seed
+ * changes.
  */
 import type { WorldSpec } from '../../kernel/api/spec';
+import { crossingCount, nodesInCallOrder } from './call-order';
 
 type Nodes = WorldSpec['nodes'];
 type Groups = readonly (readonly string[])[];
@@ -11,20 +13,17 @@ type Groups = readonly (readonly string[])[];
 const MAX_NODES = 24;
 
 /** Returns the node names from left to right, or undefined if that is the order of the scenario. */
-export function defaultLanesOf(
-  { nodes, workload, faults }: WorldSpec,
-  declaredClients: readonly string[] = [],
-): string[] | undefined {
+export function defaultLanesOf(world: WorldSpec, declaredClients: readonly string[] = []): string[] | undefined {
+  const { nodes, workload, faults } = world;
   if (nodes.length > MAX_NODES) return undefined;
   const callers = new Set([...declaredClients, ...workload.map(({ client }) => client)]);
   const clientRoles = new Set(nodes.filter(({ id }) => callers.has(id)).map(({ role }) => role));
   const clients = nodes.filter(({ role }) => clientRoles.has(role));
-  const servers = nodes.filter(({ role }) => !clientRoles.has(role));
-  const base = clientsOutside(nodes, clients, servers).map(({ id }) => id);
+  const base = baseOrder(world, clientRoles);
   const partitions = faults.flatMap((fault): Groups[] =>
     fault.kind !== 'partition' ? [] : ['groups' in fault.cut ? fault.cut.groups : [fault.cut.from, fault.cut.to]],
   );
-  const clientIds = new Set(servers.length === 0 ? [] : clients.map(({ id }) => id));
+  const clientIds = new Set(clients.length === nodes.length ? [] : clients.map(({ id }) => id));
   const wallsOf = (order: readonly string[]): number =>
     partitions
       .slice(0, MAX_NODES)
@@ -33,15 +32,31 @@ export function defaultLanesOf(
     .slice(0, MAX_NODES)
     .map((groups) => sidesTogether(base, groups, clientIds))
     .flatMap((sorted, k) => [sorted, sidesAdjacent(sorted, partitions[k]!, clientIds)])
+    .filter((each) => crossingCount(world, each) <= crossingCount(world, base))
     .reduce((best, each) => (wallsOf(each) < wallsOf(best) ? each : best), base);
   return order.every((id, k) => id === nodes[k]!.id) ? undefined : order;
+}
+
+/** Returns the order of the calls, unless the declared order has fewer crossings, as with a caller between two callees. */
+function baseOrder(world: WorldSpec, clientRoles: ReadonlySet<string>): string[] {
+  const declared = clientsOutside(world.nodes, clientRoles);
+  const hasCalls = Object.values(world.model.roles).some(({ calls = [] }) => calls.length > 0);
+  if (!hasCalls) return declared.map(({ id }) => id);
+  const called = nodesInCallOrder(world, clientRoles);
+  const isClient = ({ role }: Nodes[number]): boolean => clientRoles.has(role);
+  const clientsFirst = [...called.filter(isClient), ...called.filter((node) => !isClient(node))];
+  return [clientsOutside(clientsFirst, clientRoles), called, clientsFirst, declared]
+    .map((order) => order.map(({ id }) => id))
+    .reduce((best, each) => (crossingCount(world, each) < crossingCount(world, best) ? each : best));
 }
 
 /**
  * Puts one client on the left, and several on either side. An order that has servers on both sides of a client, or
  * clients on both sides of a server, is deliberate and kept.
  */
-function clientsOutside(nodes: Nodes, clients: Nodes, servers: Nodes): Nodes {
+function clientsOutside(nodes: Nodes, clientRoles: ReadonlySet<string>): Nodes {
+  const clients = nodes.filter(({ role }) => clientRoles.has(role));
+  const servers = nodes.filter(({ role }) => !clientRoles.has(role));
   const isTogether = [0, servers.length].some((first) => clients.every((client, k) => client === nodes[first + k]));
   if (!isTogether || servers.length === 0) return nodes;
   // Behind a single gateway, a client on the far side would send across the whole pool.

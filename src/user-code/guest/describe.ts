@@ -10,6 +10,8 @@ import type { NodeClass } from './runtime';
 const RESERVED = new Set('name disk all one sleep within clock random become tell then up files'.split(' '));
 const LIFECYCLE = new Set(['constructor', 'recover', 'run']);
 const MAX_NODES = 64;
+/** An identifier, or text in which a class name is not a call: a comment, a string, or the head of a class. */
+const TOKEN = /\/\/.*|\/\*[^]*?\*\/|'.*?'|".*?"|\bclass\s[^{]*|[\p{ID_Continue}$]+/gu;
 
 function reject(message: string, definition: unknown): never {
   throw located(new Error(message), declarationOf(definition));
@@ -94,6 +96,16 @@ function mentionsDisk(type: unknown): boolean {
   return type !== Node && (/\bdisk\b/.test(String(type)) || mentionsDisk(Object.getPrototypeOf(type)));
 }
 
+function sourceWithBases(type: unknown): string {
+  return type === Node || type === Client ? '' : `${String(type)}\n${sourceWithBases(Object.getPrototypeOf(type))}`;
+}
+
+function mentionedRoles({ roles }: Program, type: NodeClass): readonly string[] {
+  const others = new Map([...roles].filter(([other]) => other !== type).map(([other, role]) => [other.name, role]));
+  const tokens = sourceWithBases(type).match(TOKEN) ?? [];
+  return [...new Set(tokens.flatMap((token) => others.get(token) ?? []))];
+}
+
 function describeRole(program: Program, type: NodeClass, role: string, answer: NodeClass | undefined): RoleDescription {
   const { durable = [] } = type;
   const { hidden } = answer ?? type;
@@ -106,6 +118,7 @@ function describeRole(program: Program, type: NodeClass, role: string, answer: N
     hidden: isStrings(hidden) ? hidden : [],
     files: filesOf(type),
     mentionsDisk: mentionsDisk(answer ?? type),
+    mentionedRoles: mentionedRoles(program, type),
     isClient: type.prototype instanceof Client,
     methods: methodsOf(program, type),
   };
