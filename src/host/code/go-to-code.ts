@@ -1,5 +1,5 @@
 /** Opens user code at a line, beside the diagram. */
-import { Range, TabInputText, ViewColumn, window } from 'vscode';
+import { Range, ViewColumn, window } from 'vscode';
 import type { Uri } from 'vscode';
 import { openSource } from '../open';
 import { addressOf } from '../documents/extended-files';
@@ -21,8 +21,5 @@ export async function goToCode(view: View, { file, line, column = 1 }: CodeLine 
 
 /** Opens a file in a column that shows text, so that it does not cover the diagram. */
 export async function openBesideDiagram({ panel }: View, uri: Uri, selection?: Range): Promise<void> {
-  const textGroup = window.tabGroups.all.find(
-    ({ viewColumn, activeTab }) => viewColumn !== panel.viewColumn && activeTab?.input instanceof TabInputText,
-  );
-  await openSource(uri, textGroup?.viewColumn ?? ViewColumn.Beside, selection);
+  await openSource(uri, ViewColumn.Beside, selection, panel.viewColumn);
 }
