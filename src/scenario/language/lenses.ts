@@ -1,4 +1,6 @@
 /** Positions and titles of the code lenses that show the last result of each expectation. */
+import { expectationText } from '../run/expect';
+import type { Expectation } from '../scenario';
 import { valueAt } from '../parse/yaml-tree';
 import type { AnalyzedText } from './draft';
 
@@ -33,12 +35,52 @@ export interface Outcome {
   readonly ok: boolean;
   readonly undecided?: true;
   readonly text: string;
+  /** Set if the scenario's own run meets the expectation, but the run that the diagram reports does not. */
+  readonly failsIn?: 'the failing run' | 'the what-if';
+}
+
+interface JudgedRun {
+  readonly scenario?: { readonly expect: readonly Expectation[] } | undefined;
+  readonly verdicts: readonly Outcome[];
+}
+
+/** Returns the outcomes of a run. An expectation is not met if the what-if fails it, or a search has broken its rule. */
+export function outcomesOf(run: JudgedRun, whatIf: JudgedRun | undefined, brokenRule: string | undefined): Outcome[] {
+  const failedInWhatIf = whatIf?.scenario?.expect
+    .filter((_, i) => whatIf.verdicts[i]?.ok === false)
+    .map(expectationText);
+  return run.verdicts.map((outcome, i) => {
+    const expectation = run.scenario?.expect[i];
+    if (!outcome.ok || expectation === undefined) return outcome;
+    if (failedInWhatIf?.includes(expectationText(expectation)))
+      return { ...outcome, ok: false, failsIn: 'the what-if' };
+    return ruleOf(expectation) === brokenRule ? { ...outcome, ok: false, failsIn: 'the failing run' } : outcome;
+  });
+}
+
+/** Returns the id of the search goal that checks an expectation. */
+function ruleOf(expectation: Expectation): string {
+  switch (expectation.kind) {
+    case 'holds':
+      return expectation.invariant;
+    case 'everywhere':
+      return expectation.when === 'holds' ? expectation.invariant : expectationText(expectation);
+    case 'linearizable':
+      return expectation.specification;
+    case 'isolation':
+      return expectation.level;
+    case 'session':
+      return expectation.guarantee;
+    default:
+      return expectationText(expectation);
+  }
 }
 
 /**
  * Returns the lens title for one expectation, such as `✓ as expected`. A result for an older text is marked as such.
  */
-export function outcomeTitle({ ok, undecided, text }: Outcome, isCurrent: boolean): string {
+export function outcomeTitle({ ok, undecided, text, failsIn }: Outcome, isCurrent: boolean): string {
+  if (failsIn !== undefined) return `✗ not met in ${failsIn}`;
   // The details of a check follow the expectation in parentheses.
   const detail =
     /^(?:linearizable: \S+|notLinearizable: \S+|session: \S+|notSession: \S+|isolation: \S+|notIsolation: \S+|holds: \S+|violated: \S+|atEnd: .* \}) \((.*)\)$/s.exec(

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { CheckControl, CheckResult } from '../../../src/host/scenario/open/live-verdict';
+import { outcomeTitle, outcomesOf } from '../../../src/scenario/language/lenses';
 import { KIND } from '../../../src/trace/trace';
 import { CODE, EXAMPLE, SCENARIO, UNSAFE_CODE, lineOf, openProtocol } from './open-protocol';
 
@@ -120,5 +121,42 @@ describe('live verdict', () => {
     expect(open.run!.ghost).toBeDefined();
     await edit(CODE, UNSAFE_CODE);
     expect([open.run!.ghost, open.textBefore]).toEqual([undefined, undefined]);
+  });
+});
+
+describe('the scenario beside the code', { tags: 'slow' }, () => {
+  test('has no “as expected” about a rule that the search has broken', async () => {
+    const { open, edit } = await openProtocol(UNSAFE_CODE);
+    const titles = () => outcomesOf(open.run!, undefined, open.brokenRule).map((each) => outcomeTitle(each, true));
+    expect([open.run!.verdicts[0]!.ok, titles()]).toEqual([true, ['✗ not met in the failing run']]);
+    await edit(CODE, EXAMPLE.code);
+    expect(titles()).toEqual(['✓ as expected']);
+  });
+
+  test('has no “as expected” about a rule that a what-if breaks', async () => {
+    const own = (await openProtocol(UNSAFE_CODE)).open.run!;
+    const whatIf = await openProtocol(UNSAFE_CODE, `${EXAMPLE.scenario}faults: [{ lose: { type: append } }]\n`);
+    expect(outcomeTitle(outcomesOf(own, whatIf.open.run, undefined)[0]!, true)).toBe('✗ not met in the what-if');
+  });
+
+  test.each([
+    ['node', 'alice', 'carol'],
+    ['operation', 'save', 'store'],
+    ['rule', RULE, 'durable'],
+    ['parameter', 'retries', 'attempts'],
+    ['role', 'Follower', 'Standby'],
+  ])('names the line to change after the rename of a %s, and then shows the failing run', async (_, before, after) => {
+    const code = `${UNSAFE_CODE.replace('Client,', 'Client, parameters,')}parameters({ retries: 1 });`;
+    const scenario = `${EXAMPLE.scenario}params: { retries: 2 }\nnodes: { follower: 1 }\n`;
+    const { open, feed, live, edit } = await openProtocol(code, scenario);
+    await edit(CODE, code.replaceAll(before, after));
+    expect(feed.problems[0]).toMatchObject({
+      line: lineOf(scenario, `${before.toLowerCase()}${before === 'Follower' ? ':' : ''}`),
+      message: expect.stringContaining(after.toLowerCase()),
+    });
+    await edit(SCENARIO, scenario.replaceAll(before.toLowerCase(), 'x'));
+    await edit(SCENARIO, scenario.replaceAll(before.toLowerCase(), after.toLowerCase()));
+    expect(open.problems).toEqual([]);
+    expect(feed.run).toBe(live.failing!.run);
   });
 });

@@ -43,7 +43,7 @@ export interface LiveVerdictOptions {
 
 export interface LiveVerdict {
   readonly verdict: VerdictStatus | undefined;
-  readonly failing: { readonly run: LiveRun; readonly event: number } | undefined;
+  readonly failing: { readonly run: LiveRun; readonly event: number; readonly rule: string | undefined } | undefined;
   /** Selects the failing run or the scenario's own. The choice applies to later edits of the code too. */
   showFailingRun(shouldShow: boolean): void;
   /** Shows the scenario's own run until the code changes. */
@@ -72,6 +72,8 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   let prefersOwnRun = false;
   /** An edit of the scenario, such as a what-if, asks for the scenario's own run. */
   let wasScenarioEdited = false;
+  /** Whether a change of the code has made the scenario invalid. The edits that repair it belong to that change. */
+  let needsRepair = false;
 
   const subscription = open.changed((change) => {
     if (change === 'problems') start(true);
@@ -102,6 +104,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     dispose() {
       cancel();
       subscription.dispose();
+      open.setBrokenRule(undefined);
     },
   };
 
@@ -113,9 +116,10 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
 
   function start(hasTimeLimit: boolean): void {
     cancel();
-    wasScenarioEdited = checkedText !== undefined && open.text !== checkedText;
-    checkedText = open.parsed && open.text;
     const scenario = open.parsed?.scenario;
+    wasScenarioEdited = checkedText !== undefined && open.text !== checkedText && !needsRepair;
+    needsRepair = open.parsed !== undefined && scenario === undefined && !wasScenarioEdited;
+    checkedText = open.parsed && open.text;
     const check = scenario && checkOf(scenario);
     verdict = check && STARTING;
     // If the text has errors, the last good run stays, whichever it is.
@@ -139,7 +143,8 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
       onChange();
     };
     const { state, text, failure } = await check({ cancellation, hasTimeLimit, onProgress });
-    const found = isCurrent() && failure ? { run: await runFailure(failure), event: failure.event } : undefined;
+    const found =
+      isCurrent() && failure ? { run: await runFailure(failure), event: failure.event, rule: failure.rule } : undefined;
     if (isCurrent()) finish({ state, text }, found);
   }
 
@@ -162,6 +167,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
 
   function display(): void {
     feed.pin(prefersOwnRun || wasScenarioEdited ? undefined : failing?.run);
+    open.setBrokenRule(failing?.rule);
     onChange();
   }
 }

@@ -52,6 +52,9 @@ export interface OpenScenario extends Feed {
   dismissGhost(run: number): void;
   /** Replaces the run's verdicts for `everywhere` and `somewhere` by those of the finished table of runs. */
   applyTableVerdicts(verdicts: TableState['verdicts']): void;
+  /** The id of the goal that the background search has violated, while its failing run is available. */
+  readonly brokenRule: string | undefined;
+  setBrokenRule(rule: string | undefined): void;
   /** Registers a viewer. The scenario is run until the result is disposed. */
   show(): { dispose(): void };
   /** Resolves when the current text is parsed and, if it is valid and has a viewer, its run has finished. */
@@ -68,6 +71,7 @@ export function openScenario(source: ScenarioSource): OpenScenario {
   const previous = trackPreviousRun(source.nowMs ?? (() => performance.now()));
   const current = trackCurrentRun(source, text, previous, changed.fire, ended.fire);
   let target: RunTarget | undefined;
+  let brokenRule: string | undefined;
   let isDisposed = false;
 
   function onParsed(parse: Parse, before: Parse | undefined): void {
@@ -164,6 +168,14 @@ export function openScenario(source: ScenarioSource): OpenScenario {
         const decided = verdicts.find(({ index }) => index === k);
         return decided ? { text: `${decided.words} (${decided.detail})`, ok: decided.ok, event: -1 } : verdict;
       });
+      changed.fire('verdicts');
+    },
+    get brokenRule() {
+      return brokenRule;
+    },
+    setBrokenRule(rule) {
+      if (rule === brokenRule) return;
+      brokenRule = rule;
       changed.fire('verdicts');
     },
     async settled() {
