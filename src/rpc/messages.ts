@@ -482,11 +482,14 @@ export interface WhatIfState {
   /** Describes its steps. Empty if it has none. */
   readonly words: string;
   readonly canRedo: boolean;
-  /** Where *Keep* writes: into the file, or into a copy. After a conflicting edit of the file, only a variant is possible. */
-  readonly target: 'file' | 'copy' | 'conflict';
+  /**
+   * Where *Keep* writes by default: into the `file` or into a `variant`, with the other as the second choice. The file
+   * cannot take the what-if of a `copy`, or a what-if after a `conflict` with an edit of the file.
+   */
+  readonly target: 'file' | 'variant' | 'copy' | 'conflict';
 }
 
-export type WhatIfAction = 'undo' | 'redo' | 'keep' | 'compare';
+export type WhatIfAction = 'undo' | 'redo' | 'keep' | 'keepInFile' | 'keepAsVariant' | 'compare';
 
 export interface ViewSettings {
   readonly timeDirection: TimeDirection;

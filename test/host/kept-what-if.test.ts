@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
-import { isNamedByContent, whatIfContent } from '../../src/host/scenario/what-if/variant-content';
+import { whatIfContent } from '../../src/host/scenario/what-if/variant-content';
 import type { VariantContent } from '../../src/host/scenario/what-if/variant-content';
 import type { WhatIfStep } from '../../src/host/scenario/what-if/what-if';
 import { nextStep, withConsequence } from '../../src/host/scenario/what-if/what-if-edits';
@@ -195,13 +195,15 @@ test('a kept remedy has the bundled sentence in green, the section of the remedy
 });
 
 test.each([
-  ['outage-3fa81c20', true],
-  ['outage-20819934-2', true],
-  ['outage-20261123', false],
-  ['outage-20261123-2', false],
-  ['outage-20261123-seed-2-3fa81c20', true],
-])('the name %s ends with a hash: %s', (name, expected) => {
-  expect(isNamedByContent(`/club/${name}.scenario.yaml`)).toBe(expected);
+  ['outage-3fa81c20', 'outage'],
+  ['outage-20819934-2', 'outage'],
+  ['outage-20261123', 'outage-20261123'],
+  ['outage-20261123-2', 'outage-20261123-2'],
+  ['outage-20261123-seed-2-3fa81c20', 'outage-20261123-seed-2'],
+])('the name of a variant of %s starts with %s', async (name, start) => {
+  const { draft } = await openBundled('reply-lost');
+  const original = { path: `/club/${name}.scenario.yaml`, link: undefined, base: undefined };
+  expect(whatIfContent({ draft, change: 'lost' }, original).name).toMatch(new RegExp(`^${start}-lost-\\w{8}\\.`));
 });
 
 test('a cancelled what-if has no content', async () => {

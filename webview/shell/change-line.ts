@@ -133,16 +133,24 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
   }
 
   function whatIfButtons(): TemplateResult {
-    const { target } = whatIf;
-    const keepTitle =
-      target === 'file'
-        ? 'Save this what-if in the file, or as a variant if it could contradict the file (Ctrl+S)'
-        : 'Save this run as a new scenario (Ctrl+S)';
-    const keepVariant = (): void => transport.send({ type: 'hostCommand', command: 'keepVariant' });
-    return html`<vscode-button appearance="secondary" title="Show this run beside the original run" @click=${() => send('compare')}>Compare</vscode-button>
-      <vscode-button appearance="secondary" title="Undo the last change (Ctrl+Z)" @click=${() => send('undo')}>Undo</vscode-button>
-      ${target === 'conflict' ? nothing : html`<vscode-button appearance="secondary" title=${keepTitle} @click=${() => send('keep')}>Keep</vscode-button>`}
-      ${target === 'copy' ? nothing : html`<vscode-button appearance="secondary" class=${target === 'file' ? 'more' : ''} title="Save this run as a new scenario, and leave the file as it is" @click=${keepVariant}>Keep as a Variant…</vscode-button>`}`;
+    return html`${button('Compare', 'Show this run beside the original run', () => send('compare'))}
+      ${button('Undo', 'Undo the last change (Ctrl+Z)', () => send('undo'))}${keepButtons()}`;
+  }
+
+  /** The first button is the default, which Ctrl+S also selects. */
+  function keepButtons(): TemplateResult[] {
+    const [toFile, toVariant] = ['Change this scenario’s file', 'Save this run as a new scenario'];
+    const inFile = (title: string): TemplateResult => button('Keep in File', title, () => send('keepInFile'));
+    const asVariant = button('Keep as a Variant', `${toVariant} (Ctrl+S)`, () => send('keepAsVariant'));
+    const asNamedVariant = button('Keep as a Variant…', `${toVariant}, and choose its name`, () =>
+      transport.send({ type: 'hostCommand', command: 'keepVariant' }),
+    );
+    return {
+      file: [inFile(`${toFile} (Ctrl+S)`), asNamedVariant],
+      variant: [asVariant, inFile(toFile)],
+      copy: [asVariant],
+      conflict: [asNamedVariant],
+    }[whatIf.target];
   }
 
   function send(what: WhatIfAction): void {
@@ -158,6 +166,10 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
     }
     onChange();
   }
+}
+
+function button(label: string, title: string, onClick: () => void): TemplateResult {
+  return html`<vscode-button appearance="secondary" title=${title} @click=${onClick}>${label}</vscode-button>`;
 }
 
 function outcomeOf({ first, outcome }: Ghost): string {

@@ -10,7 +10,7 @@ import type { WriteFailure } from './fake/disk';
 import { TabInputCustom, Uri, ViewColumn } from './fake/values';
 import { DIAGRAM, FOLDER, SUBFOLDER } from './fake/window';
 import { PUZZLE_ACTIONS } from './puzzle-actions';
-import { REPLY_LOST } from './reader';
+import { GIT_HEAD, REPLY_LOST } from './reader';
 import type { Action, Asked, Reader } from './reader';
 
 const BUNDLED = [REPLY_LOST, new Uri('faultline', '/scenarios/ch8/reply-lost-with-key.scenario.yaml')];
@@ -20,6 +20,7 @@ const always = (): boolean => true;
 const inDiagram = ({ page }: Reader): boolean => page !== undefined;
 const inOwnFile = (reader: Reader): boolean => inDiagram(reader) && reader.uri.scheme === 'file';
 const inWhatIf = ({ page }: Reader): boolean => page !== undefined && page.whatIf !== '';
+const hasKeepButton = (reader: Reader): boolean => inWhatIf(reader) && reader.page!.keepTarget !== 'conflict';
 const hasNote = ({ page }: Reader): boolean => page?.notes.some(({ isInNotesFile }) => isInNotesFile) === true;
 const isExtended = (reader: Reader): boolean =>
   reader.scenarios.some(({ path }) => reader.textOf(path)!.includes(posix.basename(reader.uri.path)));
@@ -56,6 +57,8 @@ function keeping(
   const asked: Asked = { writes, failure, ...(words !== '' && { creates: 1, changes: 'kept file' }) };
   return reader.act(asked, action, (created) => {
     const hasFailed = reader.window.disk.failed.length > 0;
+    if (reader.window.disk.files.has(GIT_HEAD) && path.startsWith(`${FOLDER}/`))
+      expect(reader.textOf(path)!.split('\n'), 'a scenario in a repository').toEqual(lines);
     const sentences = lines.filter((line) => /^(?:title|about|#)|text:/.test(line));
     expect(reader.textOf(path)!.split('\n')).toEqual(expect.arrayContaining(sentences));
     expect(reader.page?.events === events, 'the diagram shows the same run').toBe(true);
@@ -73,6 +76,19 @@ function keeping(
     } else expect(created, 'a new scenario').toBeUndefined();
     if (!hasFailed) andThen?.();
   });
+}
+
+/** The first button of the what-if bar does what its label says. */
+async function selectKeepButton(reader: Reader): Promise<void> {
+  const { page, uri, window } = reader;
+  const isInFile = page!.keepTarget === 'file';
+  if (window.disk.files.has(GIT_HEAD) && uri.path.startsWith(`${FOLDER}/`)) expect(isInFile).toBe(false);
+  const before = reader.textOf(uri.path);
+  await keeping(reader, undefined, () =>
+    page!.send({ type: 'whatIf', what: isInFile ? 'keepInFile' : 'keepAsVariant' }),
+  );
+  if (isInFile) expect(reader.uri.path, 'the kept file').toBe(uri.path);
+  else expect(reader.textOf(uri.path), 'the original').toBe(before);
 }
 
 function expectSaved(reader: Reader): void {
@@ -241,6 +257,7 @@ export const ACTIONS = {
   undo: whatIf(2, ({ page }) => page!.send({ type: 'whatIf', what: 'undo' })),
   redo: whatIf(2, ({ page }) => page!.send({ type: 'whatIf', what: 'redo' })),
   keep: keep(5, ({ page }) => page!.send({ type: 'whatIf', what: 'keep' })),
+  keepButton: { weight: 3, applies: hasKeepButton, run: selectKeepButton },
   variant: keep(3, ({ window }) => window.execute('faultline.keepVariant')),
   save: {
     weight: 4,

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { nameNote } from '../../../src/rpc/named-note';
 import { Uri } from './fake/values';
 import { FOLDER } from './fake/window';
-import { COPY_FOLDERS, MEMBERS } from './reader';
+import { COPY_FOLDERS, GIT_HEAD, MEMBERS } from './reader';
 import type { Action, Asked, Note, Reader } from './reader';
 import { TOOL_ACTIONS } from './tool-actions';
 
@@ -101,6 +101,12 @@ function afterSaving(action: Action): Action {
 }
 
 export const CLUB_ACTIONS = {
+  // The buttons of an open what-if follow only at its next change.
+  gitInit: {
+    weight: 1,
+    applies: ({ window, whatIfs }) => window.options.hasFolder && whatIfs.size === 0,
+    run: async ({ window }) => void window.disk.files.set(GIT_HEAD, ''),
+  },
   author: {
     weight: 4,
     applies: () => true,

@@ -45,6 +45,8 @@ export interface Action {
 
 const BUNDLED = new Map(bundledFiles('.scenario.yaml').map(({ path, text }) => [path.slice('media'.length), text]));
 export const REPLY_LOST = new Uri('faultline', '/scenarios/ch8/reply-lost.scenario.yaml');
+/** This file makes the workspace a Git repository. */
+export const GIT_HEAD = `${FOLDER}/.git/HEAD`;
 /** The folders that get copies of the notes files. Each sorts before the originals, or is less nested than some. */
 export const COPY_FOLDERS = [`${FOLDER}/_site`, `${FOLDER}/.backup`, `${FOLDER}/ch8 copy`];
 export const SKIPPED_FOLDERS = [`${FOLDER}/.Trash-1000`, `${FOLDER}/branch`];

@@ -82,6 +82,9 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
   ['a note in a what-if belongs to its variant', 'bundled', 'lose:2 note:20 undo myNotes', ['scenario', 'notes']],
   ['Keep leaves a lesson as it is', 'own', 'try keep', ['scenario']],
   ['Keep edits a file that states no outcome', 'plain', 'lose keep crash:9 save', []],
+  ['the button edits a file that states no outcome', 'plain', 'lose keepButton', []],
+  ['the button leaves a lesson as it is', 'own', 'try keepButton', ['scenario']],
+  ['Keep writes a variant in a repository', 'plain', 'gitInit lose keepButton crash:9 save', ['scenario', 'scenario']],
   ['Keep edits a new scenario', 'plain', 'newScenario lose:1 keep', ['scenario']],
   ['Keep leaves the run of a variant as it is', 'plain', 'try variant open:1 lose keep', ['scenario', 'scenario']],
   ['a moved variant still extends its original', 'plain', 'try variant rename:2 rename:3', ['scenario']],
@@ -113,7 +116,7 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
   ['a failed note keeps the what-if', 'own', 'try note', [], { kind: 'full', suffix: '.notes.md' }],
 ])('%s', async (_, start, sequence, created, failure) => {
   const reader = await readerAfter(start, sequence, failure);
-  const files = reader.window.disk.uris().filter(({ path }) => !/\/(?:own|plain)\.scenario\.yaml$/.test(path));
+  const files = reader.window.disk.uris().filter(({ path }) => !/\/(?:own|plain)\.scenario\.yaml$|HEAD$/.test(path));
   expect(files.map(({ path }) => (path.endsWith('.md') ? 'notes' : 'scenario')).sort()).toEqual(created.sort());
 });
 
@@ -131,6 +134,20 @@ async function readerAfter(start: Start, sequence: string, failure?: WriteFailur
   await perform(reader, sequence, failure);
   return reader;
 }
+
+test.each<[Start, string[]]>([
+  ['plain', []],
+  ['own', ['Change own.scenario.yaml?']],
+])('Keep in File edits the %s scenario in a repository, after the questions %j', async (start, questions) => {
+  const reader = await readerAfter(start, 'gitInit try');
+  const keepInFile = (): void => reader.page!.send({ type: 'whatIf', what: 'keepInFile' });
+  reader.window.confirms = false;
+  if (questions.length > 0) await reader.act({}, keepInFile);
+  reader.window.confirms = true;
+  await reader.act({ writes: new RegExp(start), changes: 'kept file' }, keepInFile, () => reader.whatIfs.clear());
+  expect(reader.window.questions).toEqual(questions);
+  expect(reader.window.disk.read(STARTS[start])).toContain('idempotencyKey: true');
+});
 
 test('Save As in the text editor copies the notes', async () => {
   const reader = await readerAfter('own', 'note');

@@ -69,14 +69,19 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await expect.poll(buttons).toEqual(['Compare', 'Undo', 'Keep as a Variant…']);
   expect(await banner.innerText()).toContain('conflicts with your edit');
   await showWhatIf({ words, canRedo: true, target: 'file' });
-  await expect.poll(buttons).toEqual(['Compare', 'Undo', 'Keep', 'Keep as a Variant…']);
+  await expect.poll(buttons).toEqual(['Compare', 'Undo', 'Keep in File', 'Keep as a Variant…']);
+  await showWhatIf({ words, canRedo: true, target: 'variant' });
+  await expect.poll(buttons).toEqual(['Compare', 'Undo', 'Keep as a Variant', 'Keep in File']);
   expect(await banner.innerText()).toMatch(/^What-if: the first Charge from alice to the shop is lost\./);
   await expect.poll(() => page.locator('[aria-live]').first().innerText()).toContain(`What-if: ${words}`);
-  for (const name of ['Compare', 'Undo', 'Keep']) await banner.getByRole('button', { name, exact: true }).click();
+  for (const name of ['Compare', 'Undo', 'Keep as a Variant', 'Keep in File'])
+    await banner.getByRole('button', { name, exact: true }).click();
   for (const key of ['ControlOrMeta+z', 'ControlOrMeta+y']) await diagram.press(key);
   await expect
     .poll(() => sent('whatIf'))
-    .toEqual(['compare', 'undo', 'keep', 'undo', 'redo'].map((what) => ({ type: 'whatIf', what })));
+    .toEqual(
+      ['compare', 'undo', 'keepAsVariant', 'keepInFile', 'undo', 'redo'].map((what) => ({ type: 'whatIf', what })),
+    );
   expect(await view.axe()).toEqual([]);
   await view.screenshot('changed');
   await page.setViewportSize({ width: 400, height: 800 });
@@ -96,7 +101,7 @@ test('sends edits for keys, sets the menu context, and shows the change banner w
   await expect.poll(() => banner.count()).toBe(0);
   // Without a what-if, the key is left to the document.
   await diagram.press('ControlOrMeta+z');
-  expect(await sent('whatIf')).toHaveLength(5);
+  expect(await sent('whatIf')).toHaveLength(6);
 });
 
 test('shows the previous run as a ghost, goes to the first difference, and sends drags', async () => {

@@ -54,7 +54,7 @@ const NOT_IN_A_FILE = 'this failing run is not in a file. Save it as a scenario 
 
 export function createChanges(host: Host, store: ScenarioStore): Changes {
   const drafts = createDrafts(store);
-  const whatIf = createWhatIfSteps(store);
+  const whatIf = createWhatIfSteps(store, host.onError);
   const lifetime = watchWhatIfLifetime(host, store);
   /** The files whose what-if is being kept. A second request, such as a repeated key, must not write it again. */
   const keeping = new Set<string>();
@@ -144,6 +144,8 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
       if (view.viewType !== SCENARIO_EDITOR) return;
       if (action === 'compare') await whatIf.compareWithBefore(view);
       else if (action === 'keep') await keep(view);
+      else if (action === 'keepInFile') await keep(view, { target: 'file' });
+      else if (action === 'keepAsVariant') await keep(view, { target: 'variant' });
       else whatIf[action](view);
     },
     hasWhatIf: (view) => view.viewType === SCENARIO_EDITOR && whatIf.of(view).length > 0,

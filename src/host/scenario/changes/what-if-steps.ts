@@ -17,7 +17,8 @@ export interface WhatIfSteps {
   of(view: View): readonly WhatIfStep[];
   /** Whether a file has a what-if, also in a tab that is not shown. */
   isOpenOn(uri: Uri): boolean;
-  stateOf(view: View): WhatIfState;
+  /** Whether the what-if can be applied to the view's own file. */
+  isEditable(view: View): boolean;
   /** Adds the step of a gesture on the run of `draft`. Resolves to the reason for a failure, or to undefined. */
   add(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined>;
   undo(view: View): void;
@@ -39,14 +40,16 @@ interface EditedFailure {
   readonly original: LiveRun;
 }
 
-export function createWhatIfSteps(store: ScenarioStore): WhatIfSteps {
+export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown) => void): WhatIfSteps {
   const editedFailures = new WeakMap<LiveRun, EditedFailure>();
   /** The edited failing run that Redo shows after each failing run. */
   const undoneFailures = new WeakMap<LiveRun, LiveRun>();
   /** The state that each view has been told about, as JSON. */
   const reported = new WeakMap<View, string>();
+  /** The views in which *Keep* edits the file, as of their last finished what-if. */
+  const editsFile = new WeakSet<View>();
 
-  return { of: stepsOf, isOpenOn, stateOf, add, undo, redo, end, reportTo, compareWithBefore, compareWithStep };
+  return { of: stepsOf, isOpenOn, isEditable, add, undo, redo, end, reportTo, compareWithBefore, compareWithStep };
 
   function isOpenOn(uri: Uri): boolean {
     return store.whatIfs.of(uri).length > 0;
@@ -68,8 +71,25 @@ export function createWhatIfSteps(store: ScenarioStore): WhatIfSteps {
     const [written, changed] = [scenario.written?.scenario, scenario.parsed?.scenario];
     // A what-if that removes an inherited setting no longer extends the base file.
     const isEdit = view.feed.run?.info.readOnly !== true && changed?.extended?.length === written?.extended?.length;
-    const target = scenario.hasConflict ? 'conflict' : isEdit ? 'file' : 'copy';
+    const target = scenario.hasConflict ? 'conflict' : !isEdit ? 'copy' : editsFile.has(view) ? 'file' : 'variant';
     return { words, canRedo: scenario.undone.length > 0, target };
+  }
+
+  function isEditable(view: View): boolean {
+    return ['file', 'variant'].includes(stateOf(view).target);
+  }
+
+  /** The rule of *Keep* needs the finished run and reads files, so its result is reported after the what-if. */
+  async function updateTarget(view: View): Promise<void> {
+    const [scenario, steps] = [store.find(view.uri), stepsOf(view)];
+    if (scenario === undefined || steps.length === 0 || !isEditable(view)) return;
+    const { reasonForVariant } = await import('./keep-rule');
+    await scenario.settled();
+    const reason = await reasonForVariant(view.uri, scenario);
+    if (scenario.whatIf !== steps || !reported.has(view)) return;
+    if (reason === undefined) editsFile.add(view);
+    else editsFile.delete(view);
+    report(view);
   }
 
   async function add(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined> {
@@ -118,11 +138,19 @@ export function createWhatIfSteps(store: ScenarioStore): WhatIfSteps {
 
   function reportTo(view: View): void {
     if (!reported.has(view)) {
-      const subscription = view.feed.changed((change) => change === 'grown' || report(view));
-      view.panel.onDidDispose(() => subscription.dispose());
+      const subscription = view.feed.changed((change) => {
+        if (change !== 'grown') report(view);
+        // Each parse of the text or the what-if fires this change.
+        if (change === 'problems') updateTarget(view).catch(onError);
+      });
+      view.panel.onDidDispose(() => {
+        subscription.dispose();
+        reported.delete(view);
+      });
     }
     reported.set(view, '');
     report(view);
+    updateTarget(view).catch(onError);
   }
 
   function report(view: View): void {

@@ -55,11 +55,6 @@ export function copyContent(draft: Draft, change: string, original: Original): V
   return contentOf(linked?.ok ? linked.draft : copy, change, original, []);
 }
 
-/** Whether a file is named by its content. Other members can then have the same file, so its run must not change. */
-export function isNamedByContent(path: string): boolean {
-  return HASH_SUFFIX.test(runName(path));
-}
-
 function linkNoteOf({ path, link }: Original): { readonly text: string } | undefined {
   if (link === undefined) return undefined;
   const href = link.startsWith(BUNDLED_PREFIX) ? link : linkPath(link);

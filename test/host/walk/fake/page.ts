@@ -1,5 +1,5 @@
 /** The page of a diagram: it records what the host sends, and reports its step as the real page does. */
-import type { HostMessage, PinnedNote, ViewMessage } from '../../../../src/rpc/messages';
+import type { HostMessage, PinnedNote, ViewMessage, WhatIfState } from '../../../../src/rpc/messages';
 import type { NoteOffer, NoteToWrite, NoteWritten } from '../../../../src/rpc/note-draft';
 
 /** The part of the view state that outlives a hidden page. */
@@ -15,6 +15,7 @@ export class Page {
   length = 0;
   step = 0;
   whatIf = '';
+  keepTarget: WhatIfState['target'] | undefined;
   offer: NoteOffer | undefined;
   /** The commands that the host has sent. */
   commands: string[] = [];
@@ -44,7 +45,7 @@ export class Page {
       this.length += message.chunk.count;
     } else if (message.type === 'complete') this.goTo(this.step);
     else if (message.type === 'goTo') this.goTo(message.event);
-    else if (message.type === 'whatIf') this.whatIf = message.state.words;
+    else if (message.type === 'whatIf') [this.whatIf, this.keepTarget] = [message.state.words, message.state.target];
     else if (message.type === 'writeNote') this.offer = message.offer;
     else if (message.type === 'command') this.commands.push(message.command);
     else if (message.type === 'failure') this.formErrors.push(message.message);

@@ -25,7 +25,12 @@ export async function controlsInThemes(workbench: Workbench): Promise<void> {
   await view.locator('.diagram .view').press('a');
   const noteText = view.getByRole('textbox', { name: 'Text of the note, in Markdown' });
   await noteText.fill('A note');
-  await checkThemes(workbench, view, TO_DARK, 'what-if', ['Undo', 'Keep', 'Preview', 'Text of the note, in Markdown']);
+  await checkThemes(workbench, view, TO_DARK, 'what-if', [
+    'Undo',
+    'Keep as a Variant',
+    'Preview',
+    'Text of the note, in Markdown',
+  ]);
   await noteText.fill('');
   await noteText.press('Escape');
 

@@ -20,7 +20,7 @@ export async function editOnDiagram(workbench: Workbench): Promise<void> {
   await expectValueAtEnd(workbench, view);
   await stopManySeeds(workbench, view);
 
-  const variant = await keepAsVariant(workbench, view, 'reply-lost-remove-first-reply-shop-alice');
+  const variant = await keepAsVariant(workbench, 'reply-lost-remove-first-reply-shop-alice');
   expect(variant).toMatch(/^faultline: 1\nextend: reply-lost.scenario.yaml\n[^]*- delay: [^]*- atEnd: /);
   expect(workbench.readFile(path)).toBe(original);
   await workbench.screenshot('variant');
@@ -104,9 +104,9 @@ async function stopManySeeds(workbench: Workbench, view: Frame): Promise<void> {
 }
 
 /** Accepts the proposed file name, which must start with `start`, and returns the text of the new file. */
-async function keepAsVariant(workbench: Workbench, view: Frame, start: string): Promise<string> {
+async function keepAsVariant(workbench: Workbench, start: string): Promise<string> {
   const { page } = workbench;
-  await view.locator('.banner.change').getByRole('button', { name: 'Keep as a Variant…' }).click();
+  await workbench.command('Faultline: Keep as a Variant…');
   await expect
     .poll(() => quickInput(page).inputValue())
     .toMatch(new RegExp(`^${start}.*-[0-9a-f]{8}\\.scenario\\.yaml$`));
@@ -135,6 +135,6 @@ async function openRunFromTable(workbench: Workbench): Promise<void> {
   await expect.poll(currentCell).toContain('mixed');
   await cell.click();
   await expect.poll(currentCell).toBe('new');
-  const variant = await keepAsVariant(workbench, view, 'list-in-place-crash-laptop-power-cut-loses');
+  const variant = await keepAsVariant(workbench, 'list-in-place-crash-laptop-power-cut-loses');
   expect(variant).toContain('extend: list-in-place.scenario.yaml');
 }

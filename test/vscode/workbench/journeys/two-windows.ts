@@ -19,14 +19,14 @@ export async function twoWindows(first: Workbench): Promise<void> {
   await expect.poll(() => eventCount(firstView)).toBe(REPLY_LOST.withoutLoss);
   await second.execute('faultline.anotherSeed');
   await expect.poll(() => changeBanner(secondView)).toMatch(/^What-if: seed 2/);
-  await firstView.getByRole('button', { name: 'Keep', exact: true }).click();
+  await firstView.getByRole('button', { name: 'Keep in File' }).click();
   await expect.poll(() => first.readFile(path)).not.toContain('- lose: {');
 
   // The what-if of the second window now applies to the saved text.
   await expect.poll(() => eventCount(secondView)).toBe(REPLY_LOST.withoutLoss);
   expect(await changeBanner(secondView)).toMatch(/^What-if: seed 2/);
   await second.screenshot('two-windows');
-  await secondView.getByRole('button', { name: 'Keep', exact: true }).click();
+  await secondView.getByRole('button', { name: 'Keep in File' }).click();
   await expect.poll(() => first.readFile(path)).toContain('seed: 2');
   expect(first.readFile(path)).not.toContain('- lose: {');
 }
