@@ -13,7 +13,7 @@ import {
 import type { AccessibilityInformation, TreeDataProvider, Uri } from 'vscode';
 import type { Gallery, GalleryScenario } from '../notes/gallery';
 import { countText } from '../base/count';
-import { isDone, stateOf, tallyOf, progressTallyText } from '../notes/progress';
+import { isDone, isMissed, stateOf, tallyOf, progressTallyText } from '../notes/progress';
 import type { Progress } from '../notes/progress';
 import { bundledUri, scenarioIdOf } from './bundled-files';
 import { REPEATED_SCENARIOS, chaptersOf, numberedName, titleInBothEditions } from '../notes/chapters';
@@ -37,6 +37,7 @@ export interface ListedFile {
 
 type Item =
   | { readonly is: 'chapter'; readonly chapter: Chapter; readonly path: readonly Item[]; readonly more: Item }
+  | { readonly is: 'missed'; readonly chapter: Chapter; readonly count: number }
   | { readonly is: 'puzzle'; readonly puzzle: Puzzle; readonly id: string }
   | { readonly is: 'puzzles'; readonly children: readonly Item[] }
   | { readonly is: 'more'; readonly chapter: Chapter; readonly children: readonly Item[] }
@@ -58,7 +59,8 @@ export function registerGalleryView(host: Host): Disposable {
   };
   const provider: TreeDataProvider<Item> = {
     onDidChangeTreeData: changed.event,
-    getChildren: async (item) => [...(item ? childrenOf(item) : await loadRoots())],
+    getChildren: async (item) =>
+      item ? [...missedRow(item, host.progress.now), ...childrenOf(item)] : [...(await loadRoots())],
     getParent: (item) => findItem(roots ?? [], (each) => childrenOf(each).includes(item)),
     async getTreeItem(item) {
       const { openPrediction } = await import('../notes/predictions/all');
@@ -80,6 +82,9 @@ export function registerGalleryView(host: Host): Disposable {
   return Disposable.from(
     changed,
     tree,
+    commands.registerCommand('faultline.askMissedQuestions', async (chapter: string) =>
+      (await import('./notes/missed-questions')).askMissedQuestions(host, chapter),
+    ),
     host.progress.onDidChange(() => changed.fire(undefined)),
     host.views.changed.on(followActiveView),
     tree.onDidChangeVisibility(followActiveView),
@@ -119,6 +124,13 @@ function scenarioItem(scenario: GalleryScenario, chapter: Chapter): Item & { rea
   return { is: 'scenario', scenario, uri: uriOf(scenario), kind: 'scenario', listedIn: chapter.id };
 }
 
+/** A chapter with missed questions starts with a row that asks them again. */
+function missedRow(item: Item, progress: Progress): Item[] {
+  if (item.is !== 'chapter') return [];
+  const count = tallyOf(progress, scenariosIn(item.path), []).missed;
+  return count === 0 ? [] : [{ is: 'missed', chapter: item.chapter, count }];
+}
+
 /** Returns the row of a scenario in the followed chapter, or else in its own chapter, which comes first. */
 function rowOf(roots: readonly Item[], id: string, followed: string | undefined): Item | undefined {
   const isRow = (item: Item): boolean => item.is === 'scenario' && item.scenario.id === id;
@@ -152,10 +164,18 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
       row.id = item.chapter.id;
       const tally = tallyOf(progress, scenariosIn(item.path), []);
       row.description = tally.stepped > 0 ? `${tally.stepped}/${tally.scenarios}` : '';
+      if (tally.missed > 0) row.description += `, ${tally.missed} missed`;
       const details = [titleInBothEditions(item.chapter), item.chapter.topic, progressTallyText(tally)];
       row.tooltip = details.filter((part) => part !== '').join(' · ');
       row.accessibilityInformation = { label: row.tooltip };
       row.contextValue = 'chapter';
+      return row;
+    }
+    case 'missed': {
+      const row = new TreeItem(`Ask ${countText(item.count, 'missed question')} again`, None);
+      row.id = `${item.chapter.id}/missed`;
+      row.iconPath = new ThemeIcon('debug-restart');
+      row.command = { command: 'faultline.askMissedQuestions', title: 'Ask', arguments: [item.chapter.id] };
       return row;
     }
     case 'more': {
@@ -169,7 +189,7 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
       const row = new TreeItem(note.title, item.children.length > 0 ? Collapsed : None);
       row.id = note.page;
       const tally = tallyOf(progress, scenarios, note.sections);
-      row.iconPath = isDone(tally) ? doneIcon() : new ThemeIcon('book');
+      row.iconPath = tally.missed > 0 ? missedIcon() : isDone(tally) ? doneIcon() : new ThemeIcon('book');
       row.description = progressTallyText(tally);
       row.contextValue = 'notePage';
       row.tooltip = new MarkdownString(
@@ -210,9 +230,10 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
       const { title, topics } = prediction === undefined ? item.scenario : { title: prediction.title, topics: [] };
       const row = new TreeItem(title, None);
       row.id = item.listedIn === chapter ? id : `${item.listedIn}/${id}`;
-      const state = stateOf(progress, id);
-      row.iconPath = state === 'stepped' ? doneIcon() : new ThemeIcon('git-compare');
-      row.description = state === 'new' ? '' : STATES[state];
+      const state = isMissed(progress, id) ? 'missed' : stateOf(progress, id);
+      row.iconPath =
+        state === 'missed' ? missedIcon() : state === 'stepped' ? doneIcon() : new ThemeIcon('git-compare');
+      row.description = STATES[state];
       row.accessibilityInformation = accessibleLabel(row);
       row.contextValue = 'bundledScenario';
       row.tooltip = new MarkdownString(
@@ -224,7 +245,7 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
   }
 }
 
-const STATES = { opened: 'opened', stepped: 'stepped through' } as const;
+const STATES = { new: '', opened: 'opened', stepped: 'stepped through', missed: 'question missed' } as const;
 
 function accessibleLabel({ label, description }: TreeItem): AccessibilityInformation {
   return { label: [label, description].filter((part) => part !== '').join(', ') };
@@ -232,6 +253,10 @@ function accessibleLabel({ label, description }: TreeItem): AccessibilityInforma
 
 function doneIcon(): ThemeIcon {
   return new ThemeIcon('pass', new ThemeColor('testing.iconPassed'));
+}
+
+function missedIcon(): ThemeIcon {
+  return new ThemeIcon('error', new ThemeColor('testing.iconFailed'));
 }
 
 // Titles are plain text and must not be interpreted as Markdown.

@@ -17,6 +17,8 @@ export interface Progress {
   readonly answered: { readonly [question: string]: Answered };
   /** The chapter from which the last scenario was opened. It decides what follows a scenario of two chapters. */
   readonly chapter?: string;
+  /** Ids of the scenarios whose missed prediction is asked again, until the user answers or skips it. */
+  readonly reopened?: readonly string[];
 }
 
 export const NO_PROGRESS: Progress = { opened: [], stepped: [], asked: [], answered: {} };
@@ -31,7 +33,7 @@ const MOVED_PREDICTIONS: ReadonlyMap<string, string> = new Map([
 /** Validates stored progress and drops anything malformed. */
 export function readProgress(stored: unknown): Progress {
   if (stored === null || typeof stored !== 'object') return NO_PROGRESS;
-  const { opened, stepped, asked, answered, chapter } = stored as { readonly [key: string]: unknown };
+  const { opened, stepped, asked, answered, chapter, reopened } = stored as { readonly [key: string]: unknown };
   const answers =
     answered !== null && typeof answered === 'object'
       ? Object.entries(answered).filter(([, outcome]) => isAnswer(outcome))
@@ -42,6 +44,7 @@ export function readProgress(stored: unknown): Progress {
     asked: uniqueStrings(asked),
     answered: Object.fromEntries(answers.map(([id, outcome]) => [currentId(id), outcome])) as Progress['answered'],
     ...(typeof chapter === 'string' && { chapter }),
+    ...(Array.isArray(reopened) && { reopened: uniqueStrings(reopened) }),
   };
 }
 
@@ -54,14 +57,20 @@ export function predictionKey(scenario: string): string {
   return `predict/${scenario}`;
 }
 
-/** Returns true if the user has neither stepped through a scenario, nor answered or skipped its prediction. */
-export function isUnspoiled({ stepped, answered }: Progress, scenario: string): boolean {
+/** Returns true if a prediction is asked again, or if the user has not answered, skipped or stepped through it. */
+export function isPredictionOpen({ stepped, answered, reopened }: Progress, scenario: string): boolean {
+  if (reopened?.includes(scenario) === true) return true;
   return !stepped.includes(scenario) && !Object.hasOwn(answered, predictionKey(scenario));
 }
 
 /** Returns true if a scenario's prediction was started and still waits for its answer. */
 export function isAsked(progress: Progress, scenario: string): boolean {
-  return progress.asked.includes(scenario) && isUnspoiled(progress, scenario);
+  return progress.asked.includes(scenario) && isPredictionOpen(progress, scenario);
+}
+
+/** Returns true if the user has answered a scenario's prediction, but never correctly. */
+export function isMissed({ answered }: Progress, scenario: string): boolean {
+  return answered[predictionKey(scenario)] === 'wrong';
 }
 
 /** Records an opened item. Like the other `with…` functions, it returns the same object if nothing changes. */
@@ -88,6 +97,20 @@ export function withAnswer(progress: Progress, question: string, outcome: Answer
   return { ...progress, answered: { ...progress.answered, [question]: outcome } };
 }
 
+/** Records the answer to a prediction, or its skip. Both close it. */
+export function withPrediction(progress: Progress, scenario: string, outcome: Answered): Progress {
+  const answered = withAnswer(progress, predictionKey(scenario), outcome);
+  const next = outcome === 'seen' ? answered : withStepped(answered, scenario);
+  const { reopened = [] } = next;
+  return reopened.includes(scenario) ? { ...next, reopened: reopened.filter((id) => id !== scenario) } : next;
+}
+
+/** Asks these predictions again. They stay missed until the user answers them correctly. */
+export function withReopened(progress: Progress, scenarios: readonly string[]): Progress {
+  // Without an entry in `asked`, a prediction starts again when its scenario is opened from the path.
+  return { ...progress, reopened: scenarios, asked: progress.asked.filter((id) => !scenarios.includes(id)) };
+}
+
 export function stateOf({ opened, stepped }: Progress, scenario: string): 'new' | 'opened' | 'stepped' {
   return stepped.includes(scenario) ? 'stepped' : opened.includes(scenario) ? 'opened' : 'new';
 }
@@ -98,6 +121,8 @@ export interface Tally {
   readonly stepped: number;
   readonly questions: number;
   readonly answered: number;
+  /** The predictions and questions that the user has answered only wrongly. */
+  readonly missed: number;
 }
 
 export function tallyOf(
@@ -111,20 +136,24 @@ export function tallyOf(
     stepped: scenarios.filter(({ id }) => progress.stepped.includes(id)).length,
     questions: questions.length,
     answered: questions.filter((id) => Object.hasOwn(progress.answered, id)).length,
+    missed:
+      scenarios.filter(({ id }) => isMissed(progress, id)).length +
+      questions.filter((id) => progress.answered[id] === 'wrong').length,
   };
 }
 
-/** Formats a tally: `3 of 5 stepped through, 1 of 2 questions`, or '' if there is no progress. */
-export function progressTallyText({ scenarios, stepped, questions, answered }: Tally): string {
+/** Formats a tally: `3 of 5 stepped through, 1 of 2 questions, 1 missed`, or '' if there is no progress. */
+export function progressTallyText({ scenarios, stepped, questions, answered, missed }: Tally): string {
   const parts = [
     ...(stepped > 0 ? [`${stepped} of ${scenarios} stepped through`] : []),
     ...(answered > 0 ? [`${answered} of ${questions} ${questions === 1 ? 'question' : 'questions'}`] : []),
+    ...(missed > 0 ? [`${missed} missed`] : []),
   ];
   return parts.join(', ');
 }
 
-export function isDone({ scenarios, stepped, questions, answered }: Tally): boolean {
-  return scenarios + questions > 0 && stepped === scenarios && answered === questions;
+export function isDone({ scenarios, stepped, questions, answered, missed }: Tally): boolean {
+  return scenarios + questions > 0 && stepped === scenarios && answered === questions && missed === 0;
 }
 
 function uniqueStrings(stored: unknown): readonly string[] {

@@ -89,3 +89,65 @@ test('a block that names a file by its id follows a rename, and one that names a
   await settled(window, window.rename({ oldUri: ORIGINAL, newUri: Uri.file(`${FOLDER}/new.scenario.yaml`) }));
   expect(window.disk.files.get(`${FOLDER}/a.md`)).toBe(block('new.scenario.yaml') + block('reply-lost'));
 });
+
+interface Row {
+  readonly label: string;
+  readonly description?: string;
+  readonly command?: { readonly command: string; readonly arguments: unknown[] };
+}
+
+/** Resolves to the rows of a tree below the rows whose labels start with `path`. */
+async function rowsOf(window: FakeWindow, view: string, ...path: string[]): Promise<Row[]> {
+  const tree = window.trees.get(`faultline.${view}`)!;
+  let parent: unknown;
+  for (let depth = 0; ; depth++) {
+    const items = await settled(window, tree.getChildren(parent));
+    const rows = (await settled(window, Promise.all(items.map((item) => tree.getTreeItem(item))))) as Row[];
+    if (depth === path.length) return rows;
+    parent = items[rows.findIndex(({ label }) => label.startsWith(path[depth]!))];
+    expect(parent, path[depth]).toBeDefined();
+  }
+}
+
+const activeTab = ({ tabs }: FakeWindow) => tabs.activeTabGroup.activeTab!;
+const pageOf = (window: FakeWindow) => activeTab(window).panel!.page!;
+const click = (window: FakeWindow, { command }: Row) =>
+  settled(window, window.execute(command!.command, ...command!.arguments));
+
+test('a chapter marks its missed questions, and asks only those again', async () => {
+  const window = openWindow({});
+  const chapter = (): Promise<Row[]> => rowsOf(window, 'gallery', '8.');
+  const answer = async (how: 'right' | 'wrong' | 'seen'): Promise<void> => {
+    expect(pageOf(window).commands.splice(0)).toContain('predict');
+    await settled(window, pageOf(window).send({ type: 'predicted', how }));
+  };
+  for (const [k, how] of (['wrong', 'right', 'wrong'] as const).entries()) {
+    await click(window, (await chapter()).filter(({ label }) => !label.startsWith('Ask'))[k]!);
+    await answer(how);
+  }
+  const [ask, ...rows] = await chapter();
+  expect(ask!.label).toBe('Ask 2 missed questions again');
+  expect(rows.slice(0, 3).map((row) => row.description)).toEqual([
+    'question missed',
+    'stepped through',
+    'question missed',
+  ]);
+
+  await click(window, ask!);
+  await settled(window, window.reload());
+  await answer('right');
+  await settled(window, pageOf(window).send({ type: 'openNext' }));
+  expect(activeTab(window).input.uri.path).toContain('cannot-tell-apart');
+  await answer('seen');
+  expect((await chapter())[0]!.label).toBe('Ask 1 missed question again');
+});
+
+test('a note that is requested for a replaced run opens its form in the what-if', async () => {
+  const window = openWindow({ 'mine.scenario.yaml': SCENARIO });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  const page = pageOf(window);
+  const { run } = page;
+  await settled(window, window.execute('faultline.anotherSeed'));
+  await settled(window, page.send({ type: 'note', what: 'addNote', run, event: 0 }));
+  expect([page.run === run, page.offer?.run, window.alerts]).toEqual([false, page.run, []]);
+});

@@ -56,7 +56,7 @@ describe('reading progress', () => {
       '1 of 2 stepped through, 1 of 3 questions',
     );
     const all = ['p#a:1', 'p#b:1', 'p#b:2'].reduce(
-      (progress, question) => withAnswer(progress, question, 'wrong'),
+      (progress, question) => withAnswer(progress, question, 'seen'),
       withStepped(withStepped(NO_PROGRESS, 'a'), 'b'),
     );
     expect([
@@ -64,5 +64,8 @@ describe('reading progress', () => {
       isDone(tallyOf(NO_PROGRESS, scenarios, sections)),
       isDone(tallyOf(NO_PROGRESS, [], [])),
     ]).toEqual([true, false, false]);
+    const missed = withAnswer(withAnswer(all, 'p#a:1', 'wrong'), 'predict/b', 'wrong');
+    expect(summary(missed)).toBe('2 of 2 stepped through, 3 of 3 questions, 2 missed');
+    expect(isDone(tallyOf(missed, scenarios, sections))).toBe(false);
   });
 });

@@ -5,7 +5,7 @@ import { baseName } from '../../base/relative-path';
 import { GLOSSARY_PAGE } from '../../notes/anchors';
 import { markTerms } from '../../notes/mark-terms';
 import { readPage } from '../../notes/pages';
-import { nextScenario } from '../../notes/paths';
+import { nextScenario, pathOf } from '../../notes/paths';
 import type { ListedScenario } from '../../notes/paths';
 import { puzzleOfScenario } from '../../puzzles/catalogue';
 import { openPrediction, titleOnPath } from '../../notes/predictions/all';
@@ -91,7 +91,14 @@ export async function predictionOf(host: Host, uri: Uri, run: LiveRun): Promise<
 
 async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | undefined> {
   const id = scenarioIdOf(uri);
-  return id === undefined ? undefined : nextScenario(await host.gallery(), id, host.progress.now.chapter);
+  if (id === undefined) return undefined;
+  const gallery = await host.gallery();
+  const { chapter = '', reopened = [] } = host.progress.now;
+  // A reader who repeats the missed questions skips the scenarios between them.
+  const path = pathOf(gallery, chapter);
+  const at = path.findIndex((each) => each.id === id);
+  const missed = at < 0 ? undefined : path.slice(at + 1).find((each) => reopened.includes(each.id));
+  return missed ? { ...missed, listedIn: chapter } : nextScenario(gallery, id, chapter);
 }
 
 async function textOf(page: string): Promise<string> {

@@ -1,6 +1,6 @@
 /** Starts the prediction of a scenario that is opened from a chapter's path, and records its result. */
 import type { Uri } from 'vscode';
-import { isAsked, predictionKey } from '../../notes/progress';
+import { isAsked } from '../../notes/progress';
 import type { Answered } from '../../rpc/messages';
 import type { Host } from '../host';
 import type { View } from '../view/views';
@@ -24,8 +24,7 @@ export function resumePrediction({ progress }: Host, view: View): void {
 export function recordPrediction({ progress, views }: Host, uri: Uri, how: Answered): void {
   const id = scenarioIdOf(uri);
   if (id === undefined) return;
-  progress.answered(predictionKey(id), how);
-  if (how !== 'seen') progress.stepped(id);
+  progress.predicted(id, how);
   for (const view of viewsOf(views, id)) view.panel.title = `${id}.scenario.yaml`;
 }
 

@@ -11,6 +11,8 @@ import {
   withAsked,
   withChapter,
   withOpened,
+  withPrediction,
+  withReopened,
   withStepped,
 } from '../../notes/progress';
 import type { Progress } from '../../notes/progress';
@@ -27,6 +29,8 @@ export interface ReadingProgress extends Disposable {
   asked(scenario: string): void;
   followed(chapter: string): void;
   answered(question: string, how: Answered): void;
+  predicted(scenario: string, how: Answered): void;
+  reopened(scenarios: readonly string[]): void;
   reset(): void;
 }
 
@@ -49,6 +53,8 @@ export function createReadingProgress(memory: Memento): ReadingProgress {
     asked: (scenario) => update(withAsked(now, scenario)),
     followed: (chapter) => update(withChapter(now, chapter)),
     answered: (question, how) => update(withAnswer(now, question, how)),
+    predicted: (scenario, how) => update(withPrediction(now, scenario, how)),
+    reopened: (scenarios) => update(withReopened(now, scenarios)),
     reset: () => update(NO_PROGRESS),
     dispose: () => changed.dispose(),
   };

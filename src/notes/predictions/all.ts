@@ -1,6 +1,6 @@
 /** The predictions of all scenarios on the chapters' paths, and of those that have left a path. */
 import type { GalleryScenario } from '../gallery';
-import { isUnspoiled } from '../progress';
+import { isPredictionOpen } from '../progress';
 import type { Progress } from '../progress';
 import { CONSENSUS } from './consensus';
 import { FAULTS } from './faults';
@@ -25,7 +25,7 @@ export const PREDICTIONS: ReadonlyMap<string, Prediction> = new Map(
 
 /** Returns the prediction of a scenario, unless the user already knows its answer. */
 export function openPrediction(progress: Progress, scenario: string): Prediction | undefined {
-  return isUnspoiled(progress, scenario) ? PREDICTIONS.get(scenario) : undefined;
+  return isPredictionOpen(progress, scenario) ? PREDICTIONS.get(scenario) : undefined;
 }
 
 /** Returns the title for the path, which omits the result while the scenario's prediction is open. */

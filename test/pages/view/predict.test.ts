@@ -48,6 +48,19 @@ test('stops at the question, hides the result, and leads to the deciding step', 
   await feedback.waitFor({ state: 'detached' });
 });
 
+test('replays the run after an answer, and asks the question again on request', { tags: 'slow' }, async () => {
+  view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
+  const { page } = view;
+  const choice = page.getByRole('button', { name: 'only repeats its reply' });
+  await choice.click();
+  await page.evaluate(() => window.fakeHost.send({ type: 'predict' }));
+  await choice.click();
+  await page.getByRole('button', { name: 'Replay from the start' }).click();
+  await expect.poll(position).toMatch(/^Step [123] of/);
+  await expect.poll(position).toMatch(/^Step 4 of/);
+  expect(await predicted()).toEqual(['wrong', 'wrong'].map((how) => ({ type: 'predicted', how })));
+});
+
 test('reveals the run after Skip, or after a link to a hidden event', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
   const { page } = view;

@@ -23,7 +23,7 @@ export interface Predicting {
   skip(): void;
   /** Renders the setup and the open question. */
   question(): TemplateResult | typeof nothing;
-  /** Renders the feedback on the answer, until the next step. */
+  /** Renders the feedback on the answer and the button that replays the run, until the next step. */
   feedback(): TemplateResult | typeof nothing;
 }
 
@@ -32,6 +32,7 @@ export function createPredicting(
   transport: Transport,
   causal: Causal,
   tabs: SideTabs,
+  play: () => void,
   onChange: () => void,
 ): Predicting {
   let isWanted = false;
@@ -67,7 +68,8 @@ export function createPredicting(
     feedback: () =>
       prediction === undefined || chosen < 0
         ? nothing
-        : html`<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(({ isRight, lead, text }) => html`<p class=${isRight ? 'right' : 'wrong'}><strong>${lead}</strong> ${text}</p>`)}</div>`,
+        : html`<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(({ isRight, lead, text }) => html`<p class=${isRight ? 'right' : 'wrong'}><strong>${lead}</strong> ${text}</p>`)}</div>
+          <button class="primary replay" @click=${replay}>Replay from the start</button>`,
   };
 
   function update(): void {
@@ -82,7 +84,7 @@ export function createPredicting(
     if (isWanted) {
       isWanted = isRequested = false;
       subject = run;
-      prediction = undefined;
+      prediction = explainedStep = undefined;
       chosen = -1;
       // The host can locate the question only in a finished run, so everything is hidden until then.
       showUpTo(0);
@@ -128,6 +130,13 @@ export function createPredicting(
     focusDiagram();
     const feedback = feedbackOn(prediction, choice).map(({ lead, text }) => `${lead} ${text}`);
     store.announce(feedback.join(' ').replace(/\.$/, ''));
+  }
+
+  function replay(): void {
+    close();
+    store.move('first');
+    focusDiagram();
+    play();
   }
 
   function skipByUser(): void {

@@ -33,7 +33,7 @@ export function questionCard(
   const { choices } = question;
   // A card is a group rather than a landmark, because a page has several and landmarks need unique names.
   return html`<div role="group" class="question" aria-label="Question" data-question=${question.id}>
-    <p class="of">${glyph('asked')}<strong>Question</strong>${answered ? html`<span class="quiet done">${glyph('ok')}${ANSWERED_LABELS[answered]}</span>` : nothing}</p>
+    <p class="of">${glyph('asked')}<strong>Question</strong>${answered ? html`<span class="quiet done">${glyph(answered === 'wrong' ? 'lost' : 'ok')}${ANSWERED_LABELS[answered]}</span>` : nothing}</p>
     ${renderBlocks(question.ask, options)}
     ${
       choices.length === 0
@@ -64,7 +64,7 @@ function plainInline(inline: readonly Inline[], options: BlockOptions): ReturnTy
 
 const ANSWERED_LABELS: { readonly [A in Answered]: string } = {
   right: 'answered',
-  wrong: 'answered',
+  wrong: 'missed',
   seen: 'answer seen',
 };
 

@@ -53,14 +53,15 @@ const PADDING_PX = 12;
 
 /** `requestRender` requests a throttled call of `render`. */
 export function createSideArea(services: Services, requestRender: () => void): SideArea {
-  const { store, transport, frames, sideTabs, causal, why } = services;
+  const { store, transport, frames, sideTabs, causal, why, player } = services;
   const element = document.createElement('aside');
   element.className = 'side';
   element.setAttribute('aria-label', 'Step and notes');
   const panels = Object.fromEntries(SIDE_TABS.map((tab) => [tab, createTabPanel(tab)])) as Record<SideTab, HTMLElement>;
   const stepText = createStepText(store, why);
   const figures = createFigures(store, transport, requestRender, () => frames.nextFrame(draw));
-  const predicting = createPredicting(store, transport, causal, sideTabs, requestRender);
+  const play = (): void => (player.playing ? undefined : player.toggle());
+  const predicting = createPredicting(store, transport, causal, sideTabs, play, requestRender);
   const editor = createNoteEditorController(store, transport, requestRender, sideTabs);
   const firstTab = createFirstTab(services, panels.chapter, predicting, requestRender);
   // Lit does not notice that another template has taken a node, so the figures are moved between these two directly.

@@ -48,6 +48,7 @@ export class Page {
     else if (message.type === 'whatIf') [this.whatIf, this.keepTarget] = [message.state.words, message.state.target];
     else if (message.type === 'writeNote') this.offer = message.offer;
     else if (message.type === 'command') this.commands.push(message.command);
+    else if (message.type === 'predict') this.commands.push('predict');
     else if (message.type === 'failure') this.formErrors.push(message.message);
     else if (message.type === 'response') this.onNoteWritten(message.result as NoteWritten);
   }

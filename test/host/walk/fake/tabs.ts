@@ -48,6 +48,7 @@ export class Panel {
     readonly viewType: string,
     private readonly state: PageState,
     readonly reveal: () => void,
+    readonly dispose: () => void,
   ) {}
 
   load(): void {
@@ -120,7 +121,13 @@ export class Tabs {
       const active = visible && group === this.activeTabGroup;
       if (tab.panel === undefined) {
         if (!visible || !(input instanceof TabInputCustom)) continue;
-        const panel = (tab.panel = new Panel(this.clock, input.viewType, tab.state, () => void this.select(tab)));
+        const panel = (tab.panel = new Panel(
+          this.clock,
+          input.viewType,
+          tab.state,
+          () => void this.select(tab),
+          () => void this.close(tab),
+        ));
         panel.active = active;
         await this.resolve(input.uri, panel);
         if (panel.visible) panel.load();

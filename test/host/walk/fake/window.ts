@@ -193,7 +193,9 @@ export class FakeWindow {
       languages: orInert({
         match: ({ pattern }: { pattern?: string }, { uri }: TextDocument) => Number(matchesGlob(pattern ?? '', uri)),
       }),
-      TreeItem: class {},
+      TreeItem: class {
+        constructor(readonly label: unknown) {}
+      },
     };
     this.extension.activate(context, vscode, this.clock);
   }
