@@ -17,7 +17,7 @@ import { BUNDLED_PREFIX, titleLink } from '../notes/user/notes-title';
 import { folderOf } from '../notes/user/run-name';
 import { parseNotesFile, unreadNotesFile } from '../notes/user/notes-file';
 import type { ReaderNote } from '../notes/user/notes-file';
-import type { FolderContent } from '../player/environment';
+import type { FolderContent, Workspace } from '../player/environment';
 import { bundledPath, gallery } from './bundled';
 import { fileErrorCause, isFileError } from './file-error';
 import { joinPath, withSlashes } from './paths';
@@ -26,8 +26,9 @@ import { readBytesSync } from './read-files';
 export interface WorkspaceNotes {
   /** Resolves to the notes on the run at a path, which may be that of a bundled scenario. */
   notesOf(path: string): Promise<ReaderNote[]>;
-  /** Resolves to the files in and below a folder, and the bundled scenarios on which they have notes. */
+  /** Resolves to the files in and below a folder, and the other scenarios on which they have notes. */
   contentOf(folder: string): Promise<FolderContent>;
+  workspace(): Promise<Workspace>;
   /** Resolves to a warning for each notes file that no run shows, or that is not parsed completely. */
   warnings(): Promise<string[]>;
   /** Resolves to the warnings about the files that are not parsed completely. */
@@ -40,6 +41,7 @@ interface NotesFile extends Owner {
   readonly omission?: string | undefined;
 }
 
+const SCENARIO = '.scenario.yaml';
 const DISK = nodeDisk(
   { lstat, readdir, realpath, stat, readFile: async (path) => readBytesSync(path) },
   (path) => path,
@@ -62,12 +64,15 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
     filesNamed: async (name) => (await byName).get(foldedPath(name)) ?? [],
   });
   const files = search.then(({ files: found }) => Promise.all(found.filter(isNotesFile).sort().map(read)));
+  const bundledPaths = new Map([...bundled].map(([path, run]) => [run, path]));
+  const keyOf = async (path: string): Promise<string> => bundled.get(path) ?? spelledAddress(path);
+  const addressOf = (run: string): string => bundledPaths.get(run) ?? displayed(run);
   /** The files that `notesOf` has read outside the workspace. */
   const adjacentFiles = new Map<string, NotesFile>();
 
   return {
     async notesOf(path) {
-      const run = bundled.get(path) ?? (await spelledAddress(path));
+      const run = await keyOf(path);
       // The default folder of the run's notes can be outside the workspace.
       const folder = bundled.has(path) ? cwd : folderOf(run);
       const addresses = new Set((await files).map(({ address }) => address));
@@ -83,12 +88,16 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       const start = await spelledFolder(folder);
       const { files: found, isComplete } = await (start === root ? search : searchFiles(DISK, start));
       const paths = found.map((file) => file.slice(start.length));
-      const bundledPaths = new Map([...bundled].map(([path, run]) => [run, path]));
       const annotated = (await files).flatMap(({ address: file, runs: [run = ''] }) => {
-        const address = file.startsWith(start) ? bundledPaths.get(run) : undefined;
-        return address === undefined ? [] : { address, path: folderOf(file.slice(start.length)) + baseName(run) };
+        if (!file.startsWith(start) || run.startsWith(start) || !run.endsWith(SCENARIO)) return [];
+        return { address: addressOf(run), path: folderOf(file.slice(start.length)) + baseName(run) };
       });
       return { files: [...paths.map((path) => ({ address: joinPath(folder, path), path })), ...annotated], isComplete };
+    },
+    async workspace() {
+      const keys = (await search).files.filter((file) => file.endsWith(SCENARIO));
+      const scenarios = keys.map((key) => ({ key, path: key.slice(root.length), text: scenarioText(key) }));
+      return { scenarios, annotated: (await files).flatMap(({ runs }) => runs), keyOf, addressOf };
     },
     warnings: async () => [
       ...((await search).isComplete ? [] : [incompleteSearchWarning(root)]),
@@ -116,6 +125,16 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       if (!isFileError(error)) throw error;
       return { address, notes: [], runs: [], problem: `the file cannot be read: ${fileErrorCause(error)}` };
     }
+  }
+}
+
+/** An unreadable scenario is no variant. If it is an input, its page reports the cause. */
+function scenarioText(address: string): string {
+  try {
+    return statSync(address).size > MAX_NOTES_FILE_BYTES ? '' : decodeFileText(readBytesSync(address));
+  } catch (error) {
+    if (isFileError(error)) return '';
+    throw error;
   }
 }
 

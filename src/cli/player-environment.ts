@@ -23,7 +23,7 @@ import type { WorkspaceNotes } from './notes-files';
 import { joinPath } from './paths';
 import { readBytesSync, readUtf8Sync, recordInput } from './read-files';
 import { readRun } from './read-run';
-import { draftWithOverrides } from './read-scenarios';
+import { SCENARIO_OPTIONS, draftWithOverrides } from './read-scenarios';
 
 const BUNDLED = 'faultline:/';
 
@@ -53,6 +53,8 @@ export function playerEnvironment(args: Args, notes: WorkspaceNotes): Environmen
       return existsSync(path) && statSync(path).size > maxBytes ? undefined : readBytes(path);
     },
     loadRun: (path) => loadRun(path, args, notes),
+    notesOf: notes.notesOf,
+    workspace: async () => (SCENARIO_OPTIONS.some(({ name }) => args.has(name)) ? undefined : notes.workspace()),
     // The option declares all Markdown files to be study notes.
     studyPathOf: args.has('illustrate') ? async (path) => studyPath(path) : undefined,
     complete: async (job) => runToEnd(job),
@@ -88,7 +90,8 @@ async function loadRun(path: string, args: Args, notes: WorkspaceNotes): Promise
   const draft = run?.source && draftWithOverrides(run.source, io);
   if (run === undefined || (run.source !== undefined && draft === undefined)) {
     const error = diagnostics.find((line) => line.includes(': error: ')) ?? `cannot read ${path}`;
-    throw new PageError(error.replace(/^faultline: error: |(?<=: )error: /, ''));
+    const message = error.replace(/^faultline: error: |(?<=: )error: /, '');
+    throw new PageError(message, message.replace(/^.*[\\/](?=[^\\/]+:\d+:\d+: )/, ''));
   }
   const { trace, source, notes: missing } = run;
   if (draft !== undefined && source!.overrides.length > 0) return whatIfRun(draft, runName(basename(path)));

@@ -10,12 +10,16 @@ import type { AddedDiagram } from './added-diagrams';
 import { blocksHtml } from './blocks-html';
 import type { Article, Deck, Page } from './deck';
 import { MAX_FILES, deckFiles } from './deck-files';
+import { withVariants } from './deck-variants';
+import type { DeckEntry } from './deck-variants';
 import { PageError } from './embed-run';
 import type { Environment } from './environment';
 import { illustrate } from './illustrate';
 import { addMarkdown } from './markdown-pages';
+import { bylinesOf, playerNotes } from './note-html';
 import { createPageList } from './page-list';
 import type { PageList } from './page-list';
+import { signedNotesOf, unpinnedNote } from './unpinned-notes';
 
 /** A key of `CHAPTERS`, or the addresses of runs, Markdown files and folders. */
 export type DeckInput = { readonly chapter: string } | { readonly files: readonly string[]; readonly title?: string };
@@ -40,18 +44,31 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     'chapter' in input
       ? pathOf(environment.gallery, input.chapter).map(({ path }) => environment.bundled(path))
       : input.files;
-  const { direct: files, nested, omissions: unlisted } = await deckFiles(inputs, environment);
-  const added = await illustrate(environment, [...files, ...nested.map(({ address }) => address)]);
-  const omissions = [...unlisted, ...added.omissions];
+  const { files, omissions: unlisted } = await deckFiles(inputs, environment);
+  const added = await illustrate(
+    environment,
+    files.map(({ address }) => address),
+  );
+  const { entries, omissions: excess } = await withVariants(
+    files,
+    environment,
+    'chapter' in input ? input.chapter : undefined,
+  );
+  const omissions = [...unlisted, ...excess, ...added.omissions];
+  const isSingle = files.length === 1 && files[0]!.address === inputs[0];
   const titles: string[] = [];
-  if (files.length <= MAX_FILES) for (const file of files) titles.push(await addFile(list, file, added.diagrams));
-  // A subfolder can hold anything, such as an unfinished answer to a puzzle, so its files never fail the export.
-  for (const { address, path } of nested) {
-    const [error] = await list.allOrNothing(() => addFile(list, address, added.diagrams));
-    if (error !== undefined) omissions.push(`${path} is not included. ${error}`);
+  const paths = new Map<string, string>();
+  for (const entry of files.length <= MAX_FILES ? entries : []) {
+    const first = list.pages.length;
+    const build = async (): Promise<void> => void titles.push(await addFile(list, entry, added.diagrams));
+    // A variant that no longer runs fails the export only if it is the whole input.
+    const isRequired = entry.origin === undefined ? entry.role !== 'optional' : isSingle && entry.role === 'input';
+    if (isRequired) await build();
+    else omissions.push(...(await addOptional(list, entry, build)));
+    if (list.pages.length > first && !MARKDOWN_FILE.test(entry.address)) paths.set(list.pages[first]!.id, entry.path);
   }
-  const { pages, recordings } = list;
-  const isSingle = files.length === 1 && files[0] === inputs[0] && nested.length === 0;
+  const { recordings } = list;
+  const pages = withDistinctTitles(list.pages, paths);
   const title =
     chapterTitle ??
     (isSingle ? titles[0]! : (('title' in input ? input.title : undefined) ?? environment.nameOf(inputs[0]!)));
@@ -68,8 +85,16 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   return { deck, errors, omissions, warnings: [...omissions, ...warnings], sources: list.sources };
 }
 
+/** Resolves to the omission if the file fails. Its page then remains only if it has readers' notes. */
+async function addOptional(list: PageList, entry: DeckEntry, build: () => Promise<void>): Promise<string[]> {
+  const [error] = await list.failuresOf(build, entry.isAnnotated ? 'keep' : 'remove');
+  if (error === undefined) return [];
+  return [`${entry.path} ${entry.isAnnotated ? 'has its notes, but no diagram' : 'is not included'}. ${error}`];
+}
+
 /** Adds the pages of a file, and returns its title. */
-async function addFile(list: PageList, file: string, added: readonly AddedDiagram[]): Promise<string> {
+async function addFile(list: PageList, entry: DeckEntry, added: readonly AddedDiagram[]): Promise<string> {
+  const { address: file, isAnnotated, isNested, origin } = entry;
   const ownDiagrams = added.filter(({ address }) => address === file);
   let title = list.environment.nameOf(file);
   await list.attempt(title, async () => {
@@ -80,7 +105,27 @@ async function addFile(list: PageList, file: string, added: readonly AddedDiagra
       title = page.run?.questions[0]?.title ?? page.title;
     }
   });
+  if (isAnnotated) {
+    const page = list.pages.pop()!;
+    const hasFailed = page.run === undefined && page.timeline === undefined;
+    list.pages.push({ ...(hasFailed ? await withNotesAsText(page, file, list.environment) : page), isNested, origin });
+  }
   return title;
+}
+
+async function withNotesAsText(page: Page, address: string, environment: Environment): Promise<Page> {
+  const text = await environment.readText(address).catch(() => '');
+  const notes = playerNotes([...signedNotesOf(text), ...(await environment.notesOf(address)).map(unpinnedNote)]);
+  return { ...page, html: page.html + notes.map(({ html }) => html).join(''), bylines: bylinesOf(notes) };
+}
+
+/** Runs with the same title get their paths, which are indexed by the ids of their pages. */
+function withDistinctTitles(pages: readonly Page[], paths: ReadonlyMap<string, string>): Page[] {
+  const titles = pages.filter(({ id }) => paths.has(id)).map(({ title }) => title);
+  return pages.map((page) => {
+    const isAmbiguous = paths.has(page.id) && titles.indexOf(page.title) !== titles.lastIndexOf(page.title);
+    return isAmbiguous ? { ...page, path: paths.get(page.id)! } : page;
+  });
 }
 
 /** A `.txt` file that is not a log is probably study notes. */

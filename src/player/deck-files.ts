@@ -4,11 +4,17 @@ import { hasCopyName } from '../notes/user/identical-notes';
 import { folderOf, runName } from '../notes/user/run-name';
 import type { Environment, FolderFile } from './environment';
 
+export interface DeckFile extends FolderFile {
+  /**
+   * An `input` was named by the user, and a `listed` file is directly in such a folder. An `optional` file never fails
+   * the export, because a subfolder can hold anything, such as an unfinished answer to a puzzle.
+   */
+  readonly role: 'input' | 'listed' | 'optional';
+}
+
 export interface DeckFiles {
-  /** The inputs, and the files directly in their folders. Their number may exceed `MAX_FILES`. */
-  readonly direct: readonly string[];
-  /** The files in subfolders that fit within `MAX_FILES`. */
-  readonly nested: readonly FolderFile[];
+  /** Only the optional files are limited to `MAX_FILES`. */
+  readonly files: readonly DeckFile[];
   /** A sentence for each group of files that is not included. */
   readonly omissions: readonly string[];
 }
@@ -21,37 +27,42 @@ const PAGE_FILE =
 const DATA_FILE = /\.(?:json|ndjson|log|txt|pb|gz|zst)$/i;
 
 export async function deckFiles(inputs: readonly string[], { list, nameOf }: Environment): Promise<DeckFiles> {
-  const direct: string[] = [];
+  const direct: DeckFile[] = [];
   const below: FolderFile[] = [];
   const data: string[] = [];
   const omissions: string[] = [];
   for (const input of inputs) {
     const content = await list(input);
     if (content === undefined) {
-      direct.push(input);
+      direct.push({ address: input, path: nameOf(input), role: 'input' });
       continue;
     }
     if (!content.isComplete) omissions.push(`${nameOf(input)} has too many subfolders, so some were not searched.`);
     const pages = content.files.filter(({ path }) => PAGE_FILE.test(path)).sort(byFolderAndName);
     const others = content.files.map(({ path }) => path).filter(isDataFile);
-    const own = pages.filter(({ path }) => !isNested(path)).map(({ address }) => address);
+    const own = withoutRepeats(
+      pages.filter(({ path }) => !isNested(path)),
+      [],
+    );
     // A folder with logs and no run of its own is one recording.
     const isRecording = own.length === 0 && others.some((path) => !isNested(path) && path.endsWith('.log'));
-    for (const address of isRecording ? [input] : new Set(own)) direct.push(address);
+    for (const file of isRecording ? [{ address: input, path: nameOf(input) }] : own)
+      direct.push({ ...file, role: 'listed' });
     for (const file of pages) if (isNested(file.path)) below.push(file);
     if (!isRecording) for (const path of others.sort()) if (!isInCopy(path)) data.push(path);
   }
 
   const originals = below.filter(({ path }) => !isInCopy(path));
   const nested = withoutRepeats(originals, direct);
-  const copies = withoutRepeats(below, [...direct, ...originals.map(({ address }) => address)]);
+  const copies = withoutRepeats(below, [...direct, ...originals]);
   const room = Math.max(0, MAX_FILES - direct.length);
   omissions.push(
     ...omission(`an export has at most ${MAX_FILES} files`, pathsOf(nested.slice(room))),
     ...omission('the folder is hidden or looks like a copy', [...new Set(pathsOf(copies).map(folderOf))]),
     ...omission('the name is not that of a run', data),
   );
-  return { direct, nested: nested.slice(0, room), omissions };
+  const optional = nested.slice(0, room).map((file): DeckFile => ({ ...file, role: 'optional' }));
+  return { files: [...direct, ...optional], omissions };
 }
 
 function isDataFile(path: string): boolean {
@@ -62,7 +73,7 @@ function isNested(path: string): boolean {
   return path.includes('/');
 }
 
-function isInCopy(path: string): boolean {
+export function isInCopy(path: string): boolean {
   return isNested(path) && hasCopyName(folderOf(path));
 }
 
@@ -71,8 +82,8 @@ function pathsOf(files: readonly FolderFile[]): string[] {
 }
 
 /** Several folders can have notes on one bundled scenario, and a selection can have a folder and its subfolder. */
-function withoutRepeats(files: readonly FolderFile[], included: readonly string[]): FolderFile[] {
-  const seen = new Set(included);
+function withoutRepeats(files: readonly FolderFile[], included: readonly FolderFile[]): FolderFile[] {
+  const seen = new Set(included.map(({ address }) => address));
   return files.filter(({ address }) => !seen.has(address) && seen.add(address));
 }
 
@@ -81,7 +92,7 @@ function byFolderAndName({ path: a }: FolderFile, { path: b }: FolderFile): numb
   return compare(folderOf(a), folderOf(b)) || compare(runName(a), runName(b)) || compare(baseName(a), baseName(b));
 }
 
-function omission(reason: string, names: readonly string[]): string[] {
+export function omission(reason: string, names: readonly string[]): string[] {
   if (names.length === 0) return [];
   const more = names.length > MAX_LISTED_NAMES ? ` and ${names.length - MAX_LISTED_NAMES} more` : '';
   return [`Not included, because ${reason}: ${names.slice(0, MAX_LISTED_NAMES).join(', ')}${more}.`];

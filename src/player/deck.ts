@@ -31,8 +31,14 @@ export interface Page {
   readonly omissions: readonly string[];
   /** The page continues the text of an earlier page, so the contents omit it. */
   readonly isContinued?: boolean;
-  /** The page is part of a section that an earlier page begins, so the contents indent it. */
-  readonly isNested?: boolean;
+  /** The page is part of an earlier page's section, or a variant of its run, so the contents indent it. */
+  readonly isNested?: boolean | undefined;
+  /** For a variant with readers' notes: “Variant of reply-lost”, or why it has no original. */
+  readonly origin?: string | undefined;
+  /** The relative path of the run, if another run has the same title. */
+  readonly path?: string;
+  /** The author of each reader's note on the page. */
+  readonly bylines?: readonly string[];
   /** Faultline added this diagram to study notes. The reader can skip such pages. */
   readonly isAdded?: boolean;
   /** The anchors of the document's headings that lead to this page. */
@@ -73,8 +79,8 @@ export interface Note {
   readonly event: number;
   readonly html: Html;
   readonly see?: string | undefined;
-  /** Set for a note with an author. Any other note is the text of the scenario or of the document. */
-  readonly isCard?: true;
+  /** The author of a card. Any other note is the text of the scenario or of the document. */
+  readonly byline?: string;
 }
 
 /** The message that *Present* sends to VS Code when the user presses **A**. */

@@ -12,7 +12,15 @@ export const MAX_RUN_EVENTS = 100_000;
 const MAX_RUN_CHARS = 30_000_000;
 
 /** An input that cannot become a page. The message is for the user. */
-export class PageError extends Error {}
+export class PageError extends Error {
+  /** The message for the page itself, which must not reveal a folder of the user. */
+  readonly pageMessage: string;
+
+  constructor(message: string, pageMessage = message) {
+    super(message);
+    this.pageMessage = pageMessage;
+  }
+}
 
 /** The events of a page. `to` is inclusive. */
 export interface Part {

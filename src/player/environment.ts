@@ -1,5 +1,6 @@
 /** What the command line and the extension supply to an export. An address is a path or a URI, as the host chooses. */
 import type { Gallery } from '../notes/gallery';
+import type { ReaderNote } from '../notes/user/notes-file';
 import type { PinnedNote } from '../rpc/messages';
 import type { Draft } from '../scenario/edit/draft';
 import type { Trace } from '../trace/trace';
@@ -19,7 +20,7 @@ export interface LoadedRun {
 
 export interface FolderFile {
   readonly address: string;
-  /** The path from the listed folder, with slashes. A bundled scenario has the folder of its notes file. */
+  /** The path from the listed folder, with slashes. A scenario outside it has the folder of its notes file. */
   readonly path: string;
 }
 
@@ -27,6 +28,22 @@ export interface FolderContent {
   readonly files: readonly FolderFile[];
   /** False if the search stopped at its limit of folders. */
   readonly isComplete: boolean;
+}
+
+export interface WorkspaceScenario {
+  readonly key: string;
+  /** The path from the workspace folder, with slashes. */
+  readonly path: string;
+  readonly text: string;
+}
+
+/** The scenarios and notes of the workspace. A key is an address in the form of notes-owner.ts, one for each file. */
+export interface Workspace {
+  readonly scenarios: readonly WorkspaceScenario[];
+  /** The keys of the runs that have notes in a notes file. */
+  readonly annotated: readonly string[];
+  keyOf(address: string): Promise<string>;
+  addressOf(key: string): string;
 }
 
 /** A method that cannot read its file rejects with a `PageError`. */
@@ -39,13 +56,17 @@ export interface Environment {
   /** Whether a file is neither bundled nor in or below the folder of `document`. */
   isOutside(address: string, document: string): boolean;
   nameOf(address: string): string;
-  /** Resolves to the files in and below a folder, and the bundled scenarios that they annotate; undefined for a file. */
+  /** Resolves to the files in and below a folder, and the other scenarios that they annotate; undefined for a file. */
   list(address: string): Promise<FolderContent | undefined>;
   exists(address: string): Promise<boolean>;
   readText(address: string): Promise<string>;
   /** Resolves to undefined, without reading, if the file is larger than `maxBytes`. */
   readBytes(address: string, maxBytes: number): Promise<Uint8Array | undefined>;
   loadRun(address: string): Promise<LoadedRun>;
+  /** Resolves to the notes in the notes files of a run. */
+  notesOf(address: string): Promise<readonly ReaderNote[]>;
+  /** Resolves to undefined if the input is a what-if, to which the variants of its file do not belong. */
+  workspace?(): Promise<Workspace | undefined>;
   /** Runs a job to its end. It may reject to cancel the export. */
   complete<T>(job: Generator<void, T>): Promise<T>;
   /**

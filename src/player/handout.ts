@@ -7,9 +7,10 @@ import type { FigureBlock } from '../formats/svg/figures';
 import { HEADS_PX } from '../formats/svg/steps';
 import { px } from '../formats/svg/xml';
 import { htmlText } from '../notes/html-text';
-import type { Deck, Html, Page, Question, Run, TimelineSteps } from './deck';
+import type { Deck, Html, Note, Page, Question, Run, TimelineSteps } from './deck';
 import { paragraphHtml } from './html';
 import { openRun } from './open-run';
+import { sourceLineOf } from './source-line';
 
 const WIDTH_PX = 480;
 const SIDE_PX = 320;
@@ -38,9 +39,10 @@ export function* handoutOf({ title, pages }: Deck): Generator<void, Html> {
 /** Stores an answer, and returns the reference to it. */
 type AddAnswer = (answer: Html) => Html;
 
-function pageHtml({ title, html, omissions, run, timeline, isContinued }: Page, addAnswer: AddAnswer): Html {
+function pageHtml(page: Page, addAnswer: AddAnswer): Html {
+  const { title, html, omissions, run, timeline, isContinued } = page;
   const text = html.replace(FOLDED_ANSWER, (folded, answer: Html) => screenOnly(folded) + addAnswer(answer));
-  const heading = isContinued ? '' : `<h2>${htmlText(title)}</h2>`;
+  const heading = isContinued ? '' : `<h2>${htmlText(title)}</h2>${paragraphHtml(sourceLineOf(page))}`;
   const remarks = omissions.map(paragraphHtml).join('');
   if (run === undefined)
     return `<section>${heading}${timeline ? timelineHtml(timeline) : ''}${text}${remarks}</section>\n`;
@@ -75,9 +77,11 @@ function runHtml(run: Run, addAnswer: AddAnswer): Html {
   const blockHtml = (name: string, block: FigureBlock | undefined, blockPx: number): Html =>
     block === undefined || block.heightPx === 0 ? '' : svgHtml(name, blockPx, block.heightPx, block.draw(0));
   const timeHtml = (step: number): Html => `<p><b>${htmlText(steps[step]!.time || open.captionOf(step))}</b></p>`;
+  const stepOfNote = ({ event }: Note): number => (event < 0 ? -1 : open.stepOf(event));
   const notes = run.notes
-    .toSorted((a, b) => a.event - b.event)
-    .map((note) => `<div class="p-note">${note.event < 0 ? '' : timeHtml(open.stepOfNote(note))}${note.html}</div>`);
+    .filter(({ html }) => html !== '')
+    .sort((a, b) => stepOfNote(a) - stepOfNote(b))
+    .map((note) => `<div class="p-note">${note.event < 0 ? '' : timeHtml(stepOfNote(note))}${note.html}</div>`);
   const questions = run.questions.map(
     (question) => timeHtml(open.stepOfQuestion(question)) + questionHtml(question) + addAnswer(answerHtml(question)),
   );

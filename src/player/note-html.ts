@@ -1,24 +1,35 @@
 /** Converts a pinned note to a note of the player. A note with an author is a card, as in the editor. */
 import { bylineOf } from '../base/byline';
 import { htmlText } from '../notes/html-text';
+import { originalReferenceOf } from '../notes/user/variants';
 import type { PinnedNote } from '../rpc/messages';
 import { blocksHtml } from './blocks-html';
 import type { Note } from './deck';
 import { paragraphHtml } from './html';
 
-/** Omits the notes that have no visible text. */
+/** Omits the notes that have no visible text. The cards are in order of date, after those without a date. */
 export function playerNotes(notes: readonly PinnedNote[]): Note[] {
-  return notes.filter(({ text, blocks }) => text !== undefined && blocks?.length !== 0).map(playerNote);
+  const dateOf = (note: PinnedNote): string => (bylineOf(note) && note.date) ?? '';
+  return notes
+    .filter(({ text, blocks }) => text !== undefined && blocks?.length !== 0)
+    .sort((a, b) => dateOf(a).localeCompare(dateOf(b), 'en'))
+    .map(playerNote);
+}
+
+export function bylinesOf(notes: readonly Note[]): string[] {
+  return notes.flatMap(({ byline }) => byline ?? []);
 }
 
 function playerNote(note: PinnedNote): Note {
   const { event, see, text, blocks, date } = note;
   const body = blocks === undefined ? paragraphHtml(text!) : blocksHtml(blocks);
   const byline = bylineOf(note);
+  // A variant's link to its original leads to a file, which the player cannot open.
+  if (byline === undefined && originalReferenceOf(text!).link !== undefined) return { event, see, html: '' };
   if (byline === undefined) return { event, see, html: body + factsHtml([...locationFacts(note), date]) };
   const head = `<p class="p-byline"><b>${htmlText(byline)}</b>${date ? ` · ${htmlText(date)}` : ''}</p>`;
   const html = `<div class="p-card">${head}${body}${factsHtml(locationFacts(note))}</div>`;
-  return { event, see, html, isCard: true };
+  return { event, see, html, byline };
 }
 
 function locationFacts({ lane, was, writtenAt }: PinnedNote): (string | undefined)[] {

@@ -22,6 +22,7 @@ export interface OpenRun extends SteppedPicture {
   /** The step of the run's verdict or of its first violation. */
   readonly point: number | undefined;
   captionOf(step: number): string;
+  /** A note at the step of a question could reveal the answer, so it is shown one step later. */
   stepOfNote(note: Note): number;
   stepOfQuestion(question: Question): number;
   /** Returns the step whose picture shows the answer. */
@@ -59,7 +60,11 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
       const { events } = steps[step]!;
       return run.folds.find(({ event }) => event === events[0])?.caption ?? stepCaption(source, events);
     },
-    stepOfNote: ({ event }) => stepOf(event < 0 ? (run.start ?? -1) : event),
+    stepOfNote({ event }) {
+      if (event < 0) return stepOf(run.start ?? -1);
+      const isAsked = run.questions.some((question) => stepOfQuestion(question) === stepOf(event));
+      return Math.min(stepOf(event) + (isAsked ? 1 : 0), steps.length - 1);
+    },
     stepOfQuestion,
     stepOfAnswer: (each) => Math.min(steps.length - 1, Math.max(stepOfQuestion(each) + 1, stepOf(each.deciding))),
     figures: (step, pagePx, isAsking) =>

@@ -32,8 +32,8 @@ export interface PageList {
   ): Promise<void>;
   /** Runs `build`. If that throws a `PageError`, adds a page with its message. */
   attempt(title: string, build: () => Promise<void>): Promise<void>;
-  /** Runs `build`. If one of its pages fails, removes all of them. Resolves to the failures, which `errors` omits. */
-  allOrNothing(build: () => Promise<unknown>): Promise<readonly string[]>;
+  /** Runs `build`. Resolves to its failures, which `errors` omits. After a failure, `remove` drops all its pages. */
+  failuresOf(build: () => Promise<unknown>, onFailure: 'keep' | 'remove'): Promise<readonly string[]>;
 }
 
 export function createPageList(environment: Environment, hasWhatIfs: boolean): PageList {
@@ -80,10 +80,10 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       if (address !== undefined) sources.set(pages.at(-1)!.id, address);
       if (draft === undefined && address !== undefined) recordings.push(pages.at(-1)!.id);
     },
-    async allOrNothing(build) {
+    async failuresOf(build, onFailure) {
       const [pageCount, errorCount, warningCount] = [pages.length, errors.length, warnings.length];
       await build();
-      if (errors.length > errorCount) {
+      if (errors.length > errorCount && onFailure === 'remove') {
         pages.length = pageCount;
         warnings.length = warningCount;
       }
@@ -98,7 +98,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
         add({
           id: slugOf(title),
           title,
-          html: paragraphHtml(`This page cannot be shown: ${error.message}`),
+          html: paragraphHtml(`This page cannot be shown: ${error.pageMessage}`),
           omissions: [],
         });
       }

@@ -25,7 +25,7 @@ import { checkLength, embedRun } from './embed-run';
 import type { Part } from './embed-run';
 import type { LoadedRun } from './environment';
 import { paragraphHtml, reportHtml } from './html';
-import { playerNotes } from './note-html';
+import { bylinesOf, playerNotes } from './note-html';
 import { timelinePage } from './timeline-page';
 
 export interface RunPageOptions {
@@ -48,7 +48,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const explanation = explainedOf(trace)?.explanation;
   if (explanation !== undefined) {
     const page = yield* timelinePage(trace, explanation, notes);
-    return { ...page, id: slugOf(name), omissions: [...missing, ...page.omissions] };
+    return { ...page, id: slugOf(name), bylines: bylinesOf(notes), omissions: [...missing, ...page.omissions] };
   }
   checkLength(trace);
   const noted = [...loaded.notes.map(({ event }) => event), ...(start === undefined ? [] : [start])];
@@ -61,15 +61,17 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const report = experiments
     ? reportFrom(experiments, trace, steps)
     : draft && (yield* reportOf(draft.scenario, trace, steps));
+  const shownNotes = notes.filter(({ event }) => event < 0 || (event >= first && event <= last));
   return {
     id: slugOf(name),
     title: titleOf(trace) || name,
     html: draft === undefined ? '' : summaryHtml(draft.scenario),
     omissions: [...missing, ...omissions],
+    bylines: bylinesOf(shownNotes),
     run: {
       ...run,
       ...(start !== undefined && { start }),
-      notes: notes.filter(({ event }) => event < 0 || (event >= first && event <= last)),
+      notes: shownNotes,
       questions: questions.filter(({ lastShown, deciding }) => lastShown >= first && deciding <= last),
       ...(draft && { spreads: yield* spreadsOf(draft.scenario, trace) }),
       ...(isWhole && report?.violation && { why: reportHtml(whyLines(report, steps)) }),

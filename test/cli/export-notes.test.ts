@@ -16,7 +16,7 @@ test('an export has the notes from every folder of the repository, and warns of 
   for (const [input, expected] of [
     ['club/runs/own.scenario.yaml', ['Note-linked', 'Note-moved']],
     ['reply-lost', ['Note-bundled']],
-    ['club/boris', ['Note-bundled']],
+    ['club/boris', ['Note-bundled', 'Note-linked', 'Note-moved']],
   ] as const) {
     const result = await faultline('export', input, '--out', 'out.html');
     expect(result.err).toContain(

@@ -1,6 +1,6 @@
 /** Drives a file that the built command line exports, from `file://`, with the keyboard and with touch. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -229,4 +229,21 @@ test('one switch skips the diagrams that were added to study notes', { tags: 'sl
   ]);
   await press(page, 'Escape');
   expect(await page.getByRole('link').allInnerTexts()).toEqual(['Networks', 'End']);
+});
+
+test('the contents and the slider mark the notes of readers', { tags: 'slow' }, async () => {
+  const homework = join(folder, 'homework');
+  mkdirSync(homework);
+  const title = '# [Run](faultline:/scenarios/ch8/reply-lost.scenario.yaml)';
+  const note = (author: string, date: string) =>
+    `${title}\n\n## At the first lose of Reply from shop to alice\n\n*— ${author}, ${date}*\n\nWhy?\n`;
+  writeFileSync(join(homework, 'a.notes.md'), note('Anna', '2026-12-10'));
+  writeFileSync(join(homework, 'm.notes.md'), note('Maria', '2026-12-01'));
+  execFileSync(process.execPath, [CLI, 'export', 'ch8', '--no-what-if', '--out', 'club.html'], { cwd: homework });
+  const page = await open(PROJECTOR, '', 'homework/club.html');
+  await page.getByRole('link', { name: '2 notes: Maria, Anna' }).click();
+  await page.getByRole('img', { name: /^Step \d+, 2 notes: Maria, Anna$/ }).click();
+  expect(await page.locator('.p-side .p-byline b').allTextContents()).toEqual(['Maria', 'Anna']);
+  expect(fragmentOf(page)).not.toBe('#reply-lost/1');
+  expect(await axeViolations(page)).toEqual([]);
 });

@@ -51,6 +51,7 @@ export function memoryEnvironment(files: Record<string, string> = {}): Environme
       const { trace } = runScenario({ ...opened.draft.scenario, expect: [] });
       return { trace, draft: opened.draft, notes: pinNotes(opened.draft.scenario, trace).notes };
     },
+    notesOf: async () => [],
     complete: async (job) => runToEnd(job),
   };
 }

@@ -33,8 +33,10 @@ test('each note has its own author in the player, the preview and the exports', 
     const page = runToEnd(runPage({ trace, notes }, { name: 'a', hasWhatIfs: false }));
     const source = async () => ({ text: SCENARIO, path: '', ownNotes: async () => notes });
     const preview = await blockHtml('scenario: a.scenario.yaml', source, NEVER);
+    // The player sorts by date, so its notes are found by their texts.
+    const shown = notes.map(({ text }) => page.run!.notes.find(({ html }) => html.includes(`>${text}<`))!);
     const outputs = {
-      player: page.run!.notes.map(({ html }) => html),
+      player: shown.map(({ html }) => html),
       preview: preview!.match(/<li>.*?<\/li>/gs)!,
       picture: plainNotes(notes).map(({ text }) => text),
       markdown: studyNotes(trace, notes, () => '').map(({ by }) => by),
@@ -45,7 +47,7 @@ test('each note has its own author in the player, the preview and the exports', 
         items.map((item) => [...(item.match(BYLINES) ?? [])]),
         name,
       ).toEqual(authors);
-    expect(page.run!.notes.map(({ isCard }) => isCard === true)).toEqual(authors.map(({ length }) => length > 0));
+    expect(shown.map(({ byline }) => byline !== undefined)).toEqual(authors.map(({ length }) => length > 0));
     expect([...outputs.player, ...outputs.preview].join()).not.toContain('Борис <b>');
   });
   await fc.assert(property, { seed: RUN_SEED, numRuns: scaled(100, 3) });

@@ -5,7 +5,9 @@ import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Page } from '../../src/player/deck';
+import { sourceLineOf } from '../../src/player/source-line';
 import { announcementTemplate } from './announcement';
+import { notesLabel } from './note-marks';
 import { outcomeTemplate } from './offers';
 import type { Dialog, Player } from './player';
 import { omissionsTemplate, runSide, timelineSide } from './side';
@@ -29,7 +31,7 @@ function contentsTemplate(player: Player): TemplateResult {
       ${pages.map((page, k) =>
         page.isContinued || player.isSkipped(page)
           ? nothing
-          : html`<li class=${page.isNested ? 'p-nested' : ''}><a href="#${page.id}/1" data-number=${k + 1}>${titleTemplate(player, page)}</a></li>`,
+          : html`<li class=${page.isNested ? 'p-nested' : ''}><a href="#${page.id}/1" data-number=${k + 1}>${titleTemplate(player, page)}${sourceTemplate(page)}${notesTemplate(page)}</a></li>`,
       )}
     </ol></nav>
   </main>`;
@@ -53,6 +55,15 @@ function titleTemplate(player: Player, page: Page): TemplateResult {
   return html`<b>${topic}</b> ${rest === undefined ? nothing : html`<span>${isHeld ? 'what will happen?' : rest}</span>`}`;
 }
 
+function sourceTemplate(page: Page): TemplateResult | typeof nothing {
+  const line = sourceLineOf(page);
+  return line === '' ? nothing : html` <small class="p-source">${line}</small>`;
+}
+
+function notesTemplate({ bylines = [] }: Page): TemplateResult | typeof nothing {
+  return bylines.length === 0 ? nothing : html` <small class="p-noted">${notesLabel(bylines)}</small>`;
+}
+
 function headerTemplate(player: Player, page: Page): TemplateResult {
   const { whatIf, pageIndex, deck } = player;
   if (whatIf !== undefined)
@@ -63,7 +74,7 @@ function headerTemplate(player: Player, page: Page): TemplateResult {
     </header>`;
   const position = `${pageIndex + 1}/${deck.pages.length}`;
   return html`<header class="p-head">
-    <h1>${player.whatIf?.run.whatIf?.topic ?? titleTemplate(player, page)}</h1>
+    <h1>${player.whatIf?.run.whatIf?.topic ?? titleTemplate(player, page)}${sourceTemplate(page)}</h1>
     ${addedSwitch(player)}
     ${deck.pages.length > 1 ? html`<a href="#contents" aria-label="Contents, page ${position}">☰ ${position}</a>` : nothing}
   </header>`;

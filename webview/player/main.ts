@@ -6,6 +6,7 @@ import { loadDeck } from './embedded';
 import { frameTemplate } from './frame';
 import { connectToHost } from './host';
 import { listenToKeys, listenToPointer } from './input';
+import { attachNoteMarks } from './note-marks';
 import { Player } from './player';
 import { revealRun, revealTimeline } from './stage';
 import { createStepBar } from './step-bar';
@@ -15,6 +16,7 @@ function start(deck: Deck): void {
   const root = document.getElementById('player')!;
   const player = new Player(deck, update);
   const stepBar = createStepBar({ move: (by) => player.move(by), goTo: (step) => player.goTo(step) });
+  const showNoteMarks = attachNoteMarks(stepBar.slider);
   let shownPosition = '';
   followFragment(player, location.hash);
   listenToKeys(player);
@@ -28,6 +30,7 @@ function start(deck: Deck): void {
     updateFragment(player);
     render(frameTemplate(player, stepBar.element), root);
     stepBar.show({ step, count, hasBack: player.canMove(-1), hasNext: player.canMove(1) });
+    showNoteMarks(player);
     const stage = root.querySelector('.p-stage');
     if (open !== undefined) revealRun(stage!, open, player.marked, screen);
     else if (page?.timeline !== undefined) revealTimeline(stage!, page.timeline, step, screen);

@@ -198,7 +198,8 @@ export class Player {
       const events = [...run.events, ...run.notes.map(({ event }) => event)].filter((event) => event >= 0);
       const [first, last] = [Math.min(...events), Math.max(...events)];
       const inRange = cards.filter(({ event }) => event < 0 || (event >= first && event <= last));
-      return { ...page, run: { ...run, notes: [...run.notes.filter(({ isCard }) => !isCard), ...inRange] } };
+      const texts = run.notes.filter(({ byline }) => byline === undefined);
+      return { ...page, bylines: inRange.map(({ byline }) => byline!), run: { ...run, notes: [...texts, ...inRange] } };
     });
     this.deck = { ...this.deck, pages };
     this.#opened = new WeakMap();

@@ -17,18 +17,12 @@ const FIGURE_MARGIN_PX = 7;
 
 export function runSide(player: Player, page: Page, open: OpenRun): TemplateResult {
   const { step, marked, question, answered, whatIf } = player;
-  const { run, steps } = open;
+  const { run, steps, stepOfNote } = open;
   const pending = whatIf ? undefined : player.openQuestionOf(page);
   const isLast = step === player.count - 1;
   const isClosing = step === steps.length;
-  // A note at the step of a question could give the answer away, so it follows the answer.
-  const stepOfNote = (note: Note): number => {
-    const own = open.stepOfNote(note);
-    const isAsked = note.event >= 0 && run.questions.some((each) => open.stepOfQuestion(each) === own);
-    return isAsked ? Math.min(own + 1, steps.length - 1) : own;
-  };
   const notes = run.notes.filter((note) => stepOfNote(note) === step);
-  const passed = run.notes.filter((note) => stepOfNote(note) < step).sort((a, b) => a.event - b.event);
+  const passed = run.notes.filter((note) => stepOfNote(note) < step).sort((a, b) => stepOfNote(a) - stepOfNote(b));
   // A choice jumps to its answer, so the notes of the steps between them are shown there.
   const hasJumped = answered !== undefined && player.answers.get(answered) !== SKIPPED;
   const jumped = hasJumped ? passed.filter((note) => stepOfNote(note) > open.stepOfQuestion(answered)) : [];
@@ -41,8 +35,8 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   // The summary states the outcome, so the setup replaces it until the question is answered.
   const introduction = pending ? (pending.setup ?? '') : page.html;
   const summary = step === 0 && !whatIf ? introduction : '';
-  const texts = notes.filter(({ isCard }) => !isCard);
-  const cards = notes.filter(({ isCard }) => isCard);
+  const texts = notes.filter(({ byline, html }) => byline === undefined && html !== '');
+  const cards = notes.filter(({ byline }) => byline !== undefined);
   // As in the editor, the scenario's text replaces the caption, and the cards follow either.
   const text = [
     texts.length > 0
@@ -50,10 +44,11 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
       : html`<p class="p-caption ${isViolation(open, marked) ? 'p-bad' : ''}">${open.captionOf(marked)}</p>`,
     cards.map(noteTemplate),
   ];
+  const hasText = question === undefined || texts.length + cards.length > 0;
   const offersWhy = run.why !== undefined && (isLast || isViolation(open, marked));
   return html`<aside class="p-side ${question ? 'p-asking' : ''} ${isClosing ? 'p-closing' : ''}" tabindex="0" aria-label="Step details">
     <div class="p-words p-step">
-      <div role="status" aria-label="Caption" ?hidden=${question !== undefined && notes.length === 0}>${question && notes.length === 0 ? nothing : text}</div>
+      <div role="status" aria-label="Caption" ?hidden=${!hasText}>${hasText ? text : nothing}</div>
       <div class="p-offers">
         ${offersWhy ? link('Why, and what prevents it', { is: 'why' }, 'p-primary') : nothing}
         ${pending || question ? nothing : keyed(step, remedyOffers(player, open))}

@@ -11,6 +11,7 @@ interface StepBarState {
 
 export interface StepBar {
   readonly element: HTMLElement;
+  readonly slider: HTMLElement;
   show(state: StepBarState): void;
 }
 
@@ -30,6 +31,7 @@ export function createStepBar(actions: { move(by: 1 | -1): void; goTo(step: numb
   element.append(back, slider, position, next);
   return {
     element,
+    slider,
     show({ step, count, hasBack, hasNext }) {
       Object.assign(slider, { hidden: count === 0, max: String(count), value: String(step + 1) });
       position.textContent = count === 0 ? '' : `${step < 0 ? '–' : step + 1} / ${count}`;

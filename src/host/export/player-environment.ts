@@ -8,7 +8,7 @@ import { folderOf } from '../../notes/user/run-name';
 import type { DeckInput } from '../../player/build-deck';
 import type { DocumentHost } from '../../player/document';
 import { PageError, checkLength } from '../../player/embed-run';
-import type { Environment, FolderContent, LoadedRun } from '../../player/environment';
+import type { Environment, FolderContent, LoadedRun, Workspace } from '../../player/environment';
 import { openDraft } from '../../scenario/edit/draft';
 import { isBundled } from '../bundled-files';
 import { loadScenarioFiles } from '../code/protocol-files';
@@ -18,8 +18,8 @@ import { isScenario, openSide } from '../compare/compare-sides';
 import { addressOfUri, notesIndex, uriAt } from '../documents/notes-index';
 import { pinnedReaderNotes } from '../documents/pinned-reader-notes';
 import { linkedFile } from '../documents/run-address';
-import { annotatedRuns } from '../documents/notes-files';
-import { exists, isFolder, latestTextOf } from '../files';
+import { allNotesFiles, annotatedRuns, readerNotesOf } from '../documents/notes-files';
+import { exists, isFolder, latestTextOf, mapConcurrently } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { isStudyNotes, studyPath } from '../documents/study-files';
@@ -62,6 +62,11 @@ export async function playerEnvironment(
       }
     },
     loadRun: (address) => loadRun(host, Uri.parse(address), 'files' in input && String(input.files) === address, token),
+    notesOf: (address) => readerNotesOf(Uri.parse(address)),
+    async workspace() {
+      const only = 'files' in input && input.files.length === 1 ? Uri.parse(input.files[0]!) : undefined;
+      return only && (await shownWhatIf(host.views, only)) ? undefined : readWorkspace();
+    },
     async complete(job) {
       const result = await resultOf(job, token);
       if (token.isCancellationRequested) throw new CancellationError();
@@ -88,9 +93,27 @@ async function contentOf(folder: Uri): Promise<FolderContent> {
   const pathOf = (file: string): string => file.slice(prefixLength);
   const own = files.map(pathOf).map((path) => ({ address: Uri.joinPath(folder, path).toString(), path }));
   const annotated = (await annotatedRuns(files.filter(isNotesFile).map(uriAt)))
-    .filter(({ run }) => isBundled(run))
+    .filter(({ run }) => isScenario(run) && pathInside(folder, run) === undefined)
     .map(({ file, run }) => ({ address: run.toString(), path: folderOf(pathOf(file)) + nameOf(run) }));
   return { files: [...own, ...annotated], isComplete };
+}
+
+async function readWorkspace(): Promise<Workspace> {
+  const folders = await mapConcurrently(workspace.workspaceFolders ?? [], async ({ uri: root }) => {
+    const keys = (await notesIndex().searchFolder(root)).files.filter((key) => isScenario(uriAt(key)));
+    const prefixLength = addressOfUri(root).length + 1;
+    return mapConcurrently(keys, async (key) => ({
+      key,
+      path: key.slice(prefixLength),
+      text: (await latestTextOf(uriAt(key))) ?? '',
+    }));
+  });
+  return {
+    scenarios: folders.flat(),
+    annotated: (await allNotesFiles()).flatMap(({ storedNotes, runs }) => (storedNotes.length > 0 ? runs : [])),
+    keyOf: async (address) => addressOfUri(await notesIndex().respelled(Uri.parse(address))),
+    addressOf: (key) => uriAt(key).toString(),
+  };
 }
 
 function unreadable(uri: Uri): PageError {

@@ -31,7 +31,7 @@ export function takeNotes(host: Host, panel: WebviewPanel, sources: BuiltDeck['s
     for (const [page, { uri, run }] of annotated) {
       const inline = run.notes.filter(({ isInNotesFile }) => isInNotesFile !== true);
       const notes = playerNotes([...inline, ...(await pinnedReaderNotes(uri, run.trace, inline))]);
-      const update: CardsUpdate = { page, cards: notes.filter(({ isCard }) => isCard) };
+      const update: CardsUpdate = { page, cards: notes.filter(({ byline }) => byline !== undefined) };
       await panel.webview.postMessage(update);
     }
   }

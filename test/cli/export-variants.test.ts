@@ -1,0 +1,91 @@
+// @module-tag slow
+/** The variants and the notes of a club's repository, in its exports. */
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { beforeEach, expect, test } from 'vitest';
+import type { Deck } from '../../src/player/deck';
+import { linkNoteText } from '../../src/rpc/named-note';
+import { faultline, file, installProgram, pathOf } from './program';
+
+installProgram();
+
+const LOST = 'faultline:/scenarios/ch8/reply-lost';
+const PLAIN = 'faultline: 1\nmodel: request-reply\n';
+
+function variant(name: string, original: string, text = PLAIN): void {
+  const note = linkNoteText(`[original](${original}.scenario.yaml)`);
+  file(`${name}.scenario.yaml`, `${text}notes:\n  - text: ${JSON.stringify(note)}\n`);
+}
+
+function annotate(path: string, run: string, author: string, date = '2026-12-01'): void {
+  const note = `## Lane shop\n\n*— ${author}, ${date}*\n\nNote-${author}`;
+  file(`${path}.${author}.notes.md`, `# [Run](${run}.scenario.yaml)\n\n${note}\n`);
+}
+
+async function exported(input: string) {
+  const { status, err } = await faultline('export', input, '--no-what-if', '--out', 'out.html');
+  expect(status).toBe(0);
+  const packed = /id="deck">([^<]*)/.exec(readFileSync(pathOf('out.html'), 'utf8'))![1]!;
+  const { pages } = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString()) as Deck;
+  const outline = pages.map(({ id, isNested, bylines = [] }) => `${isNested ? '  ' : ''}${[id, ...bylines].join(' ')}`);
+  return { pages, outline, err };
+}
+
+beforeEach(() => {
+  file('.git/HEAD', '');
+  file('week/own.scenario.yaml', PLAIN);
+  annotate('week/own', 'own', 'Anna', '2026-12-10');
+  annotate('week/own', 'own', 'Maria');
+  variant('week/a-of-own', 'own');
+  annotate('week/a-of-own', 'a-of-own', 'Boris');
+  variant('silent', LOST);
+  variant('nested', 'silent');
+  annotate('week/nested', '../nested', 'Dana');
+  variant('broken', LOST, 'faultline: 1\nmodel: removed\n');
+  annotate('broken', 'broken', 'Eve');
+  variant('_site/broken', LOST);
+  annotate('_site/broken', 'broken', 'Eve');
+  variant('week/orphan', 'deleted');
+  annotate('week/orphan', 'orphan', 'Finn');
+  annotate('fenced', 'faultline:/scenarios/ch8/raft-election', 'Gus');
+});
+
+test('a chapter has each annotated variant after its original, also one that no longer runs', async () => {
+  const { pages, outline, err } = await exported('ch8');
+  const at = outline.indexOf('reply-lost');
+  expect(outline.slice(at + 1, at + 3)).toEqual(['  brokenscenarioyaml Eve', '  nested Dana']);
+  expect(outline.filter((line) => line.startsWith(' '))).toHaveLength(2);
+  expect(outline).toContain('raft-election Gus');
+  expect(pages[at + 1]!.html).toMatch(/cannot be shown: broken.scenario.yaml:2:8: .*Note-Eve/);
+  expect(pages[at + 2]!.origin).toBe('Variant of silent');
+  expect(err).toContain('broken.scenario.yaml has its notes, but no diagram');
+});
+
+test('a folder has every note in it, and the originals of its variants', async () => {
+  const { pages, outline } = await exported('week');
+  expect(outline).toEqual([
+    'reply-lost',
+    '  brokenscenarioyaml Eve',
+    '  nested Dana',
+    'orphan Finn',
+    'own Maria Anna',
+    '  a-of-own Boris',
+  ]);
+  expect(pages[3]!.origin).toBe('Variant: its original deleted is missing');
+});
+
+test('a file has its variants, but not its original, and a what-if has neither', async () => {
+  file('signed.scenario.yaml', 'faultline: 1\nextend: week/own.scenario.yaml\nnotes: [{ text: Why?, author: Kim }]\n');
+  const variants = ['own Maria Anna', '  signed Kim', '  a-of-own Boris'];
+  expect((await exported('week/own.scenario.yaml')).outline).toEqual(variants);
+  expect((await exported('week/a-of-own.scenario.yaml')).outline).toEqual(['a-of-own Boris']);
+  await faultline('export', 'week/own.scenario.yaml', '--seed', '2', '--out', 'seed.html');
+  expect(readFileSync(pathOf('seed.html'), 'utf8')).not.toContain('Note-');
+  expect((await faultline('export', 'broken.scenario.yaml', '--out', 'out.html')).status).toBe(2);
+});
+
+test('runs with one title have their paths', async () => {
+  for (const name of ['anna/run', 'boris/run', 'other']) file(`same/${name}.scenario.yaml`, PLAIN);
+  const { pages } = await exported('same');
+  expect(pages.map(({ path }) => path)).toEqual([undefined, 'anna/run.scenario.yaml', 'boris/run.scenario.yaml']);
+});

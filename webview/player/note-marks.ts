@@ -1,0 +1,35 @@
+/** The marks on the slider at the steps that have readers' notes. */
+import { addTo } from '../../src/base/collections';
+import { countText } from '../../src/base/count';
+import type { Player } from './player';
+
+/** Returns, for example, “3 notes: Anna, Boris”. `bylines` has one item for each note. */
+export function notesLabel(bylines: readonly string[]): string {
+  return `${countText(bylines.length, 'note')}: ${[...new Set(bylines)].join(', ')}`;
+}
+
+/** Wraps the slider, and returns the function that updates its marks. */
+export function attachNoteMarks(slider: HTMLElement): (player: Player) => void {
+  const track = Object.assign(document.createElement('div'), { className: 'p-track' });
+  const layer = Object.assign(document.createElement('div'), { className: 'p-marks' });
+  slider.replaceWith(track);
+  track.append(slider, layer);
+  return (player) => {
+    const marks = [...bylinesByStep(player)].map(([step, bylines]) => {
+      const mark = Object.assign(document.createElement('i'), { title: `Step ${step + 1}, ${notesLabel(bylines)}` });
+      mark.setAttribute('role', 'img');
+      mark.style.left = `${(100 * step) / Math.max(1, player.count - 1)}%`;
+      mark.addEventListener('click', () => player.goTo(step));
+      return mark;
+    });
+    layer.replaceChildren(...marks);
+  };
+}
+
+function bylinesByStep({ open, page }: Player): Map<number, string[]> {
+  const bylines = new Map<number, string[]>();
+  if (page?.timeline !== undefined) for (const byline of page.bylines ?? []) addTo(bylines, 0, byline);
+  for (const note of open?.run.notes ?? [])
+    if (note.byline !== undefined) addTo(bylines, open!.stepOfNote(note), note.byline);
+  return bylines;
+}
