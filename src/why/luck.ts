@@ -36,7 +36,10 @@ export function* checkLuck(
   for (const [k, fault] of replaced.entries()) {
     const faults = world.faults.filter((each) => each !== fault && !isDiskOf(each, fault));
     const rest = { ...scenario, world: { ...world, faults } };
-    const job = startExploring(rest, goals, { ...boundsOf(rest, { faults: 1, only }), isSystematic: true });
+    const bounds = boundsOf(rest, { faults: 1, only });
+    // A search crashes no client by default, but a client that crashes in this run can also crash at another time.
+    const clients = bounds.clients.filter((client) => fault?.kind !== 'crash' || fault.node !== client);
+    const job = startExploring(rest, goals, { ...bounds, clients, isSystematic: true });
     const share = (maxSchedules - schedules) / (replaced.length - k);
     while (!job.advance(1) && job.progress.schedules < share) yield;
     schedules += job.progress.schedules;
