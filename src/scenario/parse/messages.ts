@@ -1,6 +1,7 @@
 /**
  * Shared wording for parse errors (expected and actual values), so that the same mistake always gets the same message.
  */
+import type { Model } from '../../kernel/api/model';
 import type { Report } from './report';
 import { NAME_KIND_LABELS } from '../schema/scope';
 import type { Scope } from '../schema/scope';
@@ -47,6 +48,13 @@ export function validNamesSuffix(names: readonly string[], suggestion: string | 
   if (names.length === 0) return '; it has none';
   return names.length <= (suggestion === undefined ? MAX_LISTED : MAX_LISTED_WITH_SUGGESTION)
     ? `; valid: ${names.join(', ')}`
+    : '';
+}
+
+/** Returns the suffix of a message about a role, a node or an operation that a bundled model lacks. */
+export function ownServicesSuffix({ sources }: Model): string {
+  return sources === undefined
+    ? '; to model your own services, use “New Scenario…” or `faultline new NAME --from webhook`'
     : '';
 }
 

@@ -1,6 +1,7 @@
 /** Resolves the nodes of a scenario: those that it names or counts, and the model's defaults for the other roles. */
 import { MAX_NODES } from '../../kernel/api/spec';
 import type { Model, RoleSpec } from '../../kernel/api/model';
+import { ownServicesSuffix } from './messages';
 import type { Report } from './report';
 import { entryAt } from './yaml-tree';
 import type { Tree } from './yaml-tree';
@@ -38,10 +39,12 @@ export function resolveNodes(
     }
     const count = typeof given === 'number' ? given : (given ?? spec.names).length;
     if (count < spec.min || count > spec.max) {
+      // A second name for a single node is usually another service.
+      const route = typeof given === 'object' && count > 1 && spec.max === 1 ? ownServicesSuffix(model) : '';
       fail(
         roleTree,
         'out-of-range',
-        `the model ${model.id} has ${rangeText(spec)} of the role ${role}, not ${count}`,
+        `the model ${model.id} has ${rangeText(spec)} of the role ${role}, not ${count}${route}`,
         typeof given === 'number' ? String(count < spec.min ? spec.min : spec.max) : undefined,
       );
       if (count > MAX_NODES) continue;

@@ -5,7 +5,14 @@ import type { KeyKind } from '../schema/scope';
 import type { NumberData, ShapeData, UnitData } from '../schema/shape';
 import type { Span } from '../scenario';
 import { durationLiteral, parseDrift, parseDuration } from '../schema/units';
-import { joinWithOr, describeActual, validNamesSuffix, describeExpected, wrongType } from './messages';
+import {
+  joinWithOr,
+  describeActual,
+  ownServicesSuffix,
+  validNamesSuffix,
+  describeExpected,
+  wrongType,
+} from './messages';
 import type { Subject, ParseContext } from './messages';
 import { abbreviate } from './yaml-tree';
 import type { Tree } from './yaml-tree';
@@ -177,7 +184,9 @@ export function unknownName(
   const message = Object.hasOwn(reasons, name)
     ? `the method "${abbreviate(name)}" is not an operation: ${reasons[name]}`
     : `unknown ${word} "${abbreviate(name)}"${owner}${validNamesSuffix(names, suggestion)}`;
-  context.report.error(`unknown-${kind}`, span, message, suggestion);
+  const isMissingFromModel = (kind === 'role' || kind === 'operation') && suggestion === undefined;
+  const route = isMissingFromModel && context.scope.model ? ownServicesSuffix(context.scope.model) : '';
+  context.report.error(`unknown-${kind}`, span, message + route, suggestion);
 }
 
 export function readBoolean(tree: Tree, subject: Subject, context: ParseContext): boolean | undefined {
