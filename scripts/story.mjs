@@ -25,7 +25,7 @@ const results = [];
 for (const name of readdirSync(join(root, 'media'), { recursive: true })
   .map(String)
   // The scenarios of a puzzle need the code of a solution.
-  .filter((each) => each.endsWith('.scenario.yaml') && !each.startsWith('puzzles'))
+  .filter((each) => each.endsWith('.scenario.yaml') && !/^(?:puzzles|starters)/.test(each))
   .sort()) {
   const id = name.replace(/^.*[\\/]/, '').replace('.scenario.yaml', '');
   if (requestedIds.length > 0 && !requestedIds.includes(id)) continue;

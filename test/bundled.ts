@@ -18,13 +18,13 @@ export interface BundledFile {
 
 const cache = new Map<string, readonly BundledFile[]>();
 
-/** Returns the files under media/ with the given suffix, except the puzzles, sorted by path. */
+/** Returns the files under media/ with the given suffix, except the puzzles and starters, sorted by path. */
 export function bundledFiles(suffix: string): readonly BundledFile[] {
   const files =
     cache.get(suffix) ??
     readdirSync(join(root, 'media'), { recursive: true })
       .map((name) => `media/${String(name).replaceAll('\\', '/')}`)
-      .filter((path) => path.endsWith(suffix) && !path.startsWith('media/puzzles/'))
+      .filter((path) => path.endsWith(suffix) && !/^media\/(?:puzzles|starters)\//.test(path))
       .sort()
       .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8'), files: { at: path, read: readBundled } }));
   cache.set(suffix, files);

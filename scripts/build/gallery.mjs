@@ -10,13 +10,13 @@ export async function writeGallery() {
   writeFileSync(join(root, 'dist', 'gallery.json'), `${JSON.stringify(buildGallery(bundledFiles()))}\n`);
 }
 
-/** Returns every scenario, topic file, log and note under media/ except the puzzles, sorted by path with forward slashes. */
+/** Returns the scenarios, topics, logs and notes under media/, sorted by path. Puzzles and starters are excluded. */
 function bundledFiles() {
   const media = join(root, 'media');
   if (!existsSync(media)) return [];
   return readdirSync(media, { recursive: true })
     .map((name) => String(name).replaceAll('\\', '/'))
-    .filter((name) => /\.(yaml|log|md)$/.test(name) && !name.startsWith('puzzles/'))
+    .filter((name) => /\.(yaml|log|md)$/.test(name) && !/^(?:puzzles|starters)\//.test(name))
     .sort()
     .map((name) => ({ path: `media/${name}`, text: readFileSync(join(media, name), 'utf8') }));
 }

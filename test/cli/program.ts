@@ -55,7 +55,7 @@ export function installProgram(): void {
 }
 
 async function install(): Promise<ReadonlyMap<string, Uint8Array>> {
-  const media = ['api', 'notes', 'puzzles', 'scenarios', 'skills'].map((name) => `media/${name}`);
+  const media = ['api', 'notes', 'puzzles', 'scenarios', 'skills', 'starters'].map((name) => `media/${name}`);
   for (const path of ['docs', 'package.json', ...media]) copyTree(join(root, path), pathOf(path));
   await build({
     stdin: { contents: ENTRY, resolveDir: root },

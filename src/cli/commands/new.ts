@@ -1,22 +1,39 @@
-/** `faultline new`: starts a protocol of the user's own, as “New Protocol…” does. */
+/** `faultline new`: starts a protocol of the user's own, from the example of “New Protocol…” or from a starter. */
+import { STARTERS, findStarter, starterProject } from '../../scenario/starters';
 import { PROTOCOL_NAME_RULE, exampleProject, isProtocolName } from '../../user-code/example';
+import { bundledPath } from '../bundled';
 import type { Command } from '../command';
 import { inputError } from '../io';
 import { writeProject } from '../project-folder';
 import { joinPath } from '../paths';
+import { readUtf8Sync } from '../read-files';
 
 export const newProtocol: Command = {
   name: 'new',
-  usage: 'new NAME [--out FOLDER]',
-  summary: 'Start a protocol of your own in TypeScript: a working example, its scenario and the API’s types.',
-  details: ['Existing files are kept. `faultline docs own-protocols` has the tutorial and the API.'],
-  options: [{ name: 'out', value: 'FOLDER', summary: 'The folder for the files. Default: NAME.' }],
+  usage: 'new NAME [--from STARTER] [--out FOLDER]',
+  summary: 'Model your own services or protocol in TypeScript: an example, its scenario and the API’s types.',
+  details: [
+    ...STARTERS.map(({ id, summary }) => `${id}: ${summary}`),
+    'Existing files are kept. `faultline docs own-protocols` has the tutorial and the API.',
+  ],
+  options: [
+    {
+      name: 'from',
+      value: 'STARTER',
+      choices: STARTERS.map(({ id }) => id),
+      summary: 'The starter to copy. Default: an example of replication.',
+    },
+    { name: 'out', value: 'FOLDER', summary: 'The folder for the files. Default: NAME.' },
+  ],
   files: { min: 1, max: 1, what: 'NAME' },
   async run(args, io) {
     const name = args.files[0]!;
     if (!isProtocolName(name)) return inputError(io, `the name cannot be "${name}". ${PROTOCOL_NAME_RULE}`);
     const folder = args.value('out') ?? name;
-    const { files, code, scenario } = exampleProject(name);
+    const starter = findStarter(args.value('from'));
+    const { files, code, scenario } = starter
+      ? await starterProject(starter, name, (path) => readUtf8Sync(bundledPath(path)))
+      : exampleProject(name);
     const next = `Edit ${joinPath(folder, code)}, and search for a failure with: faultline explore ${joinPath(folder, scenario)}`;
     return writeProject(folder, new Map(Object.entries(files)), { last: next }, io);
   },

@@ -7,11 +7,14 @@ import { CHAPTERS } from '../../notes/chapters';
 import type { GalleryScenario } from '../../notes/gallery';
 import { NOT_SHOWN } from '../../notes/matching/name-scope';
 import { createScenarioSearch, noScenarioTexts } from '../../notes/search/scenarios';
+import { starterEntries } from '../../notes/search/starters';
 import { withAliases } from '../../notes/topics';
+import { STARTERS } from '../../scenario/starters';
+import type { Starter } from '../../scenario/starters';
 import { bundledPath, bundledScenario, gallery } from '../bundled';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
-import { EXIT, printDiagnostic, reportUnknown } from '../io';
+import { EXIT, formatLines, printDiagnostic, reportUnknown } from '../io';
 import { readUtf8Sync } from '../read-files';
 import { table } from '../table';
 
@@ -36,22 +39,41 @@ export const scenarios: Command = {
     }
     const query = `${args.value('search') ?? ''} ${words}`.trim();
     const inBook = lookUpInBook(index, query);
-    const list = query === '' ? index.scenarios : createScenarioSearch(index)(query);
+    const found =
+      query === ''
+        ? index.scenarios
+        : createScenarioSearch(
+            index,
+            starterEntries((each) => each),
+          )(query);
+    const list = found.filter(isScenario);
+    const starters = formatLines(found.flatMap((each) => (isScenario(each) ? [] : [starterLine(each)])));
     const ids = index.scenarios.map(({ id }) => id);
-    if (!args.has('search') && inBook.length === 0 && isMistypedId(words, ids, list.length > 0))
+    if (!args.has('search') && inBook.length === 0 && isMistypedId(words, ids, found.length > 0))
       return reportUnknown(io, 'scenario', words, ids, 'scenarios');
     if (args.has('json')) {
       await io.out(jsonText(list, inBook));
+      // Each item of the JSON is a scenario that `run` accepts, which a starter is not.
+      io.err(starters);
       return EXIT.ok;
     }
-    for (const text of noScenarioTexts(query, inBook, list.length)) printDiagnostic(io, text);
-    if (list.length > 0) {
-      const text = tableText(list, inBook);
-      await io.out(query === '' ? text : pagedText(lineParts(text), args));
-    }
+    for (const text of noScenarioTexts(query, inBook, found.length)) printDiagnostic(io, text);
+    if (found.length === 0) return EXIT.ok;
+    const rows = list.length === 0 ? '' : tableText(list, inBook);
+    const page = query === '' ? rows : pagedText(lineParts(rows), args);
+    const parts = isScenario(found[0]!) ? [page, starters] : [starters, page];
+    await io.out(parts.filter((part) => part !== '').join('\n'));
     return EXIT.ok;
   },
 };
+
+function isScenario(found: GalleryScenario | Starter): found is GalleryScenario {
+  return 'path' in found;
+}
+
+function starterLine({ id, summary }: Starter): string {
+  return `Starter ${id}: ${summary} Copy it with: faultline new NAME --from ${id}`;
+}
 
 /** A single word counts as an id if it has a separator, resembles an id or finds nothing, unless it is a known name. */
 function isMistypedId(word: string, ids: readonly string[], hasResults: boolean): boolean {
@@ -59,6 +81,7 @@ function isMistypedId(word: string, ids: readonly string[], hasResults: boolean)
   const names = [
     ...CHAPTERS.keys(),
     ...NOT_SHOWN,
+    ...STARTERS.flatMap(({ terms, related }) => [...terms, ...related]),
     ...gallery().topics.flatMap(({ term, aliases }) => [term, ...aliases]),
   ];
   if (names.some((name) => name.toLowerCase().replaceAll(' ', '-') === word.toLowerCase())) return false;

@@ -7,7 +7,7 @@ export function registerProtocolCommands(host: Host): Disposable {
   openPendingProject(host).catch(host.onError);
   return Disposable.from(
     commands.registerCommand('faultline.newProtocol', async (argument: unknown) =>
-      (await import('./new-protocol')).newProtocol(host, argument),
+      (await import('../code/new-project')).newProtocol(host, argument),
     ),
     commands.registerCommand('faultline.solvePuzzle', async (argument: unknown) =>
       (await import('../puzzles/solve-puzzle')).solvePuzzle(host, argument),

@@ -5,6 +5,7 @@ import { baseName } from '../../../base/relative-path';
 import { chaptersOf } from '../../../notes/chapters';
 import type { Gallery, GalleryScenario } from '../../../notes/gallery';
 import type { SearchEntry } from '../../../notes/search/search-index';
+import type { Starter } from '../../../scenario/starters';
 import { uriOf } from '../../gallery';
 import type { ListedFile } from '../../gallery-view';
 import type { Host } from '../../host';
@@ -13,12 +14,18 @@ import type { SearchChoices } from '../../search-pick';
 import { titleOf, workspaceFiles } from '../../workspace-view';
 
 type ListedKinds = 'scenarios' | 'scenarios and traces';
-type Choice = QuickPickItem & { readonly file?: ListedFile };
+type Choice = QuickPickItem & { readonly file?: ListedFile; readonly starter?: Starter };
 
-/** Resolves to undefined if the user cancels. */
-export function pickScenario(host: Host, kinds: ListedKinds = 'scenarios and traces'): Promise<ListedFile | undefined> {
+/** Resolves to undefined if the user cancels, or chooses a starter, which is copied and opened here. */
+export async function pickScenario(
+  host: Host,
+  kinds: ListedKinds = 'scenarios and traces',
+): Promise<ListedFile | undefined> {
   const placeholder = 'Search scenarios by topic, question or figure, such as “write skew” or “figure 8-4”';
-  return showSearchPick(placeholder, loadChoices(host, kinds), ({ file }) => file);
+  const chosen = await showSearchPick(placeholder, loadChoices(host, kinds), ({ file, starter }) => file ?? starter);
+  if (chosen === undefined || 'uri' in chosen) return chosen;
+  await (await import('../../code/new-project')).copyStarter(host, chosen);
+  return undefined;
 }
 
 async function loadChoices(host: Host, kinds: ListedKinds): Promise<SearchChoices<Choice>> {
@@ -29,7 +36,9 @@ async function loadChoices(host: Host, kinds: ListedKinds): Promise<SearchChoice
     import('../../../notes/book/look-up'),
   ]);
   const own = await Promise.all(files.map(workspaceEntry));
-  const search = createScenarioSearch(gallery, own);
+  // A starter has no file yet, so it is no choice for a command that needs a scenario's run.
+  const starters = kinds === 'scenarios' ? [] : (await import('./starter-choices')).STARTER_ENTRIES;
+  const search = createScenarioSearch<Choice>(gallery, [...own, ...starters]);
   return {
     all: [
       ...(own.length > 0 ? [separator('In this workspace')] : []),
