@@ -59,6 +59,12 @@ export function windowOf({ kind, clockMs, us, minUs }: DatedFinding, isLeast = f
   return kind === 'failover' || kind === 'stale-leader' ? [at - ms, at] : [at, at + ms];
 }
 
+/** Parses a printed length, such as `1 min 5 s`. */
+function lengthMs(text: string): number {
+  const parts = [...text.matchAll(/([\d.]+) (\w+)/g)];
+  return parts.reduce((sum, [, n, unit]) => sum + Number(n) * (UNIT_MS[unit!] ?? 0), 0);
+}
+
 /** Returns the findings whose longest length is not the time between two lines of the nodes that they name. */
 export function falseLengths({ report, lineOf, events, reader }: Result): string[] {
   const isShifted = reader.missing.some((note) => /clock of|time zone/.test(note));
@@ -71,12 +77,7 @@ export function falseLengths({ report, lineOf, events, reader }: Result): string
   const isTrue = ({ headline, period }: ClusterFinding): boolean => {
     const lengths = [
       ...headline.matchAll(/(?:over ((?:[\d.]+ \w+ ?)+?)\.(?: |$)|((?:[\d.]+ \w+ )+)(?:after|later))/g),
-    ].map(([, over, after]) =>
-      [...(over ?? after)!.matchAll(/([\d.]+) (\w+)/g)].reduce(
-        (sum, [, n, unit]) => sum + Number(n) * (UNIT_MS[unit!] ?? 0),
-        0,
-      ),
-    );
+    ].map(([, over, after]) => lengthMs((over ?? after)!));
     if (lengths.length === 0) return true;
     const ends = [period!.from, period!.to].map((row) => ({ event: events[row]!, line: lineOf(row)! }));
     // A stall has no line at its start, so its time is unknown if its event is drawn later.
@@ -105,11 +106,22 @@ export function unreported({ report }: Result, lines: readonly TimedLine[]): str
   return report.findings.length > 0 ? [] : lines.slice(0, 1).map(({ text }) => `no finding beside: ${text}`);
 }
 
+/**
+ * True if `finding` includes the time of `complaint`. A finding measures only the longest complaint of its episode. If
+ * it shows no recovery, it also includes the later complaints of the nodes that it names.
+ */
+function includesComplaint(finding: DatedFinding, complaint: DatedFinding): boolean {
+  const [from, to] = windowOf(finding);
+  const remaining = /a recovery in the remaining ((?:[\d.]+ \w+ ?)+)\./.exec(finding.headline)?.[1];
+  const isNamed = complaint.nodes.every((node) => finding.nodes.includes(node));
+  return overlaps([from, to + (remaining !== undefined && isNamed ? lengthMs(remaining) : 0)], windowOf(complaint));
+}
+
 /** Returns the complaints after `startMs` that fewer logs report, and that the whole logs do not. */
 export function removedComplaints(fewer: Result, whole: Result, startMs: number): string[] {
-  const known = whole.report.findings.filter(isAboutLeader).map((each) => windowOf(each));
+  const known = whole.report.findings.filter(isAboutLeader);
   return fewer.report.findings
     .filter((each) => each.kind === 'no-leader' && each.us >= SLACK_MS * 1000 && windowOf(each)[0] > startMs)
-    .filter((each) => !known.some((window) => overlaps(window, windowOf(each))))
+    .filter((each) => !known.some((finding) => includesComplaint(finding, each)))
     .map((each) => `removed: ${dateText(windowOf(each)[0] * 1000)} ${each.headline}`);
 }
