@@ -19,7 +19,7 @@ notes:
     text: Only replica-1 has reported “pasta”. bob writes the value back to the other replicas, and his read waits.
   - at: { kind: return, node: bob, nth: 1 }
     see: ch9/linearizability#linearizability-and-quorums
-    text: Two replicas now have “pasta”, so the read returns. The circled numbers are the linearization points, first of the write and then of this read.
+    text: Two replicas now have “pasta”, so the read returns. The numbers mark the linearization points, first of the write and then of this read.
   - at: { kind: return, node: bob, nth: 2 }
     see: ch9/linearizability#linearizability-and-quorums
     text: The second read gets its quorum from replica-2 and replica-3. alice’s write has reached neither of them, but both have “pasta” from the write-back.

@@ -35,7 +35,7 @@ notes:
     text: Only replica-1 has stored the write. alice needs two acknowledgements, so her write is still in progress.
   - at: { kind: return, node: bob, nth: 1 }
     see: ch5/quorums#limitations-of-quorums
-    text: The first read includes replica-1, the only replica with the write, and returns “pasta”. The circled numbers show that the write takes effect before this read.
+    text: The first read includes replica-1, the only replica with the write, and returns “pasta”. The numbered points show that the write takes effect before this read.
   - at: { kind: return, node: bob, nth: 2 }
     see: ch5/quorums#limitations-of-quorums
     text: The second read gets its quorum from replica-2 and replica-3, and returns no value. A single copy of the data could not have produced both results.

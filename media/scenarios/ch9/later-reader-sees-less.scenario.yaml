@@ -27,7 +27,7 @@ verdict:
 notes:
   - at: { kind: return, node: bob }
     see: ch9/linearizability#the-recency-guarantee
-    text: bob reads “B7” from follower-2. The circled numbers show where the write and this read take effect, so every later read must return “B7” too.
+    text: bob reads “B7” from follower-2. The numbered points show where the write and this read take effect, so every later read must return “B7” too.
   - at: { kind: return, node: dave }
     see: ch9/linearizability#the-recency-guarantee
     text: dave’s read started after bob’s read had returned, but follower-1 doesn’t have the write yet. The history is not linearizable.

@@ -31,4 +31,4 @@ notes:
     text: Only replica-1 has reported the value 7. bob writes it back to a majority before his read returns.
   - at: { kind: return, node: bob, nth: 2 }
     see: ch9/linearizability#linearizability-and-quorums
-    text: The second read gets its quorum from replica-2 and replica-3. alice’s write reached neither of them, but replica-2 has the value 7 from the write-back. The circled numbers show where each operation takes effect.
+    text: The second read gets its quorum from replica-2 and replica-3. alice’s write reached neither of them, but replica-2 has the value 7 from the write-back. The numbered points show where each operation takes effect.

@@ -33,7 +33,7 @@ verdict:
 notes:
   - at: { kind: return, node: carol, nth: 2 }
     see: ch9/linearizability#linearization-points
-    text: Each circled number is a linearization point, where an operation takes effect. Only carol’s second read returns “B7”, so the write’s point is between her reads.
+    text: Each number marks a linearization point, where an operation takes effect. Only carol’s second read returns “B7”, so the write’s point is between her reads.
   - at: { kind: return, node: alice, nth: 2 }
     see: ch9/linearizability#linearization-points
     text: alice reads “C2”. bob has no response yet, but his compare-and-set must have taken effect before this read.

@@ -26,7 +26,7 @@ verdict:
 notes:
   - at: { kind: return, node: bob, nth: 1 }
     see: ch9/linearizability#linearization-points
-    text: bob’s read overlaps the write, so either result is allowed. It returns no value, so its linearization point, the circled 1, is before the write’s point.
+    text: bob’s read overlaps the write, so either result is allowed. It returns no value, so its linearization point, number 1, is before the write’s point.
   - at: { kind: return, node: carol }
     see: ch9/linearizability#linearization-points
     text: carol reads “B7”, although alice has no acknowledgement yet. The write has therefore taken effect.
