@@ -66,6 +66,10 @@ test.each([
   expect(textOfStory(id)).toContain(text);
 });
 
+test('the fragments of a wrapped note have no full stops', () => {
+  expect(storySource(storyOf('lamport-name-claims'))).toContain(': counter 4<br/>Displayed posts:<br/>[names?, ');
+});
+
 test('the isolation level is in the head of its lane, and in no note', () => {
   const lines = textOfStory('isolation-lost-update').split('\n');
   expect(lines.filter((line) => line.includes('read committed'))).toEqual([

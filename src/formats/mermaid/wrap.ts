@@ -70,15 +70,9 @@ function gapsOf({ heads, statements }: SequenceContent, layout: Layout, laneEm: 
   return gaps.map((px) => px + actorMargin);
 }
 
-/** A word is split only if it is longer than `wordEm`. If a paragraph wraps, full stops show where each one ends. */
+/** Each paragraph starts a new line. A word is split only if it is longer than `wordEm`. */
 function wrapAll({ paragraphs }: Arrow | Note, maxEm: number, wordEm = MARGIN_EM): string[] {
-  const needsStops = paragraphs.some((text) => widthEm(text) > maxEm);
-  return paragraphs.flatMap((text, k) => {
-    const lines = wrap(text.trim().replace(/[\t\n\r ]+/g, ' '), maxEm, wordEm);
-    return needsStops && k + 1 < paragraphs.length
-      ? [...lines.slice(0, -1), lines.at(-1)!.replace(/(?<![.?!])$/, '.')]
-      : lines;
-  });
+  return paragraphs.flatMap((text) => wrap(text.trim().replace(/[\t\n\r ]+/g, ' '), maxEm, wordEm));
 }
 
 /** A space after punctuation or before a bracket, except within a list such as “a, b and c”. */
