@@ -1,6 +1,6 @@
 /** Loads the run named on the command line, by running a scenario or reading a recorded trace. */
 import { existsSync } from 'node:fs';
-import { runScenario } from '../scenario/run/run';
+import { runUnjudged } from '../scenario/run/run';
 import type { Trace } from '../trace/trace';
 import type { Args } from './args';
 import { codeProblemText } from './code-problems';
@@ -38,7 +38,7 @@ export async function readRun(args: Args, io: Io): Promise<Run | undefined> {
   if (!args.has('from') && namesScenario(args)) {
     const source = readScenario(name, args, io);
     if (source === undefined) return undefined;
-    const { trace, end } = runScenario({ ...source.scenario, expect: [] });
+    const { trace, end } = runUnjudged(source.scenario);
     if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
     return { displayPath: source.displayPath, trace, source, hasCodeError: end.error !== undefined };
   }

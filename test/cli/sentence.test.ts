@@ -85,3 +85,24 @@ test('the command line states the recovery in SVG, Mermaid, HTML and explain', a
   expect(deckOf(readFileSync(pathOf('out.html'), 'utf8'))).toContain(`"verdict":"${SENTENCE}"`);
   expect(JSON.parse(await printed('explain', name, '--json')).outcome.text).toContain(SENTENCE);
 });
+
+test('the command line states a violation that only an expectation names, as the editor does', async () => {
+  const text = `faultline: 1
+title: Stale read
+model: replica-reads
+nodes: { client: [alice, bob], leader: [leader], follower: [follower] }
+network:
+  latency: 10ms
+  links: [{ from: leader, to: follower, latency: 200ms }]
+workload:
+  - { at: 0ms, client: alice, op: put, args: { key: gate, value: B7 } }
+  - { at: 50ms, client: bob, op: get, args: { key: gate } }
+expect:
+  - notLinearizable: kv
+`;
+  const sentence =
+    'bob’s read starts after alice’s write of “B7” has succeeded, but returns nothing, so the history is not linearizable.';
+  expect(await sentenceSentToView(await openInEditor(text))).toBe(sentence);
+  await faultline('export', file('stale.scenario.yaml', text), '--out', 'stale.html');
+  expect(deckOf(readFileSync(pathOf('stale.html'), 'utf8'))).toContain(`"verdict":"${sentence}"`);
+});

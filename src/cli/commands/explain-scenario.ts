@@ -6,7 +6,7 @@ import { runToEnd } from '../../base/job';
 import { bookFigureLine } from '../../notes/book/figure-line';
 import { pinNote } from '../../notes/user/pins';
 import type { DesignChange, Suspect } from '../../rpc/why';
-import { runScenario } from '../../scenario/run/run';
+import { runUnjudged } from '../../scenario/run/run';
 import { unmatchedProblems } from '../../scenario/run/unmatched';
 import { sameOutcomeOf } from '../../scenario/same-outcome';
 import type { Scenario } from '../../scenario/scenario';
@@ -41,7 +41,7 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
   const source = readScenario(args.files[0]!, args, io);
   if (source === undefined) return EXIT.wrongInput;
   const { scenario, overrides } = source;
-  const { trace, end } = runScenario({ ...scenario, expect: [] });
+  const { trace, end } = runUnjudged(scenario);
   if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
   else reportProblems(io, source.displayPath, unmatchedProblems(source.text, scenario, trace));
   const notes = scenario.notes.map((note) => pinNote(note, trace));

@@ -102,9 +102,19 @@ export function sourcesOf({ world }: ScenarioRun): readonly EventSource[] {
 
 /** Runs a scenario to completion. */
 export function runScenario(scenario: Scenario): Outcome {
+  return outcomeOf(completedRun(scenario));
+}
+
+/** Runs a scenario to completion, but does not judge its expectations. The sentence of the trace still uses them. */
+export function runUnjudged(scenario: Scenario): Pick<Outcome, 'trace' | 'end'> {
+  const { trace, world } = completedRun(scenario);
+  return { trace, end: world.over! };
+}
+
+function completedRun(scenario: Scenario): ScenarioRun {
   const run = startRun(scenario);
   while (!advance(run, 10_000));
-  return outcomeOf(run);
+  return run;
 }
 
 /** Returns the hash of the whole trace. Computing it costs about as much as the run. */
