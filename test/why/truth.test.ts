@@ -9,7 +9,7 @@ import { MODELS } from '../../src/models/registry';
 import type { Gesture } from '../../src/scenario/edit/gesture';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { expectationText } from '../../src/scenario/run/expect';
-import { runScenario } from '../../src/scenario/run/run';
+import { runScenario, runUnjudged } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { sentenceOf } from '../../src/trace/lesson';
 import { find } from '../../src/trace/match';
@@ -33,7 +33,7 @@ function fixture(name: string): Scenario {
 }
 
 function explain(scenario: Scenario): string {
-  const { trace } = runScenario({ ...scenario, expect: [] });
+  const { trace } = runUnjudged(scenario);
   const steps = stepsOf(trace);
   return whyLines(runToEnd(reportOf(scenario, trace, steps)), steps).join('\n');
 }
@@ -179,7 +179,25 @@ describe('a remedy', () => {
 
   test('is named if a change removes it, and the run is lucky', async () => {
     const { text } = await change('transfer-intents', param('write', 'naive'));
-    expect(text).toMatch(/This run does not need write intents .*, but another run may/);
+    expect(text).toContain('Another run may fail without write intents and a double collect.');
+  });
+
+  test('is not called unnecessary if the run needs the part of it that remains', async () => {
+    expect((await change('photos-safe', param('syncOutput', false))).text).toMatch(/^New violation/);
+    expect((await change('photos-safe', param('syncCopy', false))).text).toBe(
+      'The clients get the same responses. No invariant is violated. Another run may fail without a sync of the copy and its directory.',
+    );
+  });
+
+  test.each([
+    [4, 'The cluster already has 4 nodes, so no strategy moves a key.'],
+    [
+      2,
+      'Hash mod N moves only the minimum here, because 4 is a multiple of 2. For other cluster sizes, it moves more keys.',
+    ],
+  ])('is not a cluster of %i nodes that hash mod N happens to suit', async (members, remark) => {
+    const { text, assumptions } = await change('rebalance-mod', param('members', members));
+    expect([text, assumptions]).toEqual([expect.stringMatching(/^No violation in this run/), [remark]]);
   });
 
   test('is not a technique for other data', async () => {

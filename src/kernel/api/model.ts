@@ -235,7 +235,7 @@ export interface Invariant {
 export interface Setup {
   readonly params: PlainObject;
   readonly nodes: readonly Pick<NodeView, 'id' | 'role'>[];
-  readonly workload: readonly { readonly client: string; readonly op: string }[];
+  readonly workload: readonly { readonly client: string; readonly op: string; readonly args: PlainObject }[];
 }
 
 /** Parameter values. A function computes those that depend on the scenario, such as a majority. */

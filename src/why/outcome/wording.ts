@@ -143,9 +143,9 @@ function movedCrashText({ movedCrash }: ObservedOutcome): string | undefined {
   return `the scenario’s crash of ${nodeText(node)} now happens ${times}`;
 }
 
-/** A run can do without a safeguard by luck, and it is often faster. */
+/** A run without a safeguard can pass by luck. The change may remove only a part of it, so this run may need the rest. */
 function safeguardText({ removedSafeguard }: ObservedOutcome): string | undefined {
-  return removedSafeguard && `This run does not need ${removedSafeguard}, but another run may`;
+  return removedSafeguard && `Another run may fail without ${removedSafeguard}`;
 }
 
 /** An invariant about the database says nothing about a client that ignores what it has read. */

@@ -7,7 +7,8 @@
  * (§6.2); the central planner is specific to this model. Keys are only counted here. For requests during a move, see
  * the model `slot-migration`.
  */
-import type { Invariant, Model, WorldView } from '../../../kernel/api/model';
+import { countText } from '../../../base/count';
+import type { Invariant, Model, Setup, WorldView } from '../../../kernel/api/model';
 import { node, planner } from './processes';
 import { show } from './show';
 import { params } from './state';
@@ -67,6 +68,19 @@ const evenLoad: Invariant = {
   },
 };
 
+/** Some cluster sizes satisfy `moves-little` with any strategy, so such a run does not test hash mod N. */
+function clusterSizeRemark({ params: values, nodes, workload }: Setup): string | undefined {
+  const { members, strategy } = values as Params;
+  const [resize, ...others] = workload;
+  if (resize === undefined || others.length > 0) return undefined;
+  const available = nodes.filter(({ role }) => role === 'node').length;
+  const sizes = [members, Number(resize.args['nodes'])].map((size) => Math.min(size, available));
+  const [min, max] = [Math.min(...sizes), Math.max(...sizes)];
+  if (min === max) return `The cluster already has ${countText(max, 'node')}, so no strategy moves a key.`;
+  if (strategy !== 'mod' || max % min !== 0) return undefined;
+  return `Hash mod N moves only the minimum here, because ${max} is a multiple of ${min}. For other cluster sizes, it moves more keys.`;
+}
+
 export const model: Model = {
   id: 'rebalancing',
   title: 'Rebalancing',
@@ -116,6 +130,7 @@ export const model: Model = {
     },
   },
   ifLost: 'A real system retries until each node has confirmed the new assignment and its keys.',
+  setupRemark: clusterSizeRemark,
   operations: {
     resize: {
       summary: 'Rebalance the keys over the given number of nodes.',
