@@ -3,9 +3,10 @@ import type { FaultSpec } from '../../kernel/api/spec';
 import { runWithFaultsEnded } from '../../kernel/longer-run';
 import type { RunWithoutFaults } from '../../kernel/longer-run';
 import { recoveriesOf } from '../../trace/lesson';
-import { KIND, labelOf, traceOf } from '../../trace/trace';
+import { labelOf, traceOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { Scenario } from '../scenario';
+import { violationsOf } from './recovery';
 import { isUnsupportedSetup } from './unsupported-setup';
 
 /** What happens to a violation if the permanent faults end after the run. */
@@ -42,9 +43,7 @@ export function* endFaults(run: {
 }
 
 function violatedIds(trace: Trace): string[] {
-  const ids = new Set<string>();
-  for (let i = 0; i < trace.length; i++) if (trace.kind[i] === KIND.violation) ids.add(labelOf(trace, i));
-  return [...ids];
+  return [...new Set(violationsOf(trace).map((event) => labelOf(trace, event)))];
 }
 
 /** Returns undefined if there is no such run, or if the model rejects it. `invariants` are the violated ones. */

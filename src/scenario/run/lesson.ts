@@ -5,7 +5,7 @@ import type { World } from '../../kernel/world';
 import { eventCaption } from '../../trace/labels/caption';
 import type { Sentence, Lesson } from '../../trace/lesson';
 import type { PanelsData } from '../../trace/panels';
-import { KIND, labelOf } from '../../trace/trace';
+import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
@@ -37,7 +37,7 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
     const derived =
       sentenceAfter(recoveries()!, trace) ?? (verdict || panels ? laterExpectedViolation(expect, trace) : undefined);
     if (derived?.isFailure === false) return derived;
-    const violation = derived?.event ?? trace.kind.subarray(0, trace.length).indexOf(KIND.violation);
+    const violation = derived?.event ?? violationsOf(trace)[0] ?? -1;
     return temporaryViolation(world, trace, violation) ?? derived;
   }
 
