@@ -38,7 +38,8 @@ export function findConflict(
     .sort((a, b) => b.returned - a.returned);
   const verdictOf = (changed: History): string => check(changed, { ...options, verdictOnly: true }).verdict;
 
-  // The checker keeps the operations of one client in order, so the moved operation has no client, if it can do without.
+  // The checker enforces each client's program order, so the moved operation keeps its client only if the specification
+  // needs it.
   const client = SPECIFICATIONS[options.specification].byClient?.includes(unplaced.f) ? unplaced.client : '';
   const overlapping = ({ returned }: HistoryOperation): History =>
     prefix.map((each) => (each.invoke === unplaced.invoke ? { ...each, client, began: returned } : each));

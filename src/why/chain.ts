@@ -77,7 +77,7 @@ export function chainOf(trace: Trace, event: number, options: ChainOptions): Cha
     const isEvidence = inPast.some((each) => evidence.includes(each));
     const missed = past.missed.get(handler);
     const shown = shownEvents(trace, handler, isShown);
-    const events = isToldByMessages(trace, handler) ? shown : withoutUnrelatedSends(trace, handler, shown, past);
+    const events = isUncaptionedInvocation(trace, handler) ? shown : withoutUnrelatedSends(trace, handler, shown, past);
     const isInitialState = trace.kind[handler] === KIND.state && trace.t[handler] === 0;
     if (events.length === 0 && !isTarget && (!isEvidence || isInitialState)) return [];
     if (!isTarget && !isEvidence && events.every((each) => isPlainDelivery(trace, each))) return [];
@@ -149,11 +149,11 @@ function shownEvents(trace: Trace, handler: number, isShown: (event: number) => 
 }
 
 /** Whether a mark is an invocation without a caption, so that only its messages describe it. */
-function isToldByMessages(trace: Trace, handler: number): boolean {
+function isUncaptionedInvocation(trace: Trace, handler: number): boolean {
   return trace.kind[handler] === KIND.invoke && hasEmptyCaption(trace, handler);
 }
 
-/** Omits each message of a mark that leads elsewhere, unless it is part of a broadcast. */
+/** Omits each send of a mark that is outside the causal past, unless it is part of a broadcast. */
 function withoutUnrelatedSends({ kind, label }: Trace, handler: number, all: number[], past: CausalPast): number[] {
   const isRelevant = (send: number): boolean =>
     all.some((other) => kind[other] === KIND.send && label[other] === label[send] && past.events.has(other));

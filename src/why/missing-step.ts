@@ -13,9 +13,9 @@ export interface MissingStep {
 }
 
 /**
- * Compares a run, whose drawn part is `trace`, with the run without the fault.
- * A step is missing if a story field of a running node has
- * the same values at first, and then stops. Returns the last such step, because it is the result of the others.
+ * Compares a run, whose drawn part is `trace`, with the run without the fault. A step is missing if the values of a
+ * running node's story field are a proper prefix of those in the other run. Returns the last such step, because it is
+ * the result of the others.
  */
 export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Trace): MissingStep | undefined {
   const missing = storyFieldsOf(withoutFault).flatMap(({ node, field, writes: expected }) => {

@@ -15,7 +15,7 @@ export type Fits = (text: string) => boolean;
 interface DistinctPart {
   readonly at: number;
   readonly from: number;
-  /** The length of the start that tells the name from others with the same tail, such as `api pid 7` and `web pid 7`. */
+  /** The length of the prefix that distinguishes names with the same suffix, such as `api pid 7` and `web pid 7`. */
   readonly lead: number;
 }
 
@@ -115,7 +115,7 @@ function abbreviate(names: readonly string[], fits: Fits): Abbreviation[] {
   return abbreviations;
 }
 
-/** Elides the middle of the names, with the shortest end that tells them apart. */
+/** Elides the middle of the names, and keeps the shortest suffix that distinguishes them. */
 function distinctByEnds(names: readonly string[], taken: ReadonlySet<string>, fits: Fits): string[] | undefined {
   for (let length = 1; length <= MAX_END_CHARS; length++) {
     const texts = names.map((name) => {

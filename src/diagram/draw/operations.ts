@@ -1,7 +1,7 @@
 /**
  * Client operations as bars on their lanes, from invocation to return. If a linearization exists, a numbered badge on
- * each bar shows the operation's rank and linearization point, and a line joins the points. Otherwise the operation that cannot be linearized is
- * marked.
+ * each bar shows the operation's rank and linearization point, and a line joins the points. Otherwise the operation
+ * that cannot be linearized is marked.
  */
 import { momentsOf } from '../structure/row-axis';
 import { yOf, yOfRow } from '../layout/axis';

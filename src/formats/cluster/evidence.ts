@@ -194,7 +194,7 @@ function headlineMarks(
   }
   if (handover !== undefined) return [handover];
   const noticed = complaint?.at.t ?? t;
-  // A complaint just before the election is a timeout, which does not show when the trouble began.
+  // A complaint just before the election is a timeout, which does not show when the outage began.
   const isTimeout = t - noticed < SAME_EVENT_US && noticed - (silence?.at.t ?? noticed) >= SAME_STEP_US;
   return [complaint, isTimeout ? silence : undefined].filter((mark) => mark !== undefined);
 }

@@ -22,7 +22,7 @@ export function appliedRemedy(run: ObservedRun, original: ObservedRun, safety: S
 }
 
 /**
- * Returns the name of a safeguard that a change gives up without a replacement. Another value of a number may protect
+ * Returns the name of a safeguard that a change removes without a replacement. Another value of a number may protect
  * as well as the declared one, so only a switch counts.
  */
 export function removedSafeguard(world: WorldSpec, original: WorldSpec): string | undefined {

@@ -1,4 +1,4 @@
-/** Tells a failure of the coordinator from the other faults that leave a participant in doubt. */
+/** Distinguishes a failure of the coordinator from the other faults that leave a participant in doubt. */
 import { KIND } from '../../../kernel/event';
 import type { EventLog } from '../../../kernel/log';
 
