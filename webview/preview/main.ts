@@ -6,6 +6,7 @@
  * The preview re-renders while its document is edited, which removes these controls. They are then added again at the
  * same step.
  */
+import { deferLoadWhileDrawing } from './defer-load';
 import { attachStepper } from './stepper';
 
 /** Current event of each figure. */
@@ -19,6 +20,11 @@ function addSteppers(): void {
   }
 }
 
+function onContentChanged(): void {
+  deferLoadWhileDrawing();
+  addSteppers();
+}
+
 // The preview's own script inserts the content, either before or after this script runs.
-new MutationObserver(addSteppers).observe(document.documentElement, { childList: true, subtree: true });
-addSteppers();
+new MutationObserver(onContentChanged).observe(document.documentElement, { childList: true, subtree: true });
+onContentChanged();
