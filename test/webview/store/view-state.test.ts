@@ -67,6 +67,16 @@ test('restores the display options of a closed file but not its search, perspect
   expect(restored).toEqual({ ...DEFAULT_VIEW, spacing: 'scale', hiddenLanes: ['b'], queries: ['kind:lose'] });
 });
 
+test('restores the folds of a closed span tree, and its scroll position unless that belongs to a focus', () => {
+  const folds = { focus: -1, spans: 9, unfolded: [0, -3] };
+  const closed = { ...DEFAULT_VIEW, traceId: 'a1', tree: { isDefault: true, topPx: 44, folds } };
+  expect(readInheritedView(JSON.stringify(closed))).toEqual(closed);
+  expect(readInheritedView(JSON.stringify({ ...closed, focusSpan: 3 }))).toEqual({
+    ...closed,
+    tree: { isDefault: true, folds },
+  });
+});
+
 test('shows all events for state saved by an earlier release', () => {
   const { show: _show, ...before } = DEFAULT_VIEW;
   expect(readViewState(before).show).toBe('everything');
