@@ -12,7 +12,7 @@ import { nodeDisk } from '../notes/user/node-disk';
 import { MAX_NOTES_FILE_BYTES, isNotesFile } from '../notes/user/notes-name';
 import { createOwnerRule, mayName, omissionWarning, orphanWarning } from '../notes/user/notes-owner';
 import type { Owner } from '../notes/user/notes-owner';
-import { incompleteSearchWarning, searchFiles } from '../notes/user/notes-search';
+import { entryNames, incompleteSearchWarning, searchFiles } from '../notes/user/notes-search';
 import { BUNDLED_PREFIX, titleLink } from '../notes/user/notes-title';
 import { folderOf } from '../notes/user/run-name';
 import { parseNotesFile, unreadNotesFile } from '../notes/user/notes-file';
@@ -60,7 +60,7 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
   const ownerOf = createOwnerRule({
     roots: [root, cwd, home],
     bundled: [...bundled.values()],
-    namesIn: async (folder) => (await DISK.list(folder)).map(({ name }) => name),
+    namesIn: (folder) => entryNames(DISK, folder),
     filesNamed: async (name) => (await byName).get(foldedPath(name)) ?? [],
   });
   const files = search.then(({ files: found }) => Promise.all(found.filter(isNotesFile).sort().map(read)));
@@ -76,8 +76,8 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       // The default folder of the run's notes can be outside the workspace.
       const folder = bundled.has(path) ? cwd : folderOf(run);
       const addresses = new Set((await files).map(({ address }) => address));
-      const outside = (await DISK.list(folder))
-        .map(({ name }) => folder + name)
+      const outside = (await entryNames(DISK, folder))
+        .map((name) => folder + name)
         .filter((file) => isNotesFile(file) && !addresses.has(file) && mayName(file, undefined, run));
       const adjacent = await Promise.all(outside.map(read));
       for (const file of adjacent) adjacentFiles.set(file.address, file);
@@ -86,13 +86,14 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
     },
     async contentOf(folder) {
       const start = await spelledFolder(folder);
-      const { files: found, isComplete } = await (start === root ? search : searchFiles(DISK, start));
-      const paths = found.map((file) => file.slice(start.length));
+      const { files: found, unreadable, isComplete } = await (start === root ? search : searchFiles(DISK, start));
+      const pathOf = (address: string): string => address.slice(start.length);
+      const own = found.map(pathOf).map((path) => ({ address: joinPath(folder, path), path }));
       const annotated = (await files).flatMap(({ address: file, runs: [run = ''] }) => {
         if (!file.startsWith(start) || run.startsWith(start) || !run.endsWith(SCENARIO)) return [];
-        return { address: addressOf(run), path: folderOf(file.slice(start.length)) + baseName(run) };
+        return { address: addressOf(run), path: folderOf(pathOf(file)) + baseName(run) };
       });
-      return { files: [...paths.map((path) => ({ address: joinPath(folder, path), path })), ...annotated], isComplete };
+      return { files: [...own, ...annotated], unreadable: unreadable.map(pathOf), isComplete };
     },
     async workspace() {
       const keys = (await search).files.filter((file) => file.endsWith(SCENARIO));

@@ -30,6 +30,7 @@ export async function deckFiles(inputs: readonly string[], { list, nameOf }: Env
   const direct: DeckFile[] = [];
   const below: FolderFile[] = [];
   const data: string[] = [];
+  const unreadable: string[] = [];
   const omissions: string[] = [];
   for (const input of inputs) {
     const content = await list(input);
@@ -38,6 +39,7 @@ export async function deckFiles(inputs: readonly string[], { list, nameOf }: Env
       continue;
     }
     if (!content.isComplete) omissions.push(`${nameOf(input)} has too many subfolders, so some were not searched.`);
+    for (const path of content.unreadable.toSorted()) unreadable.push(path || `${nameOf(input)}/`);
     const pages = content.files.filter(({ path }) => PAGE_FILE.test(path)).sort(byFolderAndName);
     const others = content.files.map(({ path }) => path).filter(isDataFile);
     const own = withoutRepeats(
@@ -57,6 +59,7 @@ export async function deckFiles(inputs: readonly string[], { list, nameOf }: Env
   const copies = withoutRepeats(below, [...direct, ...originals]);
   const room = Math.max(0, MAX_FILES - direct.length);
   omissions.push(
+    ...omission('the folder cannot be read', unreadable),
     ...omission(`an export has at most ${MAX_FILES} files`, pathsOf(nested.slice(room))),
     ...omission('the folder is hidden or looks like a copy', [...new Set(pathsOf(copies).map(folderOf))]),
     ...omission('the name is not that of a run', data),

@@ -26,6 +26,8 @@ export interface FolderFile {
 
 export interface FolderContent {
   readonly files: readonly FolderFile[];
+  /** The paths of the folders that cannot be read, each with a final slash. The listed folder itself is ''. */
+  readonly unreadable: readonly string[];
   /** False if the search stopped at its limit of folders. */
   readonly isComplete: boolean;
 }

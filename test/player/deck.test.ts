@@ -253,6 +253,15 @@ describe('files', () => {
     ]);
   });
 
+  test.each([
+    [['week-2/', 'week-1/private/'], 'week-1/private/, week-2/'],
+    [[''], 'club/'],
+  ])('names the folders that cannot be read: %j', async (unreadable, names) => {
+    const list = async () => ({ files: [], unreadable, isComplete: true });
+    const { omissions } = await buildDeck({ files: ['club'] }, { ...memoryEnvironment(), list });
+    expect(omissions).toEqual([`Not included, because the folder cannot be read: ${names}.`]);
+  });
+
   test('a handout lists the notes in the order of their events', async () => {
     const { deck } = await deckOf({}, pathOf('reply-lost'));
     const page = deck.pages[0]!;

@@ -28,7 +28,7 @@ export function memoryEnvironment(files: Record<string, string> = {}): Environme
     async list(folder) {
       const paths = Object.keys(files).filter((path) => path.startsWith(`${folder}/`));
       const found = paths.map((address) => ({ address, path: address.slice(folder.length + 1) }));
-      return paths.length === 0 ? undefined : { files: found, isComplete: true };
+      return paths.length === 0 ? undefined : { files: found, unreadable: [], isComplete: true };
     },
     exists: async (path) => path.startsWith('media/') || Object.hasOwn(files, path),
     readText: read,

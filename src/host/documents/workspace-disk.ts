@@ -35,7 +35,7 @@ export function workspaceDisk(local: LocalFiles | undefined): Disk {
       const entries = await diskOf(folder).list(folder);
       // On macOS, VS Code composes the names of files, and the file system accepts both forms.
       if (local.platform !== 'darwin') return entries;
-      return entries.map((entry) => ({ ...entry, name: entry.name.normalize() }));
+      return entries?.map((entry) => ({ ...entry, name: entry.name.normalize() }));
     },
     read: (file, maxBytes) => diskOf(file).read(file, maxBytes),
     realFolder: (folder) => diskOf(folder).realFolder(folder),
@@ -44,7 +44,8 @@ export function workspaceDisk(local: LocalFiles | undefined): Disk {
 
 const VSCODE_DISK: Disk = {
   async list(folder) {
-    const entries = await readDirectory(uriAt(folder)).catch(() => []);
+    const entries = await readDirectory(uriAt(folder)).catch(() => undefined);
+    if (entries === undefined) return undefined;
     return mapConcurrently(entries, async ([name, type]) => ({
       name,
       isFolder: (type & FileType.Directory) !== 0,

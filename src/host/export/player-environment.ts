@@ -88,14 +88,14 @@ export function nameOf({ path }: Uri): string {
 }
 
 async function contentOf(folder: Uri): Promise<FolderContent> {
-  const { files, isComplete } = await notesIndex().searchFolder(folder);
+  const { files, unreadable: unreadableFolders, isComplete } = await notesIndex().searchFolder(folder);
   const prefixLength = addressOfUri(folder).length + 1;
   const pathOf = (file: string): string => file.slice(prefixLength);
   const own = files.map(pathOf).map((path) => ({ address: Uri.joinPath(folder, path).toString(), path }));
   const annotated = (await annotatedRuns(files.filter(isNotesFile).map(uriAt)))
     .filter(({ run }) => isScenario(run) && pathInside(folder, run) === undefined)
     .map(({ file, run }) => ({ address: run.toString(), path: folderOf(pathOf(file)) + nameOf(run) }));
-  return { files: [...own, ...annotated], isComplete };
+  return { files: [...own, ...annotated], unreadable: unreadableFolders.map(pathOf), isComplete };
 }
 
 async function readWorkspace(): Promise<Workspace> {

@@ -38,8 +38,9 @@ export function nodeDisk(files: NodeFiles, pathOf: (address: string) => string):
 
   return {
     async list(folder) {
-      // A link in a title can be any text, so every failure means that there is no such folder.
-      const entries = await files.readdir(pathOf(folder), { withFileTypes: true }).catch(() => []);
+      // A link in a title can be any text, so every failure is expected.
+      const entries = await files.readdir(pathOf(folder), { withFileTypes: true }).catch(() => undefined);
+      if (entries === undefined) return undefined;
       const listed: DiskEntry[] = [];
       const links: Promise<DiskEntry[]>[] = [];
       for (const entry of entries) {

@@ -17,8 +17,8 @@ export interface DiskEntry {
 }
 
 export interface Disk {
-  /** Omits the `._*` files of macOS. Resolves to no entries if the folder cannot be read. */
-  list(folder: string): Promise<readonly DiskEntry[]>;
+  /** Omits the `._*` files of macOS. Resolves to undefined if the folder cannot be read. */
+  list(folder: string): Promise<readonly DiskEntry[] | undefined>;
   /** Resolves to undefined for a file of more than `maxBytes`, without reading it. Rejects if the file cannot be read. */
   read(file: string, maxBytes: number): Promise<Uint8Array | undefined>;
   /** Resolves to a folder's path without symbolic links, or to undefined if the file system cannot tell. */
@@ -29,6 +29,8 @@ export interface SearchResult {
   readonly files: readonly string[];
   /** The folders that were found but not entered. */
   readonly skipped: readonly string[];
+  /** The folders that could not be listed, for example without the permission. */
+  readonly unreadable: readonly string[];
   readonly isComplete: boolean;
 }
 
@@ -47,6 +49,7 @@ const WORKTREE_SUFFIX = /(?<!\/modules)\/worktrees\/([^/]+)\/?$/;
 export async function searchFiles(disk: Disk, root: string, start = root): Promise<SearchResult> {
   const files: string[] = [];
   const skipped: string[] = [];
+  const unreadable: string[] = [];
   /** The real paths of the root and of the linked folders that were entered. */
   const entered = [await disk.realFolder(root)].filter((path) => path !== undefined);
   const folders: string[] = [];
@@ -62,11 +65,12 @@ export async function searchFiles(disk: Disk, root: string, start = root): Promi
     await Promise.all(batch.map(visit));
     links.sort();
   }
-  return { files, skipped, isComplete: listed === folders.length && links.length === 0 };
+  return { files, skipped, unreadable, isComplete: listed === folders.length && links.length === 0 };
 
   async function visit(folder: string): Promise<void> {
     if (folder !== root && hasSkippedName(folder)) return void skipped.push(folder);
     const entries = await disk.list(folder);
+    if (entries === undefined) return void unreadable.push(folder);
     const hasGitFile = entries.some(({ name, isFolder }) => name === '.git' && !isFolder);
     if (folder !== root && hasGitFile && (await isOtherWorktree(disk, folder))) return void skipped.push(folder);
     for (const entry of entries) {
@@ -84,6 +88,11 @@ export async function searchFiles(disk: Disk, root: string, start = root): Promi
     entered.push(path);
     folders.push(link);
   }
+}
+
+/** Resolves to no names if the folder cannot be read. */
+export async function entryNames(disk: Disk, folder: string): Promise<string[]> {
+  return (await disk.list(folder))?.map(({ name }) => name) ?? [];
 }
 
 /** Whether the search omits a file or folder below `root`. `skipped` are the folders that it has skipped so far. */
@@ -116,10 +125,10 @@ async function isOtherWorktree(disk: Disk, folder: string): Promise<boolean> {
   const name = WORKTREE_SUFFIX.exec(gitDir)?.[1];
   if (name === undefined) return false;
   for (let outer = parentOf(folder); outer !== '' && !outer.endsWith('//'); outer = parentOf(outer)) {
-    const git = (await disk.list(outer)).find((entry) => entry.name === '.git');
+    const git = (await disk.list(outer))?.find((entry) => entry.name === '.git');
     if (git === undefined) continue;
     // Names are compared instead of paths, which change if the repository is moved or mounted in a container.
-    if (git.isFolder) return (await disk.list(`${outer}.git/worktrees/`)).some((entry) => entry.name === name);
+    if (git.isFolder) return (await entryNames(disk, `${outer}.git/worktrees/`)).includes(name);
     // The outer folder is a worktree or a submodule, unless it only holds the worktrees of a bare repository.
     const outerGitDir = await gitDirOf(disk, outer);
     return /\/(?:worktrees|modules)\//.test(outerGitDir) && commonDirOf(gitDir).endsWith(commonDirOf(outerGitDir));

@@ -48,6 +48,17 @@ async function found(root: string, start = root): Promise<string[]> {
   return notesFiles.map((file) => dirname(file).slice(home.length + 1)).sort();
 }
 
+test('reports a folder that cannot be read, and searches the others', async () => {
+  addNotes('w/open', 'w/locked/inner');
+  const readdir = (path: string, options: { withFileTypes: true }) =>
+    path.endsWith('/locked/') ? Promise.reject(new Error('EACCES')) : files.readdir(path, options);
+  const result = await searchFiles(
+    nodeDisk({ ...files, readdir }, (path) => path),
+    `${home}/w/`,
+  );
+  expect(result).toMatchObject({ files: [`${home}/w/open/a.notes.md`], unreadable: [`${home}/w/locked/`] });
+});
+
 test('enters hidden folders, but no Trash', async () => {
   const kept = ['w/.cache', 'w/.notes', 'w/Trash', 'w/_site', 'w/bak'];
   const trash = [
