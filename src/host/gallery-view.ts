@@ -10,7 +10,7 @@ import {
   commands,
   window,
 } from 'vscode';
-import type { AccessibilityInformation, TreeDataProvider, Uri } from 'vscode';
+import type { AccessibilityInformation, TreeDataProvider } from 'vscode';
 import type { Gallery, GalleryScenario } from '../notes/gallery';
 import { countText } from '../base/count';
 import { isDone, isMissed, stateOf, tallyOf, progressTallyText } from '../notes/progress';
@@ -20,20 +20,11 @@ import { REPEATED_SCENARIOS, chaptersOf, numberedName, titleInBothEditions } fro
 import type { Chapter, Page } from '../notes/chapters';
 import { GLOSSARY_PATH, uriOf } from './gallery';
 import type { Host } from './host';
+import type { ListedFile } from './listed-file';
 import { pathOf } from '../notes/paths';
 import type { Prediction } from '../notes/predictions/prediction';
 import type { Puzzle } from '../puzzles/catalogue';
 import { puzzleStateText } from './puzzles/puzzle-progress';
-
-/** The argument of commands invoked on a tree item. */
-export interface ListedFile {
-  readonly uri: Uri;
-  readonly kind: 'scenario' | 'note' | 'trace';
-  /** Set for a row of a chapter's path, which opens with its prediction. */
-  readonly isOnPath?: true;
-  /** The chapter that lists a scenario. A path may list a scenario of another chapter. */
-  readonly listedIn?: string;
-}
 
 type Item =
   | { readonly is: 'chapter'; readonly chapter: Chapter; readonly path: readonly Item[]; readonly more: Item }

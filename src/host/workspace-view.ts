@@ -3,7 +3,7 @@ import { Disposable, EventEmitter, ThemeIcon, TreeItem, Uri, commands, window, w
 import type { TreeDataProvider, TreeDragAndDropController } from 'vscode';
 import { baseName } from '../base/relative-path';
 import { findFiles, readText } from './files';
-import type { ListedFile } from './gallery-view';
+import type { ListedFile } from './listed-file';
 
 const FILES = '**/*.{scenario.yaml,trace.jsonl}';
 const EXCLUDED = '**/{node_modules,.git}/**';

@@ -3,7 +3,7 @@ import { commands } from 'vscode';
 import { pathOf } from '../../notes/paths';
 import { isMissed } from '../../notes/progress';
 import { uriOf } from '../gallery';
-import type { ListedFile } from '../gallery-view';
+import type { ListedFile } from '../listed-file';
 import type { Host } from '../host';
 
 /** Opens the first one. *Next* leads to the others. */

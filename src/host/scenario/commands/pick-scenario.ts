@@ -7,7 +7,7 @@ import type { Gallery, GalleryScenario } from '../../../notes/gallery';
 import type { SearchEntry } from '../../../notes/search/search-index';
 import type { Starter } from '../../../scenario/starters';
 import { uriOf } from '../../gallery';
-import type { ListedFile } from '../../gallery-view';
+import type { ListedFile } from '../../listed-file';
 import type { Host } from '../../host';
 import { showSearchPick } from '../../search-pick';
 import type { SearchChoices } from '../../search-pick';
