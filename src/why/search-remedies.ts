@@ -1,5 +1,6 @@
 /** Finds the remedies of a user's protocol, which declares none: each parameter value is a candidate for a short search. */
 import type { PlainObject } from '../base/plain';
+import { boundsOf } from '../explore/choices';
 import { searchFaultText } from '../explore/describe-fault';
 import { goalForInvariant } from '../explore/goal';
 import type { Goal } from '../explore/goal';
@@ -40,11 +41,17 @@ export function* searchRemedies(lab: Lab, violation: Violation): Generator<void,
     }
   const found = new Map<string, DesignChange>();
   const fragile = new Map<string, boolean>();
+  const clientLab = withClientCrashes(lab);
+  const fragileToClients = new Map<string, boolean>();
   for (const { key, params, trial } of avoiding) {
     if (found.get(key)?.violates.length === 0) continue;
     const share = SEARCH_EVENTS / avoiding.length / (trial.trace.length + EVENTS_PER_RUN) / lab.cost;
-    const broken = yield* search(lab, params, trial, goal, Math.max(MIN_SCHEDULES, share), fragile);
+    const maxSchedules = Math.max(MIN_SCHEDULES, share);
+    let broken = yield* search(lab, params, trial, [goal], maxSchedules, fragile);
     if (broken === undefined) continue;
+    // A client's crash can reveal what a value costs. It rules out no value, because it defeats most rules of progress.
+    if (broken.size === 0 && clientLab !== undefined)
+      broken = (yield* search(clientLab, params, trial, [], maxSchedules, fragileToClients)) ?? broken;
     const inThisRun = [...trial.violated.keys()].filter((id) => !lab.violated.has(id));
     const violates = [...inThisRun, ...broken.keys()];
     const text = [
@@ -60,15 +67,23 @@ export function* searchRemedies(lab: Lab, violation: Violation): Generator<void,
   return { changes, remarks: changes.length === 0 ? [] : [NO_PROOF] };
 }
 
+/** Returns a lab whose searches crash only clients. Undefined if the run has no crash, or `explore` names the nodes. */
+function withClientCrashes(lab: Lab): Lab | undefined {
+  const { scenario } = lab;
+  const { clients } = boundsOf(scenario);
+  if (clients.length === 0 || !scenario.world.faults.some(({ kind }) => kind === 'crash')) return undefined;
+  return { ...lab, scenario: { ...scenario, explore: { ...scenario.explore, nodes: clients } } };
+}
+
 /**
- * Searches for the violation with these parameters, and resolves to undefined if it recurs. Otherwise, resolves to the
+ * Searches with these parameters, and resolves to undefined if one of `goals` is violated. Otherwise, resolves to the
  * other invariants that the search violates only with these parameters. `fragile` caches the search without them.
  */
 function* search(
   { scenario, violated }: Lab,
   params: PlainObject,
   trial: Trial,
-  goal: Goal,
+  goals: readonly Goal[],
   maxSchedules: number,
   fragile: Map<string, boolean>,
 ): Generator<void, ReadonlyMap<string, Failure> | undefined> {
@@ -78,7 +93,8 @@ function* search(
     const others = scenario.world.model.invariants
       .filter(({ id }) => !violated.has(id) && !trial.violated.has(id) && !broken.has(id) && fragile.get(id) !== true)
       .map(({ id }) => goalForInvariant(scenario, id)!);
-    const failure = yield* checkLuck(changed, [goal, ...others], maxSchedules);
+    if (goals.length + others.length === 0) return broken;
+    const failure = yield* checkLuck(changed, [...goals, ...others], maxSchedules);
     if (failure === undefined) return broken;
     const other = others.find((each) => each === failure.goal);
     if (other === undefined) return undefined;
