@@ -5,7 +5,7 @@ until: 2s
 explore: # After each edit, a search tries these faults on every rule.
   faults: 1
   only: [crash, delay]
-  nodes: [consumer] # The services that can crash.
+  nodes: [consumer] # These can crash.
   until: 300ms # No fault starts later.
 notes:
   - see: ch7/files-and-crashes#idempotent-recovery

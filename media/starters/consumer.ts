@@ -1,5 +1,5 @@
-// Consumer: it commits its offset before or after its work, so a
-// crash skips or repeats a message.
+// Consumer: a crash between its work and its offset commit skips
+// or repeats a message. The parameters below are the remedies.
 //
 // Assumes that the consumer can crash and restart, and that a
 // request can be delayed, but not lost. There is one partition,

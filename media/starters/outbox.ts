@@ -1,34 +1,35 @@
-// Outbox: a service stores an order and then publishes an event.
-// A crash between these two writes loses the event.
-//
-// Assumes that services crash and restart, and that the broker
-// (not modelled) can lose, delay or duplicate an event. The
-// outbox is a table in the same database as the orders.
-// See: faultline notes ch7/atomic-commit
+// Outbox: a crash between storing an order and publishing its
+// event loses the event. The parameters below are the remedies.
+// Assumes that nodes crash and restart, and that a message can be
+// lost or delayed. Publishing is a message; there is no broker.
+// See: faultline notes ch7/atomic-commit#transactional-outbox
 import { Client, Node, parameters, type Rules } from './faultline';
 
 const params = parameters({ outbox: false, deduplicate: false });
 
 export class Orders extends Client {
+  async place({ id = 'order-1' }) {
+    await this.one(Database).insert(id);
+    if (!params.outbox) this.one(Shipping).tell.placed(id);
+  }
+}
+
+export class Database extends Node {
   static durable = ['orders', 'outbox']; // These survive a crash.
   orders: string[] = [];
   outbox: string[] = [];
-  async place({ id = 'order-1' }) {
-    this.orders.push(id); // One transaction, until the next await.
+  insert(id: string) { // One transaction, because it has no await.
+    this.orders.push(id);
     if (params.outbox) this.outbox.push(id);
-    await this.sleep(10); // The commit's latency.
-    if (!params.outbox) this.one(Shipping).tell.placed(id);
   }
-  // The relay starts with the service, and after each crash.
-  async run() {
+  async run() { // The relay. It restarts after each crash.
     for (;;) {
       await this.until(() => this.outbox.length > 0);
-      await this.sleep(20); // The relay's polling delay.
-      const id = this.outbox[0]!;
+      const id = this.outbox[0];
       try {
         await this.within(100, this.one(Shipping).placed(id));
         this.outbox.shift();
-      } catch {} // The event stays in the outbox for a retry.
+      } catch {} // After a timeout, the loop retries the event.
     }
   }
 }
@@ -42,7 +43,6 @@ export class Shipping extends Node {
   }
 }
 
-// A rule returns true, or a description of the violation.
 export const always: Rules = {
   'shipped-at-most-once': (world) => {
     const { shipped } = world.one(Shipping);
@@ -52,7 +52,7 @@ export const always: Rules = {
 };
 export const atEnd: Rules = {
   'shipped-at-least-once': (world) => {
-    const { orders } = world.one(Orders);
+    const { orders } = world.one(Database);
     const { shipped } = world.one(Shipping);
     const lost = orders.find((id) => !shipped.includes(id));
     return !lost || `${lost} is stored, but never shipped`;

@@ -1,5 +1,5 @@
 // Webhook: a provider retries a notification, and the shop
-// credits the payment twice.
+// credits the payment twice. The parameter below is the remedy.
 //
 // Assumes that messages can be lost, delayed or duplicated, and
 // that the shop and the ledger can crash and restart. A retry

@@ -48,7 +48,7 @@ export const STARTERS: readonly Starter[] = [
   },
   {
     id: 'consumer',
-    summary: 'A consumer commits its offset before or after its work. A crash skips or repeats a message.',
+    summary: 'A consumer crashes between its work and its commit, and skips or repeats a message.',
     terms: termsOf(`
       consumer, Kafka consumer, queue consumer, idempotent consumer, consumer offset, offset commit, auto commit,
       consumer crash, consumer skips a message, skipped message, message processed twice, reprocessing, redelivery,

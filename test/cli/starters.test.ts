@@ -18,7 +18,7 @@ const enabled = (params: readonly string[]): string[] => params.flatMap((name) =
 const FAILURES = [
   ['webhook', [], 'credited-at-most-once', /paid from provider .* is delayed/, 'deduplicate'],
   ['outbox', [], 'shipped-at-least-once', /orders crashes/, 'outbox'],
-  ['outbox', ['outbox'], 'shipped-at-most-once', /orders crashes/, 'deduplicate'],
+  ['outbox', ['outbox'], 'shipped-at-most-once', /database crashes/, 'deduplicate'],
   ['consumer', [], 'processed-at-least-once', /consumer crashes/, 'commitLast'],
   ['consumer', ['commitLast'], 'processed-at-most-once', /consumer crashes/, 'deduplicate'],
 ] as const;
@@ -49,6 +49,12 @@ describe('a starter', { tags: 'slow' }, () => {
     const options = ['--faults', '2', '--require-complete', ...enabled(remedies)];
     const { status, out } = await faultline('explore', scenarioOf(id), ...options);
     expect([status, out]).toEqual([0, expect.stringMatching(/^No schedule .*at-most-once, .*at-least-once/)]);
+  });
+
+  it('outbox warns that removing the outbox loses the event again', async () => {
+    const found = 'my-outbox/duplicate.scenario.yaml';
+    await faultline('explore', scenarioOf('outbox'), ...enabled(['outbox']), '--out', found);
+    expect((await faultline('explain', found)).out).toMatch(/outbox: false\. .*But shipped-at-least-once is violated/);
   });
 
   it('type-checks against the declarations', () => {

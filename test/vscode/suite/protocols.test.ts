@@ -24,6 +24,21 @@ async function newProtocol(name: string): Promise<{ scenario: vscode.Uri; code: 
   return { scenario, code: await workspace.openTextDocument(vscode.Uri.joinPath(scenario, `../${name}.ts`)) };
 }
 
+test('copies a starter, shows its failure, and passes once its remedy is set in the code', async () => {
+  const scenario = await commands.executeCommand<vscode.Uri>('faultline.newScenario', 'webhook');
+  await statusWhen(scenario, ({ failingRun }) => failingRun === 'shown');
+  const code = await workspace.openTextDocument(vscode.Uri.joinPath(scenario, '../webhook.ts'));
+  const links = await commands.executeCommand<vscode.DocumentLink[]>('vscode.executeLinkProvider', code.uri);
+  assertEqual(
+    links.map(({ range }) => code.getText(range)),
+    ['ch8/unreliable-networks#idempotency-keys'],
+  );
+
+  await replaceIn(code, 'deduplicate: false', 'deduplicate: true');
+  await statusWhen(scenario, ({ verdict }) => verdict?.state === 'passed');
+  await discardAll();
+});
+
 smokeTest('creates a protocol, and follows its unsaved code with a verdict and with errors at their line', async () => {
   const { scenario, code } = await newProtocol('typed');
   assert((await textOf(inWorkspace('typed/faultline.d.ts'))).includes('export class Node'), 'the types are missing');
