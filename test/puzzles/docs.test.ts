@@ -15,9 +15,9 @@ import { filesOf } from '../user-code/protocols';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const tutorial = read('docs/own-protocols.md');
-const [code = '', yaml = '', explore = '', durable = '', rule = ''] = [...tutorial.matchAll(/```\w+\n([^]*?)```/g)].map(
-  (match) => match[1]!,
-);
+const [code = '', yaml = '', explore = '', durable = '', rule = ''] = [
+  ...tutorial.matchAll(/```(?:ts|yaml)\n([^]*?)```/g),
+].map((match) => match[1]!);
 const fixed = code.replace('extends Node {\n', (line) => line + durable);
 
 function scenarioOf(protocol: string, text: string): Scenario {
