@@ -1,11 +1,10 @@
 /** Writes the files of a protocol or a puzzle into the workspace, and opens the code beside its diagram. */
-import { TabInputText, Uri, ViewColumn, commands, window, workspace } from 'vscode';
+import { Uri, ViewColumn, commands, window, workspace } from 'vscode';
 import { PUZZLES } from '../../puzzles/catalogue';
-import { isSameUri } from '../uris';
 import { writeVerified } from '../write-file';
 import { exists } from '../files';
 import type { Host } from '../host';
-import { SCENARIO_EDITOR } from '../open';
+import { SCENARIO_EDITOR, openWithWordWrap } from '../open';
 import { isWritable } from '../writable';
 import { packageUri } from './package-uri';
 import { API_FILE, PENDING_PROJECT } from './project-names';
@@ -60,19 +59,14 @@ export async function createProject(host: Host, root: Uri, path: string, project
 
 /** Opens the code on the left, with the focus, and the diagram on the right. */
 export async function openProject(code: Uri, scenario: Uri): Promise<void> {
-  const wasOpen = window.tabGroups.all.some(({ tabs }) =>
-    tabs.some(({ input }) => input instanceof TabInputText && isSameUri(input.uri, code)),
-  );
-  const { document } = await window.showTextDocument(code, { viewColumn: ViewColumn.One, preview: false });
-  // Half a window is too narrow for the task of a puzzle. The toggle applies only to this file, until it is closed.
-  if (!wasOpen && workspace.getConfiguration('editor', document).get('wordWrap') === 'off')
-    await commands.executeCommand('editor.action.toggleWordWrap');
+  const showCode = (): Thenable<unknown> =>
+    window.showTextDocument(code, { viewColumn: ViewColumn.One, preview: false });
+  await openWithWordWrap(code, showCode);
   const options = { viewColumn: ViewColumn.Two, preview: false, preserveFocus: true };
   await commands.executeCommand('vscode.openWith', scenario, SCENARIO_EDITOR, options);
   if (isPuzzle(code, scenario)) await makeRoomForPuzzle();
   // A new group becomes active despite `preserveFocus`, and an active diagram would scroll the task out of view.
-  if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One)
-    await window.showTextDocument(document, { viewColumn: ViewColumn.One, preview: false });
+  if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One) await showCode();
 }
 
 function isPuzzle(code: Uri, scenario: Uri): boolean {
