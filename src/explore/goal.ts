@@ -29,6 +29,10 @@ type GoalProperty =
 /** The goal that user-written code runs without an error. Every search of such a protocol checks it. */
 export const NO_ERROR: Goal = { id: 'error', expectation: undefined, needsEnd: false, property: { kind: 'error' } };
 
+export function isErrorGoal({ property }: Goal): boolean {
+  return property.kind === 'error';
+}
+
 /**
  * Returns the event that violates the goal (the last event, if something failed to happen), or -1 if the goal holds.
  */

@@ -2,6 +2,7 @@
 import { countText, grouped } from '../base/count';
 import { formatTime } from '../base/time';
 import { searchFaultText } from './describe-fault';
+import { isErrorGoal } from './goal';
 import type { Goal } from './goal';
 import type { SearchFailure, Progress } from './plan';
 import type { InterleavingJob } from './interleavings';
@@ -30,7 +31,8 @@ export function nothingFoundText(goals: readonly Goal[], progress: Progress, end
   }
   const goalNames = goals.length > 1 ? `any of ${goals.map(goalName).join(', ')}` : goalName(goals[0]!);
   const random = randomSchedules === 0 ? '' : ` Nor did ${countText(randomSchedules, 'random schedule')}.`;
-  return `No schedule with up to ${countText(complete, 'fault')} breaks ${goalNames} (${grouped(schedules - randomSchedules)} tried; moments between the same two steps count once).${random}`;
+  const noRule = goals.every(isErrorGoal) ? 'The code exports no rule in “always” or “atEnd”. ' : '';
+  return `${noRule}No schedule with up to ${countText(complete, 'fault')} breaks ${goalNames} (${grouped(schedules - randomSchedules)} tried; moments between the same two steps count once).${random}`;
 }
 
 /** `Tried all single faults, about 2 % of the pairs and 500 random schedules`. */

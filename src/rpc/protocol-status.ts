@@ -16,8 +16,11 @@ export interface BlockedStatus {
 }
 
 export interface VerdictStatus {
-  /** A complete search without a failure is `passed`. For a puzzle it is `solved`, or `modified` if that was edited. */
-  readonly state: 'checking' | 'stopped' | 'failed' | 'passed' | 'solved' | 'modified';
+  /**
+   * A complete search without a failure is `passed`, or `no-rule` if it could find only errors. For a puzzle it is
+   * `solved`, or `modified` if that was edited.
+   */
+  readonly state: 'checking' | 'stopped' | 'failed' | 'passed' | 'no-rule' | 'solved' | 'modified';
   /** One line that states what was tried. */
   readonly text: string;
 }

@@ -1,7 +1,7 @@
 /** The background check of a scenario with `explore`: a search for faults that break it. Independent of VS Code. */
 import { countText } from '../../base/count';
 import { boundsOf } from '../../explore/choices';
-import { findViolation, goalsOf } from '../../explore/goal';
+import { findViolation, goalsOf, isErrorGoal } from '../../explore/goal';
 import type { Progress, SearchFailure } from '../../explore/plan';
 import { search } from '../../explore/search';
 import type { SearchDriver } from '../../explore/search';
@@ -44,7 +44,8 @@ export function searchCheck(
     const { found, progress, ending } = await search(scenario, goals, boundsOf(scenario, {}), driver);
     if (found?.goal !== undefined) onProgress(shrinkingText(found));
     if (found !== undefined) return describeFailure(source, found, cancellation);
-    return { state: ending === 'complete' ? 'passed' : 'stopped', text: nothingFoundText(goals, progress, ending) };
+    const completed = goals.every(isErrorGoal) ? 'no-rule' : 'passed';
+    return { state: ending === 'complete' ? completed : 'stopped', text: nothingFoundText(goals, progress, ending) };
   };
 }
 

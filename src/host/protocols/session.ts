@@ -119,6 +119,8 @@ export function startSession(
     const { run, pinned } = feed;
     const { verdict, failing } = liveVerdict;
     const error = currentError();
+    // The verdict is about the code as it is written, so it would contradict a remedy that is tried on the failing run.
+    if (pinned?.info.isWhatIf && puzzle === undefined && error === undefined) return {};
     const event = run?.code?.error ? run.trace.length - 1 : pinned === failing?.run ? failing?.event : undefined;
     return {
       error: error && {

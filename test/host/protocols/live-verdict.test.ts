@@ -139,24 +139,33 @@ describe('the scenario beside the code', { tags: 'slow' }, () => {
     expect(outcomeTitle(outcomesOf(own, whatIf.open.run, undefined)[0]!, true)).toBe('✗ not met in the what-if');
   });
 
+  test('gets no all-clear if the code exports its rules under another name', async () => {
+    const scenario = EXAMPLE.scenario.replace(/^expect:[^]*/m, '');
+    const { live } = await openProtocol(UNSAFE_CODE.replace('const atEnd', 'const rules'), scenario);
+    expect(live.verdict).toEqual({ state: 'no-rule', text: expect.stringMatching(/^The code exports no rule in /) });
+  });
+
   test.each([
     ['node', 'alice', 'carol'],
     ['operation', 'save', 'store'],
     ['rule', RULE, 'durable'],
     ['parameter', 'retries', 'attempts'],
     ['role', 'Follower', 'Standby'],
-  ])('names the line to change after the rename of a %s, and then shows the failing run', async (_, before, after) => {
-    const code = `${UNSAFE_CODE.replace('Client,', 'Client, parameters,')}parameters({ retries: 1 });`;
-    const scenario = `${EXAMPLE.scenario}params: { retries: 2 }\nnodes: { follower: 1 }\n`;
-    const { open, feed, live, edit } = await openProtocol(code, scenario);
-    await edit(CODE, code.replaceAll(before, after));
-    expect(feed.problems[0]).toMatchObject({
-      line: lineOf(scenario, `${before.toLowerCase()}${before === 'Follower' ? ':' : ''}`),
-      message: expect.stringContaining(after.toLowerCase()),
-    });
-    await edit(SCENARIO, scenario.replaceAll(before.toLowerCase(), 'x'));
-    await edit(SCENARIO, scenario.replaceAll(before.toLowerCase(), after.toLowerCase()));
-    expect(open.problems).toEqual([]);
-    expect(feed.run).toBe(live.failing!.run);
-  });
+  ])(
+    'names the line to change after the rename of one %s, and then shows the failing run',
+    async (_, before, after) => {
+      const code = `${UNSAFE_CODE.replace('Client,', 'Client, parameters,')}parameters({ retries: 1 });`;
+      const scenario = `${EXAMPLE.scenario}params: { retries: 2 }\nnodes: { follower: 1 }\n`;
+      const { open, feed, live, edit } = await openProtocol(code, scenario);
+      await edit(CODE, code.replaceAll(before, after));
+      expect(feed.problems[0]).toMatchObject({
+        line: lineOf(scenario, `${before.toLowerCase()}${before === 'Follower' ? ':' : ''}`),
+        message: expect.stringContaining(after.toLowerCase()),
+      });
+      await edit(SCENARIO, scenario.replaceAll(before.toLowerCase(), 'x'));
+      await edit(SCENARIO, scenario.replaceAll(before.toLowerCase(), after.toLowerCase()));
+      expect(open.problems).toEqual([]);
+      expect(feed.run).toBe(live.failing!.run);
+    },
+  );
 });

@@ -13,6 +13,7 @@ const VERDICT_ICONS: { readonly [State in VerdictStatus['state']]: string } = {
   stopped: 'question',
   failed: 'error',
   passed: 'pass',
+  'no-rule': 'warning',
   solved: 'pass-filled',
   modified: 'warning',
 };
