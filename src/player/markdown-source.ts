@@ -1,6 +1,6 @@
 /** Reads a Markdown document of a deck, with the line at which each of its blocks is. */
 import { grouped } from '../base/count';
-import { FRONT_MATTER } from '../notes/matching/study-blocks';
+import { withBlankFrontMatter } from '../notes/matching/study-blocks';
 import { MAX_PAGE_CHARS, readPage } from '../notes/pages';
 import type { LineRange } from '../notes/pages';
 import type { Block } from '../rpc/messages';
@@ -25,8 +25,7 @@ export async function readMarkdown(environment: Environment, file: string): Prom
   const markdown = await environment.readText(file);
   if (markdown.length > MAX_PAGE_CHARS)
     throw new PageError(`the file has ${grouped(markdown.length)} characters; the limit is ${grouped(MAX_PAGE_CHARS)}`);
-  // The front matter leaves its line breaks, so that the blocks keep their line numbers.
-  const body = markdown.replace(FRONT_MATTER, (matter) => matter.replace(/[^\n]+/g, '')).replace(/^\uFEFF/, '');
+  const body = withBlankFrontMatter(markdown).replace(/^\uFEFF/, '');
   const lines = new Map<Block | string, LineRange>();
   // The outline copies some headings, so they are identified by their anchors.
   const keyOf = (block: Block | string): Block | string =>

@@ -6,6 +6,6 @@ export type Topic = Pick<TimelineStep, 'heading' | 'caption'> & { readonly selec
 
 export interface SpanPictures {
   readonly timeline: TimelineSteps;
-  /** What the pictures leave out. */
+  /** A sentence for each part that the pictures omit. */
   readonly omissions: readonly string[];
 }

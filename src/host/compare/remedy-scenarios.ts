@@ -7,7 +7,7 @@ import { createLab } from '../../why/experiment';
 import { firstViolation } from '../../why/property';
 import { findCorrections, findRemedies } from '../../why/remedies';
 
-/** The list must open at once, so a longer run gets no remedies. */
+/** The list must open immediately, so a longer run gets no remedies. */
 const MAX_EVENTS = 10_000;
 const STEPS_PER_SLICE = 100;
 

@@ -16,7 +16,7 @@ export interface PassageFollower {
   dispose(): void;
 }
 
-/** Typing changes a file many times a second. */
+/** The min interval between updates, because each keystroke changes a file. */
 const THROTTLE_MS = 100;
 
 const NO_PASSAGES: QuotedPassages = { passages: [], total: 0 };

@@ -53,7 +53,7 @@ export async function studyFiles(): Promise<StudyFile[]> {
   return [...files.filter((file) => file !== undefined), ...untitledFiles()];
 }
 
-/** The matcher is loaded with the first study notes, so a workspace without them does not pay for it. */
+/** The matcher is loaded with the first study notes, so a workspace without them never loads it. */
 export async function studyDocumentOf(gallery: Gallery, file: StudyFile): Promise<StudyDocument> {
   reader ??= import('../../notes/matching/study-passages').then(({ createStudyReader }) =>
     createStudyReader(gallery, PUZZLES),

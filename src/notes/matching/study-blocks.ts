@@ -26,7 +26,7 @@ export interface StudyBlocks {
   studyLineOf(block: StudyBlock): StudyLine;
 }
 
-export const FRONT_MATTER = /^\uFEFF?---[ \t]*\r?\n(?:.*?\n)??(?:---|\.\.\.)[ \t]*(?:\r?\n|$)/s;
+const FRONT_MATTER = /^\uFEFF?---[ \t]*\r?\n(?:.*?\n)??(?:---|\.\.\.)[ \t]*(?:\r?\n|$)/s;
 
 const COMMENT = /^[ \t]*<!--.*?(?:-->|$(?!\n))/gms;
 const IMAGE = /!\[[^\]]*\]\([^)]*\)|<img\b[^>]*>/g;
@@ -68,6 +68,11 @@ export function studyBlocks(markdown: string, path: string): StudyBlocks {
   }
 }
 
+/** Removes the front matter except its line breaks, so that the rest keeps its line numbers. */
+export function withBlankFrontMatter(markdown: string): string {
+  return markdown.replace(FRONT_MATTER, lineBreaksOf);
+}
+
 /** Whether a block introduces the following paragraphs: a heading, or a paragraph that is all bold. */
 export function isTitle({ isHeading, bullet, text }: StudyBlock): boolean {
   return isHeading || (bullet === '' && BOLD_LINE.test(text));
@@ -77,7 +82,7 @@ export function isTableRow(text: string): boolean {
   return text.startsWith('|');
 }
 
-/** Whether a block says something about its topic. Links and remarks in parentheses don't count. */
+/** Whether a block is a sentence or longer, not a bare term. Links and remarks in parentheses don't count. */
 export function isProse({ text, isHeading }: StudyBlock): boolean {
   if (isHeading || isTableRow(text)) return false;
   const words = text.replace(NOT_WORDS, ' ').match(WORD)?.length ?? 0;

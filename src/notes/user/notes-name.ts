@@ -4,11 +4,10 @@ import { baseName } from '../../base/relative-path';
 import { encodeUtf8 } from '../../base/utf8';
 import { runName } from './run-name';
 
+export const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
 export const NOTES_EXTENSION = '.notes.md';
 /** A larger notes file is not read. */
 export const MAX_NOTES_FILE_BYTES = 16 * 1024 * 1024;
-
-export const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
 export const TOO_LARGE = 'the file is larger than 16 MB';
 const MAX_AUTHOR_LETTERS = 24;
 /** File systems allow 255 bytes, and a name that is in use gets a suffix. */

@@ -21,7 +21,7 @@ export interface TreeModel {
   readonly unfolded: Unfolded;
   /** The visible rows. A change of the folds replaces the array. */
   readonly visible: Int32Array;
-  /** The position in `visible` of the selection, or else of the current step. A folded row stands for its spans. */
+  /** The position in `visible` of the selection, or else of the current step. A folded row represents its spans. */
   readonly current: number;
   select(row: number): void;
   toggle(row: number): void;
