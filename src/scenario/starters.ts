@@ -75,7 +75,10 @@ export async function starterProject(
   const [code, scenario] = [`${name}.ts`, `${name}.scenario.yaml`];
   const codeText = await read(`media/starters/${id}.ts`);
   const scenarioText = await read(`media/starters/${id}.scenario.yaml`);
-  return { files: { [code]: codeText, [scenario]: scenarioText.replace(`./${id}.ts`, `./${code}`) }, code, scenario };
+  const relinked = scenarioText.replace(`./${id}.ts`, `./${code}`);
+  // A copy with its own name will model another flow, which the starter's title would misdescribe.
+  const retitled = name === id ? relinked : relinked.replace(/^title: .*/m, `title: "${name}"`);
+  return { files: { [code]: codeText, [scenario]: retitled }, code, scenario };
 }
 
 function termsOf(list: string): readonly string[] {

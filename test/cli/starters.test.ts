@@ -90,6 +90,13 @@ describe('`new --from`', () => {
     expect(existsSync(pathOf('other'))).toBe(false);
   });
 
+  it('gives a copy with another name that name as its title', async () => {
+    await faultline('new', 'refund', '--from', 'webhook');
+    await faultline('new', 'webhook', '--from', 'webhook');
+    expect(read('refund/refund.scenario.yaml')).toContain('\ntitle: "refund"\n');
+    expect(read('webhook/webhook.scenario.yaml')).toContain('\ntitle: "Webhook: ');
+  });
+
   it('keeps an existing file', async () => {
     file('kept/kept.ts', '// mine\n');
     const { out } = await faultline('new', 'kept', '--from', 'outbox');
