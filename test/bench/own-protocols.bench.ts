@@ -5,14 +5,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { boundsOf } from '../../src/explore/choices';
+import { counterexampleText } from '../../src/explore/counterexample';
 import { startExploring } from '../../src/explore/explore';
 import { goalsOf } from '../../src/explore/goal';
+import { startShrinking } from '../../src/explore/shrink';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
+import { STARTERS } from '../../src/scenario/starters';
 import { root } from '../bundled';
-import { loadProtocol } from '../user-code/protocols';
+import { filesOf, loadProtocol } from '../user-code/protocols';
 import { bundledText, puzzleById, submissionOf, verdictOf } from '../puzzles/judging';
 import { median } from './figure';
 import type { Figure } from './figure';
@@ -64,6 +67,40 @@ function scenarioAt(path: string, keys = ''): Scenario {
   return scenario;
 }
 
+/** Searches, shrinks and writes a failure of an edited starter, as the editor does. */
+function counterexampleOf(id: string): void {
+  const read = (name: string): string => readFileSync(join(root, 'media/starters', name), 'utf8');
+  const text = read(`${id}.scenario.yaml`);
+  const files = filesOf({ [`${id}.ts`]: edited(read(`${id}.ts`)) });
+  const scenario = parseScenario(text, MODELS, files).scenario!;
+  const bounds = boundsOf(scenario);
+  const search = startExploring(scenario, goalsOf(scenario).goals, bounds);
+  while (!search.advance(SCHEDULES));
+  const { faults, goal } = search.found!;
+  const shrinking = startShrinking(scenario, faults, goal!, { bounds });
+  while (!shrinking.advance(SCHEDULES));
+  counterexampleText({ text, scenario, models: MODELS, files, withoutFaults: false }, shrinking.smallest, goal!);
+}
+
+/** The time from an edit of a starter to its shrunk counterexample, as a share of that for the puzzle `payment`. */
+function starterFigure(id: string): Figure {
+  const payment = puzzleById('payment');
+  const pairs = Array.from({ length: RUNS * 3 }, () => ({
+    starter: cpuMs(() => counterexampleOf(id)),
+    puzzle: cpuMs(() => verdictOf(submissionOf(payment, edited(bundledText(payment, payment.starter))))),
+  }));
+  const [starterMs, puzzleMs] = [
+    median(pairs.map(({ starter }) => starter)),
+    median(pairs.map(({ puzzle }) => puzzle)),
+  ];
+  return {
+    name: `edit to counterexample, starter ${id}`,
+    value: Number((starterMs / puzzleMs).toFixed(2)),
+    unit: 'ratio',
+    note: `aim: at most 1; ${Math.round(starterMs)} ms, payment ${Math.round(puzzleMs)} ms`,
+  };
+}
+
 function schedulesPerSecond(load: () => Scenario): number {
   const rates = Array.from({ length: RUNS }, () => {
     const scenario = load();
@@ -95,6 +132,7 @@ export function bench(): Promise<Figure[]> {
     verdictFigure('edit to verdict, wrong photos', 'photos', 'starter'),
     verdictFigure('edit to verdict, correct photos', 'photos', 'solution'),
     verdictFigure('first failure of a naive transfer', 'transfer', 'starter'),
+    ...STARTERS.map(({ id }) => starterFigure(id)),
     ...searchFigures(
       'a register',
       () => scenarioAt('samples/own/register'),
