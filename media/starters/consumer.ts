@@ -24,7 +24,7 @@ export class Consumer extends Node {
     const broker = this.one(Broker);
     for (;;) {
       const { offset, id } = await broker.fetch();
-      if (id === undefined) return; // The log has no more messages.
+      if (id === undefined) return; // The end of the log.
       if (!params.commitLast) await broker.commit(offset + 1);
       await this.one(Database).insert(id);
       if (params.commitLast) await broker.commit(offset + 1);

@@ -58,7 +58,7 @@ export const STARTERS: readonly Starter[] = [
       сообщение обработано дважды, сообщение обрабатывается два раза`),
     related: termsOf(`
       deduplication, at-least-once delivery, at-most-once delivery, exactly-once, duplicate message, message queue,
-      RabbitMQ, SQS, дедупликация, дубли сообщений, очередь сообщений`),
+      lost message, RabbitMQ, SQS, дедупликация, дубли сообщений, очередь сообщений`),
   },
 ];
 

@@ -5,7 +5,7 @@ import type { SearchEntry } from './search-index';
 
 /** Terms for all starters. */
 const COMMON_TERMS = [OWN_SERVICES, 'starter', 'свои сервисы', 'мои сервисы'];
-const COMMON_RELATED = ['microservices', 'TypeScript', 'микросервисы'];
+const COMMON_RELATED = ['microservices', 'TypeScript', 'duplicates', 'микросервисы', 'дубликаты'];
 
 export function starterEntries<T>(itemOf: (starter: Starter) => T): SearchEntry<T>[] {
   return STARTERS.map((starter) => ({
