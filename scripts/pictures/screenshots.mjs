@@ -19,6 +19,7 @@ import { frameWith, waitForStableDom, openFile } from '../vscode/workbench-page.
 const DARK = 'Default Dark Modern';
 const LIGHT = 'Default Light Modern';
 const STEPS_TO_VIOLATION = 7;
+const STARTER_HEADER_LINES = 13;
 const LAPTOP = { width: 1280, height: 720 };
 const NOTES_FILE = 'chapter-5.md';
 const NOTES = `# Designing Data-Intensive Applications
@@ -41,6 +42,7 @@ const SHOTS = [
   { name: 'votes', theme: LIGHT, size: LAPTOP, file: 'ch8/raft-election', play: showOutcome },
   { name: 'sequence', theme: LIGHT, size: { width: 1280, height: 900 }, file: 'ch8/raft-election', play: showSequence },
   { name: 'signs', theme: LIGHT, size: LAPTOP, file: 'ch8/reply-lost', play: showLegend, only: '.legend .picture' },
+  { name: 'own-services', theme: LIGHT, size: LAPTOP, starter: 'consumer', play: showCounterexample },
   { name: 'topic-hover', theme: LIGHT, size: { width: 1000, height: 560 }, notes: NOTES, play: showHover },
   {
     name: 'trace-dark',
@@ -73,7 +75,7 @@ try {
   await browser.close();
 }
 
-async function capture({ name, theme, size, file, recording, log, notes, play, only }) {
+async function capture({ name, theme, size, file, recording, log, notes, starter, play, only }) {
   const home = profileDir('runs', `screenshots-${process.pid}-${name}`);
   const folder = join(home, 'workspace');
   prepareWorkspace(root, folder);
@@ -86,6 +88,7 @@ async function capture({ name, theme, size, file, recording, log, notes, play, o
   if (notes !== undefined) writeFileSync(join(folder, NOTES_FILE), notes);
   const settings = {
     'editor.cursorBlinking': 'solid',
+    ...(starter !== undefined && { 'editor.minimap.enabled': false, 'editor.fontSize': 13 }),
     'workbench.editorAssociations': { '*.otlp.jsonl': 'faultline.recording', '*.log': 'faultline.recording' },
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
@@ -98,7 +101,10 @@ async function capture({ name, theme, size, file, recording, log, notes, play, o
     const page = await (await browser.newContext({ viewport: size, reducedMotion: 'reduce' })).newPage();
     await logIn(page.context(), server);
     await page.goto(server.url);
-    const view = await (notes ? openNotes(page) : openDiagram(page, recording ?? log ?? `${file}.scenario.yaml`));
+    let view;
+    if (notes !== undefined) view = await openNotes(page);
+    else if (starter !== undefined) view = await openStarter(page, starter);
+    else view = await openDiagram(page, recording ?? log ?? `${file}.scenario.yaml`);
     const frames = [];
     await play(view, async (seconds, shown = view) => {
       await page.mouse.move(size.width / 2, 3);
@@ -128,6 +134,30 @@ async function openNotes(page) {
   // Code lenses move the lines when they appear, which closes a hover.
   await page.locator('.codelens-decoration a').first().waitFor({ timeout: 60_000 });
   return page.mainFrame();
+}
+
+/** Copies a starter with “New Scenario…”, and waits for its counterexample. */
+async function openStarter(page, id) {
+  const input = page.locator('.quick-input-widget input[type="text"]');
+  const choose = (text) => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first().click();
+  await page.locator('.activitybar .action-label[aria-label^="Faultline"]').waitFor({ timeout: 60_000 });
+  await page.keyboard.press('ControlOrMeta+B');
+  await page.keyboard.press('F1');
+  await input.fill('>Faultline: New Scenario');
+  await choose('New Scenario');
+  await choose(`My own services: ${id}`);
+  await page.locator('.quick-input-title', { hasText: 'My own services' }).waitFor();
+  await page.keyboard.press('Enter');
+  return frameWith(page, '.banner.verdict.failed');
+}
+
+/** Scrolls the code to the consumer's loop, which the diagram shows failing. */
+async function showCounterexample(view, frame) {
+  const page = view.page();
+  await view.getByRole('button', { name: 'Why, and what prevents it' }).waitFor();
+  await page.keyboard.press('ControlOrMeta+1');
+  for (let line = 0; line < STARTER_HEADER_LINES; line++) await page.keyboard.press('Control+ArrowDown');
+  await frame();
 }
 
 /** Shows the whole run, steps to the violation, asks why, and tries the remedy. */
