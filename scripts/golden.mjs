@@ -30,21 +30,26 @@ const pattern = process.argv.slice(2).find((argument) => !argument.startsWith('-
 const filter = pattern === undefined ? [] : ['--testNamePattern', pattern];
 
 if (pictures) update([...target, ...filter], { UPDATE_PICTURES: '1' });
-else if (pages) updateOffenders('pages', 'test/pages/view/fit.test.ts');
-else {
+else if (pages) {
+  updateOffenders('pages', ['test/pages/view/fit.test.ts']);
+  updateOffenders('pages', ['test/pages/chapter-pages.test.ts'], { FAULTLINE_SWEEP: '1' });
+} else {
   update([...target, ...filter], { UPDATE_GOLDEN: '1' });
   if (pattern === undefined)
-    updateOffenders(
-      'unit',
+    updateOffenders('unit', [
       'test/diagram/defects/bundled.test.ts',
       'test/formats/mermaid-note-length.test.ts',
       'test/notes/paths.test.ts',
-    );
+    ]);
 }
 
 /** Measures all stories instead of a sample, so that the lists are complete. */
-function updateOffenders(project, ...files) {
-  update([project, ...files, '--testNamePattern', 'golden list'], { UPDATE_GOLDEN: '1', FAULTLINE_FULL: '1' });
+function updateOffenders(project, files, env = {}) {
+  update([project, ...files, '--testNamePattern', 'golden list'], {
+    UPDATE_GOLDEN: '1',
+    FAULTLINE_FULL: '1',
+    ...env,
+  });
 }
 
 function update(args, env) {

@@ -80,7 +80,13 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     files.length > MAX_FILES
       ? `${title} has ${files.length} files; the limit is ${MAX_FILES}`
       : `${title} has no scenario, trace or text`;
-  const deck = { title, subtitle, pages, sections: await sectionsOf(pages, environment) };
+  const deck = {
+    title,
+    subtitle,
+    pages,
+    isChapter: 'chapter' in input,
+    sections: await sectionsOf(pages, environment),
+  };
   const errors = pages.length === 0 ? [emptiness] : list.errors;
   return { deck, errors, omissions, warnings: [...omissions, ...warnings], sources: list.sources };
 }

@@ -12,6 +12,10 @@ export interface Deck {
   readonly title: string;
   readonly subtitle: string;
   readonly pages: readonly Page[];
+  /** A chapter begins with a legend, and ends with a summary. */
+  readonly isChapter?: boolean;
+  /** The legend of a chapter. It depends on the pictures, so it is added when the file is written. */
+  readonly legend?: Html;
   /** The sections of the chapter notes that notes refer to, by `chapter/page#heading`. */
   readonly sections: { readonly [see: string]: Article };
 }
@@ -27,6 +31,8 @@ export interface Page {
   readonly title: string;
   /** The text of a page without a diagram, or the summary of a diagram. */
   readonly html: Html;
+  /** The text of the first step, if the summary would reveal the answer to a question. */
+  readonly introduction?: Html;
   /** Sentences about what the page omits. */
   readonly omissions: readonly string[];
   /** The page continues the text of an earlier page, so the contents omit it. */
@@ -46,7 +52,18 @@ export interface Page {
   /** The puzzle that poses the task of this run. */
   readonly puzzle?: Article | undefined;
   readonly run?: Run;
+  readonly remedy?: Remedy | undefined;
   readonly timeline?: TimelineSteps;
+}
+
+/** A run that prevents the failure of a page. */
+export interface Remedy {
+  readonly title: string;
+  readonly run: Run;
+  /** Replaces the sentence of a run that has none. */
+  readonly outcome?: string | undefined;
+  /** What the remedy relies on. */
+  readonly condition?: string | undefined;
 }
 
 export interface Run {
@@ -102,8 +119,9 @@ export interface Question {
   /** The question is asked at the step of `lastShown`, and before the step of `deciding`. */
   readonly lastShown: number;
   readonly deciding: number;
-  /** Replace the title and the summary of the page until the question is answered. */
+  /** Replaces the title of the page until the question is answered. */
   readonly title?: string;
+  /** The situation at the step of the question. */
   readonly setup?: Html;
   readonly ask: Html;
   readonly choices: readonly { readonly html: Html; readonly right: boolean; readonly reason: Html }[];

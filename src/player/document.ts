@@ -6,6 +6,7 @@ import type { Deck } from './deck';
 import type { Environment } from './environment';
 import { handoutOf } from './handout';
 import { base64Of } from './html';
+import { legendHtml } from './legend';
 import { linkWorker } from './link-worker';
 
 export interface DocumentHost extends Pick<Environment, 'complete'> {
@@ -35,6 +36,9 @@ export async function playerHtml(deck: Deck, { readBuilt, sha256, complete }: Do
     "base-uri 'none'",
     "form-action 'none'",
   ];
+  const handout = await complete(handoutOf(deck));
+  const legend = deck.isChapter ? legendHtml(handout) : undefined;
+  const legendSection = legend === undefined ? '' : `<section><h2>How to read the diagrams</h2>${legend}</section>`;
   // The player starts before the browser parses the handout and the worker.
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
@@ -42,9 +46,9 @@ export async function playerHtml(deck: Deck, { readBuilt, sha256, complete }: Do
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="referrer" content="no-referrer">
 <title>${htmlText(deck.title)}</title><link rel="icon" href="data:,"><style>${style}</style></head><body>
 <div id="player"></div>
-${packed('deck', JSON.stringify(deck))}
+${packed('deck', JSON.stringify({ ...deck, legend }))}
 <script>${script}</script>
-<main id="handout">${await complete(handoutOf(deck))}</main>
+<main id="handout">${handout}${legendSection}</main>
 ${worker === undefined ? '' : packed('worker', worker)}
 </body></html>
 `;

@@ -7,7 +7,7 @@ import { layOutFigures } from '../formats/svg/figures';
 import type { FigureBlock } from '../formats/svg/figures';
 import { layOutPanelsBlock } from '../formats/svg/panels';
 import { layOutSteps } from '../formats/svg/steps';
-import type { SteppedPicture } from '../formats/svg/steps';
+import type { SteppedPicture, StepsLayout } from '../formats/svg/steps';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import type { Lesson } from '../trace/lesson';
 import type { Trace } from '../trace/trace';
@@ -32,11 +32,15 @@ export interface OpenRun extends SteppedPicture {
   panels(widthPx: number): FigureBlock | undefined;
 }
 
+/** A run has several layouts, and is parsed once. */
+const traces = new WeakMap<Run, Trace>();
+
 /** The lanes must not reveal the answer to `question`. */
-export function openRun(run: Run, widthPx: number, question?: Question): OpenRun {
-  const trace = traceOf(run);
+export function openRun(run: Run, widthPx: number, question?: Question, layout: StepsLayout = {}): OpenRun {
+  const trace = traces.get(run) ?? traceOf(run);
+  traces.set(run, trace);
   const part = { events: run.events, folds: run.folds, laneOwners: run.everything === true ? [] : undefined };
-  const picture = layOutSteps(trace, part, widthPx, question && question.lastShown + 1);
+  const picture = layOutSteps(trace, { ...part, ...layout }, widthPx, question && question.lastShown + 1);
   const { scene, steps, stepOf, omittedLanes } = picture;
   const source = captionSourceOf(
     trace,
@@ -73,7 +77,7 @@ export function openRun(run: Run, widthPx: number, question?: Question): OpenRun
           trace,
           scene,
           isAsking ? { viewer: { isObserver: false } } : { spreads },
-          steps[step]!.last,
+          Math.min(steps[step]!.last, question?.lastShown ?? Infinity),
           pagePx,
         ),
       ),

@@ -2,11 +2,13 @@
 import { anchorMaker, slugOf } from '../notes/anchors';
 import { runName } from '../notes/user/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
+import { INTRODUCTIONS } from '../notes/predictions/introductions';
 import { puzzleOfScenario } from '../puzzles/catalogue';
 import type { Article, Page } from './deck';
 import { PageError } from './embed-run';
 import type { Environment, LoadedRun } from './environment';
 import { paragraphHtml } from './html';
+import { remedyOf } from './remedy';
 import { predictionQuestions, runPage } from './run-page';
 import type { RunPageOptions } from './run-page';
 
@@ -66,7 +68,14 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const written = options.questions ?? [];
       const questions =
         written.length > 0 ? written : predictionQuestions(bundled && PREDICTIONS.get(bundled.id), trace);
-      const page = await environment.complete(runPage(loaded, { ...options, name, hasWhatIfs, questions }));
+      const { remedies, ...built } = await environment.complete(
+        runPage(loaded, { ...options, name, hasWhatIfs, questions }),
+      );
+      const page: Page = {
+        ...built,
+        introduction: paragraphHtml((bundled && INTRODUCTIONS[bundled.id]) ?? ''),
+        remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment)),
+      };
       if (heading === undefined) add({ ...page, puzzle: puzzleArticle(bundled?.id) });
       else {
         const untitled = page.run?.questions.map((question) => ({ ...question, title: heading }));

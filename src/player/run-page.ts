@@ -5,6 +5,7 @@ import { slugOf } from '../notes/anchors';
 import { htmlText } from '../notes/html-text';
 import { pose } from '../notes/predictions/prediction';
 import type { Prediction } from '../notes/predictions/prediction';
+import type { DesignChange } from '../rpc/why';
 import type { Draft } from '../scenario/edit/draft';
 import { whatIfText } from '../scenario/edit/what-if';
 import { startSpread } from '../scenario/run/spread';
@@ -12,6 +13,7 @@ import { bookFigureLine } from '../notes/book/figure-line';
 import { sameOutcomeOf } from '../scenario/same-outcome';
 import type { Scenario } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
+import { sentenceOf } from '../trace/lesson';
 import { titleOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 import { gestureOf } from '../why/gesture';
@@ -26,6 +28,7 @@ import type { Part } from './embed-run';
 import type { LoadedRun } from './environment';
 import { paragraphHtml, reportHtml } from './html';
 import { bylinesOf, playerNotes } from './note-html';
+import { isShort, remediesOf } from './remedy';
 import { timelinePage } from './timeline-page';
 
 export interface RunPageOptions {
@@ -40,8 +43,13 @@ export interface RunPageOptions {
   readonly questions?: readonly Question[];
 }
 
+export interface RunPage extends Page {
+  /** The changes that prevent the run's failure. Absent if the page shows no whole, short failure. */
+  readonly remedies?: readonly DesignChange[] | undefined;
+}
+
 /** Throws a `PageError` if the run is empty or too large. */
-export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<void, Page> {
+export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<void, RunPage> {
   const { trace, draft, experiments, missing = [] } = loaded;
   const { name, start, questions = [] } = options;
   const notes = [...(options.notes ?? []), ...playerNotes(loaded.notes)];
@@ -61,6 +69,8 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const report = experiments
     ? reportFrom(experiments, trace, steps)
     : draft && (yield* reportOf(draft.scenario, trace, steps));
+  const isFailure = sentenceOf(trace)?.isFailure ?? report?.violation !== undefined;
+  const remedies = report && isFailure && isWhole && isShort(run) ? remediesOf(report) : undefined;
   const shownNotes = notes.filter(({ event }) => event < 0 || (event >= first && event <= last));
   return {
     id: slugOf(name),
@@ -68,6 +78,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
     html: draft === undefined ? '' : summaryHtml(draft.scenario),
     omissions: [...missing, ...omissions],
     bylines: bylinesOf(shownNotes),
+    remedies,
     run: {
       ...run,
       ...(start !== undefined && { start }),

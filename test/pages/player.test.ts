@@ -67,7 +67,8 @@ async function expectLegibleSteps(page: Page, minPx: number): Promise<void> {
         isInView: marker!.top >= view!.top && marker!.bottom <= view!.bottom + 1,
       };
     });
-    expect([step, isInView, Math.min(...sizes) >= minPx]).toEqual([step, true, true]);
+    // The last step fits the whole story, down to the size of a label in VS Code.
+    expect([step, isInView, Math.min(...sizes) >= (step < count ? minPx : 10.99)]).toEqual([step, true, true]);
   }
 }
 
@@ -95,9 +96,14 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   expect(await axeViolations(page)).toEqual([]);
   // The last step returns to the violation.
   expect(await press(page, 'Escape')).toBe('#reply-lost/9');
-  const markerY = () => page.locator('[aria-current="step"]').getAttribute('y');
-  const lastY = await markerY();
-  expect([await press(page, 'ArrowLeft', 'ArrowLeft'), await markerY()]).toEqual(['#reply-lost/7', lastY]);
+  const isRingMarked = async () => {
+    const [marker, ring] = await Promise.all(
+      ['[aria-current="step"]', '.p-stage .decisive'].map((each) => page.locator(each).boundingBox()),
+    );
+    return Math.abs(marker!.y + marker!.height / 2 - ring!.y - ring!.height / 2) < 2;
+  };
+  expect(await isRingMarked()).toBe(true);
+  expect([await press(page, 'ArrowLeft', 'ArrowLeft'), await isRingMarked()]).toEqual(['#reply-lost/7', true]);
   expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(
     /^The shop treats the retry as a new order/,
   );
@@ -246,4 +252,36 @@ test('the contents and the slider mark the notes of readers', { tags: 'slow' }, 
   expect(await page.locator('.p-side .p-byline b').allTextContents()).toEqual(['Maria', 'Anna']);
   expect(fragmentOf(page)).not.toBe('#reply-lost/1');
   expect(await axeViolations(page)).toEqual([]);
+});
+
+test(
+  'one control shows the failure beside its remedy, and a phone switches between them',
+  { tags: 'slow' },
+  async () => {
+    for (const [device, atFirst] of [
+      [PROJECTOR, ['Failure', 'Remedy']],
+      [PHONE, ['Remedy']],
+    ] as const) {
+      const page = await open(device, '#reply-lost/end');
+      const shown = () =>
+        page.locator('.p-pair section:visible').evaluateAll((all) => all.map((each) => each.ariaLabel));
+      await page.getByRole('button', { name: 'Compare with the remedy' }).click();
+      expect(await shown()).toEqual(atFirst);
+      expect(await page.locator('.p-sentence.remedy').innerText()).toContain('charged only once');
+      expect(await page.getByRole('region', { name: 'Diagram of the remedy' }).textContent()).toContain('≠');
+      expect(await axeViolations(page)).toEqual([]);
+      if (device === PHONE) await page.getByRole('button', { name: 'Failure', exact: true }).click();
+      expect(await shown()).toContain('Failure');
+      expect(await page.getByRole('region', { name: 'Diagram of the failure' }).textContent()).toContain('Charge 10');
+      expect([await press(page, 'Escape'), await shown()]).toEqual(['#reply-lost/9', []]);
+    }
+  },
+);
+
+test('a strip keeps its text in view on a phone', { tags: 'slow' }, async () => {
+  const page = await open({ viewport: { width: 360, height: 640 }, reducedMotion: 'reduce' }, '#club/1');
+  expect(await page.locator('.p-held').textContent()).toBe('');
+  await page.getByRole('slider', { name: 'Step' }).fill('14');
+  await expect.poll(() => page.locator('.p-held').textContent()).toMatch(/lease\sof\snode-2/);
+  expect(await page.locator('.p-held').textContent()).not.toContain('node-1');
 });

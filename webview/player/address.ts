@@ -3,21 +3,25 @@ import type { Player } from './player';
 
 let shownPage: number | undefined;
 
-/** `hash` is `#page/step`, `#page`, or the anchor of a heading. */
+/** `hash` is `#page/step`, `#page/end`, `#page`, or the anchor of a heading. */
 export function followFragment(player: Player, hash: string): void {
   const [id, step] = decoded(hash).slice(1).split('/');
   const { pages } = player.deck;
   const linked = step === undefined ? pages.findIndex(({ anchors }) => anchors?.includes(id!)) : -1;
   const page = linked >= 0 ? linked : pages.findIndex((each) => each.id === id);
-  const index = page < 0 ? player.home : page;
+  const index = page < 0 ? (player.indexOf(id ?? '') ?? player.home) : page;
   // The browser has already added an entry of the history for its own address.
   if (hash === location.hash) shownPage = index;
-  player.showPage(index, page >= 0 && /^\d+$/.test(step ?? '') ? Number(step) - 1 : undefined);
+  player.showPage(index, page < 0 ? undefined : stepOf(step));
+}
+
+function stepOf(text = ''): number | undefined {
+  return text === 'end' ? Infinity : /^\d+$/.test(text) ? Number(text) - 1 : undefined;
 }
 
 /** A page is an entry of the history, and a step is not. A what-if has the address of the step where it began. */
-export function updateFragment({ page, pageIndex, step, whatIf }: Player): void {
-  const fragment = page === undefined ? '#contents' : `#${page.id}/${(whatIf?.from ?? step) + 1}`;
+export function updateFragment({ page, ownPage, pageIndex, step, whatIf }: Player): void {
+  const fragment = page === undefined ? `#${ownPage}` : `#${page.id}/${(whatIf?.from ?? step) + 1}`;
   try {
     if (fragment !== decoded(location.hash))
       history[pageIndex === shownPage ? 'replaceState' : 'pushState'](null, '', fragment);

@@ -11,9 +11,9 @@ export function announcementTemplate(player: Player): TemplateResult {
   return html`<p class="p-announcement" role="status" aria-label="Announcement">${sentences.join(' ')}</p>`;
 }
 
-function promptOf({ ask, choices }: Question): string[] {
+function promptOf({ setup, ask, choices }: Question): string[] {
   const numbered = choices.map((choice, k) => `${k + 1}: ${textOf(choice.html)}`);
-  return [`Predict: ${textOf(ask)}`, ...numbered, 'Press a number to answer.'];
+  return [`Predict: ${textOf((setup ?? '') + ask)}`, ...numbered, 'Press a number to answer.'];
 }
 
 function feedbackOn(player: Player, question: Question): string[] {

@@ -1,32 +1,45 @@
 /** The pages of the player: the contents, a text or a diagram, with the header and the dialog. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Page } from '../../src/player/deck';
 import { sourceLineOf } from '../../src/player/source-line';
 import { announcementTemplate } from './announcement';
+import { LEGEND_TITLE, SUMMARY_TITLE, indexLink, legendTemplate, summaryTemplate } from './chapter-pages';
 import { notesLabel } from './note-marks';
 import { outcomeTemplate } from './offers';
+import { firstDifferences, pairTemplate } from './pair';
 import type { Dialog, Player } from './player';
 import { omissionsTemplate, runSide, timelineSide } from './side';
-import { runStage, sentenceBar, timelineStage } from './stage';
+import { sentenceBar, stageElement, timelineStage } from './stage';
 
 /** The width of the panels in the units of the picture. A phone pans across them. */
 const OVERVIEW_PX = 780;
 
 export function frameTemplate(player: Player, stepBar: HTMLElement): TemplateResult {
   const { page, dialog } = player;
-  return html`${page ? html`${headerTemplate(player, page)}${bodyTemplate(player, page)}` : contentsTemplate(player)}
+  return html`${page ? html`${headerTemplate(player, page)}${bodyTemplate(player, page)}` : ownPageTemplate(player)}
     <footer>${stepBar}${announcementTemplate(player)}</footer>${dialog && dialogTemplate(player, dialog)}`;
 }
 
+function ownPageTemplate(player: Player): TemplateResult {
+  if (player.ownPage === 'contents') return contentsTemplate(player);
+  const isLegend = player.ownPage === 'legend';
+  return html`<header class="p-head">
+      <h1><b>${isLegend ? LEGEND_TITLE : SUMMARY_TITLE}</b> <span>${player.deck.title}</span></h1>
+      <a href="#contents" aria-label="Contents">☰</a>
+    </header>
+    <main class="p-text" tabindex="0">${isLegend ? legendTemplate(player) : summaryTemplate(player)}</main>`;
+}
+
 function contentsTemplate(player: Player): TemplateResult {
-  const { title, subtitle, pages } = player.deck;
+  const { title, subtitle, pages, isChapter } = player.deck;
+  const chapterLinks = html`<a href="#legend">${LEGEND_TITLE}</a><a href="#summary">${SUMMARY_TITLE}</a>${indexLink()}`;
   return html`<main class="p-contents">
-    <p class="p-kicker">${subtitle}</p>
+    <div class="p-top"><p class="p-kicker">${subtitle}</p>${isChapter ? html`<p class="p-site">${chapterLinks}</p>` : nothing}</div>
     <div class="p-title"><h1>${title}</h1>${addedSwitch(player)}</div>
+    ${isChapter ? html`<p class="p-lead">Step through each scenario, and predict what happens next.</p>` : nothing}
     <nav aria-label="Contents"><ol>
       ${pages.map((page, k) =>
         page.isContinued || player.isSkipped(page)
@@ -72,10 +85,16 @@ function headerTemplate(player: Player, page: Page): TemplateResult {
       <button aria-label="Undo" @click=${() => player.undo()}>Undo</button>
       ${outcomeTemplate(player)}
     </header>`;
+  if (player.comparedSide !== undefined)
+    return html`<header class="p-head">
+      <h1><b>Failure and remedy</b> ${firstDifferences(player.pair!) && html`<span>≠ marks the first difference</span>`}</h1>
+      <button aria-label="Close the comparison" @click=${() => player.compare(undefined)}>Close</button>
+    </header>`;
+  const legendButton = html`<button class="p-help" aria-label="Legend" title="Legend" @click=${() => player.showDialog({ is: 'legend' })}>?</button>`;
   const position = `${pageIndex + 1}/${deck.pages.length}`;
   return html`<header class="p-head">
     <h1>${player.whatIf?.run.whatIf?.topic ?? titleTemplate(player, page)}${sourceTemplate(page)}</h1>
-    ${addedSwitch(player)}
+    ${addedSwitch(player)}${deck.isChapter ? legendButton : nothing}
     ${deck.pages.length > 1 ? html`<a href="#contents" aria-label="Contents, page ${position}">☰ ${position}</a>` : nothing}
   </header>`;
 }
@@ -83,8 +102,9 @@ function headerTemplate(player: Player, page: Page): TemplateResult {
 function bodyTemplate(player: Player, page: Page): TemplateResult {
   const { open, step, screen } = player;
   const { timeline } = page;
+  if (player.comparedSide !== undefined) return pairTemplate(player, page, page.remedy!);
   if (open !== undefined)
-    return html`<main class="p-run"><div class="p-diagram">${keyed(open, runStage(player, open))}${player.whatIf || player.openQuestionOf(page) ? nothing : sentenceBar(open, step)}</div>${runSide(player, page, open)}</main>`;
+    return html`<main class="p-run"><div class="p-diagram">${stageElement('Diagram')}${player.whatIf || player.openQuestionOf(page) ? nothing : sentenceBar(open, step)}</div>${runSide(player, page, open)}</main>`;
   if (timeline !== undefined)
     return html`<main class="p-spans">${timelineStage(timeline, step, screen)}${timelineSide(page, timeline, step)}</main>`;
   return html`<main class="p-text" tabindex="0"><div>${unsafeHTML(page.html)}${omissionsTemplate(page.omissions)}</div></main>`;
@@ -92,8 +112,13 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
 
 function dialogTemplate(player: Player, dialog: Dialog): TemplateResult {
   const { deck, open, page } = player;
-  const section =
-    dialog.is === 'section' ? deck.sections[dialog.see] : dialog.is === 'puzzle' ? page?.puzzle : undefined;
+  const articles = {
+    puzzle: page?.puzzle,
+    legend: { title: LEGEND_TITLE, html: deck.legend },
+    why: undefined,
+    overview: undefined,
+  };
+  const section = dialog.is === 'section' ? deck.sections[dialog.see] : articles[dialog.is];
   const title = section?.title ?? (dialog.is === 'why' ? 'Why, and what prevents it' : 'Overview');
   const close = (): void => player.showDialog(undefined);
   return html`<dialog class=${dialog.is === 'overview' ? 'p-wide' : ''} aria-label=${title} @close=${close}>

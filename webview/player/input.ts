@@ -15,6 +15,7 @@ export function listenToKeys(player: Player): void {
     if (key === 'ArrowRight' || key === 'PageDown' || key === ' ') player.move(1);
     else if (key === 'ArrowLeft' || key === 'PageUp') player.move(-1);
     else if (key === 'Home' || key === 'End') player.goTo(key === 'Home' ? 0 : Infinity);
+    else if (key === 'Escape' && player.comparedSide !== undefined) player.compare(undefined);
     else if (key === 'Escape' && player.whatIf !== undefined) player.undo();
     else if (key === 'Escape') player.showPage(player.home);
     else if (/^[1-9]$/.test(key)) player.choose(Number(key) - 1);
@@ -47,7 +48,8 @@ export function listenToPointer(player: Player, root: HTMLElement): void {
       return followFragment(player, link.getAttribute('href')!);
     }
     const stage = target.closest('.p-stage');
-    if (stage !== null) player.move(click.clientX < BACK_SHARE * stage.clientWidth ? -1 : 1);
+    if (stage !== null && player.comparedSide === undefined)
+      player.move(click.clientX < BACK_SHARE * stage.clientWidth ? -1 : 1);
   });
 }
 

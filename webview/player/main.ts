@@ -2,20 +2,22 @@
 import { render } from 'lit';
 import type { Deck } from '../../src/player/deck';
 import { followFragment, updateFragment } from './address';
+import { exitOf } from './chapter-pages';
 import { loadDeck } from './embedded';
 import { frameTemplate } from './frame';
 import { connectToHost } from './host';
 import { listenToKeys, listenToPointer } from './input';
 import { attachNoteMarks } from './note-marks';
+import { drawPair } from './pair';
 import { Player } from './player';
-import { revealRun, revealTimeline } from './stage';
+import { drawRun, revealTimeline } from './stage';
 import { createStepBar } from './step-bar';
 import './player.css';
 
 function start(deck: Deck): void {
   const root = document.getElementById('player')!;
   const player = new Player(deck, update);
-  const stepBar = createStepBar({ move: (by) => player.move(by), goTo: (step) => player.goTo(step) });
+  const stepBar = createStepBar({ move, goTo: (step) => player.goTo(step) });
   const showNoteMarks = attachNoteMarks(stepBar.slider);
   let shownPosition = '';
   followFragment(player, location.hash);
@@ -25,15 +27,24 @@ function start(deck: Deck): void {
   addEventListener('hashchange', () => followFragment(player, location.hash));
   addEventListener('resize', () => player.resize());
 
+  /** Only the button leaves a chapter, so that a key press too many does not lose the answers. */
+  function move(by: 1 | -1): void {
+    if (by > 0 && player.ownPage === 'summary') exitOf(player).follow();
+    else player.move(by);
+  }
+
   function update(): void {
     const { page, pageIndex, open, step, count, screen, whatIf } = player;
     updateFragment(player);
     render(frameTemplate(player, stepBar.element), root);
-    stepBar.show({ step, count, hasBack: player.canMove(-1), hasNext: player.canMove(1) });
+    const nextName = player.ownPage === 'summary' ? exitOf(player).name : undefined;
+    const hasNext = nextName !== undefined || player.canMove(1);
+    stepBar.show({ step, count, hasBack: player.canMove(-1), hasNext, nextName });
     showNoteMarks(player);
-    const stage = root.querySelector('.p-stage');
-    if (open !== undefined) revealRun(stage!, open, player.marked, screen);
-    else if (page?.timeline !== undefined) revealTimeline(stage!, page.timeline, step, screen);
+    const stages = [...root.querySelectorAll<HTMLElement>('.p-stage')];
+    if (player.comparedSide !== undefined) drawPair(stages, player);
+    else if (open !== undefined) drawRun(stages[0]!, player, open);
+    else if (page?.timeline !== undefined) revealTimeline(stages[0]!, page.timeline, step, screen);
     const position = `${pageIndex} ${step} ${whatIf?.changes.length}`;
     if (position !== shownPosition) root.querySelector('.p-side, .p-text')?.scrollTo(0, 0);
     shownPosition = position;

@@ -1,13 +1,17 @@
 /** The state of the player: the page, the step, the answers and the what-if. Pages and steps are zero-based. */
+import type { Pair, SideIndex } from '../../src/base/pair';
 import type { Deck, Note, Page, Question, Run, WhatIfRequest } from '../../src/player/deck';
-import { openRun } from '../../src/player/open-run';
+import { fitSteps } from '../../src/player/fit-run';
+import type { ScaledRun } from '../../src/player/fit-run';
 import type { OpenRun } from '../../src/player/open-run';
 import { KIND } from '../../src/trace/trace';
 import { simulate } from './embedded';
 import { measureScreen } from './screen';
 import type { Screen } from './screen';
 
-const CONTENTS = -1;
+/** The index of a chapter's legend. Its summary follows the pages of the deck. */
+const LEGEND = -1;
+const CONTENTS = -2;
 /** The answer to a question that the reader has passed without a choice. */
 export const SKIPPED = -1;
 
@@ -28,6 +32,8 @@ interface WhatIf {
   readonly from: number;
 }
 
+export type OwnPage = 'contents' | 'legend' | 'summary';
+
 type Choice = Question['choices'][number];
 
 interface QuestionResult {
@@ -38,7 +44,9 @@ interface QuestionResult {
   readonly isRight: boolean;
 }
 
-export type Dialog = { readonly is: 'section'; readonly see: string } | { readonly is: 'why' | 'overview' | 'puzzle' };
+export type Dialog =
+  | { readonly is: 'section'; readonly see: string }
+  | { readonly is: 'why' | 'overview' | 'puzzle' | 'legend' };
 
 export class Player {
   screen: Screen = measureScreen();
@@ -46,6 +54,8 @@ export class Player {
   step = 0;
   whatIf: WhatIf | undefined;
   dialog: Dialog | undefined;
+  /** Set while the failure is compared with its remedy: the story that a narrow screen shows. */
+  comparedSide: SideIndex | undefined;
   /** The state of a what-if that has no result: it is running, or was refused. */
   attempt: { readonly refusal?: string } | undefined;
   /** Whether stepping and the contents omit the diagrams that Faultline added to study notes. */
@@ -54,7 +64,7 @@ export class Player {
   deck: Deck;
   readonly #onChange: () => void;
   /** The layouts, by their run or by the open question for which they were made. */
-  #opened = new WeakMap<Run | Question, OpenRun>();
+  #opened = new WeakMap<Run | Question, ScaledRun>();
 
   constructor(deck: Deck, onChange: () => void) {
     this.deck = deck;
@@ -65,7 +75,18 @@ export class Player {
     return this.deck.pages[this.pageIndex];
   }
 
-  get open(): OpenRun | undefined {
+  /** The name of a page that is not in the deck, which is also its URL fragment. */
+  get ownPage(): OwnPage | undefined {
+    if (this.page !== undefined) return undefined;
+    return this.pageIndex === CONTENTS ? 'contents' : this.pageIndex === LEGEND ? 'legend' : 'summary';
+  }
+
+  /** The failure and its remedy, while they are compared. */
+  get pair(): Pair<ScaledRun> | undefined {
+    return this.comparedSide === undefined ? undefined : [this.open!, this.#layOut(this.page!.remedy!.run)];
+  }
+
+  get open(): ScaledRun | undefined {
     const run = this.whatIf?.run ?? this.page?.run;
     return run && this.#layOut(run);
   }
@@ -100,6 +121,12 @@ export class Player {
     return open?.run.questions.find((question) => open.stepOfAnswer(question) === step);
   }
 
+  /** Returns undefined if this deck has no such page. */
+  indexOf(name: string): number | undefined {
+    if (!this.deck.isChapter) return undefined;
+    return name === 'legend' ? LEGEND : name === 'summary' ? this.deck.pages.length : undefined;
+  }
+
   resultOf(question: Question): QuestionResult {
     const chosen = question.choices[this.answers.get(question) ?? SKIPPED];
     if (chosen?.right === true) return { right: chosen, wrong: undefined, isRight: true };
@@ -114,7 +141,7 @@ export class Player {
   canMove(by: 1 | -1): boolean {
     const [step, page] = [this.step + by, this.#neighbour(by)];
     if (step >= 0 && step < this.count) return true;
-    return this.whatIf ? by > 0 : page >= this.home && page < this.deck.pages.length;
+    return this.whatIf ? by > 0 : page >= this.home && page < this.deck.pages.length + (this.deck.isChapter ? 1 : 0);
   }
 
   /** Shows a page of the deck, by default at its own first step. */
@@ -126,7 +153,7 @@ export class Player {
   goTo(step: number): void {
     const { open } = this;
     this.step = Math.max(0, Math.min(step, this.count - 1));
-    this.dialog = this.attempt = undefined;
+    this.dialog = this.attempt = this.comparedSide = undefined;
     for (const question of open?.run.questions ?? [])
       if (open!.stepOfQuestion(question) < this.step && !this.answers.has(question))
         this.answers.set(question, SKIPPED);
@@ -135,6 +162,7 @@ export class Player {
 
   move(by: 1 | -1): void {
     const step = this.step + by;
+    if (by < 0 && this.comparedSide !== undefined) return this.compare(undefined);
     if (!this.canMove(by)) return;
     if (step >= 0 && step < this.count) this.goTo(step);
     else if (this.whatIf) this.undo();
@@ -158,6 +186,16 @@ export class Player {
     if (question?.choices[choice] === undefined) return;
     this.answers.set(question, choice);
     this.goTo(this.open!.stepOfAnswer(question));
+  }
+
+  askAgain(pageIndex: number, question: Question): void {
+    this.answers.delete(question);
+    this.showPage(pageIndex, this.#layOut(this.deck.pages[pageIndex]!.run!).stepOfQuestion(question));
+  }
+
+  compare(side: SideIndex | undefined): void {
+    this.comparedSide = side;
+    this.#onChange();
   }
 
   showDialog(dialog: Dialog | undefined): void {
@@ -210,20 +248,19 @@ export class Player {
     const screen = measureScreen();
     if (screen.stagePx !== this.screen.stagePx || screen.scale !== this.screen.scale) this.#opened = new WeakMap();
     this.screen = screen;
-    this.goTo(this.step);
+    this.#onChange();
   }
 
   /** Returns the index of the next or previous page that is not skipped. It may be outside the deck. */
   #neighbour(by: 1 | -1): number {
     let index = this.pageIndex + by;
-    while (this.isSkipped(this.deck.pages[index])) index += by;
+    while (this.isSkipped(this.deck.pages[index]) || (index === LEGEND && !this.deck.isChapter)) index += by;
     return index;
   }
 
-  #layOut(run: Run): OpenRun {
+  #layOut(run: Run): ScaledRun {
     const question = run.questions.find((each) => !this.answers.has(each));
-    const widthPx = Math.floor(this.screen.stagePx / this.screen.scale);
-    const open = this.#opened.get(question ?? run) ?? openRun(run, widthPx, question);
+    const open = this.#opened.get(question ?? run) ?? fitSteps(run, this.screen.stagePx, this.screen.scale, question);
     this.#opened.set(question ?? run, open);
     return open;
   }

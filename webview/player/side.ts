@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
-import type { Note, Page, Question, TimelineSteps } from '../../src/player/deck';
+import type { Html, Note, Page, Question, TimelineSteps } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/open-run';
 import { attemptTemplate, isViolation, messageOffers, remedyOffers } from './offers';
 import { SKIPPED } from './player';
@@ -16,60 +16,92 @@ type View = TemplateResult | typeof nothing;
 const FIGURE_MARGIN_PX = 7;
 
 export function runSide(player: Player, page: Page, open: OpenRun): TemplateResult {
-  const { step, marked, question, answered, whatIf } = player;
-  const { run, steps, stepOfNote } = open;
-  const pending = whatIf ? undefined : player.openQuestionOf(page);
+  const { step, question, answered, whatIf } = player;
+  const { run, steps } = open;
+  const isPending = !whatIf && player.openQuestionOf(page) !== undefined;
   const isLast = step === player.count - 1;
   const isClosing = step === steps.length;
-  const notes = run.notes.filter((note) => stepOfNote(note) === step);
-  const passed = run.notes.filter((note) => stepOfNote(note) < step).sort((a, b) => stepOfNote(a) - stepOfNote(b));
-  // A choice jumps to its answer, so the notes of the steps between them are shown there.
-  const hasJumped = answered !== undefined && player.answers.get(answered) !== SKIPPED;
-  const jumped = hasJumped ? passed.filter((note) => stepOfNote(note) > open.stepOfQuestion(answered)) : [];
-  const link = (text: string, dialog: Dialog, className = 'p-link'): View =>
-    pending ? nothing : html`<button class=${className} @click=${() => player.showDialog(dialog)}>${text}</button>`;
-  const { sections } = player.deck;
-  const sees = (list: readonly Note[]): string[] =>
-    list.flatMap(({ see = '' }) => (Object.hasOwn(sections, see) ? [see] : []));
-  const see = sees([...passed, ...notes]).at(-1) ?? sees(run.notes)[0];
-  // The summary states the outcome, so the setup replaces it until the question is answered.
-  const introduction = pending ? (pending.setup ?? '') : page.html;
-  const summary = step === 0 && !whatIf ? introduction : '';
-  const texts = notes.filter(({ byline, html }) => byline === undefined && html !== '');
-  const cards = notes.filter(({ byline }) => byline !== undefined);
-  // As in the editor, the scenario's text replaces the caption, and the cards follow either.
-  const text = [
-    texts.length > 0
-      ? texts.map(noteTemplate)
-      : html`<p class="p-caption ${isViolation(open, marked) ? 'p-bad' : ''}">${open.captionOf(marked)}</p>`,
-    cards.map(noteTemplate),
-  ];
-  const hasText = question === undefined || texts.length + cards.length > 0;
-  const offersWhy = run.why !== undefined && (isLast || isViolation(open, marked));
+  // The summary states the outcome, so with a question it waits for the last step.
+  const hasSummary = !whatIf && (run.questions.length > 0 ? isLast && !isPending : step === 0);
+  const summary = hasSummary ? summaryTemplate(page.html) : nothing;
+  const hasIntroduction = step === 0 && !whatIf && !question;
+  const hasOffers = !isPending && !question;
   return html`<aside class="p-side ${question ? 'p-asking' : ''} ${isClosing ? 'p-closing' : ''}" tabindex="0" aria-label="Step details">
     <div class="p-words p-step">
-      <div role="status" aria-label="Caption" ?hidden=${!hasText}>${hasText ? text : nothing}</div>
-      <div class="p-offers">
-        ${offersWhy ? link('Why, and what prevents it', { is: 'why' }, 'p-primary') : nothing}
-        ${pending || question ? nothing : keyed(step, remedyOffers(player, open))}
-      </div>
-      ${question && keyed(question, questionTemplate(player, question))}
-    </div>
-    ${figuresTemplate(player, open, pending !== undefined)}
-    <div class="p-words">
       ${answered && answerTemplate(player, answered)}
-      ${summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`}
-      ${jumped.map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
+      ${hasIntroduction ? summaryTemplate(page.introduction) : nothing}
+      ${stepText(player, open)}
+      <div class="p-offers">${hasOffers ? outcomeOffers(player, page, open) : nothing}</div>
+      ${question && keyed(question, questionTemplate(player, question))}
+      ${isClosing ? summary : nothing}
+    </div>
+    ${figuresTemplate(player, open, isPending)}
+    <div class="p-words">
+      ${isClosing ? nothing : summary}
+      ${jumpedNotes(player, open).map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
       ${step === 0 || isLast ? omissionsTemplate([open.lanesRemark, ...(whatIf ? [] : page.omissions)]) : nothing}
     </div>
     <div class="p-offers">
-      ${see === undefined ? nothing : link(`Chapter: ${sections[see]!.title}`, { is: 'section', see })}
-      ${run.panels !== undefined && isLast ? link('Overview', { is: 'overview' }) : nothing}
-      ${page.puzzle !== undefined && isLast ? link('Puzzle', { is: 'puzzle' }) : nothing}
-      ${pending || question ? nothing : keyed(step, messageOffers(player, open))}
+      ${isPending ? nothing : dialogLinks(player, page, open)}
+      ${hasOffers ? keyed(step, messageOffers(player, open)) : nothing}
     </div>
     ${attemptTemplate(player)}
   </aside>`;
+}
+
+/** As in the editor, the scenario's text replaces the caption, and the cards follow either. */
+function stepText({ step, marked, question }: Player, open: OpenRun): TemplateResult {
+  const notes = open.run.notes.filter((note) => open.stepOfNote(note) === step);
+  const texts = notes.filter(({ byline, html }) => byline === undefined && html !== '');
+  const cards = notes.filter(({ byline }) => byline !== undefined);
+  const caption = html`<p class="p-caption ${isViolation(open, marked) ? 'p-bad' : ''}">${open.captionOf(marked)}</p>`;
+  // A question replaces the caption, and so does the sentence at the closing step.
+  const hasCaption = texts.length === 0 && question === undefined && step < open.steps.length;
+  return html`<div role="status" aria-label="Caption" ?hidden=${!hasCaption && texts.length + cards.length === 0}>
+    ${hasCaption ? caption : nothing}${[...texts, ...cards].map(noteTemplate)}</div>`;
+}
+
+/** A choice jumps to its answer, so the notes of the steps between them are shown there. */
+function jumpedNotes({ step, answered, answers }: Player, { run, stepOfNote, stepOfQuestion }: OpenRun): Note[] {
+  if (answered === undefined || answers.get(answered) === SKIPPED) return [];
+  return run.notes
+    .filter((note) => stepOfNote(note) > stepOfQuestion(answered) && stepOfNote(note) < step)
+    .sort((a, b) => stepOfNote(a) - stepOfNote(b));
+}
+
+function outcomeOffers(player: Player, page: Page, open: OpenRun): TemplateResult {
+  const { step, count, marked, whatIf } = player;
+  const isLast = step === count - 1;
+  const offersPair = page.remedy !== undefined && isLast && !whatIf;
+  const offersWhy = open.run.why !== undefined && (isLast || isViolation(open, marked));
+  const pair = html`<button class="p-primary" @click=${() => player.compare(1)}>Compare with the remedy</button>`;
+  const why = dialogButton(
+    player,
+    'Why, and what prevents it',
+    { is: 'why' },
+    offersPair ? 'p-secondary' : 'p-primary',
+  );
+  return html`${offersPair ? pair : nothing}${offersWhy ? why : nothing}${keyed(step, remedyOffers(player, open))}`;
+}
+
+/** The section of the chapter notes is that of the latest note, or else of the first. */
+function dialogLinks(player: Player, page: Page, { run, stepOfNote }: OpenRun): TemplateResult {
+  const { step, count, deck } = player;
+  const linked = run.notes.filter(({ see = '' }) => Object.hasOwn(deck.sections, see));
+  const passed = linked.filter((note) => stepOfNote(note) <= step).sort((a, b) => stepOfNote(a) - stepOfNote(b));
+  const see = (passed.at(-1) ?? linked[0])?.see;
+  const isLast = step === count - 1;
+  return html`${see === undefined ? nothing : dialogButton(player, `Chapter: ${deck.sections[see]!.title}`, { is: 'section', see })}
+    ${run.panels !== undefined && isLast ? dialogButton(player, 'Overview', { is: 'overview' }) : nothing}
+    ${page.puzzle !== undefined && isLast ? dialogButton(player, 'Puzzle', { is: 'puzzle' }) : nothing}`;
+}
+
+function dialogButton(player: Player, text: string, dialog: Dialog, className = 'p-link'): TemplateResult {
+  return html`<button class=${className} @click=${() => player.showDialog(dialog)}>${text}</button>`;
+}
+
+function summaryTemplate(summary: Html = ''): View {
+  return summary === '' ? nothing : html`<div class="p-summary">${unsafeHTML(summary)}</div>`;
 }
 
 function noteTemplate(note: Note): TemplateResult {
@@ -89,8 +121,9 @@ export function omissionsTemplate(omissions: readonly string[]): View {
   return text === '' ? nothing : html`<p class="p-omissions">${text}</p>`;
 }
 
-function questionTemplate(player: Player, { ask, choices }: Question): View {
+function questionTemplate(player: Player, { setup, ask, choices }: Question): View {
   return html`<div class="p-question" role="group" aria-label="Question">
+    ${setup === undefined ? nothing : html`<div class="p-setup">${unsafeHTML(setup)}</div>`}
     ${unsafeHTML(ask)}
     ${choices.map(
       (choice, k) =>

@@ -1,12 +1,17 @@
 /** The diagram of one step. The picture is laid out for the screen, and scaled to a legible size. */
-import { html, nothing } from 'lit';
+import { html, nothing, render, svg } from 'lit';
 import type { TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
-import { shownSentence } from '../../src/diagram/content/sentence';
+import { lookOfSentence, shownSentence } from '../../src/diagram/content/sentence';
+import { MAX_ROWS } from '../../src/diagram/placement/short-story';
 import { FONT_PX as TIMELINE_FONT_PX } from '../../src/diagram/timeline/frame';
 import { FONT_PX } from '../../src/formats/svg/page';
 import { HEADS_PX } from '../../src/formats/svg/steps';
-import type { TimelineSteps } from '../../src/player/deck';
+import type { StepsLayout } from '../../src/formats/svg/steps';
+import type { Run, TimelineSteps } from '../../src/player/deck';
+import { fitWhole } from '../../src/player/fit-run';
+import type { ScaledRun } from '../../src/player/fit-run';
 import type { OpenRun } from '../../src/player/open-run';
 import type { Player } from './player';
 import type { Screen } from './screen';
@@ -16,18 +21,58 @@ const MARKER_PX = 30;
 const AHEAD_PX = 26;
 const MARGIN_PX = 40;
 
+/** The latest whole story of each stage, with the inputs of its layout. */
+const wholeStories = new WeakMap<HTMLElement, { readonly run: Run; readonly key: string; readonly whole: ScaledRun }>();
+
+/** A whole story is fitted to the size of its stage, so a stage is drawn after the rest of the page. */
+export function stageElement(label: string): TemplateResult {
+  return html`<div class="p-stage" tabindex="0" role="region" aria-label=${label}></div>`;
+}
+
+/** A what-if states its outcome at once, so its picture hides no future. The last step shows the whole story. */
+export function drawRun(stage: HTMLElement, { step, count, marked, whatIf, question }: Player, open: ScaledRun): void {
+  if (question !== undefined) {
+    const asked = open.stepOf(question.lastShown);
+    drawStep(stage, open, asked, asked, question.lastShown);
+  } else if (step === count - 1 && open.steps.length <= MAX_ROWS) drawWhole(stage, open, marked);
+  else drawStep(stage, open, whatIf ? Infinity : step, marked);
+}
+
+/** Returns the scale, which is at most that of `open`. */
+export function drawWhole(stage: HTMLElement, open: ScaledRun, marked?: number, layout?: StepsLayout): number {
+  const size = { widthPx: stage.clientWidth, heightPx: stage.clientHeight };
+  const key = `${size.widthPx} ${size.heightPx} ${open.scale}`;
+  const known = wholeStories.get(stage);
+  const whole = known?.run === open.run && known.key === key ? known.whole : fitWhole(open, size, layout);
+  wholeStories.set(stage, { run: open.run, key, whole });
+  drawStep(stage, whole, Infinity, marked);
+  return whole.scale;
+}
+
 /**
- * A what-if states its outcome at once, so its picture hides no future. The veil hides the future only visually, and
- * some browsers expose the text inside an image, so the picture's content is hidden from screen readers.
+ * The veil hides the future only visually, and some browsers expose the text inside an image, so the picture's content
+ * is hidden from screen readers.
  */
-export function runStage({ step, marked, whatIf, screen: { scale } }: Player, open: OpenRun): TemplateResult {
-  const { widthPx, heightPx, laneXs, steps } = open;
-  const drawn = Math.min(whatIf ? Infinity : step, steps.length - 1);
-  const [{ xs, y }, { veilY }] = [steps[marked]!, steps[drawn]!];
-  const { under, over } = open.draw(drawn);
-  return html`<div class="p-stage" tabindex="0" role="region" aria-label="Diagram">
-    <div class="p-heads"><svg class="p-picture" width=${widthPx * scale} height=${HEADS_PX * scale}
-      viewBox="0 0 ${widthPx} ${HEADS_PX}">${unsafeSVG(open.heads(xs))}</svg></div>
+function drawStep(
+  stage: HTMLElement,
+  open: ScaledRun,
+  step: number,
+  marked: number | undefined,
+  lastEvent?: number,
+): void {
+  const { widthPx, heightPx, laneXs, steps, scale } = open;
+  const drawn = Math.min(step, steps.length - 1);
+  const current = marked === undefined ? undefined : steps[marked];
+  const { veilY } = steps[drawn]!;
+  const { under, over } = lastEvent === undefined ? open.draw(drawn) : open.drawUntil(lastEvent);
+  const marker =
+    current &&
+    svg`<rect class="p-now" aria-current="step" y=${current.y - MARKER_PX / 2} width=${widthPx} height=${MARKER_PX}></rect>`;
+  const picture = html`<div class="p-heads">
+      <svg class="p-picture" width=${widthPx * scale} height=${HEADS_PX * scale}
+        viewBox="0 0 ${widthPx} ${HEADS_PX}">${unsafeSVG(open.heads(current?.xs ?? []))}</svg>
+      <svg class="p-picture p-held" aria-hidden="true" width=${widthPx * scale} height=${scale} viewBox="0 0 ${widthPx} 1"></svg>
+    </div>
     <svg class="p-picture" role="img" aria-label="Space-time diagram" width=${widthPx * scale}
       height=${heightPx * scale} viewBox="0 0 ${widthPx} ${heightPx}">
       <g aria-hidden="true">${unsafeSVG(under)}</g>
@@ -35,21 +80,30 @@ export function runStage({ step, marked, whatIf, screen: { scale } }: Player, op
         <rect x="-1" width=${widthPx + 2} height=${heightPx}></rect>
         <path d=${laneXs.map((x) => `M${x} 0V${heightPx}`).join('')}></path>
       </g>
-      <rect class="p-now" aria-current="step" y=${y - MARKER_PX / 2} width=${widthPx} height=${MARKER_PX}></rect>
+      ${marker}
       <g aria-hidden="true">${unsafeSVG(over)}</g>
-    </svg>
-  </div>`;
+    </svg>`;
+  // The veil of another layout must not slide into place.
+  render(keyed(open, picture), stage);
+  const held = stage.querySelector<SVGElement>('.p-held')!;
+  const holdTexts = (): void => {
+    held.innerHTML = stage.scrollTop > 0 ? open.heldTexts(stage.scrollTop / scale, veilY) : '';
+  };
+  stage.onscroll = holdTexts;
+  reveal(stage, open, marked ?? open.point ?? drawn);
+  holdTexts();
 }
 
 /** The player reveals a run step by step, so the sentence appears with its event. */
 export function sentenceBar(open: OpenRun, step: number): TemplateResult | typeof nothing {
   const sentence = shownSentence(open.scene);
-  if (sentence === undefined || step < (open.point ?? Infinity)) return nothing;
-  return html`<p class="p-sentence ${sentence.isFailure ? 'failure' : 'remedy'}" role="status">${sentence.text}</p>`;
+  if (sentence === undefined || open.point === undefined || step < open.point) return nothing;
+  return html`<p class="p-sentence ${lookOfSentence(sentence)}" role="status">${sentence.text}</p>`;
 }
 
 /** Scrolls to a step. If its lanes do not fit together, the first of them is shown. */
-export function revealRun(stage: Element, open: OpenRun, step: number, { scale }: Screen): void {
+function reveal(stage: Element, open: ScaledRun, step: number): void {
+  const { scale } = open;
   const { y, veilY, xs } = open.steps[step]!;
   const roomPx = stage.clientHeight - HEADS_PX * scale;
   const [from, to] = [Math.min(...xs), Math.max(...xs)];

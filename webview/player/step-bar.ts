@@ -7,6 +7,8 @@ interface StepBarState {
   readonly count: number;
   readonly hasBack: boolean;
   readonly hasNext: boolean;
+  /** Replaces “Next”. */
+  readonly nextName?: string | undefined;
 }
 
 export interface StepBar {
@@ -32,9 +34,11 @@ export function createStepBar(actions: { move(by: 1 | -1): void; goTo(step: numb
   return {
     element,
     slider,
-    show({ step, count, hasBack, hasNext }) {
+    show({ step, count, hasBack, hasNext, nextName = 'Next' }) {
       Object.assign(slider, { hidden: count === 0, max: String(count), value: String(step + 1) });
       position.textContent = count === 0 ? '' : `${step < 0 ? '–' : step + 1} / ${count}`;
+      next.textContent = `${nextName} →`;
+      next.setAttribute('aria-label', nextName);
       // A disabled button would lose the focus, and with it the keys.
       back.setAttribute('aria-disabled', String(!hasBack));
       next.setAttribute('aria-disabled', String(!hasNext));

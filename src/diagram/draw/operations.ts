@@ -28,7 +28,7 @@ const OPERATION_PX = 8;
 const HALF = OPERATION_PX / 2;
 /** Key parts of an operation's elements. */
 const NUMBER_PART = 25;
-const CROSS_PART = 26;
+export const CROSS_PART = 26;
 const CYCLE_PART = 27;
 const BADGE_PX = 7;
 /** Radius of the cross glyph including its margin, and the bend of an arrow between two crosses. */

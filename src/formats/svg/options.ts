@@ -90,6 +90,12 @@ export interface SvgOptions extends PartOfTrace {
   readonly pagePx?: number;
   /** Fits the lanes to a screen, whose page shows the title and the notes. The picture omits them and the summary. */
   readonly screen?: true;
+  /** On a screen, replaces the min width of a lane that its name needs. */
+  readonly minLanePx?: number | undefined;
+  /** The height into which the rows of a short story are fitted, as in the view. */
+  readonly maxPx?: number;
+  /** The story is fitted beside another one, so it omits no label. */
+  readonly isPaired?: true;
   /** Omits the title, for embedding in a document that already shows it. */
   readonly untitled?: boolean;
   /** Colour theme. By default it follows the viewer's preference. */

@@ -49,6 +49,6 @@ export function sizeLanes(lanes: Lanes, scene: Scene, axis: Axis, ruler: Ruler, 
   const names = Array.from({ length: count }, (_, index) => nodes[nodeAt(lanes, index)]!.id);
   return spread(
     hasTimes ? neededPx : 0,
-    minLanePxFor(names, (word) => ruler.widthPx(word) * BOLD_WIDTH_FACTOR + 2),
+    options.minLanePx ?? minLanePxFor(names, (word) => ruler.widthPx(word) * BOLD_WIDTH_FACTOR + 2),
   );
 }

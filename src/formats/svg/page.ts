@@ -125,7 +125,9 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
     noted: new Map([...numbers.keys()].map((event) => [event, 0])),
     clocks: display,
   };
-  const axis = fitStory({ ...content, axis: unfitted, printed: { numbers, beyondPx: RIGHT_PX } });
+  const fitted = options.isPaired ? { ...scene, info: { ...scene.info, isPaired: options.isPaired } } : scene;
+  const printed = { numbers, beyondPx: RIGHT_PX };
+  const axis = fitStory({ ...content, scene: fitted, axis: unfitted, printed }, options.maxPx);
 
   const factsPx = options.untitled === true ? 44 - TITLE_PX : 44;
   const printedHeadPx = HEAD_PX - 44 + factsPx + (compared === undefined ? 0 : COMPARISON_LINE_PX);
@@ -149,7 +151,7 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const [x, y] = rightward ? [RIGHTWARD_HEADERS_PX, titlePx] : [0, headPx];
   const [diagramWidth, diagramHeight] = rightward
     ? [width - x, lanes.widthPx + BOTTOM_MARGIN_PX]
-    : [width, alongPx + BOTTOM_MARGIN_PX];
+    : [width, alongPx + (options.maxPx === undefined ? BOTTOM_MARGIN_PX : 0)];
   const window: DrawWindowOptions = {
     ...content,
     scene: options.firstDifference === undefined ? scene : { ...scene, firstDifference: options.firstDifference },

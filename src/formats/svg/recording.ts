@@ -1,9 +1,12 @@
 /** Records the calls of the renderer, so that a picture can be replayed without its future. No label moves then. */
+import { rejectionOf } from '../../diagram/content/rejections';
+import { CROSS_PART } from '../../diagram/draw/operations';
 import { drawWindow } from '../../diagram/draw/window';
 import type { DrawWindowOptions } from '../../diagram/draw/window';
-import { PARTS, TYPE_PART } from '../../diagram/frame/frame';
-import type { Layers } from '../../diagram/frame/frame';
+import { PARTS, STRIP_PART, TYPE_PART } from '../../diagram/frame/frame';
+import type { Frame, Layers } from '../../diagram/frame/frame';
 import type { Layer } from '../../diagram/frame/layer';
+import type { Scene } from '../../diagram/scene/scene';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { createStringLayer } from './string-layer';
@@ -14,6 +17,8 @@ interface Past {
   hasHappened(event: number): boolean;
   /** The y from which the caller covers `under` with a veil. */
   readonly veilY: number;
+  /** Under a question: the first event of the row that it interrupts, or else the first hidden event. */
+  readonly undecidedFrom?: number;
 }
 
 /** The SVG below and above the veil. */
@@ -23,6 +28,8 @@ export interface VeiledPicture {
 }
 
 export interface Recording {
+  readonly frame: Frame;
+  readonly labelCount: number;
   /** Returns the baselines of the last lines of an event's labels. */
   labelEnds(event: number): readonly number[];
   /** Without `past`, returns the whole picture. */
@@ -59,7 +66,7 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
   const layers = Object.fromEntries(LAYERS.map((name) => [name, layer(name)])) as Record<keyof Layers, Layer>;
   const unused = recorder(() => {});
   const times = hasTimes ? layer('times') : unused;
-  drawWindow({ layers, times, grid: unused, ghosts: unused, changes: unused }, window);
+  const { frame } = drawWindow({ layers, times, grid: unused, ghosts: unused, changes: unused }, window);
 
   const extents = new Map<number, readonly [top: number, bottom: number]>();
   const labelsOf = new Map<number, Set<number>>();
@@ -87,13 +94,16 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
   }
 
   return {
+    frame,
+    labelCount: extents.size,
     labelEnds: (event) => [...(labelsOf.get(event) ?? [])].map((label) => extents.get(label)![1]),
     replay(past) {
       const picture = { under: '', over: '' };
       for (const [name, recorded] of calls) {
         const target = createStringLayer(false);
         for (const call of recorded) {
-          const className = past === undefined ? call.className : classIn(past, name, call);
+          const className =
+            past === undefined ? call.className : withoutOutcome(window.scene, past, call, classIn(past, name, call));
           if (className !== undefined) call.replay(target, className);
         }
         picture[VEILED.has(name) ? 'under' : 'over'] += [...target.svg()].join('');
@@ -101,6 +111,23 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
       return picture;
     },
   };
+}
+
+/** Returns the class of a call, or undefined if the call belongs to a past event but reveals a later result. */
+function withoutOutcome(scene: Scene, past: Past, call: Call, className: string | undefined): string | undefined {
+  const { hasHappened, undecidedFrom } = past;
+  if (undecidedFrom !== undefined && revealsAnswer(scene, call, undecidedFrom)) return undefined;
+  if (scene.placings === undefined || hasHappened(scene.sentence?.event ?? Infinity)) return className;
+  // The marks of a wrong result belong to the start of its operation, but only the run's sentence proves them.
+  const isMark = Math.floor(call.key % PARTS) === CROSS_PART || className === 'operation-cycle';
+  return isMark ? undefined : className?.replace(' unplaced', '');
+}
+
+/** The ring states the outcome, and the card at a delivery states that the node rejects the message. */
+function revealsAnswer(scene: Scene, { key, className }: Call, undecidedFrom: number): boolean {
+  const event = Math.floor(key / PARTS);
+  const isOfStrip = event >= undecidedFrom && Math.floor(key % PARTS) === STRIP_PART;
+  return className.startsWith('decisive') || (isOfStrip && rejectionOf(scene, event) !== undefined);
 }
 
 /** Whether an event is the delivery or the loss of a message that has been sent. */

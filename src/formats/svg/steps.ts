@@ -14,6 +14,7 @@ import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
 import type { Scene } from '../../diagram/scene/scene';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
+import { createHeldTexts } from './held-texts';
 import type { SvgOptions } from './options';
 import { FONT_PX, layOutPage } from './page';
 import { recordWindow } from './recording';
@@ -28,6 +29,8 @@ const SEND_REACH_PX = 34;
 const DESCENT_PX = 7;
 const NEXT_ROW_PX = 9;
 export const HEADS_PX = 36;
+/** A narrower lane has no room for a bold name. */
+const BOLD_LANE_PX = 68;
 
 interface Step {
   readonly events: readonly number[];
@@ -42,6 +45,8 @@ interface Step {
   readonly time: string;
 }
 
+export type StepsLayout = Pick<SvgOptions, 'minLanePx' | 'maxPx' | 'isPaired' | 'firstDifference'>;
+
 export interface SteppedPicture {
   readonly scene: Scene;
   readonly widthPx: number;
@@ -50,18 +55,24 @@ export interface SteppedPicture {
   readonly laneXs: readonly number[];
   /** The number of nodes without a lane. */
   readonly omittedLanes: number;
+  /** A layout with less space may omit labels. */
+  readonly labelCount: number;
   readonly steps: readonly Step[];
   /** Returns the zero-based step of an event. An event that the story omits belongs to the step before it. */
   stepOf(event: number): number;
   draw(step: number): VeiledPicture;
+  /** Returns the picture of a question. It ends at the event `last`, which may be inside a step. */
+  drawUntil(last: number): VeiledPicture;
   /** Returns the SVG of the lane headers, `HEADS_PX` high. Those at `actingXs` are highlighted. */
   heads(actingXs: readonly number[]): string;
+  /** Returns the SVG of the strips' texts that are above `topY` and still apply there. Its origin is at `topY`. */
+  heldTexts(topY: number, veilY: number): string;
 }
 
 /** `events` must not be empty. Under a question, `hiddenFrom` is its first hidden event. */
 export function layOutSteps(
   trace: Trace,
-  part: Pick<SvgOptions, 'folds' | 'laneOwners'> & { readonly events: readonly number[] },
+  part: Pick<SvgOptions, 'folds' | 'laneOwners'> & StepsLayout & { readonly events: readonly number[] },
   availablePx: number,
   hiddenFrom?: number,
 ): SteppedPicture {
@@ -87,6 +98,12 @@ export function layOutSteps(
           formatTime(roundedTime(moments, trace, row.events[0]!))),
   }));
   const shownIn = new Map(steps.flatMap((step, k) => step.events.map((event) => [event, k] as const)));
+  const stepOf = (event: number): number =>
+    shownIn.get(event) ??
+    Math.max(
+      0,
+      steps.findLastIndex((step) => step.events[0]! <= event),
+    );
   return {
     scene,
     widthPx: page.diagramWidth,
@@ -94,19 +111,23 @@ export function layOutSteps(
     lanePx: lanes.lanePx,
     laneXs: Array.from({ length: lanes.count }, (_, index) => laneX(lanes, nodeAt(lanes, index))),
     omittedLanes: trace.header.nodes.filter((_, node) => laneIndexOf(lanes, node) < 0).length,
+    labelCount: recording.labelCount,
     steps,
-    stepOf: (event) =>
-      shownIn.get(event) ??
-      Math.max(
-        0,
-        steps.findLastIndex((step) => step.events[0]! <= event),
-      ),
+    stepOf,
     draw(k) {
       const { last, veilY } = steps[k]!;
       const hasHappened = (event: number): boolean => (shownIn.get(event) ?? (event <= last ? k : Infinity)) <= k;
       return recording.replay(k === steps.length - 1 ? undefined : { hasHappened, veilY });
     },
+    drawUntil(last) {
+      const k = stepOf(last);
+      const { events: shown, veilY } = steps[k]!;
+      const hasHappened = (event: number): boolean => (shownIn.get(event) ?? k) < k || event <= last;
+      const undecidedFrom = shown.some((event) => event > last) ? shown[0]! : last + 1;
+      return recording.replay({ hasHappened, veilY, undecidedFrom });
+    },
     heads: (actingXs) => drawHeads(trace, lanes, actingXs),
+    heldTexts: createHeldTexts(recording.frame),
   };
 }
 
@@ -122,16 +143,18 @@ function veilYOf(trace: Trace, recording: Recording, events: readonly number[], 
 
 function drawHeads({ header }: Trace, lanes: Lanes, actingXs: readonly number[]): string {
   const { count, lanePx } = lanes;
+  const isNarrow = lanePx < BOLD_LANE_PX;
+  const widthFactor = isNarrow ? 1 : BOLD_WIDTH_FACTOR;
   return Array.from({ length: count }, (_, index) => {
-    const { lines, role } = laneHead(header, lanes, index, fitsIn(lanePx - 2, FONT_PX * BOLD_WIDTH_FACTOR));
+    const { lines, role } = laneHead(header, lanes, index, fitsIn(lanePx - (isNarrow ? 0 : 2), FONT_PX * widthFactor));
     const x = laneX(lanes, nodeAt(lanes, index));
     const text = (className: string, content: string, y: number, maxPx: number): string =>
       `<text class="${className}" x="${px(x)}" y="${y}">${xmlText(fitText(content, maxPx, FONT_PX))}</text>`;
     const [name, second = role] = lines;
     const texts =
-      text('head-name', name!, second === '' ? 22 : 15, lanePx / BOLD_WIDTH_FACTOR) +
+      text('head-name', name!, second === '' ? 22 : 15, lanePx / widthFactor) +
       (second === '' ? '' : text(lines.length > 1 ? 'head-name' : 'head-role', second, 28, lanePx));
     const rule = `<path d="M${px(x - lanePx / 2)} ${HEADS_PX - 1}h${lanePx}"/>`;
-    return `<g class="head${actingXs.includes(x) ? ' acting' : ''}">${texts}${rule}</g>`;
+    return `<g class="head${isNarrow ? ' narrow' : ''}${actingXs.includes(x) ? ' acting' : ''}">${texts}${rule}</g>`;
   }).join('');
 }

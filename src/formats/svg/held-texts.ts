@@ -1,0 +1,52 @@
+/** Repeats the text of a strip or a block at the top of a scrolled picture, while the strip is still in view. */
+import { roundedRect } from '../../diagram/figures/pen';
+import type { Frame } from '../../diagram/frame/frame';
+import type { Caption, Placed } from '../../diagram/layout/strips';
+import { positionToY } from '../../diagram/placement/row-positions';
+import { placeStrips } from '../../diagram/strips/place';
+import { createStringLayer } from './string-layer';
+
+type PlacedCaption = Placed & { readonly content: Caption };
+
+const GAP_PX = 2;
+
+/**
+ * Returns a function that draws the texts for a picture whose visible part is from `topY` to `veilY`. The origin of its
+ * SVG is at `topY`.
+ */
+export function createHeldTexts(frame: Frame): (topY: number, veilY: number) => string {
+  const { lanes, base } = frame;
+  const yOf = positionToY(frame);
+  let captions: readonly PlacedCaption[] | undefined;
+  return (topY, veilY) => {
+    captions ??= (lanes.strips?.placed ?? placeStrips(frame)).filter(
+      (text): text is PlacedCaption => 'to' in text.content,
+    );
+    const top = base + topY;
+    const endOf = ({ content }: PlacedCaption): number => Math.min(yOf(content.to), base + veilY);
+    const scrolled = captions.filter((text) => text.top < top && top + text.content.alongPx < endOf(text));
+    const [plates, texts] = [createStringLayer(false), createStringLayer(false)];
+    const bottoms = new Map<number, number>();
+    for (const text of scrolled) {
+      // A role and a value of one lane are stacked.
+      const y = bottoms.get(text.x) ?? 0;
+      const { typeset, acrossPx, alongPx } = text.content;
+      const isCovering = (other: PlacedCaption): boolean =>
+        other.x === text.x && other.top >= top && other.top < top + y + alongPx;
+      if (captions.some(isCovering)) continue;
+      bottoms.set(text.x, y + alongPx + GAP_PX);
+      plates.path(0, `strip-plate ${tintOf(text, top)}`, roundedRect(acrossPx, alongPx), text.x - acrossPx / 2, y);
+      for (const piece of typeset.pieces)
+        if ('text' in piece) texts.text(0, piece.className, piece.text, text.x + piece.x, y + piece.y, 'middle');
+        else texts.glyph(0, piece.className, piece.d, text.x + piece.x, y + piece.y);
+    }
+    return [...plates.svg(), ...texts.svg()].join('');
+  };
+
+  function tintOf({ node, content }: PlacedCaption, y: number): string {
+    const { segments } = lanes.strips!.lanes.find((strip) => strip.node === node)!;
+    const below = segments.filter(({ from, to }) => yOf(from) <= y && y < yOf(to));
+    const style = below.find(({ x, isBlock }) => x === content.x && !isBlock)?.style ?? '';
+    return below.some(({ isFilled }) => isFilled) ? `${style} role` : style;
+  }
+}

@@ -1,0 +1,129 @@
+// @module-tag slow
+/** Steps through the pages of the exported chapters on two laptops and a phone. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { CHAPTERS } from '../../src/notes/chapters';
+import { pathOf } from '../../src/notes/paths';
+import { sharedBrowser } from '../browser';
+import { bundledGallery, root } from '../bundled';
+import { expectGoldenList } from '../golden/golden-list';
+import { sampleOf } from '../sampling';
+
+const SCREENS = [
+  { width: 1366, height: 680 },
+  { width: 1920, height: 950 },
+  { width: 360, height: 740 },
+];
+/** The size of a label in VS Code. */
+const MIN_TEXT_PX = 11;
+const MAX_CHAPTER_BYTES = 1_500_000;
+const TIMEOUT_MS = 600_000;
+
+const folder = mkdtempSync(join(tmpdir(), 'faultline-chapters-'));
+const fileOf = (chapter: string): string => join(folder, `${chapter}.html`);
+const chapters = sampleOf([...CHAPTERS.keys()], 1);
+const pagesOf = (chapter: string): string[] => pathOf(bundledGallery(), chapter).map(({ id }) => id);
+const idsOf = (list: readonly string[]): string[] => list.flatMap((each) => pagesOf(each).map((id) => `${each}/${id}`));
+
+beforeAll(() => {
+  mkdirSync(join(folder, '.git'));
+  for (const chapter of chapters)
+    execFileSync(process.execPath, [join(root, 'dist', 'cli.js'), 'export', chapter, '--out', fileOf(chapter)], {
+      cwd: folder,
+    });
+}, TIMEOUT_MS);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('a chapter has at most 1.5 MB', () => {
+  expect(chapters.filter((chapter) => statSync(fileOf(chapter)).size > MAX_CHAPTER_BYTES)).toEqual([]);
+});
+
+test.each(SCREENS)(
+  'at $width×$height, each question and its feedback are in view, and a golden list names the endings that scroll',
+  async (viewport) => {
+    const page = await (await sharedBrowser()).newPage({ viewport, reducedMotion: 'reduce' });
+    onTestFinished(() => page.close());
+    const problems: string[] = [];
+    const offenders = new Map<string, string>();
+    page.on('pageerror', ({ message }) => problems.push(message));
+    for (const chapter of chapters) {
+      await page.goto(`${pathToFileURL(fileOf(chapter)).href}#legend`);
+      await page.getByRole('button', { name: 'Next' }).click();
+      for (const id of pagesOf(chapter)) {
+        expect(new URL(page.url()).hash).toBe(`#${id}/1`);
+        const { isWhole, found } = await readPage(page);
+        problems.push(...found.map((problem) => `${chapter}/${id} ${problem}`));
+        if (!isWhole) offenders.set(`${chapter}/${id}`, 'scrolls');
+      }
+      expect(await page.locator('.p-sentences li').count()).toBe(pagesOf(chapter).length);
+    }
+    expect(problems).toEqual([]);
+    if (viewport.width < viewport.height) return;
+    const ids = idsOf([...CHAPTERS.keys()]);
+    const name = `player-ending-${viewport.width}x${viewport.height}`;
+    const advice = 'The last step of a page should show its whole diagram.';
+    expectGoldenList(name, { ids, measuredIds: idsOf(chapters), offenders }, advice, 'npm run golden -- --pages');
+    expect(offenders.size).toBeLessThanOrEqual(ids.length / 10);
+  },
+  TIMEOUT_MS,
+);
+
+/** Tries each choice and the comparison, and ends on the next page. It runs in the browser to save round trips. */
+function readPage(page: Page): Promise<{ isWhole: boolean; found: string[] }> {
+  return page.evaluate((minTextPx) => {
+    const found: string[] = [];
+    const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+    const check = (isMet: boolean, problem: string) =>
+      isMet || found.push(`${location.hash.split('/')[1]}: ${problem}`);
+    const press = (key: string) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    const slider = document.querySelector('input')!;
+    const goTo = (step: string) => Object.assign(slider, { value: step }).dispatchEvent(new Event('input'));
+    const isInside = (inner: string, outer: string) => {
+      const [box, view] = [inner, outer].map((selector) => all(selector)[0]?.getBoundingClientRect());
+      return box !== undefined && box.top >= view!.top - 1 && box.bottom <= view!.bottom + 1;
+    };
+    const checkPictures = () => {
+      for (const stage of all('.p-stage').filter(({ clientWidth }) => clientWidth > 0)) {
+        check(stage.scrollWidth <= stage.clientWidth + 1, 'a lane is out of view');
+        const sizes = [...stage.querySelectorAll('text')].map((text) => {
+          const { a, b } = text.getScreenCTM()!;
+          return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+        });
+        check(Math.min(...sizes) >= minTextPx - 0.05, 'a text is too small');
+      }
+    };
+
+    let questions = 0;
+    check(all('.p-summary, .p-setup').length === 1, 'no introduction');
+    while (slider.value !== slider.max) {
+      checkPictures();
+      check(isInside('[aria-current=step]', '.p-stage'), 'the step is out of view');
+      const [asked, choices] = [slider.value, all('.p-question button').length];
+      if (choices === 0) {
+        press('ArrowRight');
+        continue;
+      }
+      questions++;
+      check(isInside('.p-question', '.p-side') && all('.p-setup').length === 1, 'the question is cut off');
+      check(all('.p-stage :is(.unplaced, .operation-cross, .decisive)').length === 0, 'the picture shows the outcome');
+      for (let choice = 1; choice <= choices; choice++) {
+        goTo(asked);
+        press(String(choice));
+        check(isInside('.p-answer', '.p-side'), `the feedback on choice ${choice} is cut off`);
+      }
+    }
+    check(questions === 1, 'no question');
+    checkPictures();
+    const isWhole = isInside('.p-stage > svg', '.p-stage') && all('.p-stage')[0]!.scrollTop === 0;
+    const compare = all('button').find(({ textContent }) => textContent === 'Compare with the remedy');
+    compare?.click();
+    if (compare !== undefined) check(all('.p-pair .p-sentence').length === 2, 'a compared story has no sentence');
+    press('ArrowRight');
+    return { isWhole, found };
+  }, MIN_TEXT_PX);
+}

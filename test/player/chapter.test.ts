@@ -1,0 +1,55 @@
+/** What a page of a chapter shows at its first step, at its question and beside its failure. */
+import { expect, test } from 'vitest';
+import { CHAPTERS } from '../../src/notes/chapters';
+import { pathOf } from '../../src/notes/paths';
+import { INTRODUCTIONS } from '../../src/notes/predictions/introductions';
+import { buildDeck } from '../../src/player/build-deck';
+import { PageError } from '../../src/player/embed-run';
+import type { Environment } from '../../src/player/environment';
+import { openRun } from '../../src/player/open-run';
+import { bundledGallery } from '../bundled';
+import { memoryEnvironment } from './environment';
+
+async function pageOf(id: string, environment: Environment = memoryEnvironment()) {
+  const { path } = bundledGallery().scenarios.find((each) => each.id === id)!;
+  const { deck, errors } = await buildDeck({ files: [path] }, environment, false);
+  expect(errors).toEqual([]);
+  return deck.pages[0]!;
+}
+
+test('the scenarios on the paths, and no others, have an introduction', () => {
+  const ids = [...CHAPTERS.keys()].flatMap((chapter) => pathOf(bundledGallery(), chapter).map(({ id }) => id));
+  expect(new Set(Object.keys(INTRODUCTIONS))).toEqual(new Set(ids));
+});
+
+test.each([
+  ['snowflake-failover', 'too large'],
+  ['own-write-vanishes', 'no value'],
+  ['isolation-lost-update-prevented', 'aborted'],
+  ['later-reader-sees-less', 'operation-cross'],
+  ['paxos-duel', 'rejects'],
+])('the picture of the question of %s omits “%s”', { tags: 'slow' }, async (id, answer) => {
+  const run = (await pageOf(id)).run!;
+  const open = openRun(run, 600, run.questions[0]);
+  const pictures = [open.drawUntil(run.questions[0]!.lastShown), open.draw(open.steps.length - 1)];
+  expect(pictures.map(({ under, over }) => (under + over).includes(answer))).toEqual([false, true]);
+});
+
+test.each([
+  ['lease-pause', 'Fencing tokens'],
+  ['lamport-name-claims', 'Total order broadcast'],
+  ['fan-out-tail', 'Hedged requests'],
+  ['shard-hash-scan', undefined],
+  ['lease-pause-fenced', undefined],
+])('the remedy of %s is %s', { tags: 'slow' }, async (id, title) => {
+  const { remedy } = await pageOf(id);
+  expect([remedy?.title.split(':')[0], remedy?.run.decisive?.isFailure]).toEqual([title, title && false]);
+});
+
+test('a page keeps its failure if its remedy cannot be run', { tags: 'slow' }, async () => {
+  const environment = memoryEnvironment();
+  const loadRun = (path: string) =>
+    path.includes('hedged') ? Promise.reject(new PageError('broken')) : environment.loadRun(path);
+  const { run, remedy } = await pageOf('fan-out-tail', { ...environment, loadRun });
+  expect([run!.decisive!.isFailure, remedy]).toEqual([true, undefined]);
+});
