@@ -32,11 +32,15 @@ jobs:
           mkdir "$RUNNER_TEMP/release"
           npm run package
           cp faultline.vsix "$RUNNER_TEMP/release/faultline-${GITHUB_REF_NAME#v}.vsix"
-      - name: Build the site, and copy its players to the release
+      - name: Build the site, and export its chapters for the release
+        env:
+          FAULTLINE_SITE: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
+        # A downloaded chapter must not have the site's relative links.
         run: |
           npm run site
           for player in dist/site/ch*.html; do
-            cp "$player" "$RUNNER_TEMP/release/faultline-$(basename "$player")"
+            chapter=$(basename "$player" .html)
+            node dist/cli.js export "$chapter" --out "$RUNNER_TEMP/release/faultline-$chapter.html"
           done
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -1,13 +1,19 @@
-// The index page of the site. It has no script, and embeds its style sheet and its icon.
+// The index page of the site. It has no script, and embeds its style sheet and its pictures.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../shell.mjs';
 import { importSource } from './import-source.mjs';
+import { PAIR_LINK, pairPictures } from './site-pair.mjs';
+import { previewTags } from './site-preview.mjs';
 
 const { DARK, LIGHT, htmlText } = await importSource(`
   export { DARK, LIGHT } from './src/diagram/style';
   export { htmlText } from './src/notes/html-text';
 `);
+
+const TITLE = 'Faultline: distributed systems, step by step';
+const DESCRIPTION =
+  'Step through the failures of distributed systems and their remedies, and predict what happens next. For readers of “Designing Data-Intensive Applications”.';
 
 /** The colours are those of the player. */
 const STYLE = `
@@ -20,6 +26,15 @@ h2 { margin: 1.5rem 0 0.6rem; font-size: 1.25rem; }
 p { margin: 0.6rem 0; }
 a { color: var(--accent); }
 code { font-size: 0.9em; white-space: nowrap; }
+figure { margin: 0.8rem 0 0; }
+figure img { display: block; width: 100%; height: auto; }
+figcaption { color: var(--quiet); font-size: 0.9rem; }
+.stories { display: none; }
+.stories b { display: block; margin-top: 0.8rem; }
+@media (max-width: 50rem) {
+  .pair { display: none; }
+  .stories { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr)); column-gap: 1rem; }
+}
 nav ul { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr)); gap: 0.75rem; margin: 1rem 0 0; padding: 0; list-style: none; }
 nav li { display: grid; }
 nav a { padding: 0.7rem 0.9rem; border: 1px solid var(--lane); border-radius: 0.5rem; text-decoration: none; }
@@ -31,18 +46,19 @@ nav span { display: block; color: var(--quiet); font-size: 0.9rem; }
 /**
  * @param {{ file: string, number: string, topic: string, subjects: string[] }[]} chapters
  * @param {string | undefined} address of the repository
+ * @param {string | undefined} site the address of the site
  */
-export function indexHtml(chapters, address) {
-  const { description, engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const icon = `data:image/svg+xml;base64,${readFileSync(join(root, 'media/icons/faultline-store.svg'), 'base64')}`;
+export function indexHtml(chapters, address, site) {
+  const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const icon = svgUrl(readFileSync(join(root, 'media/icons/faultline-store.svg')));
   const minVersion = /\d+\.\d+/.exec(engines.vscode)[0];
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="description" content="${htmlText(description)}">
-<title>Faultline: distributed systems, step by step</title>
+${previewTags({ title: TITLE, description: DESCRIPTION, file: '' }, site)}
+<title>${TITLE}</title>
 <link rel="icon" href="${icon}">
 <style>${STYLE}</style>
 </head>
@@ -50,17 +66,40 @@ export function indexHtml(chapters, address) {
 <main>
 <h1><img src="${icon}" alt="" width="44" height="44">Faultline</h1>
 <p>Diagrams of distributed systems for readers of <cite>Designing Data-Intensive Applications</cite>.
-Open a chapter, step through its scenarios, and predict what happens next.</p>
+<a href="#chapters">Open a chapter</a>, step through its scenarios, and predict what happens next.
+To change the runs and add your notes, <a href="#extension">get the extension</a>.</p>
+${pairHtml()}
+<h2 id="chapters">Chapters</h2>
 <nav aria-label="Chapters"><ul>
 ${chapters.map(chapterHtml).join('\n')}
 </ul></nav>
-<h2>Get the extension</h2>
+<h2 id="extension">Get the extension</h2>
 <p>The Faultline extension for VS Code ${minVersion} or newer has more scenarios. It also saves your notes, injects more kinds of fault, and opens your own traces and logs.</p>
 <p>${installationHtml(address)}</p>
 </main>
 </body>
 </html>
 `;
+}
+
+/** A narrow screen has one story below the other, so that their text keeps its size. */
+function pairHtml() {
+  const { svg, stories } = pairPictures();
+  const image = (content, text, className) =>
+    `<img class="${className}" src="${svgUrl(content)}" alt="${htmlText(text)}">`;
+  const narrow = stories.map(
+    ({ title, sentence, svg }) => `<div><b>${htmlText(title)}</b>${image(svg, sentence, 'story')}</div>`,
+  );
+  return `<figure>
+${image(svg, stories.map(({ title, sentence }) => `${title}. ${sentence}`).join(' '), 'pair')}
+<div class="stories">${narrow.join('')}</div>
+<figcaption>A failure and its remedy. Each diagram is a simulated run of the protocol, and time runs downward.
+<a href="${PAIR_LINK}">Step through this scenario</a>.</figcaption>
+</figure>`;
+}
+
+function svgUrl(svg) {
+  return `data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}`;
 }
 
 function chapterHtml({ file, number, topic, subjects }) {

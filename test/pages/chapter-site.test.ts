@@ -167,6 +167,55 @@ test('the index names an address only if the repository has one', async () => {
   expect(stdout.match(/https?:[^"]*/g)).toEqual(['https://git.example.org/club/faultline/releases']);
 });
 
+test('each page has a link preview, and an image only if the address of the site is known', async () => {
+  for (const name of readdirSync(site)) {
+    const start = readFileSync(join(site, name), 'utf8').slice(0, 4_000);
+    expect([name, start.match(/og:(?:title|description|image)(?=" content="[^"])/g)]).toEqual([
+      name,
+      ['og:title', 'og:description'],
+    ]);
+  }
+  const source = `
+    const { indexHtml } = await import('./scripts/build/site-index.mjs');
+    const { siteAddress } = await import('./scripts/build/site-preview.mjs');
+    console.log(indexHtml([], undefined, siteAddress('https://example.org/club')));`;
+  const { stdout } = await nodeInCheckout('--input-type=module', '--eval', source);
+  const [, image] = /"og:image" content="https:\/\/example.org\/club\/([^"]+)"/.exec(stdout)!;
+  expect(existsSync(join(root, 'scripts/build', image!))).toBe(true);
+});
+
+test('a chapter begins with its legend, and ends with its missed questions and the next chapter', async () => {
+  const page = await openIndex(DEVICES.laptop);
+  const press = (name: string) => page.getByRole('button', { name }).click();
+  await page.getByRole('link', { name: 'Step through this scenario' }).click();
+  await page.getByRole('slider').fill('6');
+  await page.keyboard.press('1');
+  await page.keyboard.press('Escape');
+  await press('Next');
+  const legend = await page.getByRole('main').innerText();
+  expect(['Lost message', 'Linearization point'].map((sign) => legend.includes(sign))).toEqual([true, false]);
+  expect(await axeViolations(page)).toEqual([]);
+
+  await page.goto(`${siteUrl}ch8.html#summary`);
+  expect(await page.getByRole('main').innerText()).toContain('so the shop charges her twice');
+  expect(await axeViolations(page)).toEqual([]);
+  await press('Answer again');
+  await page.getByRole('group', { name: 'Question' }).getByRole('button').nth(1).click();
+  await page.goto(`${siteUrl}ch8.html#summary`);
+  expect(await page.getByRole('main').innerText()).toContain('You have missed no question');
+  await press('Next chapter');
+  await page.getByRole('link', { name: 'All chapters' }).click();
+  await page.waitForURL(`${siteUrl}index.html`);
+});
+
+test('without scripts, a chapter has its legend and its links', async () => {
+  const page = await openIndex({ javaScriptEnabled: false });
+  await page.goto(`${siteUrl}ch8.html`);
+  expect(await page.getByRole('main').innerText()).toContain('Lost message');
+  await page.getByRole('link', { name: 'Next: Consistency and Consensus' }).click();
+  expect(page.url()).toBe(`${siteUrl}ch9.html`);
+});
+
 describe.each(Object.entries(DEVICES))('on a %s', (_, device: BrowserContextOptions) => {
   const activate = (control: Locator): Promise<void> => (device.hasTouch ? control.tap() : control.click());
 

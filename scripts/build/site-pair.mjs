@@ -1,0 +1,42 @@
+// The failure and the remedy that the index of the site shows, as SVG files.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../shell.mjs';
+import { importSource } from './import-source.mjs';
+
+const { MODELS, embedRun, openDraft, runScenario, stepsOf, writePairSvg, writeSvg } = await importSource(`
+  export { writePairSvg } from './src/formats/svg/pair';
+  export { writeSvg } from './src/formats/svg/write';
+  export { MODELS } from './src/models/registry';
+  export { embedRun } from './src/player/embed-run';
+  export { openDraft } from './src/scenario/edit/draft';
+  export { runScenario } from './src/scenario/run/run';
+  export { stepsOf } from './src/why/steps';
+`);
+
+const SCENARIOS = ['ch8/reply-lost', 'ch8/reply-lost-with-key'];
+/** The link to the page of the failure. */
+export const PAIR_LINK = 'ch8.html#reply-lost/1';
+const PHONE_PX = 328;
+const MAX_STORY_PX = 270;
+
+/** Returns the picture of the pair, and each story in the width of a phone. */
+export function pairPictures() {
+  const sides = SCENARIOS.map(sideOf);
+  const stories = sides.map(({ trace, title, sentence, options }) => ({
+    title,
+    sentence,
+    svg: [...writeSvg(trace, { ...options, pagePx: PHONE_PX, screen: true })].join(''),
+  }));
+  return { svg: [...writePairSvg(sides, undefined)].join(''), stories };
+}
+
+function sideOf(id) {
+  const read = (path) => readFileSync(join(root, 'media', 'scenarios', path), 'utf8');
+  const at = `${id}.scenario.yaml`;
+  const { scenario } = openDraft(read(at), MODELS, { at, read }).draft;
+  const { trace } = runScenario(scenario);
+  const { events, folds, decisive } = embedRun(trace, stepsOf(trace, [])).run;
+  const options = { events, folds, story: true, maxPx: MAX_STORY_PX, isPaired: true };
+  return { trace, title: scenario.title, sentence: decisive.verdict, options };
+}
