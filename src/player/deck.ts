@@ -60,7 +60,7 @@ export interface Page {
 export interface Remedy {
   readonly title: string;
   readonly run: Run;
-  /** Replaces the sentence of a run that has none. */
+  /** Replaces the sentence of a run that has none, or that has another violation. */
   readonly outcome?: string | undefined;
   /** What the remedy relies on. */
   readonly condition?: string | undefined;

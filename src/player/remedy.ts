@@ -30,8 +30,8 @@ export async function remedyOf(
   bundled: GalleryScenario | undefined,
   environment: Environment,
 ): Promise<Remedy | undefined> {
-  const changed = await environment.complete(changedRemedy(draft, changes));
-  return changed ?? (bundled && bundledRemedy(bundled, changes, environment));
+  const written = bundled && (await bundledRemedy(bundled, changes, environment));
+  return written ?? environment.complete(changedRemedy(draft, changes));
 }
 
 /** Returns the run of the first change that has parameters. The code of a user's protocol cannot run here. */
@@ -47,16 +47,16 @@ function* changedRemedy(draft: Draft, changes: readonly DesignChange[]): Generat
   return undefined;
 }
 
-/** For a bundled failure that no parameter prevents: the scenario that *Why* names, or else the next on its path. */
+/** A bundled remedy has a written sentence and a short story, so it has priority over a changed run. */
 async function bundledRemedy(
   failure: GalleryScenario,
   changes: readonly DesignChange[],
   environment: Environment,
 ): Promise<Remedy | undefined> {
   const { gallery } = environment;
-  const change = changes.find(({ scenario }) => scenario !== undefined);
+  const [change] = changes;
   const named = gallery.scenarios.find(({ chapter, id }) => `${chapter}/${id}` === change?.scenario);
-  const scenario = named ?? nextWithSameModel(failure, gallery);
+  const scenario = change === undefined ? nextWithSameModel(failure, gallery) : named;
   if (scenario === undefined) return undefined;
   try {
     const { trace } = await environment.loadRun(environment.bundled(scenario.path));

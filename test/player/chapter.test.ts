@@ -36,7 +36,8 @@ test.each([
 });
 
 test.each([
-  ['lease-pause', 'Fencing tokens'],
+  ['lease-pause', 'Fencing token'],
+  ['later-reader-sees-less', 'Reading only from the leader'],
   ['lamport-name-claims', 'Total order broadcast'],
   ['fan-out-tail', 'Hedged requests'],
   ['shard-hash-scan', undefined],

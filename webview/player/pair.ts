@@ -23,7 +23,7 @@ export function pairTemplate(player: Player, page: Page, remedy: Remedy): Templa
       ${stageElement(`Diagram of the ${SIDE_NAMES[side].toLowerCase()}`)}${footer}
     </section>`;
   const outcome =
-    fixed.point === undefined
+    fixed.run.decisive?.isFailure !== false
       ? html`<p class="p-sentence outcome">${remedy.outcome}</p>`
       : sentenceBar(fixed, Infinity);
   const condition = remedy.condition === undefined ? nothing : html`<p class="p-condition">${remedy.condition}</p>`;
@@ -48,8 +48,9 @@ export function drawPair(stages: readonly HTMLElement[], player: Player): void {
   for (const [k, side] of visible.entries()) if (scales[k]! > Math.min(...scales)) draw(side, Math.min(...scales));
 }
 
-/** Returns undefined if the steps of the stories are equal. */
+/** Returns undefined if the stories have different protocols, or equal steps. */
 export function firstDifferences(stories: Pair<OpenRun>): Pair<FirstDifference> | undefined {
+  if (stories[0].trace.header.model !== stories[1].trace.header.model) return undefined;
   const [left, right] = mapPair(stories, ({ trace, steps }) => {
     // The sentence of a run can change a caption, but it is no part of the run.
     const source = { ...captionSourceOf(trace), sentence: () => undefined };

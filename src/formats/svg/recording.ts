@@ -19,6 +19,8 @@ interface Past {
   readonly veilY: number;
   /** Under a question: the first event of the row that it interrupts, or else the first hidden event. */
   readonly undecidedFrom?: number;
+  /** Under a question: the y of the row that it interrupts. */
+  readonly undecidedY?: number | undefined;
 }
 
 /** The SVG below and above the veil. */
@@ -50,6 +52,7 @@ const NAMES: readonly LayerName[] = [...LAYERS, 'times'];
 const VEILED: ReadonlySet<LayerName> = new Set(['bands', 'lanes', 'bars', 'regions', 'lines']);
 /** The classes that reveal the fate of a message in flight. */
 const FATES = / lost\b/g;
+const STRIP_TOLERANCE_PX = 4;
 /** Shapes among the lines that begin above the row of their event. */
 const REACHES_BACK = /quorum|strip|card/;
 /** The distance from a baseline to the top of its text. */
@@ -115,7 +118,9 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
 
 /** Returns the class of a call, or undefined if the call belongs to a past event but reveals a later result. */
 function withoutOutcome(scene: Scene, past: Past, call: Call, className: string | undefined): string | undefined {
-  const { hasHappened, undecidedFrom } = past;
+  const { hasHappened, undecidedFrom, undecidedY = Infinity } = past;
+  // A strip belongs to no event, and its colour would reveal a write.
+  if (call.className.startsWith('strip ') && call.y >= undecidedY - STRIP_TOLERANCE_PX) return undefined;
   if (undecidedFrom !== undefined && revealsAnswer(scene, call, undecidedFrom)) return undefined;
   if (scene.placings === undefined || hasHappened(scene.sentence?.event ?? Infinity)) return className;
   // The marks of a wrong result belong to the start of its operation, but only the run's sentence proves them.

@@ -121,10 +121,11 @@ export function layOutSteps(
     },
     drawUntil(last) {
       const k = stepOf(last);
-      const { events: shown, veilY } = steps[k]!;
+      const { events: shown, y, veilY } = steps[k]!;
+      const isInterrupted = shown.some((event) => event > last);
       const hasHappened = (event: number): boolean => (shownIn.get(event) ?? k) < k || event <= last;
-      const undecidedFrom = shown.some((event) => event > last) ? shown[0]! : last + 1;
-      return recording.replay({ hasHappened, veilY, undecidedFrom });
+      const undecidedFrom = isInterrupted ? shown[0]! : last + 1;
+      return recording.replay({ hasHappened, veilY, undecidedFrom, undecidedY: isInterrupted ? y : undefined });
     },
     heads: (actingXs) => drawHeads(trace, lanes, actingXs),
     heldTexts: createHeldTexts(recording.frame),

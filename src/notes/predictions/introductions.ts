@@ -110,7 +110,7 @@ export const INTRODUCTIONS: { readonly [scenario: string]: string } = {
   'quorum-linearizable': `${QUORUM} A read can also write its value back.`,
   'causal-during-partition':
     'Three data centres, south, east and west, each have a leader. A leader applies a write only after its causes.',
-  'lamport-name-claims': 'Three users share a chat. Each orders its messages by their Lamport timestamps.',
+  'lamport-name-claims': 'Three users share a chat. Their apps sort the messages by Lamport timestamp.',
   'log-first-claim-wins':
     'Three Raft servers replicate a log. A client claims the username “x” by appending its user id to that log.',
   'raft-crash-before-commit': 'Three Raft servers replicate a log, and s1 is their leader.',
