@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What a page of a chapter shows at its first step, at its question and beside its failure. */
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '../../src/notes/chapters';
@@ -28,7 +29,7 @@ test.each([
   ['isolation-lost-update-prevented', 'aborted'],
   ['later-reader-sees-less', 'operation-cross'],
   ['paxos-duel', 'rejects'],
-])('the picture of the question of %s omits “%s”', { tags: 'slow' }, async (id, answer) => {
+])('the picture of the question of %s omits “%s”', async (id, answer) => {
   const run = (await pageOf(id)).run!;
   const open = openRun(run, 600, run.questions[0]);
   const pictures = [open.drawUntil(run.questions[0]!.lastShown), open.draw(open.steps.length - 1)];
@@ -42,12 +43,12 @@ test.each([
   ['fan-out-tail', 'Hedged requests'],
   ['shard-hash-scan', undefined],
   ['lease-pause-fenced', undefined],
-])('the remedy of %s is %s', { tags: 'slow' }, async (id, title) => {
+])('the remedy of %s is %s', async (id, title) => {
   const { remedy } = await pageOf(id);
   expect([remedy?.title.split(':')[0], remedy?.run.decisive?.isFailure]).toEqual([title, title && false]);
 });
 
-test('a page keeps its failure if its remedy cannot be run', { tags: 'slow' }, async () => {
+test('a page keeps its failure if its remedy cannot be run', async () => {
   const environment = memoryEnvironment();
   const loadRun = (path: string) =>
     path.includes('hedged') ? Promise.reject(new PageError('broken')) : environment.loadRun(path);
