@@ -20,7 +20,7 @@ import {
   window,
 } from 'vscode';
 import type { Tab, Uri } from 'vscode';
-import { SCENARIO_EDITOR, isDiagramShown } from '../open';
+import { SCENARIO_EDITOR, isDiagramShown, textColumnBeside } from '../open';
 import { SCENARIO_FILES } from '../documents/scenario-files';
 
 /** The user counts as typing for this long after a keystroke. */
@@ -77,7 +77,7 @@ function firstHit(found: string, { fsPath }: Uri): Position | undefined {
 async function showLine(uri: Uri, selection: Range): Promise<void> {
   const textTab = tabsOf(uri).find(isText);
   await window.showTextDocument(uri, {
-    viewColumn: textTab?.group.viewColumn ?? ViewColumn.Beside,
+    viewColumn: textTab?.group.viewColumn ?? textColumnBeside() ?? ViewColumn.Beside,
     selection,
     preserveFocus: true,
     preview: false,
