@@ -698,7 +698,7 @@ export type ViewMessage =
   | { readonly type: 'protocolAction'; readonly action: ProtocolAction }
   /** Show a 1-based line of the scenario. */
   | { readonly type: 'showLine'; readonly line: number }
-  | { readonly type: 'showProblems' }
+  | { readonly type: 'showProblem'; readonly index: number }
   /** Prompt for an event or a time to go to. */
   | { readonly type: 'askGoTo' }
   /** Show another execution (1-based) of a recorded trace. */

@@ -17,6 +17,7 @@ import { icon } from '../ui/icon';
 
 /** Maximum number of executions in the dropdown. */
 const MAX_EXECUTIONS = 500;
+const MAX_PROBLEMS = 5;
 
 export function createBanners(
   store: Store,
@@ -64,15 +65,22 @@ export function createBanners(
         ${icon('info')}<span class="text"><strong>This scenario is empty.</strong> Start with the template of a protocol.</span>
         <vscode-button @click=${() => transport.send({ type: 'hostCommand', command: 'insertTemplate' })}>Choose a Protocol…</vscode-button>${sourceButton()}
       </div>`;
-    const more = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
-    return html`<div class="banner stale" role="alert">
+    const omitted = problems.length - MAX_PROBLEMS;
+    return html`<div class="banner stale problems" role="alert">
       ${icon('warning')}
-      <span class="text"
-        ><strong>${staleHeading(run)}</strong> ${first.code === 'unreadable' ? '' : `Line ${first.line}:`}
-        ${first.message}${more}</span
-      >
-      <vscode-button appearance="secondary" aria-label="Show Problems" title="Show Problems" @click=${() => transport.send({ type: 'showProblems' })}>${icon('list-selection')}<span class="words">Show Problems</span></vscode-button>
+      <div class="text">
+        <strong>${staleHeading(run)}</strong>
+        ${problems.slice(0, MAX_PROBLEMS).map(problemLine)}${omitted > 0 ? html`<div>… and ${omitted} more</div>` : nothing}
+      </div>
     </div>`;
+  }
+
+  /** The link names the scenario, because the text beside the diagram may be the protocol's code. */
+  function problemLine({ line, code, message }: Store['problems'][number], index: number): TemplateResult {
+    if (code === 'unreadable') return html`<div><bdi>${message}</bdi></div>`;
+    const location = store.run?.info.kind === 'scenario' ? `Line ${line} of the scenario` : `Line ${line}`;
+    const show = (): void => transport.send({ type: 'showProblem', index });
+    return html`<div><button class="location" title="Go to the error" @click=${show}>${location}</button>: <bdi>${message}</bdi></div>`;
   }
 
   function idleBanner(): TemplateResult | typeof nothing {

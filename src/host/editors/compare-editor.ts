@@ -61,7 +61,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
       openView(host, panel, {
         uri,
         feed,
-        showProblems: () => openSource(fileWithProblems()),
+        showProblem: () => openSource(fileWithProblems()),
         async perspective({ compared }, node) {
           if (compared === undefined) throw new RequestError('One of the two runs is missing.');
           const { comparedPerspective } = await import('../view/compare-queries');

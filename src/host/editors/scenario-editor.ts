@@ -46,9 +46,9 @@ export function registerScenarioEditor(
         tables,
         protocols,
         dismissGhost: (run) => scenario.dismissGhost(run),
-        async showProblems() {
-          const [first] = scenario.problems;
-          if (first) await showProblem(document.uri, first);
+        async showProblem(index) {
+          const problem = joined.feed.problems[index];
+          if (problem) await showProblem(document.uri, problem, panel.viewColumn);
         },
         perspective: (run, node) =>
           perspectiveOf(host, document.uri, run, node, scenario.parsed?.scenario?.compare?.with ?? []),

@@ -81,7 +81,7 @@ export function registerTraceEditors(
         uri,
         feed: trace,
         // Open only the Problems panel: the file may be too large for a text editor.
-        showProblems: async () => void (await commands.executeCommand('workbench.actions.view.problems')),
+        showProblem: async () => void (await commands.executeCommand('workbench.actions.view.problems')),
         showExecution: (execution) => trace.showExecution(execution),
         showTimes: (times) => trace.showTimes(times),
         showLanes: (lanes) => trace.showLanes(lanes),

@@ -32,7 +32,8 @@ export interface ViewSource {
   readonly feed: Feed;
   /** Returns one node's perspective of the run, next to its perspective of the runs to compare with. */
   perspective(run: LiveRun, node: string): Promise<PerspectiveTable>;
-  showProblems(): Promise<void>;
+  /** Goes to an item of `feed.problems`. */
+  showProblem(index: number): Promise<void>;
   /** Scenarios only: edits from the diagram. */
   readonly changes?: Changes;
   /** Scenarios only: runs with many seeds. */
@@ -68,7 +69,7 @@ export function openView(
     uri,
     feed,
     perspective,
-    showProblems,
+    showProblem,
     changes,
     seeds,
     tables,
@@ -141,7 +142,7 @@ export function openView(
       table: async ({ wish: request }) => tables?.handle(view, request),
       protocolAction: async ({ action }) => protocols?.handle(view, action),
       showLine: ({ line }) => openSource(uri, undefined, new Range(Math.max(0, line - 1), 0, Math.max(0, line - 1), 0)),
-      showProblems,
+      showProblem: ({ index }) => showProblem(index),
       askGoTo: async () => (await import('../view/prompt-go-to')).promptGoTo(view),
       showExecution: ({ execution }) => showExecution?.(execution),
       showTimes: ({ times }) => showTimes?.(times),

@@ -168,7 +168,7 @@ export function registerLive(host: Host, context: ExtensionContext, load: () => 
       const view = openView(host, panel, {
         uri,
         feed,
-        showProblems: async () => {},
+        showProblem: async () => {},
         showExecution: (execution) => feed.showExecution(execution),
         hold: feed.hold,
         async perspective({ info, trace }, node) {

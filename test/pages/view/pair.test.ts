@@ -148,7 +148,7 @@ test.each([
   view = await openEmpty();
   await showOnlySide(view, bundledSide('reply-lost'), { text });
   const banner = await view.page.getByRole('alert').filter({ visible: true }).innerText();
-  expect(banner).toMatch(/^Only one side of the comparison runs\. Line \d+: B: /);
+  expect(banner).toMatch(/^Only one side of the comparison runs\.\nLine \d+: B: /);
   expect(await texts('.sentence-bar.failure')).toEqual([expect.stringContaining('charges her twice')]);
   expect(await view.errors()).toEqual([]);
 });

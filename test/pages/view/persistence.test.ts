@@ -120,6 +120,22 @@ test('keeps showing the old run until the new one arrives', async () => {
   await view.close();
 });
 
+test('an error is readable in full beside the code on a laptop', { tags: 'slow' }, async () => {
+  const view = await stage.open({ scene: 'reply-lost' });
+  await view.page.setViewportSize({ width: 460, height: 600 });
+  const message = 'unknown invariant "credited-at-most-once" of the model ./webhook.ts; valid: refunded-at-most-once';
+  await view.page.evaluate((problem) => window.fakeHost.send({ type: 'problems', problems: [problem] }), {
+    line: 10,
+    code: 'unknown-invariant',
+    message,
+  });
+  const [text, banner] = [view.page.locator('.banner.stale bdi'), view.page.locator('.banner.stale')];
+  const [inner, outer] = [(await text.boundingBox())!, (await banner.boundingBox())!];
+  expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
+  expect(inner.y + inner.height).toBeLessThanOrEqual(outer.y + outer.height);
+  await view.close();
+});
+
 test('keeps the last good run and shows a banner when the source has errors', async () => {
   const view = await stage.open({ scene: 'reply-lost' });
   await view.page.evaluate(() =>
@@ -132,12 +148,15 @@ test('keeps the last good run and shows a banner when the source has errors', as
     }),
   );
   await view.page.locator('.banner.stale').waitFor();
-  expect(await view.page.locator('.banner.stale').innerText()).toContain('Line 12: unknown key and 1 more');
-  expect((await shapesOf(view.page, '.mark')).length).toBeGreaterThan(10);
-  await view.page.getByRole('button', { name: 'Show Problems' }).click();
-  expect(await view.page.evaluate(() => window.fakeHost.received.some(({ type }) => type === 'showProblems'))).toBe(
-    true,
+  expect(await view.page.locator('.banner.stale').innerText()).toContain(
+    'Line 12 of the scenario: unknown key\nLine 14 of the scenario: no such node',
   );
+  expect((await shapesOf(view.page, '.mark')).length).toBeGreaterThan(10);
+  await view.page.getByRole('button', { name: 'Line 14' }).click();
+  expect(await view.page.evaluate(() => window.fakeHost.received.find(({ type }) => type === 'showProblem'))).toEqual({
+    type: 'showProblem',
+    index: 1,
+  });
   const emptyTrace = [{ line: 1, code: 'header', message: 'the file is empty: it has no header line' }];
   await view.page.evaluate((empty) => window.fakeHost.send({ type: 'problems', problems: empty }), emptyTrace);
   await expect.poll(() => view.page.locator('.banner.stale').innerText()).toContain('no header line');

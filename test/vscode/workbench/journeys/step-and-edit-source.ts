@@ -101,15 +101,23 @@ async function goToProblem(workbench: Workbench, view: Frame): Promise<void> {
   const { page } = workbench;
   const cursorInLine = (line: number): Promise<void> => statusBarItem(page, new RegExp(`^Ln ${line},`)).waitFor();
   await page.keyboard.press('ControlOrMeta+Z');
-  const showProblems = view.locator('.banner.stale').getByRole('button', { name: 'Show Problems' });
-  await showProblems.click();
+  const location = view.locator('.banner.stale').getByRole('button', { name: 'Line 8' });
+  const leaveProblem = async (): Promise<void> => {
+    await page.locator('.monaco-editor .line-numbers', { hasText: /^4$/ }).click();
+    await cursorInLine(5);
+  };
+  await leaveProblem();
+  await location.click();
+  await cursorInLine(8);
+  expect(await page.locator('.editor-group-container').count()).toBe(2);
+  expect(await page.locator('.markers-panel:visible').count()).toBe(0);
+  await workbench.execute('workbench.actions.view.problems');
   const problem = page.locator('.markers-panel .monaco-list-row', { hasText: 'retires' }).first();
   await problem.waitFor();
   await workbench.screenshot('errors');
   // The last click is on a problem that is already selected.
-  for (const link of [showProblems, problem, problem]) {
-    await page.locator('.monaco-editor .line-numbers', { hasText: /^4$/ }).click();
-    await cursorInLine(5);
+  for (const link of [problem, problem]) {
+    await leaveProblem();
     await link.click();
     await cursorInLine(8);
   }
