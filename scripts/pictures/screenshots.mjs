@@ -31,6 +31,12 @@ const NOTES = `# Designing Data-Intensive Applications
 - replication lag
   - monotonic reads
   - read after write`;
+const PROSE = `# Designing Data-Intensive Applications
+
+## Chapter 5. Replication
+
+**Read after write.** I save my profile, reload the page, and see the old one: my read went to a follower that lags. Our billing page has this bug.
+`;
 
 /**
  * `play` operates the view, and calls `frame` for each frame of the picture, with the new view if it has opened one.
@@ -44,6 +50,7 @@ const SHOTS = [
   { name: 'signs', theme: LIGHT, size: LAPTOP, file: 'ch8/reply-lost', play: showLegend, only: '.legend .picture' },
   { name: 'own-services', theme: LIGHT, size: LAPTOP, starter: 'consumer', play: showCounterexample },
   { name: 'topic-hover', theme: LIGHT, size: { width: 1000, height: 560 }, notes: NOTES, play: showHover },
+  { name: 'passage', theme: LIGHT, size: LAPTOP, file: 'ch5/own-write-vanishes', notes: PROSE, play: showPassage },
   {
     name: 'trace-dark',
     theme: DARK,
@@ -102,7 +109,7 @@ async function capture({ name, theme, size, file, recording, log, notes, starter
     await logIn(page.context(), server);
     await page.goto(server.url);
     let view;
-    if (notes !== undefined) view = await openNotes(page);
+    if (notes !== undefined && file === undefined) view = await openNotes(page);
     else if (starter !== undefined) view = await openStarter(page, starter);
     else view = await openDiagram(page, recording ?? log ?? `${file}.scenario.yaml`);
     const frames = [];
@@ -183,6 +190,11 @@ async function showOutcome(view, frame) {
   await view.locator('fl-chapter-page article').waitFor();
   await view.page().keyboard.press('End');
   await frame();
+}
+
+async function showPassage(view, frame) {
+  await view.getByRole('region', { name: 'From your study notes' }).waitFor();
+  await showOutcome(view, frame);
 }
 
 /** Opens the scenario beside its first remedy, and goes to the last step. */

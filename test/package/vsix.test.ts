@@ -37,6 +37,7 @@ const required = [
   'media/schema/scenario.schema.json',
   'media/skills/faultline/SKILL.md',
   // The pictures of docs/diagram.md, which Open User Guide shows.
+  'media/screenshots/comparison.png',
   'media/screenshots/diagram-labelled.png',
   'media/screenshots/sequence.png',
   'media/screenshots/signs.png',
