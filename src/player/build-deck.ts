@@ -1,4 +1,5 @@
 /** Builds the deck of a chapter, or of files and folders. */
+import { slugOf } from '../notes/anchors';
 import { CHAPTERS } from '../notes/chapters';
 import { TEXT_FILE, renameAdvice } from '../notes/matching/study-notes';
 import { currentAnchor } from '../notes/moved-anchors';
@@ -10,14 +11,16 @@ import type { AddedDiagram } from './added-diagrams';
 import { blocksHtml } from './blocks-html';
 import type { Article, Deck, Page } from './deck';
 import { MAX_FILES, deckFiles } from './deck-files';
+import type { DeckFile } from './deck-files';
 import { withVariants } from './deck-variants';
 import type { DeckEntry } from './deck-variants';
 import { PageError } from './embed-run';
 import type { Environment } from './environment';
+import { formerPagesOf } from './former-pages';
 import { illustrate } from './illustrate';
 import { addMarkdown } from './markdown-pages';
 import { bylinesOf, playerNotes } from './note-html';
-import { createPageList } from './page-list';
+import { createPageList, pageNameOf } from './page-list';
 import type { PageList } from './page-list';
 import { signedNotesOf, unpinnedNote } from './unpinned-notes';
 
@@ -50,7 +53,7 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     files.map(({ address }) => address),
   );
   const { entries, omissions: excess } = await withVariants(
-    files,
+    files.length <= MAX_FILES ? files : [],
     environment,
     'chapter' in input ? input.chapter : undefined,
   );
@@ -58,9 +61,10 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   const isSingle = files.length === 1 && files[0]!.address === inputs[0];
   const titles: string[] = [];
   const paths = new Map<string, string>();
-  for (const entry of files.length <= MAX_FILES ? entries : []) {
+  const idOf = createIdRule(files, environment);
+  for (const entry of entries) {
     const first = list.pages.length;
-    const build = async (): Promise<void> => void titles.push(await addFile(list, entry, added.diagrams));
+    const build = async (): Promise<void> => void titles.push(await addFile(list, entry, added.diagrams, idOf(entry)));
     // A variant that no longer runs fails the export only if it is the whole input.
     const isRequired = entry.origin === undefined ? entry.role !== 'optional' : isSingle && entry.role === 'input';
     if (isRequired) await build();
@@ -80,15 +84,24 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     files.length > MAX_FILES
       ? `${title} has ${files.length} files; the limit is ${MAX_FILES}`
       : `${title} has no scenario, trace or text`;
+  const formerPages = 'chapter' in input ? await formerPagesOf(input.chapter, pages, environment, hasWhatIfs) : [];
   const deck = {
     title,
     subtitle,
     pages,
+    formerPages,
     isChapter: 'chapter' in input,
-    sections: await sectionsOf(pages, environment),
+    sections: await sectionsOf([...pages, ...formerPages.map(({ page }) => page)], environment),
   };
   const errors = pages.length === 0 ? [emptiness] : list.errors;
   return { deck, errors, omissions, warnings: [...omissions, ...warnings], sources: list.sources };
+}
+
+/** An added variant or original must not take the id of a given file's page, because links to that page would break. */
+function createIdRule(files: readonly DeckFile[], environment: Environment): (entry: DeckEntry) => string | undefined {
+  const idOf = ({ address }: DeckFile): string => slugOf(pageNameOf(address, environment));
+  const [addresses, ids] = [new Set(files.map(({ address }) => address)), new Set(files.map(idOf))];
+  return (entry) => (!addresses.has(entry.address) && ids.has(idOf(entry)) ? `${idOf(entry)}-added` : undefined);
 }
 
 /** Resolves to the omission if the file fails. Its page then remains only if it has readers' notes. */
@@ -99,14 +112,14 @@ async function addOptional(list: PageList, entry: DeckEntry, build: () => Promis
 }
 
 /** Adds the pages of a file, and returns its title. */
-async function addFile(list: PageList, entry: DeckEntry, added: readonly AddedDiagram[]): Promise<string> {
+async function addFile(list: PageList, entry: DeckEntry, added: readonly AddedDiagram[], id?: string): Promise<string> {
   const { address: file, isAnnotated, isNested, origin } = entry;
   const ownDiagrams = added.filter(({ address }) => address === file);
   let title = list.environment.nameOf(file);
   await list.attempt(title, async () => {
     if (MARKDOWN_FILE.test(file)) title = await addMarkdown(list, file, ownDiagrams);
     else {
-      await list.addRun(await list.load(file).catch((error: unknown) => rethrowWithAdvice(error, title)), file);
+      await list.addRun(await list.load(file).catch((error: unknown) => rethrowWithAdvice(error, title)), file, { id });
       const page = list.pages.at(-1)!;
       title = page.run?.questions[0]?.title ?? page.title;
     }

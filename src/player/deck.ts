@@ -12,6 +12,8 @@ export interface Deck {
   readonly title: string;
   readonly subtitle: string;
   readonly pages: readonly Page[];
+  /** The pages that only a link opens, because they have left the chapter's path. */
+  readonly formerPages?: readonly FormerPage[];
   /** A chapter begins with a legend, and ends with a summary. */
   readonly isChapter?: boolean;
   /** The legend of a chapter. It depends on the pictures, so it is added when the file is written. */
@@ -54,6 +56,12 @@ export interface Page {
   readonly run?: Run;
   readonly remedy?: Remedy | undefined;
   readonly timeline?: TimelineSteps;
+}
+
+export interface FormerPage {
+  readonly page: Page;
+  /** The id of the page that follows it. */
+  readonly before: string;
 }
 
 /** A run that prevents the failure of a page. */

@@ -29,7 +29,7 @@ export interface PageList {
   addRun(
     loaded: LoadedRun,
     address: string | undefined,
-    options?: Omit<RunPageOptions, 'name' | 'hasWhatIfs'>,
+    options?: Omit<RunPageOptions, 'name' | 'hasWhatIfs'> & { readonly id?: string | undefined },
     heading?: string,
   ): Promise<void>;
   /** Runs `build`. If that throws a `PageError`, adds a page with its message. */
@@ -59,8 +59,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     },
     async addRun(loaded, address, options = {}, heading) {
       const { trace, draft } = loaded;
-      const name =
-        address === undefined ? trace.header.title : runName(environment.nameOf(address)).replace(/\..*/, '');
+      const name = address === undefined ? trace.header.title : pageNameOf(address, environment);
       // A what-if has another title, and the question of its original does not apply.
       const bundled = environment.gallery.scenarios.find(
         ({ path, title }) => environment.bundled(path) === address && title === draft?.scenario.title,
@@ -73,6 +72,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       );
       const page: Page = {
         ...built,
+        id: options.id ?? built.id,
         introduction: paragraphHtml((bundled && INTRODUCTIONS[bundled.id]) ?? ''),
         remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment)),
       };
@@ -113,6 +113,11 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       }
     },
   };
+}
+
+/** The name of a run's file, without its extensions. */
+export function pageNameOf(address: string, { nameOf }: Environment): string {
+  return runName(nameOf(address)).replace(/\..*/, '');
 }
 
 function puzzleArticle(scenario: string | undefined): Article | undefined {

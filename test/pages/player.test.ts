@@ -245,6 +245,8 @@ test('the contents and the slider mark the notes of readers', { tags: 'slow' }, 
     `${title}\n\n## At the first lose of Reply from shop to alice\n\n*— ${author}, ${date}*\n\nWhy?\n`;
   writeFileSync(join(homework, 'a.notes.md'), note('Anna', '2026-12-10'));
   writeFileSync(join(homework, 'm.notes.md'), note('Maria', '2026-12-01'));
+  const variant = 'faultline: 1\nextend: reply-lost\nnotes: [{ text: Why?, author: Kim }]\n';
+  writeFileSync(join(homework, 'summary.scenario.yaml'), variant);
   execFileSync(process.execPath, [CLI, 'export', 'ch8', '--no-what-if', '--out', 'club.html'], { cwd: homework });
   const page = await open(PROJECTOR, '', 'homework/club.html');
   await page.getByRole('link', { name: '2 notes: Maria, Anna' }).click();
@@ -252,6 +254,10 @@ test('the contents and the slider mark the notes of readers', { tags: 'slow' }, 
   expect(await page.locator('.p-side .p-byline b').allTextContents()).toEqual(['Maria', 'Anna']);
   expect(fragmentOf(page)).not.toBe('#reply-lost/1');
   expect(await axeViolations(page)).toEqual([]);
+  // The variant's page has the id of the chapter's summary.
+  await press(page, 'Escape');
+  await page.getByRole('link', { name: 'Summary', exact: true }).click();
+  expect(fragmentOf(page)).toBe('#summary');
 });
 
 test(

@@ -5,11 +5,14 @@ let shownPage: number | undefined;
 
 /** `hash` is `#page/step`, `#page/end`, `#page`, or the anchor of a heading. */
 export function followFragment(player: Player, hash: string): void {
-  const [id, step] = decoded(hash).slice(1).split('/');
+  const [id = '', step] = decoded(hash).slice(1).split('/');
+  player.restorePage(id);
   const { pages } = player.deck;
-  const linked = step === undefined ? pages.findIndex(({ anchors }) => anchors?.includes(id!)) : -1;
+  const linked = step === undefined ? pages.findIndex(({ anchors }) => anchors?.includes(id)) : -1;
   const page = linked >= 0 ? linked : pages.findIndex((each) => each.id === id);
-  const index = page < 0 ? (player.indexOf(id ?? '') ?? player.home) : page;
+  // A variant can have the id `summary`. The links to its page have a step.
+  const ownIndex = step === undefined ? player.indexOf(id) : undefined;
+  const index = ownIndex ?? (page < 0 ? player.home : page);
   // The browser has already added an entry of the history for its own address.
   if (hash === location.hash) shownPage = index;
   player.showPage(index, page < 0 ? undefined : stepOf(step));

@@ -127,6 +127,15 @@ export class Player {
     return name === 'legend' ? LEGEND : name === 'summary' ? this.deck.pages.length : undefined;
   }
 
+  /** Inserts a page that has left the chapter's path, if the deck has one with this id. */
+  restorePage(id: string): void {
+    const { pages, formerPages = [] } = this.deck;
+    const former = formerPages.find(({ page }) => page.id === id);
+    if (former === undefined || pages.some((page) => page.id === id)) return;
+    const at = pages.findIndex((page) => page.id === former.before);
+    this.deck = { ...this.deck, pages: [...pages.slice(0, at), former.page, ...pages.slice(at)] };
+  }
+
   resultOf(question: Question): QuestionResult {
     const chosen = question.choices[this.answers.get(question) ?? SKIPPED];
     if (chosen?.right === true) return { right: chosen, wrong: undefined, isRight: true };
