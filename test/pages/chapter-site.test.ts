@@ -214,6 +214,34 @@ test('without scripts, a chapter has its legend and its links', async () => {
   expect(await page.getByRole('main').innerText()).toContain('Lost message');
   await page.getByRole('link', { name: 'Next: Consistency and Consensus' }).click();
   expect(page.url()).toBe(`${siteUrl}ch9.html`);
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.getByRole('link', { name: 'All chapters' }).count()).toBe(0);
+});
+
+test('a link of 0.6.0 opens its step, although the page has left the path', async () => {
+  const page = await openIndex(DEVICES.laptop);
+  await page.goto(`${siteUrl}ch9.html`);
+  expect(await page.getByRole('navigation', { name: 'Contents' }).getByRole('link').count()).toBe(13);
+  for (const [id, stepCount, next] of [
+    ['quorum-write-back', 15, 'cap-refuse'],
+    ['cap-answer', 14, 'cap-refuse'],
+    ['raft-failover', 19, 'paxos-duel'],
+  ] as const) {
+    await page.goto(`${siteUrl}ch9.html#${id}/3`);
+    await page.getByText(`3 / ${stepCount}`).waitFor();
+    expect(new URL(page.url()).hash).toBe(`#${id}/3`);
+    await page.keyboard.press('End');
+    await page.keyboard.press('ArrowRight');
+    expect(await page.evaluate(() => location.hash)).toBe(`#${next}/1`);
+  }
+});
+
+test('the step that mentions three runs offers their overview', async () => {
+  const page = await openIndex(DEVICES.phone);
+  await page.goto(`${siteUrl}ch8.html#cannot-tell-apart/3`);
+  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toContain('all three runs');
+  await page.getByRole('button', { name: 'Overview' }).click();
+  expect(await page.getByRole('dialog').textContent()).toContain('The shop is down');
 });
 
 describe.each(Object.entries(DEVICES))('on a %s', (_, device: BrowserContextOptions) => {

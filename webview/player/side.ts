@@ -74,6 +74,9 @@ function outcomeOffers(player: Player, page: Page, open: OpenRun): TemplateResul
   const isLast = step === count - 1;
   const offersPair = page.remedy !== undefined && isLast && !whatIf;
   const offersWhy = open.run.why !== undefined && (isLast || isViolation(open, marked));
+  // A sentence can refer to the panels, such as the other runs of a comparison.
+  const offersOverview = open.run.panels !== undefined && (isLast || step >= (open.point ?? Infinity));
+  const overview = dialogButton(player, 'Overview', { is: 'overview' }, 'p-secondary');
   const pair = html`<button class="p-primary" @click=${() => player.compare(1)}>Compare with the remedy</button>`;
   const why = dialogButton(
     player,
@@ -81,7 +84,7 @@ function outcomeOffers(player: Player, page: Page, open: OpenRun): TemplateResul
     { is: 'why' },
     offersPair ? 'p-secondary' : 'p-primary',
   );
-  return html`${offersPair ? pair : nothing}${offersWhy ? why : nothing}${keyed(step, remedyOffers(player, open))}`;
+  return html`${offersPair ? pair : nothing}${offersWhy ? why : nothing}${offersOverview ? overview : nothing}${keyed(step, remedyOffers(player, open))}`;
 }
 
 /** The section of the chapter notes is that of the latest note, or else of the first. */
@@ -92,7 +95,6 @@ function dialogLinks(player: Player, page: Page, { run, stepOfNote }: OpenRun): 
   const see = (passed.at(-1) ?? linked[0])?.see;
   const isLast = step === count - 1;
   return html`${see === undefined ? nothing : dialogButton(player, `Chapter: ${deck.sections[see]!.title}`, { is: 'section', see })}
-    ${run.panels !== undefined && isLast ? dialogButton(player, 'Overview', { is: 'overview' }) : nothing}
     ${page.puzzle !== undefined && isLast ? dialogButton(player, 'Puzzle', { is: 'puzzle' }) : nothing}`;
 }
 
