@@ -143,7 +143,7 @@ export const model: Model = {
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['reads-own-write'],
       effect: 'For some time after its write, a client reads from the leader.',
-      condition: 'It fails if a follower lags for longer than that.',
+      condition: 'It fails if a follower still lags when the client returns to the followers.',
       cost: 'It adds load on the leader.',
       see: 'ch5/replication-lag#reading-your-own-writes',
       scenario: 'ch5/own-write-from-leader',
