@@ -1,4 +1,5 @@
 /** Names the author of a note, in the same words in every view and export. */
+import { countText } from './count';
 
 export interface Attributed {
   readonly author?: string | undefined;
@@ -8,6 +9,16 @@ export interface Attributed {
 /** Returns undefined for the scenario's own text. A note in a notes file is never that, even if it is unsigned. */
 export function bylineOf({ author, isInNotesFile }: Attributed): string | undefined {
   return author || (isInNotesFile ? 'Reader’s note' : undefined);
+}
+
+/** Example: “3 notes by Anna, Boris”. Returns '' for no notes. */
+export function notesByAuthors(notes: readonly Attributed[]): string {
+  if (notes.length === 0) return '';
+  const names = new Set(notes.map(({ author = '' }) => author.normalize()));
+  const authors = [...names].filter((name) => name !== '').sort();
+  const count = countText(notes.length, 'note');
+  if (authors.length === 0) return count;
+  return `${count} by ${authors.join(', ')}${names.has('') ? ' and without an author' : ''}`;
 }
 
 /** For plain text. The author comes first, because a narrow view or a size limit truncates the end. */

@@ -19,6 +19,7 @@ import { bundledUri, scenarioIdOf } from './bundled-files';
 import { REPEATED_SCENARIOS, chaptersOf, numberedName, titleInBothEditions } from '../notes/chapters';
 import type { Chapter, Page } from '../notes/chapters';
 import { GLOSSARY_PATH, uriOf } from './gallery';
+import { createNoteMarks } from './notes/note-marks';
 import type { Host } from './host';
 import type { ListedFile } from './listed-file';
 import { pathOf } from '../notes/paths';
@@ -38,6 +39,7 @@ type Item =
 
 export function registerGalleryView(host: Host): Disposable {
   const changed = new EventEmitter<undefined>();
+  const marks = createNoteMarks(() => changed.fire(undefined), host.onError);
   let roots: readonly Item[] | undefined;
   const loadRoots = async (): Promise<readonly Item[]> => {
     const gallery = await host.gallery().catch((error: unknown) => {
@@ -56,10 +58,13 @@ export function registerGalleryView(host: Host): Disposable {
     async getTreeItem(item) {
       const { openPrediction } = await import('../notes/predictions/all');
       const { now } = host.progress;
-      return treeItem(item, now, item.is === 'scenario' ? openPrediction(now, item.scenario.id) : undefined);
+      const row = treeItem(item, now, item.is === 'scenario' ? openPrediction(now, item.scenario.id) : undefined);
+      marks.mark(row, scenariosIn([item]));
+      return row;
     },
   };
   const tree = window.createTreeView('faultline.gallery', { treeDataProvider: provider, showCollapseAll: true });
+  marks.follow(tree.visible);
   let selectedId: string | undefined;
   const selectActiveScenario = async (): Promise<void> => {
     const uri = host.views.active()?.uri;
@@ -73,12 +78,14 @@ export function registerGalleryView(host: Host): Disposable {
   return Disposable.from(
     changed,
     tree,
+    marks,
     commands.registerCommand('faultline.askMissedQuestions', async (chapter: string) =>
       (await import('./notes/missed-questions')).askMissedQuestions(host, chapter),
     ),
     host.progress.onDidChange(() => changed.fire(undefined)),
     host.views.changed.on(followActiveView),
     tree.onDidChangeVisibility(followActiveView),
+    tree.onDidChangeVisibility(({ visible }) => marks.follow(visible)),
   );
 }
 

@@ -10,3 +10,14 @@ export interface ListedFile {
   /** The chapter that lists a scenario. A path may list a scenario of another chapter. */
   readonly listedIn?: string;
 }
+
+export interface WorkspaceRow extends ListedFile {
+  /** The label of the main scenario of a puzzle answer. */
+  readonly answer?: string;
+}
+
+/** Reads the title without parsing the scenario. Returns '' if it has none. */
+export function writtenTitle(text: string): string {
+  const [, title = ''] = /^title:[ \t]*(.*?)[ \t]*$/m.exec(text) ?? [];
+  return title.replace(/^(["'])(.*)\1$/, '$2');
+}

@@ -3,7 +3,8 @@ import { Disposable, EventEmitter, ThemeIcon, TreeItem, Uri, commands, window, w
 import type { TreeDataProvider, TreeDragAndDropController } from 'vscode';
 import { baseName } from '../base/relative-path';
 import { findFiles, readText } from './files';
-import type { ListedFile } from './listed-file';
+import { writtenTitle } from './listed-file';
+import type { ListedFile, WorkspaceRow } from './listed-file';
 
 const FILES = '**/*.{scenario.yaml,trace.jsonl}';
 const EXCLUDED = '**/{node_modules,.git}/**';
@@ -25,8 +26,7 @@ export async function titleOf({ uri, kind }: ListedFile): Promise<string> {
   try {
     const open = workspace.textDocuments.find((document) => document.uri.toString() === uri.toString());
     const text = open?.getText() ?? ((await workspace.fs.stat(uri)).size > MAX_BYTES ? '' : await readText(uri));
-    const [, title = ''] = /^title:[ \t]*(.*?)[ \t]*$/m.exec(text) ?? [];
-    return title.replace(/^(["'])(.*)\1$/, '$2') || name;
+    return writtenTitle(text) || name;
   } catch {
     // List an unreadable file anyway; opening it shows the error.
     return name;
@@ -35,13 +35,13 @@ export async function titleOf({ uri, kind }: ListedFile): Promise<string> {
 
 export function registerWorkspaceView(): Disposable {
   const changed = new EventEmitter<undefined>();
-  const provider: TreeDataProvider<ListedFile> = {
+  const provider: TreeDataProvider<WorkspaceRow> = {
     onDidChangeTreeData: changed.event,
     async getChildren(item) {
       if (item) return [];
       const files = await workspaceFiles();
       await commands.executeCommand('setContext', 'faultline.noRuns', files.length === 0);
-      return files;
+      return (await import('./puzzles/answer-rows')).withOneRowPerAnswer(files);
     },
     getTreeItem: treeItem,
   };
@@ -60,7 +60,7 @@ export function registerWorkspaceView(): Disposable {
 }
 
 /** Opens files that are dropped on the tree as diagrams, regardless of their names. */
-const dropController: TreeDragAndDropController<ListedFile> = {
+const dropController: TreeDragAndDropController<WorkspaceRow> = {
   dropMimeTypes: ['text/uri-list', 'files'],
   dragMimeTypes: [],
   async handleDrop(_target, data) {
@@ -77,13 +77,13 @@ const dropController: TreeDragAndDropController<ListedFile> = {
   },
 };
 
-async function treeItem(file: ListedFile): Promise<TreeItem> {
+async function treeItem(file: WorkspaceRow): Promise<TreeItem> {
   // With a resource URI, VS Code decorates the item with the file's problems and version control status.
   const row = new TreeItem(file.uri);
   const path = workspace.asRelativePath(file.uri);
-  row.label = await titleOf(file);
+  row.label = file.answer ?? (await titleOf(file));
   row.description = path;
-  row.iconPath = new ThemeIcon(file.kind === 'scenario' ? 'git-compare' : 'pulse');
+  row.iconPath = new ThemeIcon(file.answer !== undefined ? 'code' : file.kind === 'scenario' ? 'git-compare' : 'pulse');
   row.contextValue = file.kind === 'scenario' ? 'workspaceScenario' : 'workspaceTrace';
   row.command = { command: 'faultline.openItem', title: 'Open', arguments: [file] };
   return row;

@@ -116,6 +116,11 @@ export function isOnPath(id: string): boolean {
   return [...PATHS.values()].some((path) => path.includes(id));
 }
 
+/** Returns the chapter whose path has a scenario. Its own chapter has priority, and is also the fallback. */
+export function chapterOnPath({ id, chapter }: Pick<GalleryScenario, 'id' | 'chapter'>): string {
+  return [chapter, ...PATHS.keys()].find((each) => PATHS.get(each)?.includes(id)) ?? chapter;
+}
+
 /** Returns all scenarios in the book's order: for each chapter its own scenarios on its path, and then the others by page. */
 export function inBookOrder(gallery: Pick<Gallery, 'scenarios' | 'notes'>): GalleryScenario[] {
   return chaptersOf(gallery).flatMap(({ id, pages, rest }) => {

@@ -3,7 +3,7 @@
  * can match another action after the run has changed, so the heading of a note is compared with its step's caption.
  */
 import { parseLocationHeading } from '../notes/user/location-heading';
-import { pinReaderNote } from '../notes/user/pins';
+import { inDateOrder, pinReaderNote } from '../notes/user/pins';
 import type { ReaderNote } from '../notes/user/notes-file';
 import type { PinnedNote } from '../rpc/messages';
 import { eventCaption } from '../trace/labels/caption';
@@ -34,14 +34,14 @@ export function noteHeading(captions: Captions, event: number, until?: number): 
   return until === undefined ? captions(event) : `${captions(event)} … ${captions(until)}`;
 }
 
-/** `runNotes` are the notes of the scenario, on which its captions depend. */
+/** Returns the notes in order of date. `runNotes` are the notes of the scenario, on which its captions depend. */
 export function pinReaderNotes(
   notes: readonly ReaderNote[],
   trace: Trace,
   runNotes: readonly PinnedNote[],
 ): PinnedNote[] {
   const wordings: Captions[] = [(event) => eventCaption(trace, event), stepCaptions(trace, runNotes)];
-  return notes.map((note) => {
+  return inDateOrder(notes).map((note) => {
     const pinned = pinReaderNote(note, trace);
     const { heading, place } = note;
     if (pinned.event < 0 || heading === '' || parseLocationHeading(heading).ok) return pinned;

@@ -51,6 +51,7 @@ import type { EventDetail, PlainObject, TraceHeader } from '../trace/trace';
 import type { PosedPrediction } from './prediction';
 import type { HostCommand } from './host-commands';
 import type { Experiment, Remedies, WhyAnswer, WhyOverview, WhyRequest } from './why';
+import type { VariantList, VariantOutcome } from './variants';
 import type { StoryPair } from './story-pair';
 import type { SideIndex } from '../base/pair';
 import type { StepPosition } from '../base/step-counter';
@@ -429,6 +430,7 @@ export type HostMessage =
       readonly run: number;
       readonly notes: readonly PinnedNote[];
       readonly verdicts: readonly Verdict[];
+      readonly variants?: VariantList;
       /** Set if the list of received traces changed while the run stayed the same. */
       readonly executions?: DocumentInfo['executions'];
     }
@@ -637,6 +639,11 @@ export interface Requests {
   glossary: { readonly args: Record<string, never>; readonly result: readonly Term[] };
   /** The sections of the notes about this run. The first is shown if no note of the run names a section. */
   sectionsAbout: { readonly args: { readonly run: number }; readonly result: readonly SectionAbout[] };
+  /** Runs a variant of `VariantList`. */
+  variantOutcome: {
+    readonly args: { readonly run: number; readonly address: string };
+    readonly result: VariantOutcome | undefined;
+  };
   /** What the last row of the side area offers. */
   nextScenario: { readonly args: { readonly run: number }; readonly result: NextOffers };
   /** The open prediction of a finished run, if any. */
@@ -721,6 +728,7 @@ export type ViewMessage =
       readonly what: 'loseMessage' | 'undoFault';
       readonly event: number;
     }
+  | { readonly type: 'openVariant'; readonly address: string }
   /** Add a note on an event, or edit or delete `note`. */
   | {
       readonly type: 'note';

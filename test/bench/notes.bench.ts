@@ -1,4 +1,4 @@
-/** Measures the first diagram of a new window and its readers' notes, in workspaces of three sizes. */
+/** Measures the first diagram of a new window and its readers' notes, in workspaces of three sizes and with variants. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startTestServer } from '../vscode/workbench/server';
@@ -11,6 +11,7 @@ import type { Figure } from './figure';
 const FILES_PER_FOLDER = 25;
 const FOLDER_COUNTS = [0, 200, 2_000];
 const PHASES = ['first picture', 'notes, after the picture', 'a renamed notes file, after the picture'];
+const VARIANTS = 500;
 const RUNS = 3;
 const SCENARIO = 'faultline: 1\nmodel: request-reply\nworkload: [{ at: 0ms, client: alice, op: charge }]\n';
 
@@ -26,19 +27,23 @@ export async function bench(): Promise<Figure[]> {
     // This file is found only after every title has been read.
     await workbench.writeFile('notes/week-1.notes.md', notesOn('../opened', 'deliver'));
     const figures: Figure[] = [];
-    let folders = 0;
-    for (const count of FOLDER_COUNTS) {
-      for (; folders < count; folders++) addFolder(join(workbench.folder, 'club'), `run-${folders}`);
+    const measure = async (size: string, phases: readonly string[]): Promise<void> => {
       const runs: number[][] = [];
-      for (let run = 0; run < RUNS; run++) runs.push(await timeToOpen(workbench));
-      const size = `${formatCount(count)} notes files among ${formatCount(count * FILES_PER_FOLDER)} files`;
-      for (const [k, phase] of PHASES.entries())
+      for (let run = 0; run < RUNS; run++) runs.push(await timeToOpen(workbench, phases.length > PHASES.length));
+      for (const [k, phase] of phases.entries())
         figures.push({
           name: `${size}: ${phase}`,
           value: Math.round(median(runs.map((times) => times[k]!))),
           unit: 'ms',
         });
+    };
+    let folders = 0;
+    for (const count of FOLDER_COUNTS) {
+      for (; folders < count; folders++) addFolder(join(workbench.folder, 'club'), `run-${folders}`);
+      await measure(`${formatCount(count)} notes files among ${formatCount(count * FILES_PER_FOLDER)} files`, PHASES);
     }
+    for (let k = 0; k < VARIANTS; k++) addVariant(join(workbench.folder, 'club'), `run-${k}`, k + 2);
+    await measure(`the same with ${VARIANTS} variants`, [...PHASES, 'variants, after the picture']);
     return figures;
   } finally {
     await workbench.close();
@@ -52,8 +57,15 @@ function addFolder(parent: string, name: string): void {
   for (let k = 1; k < FILES_PER_FOLDER; k++) writeFileSync(join(parent, name, `${k}.txt`), '');
 }
 
+/** Moves the notes of a folder to a variant of the opened scenario. */
+function addVariant(parent: string, name: string, seed: number): void {
+  const link = 'The original run has its own notes: [opened](../../opened.scenario.yaml).';
+  writeFileSync(join(parent, name, `${name}.scenario.yaml`), `${SCENARIO}seed: ${seed}\nnotes:\n  - text: "${link}"\n`);
+  writeFileSync(join(parent, name, `${name}.notes.md`), notesOn(name, 'send'));
+}
+
 /** Resolves to the duration of each phase. */
-async function timeToOpen(workbench: Workbench): Promise<number[]> {
+async function timeToOpen(workbench: Workbench, hasVariants: boolean): Promise<number[]> {
   await workbench.reset();
   await workbench.reload();
   await workbench.waitForFileWatcher();
@@ -69,5 +81,8 @@ async function timeToOpen(workbench: Workbench): Promise<number[]> {
     );
     return performance.now() - drawnMs;
   };
-  return [drawnMs - startMs, await msUntil(1), await msUntil(2)];
+  const times = [drawnMs - startMs, await msUntil(1), await msUntil(2)];
+  if (!hasVariants) return times;
+  await view.getByRole('tab', { name: `+${VARIANTS}` }).waitFor();
+  return [...times, performance.now() - drawnMs];
 }

@@ -1,4 +1,4 @@
-/** My Notes, and the references that follow a rename, with the real extension in a fake window. */
+/** The trees of the side bar, the variants of a scenario, and the references that follow a rename, with the real extension in a fake window. */
 // @module-tag slow
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { loadExtension } from './walk/fake/extension';
@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 
 function openWindow(files: Record<string, string>): FakeWindow {
-  const window = new FakeWindow(extension, { hasFolder: true, hasAutoSave: false });
+  const window = new FakeWindow(extension, { hasFolder: true, hasAutoSave: false, showsTrees: true });
   onTestFinished(() => window.close());
   for (const [name, text] of Object.entries(files)) window.disk.files.set(`${FOLDER}/${name}`, text);
   return window;
@@ -93,6 +93,7 @@ test('a block that names a file by its id follows a rename, and one that names a
 interface Row {
   readonly label: string;
   readonly description?: string;
+  readonly resourceUri?: Uri;
   readonly command?: { readonly command: string; readonly arguments: unknown[] };
 }
 
@@ -102,7 +103,7 @@ async function rowsOf(window: FakeWindow, view: string, ...path: string[]): Prom
   let parent: unknown;
   for (let depth = 0; ; depth++) {
     const items = await settled(window, tree.getChildren(parent));
-    const rows = (await settled(window, Promise.all(items.map((item) => tree.getTreeItem(item))))) as Row[];
+    const rows = (await settled(window, Promise.all(items.map(async (item) => tree.getTreeItem(item))))) as Row[];
     if (depth === path.length) return rows;
     parent = items[rows.findIndex(({ label }) => label.startsWith(path[depth]!))];
     expect(parent, path[depth]).toBeDefined();
@@ -150,4 +151,109 @@ test('a note that is requested for a replaced run opens its form in the what-if'
   await settled(window, window.execute('faultline.anotherSeed'));
   await settled(window, page.send({ type: 'note', what: 'addNote', run, event: 0 }));
   expect([page.run === run, page.offer?.run, window.alerts]).toEqual([false, page.run, []]);
+});
+
+const QUORUM = 'faultline:/scenarios/ch5/quorum-not-linearizable.scenario.yaml';
+
+const variantOf = (link: string, title: string, rest = 'model: request-reply\n'): string =>
+  `faultline: 1\ntitle: ${title}\n${rest}notes:\n  - text: "The original run has its own notes: [it](${link})."\n`;
+
+const notesOn = (link: string, author: string, date: string, text: string): string =>
+  `# Notes on [it](${link})\n\n## The whole run\n\n*— ${author}, ${date}*\n\n${text}\n`;
+
+const labelsOf = async (rows: Promise<Row[]>): Promise<string[]> => (await rows).map(({ label }) => label);
+
+test('Chapters and My Notes have the notes of a variant at its original, in the chapter of its path', async () => {
+  const window = openWindow({
+    'week/a.scenario.yaml': variantOf(QUORUM, 'First'),
+    'week/b.scenario.yaml': variantOf('a.scenario.yaml', 'Second'),
+    'week/b.anna.notes.md': notesOn('b.scenario.yaml', 'Anna', '2026-12-10', 'Reply.'),
+    'week/b.maria.notes.md': notesOn('b.scenario.yaml', 'Maria', '2026-12-01', 'Question.'),
+  });
+  await settled(window, undefined);
+  const badges = async (...path: string[]): Promise<string[]> =>
+    (await rowsOf(window, 'gallery', ...path)).flatMap(({ label, resourceUri }) =>
+      resourceUri ? `${label.slice(0, 2)}${resourceUri.path}` : [],
+    );
+  await settled(
+    window,
+    window.disk.write(Uri.file(`${FOLDER}/c.notes.md`), notesOn(QUORUM, 'Boris', '2026-12-02', 'C.')),
+  );
+  expect(await badges()).toEqual(['5./✎3', '9./✎3']);
+  expect(await badges('9.')).toHaveLength(1);
+  expect(await labelsOf(rowsOf(window, 'myNotes', 'Chapter 9', ''))).toEqual(['Boris: C.', 'Second']);
+  expect(await labelsOf(rowsOf(window, 'myNotes', 'Chapter 9', '', 'Second'))).toEqual([
+    'Maria: Question.',
+    'Anna: Reply.',
+  ]);
+});
+
+test('equal notes of two authors are shown in order of date, and the selected one is deleted', async () => {
+  const window = openWindow({
+    'mine.scenario.yaml': SCENARIO,
+    'mine.anna.notes.md': notesOn('mine.scenario.yaml', 'Anna', '2026-12-10', 'Yes.'),
+    'mine.maria.notes.md': notesOn('mine.scenario.yaml', 'Maria', '2026-12-01', 'Yes.'),
+  });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  const authors = (): unknown[] => pageOf(window).notes.map(({ author }) => author);
+  expect(authors()).toEqual(['Maria', 'Anna']);
+  await settled(window, window.execute('faultline.deleteNote', { note: { text: 'Yes.', side: true, after: 0 } }));
+  expect(authors()).toEqual(['Anna']);
+});
+
+test('the original lists each variant with the outcome of its run, and follows their files', async () => {
+  const lesson = 'faultline: 1\nextend: mine.scenario.yaml\n';
+  const window = openWindow({
+    'mine.scenario.yaml': `${SCENARIO}workload: [{ at: 0ms, client: alice, op: charge }]\nuntil: 1s\n`,
+    'a.scenario.yaml': `${lesson}seed: 2\n`,
+    '_site/a.scenario.yaml': variantOf('../mine.scenario.yaml', 'Copied'),
+    'b.scenario.yaml': `${lesson}faults: [{ lose: { type: Reply, nth: 1 } }]\n`,
+    'c.scenario.yaml': variantOf('mine.scenario.yaml', 'Broken', 'model: missing\n'),
+    'c.anna.notes.md': notesOn('c.scenario.yaml', 'Anna', '2026-12-10', 'Mine.'),
+  });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  const page = pageOf(window);
+  const listed = async (): Promise<string[]> => {
+    const lines: string[] = [];
+    for (const { address, title, notes } of page.variants!.rows) {
+      await settled(window, page.requestOutcome(address));
+      lines.push(`${title}|${notes}|${page.outcome!.kind}|${page.outcome!.text}`);
+    }
+    return lines;
+  };
+  expect(await listed()).toEqual([
+    expect.stringMatching(/^Broken\|1 note by Anna\|problem\|it does not run: .*missing/),
+    'a||neutral|The run has no violation.',
+    expect.stringMatching(/^b\|\|failure\|.*charged 2 times/),
+  ]);
+  await settled(window, window.disk.write(Uri.file(`${FOLDER}/c.scenario.yaml`), `${lesson}title: Fixed\n`));
+  await settled(window, window.disk.delete(Uri.file(`${FOLDER}/b.scenario.yaml`)));
+  expect((await listed()).map((line) => line.split('|', 3).join())).toEqual([
+    'Fixed,1 note by Anna,neutral',
+    'a,,neutral',
+  ]);
+});
+
+test.each([
+  [variantOf('gone.scenario.yaml', 'A'), /^Its original gone is missing$/],
+  ['faultline: 1\nextend: gone.scenario.yaml\n', /^Its original gone is missing$/],
+  [`${variantOf(QUORUM, 'A')}until: [\n`, /^It does not run: ./],
+])('My Notes lists a bad variant with its notes and the reason (%#)', async (text, reason) => {
+  const notes = notesOn('a.scenario.yaml', 'Anna', '2026-12-10', 'Mine.');
+  const window = openWindow({ 'a.scenario.yaml': text, 'a.anna.notes.md': notes });
+  expect(await myNotes(window)).toEqual([expect.stringMatching(reason), expect.stringContaining('Anna: Mine.')]);
+});
+
+test('In This Workspace has one row for each puzzle answer', async () => {
+  const names = ['payment.scenario.yaml', 'payment-equal.scenario.yaml', 'payment.puzzle.ts'];
+  const paths = ['payment.anna', 'payment.борис', 'payment'].flatMap((folder) =>
+    names.map((name) => [`puzzles/${folder}/${name}`, SCENARIO]),
+  );
+  const window = openWindow({ ...Object.fromEntries(paths), 'payment.scenario.yaml': SCENARIO });
+  expect(await labelsOf(rowsOf(window, 'workspace'))).toEqual([
+    'Mine',
+    'anna: Exactly-once payment',
+    'борис: Exactly-once payment',
+    'Puzzle: Exactly-once payment',
+  ]);
 });

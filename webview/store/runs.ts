@@ -74,6 +74,7 @@ export function createRunReceiver(
         return showWhenLoaded(target, [loadStory, loadLabels, loadExplanation, ...state.preloads]);
       case 'annotations':
         target.notes = message.notes;
+        target.variants = message.variants;
         target.verdicts = message.verdicts;
         if (message.executions !== undefined) Object.assign(target.info, { executions: message.executions });
         // Events with a note are part of the story, so request it again.

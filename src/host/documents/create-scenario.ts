@@ -24,6 +24,8 @@ export interface NewScenario {
   text(target: Uri): string | Promise<string | undefined>;
   /** Set if `name` is derived from the content. Resolves to whether an existing file has it, and is then reused. */
   readonly isEqualTo?: ((file: Uri) => Promise<boolean>) | undefined;
+  /** A file that already has the run. It is opened instead of a new file. */
+  readonly existing?: Uri | undefined;
   /** Runs before the diagram opens. If it rejects, the new file is removed. */
   onWritten?(target: Uri): Promise<void>;
   /** Returns the event at which the diagram opens. */
@@ -40,11 +42,12 @@ const NAME = /^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.scenario\.yaml$/u;
 export async function createScenario(host: Host, scenario: NewScenario): Promise<Uri | undefined> {
   const column = targetColumn();
   const view = host.views.active();
-  const target = await chooseTarget(host, scenario);
+  const target = scenario.existing ?? (await chooseTarget(host, scenario));
   const text = target && (await scenario.text(target));
   if (target === undefined || text === undefined) return undefined;
   const isNew = !(await exists(target));
-  if (isNew || !(await scenario.isEqualTo?.(target))) await writeVerified(target, text);
+  const isReused = !isNew && (target === scenario.existing || (await scenario.isEqualTo?.(target)) === true);
+  if (!isReused) await writeVerified(target, text);
   try {
     await scenario.onWritten?.(target);
   } catch (error) {

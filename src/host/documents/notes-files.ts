@@ -21,6 +21,9 @@ export interface NotesFile extends ParsedNotesFile, Owner {
   readonly storedNotes: readonly ReaderNote[];
 }
 
+/** The index replaces an entry when its file changes. */
+const parsedFiles = new WeakMap<IndexedFile, ParsedNotesFile>();
+
 /**
  * Resolves to the files that a run shows, in the order of their paths. A `quick` lookup reads only the files that are
  * named after the run, so it omits those that the user has renamed.
@@ -61,8 +64,10 @@ export async function allNotesFiles(rule?: OwnerRule): Promise<NotesFile[]> {
   return withoutCopies(files, ({ runs: [run], problem }) => (run === undefined ? `${problem}` : baseName(run)));
 }
 
-async function notesFileOf({ uri, address, text, link }: IndexedFile, ownerOf: OwnerRule): Promise<NotesFile> {
-  const parsed = text === undefined ? unreadNotesFile() : parseNotesFile(text);
+async function notesFileOf(file: IndexedFile, ownerOf: OwnerRule): Promise<NotesFile> {
+  const { uri, address, text, link } = file;
+  const parsed = parsedFiles.get(file) ?? (text === undefined ? unreadNotesFile() : parseNotesFile(text));
+  parsedFiles.set(file, parsed);
   // The title of an unread file is unknown, so the file has no run, and no command copies or edits it.
   const owner = text === undefined ? { runs: [] } : await ownerOf(address, link);
   return { uri, address, ...parsed, storedNotes: parsed.notes, ...owner };

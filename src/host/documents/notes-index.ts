@@ -1,5 +1,5 @@
 /**
- * The notes files of the workspace, each with its text. The index is built on first use, and a file watcher
+ * The notes files and scenarios of the workspace, each with its text. The index is built on first use, and a file watcher
  * keeps it current. A file is read again only after it has changed.
  */
 import { Disposable, workspace } from 'vscode';
@@ -20,6 +20,7 @@ import { exists, isFolder, mapConcurrently, nameOf, readText, unsavedTextOf } fr
 import { uriOf } from '../gallery';
 import { newSignal } from '../signal';
 import { filesIn } from './extended-files';
+import { isScenarioFile } from './scenario-files';
 import { addressOfUri, uriAt, workspaceDisk } from './workspace-disk';
 import type { LocalFiles } from './workspace-disk';
 import { WorkspaceSearch } from './workspace-search';
@@ -38,6 +39,7 @@ export interface IndexedFile {
 export interface NotesIndex extends Disposable {
   /** Resolves to the notes files whose address passes `isWanted`. Only those are read. */
   files(isWanted?: (address: string) => boolean): Promise<IndexedFile[]>;
+  scenarios(): Promise<IndexedFile[]>;
   /** Reads a notes file again, which may be outside the workspace. Resolves to undefined if it cannot be read. */
   read(uri: Uri): Promise<IndexedFile | undefined>;
   /** Resolves to the addresses of the Markdown files other than notes files. */
@@ -53,7 +55,7 @@ export interface NotesIndex extends Disposable {
   respelled(uri: Uri): Promise<Uri>;
   /** Searches any folder as it searches a workspace folder. */
   searchFolder(folder: Uri): Promise<SearchResult>;
-  /** Fires after a change to a notes file, or to the set of runs. */
+  /** Fires after a change to a notes file, a scenario or the set of runs. */
   onChange(listener: () => void): { dispose(): void };
   /** Records a write to a notes file, which the watcher reports only later. */
   update(uri: Uri): void;
@@ -81,14 +83,8 @@ export function registerNotesIndex(gallery: () => Promise<Gallery>, local: Local
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   current = {
-    async files(isWanted = () => true) {
-      const wanted = [...(await searched()).notesFiles].filter(isWanted);
-      const files = await mapConcurrently(wanted, (address) => {
-        if (!entries.has(address)) entries.set(address, read(uriAt(address)));
-        return entries.get(address)!;
-      });
-      return files.filter((file) => file !== undefined);
-    },
+    files: async (isWanted = () => true) => cachedFiles([...(await searched()).notesFiles].filter(isWanted)),
+    scenarios: async () => cachedFiles([...(await searched()).scenarioFiles]),
     read,
     markdownFiles: async () => [...(await searched()).markdownFiles],
     onMarkdownChange: markdownChanged.on,
@@ -115,6 +111,14 @@ export function registerNotesIndex(gallery: () => Promise<Gallery>, local: Local
     },
   };
   return current;
+
+  async function cachedFiles(addresses: readonly string[]): Promise<IndexedFile[]> {
+    const files = await mapConcurrently(addresses, (address) => {
+      if (!entries.has(address)) entries.set(address, read(uriAt(address)));
+      return entries.get(address)!;
+    });
+    return files.filter((file) => file !== undefined);
+  }
 
   async function searched(): Promise<WorkspaceSearch> {
     watcher ??= watch();
@@ -213,6 +217,11 @@ export function registerNotesIndex(gallery: () => Promise<Gallery>, local: Local
 
   /** A deleted file stays in the search result, and is omitted because it cannot be read. */
   function update(uri: Uri): void {
+    if (isScenarioFile(uri.path)) {
+      // Only a scenario that has been read affects a result.
+      if (entries.delete(addressOfUri(uri))) notify();
+      return;
+    }
     if (!isNotesFile(uri.path)) {
       if (MARKDOWN_FILE.test(uri.path) || uri.scheme === 'untitled') markdownChanged.fire(addressOfUri(uri));
       return;

@@ -5,6 +5,10 @@ import type { Span } from '../../scenario/scenario';
 
 export const SCENARIO_FILES = { pattern: '**/*.scenario.yaml' };
 
+export function isScenarioFile(path: string): boolean {
+  return path.endsWith('.scenario.yaml');
+}
+
 /** URI scheme of the documentation pages generated from the models. */
 export const PROTOCOL_SCHEME = 'faultline-protocol';
 

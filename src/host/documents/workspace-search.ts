@@ -5,11 +5,13 @@ import { baseName } from '../../base/relative-path';
 import { MARKDOWN_FILE, isNotesFile } from '../../notes/user/notes-name';
 import { isSkipped, searchFiles } from '../../notes/user/notes-search';
 import type { Disk } from '../../notes/user/notes-search';
+import { isScenarioFile } from './scenario-files';
 
 export class WorkspaceSearch {
   readonly notesFiles = new Set<string>();
   /** The Markdown files other than notes files. */
   readonly markdownFiles = new Set<string>();
+  readonly scenarioFiles = new Set<string>();
   /** The roots that have more folders than the search enters. */
   readonly incompleteRoots = new Set<string>();
   private readonly files = new Set<string>();
@@ -52,6 +54,7 @@ export class WorkspaceSearch {
     this.files.delete(file);
     this.notesFiles.delete(file);
     this.markdownFiles.delete(file);
+    this.scenarioFiles.delete(file);
     this.byName = undefined;
   }
 
@@ -87,6 +90,7 @@ export class WorkspaceSearch {
     this.files.add(file);
     if (isNotesFile(file)) this.notesFiles.add(file);
     else if (MARKDOWN_FILE.test(file)) this.markdownFiles.add(file);
+    else if (isScenarioFile(file)) this.scenarioFiles.add(file);
     this.byName = undefined;
   }
 

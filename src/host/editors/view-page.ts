@@ -127,8 +127,9 @@ export function openView(
       },
       openLink: async ({ href, base }) =>
         base === ''
-          ? (await import('../notes/run-locations')).openOwnLink(host, uri, href)
+          ? (await import('../notes/run-locations')).openOwnLink(host, feed.run?.equalVariants?.[0] ?? uri, href)
           : (await import('../notes/open-link')).openLink(host, view, href, base),
+      openVariant: async ({ address }) => (await import('../notes/variant-list')).openVariant(address),
       openPassage: ({ index }) => passages.open(index),
       openSource: () => openSource(uri),
       async goToSource({ location }) {
@@ -244,6 +245,8 @@ export function openView(
         notePage: async ({ page }) => (await import('../notes/note-queries')).notePage(host, uri, page),
         glossary: async () => (await host.gallery()).glossary,
         sectionsAbout: async ({ run }) => (await import('../notes/note-queries')).sectionsOf(host, uri, shown(run)),
+        variantOutcome: async ({ run, address }) =>
+          (await import('../notes/variant-list')).variantOutcome(feed, shown(run), address),
         nextScenario: async () => (await import('../notes/note-queries')).nextScenarioOf(host, uri),
         prediction: async ({ run }) => (await import('../notes/note-queries')).predictionOf(host, uri, shown(run)),
         perspective: async ({ run, node, beside }) => {

@@ -68,7 +68,7 @@ export function byBookOrder(a: RunHead, b: RunHead): number {
 }
 
 /** Resolves to undefined for a recording, and for a scenario with errors. */
-export async function scenarioOf(uri: Uri): Promise<Scenario | undefined> {
+async function scenarioOf(uri: Uri): Promise<Scenario | undefined> {
   const text = /\.scenario\.ya?ml$/.test(uri.path) ? await latestTextOf(uri) : undefined;
   return text === undefined
     ? undefined

@@ -11,6 +11,8 @@ import { isBundled } from '../bundled-files';
 import { allNotesFiles, isOrphaned } from '../documents/notes-files';
 import type { NotesFile } from '../documents/notes-files';
 import type { Host } from '../host';
+import { groupNotes } from './note-groups';
+import type { RunGroup } from './note-groups';
 import { ownNotes } from './own-notes';
 import type { OwnNote } from './own-notes';
 
@@ -41,17 +43,18 @@ function authorKey({ author = '' }: OwnNote): string {
 }
 
 export async function noteItems(host: Host, author: AuthorFilter): Promise<NoteItem[]> {
-  const byChapter = new Map<string, OwnNote[]>([...CHAPTERS.keys()].map((id) => [id, []]));
   const isListed = (note: OwnNote): boolean => note.isOwn && (author === undefined || authorKey(note) === author);
-  for (const note of (await ownNotes(host)).filter(isListed))
-    addTo(byChapter, CHAPTERS.has(note.chapter) ? note.chapter : OTHER_RUNS, note);
-  const chapters = [...byChapter].flatMap(([id, notes]) => {
-    if (notes.length === 0) return [];
+  const groups = await groupNotes(await host.gallery(), (await ownNotes(host)).filter(isListed));
+  const byChapter = new Map<string, RunGroup[]>([...CHAPTERS.keys()].map((id) => [id, []]));
+  for (const group of groups) addTo(byChapter, CHAPTERS.has(group.chapter) ? group.chapter : OTHER_RUNS, group);
+  const chapters = [...byChapter].flatMap(([id, runs]) => {
+    if (runs.length === 0) return [];
     const row = new TreeItem(CHAPTERS.get(id)?.join(' · ') ?? id, TreeItemCollapsibleState.Expanded);
-    row.description = countText(notes.length, 'note');
-    const byRun = new Map<string, OwnNote[]>();
-    for (const note of notes) addTo(byRun, note.run.toString(), note);
-    return [{ row, children: [...byRun.values()].map(runItem) }];
+    row.description = countText(
+      runs.flatMap((run) => [run, ...run.variants]).flatMap(({ notes }) => notes).length,
+      'note',
+    );
+    return [{ row, children: runs.map(runItem) }];
   });
   return [...problemItems(await allNotesFiles()), ...chapters];
 }
@@ -87,13 +90,23 @@ function fileItem(uri: Uri, reason: string, tooltip: string): NoteItem {
   return { row, children: [] };
 }
 
-function runItem(notes: readonly OwnNote[]): NoteItem {
-  const { run, title } = notes[0]!;
+function runItem({ run, title, notes, variants, problem }: RunGroup): NoteItem {
   const row = new TreeItem(title, TreeItemCollapsibleState.Expanded);
   row.id = run.toString();
   row.description = isBundled(run) ? '' : workspace.asRelativePath(run);
   row.iconPath = new ThemeIcon(run.path.endsWith('.scenario.yaml') ? 'git-compare' : 'pulse');
-  return { row, children: notes.map(noteItem) };
+  // The reason has its own row, because a title fills the side bar.
+  const warnings = problem === undefined ? [] : [problemItem(run, problem)];
+  return { row, children: [...warnings, ...notes.map(noteItem), ...variants.map(runItem)] };
+}
+
+function problemItem(run: Uri, problem: string): NoteItem {
+  const label = problem[0]!.toUpperCase() + problem.slice(1);
+  const row = new TreeItem(label);
+  row.accessibilityInformation = { label };
+  row.iconPath = new ThemeIcon('warning');
+  row.command = { command: 'faultline.openSource', title: 'Open', arguments: [run] };
+  return { row, children: [] };
 }
 
 function noteItem(note: OwnNote): NoteItem {

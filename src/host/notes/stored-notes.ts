@@ -7,7 +7,7 @@ import { byOriginality, noteKey } from '../../notes/user/identical-notes';
 import { removeReaderNote, restoreReaderNote } from '../../notes/user/edit-notes-file';
 import type { NotesFileEdit } from '../../notes/user/edit-notes-file';
 import type { ParsedNotesFile, ReaderNote } from '../../notes/user/notes-file';
-import { pinOf } from '../../notes/user/pins';
+import { inDateOrder, pinOf } from '../../notes/user/pins';
 import type { PinnedNote } from '../../rpc/messages';
 import { findNote } from '../../rpc/named-note';
 import type { NamedNote } from '../../rpc/named-note';
@@ -35,20 +35,27 @@ interface Outcome {
 }
 
 /** Resolves to the reason for a failure, or to undefined. */
-export async function changeStoredNote(run: Uri, named: NamedNote, plan: Plan): Promise<string | undefined> {
-  return (await editNote(run, named, 'Change', plan)).problem;
+export async function changeStoredNote(
+  runs: readonly Uri[],
+  named: NamedNote,
+  plan: Plan,
+): Promise<string | undefined> {
+  return (await editNote(runs, named, 'Change', plan)).problem;
 }
 
 /** Resolves to the reason for a failure, or to undefined. */
-export async function deleteStoredNote(run: Uri, named: NamedNote): Promise<string | undefined> {
-  const { edited, problem } = await editNote(run, named, 'Delete', removeReaderNote);
+export async function deleteStoredNote(runs: readonly Uri[], named: NamedNote): Promise<string | undefined> {
+  const { edited, problem } = await editNote(runs, named, 'Delete', removeReaderNote);
   if (edited.length > 0) offerUndo(() => restoreAll(edited));
   return problem;
 }
 
-async function editNote(run: Uri, named: NamedNote, change: NoteChange, plan: Plan): Promise<Outcome> {
-  const files = await notesFilesOf(run);
-  const shown = files.flatMap((file) => file.notes.map((note) => ({ ...identityOf(note), file, note })));
+async function editNote(runs: readonly Uri[], named: NamedNote, change: NoteChange, plan: Plan): Promise<Outcome> {
+  const files = (await Promise.all(runs.map((run) => notesFilesOf(run)))).flat();
+  // Equal texts are told apart by their position, so the order must be that of the view.
+  const shown = inDateOrder(
+    files.flatMap((file) => file.notes.map((note) => ({ ...identityOf(note), date: note.date, file, note }))),
+  );
   const found = shown[findNote(shown, named)];
   if (found === undefined) return { edited: [], problem: NOTE_CHANGED };
 

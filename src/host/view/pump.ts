@@ -86,6 +86,7 @@ export function startPump(
       run: run.number,
       notes: run.notes,
       verdicts: run.verdicts,
+      ...(run.variants && { variants: run.variants }),
       ...(executions?.received === undefined ? {} : { executions }),
     });
   }
@@ -148,7 +149,8 @@ function nextMessage(page: Page, run: LiveRun, nowMs: number): HostMessage | und
   if (page.shown !== run) {
     page.shown = run;
     page.sent = { ...NOTHING_SENT, nodes: run.info.header.nodes.length };
-    page.annotated = run.over;
+    // Only `annotations` has the variants.
+    page.annotated = run.over && run.variants === undefined;
     page.completeSent = false;
     page.ghost = undefined;
     return { type: 'open', run: run.number, info: run.info, notes: run.notes, verdicts: run.verdicts };
@@ -176,7 +178,8 @@ function nextMessage(page: Page, run: LiveRun, nowMs: number): HostMessage | und
   if (!run.over || page.completeSent) return undefined;
   if (!page.annotated) {
     page.annotated = true;
-    return { type: 'annotations', run: run.number, notes: run.notes, verdicts: run.verdicts };
+    const { number, notes, verdicts, variants } = run;
+    return { type: 'annotations', run: number, notes, verdicts, ...(variants && { variants }) };
   }
   page.completeSent = true;
   const [sentence, panels, order] = [sentenceOf(run.trace), panelsOf(run.trace), effectOrderOf(run.trace)];

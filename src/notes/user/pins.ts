@@ -65,6 +65,11 @@ export function pinReaderNote({ place, heading, text, author, date }: ReaderNote
   };
 }
 
+/** Sorts the notes of several authors' files into the order of their discussion. Notes without a date come first. */
+export function inDateOrder<Note extends { readonly date?: string | undefined }>(notes: readonly Note[]): Note[] {
+  return notes.toSorted(({ date: a = '' }, { date: b = '' }) => Number(a > b) - Number(a < b));
+}
+
 /** Returns the key that, with the text, identifies a note. It does not depend on the run. */
 export function pinOf(location: NoteLocation): Pick<PinnedNote, 'pin'> {
   return location.at === undefined && location.lane === undefined ? {} : { pin: formatLocationHeading(location) };

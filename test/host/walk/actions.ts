@@ -66,6 +66,7 @@ function keeping(
       const kept = reader.runOf(reader.uri.path);
       // Without a new file, the original was edited or an equal variant was reused.
       if (created) expect(reader.uri.path).toBe(created.path);
+      if (created) reader.originals.set(created.path, path);
       expect(kept.unmet, 'unmet expectations').toEqual([]);
       if (String(kept.violated) !== String(before.violated) && before.scenario.world.title.includes('twice'))
         expect([kept.scenario.title, kept.scenario.verdict!.text]).toEqual([
@@ -116,7 +117,7 @@ async function addNote(reader: Reader, choice: number, failure?: WriteFailure): 
 
 function changeNote(isDeleted: boolean): Action['run'] {
   return (reader, choice, failure) => {
-    const [page, notes] = [reader.page!, reader.notes.get(reader.uri.path)!];
+    const [page, notes] = [reader.page!, reader.notes.get(reader.notesPath)!];
     const [old, text] = [pick(notes, choice), `${reader.unique('Edited')}.`];
     const note = nameNote(
       page.notes,
@@ -149,7 +150,10 @@ function follow(reader: Reader, from: string, to: string, isMoved: boolean): voi
   const [notes, shown] = [reader.notes.get(from), reader.whatIfs.get(from)];
   if (notes) reader.notes.set(to, structuredClone(notes));
   if (shown) reader.whatIfs.set(to, { ...shown });
-  if (isMoved) reader.notes.delete(from);
+  if (reader.originals.has(from)) reader.originals.set(to, reader.originals.get(from)!);
+  if (!isMoved) return;
+  reader.notes.delete(from);
+  for (const [variant, original] of reader.originals) if (original === from) reader.originals.set(variant, to);
 }
 
 /** Some renames also move the file into a subfolder, or back. */
@@ -222,6 +226,7 @@ async function openFromMyNotes(reader: Reader, choice: number): Promise<void> {
     ({ text } = args[0] as { text: string });
     await reader.window.execute(command, ...args);
   });
+  if (reader.notesPath !== reader.uri.path) return;
   const { notes, step, commands } = reader.page!;
   const { event } = notes.find((note) => note.text === text)!;
   if (event < 0) expect(commands).toContain('showNotes');

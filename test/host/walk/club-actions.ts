@@ -16,7 +16,7 @@ const WRITES: Asked = { writes: NOTES_FILE, isByTool: true };
 const originalsOf = ({ notesFiles }: Reader): Uri[] =>
   notesFiles.filter(({ path }) => !COPY_FOLDERS.some((folder) => path.startsWith(`${folder}/`)));
 const canMove = (reader: Reader): boolean => reader.window.options.hasFolder && originalsOf(reader).length > 0;
-const notesOf = (reader: Reader): Note[] => (reader.page && reader.notes.get(reader.uri.path)) ?? [];
+const notesOf = (reader: Reader): Note[] => (reader.page && reader.notes.get(reader.notesPath)) ?? [];
 const othersNotes = (reader: Reader): Note[] => notesOf(reader).filter(({ author }) => author !== reader.lastAuthor);
 
 /** Some moves also give the file a name of the reader's choice. */
@@ -54,7 +54,7 @@ function merge(reader: Reader, choice: number): Promise<void> {
     choice % 2 === 0
       ? disk.write(Uri.file(uri.path.replace(/notes\.md$/, `${author}.notes.md`)), ownFile)
       : disk.write(uri, source.replace(note.text, `${note.text}\n${theirs}`));
-  return reader.act(WRITES, pull, () => reader.notes.get(reader.uri.path)!.push({ ...note, text, author }));
+  return reader.act(WRITES, pull, () => reader.notes.get(reader.notesPath)!.push({ ...note, text, author }));
 }
 
 function requestDeletion({ page }: Reader, { text }: Note): void {
@@ -100,7 +100,29 @@ function afterSaving(action: Action): Action {
   return { ...action, run };
 }
 
+/**
+ * Each note of each author is in the presentation of its run's original. The export has the same pages as *Present*.
+ * An original with a what-if is skipped, because its presentation shows only that what-if.
+ */
+export async function presentOriginals(reader: Reader): Promise<void> {
+  const { window, originals } = reader;
+  if (!window.options.hasFolder) return;
+  const rootOf = (path: string): string => (originals.has(path) ? rootOf(originals.get(path)!) : path);
+  const annotated = [...reader.notes].filter(([, notes]) => notes.length > 0);
+  const target = Uri.file(`${FOLDER}/page.html`);
+  for (const root of new Set(annotated.map(([path]) => rootOf(path)))) {
+    if (reader.whatIfs.has(root)) continue;
+    const uri = root.startsWith(`${FOLDER}/`) ? Uri.file(root) : new Uri('faultline', root);
+    await reader.act({ writes: /\.html$/ }, () => window.execute('faultline.exportPlayer', { uri, target }));
+    const html = window.disk.read(target);
+    const notes = annotated.flatMap(([path, own]) => (rootOf(path) === root ? own : []));
+    const missing = notes.filter(({ text, author }) => !html.includes(text) || !html.includes(author));
+    expect(missing, `notes that the presentation of ${root} lacks`).toEqual([]);
+  }
+}
+
 export const CLUB_ACTIONS = {
+  present: { weight: 2, applies: ({ notes }) => notes.size > 0, run: presentOriginals },
   // The buttons of an open what-if follow only at its next change.
   gitInit: {
     weight: 1,

@@ -61,6 +61,8 @@ const isIn = (folders: readonly string[], path: string): boolean =>
 export class Reader {
   /** The notes of each scenario, by path. */
   readonly notes = new Map<string, Note[]>();
+  /** The scenario from which each variant was kept, by path. */
+  readonly originals = new Map<string, string>();
   /** The what-if of each scenario, by path. `events` is unknown after an edit of the text. */
   readonly whatIfs = new Map<string, { readonly words: string; events: string | undefined }>();
   /** The name that the reader types into the next note form, and the one that they typed last. */
@@ -93,6 +95,18 @@ export class Reader {
 
   get notesFiles(): Uri[] {
     return this.window.disk.uris().filter(({ path }) => path.endsWith('.notes.md') && !isIn(SKIPPED_FOLDERS, path));
+  }
+
+  /** The path of a scenario whose notes the active page shows. */
+  get notesPath(): string {
+    return this.ownersOfNotes(this.uri.path, this.page!)[0]!;
+  }
+
+  /** A what-if shows the notes of its file, or those of stored scenarios that have its events. */
+  private ownersOfNotes(path: string, { whatIf, events, variants }: Page): string[] {
+    const equal = whatIf === '' ? [] : (variants?.rows ?? []).map(({ address }) => address.replace('file://', ''));
+    for (const variant of equal) expect(this.runOf(variant).events === events, `${variant} is equal`).toBe(true);
+    return equal.length > 0 ? equal : [path];
   }
 
   /** Continues as another member of the club, who has stored their name. */
@@ -184,7 +198,8 @@ export class Reader {
     expect(page.whatIf, `the what-if of ${path}`).toBe(whatIf?.words ?? '');
     if (whatIf !== undefined) whatIf.events ??= page.events;
     expect(page.events === (whatIf ?? this.runOf(path)).events, `${path} shows its run`).toBe(true);
-    const [shown, written] = [page.notes.filter(({ isInNotesFile }) => isInNotesFile), this.notes.get(path) ?? []];
+    const shown = page.notes.filter(({ isInNotesFile }) => isInNotesFile);
+    const written = this.ownersOfNotes(path, page).flatMap((owner) => this.notes.get(owner) ?? []);
     const signed = ({ text, author = '' }: Partial<Pick<Note, 'text' | 'author'>>): string => `${text} ${author}`;
     expect(shown.map(signed).sort(), `the notes of ${path}`).toEqual(written.map(signed).sort());
     // The model has no trace of a what-if.

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_FULL, RUN_SEED, scaled } from '../../sampling';
 import { ACTIONS } from './actions';
+import { presentOriginals } from './club-actions';
 import type { WriteFailure } from './fake/disk';
 import { loadExtension } from './fake/extension';
 import type { Extension } from './fake/extension';
@@ -70,6 +71,7 @@ test('a reader’s notes, what-ifs and files survive random sequences of actions
         const reader = await startReader(start, options);
         await fc
           .asyncModelRun(() => ({ model: reader, real: undefined }), actions)
+          .then(() => presentOriginals(reader))
           .finally(() => reader.window.close());
       },
     ),
@@ -149,6 +151,22 @@ test.each<[Start, string[]]>([
   expect(reader.window.disk.read(STARTS[start])).toContain('idempotencyKey: true');
 });
 
+test.each<[Start, string, string]>([
+  ['bundled', 'try note', 'try'],
+  ['own', 'try lose note', 'lose try'],
+  ['own', 'try variant rename note', 'lose undo try'],
+  ['plain', 'gitInit crash:9 note', 'crash:9'],
+])('on %s, the notes after “%s” are shown, edited and continued after “%s”', async (start, first, second) => {
+  const reader = await readerAfter(start, `note ${first}`);
+  const [variant, scenarios] = [reader.uri.path, reader.scenarios];
+  await reader.act({}, () => reader.window.execute('vscode.open', STARTS[start]));
+  expect(reader.page!.variants).toMatchObject({ rows: [{ address: `file://${variant}`, notes: '1 note' }] });
+  await perform(reader, second);
+  expect(reader.notesPath).toBe(variant);
+  await perform(reader, 'editNote otherMember note');
+  expect([reader.uri.path, reader.scenarios]).toEqual([variant, scenarios]);
+});
+
 test('Save As in the text editor copies the notes', async () => {
   const reader = await readerAfter('own', 'note');
   const [{ window }, target] = [reader, Uri.file(`${FOLDER}/copy.scenario.yaml`)];
@@ -194,6 +212,10 @@ test.each([
   [
     'another author’s note changes only if confirmed',
     'otherMember note otherMember cancelDeletion editNote deleteNote',
+  ],
+  [
+    'the original presents the notes on its variants',
+    'note try otherMember note lose otherMember note rename:2 present',
   ],
   ['Undo restores a deleted note', 'otherMember note note:3 copyFolder deleteAndUndo deleteAndUndo:2'],
 ])('%s', async (_, sequence) => {

@@ -6,6 +6,8 @@
  * - `about`: the related chapter sections
  * - `fixed`: whether the scenario's own notes are read-only
  *
+ * Its children are shown after the reader's notes.
+ *
  * Events: `show-page` {see}, and those of <fl-note-card>
  */
 import { LitElement, css, html, nothing } from 'lit';
@@ -57,7 +59,7 @@ class NotesPanel extends LitElement {
       .sort((a, b) => Number(!a.was) - Number(!b.was) || a.event - b.event);
     const authors = this.notes.filter(({ isInNotesFile, text }) => !isInNotesFile && text);
     return html`${own.length === 0 ? html`<p class="quiet">You have no notes on this run. Press A to add one to the current step.</p>` : this.#list(own.some(({ author }) => author) ? 'Readers’ notes' : 'Your notes', own)}
-      ${authors.length === 0 ? nothing : this.#list('Notes of the scenario', authors)}${this.#related()}`;
+      <slot></slot>${authors.length === 0 ? nothing : this.#list('Notes of the scenario', authors)}${this.#related()}`;
   }
 
   #list(title: string, notes: readonly PinnedNote[]): TemplateResult {

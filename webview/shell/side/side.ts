@@ -15,6 +15,7 @@ import '../../features/notes/notes-panel';
 import { createPredicting } from '../../features/notes/predicting';
 import type { Predicting } from '../../features/notes/predicting';
 import { createStepText } from '../../features/notes/step-text';
+import { createVariantList } from '../../features/notes/variant-list';
 import { eventsOfStep } from '../../store/steps/step-position';
 import type { Run } from '../../store/store';
 import { SIDE_TABS } from '../../store/view-state';
@@ -69,6 +70,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
   figureHosts.top.className = 'top-figures';
   const details = createDetails(services, panels.details, figureHosts.details, requestRender);
   const next = createNextScenario(store, transport, requestRender);
+  const variantList = createVariantList(transport, requestRender);
   let [widthPx, heightPx] = [0, 0];
 
   new ResizeObserver(([entry]) => {
@@ -145,7 +147,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
       .events=${eventsOfStep(store)}
       .about=${firstTab.related}
       .fixed=${run.info.readOnly || run.info.bundled}
-    ></fl-notes-panel>`;
+    >${variantList(run)}</fl-notes-panel>`;
   }
 
   /** Reveals the notes of the step: the author's are its text, and the reader's are in the first tab and in *Notes*. */

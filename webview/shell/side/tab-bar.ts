@@ -1,7 +1,7 @@
 /** The row of tabs in the side area, and their panels. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { grouped } from '../../../src/base/count';
+import { countText, grouped } from '../../../src/base/count';
 import { showsVerdicts, verdictsIcon } from '../../features/checks/verdicts';
 import type { SideTabs } from '../../store/side-tabs';
 import type { Run, Store } from '../../store/store';
@@ -55,7 +55,11 @@ function labelOf(tab: SideTab, run: Run): TemplateResult | string {
       return 'Why';
     case 'notes': {
       const count = run.notes.filter(({ isInNotesFile }) => isInNotesFile).length;
-      return count === 0 ? 'Notes' : `Notes ${grouped(count)}`;
+      // A what-if already has the notes of its variants.
+      const onVariants = run.info.isWhatIf ? 0 : (run.variants?.notes ?? 0);
+      if (onVariants === 0) return count === 0 ? 'Notes' : `Notes ${grouped(count)}`;
+      const title = `${countText(count, 'note')} on this run, and ${grouped(onVariants)} on its variants`;
+      return html`<span title=${title}>Notes ${count === 0 ? '' : grouped(count)}+${grouped(onVariants)}</span>`;
     }
     case 'details':
       // The expectations were written for the original run, so a remedy would look like a failure.

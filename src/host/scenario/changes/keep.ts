@@ -9,6 +9,7 @@ import type { LiveRun } from '../../view/feed';
 import type { View } from '../../view/views';
 import { WriteError } from '../../write-file';
 import type { OpenScenario } from '../open/open-scenario';
+import { equalVariants } from '../what-if/equal-variants';
 import { failingText } from './change-drafts';
 import { obstacleToEdit, reasonForVariant } from './keep-rule';
 import { writeVariant } from './variant-file';
@@ -50,7 +51,11 @@ export async function keep(
     await addNote?.(uri);
     return uri;
   }
+  // The stored variant would lack an added expectation.
+  const mayReuse = variant === undefined && steps.every((each) => each.changesRun);
+  const equal = mayReuse && feed.run ? await equalVariants(uri, feed.run) : [];
   const kept = await writeVariant(host, {
+    existing: equal.find((each) => !whatIf.isOpenOn(each)),
     source: uri,
     text,
     steps,

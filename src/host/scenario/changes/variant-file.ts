@@ -36,6 +36,8 @@ export interface Variant {
   readonly promptsForName: boolean;
   /** A file with a what-if is not reused, because its diagram would show another run. */
   readonly hasWhatIf?: (file: Uri) => boolean;
+  /** A stored variant with the same run, which is reused whatever its name. */
+  readonly existing?: Uri | undefined;
   /** Writes a further note. It gets the run of the variant, whose title and captions differ from the what-if's. */
   readonly addNote?: ((target: Uri, run: LiveRun) => Promise<void>) | undefined;
 }
@@ -71,6 +73,7 @@ export async function writeVariant(host: Host, variant: Variant): Promise<Uri | 
   return createScenario(host, {
     name: variant.name ?? proposed.name,
     origin: source,
+    existing: variant.existing,
     promptsForName: variant.promptsForName,
     text: async (target) => (await contentAt(target)).text,
     isEqualTo: variant.name === undefined ? isReusable : undefined,

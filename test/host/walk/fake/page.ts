@@ -1,6 +1,7 @@
 /** The page of a diagram: it records what the host sends, and reports its step as the real page does. */
 import type { HostMessage, PinnedNote, ViewMessage, WhatIfState } from '../../../../src/rpc/messages';
 import type { NoteOffer, NoteToWrite, NoteWritten } from '../../../../src/rpc/note-draft';
+import type { VariantList, VariantOutcome } from '../../../../src/rpc/variants';
 
 /** The part of the view state that outlives a hidden page. */
 export interface PageState {
@@ -14,6 +15,9 @@ export class Page {
   events = '';
   length = 0;
   step = 0;
+  variants: VariantList | undefined;
+  /** The result of the latest request for an outcome. */
+  outcome: VariantOutcome | undefined;
   whatIf = '';
   keepTarget: WhatIfState['target'] | undefined;
   offer: NoteOffer | undefined;
@@ -37,8 +41,13 @@ export class Page {
     this.send({ type: 'request', id: 1, method: 'writeNote', args: { run: this.run, note } });
   }
 
+  requestOutcome(address: string): void {
+    this.send({ type: 'request', id: 2, method: 'variantOutcome', args: { run: this.run, address } });
+  }
+
   receive(message: HostMessage): void {
-    if (message.type === 'open') Object.assign(this, { run: message.run, events: '', length: 0 });
+    if (message.type === 'open') Object.assign(this, { run: message.run, events: '', length: 0, variants: undefined });
+    if (message.type === 'annotations') this.variants = message.variants;
     if (message.type === 'open' || message.type === 'annotations') this.notes = message.notes;
     else if (message.type === 'columns') {
       this.events += Buffer.from(message.chunk.packed).toString('hex');
@@ -50,6 +59,7 @@ export class Page {
     else if (message.type === 'command') this.commands.push(message.command);
     else if (message.type === 'predict') this.commands.push('predict');
     else if (message.type === 'failure') this.formErrors.push(message.message);
+    else if (message.type === 'response' && message.id === 2) this.outcome = message.result as VariantOutcome;
     else if (message.type === 'response') this.onNoteWritten(message.result as NoteWritten);
   }
 

@@ -13,6 +13,7 @@ import { Disposable, EventEmitter, TabInputCustom, TabInputText, Uri, inert, mat
 import type { RelativePattern, Renamed, WorkspaceEdit } from './values';
 
 export interface WindowOptions {
+  readonly showsTrees?: boolean;
   readonly hasFolder: boolean;
   readonly hasAutoSave: boolean;
   readonly hasAwkwardDisk?: boolean;
@@ -302,7 +303,7 @@ export class FakeWindow {
       createOutputChannel: () => orInert({ error: (error: unknown) => this.logged.push(error) }),
       createTreeView: (id: string, { treeDataProvider }: { treeDataProvider: TreeProvider }) => {
         this.trees.set(id, treeDataProvider);
-        return orInert({ visible: false });
+        return orInert({ visible: this.options.showsTrees === true });
       },
       registerCustomEditorProvider: (viewType: string, provider: { resolveCustomTextEditor(): void }) => {
         if (viewType === DIAGRAM) this.resolveEditor = provider.resolveCustomTextEditor.bind(provider);

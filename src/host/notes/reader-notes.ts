@@ -1,11 +1,12 @@
-/** Keeps the notes of each open run up to date with its notes files. The lookup starts when the run has finished. */
+/** Keeps the readers' notes and the variants of each open run up to date. The lookup starts when the run has finished. */
 import { Disposable, RelativePattern, Uri, languages, window, workspace } from 'vscode';
 import { isBundled } from '../bundled-files';
-import { DIAGNOSTIC_SOURCE, toDiagnostic } from './diagnostics';
+import { DIAGNOSTIC_SOURCE, toDiagnostic } from '../documents/diagnostics';
 import { newSignal } from '../signal';
 import type { Signal } from '../signal';
+import { untilReplaced } from '../view/feed';
 import type { Feed, LiveRun } from '../view/feed';
-import { notesIndex } from './notes-index';
+import { notesIndex } from '../documents/notes-index';
 
 export interface ReaderNotes extends Disposable {
   /**
@@ -46,6 +47,8 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
     let isDisposed = false;
     let isQueued = false;
     let queue = Promise.resolve();
+    let isListQueued = false;
+    let listQueue = Promise.resolve();
     let lastFinished: LiveRun | undefined;
     let diagnosed: readonly Uri[] = [];
     let warned: readonly string[] = [];
@@ -65,7 +68,8 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
     function onRun(): void {
       if (feed.run?.over !== true || feed.run === lastFinished) return;
       // The first complete lookup reads every notes file of the workspace.
-      if (lastFinished === undefined) queue = queue.then(() => read('quick')).catch(onError);
+      if (lastFinished === undefined && feed.run.info.isWhatIf !== true)
+        queue = queue.then(() => read('quick')).catch(onError);
       lastFinished = feed.run;
       refresh();
     }
@@ -78,17 +82,29 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
           isQueued = false;
           return read();
         })
+        .then(refreshVariants)
         .catch(onError);
+    }
+
+    /** The list needs all notes files of the workspace, so the next lookup of the notes does not wait for it. */
+    function refreshVariants(): void {
+      if (isListQueued) return;
+      isListQueued = true;
+      listQueue = listQueue.then(listVariants).catch(onError);
     }
 
     async function read(mode?: 'quick'): Promise<void> {
       const { run } = feed;
       if (run?.over !== true || run.compared !== undefined) return;
-      const { notesFilesOf, omissionWarningsOf } = await import('./notes-files');
-      const files = await notesFilesOf(uri, mode);
+      const { notesFilesOf, omissionWarningsOf } = await import('../documents/notes-files');
+      const equal = run.info.isWhatIf ? await findEqualVariants(run) : [];
+      const files = (
+        await Promise.all((equal.length > 0 ? equal : [uri]).map((each) => notesFilesOf(each, mode)))
+      ).flat();
       const warnings = await omissionWarningsOf(uri, files);
       const { pinReaderNotes } = await import('../../player/reader-notes');
       if (isDisposed || feed.run !== run) return;
+      run.equalVariants = equal;
       for (const warning of warnings) if (!warned.includes(warning)) void window.showWarningMessage(warning);
       warned = warnings;
       for (const each of diagnosed) diagnostics.delete(each);
@@ -103,6 +119,21 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
       const all = [...inline, ...pinReaderNotes(written, run.trace, inline)];
       if (JSON.stringify(all) === JSON.stringify(run.notes)) return;
       run.notes = all;
+      changed();
+    }
+
+    async function findEqualVariants(run: LiveRun): Promise<Uri[]> {
+      const { equalVariants } = await import('../scenario/what-if/equal-variants');
+      return equalVariants(uri, run, untilReplaced(feed, run));
+    }
+
+    async function listVariants(): Promise<void> {
+      isListQueued = false;
+      const { run } = feed;
+      if (run?.over !== true || run.compared !== undefined) return;
+      const variants = await (await import('./variant-list')).variantListOf(uri, run);
+      if (isDisposed || feed.run !== run || JSON.stringify(variants) === JSON.stringify(run.variants)) return;
+      run.variants = variants;
       changed();
     }
   }

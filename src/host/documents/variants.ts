@@ -1,0 +1,45 @@
+/** The variants among the workspace's scenarios, by the rule of notes/user/variants.ts, and the notes of each run. */
+import { addTo } from '../../base/collections';
+import type { ReaderNote } from '../../notes/user/notes-file';
+import { findVariants, originalReferenceOf } from '../../notes/user/variants';
+import type { OriginalReference, Variants } from '../../notes/user/variants';
+import { allNotesFiles } from './notes-files';
+import { notesIndex } from './notes-index';
+import type { IndexedFile } from './notes-index';
+
+/** A snapshot, which is replaced when any scenario changes. */
+export interface WorkspaceVariants extends Variants {
+  /** Identifies the snapshot. */
+  readonly version: number;
+  readonly files: ReadonlyMap<string, IndexedFile>;
+}
+
+const references = new WeakMap<IndexedFile, OriginalReference>();
+let latest: WorkspaceVariants | undefined;
+
+export async function workspaceVariants(): Promise<WorkspaceVariants> {
+  const [scenarios, { bundled }] = await Promise.all([notesIndex().scenarios(), notesIndex().workspaceFiles()]);
+  const previous = latest;
+  if (previous?.files.size === scenarios.length && scenarios.every((file) => previous.files.get(file.address) === file))
+    return previous;
+  const variants = findVariants(
+    scenarios.map((file) => ({ address: file.address, reference: referenceOf(file) })),
+    bundled,
+  );
+  const files = new Map(scenarios.map((file) => [file.address, file]));
+  return (latest = { ...variants, files, version: (previous?.version ?? 0) + 1 });
+}
+
+function referenceOf(file: IndexedFile): OriginalReference {
+  const reference = references.get(file) ?? originalReferenceOf(file.text ?? '');
+  references.set(file, reference);
+  return reference;
+}
+
+/** Resolves to the notes of the workspace's notes files, by the address of their run. */
+export async function notesByRun(): Promise<Map<string, ReaderNote[]>> {
+  const byRun = new Map<string, ReaderNote[]>();
+  for (const { notes, runs } of await allNotesFiles())
+    for (const run of runs) for (const note of notes) addTo(byRun, run, note);
+  return byRun;
+}
