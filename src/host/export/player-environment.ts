@@ -19,7 +19,7 @@ import { addressOfUri, notesIndex, uriAt } from '../documents/notes-index';
 import { pinnedReaderNotes } from '../documents/pinned-reader-notes';
 import { linkedFile } from '../documents/run-address';
 import { allNotesFiles, annotatedRuns, readerNotesOf } from '../documents/notes-files';
-import { exists, isFolder, latestTextOf, mapConcurrently } from '../files';
+import { exists, isFolder, latestTextOf } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { isStudyNotes, studyPath } from '../documents/study-files';
@@ -99,17 +99,10 @@ async function contentOf(folder: Uri): Promise<FolderContent> {
 }
 
 async function readWorkspace(): Promise<Workspace> {
-  const folders = await mapConcurrently(workspace.workspaceFolders ?? [], async ({ uri: root }) => {
-    const keys = (await notesIndex().searchFolder(root)).files.filter((key) => isScenario(uriAt(key)));
-    const prefixLength = addressOfUri(root).length + 1;
-    return mapConcurrently(keys, async (key) => ({
-      key,
-      path: key.slice(prefixLength),
-      text: (await latestTextOf(uriAt(key))) ?? '',
-    }));
-  });
+  const [files, { roots }] = await Promise.all([notesIndex().scenarios(), notesIndex().workspaceFiles()]);
+  const pathOf = (key: string): string => key.slice(roots.find((root) => key.startsWith(root))?.length);
   return {
-    scenarios: folders.flat(),
+    scenarios: files.map(({ address: key, text = '' }) => ({ key, path: pathOf(key), text })),
     annotated: (await allNotesFiles()).flatMap(({ storedNotes, runs }) => (storedNotes.length > 0 ? runs : [])),
     keyOf: async (address) => addressOfUri(await notesIndex().respelled(Uri.parse(address))),
     addressOf: (key) => uriAt(key).toString(),
