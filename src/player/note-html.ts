@@ -1,7 +1,7 @@
 /** Converts a pinned note to a note of the player. A note with an author is a card, as in the editor. */
 import { bylineOf } from '../base/byline';
+import { isLinkNote } from '../base/link-note';
 import { htmlText } from '../notes/html-text';
-import { originalReferenceOf } from '../notes/user/variants';
 import type { PinnedNote } from '../rpc/messages';
 import { blocksHtml } from './blocks-html';
 import type { Note } from './deck';
@@ -25,7 +25,7 @@ function playerNote(note: PinnedNote): Note {
   const body = blocks === undefined ? paragraphHtml(text!) : blocksHtml(blocks);
   const byline = bylineOf(note);
   // A variant's link to its original leads to a file, which the player cannot open.
-  if (byline === undefined && originalReferenceOf(text!).link !== undefined) return { event, see, html: '' };
+  if (byline === undefined && isLinkNote(note)) return { event, see, html: '' };
   if (byline === undefined) return { event, see, html: body + factsHtml([...locationFacts(note), date]) };
   const head = `<p class="p-byline"><b>${htmlText(byline)}</b>${date ? ` · ${htmlText(date)}` : ''}</p>`;
   const html = `<div class="p-card">${head}${body}${factsHtml(locationFacts(note))}</div>`;

@@ -32,25 +32,6 @@ export function findNote(notes: readonly Note[], named: NamedNote): number {
   return notes.flatMap((note, index) => (isSameNote(note, wanted) ? [index] : []))[named.after] ?? -1;
 }
 
-const LINK_NOTE_START = 'The original run has its own notes: ';
-
-/** Returns the text of the note that Faultline writes into a variant. `link` is a Markdown link to the original. */
-export function linkNoteText(link: string): string {
-  return `${LINK_NOTE_START}${link}.`;
-}
-
-function isLinkNote({ text = '' }: Note): boolean {
-  return text.startsWith(LINK_NOTE_START) && /^\[.*\]\(\S*\)\.$/.test(text.slice(LINK_NOTE_START.length));
-}
-
-/**
- * Whether the user wrote a note. A bundled note links to its chapter with `see`, which the note form never writes, so
- * that tells them apart in a copy of a bundled scenario too.
- */
-export function isOwnNote(note: Note & { readonly see?: string }, isBundled: boolean): boolean {
-  return note.isInNotesFile === true || (!isBundled && note.see === undefined && !isLinkNote(note));
-}
-
 function isSameNote(a: Note, b: Note): boolean {
   return (a.text ?? '') === (b.text ?? '') && a.pin === b.pin && a.isInNotesFile === b.isInNotesFile;
 }

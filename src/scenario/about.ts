@@ -1,7 +1,8 @@
 /** Derives a one-sentence description for the diagram header of a scenario that has no `about`. */
+import { isLinkNote } from '../base/link-note';
 import type { ScenarioNote } from './scenario';
 
-/** Returns the first sentence of the leading comment, or else of the first note. */
+/** Returns the first sentence of the leading comment, or else of the first note. A variant's link is skipped. */
 export function aboutOf(text: string, notes: readonly ScenarioNote[]): string | undefined {
   const comment: string[] = [];
   for (const line of text.split(/\r?\n/, 40)) {
@@ -12,7 +13,8 @@ export function aboutOf(text: string, notes: readonly ScenarioNote[]): string | 
     if (commentText !== undefined && commentText !== '' && !/^[\w-]+:\s|^\S*=|^!/.test(commentText))
       comment.push(commentText);
   }
-  return firstSentence(comment.join(' ')) ?? firstSentence(notes.find((note) => note.text !== undefined)?.text ?? '');
+  const first = notes.find((note) => note.text !== undefined && !isLinkNote(note));
+  return firstSentence(comment.join(' ')) ?? firstSentence(first?.text ?? '');
 }
 
 const MAX_CHARS = 200;

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, test } from 'vitest';
+import { linkNoteText } from '../../src/base/link-note';
 import type { Deck } from '../../src/player/deck';
-import { linkNoteText } from '../../src/rpc/named-note';
 import { faultline, file, installProgram, pathOf } from './program';
 
 installProgram();
@@ -82,6 +82,26 @@ test('a file has its variants, but not its original, and a what-if has neither',
   await faultline('export', 'week/own.scenario.yaml', '--seed', '2', '--out', 'seed.html');
   expect(readFileSync(pathOf('seed.html'), 'utf8')).not.toContain('Note-');
   expect((await faultline('export', 'broken.scenario.yaml', '--out', 'out.html')).status).toBe(2);
+});
+
+test('a variant does not take the link of a later page', async () => {
+  variant('lease-pause', LOST);
+  annotate('lease-pause', 'lease-pause', 'Kim');
+  const { outline } = await exported('ch8');
+  expect(outline.filter((line) => line.includes('lease-pause'))).toEqual([
+    '  lease-pause-added Kim',
+    'lease-pause',
+    'lease-pause-fenced',
+  ]);
+});
+
+test('a variant omits the link to its original, but not a note that a reader has extended', async () => {
+  const note = `${linkNoteText('[own](own.scenario.yaml)')} Compare the retries.`;
+  file('week/edited.scenario.yaml', `${PLAIN}about: Edited.\nnotes: [{ text: ${JSON.stringify(note)} }]\n`);
+  const [edited] = (await exported('week/edited.scenario.yaml')).pages;
+  expect(edited!.run!.notes[0]!.html).toContain('Compare the retries.');
+  const [kept] = (await exported('week/a-of-own.scenario.yaml')).pages;
+  expect([kept!.html, ...kept!.run!.notes.map(({ html }) => html)].join()).not.toContain('The original run');
 });
 
 test('runs with one title have their paths', async () => {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findNote, isOwnNote, linkNoteText, nameNote } from '../../src/rpc/named-note';
+import { isOwnNote, linkNoteText } from '../../src/base/link-note';
+import { findNote, nameNote } from '../../src/rpc/named-note';
 
 const note = fc.record({
   text: fc.constantFrom('yes', 'no', ''),

@@ -1,6 +1,7 @@
 /** The notebook of a workspace: the runs that its readers wrote or annotated, in the book's order. */
 import { RelativePattern, Uri } from 'vscode';
 import type { CancellationToken } from 'vscode';
+import { isOwnNote } from '../../base/link-note';
 import { MODELS } from '../../models/registry';
 import type { Gallery } from '../../notes/gallery';
 import { namesakeOf } from '../../notes/namesake';
@@ -8,7 +9,6 @@ import { isNotesFile } from '../../notes/user/notes-name';
 import { runName } from '../../notes/user/run-name';
 import { inBookOrder } from '../../notes/paths';
 import { PUZZLES } from '../../puzzles/catalogue';
-import { isOwnNote } from '../../rpc/named-note';
 import { parseScenario } from '../../scenario/parse/parse';
 import { setupHash } from '../../scenario/same-outcome';
 import type { Scenario } from '../../scenario/scenario';

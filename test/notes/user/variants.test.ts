@@ -1,9 +1,9 @@
 /** Which scenarios are variants of which original. */
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { linkNoteText } from '../../../src/base/link-note';
 import { linkPath } from '../../../src/notes/markdown-text';
 import { findVariants, originalReferenceOf } from '../../../src/notes/user/variants';
-import { linkNoteText } from '../../../src/rpc/named-note';
 
 const BUNDLED = 'faultline:/scenarios/ch8/reply-lost.scenario.yaml';
 const addressOf = (name: string) => `file:///club/${name}.scenario.yaml`;

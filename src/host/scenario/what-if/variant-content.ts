@@ -1,9 +1,9 @@
 /** The text and the name of a variant's file. Independent of VS Code. */
+import { linkNoteText } from '../../../base/link-note';
 import { createDigest } from '../../../base/hash';
 import { linkPath, markdownText } from '../../../notes/markdown-text';
 import { BUNDLED_PREFIX } from '../../../notes/user/notes-title';
 import { runName } from '../../../notes/user/run-name';
-import { linkNoteText } from '../../../rpc/named-note';
 import { selfContained } from '../../../scenario/edit/what-if';
 import type { Draft } from '../../../scenario/edit/draft';
 import { applyToDraft } from '../../../scenario/edit/edit-scenario';

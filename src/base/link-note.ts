@@ -1,0 +1,27 @@
+/** The note that Faultline writes into a variant, which links to its original, and how it differs from a user's note. */
+
+interface Note {
+  readonly text?: string | undefined;
+  readonly see?: string | undefined;
+  readonly isInNotesFile?: true | undefined;
+}
+
+const LINK_NOTE_START = 'The original run has its own notes: ';
+
+/** `link` is a Markdown link to the original. */
+export function linkNoteText(link: string): string {
+  return `${LINK_NOTE_START}${link}.`;
+}
+
+/** False if a reader has added text to the note. */
+export function isLinkNote({ text = '' }: Note): boolean {
+  return text.startsWith(LINK_NOTE_START) && /^\[.*\]\(\S*\)\.$/.test(text.slice(LINK_NOTE_START.length));
+}
+
+/**
+ * Whether the user wrote a note. A bundled note links to its chapter with `see`, which the note form never writes, so
+ * that tells them apart in a copy of a bundled scenario too.
+ */
+export function isOwnNote(note: Note, isBundled: boolean): boolean {
+  return note.isInNotesFile === true || (!isBundled && note.see === undefined && !isLinkNote(note));
+}
