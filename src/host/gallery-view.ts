@@ -125,8 +125,14 @@ function scenarioItem(scenario: GalleryScenario, chapter: Chapter): Item & { rea
 /** A chapter with missed questions starts with a row that asks them again. */
 function missedRow(item: Item, progress: Progress): Item[] {
   if (item.is !== 'chapter') return [];
-  const count = tallyOf(progress, scenariosIn(item.path), []).missed;
+  const count = missedCount(item, progress);
   return count === 0 ? [] : [{ is: 'missed', chapter: item.chapter, count }];
+}
+
+/** Counts the missed predictions of all scenarios of a chapter, and the missed questions of its notes. */
+function missedCount(item: Item & { readonly is: 'chapter' }, progress: Progress): number {
+  const sections = item.chapter.pages.flatMap(({ note }) => note.sections);
+  return tallyOf(progress, scenariosIn([item]), sections).missed;
 }
 
 /** Returns the row of a scenario in the followed chapter, or else in its own chapter, which comes first. */
@@ -160,9 +166,11 @@ function treeItem(item: Item, progress: Progress, prediction: Prediction | undef
     case 'chapter': {
       const row = new TreeItem(numberedName(item.chapter), Collapsed);
       row.id = item.chapter.id;
-      const tally = tallyOf(progress, scenariosIn(item.path), []);
-      row.description = tally.stepped > 0 ? `${tally.stepped}/${tally.scenarios}` : '';
-      if (tally.missed > 0) row.description += `, ${tally.missed} missed`;
+      const tally = { ...tallyOf(progress, scenariosIn(item.path), []), missed: missedCount(item, progress) };
+      row.description = [
+        ...(tally.stepped > 0 ? [`${tally.stepped}/${tally.scenarios}`] : []),
+        ...(tally.missed > 0 ? [`${tally.missed} missed`] : []),
+      ].join(', ');
       const details = [titleInBothEditions(item.chapter), item.chapter.topic, progressTallyText(tally)];
       row.tooltip = details.filter((part) => part !== '').join(' · ');
       row.accessibilityInformation = { label: row.tooltip };

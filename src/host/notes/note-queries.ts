@@ -5,7 +5,7 @@ import { baseName } from '../../base/relative-path';
 import { GLOSSARY_PAGE } from '../../notes/anchors';
 import { markTerms } from '../../notes/mark-terms';
 import { readPage } from '../../notes/pages';
-import { nextScenario, pathOf } from '../../notes/paths';
+import { nextScenario, scenariosOfChapter } from '../../notes/paths';
 import type { ListedScenario } from '../../notes/paths';
 import { puzzleOfScenario } from '../../puzzles/catalogue';
 import { openPrediction, titleOnPath } from '../../notes/predictions/all';
@@ -95,9 +95,9 @@ async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | und
   const gallery = await host.gallery();
   const { chapter = '', reopened = [] } = host.progress.now;
   // A reader who repeats the missed questions skips the scenarios between them.
-  const path = pathOf(gallery, chapter);
-  const at = path.findIndex((each) => each.id === id);
-  const missed = at < 0 ? undefined : path.slice(at + 1).find((each) => reopened.includes(each.id));
+  const scenarios = scenariosOfChapter(gallery, chapter);
+  const at = scenarios.findIndex((each) => each.id === id);
+  const missed = at < 0 ? undefined : scenarios.slice(at + 1).find((each) => reopened.includes(each.id));
   return missed ? { ...missed, listedIn: chapter } : nextScenario(gallery, id, chapter);
 }
 
