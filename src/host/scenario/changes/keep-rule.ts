@@ -8,15 +8,13 @@ import { areSiblings } from '../../documents/create-scenario';
 import { currentText, filesIn, loadExtendedFiles, mayExtend } from '../../documents/extended-files';
 import { configuredAuthor } from '../../documents/note-author';
 import { readerNotesOf } from '../../documents/notes-files';
+import { notesIndex } from '../../documents/notes-index';
 import { isInRepository } from '../../documents/repository';
-import { SCENARIO_FILES } from '../../documents/scenario-files';
-import { findFiles, nameOf } from '../../files';
+import { nameOf } from '../../files';
 import { isSameUri } from '../../uris';
 import type { OpenScenario } from '../open/open-scenario';
 import { contradictionOf } from '../what-if/contradiction';
 import { changesRun } from '../what-if/what-if';
-
-const MAX_SEARCHED_FILES = 1_000;
 
 /** Resolves to the reason why *Keep* writes a variant by default, or to undefined if it edits the file. */
 export async function reasonForVariant(uri: Uri, scenario: OpenScenario): Promise<string | undefined> {
@@ -49,7 +47,10 @@ function losesNotedEvent(notes: readonly ReaderNote[], before: Trace, after: Tra
 /** Finds a scenario in the same folder or the workspace that extends this one, and whose run would change with it. */
 async function findVariantOf(uri: Uri): Promise<Uri | undefined> {
   const siblings = (await filesIn(Uri.joinPath(uri, '..'))).map((name) => Uri.joinPath(uri, '..', name));
-  const inWorkspace = await findFiles(SCENARIO_FILES.pattern, '**/node_modules/**', MAX_SEARCHED_FILES);
+  // The rule is evaluated at each step of a what-if, so it uses the index instead of a search.
+  const inWorkspace = (await notesIndex().scenarios())
+    .filter(({ text = '' }) => mayExtend(text))
+    .map((file) => file.uri);
   const candidates = [...siblings, ...inWorkspace.filter((each) => !areSiblings(each, uri))];
   const extendsIt = await Promise.all(
     candidates.map(async (candidate) => {

@@ -54,8 +54,9 @@ export async function keep(
   // The stored variant would lack an added expectation.
   const mayReuse = variant === undefined && steps.every((each) => each.changesRun);
   const equal = mayReuse && feed.run ? await equalVariants(uri, feed.run) : [];
+  const existing = equal.find((each) => !whatIf.isOpenOn(each));
   const kept = await writeVariant(host, {
-    existing: equal.find((each) => !whatIf.isOpenOn(each)),
+    existing,
     source: uri,
     text,
     steps,
@@ -69,7 +70,8 @@ export async function keep(
   if (kept === undefined) return undefined;
   whatIf.end(view);
   const reason = obstacle === undefined ? '' : `, because ${obstacle}`;
-  window.setStatusBarMessage(`Kept as a new scenario${reason}.`, STATUS_MS);
+  const status = existing ? `Already kept as ${nameOf(existing)}.` : `Kept as a new scenario${reason}.`;
+  window.setStatusBarMessage(status, STATUS_MS);
   return kept;
 }
 
