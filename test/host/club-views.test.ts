@@ -143,6 +143,28 @@ test('a chapter marks its missed questions, and asks only those again', async ()
   expect((await chapter())[0]!.label).toBe('Ask 1 missed question again');
 });
 
+test('a chapter asks a missed prediction that has left its path, and a missed question of its notes', async () => {
+  const window = openWindow({});
+  const askRow = async (): Promise<Row> => (await rowsOf(window, 'gallery', '9.'))[0]!;
+  const section = 'ch9/linearizability#linearization-points';
+  await settled(window, window.execute('faultline.openItem', 'quorum-write-back'));
+  await settled(window, pageOf(window).send({ type: 'answered', question: `${section}:1`, how: 'wrong' }));
+  expect((await rowsOf(window, 'gallery')).find(({ label }) => label.startsWith('9.'))!.description).toBe('1 missed');
+  await settled(window, pageOf(window).send({ type: 'predicted', how: 'wrong' }));
+  expect((await askRow()).label).toBe('Ask 2 missed questions again');
+
+  await click(window, await askRow());
+  expect(activeTab(window).input.uri.path).toContain('quorum-write-back');
+  expect(pageOf(window).commands.splice(0)).toContain('predict');
+  await settled(window, pageOf(window).send({ type: 'predicted', how: 'right' }));
+
+  await click(window, await askRow());
+  expect(activeTab(window).input.uri.path).toContain('quorum-write-back');
+  expect(pageOf(window).commands).toEqual([`showPage ${section}`]);
+  await settled(window, pageOf(window).send({ type: 'answered', question: `${section}:1`, how: 'right' }));
+  expect((await askRow()).label).not.toContain('missed');
+});
+
 test('a note that is requested for a replaced run opens its form in the what-if', async () => {
   const window = openWindow({ 'mine.scenario.yaml': SCENARIO });
   await settled(window, window.execute('vscode.open', ORIGINAL));
@@ -199,6 +221,47 @@ test('equal notes of two authors are shown in order of date, and the selected on
   expect(authors()).toEqual(['Maria', 'Anna']);
   await settled(window, window.execute('faultline.deleteNote', { note: { text: 'Yes.', side: true, after: 0 } }));
   expect(authors()).toEqual(['Anna']);
+});
+
+test('a what-if and its presentation have the notes of the equal variants, each once', async () => {
+  const variant = 'faultline: 1\nextend: mine.scenario.yaml\nseed: 8\n';
+  const window = openWindow({
+    'mine.scenario.yaml': `${SCENARIO}seed: 7\n`,
+    'mine.maria.notes.md': notesOn('mine.scenario.yaml', 'Maria', '2026-12-01', 'On the original.'),
+    'a.scenario.yaml': variant,
+    'a.anna.notes.md': notesOn('a.scenario.yaml', 'Anna', '2026-12-10', 'On the variant.'),
+    'b.scenario.yaml': variant,
+    'b.anna.notes.md': notesOn('b.scenario.yaml', 'Anna', '2026-12-10', 'On the variant.'),
+  });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  await settled(window, window.execute('faultline.anotherSeed'));
+  expect(pageOf(window).notes.map(({ text }) => text)).toEqual(['On the variant.']);
+  const target = Uri.file(`${FOLDER}/page.html`);
+  await settled(window, window.execute('faultline.exportPlayer', { uri: ORIGINAL, target }));
+  const html = window.disk.read(target);
+  expect([html.includes('On the variant.'), html.includes('On the original.')]).toEqual([true, false]);
+});
+
+test('a notes file that two variants show is counted once', async () => {
+  const window = openWindow({
+    'mine.scenario.yaml': SCENARIO,
+    'a.scenario.yaml': variantOf('mine.scenario.yaml', 'A'),
+    'b.scenario.yaml': variantOf('mine.scenario.yaml', 'B'),
+    'b.notes.md': notesOn('a.scenario.yaml', 'Anna', '2026-12-10', 'Mine.'),
+  });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  expect(pageOf(window).variants!.notes).toBe(1);
+});
+
+test('Keep writes a variant if a scenario in another folder extends the file', async () => {
+  const window = openWindow({ 'mine.scenario.yaml': 'faultline: 1\nmodel: request-reply\n' });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  await settled(window, window.execute('faultline.anotherSeed'));
+  expect(pageOf(window).keepTarget).toBe('file');
+  const extending = 'faultline: 1\nextend: ../mine.scenario.yaml\n';
+  await settled(window, window.disk.write(Uri.file(`${FOLDER}/week/a.scenario.yaml`), extending));
+  await settled(window, window.execute('faultline.anotherSeed'));
+  expect(pageOf(window).keepTarget).toBe('variant');
 });
 
 test('the original lists each variant with the outcome of its run, and follows their files', async () => {

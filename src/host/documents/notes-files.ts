@@ -28,9 +28,17 @@ const parsedFiles = new WeakMap<IndexedFile, ParsedNotesFile>();
  * Resolves to the files that a run shows, in the order of their paths. A `quick` lookup reads only the files that are
  * named after the run, so it omits those that the user has renamed.
  */
-export async function notesFilesOf(uri: Uri, mode?: 'quick'): Promise<NotesFile[]> {
-  const run = await notesIndex().respelled(uri);
-  return withoutCopies((await candidatesOf(run, mode)).filter(({ runs }) => runs.includes(addressOfUri(run))));
+export function notesFilesOf(uri: Uri, mode?: 'quick'): Promise<NotesFile[]> {
+  return notesFilesOfAll([uri], mode);
+}
+
+/** Resolves to the files of equal runs. A note that several of them have is in the `notes` of only one file. */
+export async function notesFilesOfAll(uris: readonly Uri[], mode?: 'quick'): Promise<NotesFile[]> {
+  const lists = await mapConcurrently(uris, async (uri) => {
+    const run = await notesIndex().respelled(uri);
+    return (await candidatesOf(run, mode)).filter(({ runs }) => runs.includes(addressOfUri(run)));
+  });
+  return withoutCopies([...new Map(lists.flat().map((file) => [file.address, file])).values()]);
 }
 
 /** Resolves to a warning for each notes file of a run, or with its name, that is not parsed completely. */

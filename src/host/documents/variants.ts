@@ -36,10 +36,10 @@ function referenceOf(file: IndexedFile): OriginalReference {
   return reference;
 }
 
-/** Resolves to the notes of the workspace's notes files, by the address of their run. */
+/** Resolves to the notes of the workspace's notes files, by the address of their first run, as in *My Notes*. */
 export async function notesByRun(): Promise<Map<string, ReaderNote[]>> {
   const byRun = new Map<string, ReaderNote[]>();
   for (const { notes, runs } of await allNotesFiles())
-    for (const run of runs) for (const note of notes) addTo(byRun, run, note);
+    if (runs[0] !== undefined) for (const note of notes) addTo(byRun, runs[0], note);
   return byRun;
 }

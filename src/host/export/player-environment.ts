@@ -9,6 +9,7 @@ import type { DeckInput } from '../../player/build-deck';
 import type { DocumentHost } from '../../player/document';
 import { PageError, checkLength } from '../../player/embed-run';
 import type { Environment, FolderContent, LoadedRun, Workspace } from '../../player/environment';
+import { pinReaderNotes } from '../../player/reader-notes';
 import { openDraft } from '../../scenario/edit/draft';
 import { isBundled } from '../bundled-files';
 import { loadScenarioFiles } from '../code/protocol-files';
@@ -16,15 +17,15 @@ import { runJob } from '../code/run-job';
 import { shownWhatIf } from '../code/shown-what-if';
 import { isScenario, openSide } from '../compare/compare-sides';
 import { addressOfUri, notesIndex, uriAt } from '../documents/notes-index';
-import { pinnedReaderNotes } from '../documents/pinned-reader-notes';
 import { linkedFile } from '../documents/run-address';
-import { allNotesFiles, annotatedRuns, readerNotesOf } from '../documents/notes-files';
+import { allNotesFiles, annotatedRuns, notesFilesOfAll, readerNotesOf } from '../documents/notes-files';
 import { exists, isFolder, latestTextOf } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { isStudyNotes, studyPath } from '../documents/study-files';
 import { resultOf } from '../slices';
 import { pathInside } from '../uris';
+import { ownersOfNotes } from '../view/feed';
 import type { LiveRun } from '../view/feed';
 
 /** After cancellation, the methods reject with a `CancellationError`. If `input` is one scenario, its what-if is exported. */
@@ -127,9 +128,10 @@ async function loadRun(host: Host, uri: Uri, isOnlyInput: boolean, token: Cancel
   const isShown = !isScenario(uri) && shown?.over === true && shown.compared === undefined;
   if (whatIf?.run.over === false) throw new PageError('the what-if is still running');
   const { trace, notes, missing } = whatIf?.run ?? (isShown ? shown : await readRun(host, uri, token));
+  const written = (await notesFilesOfAll(ownersOfNotes(uri, whatIf?.run))).flatMap((file) => file.notes);
   const all = [
     ...notes.filter(({ isInNotesFile }) => isInNotesFile !== true),
-    ...(await pinnedReaderNotes(uri, trace, notes)),
+    ...pinReaderNotes(written, trace, notes),
   ];
   if (!isScenario(uri)) return { trace, notes: all, missing };
   const text = whatIf?.text ?? (await textOf(uri));

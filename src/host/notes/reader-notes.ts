@@ -4,7 +4,7 @@ import { isBundled } from '../bundled-files';
 import { DIAGNOSTIC_SOURCE, toDiagnostic } from '../documents/diagnostics';
 import { newSignal } from '../signal';
 import type { Signal } from '../signal';
-import { untilReplaced } from '../view/feed';
+import { ownersOfNotes, untilReplaced } from '../view/feed';
 import type { Feed, LiveRun } from '../view/feed';
 import { notesIndex } from '../documents/notes-index';
 
@@ -96,11 +96,9 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
     async function read(mode?: 'quick'): Promise<void> {
       const { run } = feed;
       if (run?.over !== true || run.compared !== undefined) return;
-      const { notesFilesOf, omissionWarningsOf } = await import('../documents/notes-files');
+      const { notesFilesOfAll, omissionWarningsOf } = await import('../documents/notes-files');
       const equal = run.info.isWhatIf ? await findEqualVariants(run) : [];
-      const files = (
-        await Promise.all((equal.length > 0 ? equal : [uri]).map((each) => notesFilesOf(each, mode)))
-      ).flat();
+      const files = await notesFilesOfAll(ownersOfNotes(uri, { equalVariants: equal }), mode);
       const warnings = await omissionWarningsOf(uri, files);
       const { pinReaderNotes } = await import('../../player/reader-notes');
       if (isDisposed || feed.run !== run) return;

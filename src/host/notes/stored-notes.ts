@@ -12,7 +12,7 @@ import type { PinnedNote } from '../../rpc/messages';
 import { findNote } from '../../rpc/named-note';
 import type { NamedNote } from '../../rpc/named-note';
 import { applyEdit, minimizeEdit } from '../../scenario/edit/text-edit';
-import { notesFilesOf } from '../documents/notes-files';
+import { notesFilesOfAll } from '../documents/notes-files';
 import { NOT_CONFIRMED, mayChangeStoredNote } from './note-consent';
 import type { NoteChange } from './note-consent';
 import { offerUndo } from './note-undo';
@@ -51,7 +51,7 @@ export async function deleteStoredNote(runs: readonly Uri[], named: NamedNote): 
 }
 
 async function editNote(runs: readonly Uri[], named: NamedNote, change: NoteChange, plan: Plan): Promise<Outcome> {
-  const files = (await Promise.all(runs.map((run) => notesFilesOf(run)))).flat();
+  const files = await notesFilesOfAll(runs);
   // Equal texts are told apart by their position, so the order must be that of the view.
   const shown = inDateOrder(
     files.flatMap((file) => file.notes.map((note) => ({ ...identityOf(note), date: note.date, file, note }))),

@@ -58,6 +58,7 @@ export class Page {
     else if (message.type === 'writeNote') this.offer = message.offer;
     else if (message.type === 'command') this.commands.push(message.command);
     else if (message.type === 'predict') this.commands.push('predict');
+    else if (message.type === 'showPage') this.commands.push(`showPage ${message.see}`);
     else if (message.type === 'failure') this.formErrors.push(message.message);
     else if (message.type === 'response' && message.id === 2) this.outcome = message.result as VariantOutcome;
     else if (message.type === 'response') this.onNoteWritten(message.result as NoteWritten);
