@@ -42,9 +42,12 @@ export function titleInBothEditions({ id, title }: Chapter): string {
   return Object.hasOwn(SECOND_EDITION, id) ? `${title} (2nd ed. ${SECOND_EDITION[id]})` : title;
 }
 
+/** Short forms of the names that the side bar would truncate at its default width. */
+const SHORT_TOPICS: ReadonlyMap<string, string> = new Map([['ch8', 'Distributed Systems']]);
+
 /** Example: “5. Replication”. The name identifies a chapter in both editions. */
-export function numberedName({ title, topic }: Chapter): string {
-  return topic === '' ? title : `${title.replace(/^Chapters? /, '')}. ${topic}`;
+export function numberedName({ id, title, topic }: Chapter): string {
+  return topic === '' ? title : `${title.replace(/^Chapters? /, '')}. ${SHORT_TOPICS.get(id) ?? topic}`;
 }
 
 /** Omits empty chapters. A folder without a known title comes last, under its own name. */

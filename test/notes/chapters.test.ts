@@ -1,8 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { chaptersOf } from '../../src/notes/chapters';
+import { CHAPTERS, chaptersOf, numberedName } from '../../src/notes/chapters';
 import type { GalleryNote, GalleryScenario } from '../../src/notes/gallery';
 
 describe('chapter tree', () => {
+  test('has chapter names that fit the side bar at its default width', () => {
+    const chapters = chaptersOf({ scenarios: [...CHAPTERS.keys()].map((id) => scenario(id, id)), notes: [] });
+    expect(chapters.map(numberedName)).toEqual([
+      '1–4. Foundations',
+      '5. Replication',
+      '6. Partitioning',
+      '7. Transactions',
+      '8. Distributed Systems',
+      '9. Consistency and Consensus',
+    ]);
+  });
+
   test('sorts chapters in book order with unknown ones last', () => {
     const chapters = chaptersOf({
       scenarios: [scenario('x', 'ch8'), scenario('y', 'ch10'), scenario('z', 'ch5')],

@@ -46,7 +46,7 @@ test('npm start has a password, keeps progress, and survives a second start', { 
         .join('\n'),
     )
     .toContain(NOTE);
-  const chapter = page.locator('.part.sidebar .monaco-list-row', { hasText: '8. The Trouble' }).first();
+  const chapter = page.locator('.part.sidebar .monaco-list-row', { hasText: '8. Distributed Systems' }).first();
   await expect.poll(() => chapter.innerText()).toMatch(/1\/\d+/);
 
   // WSL cannot bind a socket in a clone on a Windows drive.

@@ -38,7 +38,7 @@ async function openGalleryWithKeyboard(workbench: Workbench): Promise<void> {
   await workbench.screenshot('installed');
   // Collapsing the other view leaves more room for the chapters.
   await page.locator('.pane-header', { hasText: 'In This Workspace' }).click();
-  await page.locator('.part.sidebar .monaco-list-row', { hasText: '8. The Trouble' }).first().click();
+  await page.locator('.part.sidebar .monaco-list-row', { hasText: '8. Distributed Systems' }).first().click();
   await (await galleryRow(workbench, 'chapter notes and')).click();
 }
 
@@ -120,7 +120,7 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
 
 async function trackReadingProgress(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
-  const chapter = await galleryRow(workbench, '8. The Trouble');
+  const chapter = await galleryRow(workbench, '8. Distributed Systems');
   await view.locator('.view').press('Home');
   for (let step = 2; step <= 5; step++) {
     await view.locator('.view').press('ArrowRight');
