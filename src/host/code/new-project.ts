@@ -8,6 +8,9 @@ import { freeName } from '../free-name';
 import type { Host } from '../host';
 import { chooseRoot, createProject, readBundledText } from './project-files';
 
+/** At 1280 pixels, this fits the longest line of a starter and keeps the diagram's toolbar in one row. */
+const STARTER_CODE_SHARE = 0.62;
+
 interface NamePrompt {
   readonly title: string;
   readonly prompt: string;
@@ -26,7 +29,8 @@ export async function copyStarter(host: Host, starter: Starter, argument?: unkno
   const prompt = 'Name of the flow and of its new folder';
   const folder = await chooseFolder(argument, { title: OWN_SERVICES, prompt, defaultName: starter.id });
   if (folder === undefined) return undefined;
-  return createProject(host, folder.root, folder.name, await starterProject(starter, folder.name, readBundledText));
+  const project = await starterProject(starter, folder.name, readBundledText);
+  return createProject(host, folder.root, folder.name, { ...project, codeShare: STARTER_CODE_SHARE });
 }
 
 /** Resolves to an unused name in a workspace folder. It prompts for the name unless `argument` is a valid one. */

@@ -1,6 +1,5 @@
 /** Writes the files of a protocol or a puzzle into the workspace, and opens the code beside its diagram. */
 import { Uri, ViewColumn, commands, window, workspace } from 'vscode';
-import { PUZZLES } from '../../puzzles/catalogue';
 import { writeVerified } from '../write-file';
 import { exists } from '../files';
 import type { Host } from '../host';
@@ -8,6 +7,7 @@ import { SCENARIO_EDITOR, openWithWordWrap } from '../open';
 import { isWritable } from '../writable';
 import { packageUri } from './package-uri';
 import { API_FILE, PENDING_PROJECT } from './project-names';
+import type { PendingProject } from './project-names';
 
 export interface Project {
   /** The text of each file, by name. */
@@ -15,6 +15,8 @@ export interface Project {
   /** The names of the two files to open. */
   readonly code: string;
   readonly scenario: string;
+  /** The code's fraction of the editor's width. If it is set, the side bar closes. */
+  readonly codeShare?: number;
 }
 
 /**
@@ -48,40 +50,39 @@ export async function createProject(host: Host, root: Uri, path: string, project
     if (!(await exists(uri))) await writeVerified(uri, text);
   }
   const [code, scenario] = [Uri.joinPath(folder, project.code), Uri.joinPath(folder, project.scenario)];
-  if (workspace.getWorkspaceFolder(folder) !== undefined) await openProject(code, scenario);
+  const { codeShare } = project;
+  if (workspace.getWorkspaceFolder(folder) !== undefined) await openProject(code, scenario, codeShare);
   else {
     // Opening a folder restarts the extension, which then opens the project.
-    await host.memory.update(PENDING_PROJECT, [code.toString(), scenario.toString()]);
+    await host.memory.update(PENDING_PROJECT, [
+      code.toString(),
+      scenario.toString(),
+      codeShare,
+    ] satisfies PendingProject);
     await commands.executeCommand('vscode.openFolder', root);
   }
   return scenario;
 }
 
 /** Opens the code on the left, with the focus, and the diagram on the right. */
-export async function openProject(code: Uri, scenario: Uri): Promise<void> {
+export async function openProject(code: Uri, scenario: Uri, codeShare: number | undefined): Promise<void> {
   const showCode = (): Thenable<unknown> =>
     window.showTextDocument(code, { viewColumn: ViewColumn.One, preview: false });
   await openWithWordWrap(code, showCode);
   const options = { viewColumn: ViewColumn.Two, preview: false, preserveFocus: true };
   await commands.executeCommand('vscode.openWith', scenario, SCENARIO_EDITOR, options);
-  if (isPuzzle(code, scenario)) await makeRoomForPuzzle();
+  if (codeShare !== undefined) await widenCodeColumn(codeShare);
   // A new group becomes active despite `preserveFocus`, and an active diagram would scroll the task out of view.
   if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One) await showCode();
 }
 
-function isPuzzle(code: Uri, scenario: Uri): boolean {
-  return PUZZLES.some(
-    ({ starter, scenarios }) => code.path.endsWith(`/${starter}`) && scenario.path.endsWith(`/${scenarios[0]}`),
-  );
-}
-
-/** On a laptop, the lines of a task fit only without the side bar, and in the larger of two columns. */
-async function makeRoomForPuzzle(): Promise<void> {
+/** On a laptop, the lines of a puzzle or a starter fit only without the side bar, and in the larger of two columns. */
+async function widenCodeColumn(share: number): Promise<void> {
   await commands.executeCommand('workbench.action.closeSidebar');
   if (window.tabGroups.all.length === 2)
     await commands.executeCommand('vscode.setEditorLayout', {
       orientation: 0,
-      groups: [{ size: 0.64 }, { size: 0.36 }],
+      groups: [{ size: share }, { size: 1 - share }],
     });
 }
 

@@ -3,8 +3,9 @@
 /** The type declarations of the protocol API, which each project folder gets. */
 export const API_FILE = 'faultline.d.ts';
 
-/** Key in the global state: the URIs of the code and the scenario to open once their folder is open. */
+/** Key in the global state: the project to open once its folder is open. */
 export const PENDING_PROJECT = 'faultline.pendingProject';
+export type PendingProject = readonly [codeUri: string, scenarioUri: string, codeShare?: number | undefined];
 
 /** URI scheme of the read-only solutions of the puzzles. */
 export const SOLUTION_SCHEME = 'faultline-solution';

@@ -2,6 +2,7 @@
 import { Disposable, Uri, commands, workspace } from 'vscode';
 import type { Host } from '../host';
 import { PENDING_PROJECT, SOLUTION_SCHEME } from '../code/project-names';
+import type { PendingProject } from '../code/project-names';
 
 export function registerProtocolCommands(host: Host): Disposable {
   openPendingProject(host).catch(host.onError);
@@ -22,8 +23,11 @@ export function registerProtocolCommands(host: Host): Disposable {
 }
 
 async function openPendingProject({ memory }: Host): Promise<void> {
-  const [code, scenario] = memory.get<string[]>(PENDING_PROJECT, []).map((each) => Uri.parse(each, true));
-  if (code === undefined || scenario === undefined || workspace.getWorkspaceFolder(code) === undefined) return;
+  const [codeUri, scenarioUri, codeShare] = memory.get<PendingProject>(PENDING_PROJECT) ?? [];
+  if (codeUri === undefined || scenarioUri === undefined) return;
+  const [code, scenario] = [Uri.parse(codeUri, true), Uri.parse(scenarioUri, true)];
+  if (workspace.getWorkspaceFolder(code) === undefined) return;
   await memory.update(PENDING_PROJECT, undefined);
-  await (await import('../code/project-files')).openProject(code, scenario);
+  // The stored state is JSON, which turns an undefined item into null.
+  await (await import('../code/project-files')).openProject(code, scenario, codeShare ?? undefined);
 }

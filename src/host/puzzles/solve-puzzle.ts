@@ -56,7 +56,12 @@ async function copyPuzzle(host: Host, puzzle: Puzzle, name: string, answer: stri
   const folder = await chooseAnswerFolder(host, name);
   if (folder === undefined) return undefined;
   const files = { ...(await readPuzzle(puzzle)), [puzzle.starter]: await readPuzzleFile(puzzle, answer) };
-  return createProject(host, folder.root, folder.path, { files, code: puzzle.starter, scenario: puzzle.scenarios[0]! });
+  return createProject(host, folder.root, folder.path, {
+    files,
+    code: puzzle.starter,
+    scenario: puzzle.scenarios[0]!,
+    codeShare: 0.64,
+  });
 }
 
 /** Extracts a puzzle id from a command's argument: an id, an item of the gallery, or the URI of a solution. */

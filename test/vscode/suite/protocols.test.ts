@@ -28,6 +28,8 @@ test('copies a starter, shows its failure, and passes once its remedy is set in 
   const scenario = await commands.executeCommand<vscode.Uri>('faultline.newScenario', 'webhook');
   await statusWhen(scenario, ({ failingRun }) => failingRun === 'shown');
   const code = await workspace.openTextDocument(vscode.Uri.joinPath(scenario, '../webhook.ts'));
+  const { groups } = await commands.executeCommand<{ groups: { size: number }[] }>('vscode.getEditorLayout');
+  assert(groups[0]!.size > 1.5 * groups[1]!.size, 'the code is not in the wider column');
   const links = await commands.executeCommand<vscode.DocumentLink[]>('vscode.executeLinkProvider', code.uri);
   assertEqual(
     links.map(({ range }) => code.getText(range)),
