@@ -1,4 +1,5 @@
 /** Labels on message lines: the message type, a hidden sender or receiver, and the reason for a loss. */
+import { delayedDeliveries } from '../content/delays';
 import { IMPORTANCE } from '../structure/importance';
 import { fitsIn, leftOf, messageLabelCandidates, slantedLabelCandidates } from '../layout/labels';
 import type { LabelBox, LabelRequest } from '../layout/labels';
@@ -13,7 +14,7 @@ import {
 import { displayedBody } from '../../trace/labels/displayed-body';
 import { addTo } from '../../base/collections';
 import { KIND } from '../../trace/trace';
-import type { Plain } from '../../trace/trace';
+import type { EventDetails, Plain } from '../../trace/trace';
 import { shortText, truncatedLine } from '../../base/text';
 import { arrowText, tagsOf } from '../content/arrow-text';
 import type { ArrowText } from '../content/arrow-text';
@@ -140,11 +141,13 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
   const { node } = frame.scene.columns;
   const groups: LabelledLine[][] = [];
   const fansOut = new Map<string, LabelledLine[]>();
+  const delayed = markedDelays(frame);
   lines.forEach((line, k) => {
     if (line.away !== undefined)
       return requestHiddenPeerLabel(frame, line, line.end >= 0 ? line.end : line.send, classes[k]!);
-    const [plain, faultyRole] = [arrowText(frame, line), liarOf(frame.scene, line.send)];
-    const text = faultyRole === '' ? plain : { ...plain, suffix: `${plain.suffix} (${faultyRole})` };
+    const plain = arrowText(frame, line);
+    const remark = liarOf(frame.scene, line.send) || (delayed.has(line.end) ? 'delayed' : '');
+    const text = remark === '' ? plain : { ...plain, suffix: `${plain.suffix} (${remark})` };
     const labelled = { line, text, className: `label type ${classes[k]}${text.isResult ? ' result' : ''}` };
     // A node's perspective may contain only some arrows of a fan.
     if (!frame.whole || frame.knowledge !== undefined || line.send < 0 || line.fate === 'duplicate')
@@ -166,6 +169,17 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
     if (frame.whole) requestStoryLabel(frame, arrows, fallbacks, text, className);
     else requestLabel(frame, line, text, className);
   }
+}
+
+/** Returns the delayed deliveries in the story of a user's protocol, which has no note to point them out. */
+function markedDelays({ events, scene, whole }: Frame): ReadonlySet<number> {
+  if (!whole || scene.info.header.show?.labelsOperations !== true) return new Set();
+  // A duplicate, and a message that waits at a paused node, have their own marks.
+  const ordinary = events.filter((event) => {
+    const { arrived, duplicate } = (scene.details.get(event) ?? {}) as Partial<EventDetails['deliver']>;
+    return arrived === undefined && duplicate === undefined;
+  });
+  return delayedDeliveries(scene, ordinary);
 }
 
 function requestStoryLabel(

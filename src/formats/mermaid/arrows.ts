@@ -1,5 +1,6 @@
 /** Selects the messages of a sequence diagram, and converts each one to a line. */
 import type { MessageRef } from '../../diagram/content/arrow-text';
+import { delayedDeliveries } from '../../diagram/content/delays';
 import { foldLabel } from '../../diagram/content/fold-labels';
 import { originGlyphOf } from '../../diagram/content/origin-glyphs';
 import { liarOf } from '../../diagram/content/roles';
@@ -15,7 +16,6 @@ import { findResponses } from '../../trace/responses';
 import { KIND } from '../../trace/trace';
 import type { ClockText } from './clocks';
 import { NO_LANE } from './constraints';
-import { delayedDeliveries } from './delays';
 import { fateRemarks, nameOf } from './message-label';
 import type { Arrow, Note } from './statements';
 

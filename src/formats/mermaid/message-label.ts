@@ -2,6 +2,7 @@
 import { formatDuration } from '../../base/duration';
 import { arrowText } from '../../diagram/content/arrow-text';
 import type { MessageRef } from '../../diagram/content/arrow-text';
+import { latencyOf } from '../../diagram/content/delays';
 import { fateNames } from '../../diagram/content/fate';
 import { rejectionOf } from '../../diagram/content/rejections';
 import { isRepeatedIn } from '../../diagram/content/repeats';
@@ -12,7 +13,6 @@ import { vectorOn } from '../../diagram/content/vector-clocks';
 import type { Scene } from '../../diagram/scene/scene';
 import { markText } from '../../trace/labels/mark-text';
 import { KIND, kindOf, labelOf, triggerOf } from '../../trace/trace';
-import { latencyOf } from './delays';
 
 /** Max number of the sender's events that are searched for a remark. */
 const MAX_SEARCHED = 200;

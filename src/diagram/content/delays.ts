@@ -1,7 +1,7 @@
-/** Finds the messages whose time in transit a horizontal arrow must state. */
+/** Finds the messages whose label says that they are delayed, because their arrow does not show the time in transit. */
 import { addTo } from '../../base/collections';
-import { hasTime, isTimed } from '../../diagram/scene/scene';
-import type { Scene } from '../../diagram/scene/scene';
+import { hasTime, isTimed } from '../scene/scene';
+import type { Scene } from '../scene/scene';
 import { KIND } from '../../trace/trace';
 import { isClusterLog } from '../../trace/cluster/report';
 
