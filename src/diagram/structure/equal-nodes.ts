@@ -9,6 +9,7 @@ import { addTo } from '../../base/collections';
 import { explainedOf } from '../../trace/span-report/explained';
 import { figuresIn } from '../../trace/figures/declared';
 import { listOf } from '../../trace/figures/values';
+import { isFinalCheck } from '../../trace/final-checks';
 import { phraseTextOf } from '../../trace/labels/phrases';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
@@ -97,11 +98,17 @@ function neededNodes(trace: Trace, story: ReadonlySet<number>, withPeers: boolea
     if (trace.kind[event] === KIND.partition) for (const name of partitionGroups(detail).flat()) names.add(name);
     if (show?.clients?.includes(id) === true) clientRoles.add(role);
   }
+  if (failsFinalCheck(trace)) for (const { role } of nodes) roles.add(role);
   for (const figure of figuresIn(trace.header)) {
     const shared = figure.is === 'spread' || figure.lane === false ? [] : listOf(figure.role);
     if (shared.some((role) => roles.has(role))) for (const role of shared) roles.add(role);
   }
   return nodes.map(({ id, role }) => names.has(id) || (withPeers && roles.has(role) && !clientRoles.has(role)));
+}
+
+/** Whether a user's protocol fails a final check. The cause may be an idle node, such as one that never got an event. */
+function failsFinalCheck(trace: Trace): boolean {
+  return trace.header.show?.labelsOperations === true && isFinalCheck(trace, trace.header, trace.length - 1);
 }
 
 /** Groups the nodes that have the same head. `drawn` has the descriptions that the lane of any of them draws. */

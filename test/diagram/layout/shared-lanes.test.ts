@@ -119,6 +119,18 @@ export class User extends Client {
     expect(lanesOf(runProtocol(protocol, keys).trace).sort()).toEqual(['alice', 'r1 r2 r3']);
   });
 
+  test.each([
+    ['atEnd', ['orders', 'shipping']],
+    ['always', ['orders']],
+  ])('an idle service keeps its lane only if a final check fails: %s', { tags: 'slow' }, (rules, lanes) => {
+    const protocol = `${IMPORTS}
+export class Orders extends Client { placed = false; async place() { this.placed = true; } }
+export class Shipping extends Node { ship() {} }
+export const ${rules}: Rules = { shipped: (world) => !world.one(Orders).placed || 'the order is not shipped' };`;
+    const keys = 'workload: [{ at: 0ms, client: orders, op: place }]\nuntil: 1s';
+    expect(lanesOf(runProtocol(protocol, keys).trace)).toEqual(lanes);
+  });
+
   test('an event with a note is drawn itself', () => {
     const trace = paxos('', 'a1, a2, a3, a4');
     const noted = ['a1', 'a3'].map((name) => eventOf(trace, KIND.deliver, name));
