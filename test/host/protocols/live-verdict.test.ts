@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { CheckControl, CheckResult } from '../../../src/host/scenario/open/live-verdict';
+import { runEditedFailure } from '../../../src/host/scenario/what-if/what-if-edits';
 import { outcomeTitle, outcomesOf } from '../../../src/scenario/language/lenses';
 import { KIND } from '../../../src/trace/trace';
 import { CODE, EXAMPLE, SCENARIO, UNSAFE_CODE, lineOf, openProtocol } from './open-protocol';
@@ -36,6 +37,15 @@ describe('live verdict', () => {
       expect([live.verdict?.state, live.failing, feed.run]).toEqual(['passed', undefined, open.run]);
     },
   );
+
+  test('keeps the chapter link of the scenario on the failing run and its what-if', { tags: 'slow' }, async () => {
+    const see = 'ch8/unreliable-networks#idempotency-keys';
+    const { live } = await openProtocol(UNSAFE_CODE, `${EXAMPLE.scenario}notes: [{ text: No loss., see: "${see}" }]\n`);
+    const { run } = live.failing!;
+    const draft = { scenario: { ...run.scenario!, notes: [] }, text: '' };
+    const whatIf = await runEditedFailure(draft as never, [], run);
+    expect([run.notes, whatIf.notes]).toEqual([[{ event: -1, see }], [{ event: -1, see }]]);
+  });
 
   test('shows the own run after an edit of the scenario, until the code changes', { tags: 'slow' }, async () => {
     const { open, feed, live, edit } = await openProtocol(UNSAFE_CODE);

@@ -144,7 +144,9 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     };
     const { state, text, failure } = await check({ cancellation, hasTimeLimit, onProgress });
     const found =
-      isCurrent() && failure ? { run: await runFailure(failure), event: failure.event, rule: failure.rule } : undefined;
+      isCurrent() && failure
+        ? { run: await runFailure(failure, open.parsed?.scenario?.notes), event: failure.event, rule: failure.rule }
+        : undefined;
     if (isCurrent()) finish({ state, text }, found);
   }
 
@@ -172,13 +174,17 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   }
 }
 
-async function runFailure({ scenario, text, event, rule, faults }: Failure): Promise<LiveRun> {
+/** `notes` are those of the checked scenario. They describe another run, so only their first chapter link is kept. */
+async function runFailure(
+  { scenario, text, event, rule, faults }: Failure,
+  notes: Scenario['notes'] = [],
+): Promise<LiveRun> {
   const injected = faults.length === 0 ? 'No further fault is needed' : faults.join('; ');
   const described: Scenario = {
     ...scenario,
     title: rule === undefined ? 'Smallest failing run' : `Smallest failing run: ${rule}`,
     about: `${injected[0]!.toUpperCase()}${injected.slice(1)}.`,
-    notes: [],
+    notes: notes.flatMap(({ see, span }) => (see === undefined ? [] : [{ see, span }])).slice(0, 1),
   };
   const writability = { readOnly: false, bundled: false, isFailingRun: true } as const;
   const { run } = (await runLive(described, writability, { isCancellationRequested: false }, () => {}))!;

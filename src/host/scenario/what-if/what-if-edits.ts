@@ -86,7 +86,8 @@ export async function runEditedFailure(
   steps: readonly WhatIfStep[],
   original: LiveRun,
 ): Promise<LiveRun> {
-  const described = asChangedRun({ ...scenario, expect: [] }, describeSteps(steps));
+  const notes = original.scenario?.notes ?? [];
+  const described = asChangedRun({ ...scenario, expect: [], notes }, describeSteps(steps));
   const writability = { readOnly: false, bundled: false, isFailingRun: true, isWhatIf: true } as const;
   const { run } = (await runLive(described, writability, NEVER, () => {}))!;
   run.scenario = described;
