@@ -1,4 +1,4 @@
-// Regenerates the screenshots of a puzzle, which the walkthrough and the README share, in a real VS Code with the
+// Regenerates the screenshots of a puzzle, which the walkthrough and the manual share, in a real VS Code with the
 // packaged extension. Run `npm run package`, then
 //   node scripts/pictures/puzzle-pictures.mjs [folder]
 // The default folder is media/walkthrough. Review each image before committing. The images ship, so they are

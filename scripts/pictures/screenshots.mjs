@@ -19,7 +19,7 @@ import { frameWith, waitForStableDom, openFile } from '../vscode/workbench-page.
 const DARK = 'Default Dark Modern';
 const LIGHT = 'Default Light Modern';
 const STEPS_TO_VIOLATION = 7;
-const STARTER_HEADER_LINES = 13;
+const STARTER_LAST_LINE = 41;
 const LAPTOP = { width: 1280, height: 720 };
 const NOTES_FILE = 'chapter-5.md';
 const NOTES = `# Designing Data-Intensive Applications
@@ -95,7 +95,6 @@ async function capture({ name, theme, size, file, recording, log, notes, starter
   if (notes !== undefined) writeFileSync(join(folder, NOTES_FILE), notes);
   const settings = {
     'editor.cursorBlinking': 'solid',
-    ...(starter !== undefined && { 'editor.minimap.enabled': false, 'editor.fontSize': 13 }),
     'workbench.editorAssociations': { '*.otlp.jsonl': 'faultline.recording', '*.log': 'faultline.recording' },
     'workbench.colorTheme': theme,
     'workbench.layoutControl.enabled': false,
@@ -163,7 +162,7 @@ async function showCounterexample(view, frame) {
   const page = view.page();
   await view.getByRole('button', { name: 'Why, and what prevents it' }).waitFor();
   await page.keyboard.press('ControlOrMeta+1');
-  for (let line = 0; line < STARTER_HEADER_LINES; line++) await page.keyboard.press('Control+ArrowDown');
+  for (let line = 1; line < STARTER_LAST_LINE; line++) await page.keyboard.press('ArrowDown');
   await frame();
 }
 

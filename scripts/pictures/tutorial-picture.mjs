@@ -9,7 +9,7 @@ import { fail, root, say } from '../shell.mjs';
 const folder = join(root, '.cache', 'tutorial');
 const target = join(root, 'media', 'screenshots', 'tutorial.svg');
 const tutorial = readFileSync(join(root, 'docs', 'own-protocols.md'), 'utf8');
-const [code, scenario, explore] = [...tutorial.matchAll(/```\w+\n([^]*?)```/g)].map((match) => match[1]);
+const [code, scenario, explore] = [...tutorial.matchAll(/```(?:ts|yaml)\n([^]*?)```/g)].map((match) => match[1]);
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
