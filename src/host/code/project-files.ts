@@ -71,9 +71,10 @@ export async function openProject(code: Uri, scenario: Uri, codeShare: number | 
   await openWithWordWrap(code, showCode);
   const options = { viewColumn: ViewColumn.Two, preview: false, preserveFocus: true };
   await commands.executeCommand('vscode.openWith', scenario, SCENARIO_EDITOR, options);
-  if (codeShare !== undefined) await widenCodeColumn(codeShare);
   // A new group becomes active despite `preserveFocus`, and an active diagram would scroll the task out of view.
   if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One) await showCode();
+  // A change of the layout focuses the active group. A diagram would take that focus later, when its page has loaded.
+  if (codeShare !== undefined) await widenCodeColumn(codeShare);
 }
 
 /** On a laptop, the lines of a puzzle or a starter fit only without the side bar, and in the larger of two columns. */
