@@ -32,7 +32,7 @@ export function shapesOf(frame: Page | Frame, selector: string): Promise<ShapePo
 export async function clickShape(
   frame: Page | Frame,
   selector: string,
-  options: { button?: 'left' | 'right'; modifiers?: ['Shift'] } = {},
+  options: { button?: 'left' | 'right'; modifiers?: ['Shift']; clickCount?: number } = {},
 ): Promise<void> {
   const [position] = await shapesOf(frame, selector);
   if (position === undefined) throw new Error(`The picture has no ${selector}.`);

@@ -1,6 +1,7 @@
 /** A user-written protocol in Restricted Mode: it runs once the folder is trusted, in the diagram and as a test. */
 import { expect } from 'vitest';
 import { exampleProject } from '../../../../src/user-code/example';
+import { clickShape } from '../../../shapes';
 import { activeTab, statusBarItem } from '../controls';
 import type { Workbench } from '../workbench';
 
@@ -24,7 +25,8 @@ export async function trustAndWriteProtocol(workbench: Workbench): Promise<void>
   await workbench.execute('workbench.action.closeActiveEditor');
   view = await workbench.webview('.banner.verdict.passed');
 
-  await view.locator('.diagram path.mark').first().dblclick({ force: true });
+  await clickShape(view, '.mark', { clickCount: 2 });
+  await statusBarItem(page, /Ln 26, /).waitFor();
   await activeTab(page, 'mine.ts').waitFor();
   await page.locator('.view-overlays [class*="TextEditorDecorationType"]').first().waitFor();
   await workbench.screenshot('protocol-line');

@@ -24,6 +24,8 @@ async function switchExecution(workbench: Workbench): Promise<void> {
   await workbench.openFile('logs/two-executions.log');
   await page.locator('.editor-instance .view-line').first().waitFor();
   await workbench.command('View: Reopen Editor With...');
+  // Until the list of editors replaces the Command Palette, “Faultline” also matches a command.
+  await page.getByPlaceholder(/^Select editor for/).waitFor();
   await quickPickItem(page, 'Faultline').click();
   const view = await workbench.webview('.banner.executions');
   await expectEvent(view, 0, 2);
