@@ -26,7 +26,8 @@ export async function trustAndWriteProtocol(workbench: Workbench): Promise<void>
   view = await workbench.webview('.banner.verdict.passed');
 
   await clickShape(view, '.mark', { clickCount: 2 });
-  await statusBarItem(page, /Ln 26, /).waitFor();
+  // The first mark has the call of `save` and its send, in lines 26 and 27.
+  await statusBarItem(page, /Ln 2[67], /).waitFor();
   await activeTab(page, 'mine.ts').waitFor();
   await page.locator('.view-overlays [class*="TextEditorDecorationType"]').first().waitFor();
   await workbench.screenshot('protocol-line');
