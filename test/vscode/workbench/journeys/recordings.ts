@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { root } from '../../../../scripts/shell.mjs';
-import { activeTab, answerPrompt, quickPickItem } from '../controls';
+import { activeTab, answerPrompt } from '../controls';
 import { expectEvent } from '../diagram';
 import type { Workbench } from '../workbench';
 
@@ -24,9 +24,9 @@ async function switchExecution(workbench: Workbench): Promise<void> {
   await workbench.openFile('logs/two-executions.log');
   await page.locator('.editor-instance .view-line').first().waitFor();
   await workbench.command('View: Reopen Editor With...');
-  // Until the list of editors replaces the Command Palette, “Faultline” also matches a command.
-  await page.getByPlaceholder(/^Select editor for/).waitFor();
-  await quickPickItem(page, 'Faultline').click();
+  // Match the label alone: a reused row keeps the hidden text of an earlier separator, “Bundled with Faultline”.
+  const label = page.locator('.quick-input-list .label-name:visible', { hasText: /^Faultline$/ });
+  await label.first().click();
   const view = await workbench.webview('.banner.executions');
   await expectEvent(view, 0, 2);
   await view.getByLabel('Execution', { exact: true }).selectOption({ label: '2: evening' });
