@@ -51,15 +51,66 @@ describe.each([
     ['loop, poll, break done, stop, end, wait, end, close', ['poll wait close', 'poll stop close']],
     ['alt open -> paid, m1, else x -> y, m2, end', ['m1', 'm2']],
     ['par x, m1, and y, m2, end', ['m1 m2']],
-    ['alt x, m1, end, opt y, m2, end', ['m2', 'm1 m2']],
+    ['alt x, m1, end, opt y, m2, end', ['m1 m2', 'm2']],
+    ['m1, alt smaller, m2, end, alt current, m3, end', ['m1 m2 m3', 'm1 m3', 'm1 m2']],
+    ['m1, alt sign-in, m2, alt x, 401, end, end', ['m1 m2', 'm1', 'm1 m2 401']],
+    ['m1, alt sign-in, alt x, m2, else y, error, end, end', ['m1 m2', 'm1 error', 'm1']],
     [
       'ask, alt taken, 409, end, hold, alt busy, 503, end, 201',
       ['ask hold 201', 'ask 409 hold 201', 'ask hold 503 201'],
     ],
     ['commit, alt refused, abort, end', ['commit', 'commit abort']],
-    ['m1, alt x, m2, alt y, m3, end, end', ['m1', 'm1 m2', 'm1 m2 m3']],
+    ['m1, alt error, m2, alt failed, m3, end, end', ['m1', 'm1 m2', 'm1 m2 m3']],
     ['m1, alt x, break y, m2, end, end, m3', ['m1 m3', 'm1 m2']],
   ])('%s', (source, expected) => expect(runs(diagram(source))).toEqual(expected));
+
+  it.each([
+    'Sign-in with a one-time code, token',
+    'cache miss, load',
+    'not found in the cache, load',
+    'no errors, commit',
+    'err == nil, commit',
+    'failover, promote',
+    'x, 200 OK',
+    'x, wait 500 ms',
+    'x, 400 rows',
+    'x, book room 404',
+    'amount > 500, approve',
+    'status < 400, store',
+    'x, set the timeout',
+    'нет ошибок, m',
+  ])('open with an ordinary alt without else: %s', (block) =>
+    expect(runs(diagram(`m1, alt ${block}, end`))[0]).toBe(`m1 ${block.split(', ')[1]}`),
+  );
+
+  it.each([
+    'the check fails, m',
+    'err != nil, m',
+    'timeout, m',
+    'user not found, m',
+    'status >= 400, m',
+    'x, HTTP 429',
+    'x, 5xx',
+    'x, IOException',
+    'x, ACCESS_DENIED',
+    'x, loop, rollback, end',
+    'Ошибка записи, m',
+    'error, alt y, m, end',
+  ])('open with one note in place of an exit: %s', (block) =>
+    expect(labels(open(diagram(`m1, alt ${block}, end, m2`)), KIND.send, KIND.note)).toEqual([
+      'm1',
+      `skipped: alt ${block.split(', ')[0]}`,
+      'm2',
+    ]),
+  );
+
+  it('do not take the name of a participant for a failure', () =>
+    expect(runs(diagram('m1, alt x, m2, end').replaceAll(/\bb\b/g, 'ErrorLog'))[0]).toBe('m1 m2'));
+
+  it('redirect a stored link from the execution of an ordinary alt to its message', () => {
+    const { trace } = open(diagram('m1, alt x, m2, end'), { execution: 2 });
+    expect(executionWith(trace, { kind: 'send', type: 'm2' })).toBe(1);
+  });
 
   it('name each execution by its conditions', () => {
     const reader = open(diagram(VOTE));
@@ -76,14 +127,14 @@ describe.each([
     ['alt x, alt u, m1, else v, m2, end, else y, m3, end', [false, false, false]],
     ['alt x, m1, else, m2, end, alt x, m3, else, m4, end', [false, true]],
     ['m0, alt x, m1, end, alt y, m2, end', [false, false, false]],
-    ['alt x, m1, end, alt u, m2, else v, m3, end', [false, false, true]],
+    ['alt error, m1, end, alt u, m2, else v, m3, end', [false, false, true]],
   ])('say whether a combination is a guess: %s', (source, expected) => {
     const notes = expected.map((_, n) => open(diagram(source), { execution: n + 1 }).missing.join());
     expect(notes.map((note) => note.includes('is a guess'))).toEqual(expected);
   });
 
   it('say that the flow continues after an alt without else', () => {
-    const text = diagram('m1, alt x, m2, end, m3, alt y, m4, end');
+    const text = diagram('m1, alt error, m2, end, m3, alt failed, m4, end');
     const notes = [1, 2, 3].map((execution) => open(text, { execution }).missing.join());
     expect(notes.map((note) => note.includes('does not end the flow'))).toEqual([false, true, false]);
   });
@@ -94,15 +145,16 @@ describe.each([
   });
 
   it('keep the numbers of the executions that need no alt without else', () => {
-    const text = diagram('alt g, m0, alt p, m1, else q, m2, end, end, alt x, m3, else y, m4, end');
-    expect(open(text).executions).toEqual(['x', 'g; q; y', 'g; p; x']);
+    const text = diagram('alt error, m0, alt p, m1, else q, m2, end, end, alt x, m3, else y, m4, end');
+    expect(open(text).executions).toEqual(['x', 'error; q; y', 'error; p; x']);
+    expect(open(text.replace('error', 'g')).executions).toEqual(['p; x', 'q; y', 'x; skipped: g']);
   });
 
   it('keep a note on its message, whichever blocks are skipped', { tags: 'slow' }, () =>
     fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 2, maxLength: 6 }), (inBlock) => {
         // All messages have one text. The note after each one identifies it.
-        const source = inBlock.map((is, n) => (is ? `alt c${n}, reply, id${n}, end` : `reply, id${n}`));
+        const source = inBlock.map((is, n) => (is ? `alt error ${n}, reply, id${n}, end` : `reply, id${n}`));
         const text = diagram(['start', ...source].join(', '));
         const blocks = inBlock.flatMap((is, n) => (is ? n : []));
         for (const [k, shown] of [undefined, ...blocks].entries()) {
@@ -158,6 +210,7 @@ describe.each([
         expect(new Set(found.join(' ').split(' ')).size).toBe(count);
         expect(new Set(found).size).toBe(found.length);
         expect(found.length).toBeLessThanOrEqual(1 + branches);
+        expect(runs(diagram(source.join(', ').replaceAll('case', 'error')))).toHaveLength(found.length);
       }),
       { numRuns: 60, seed: 1 },
     ),
@@ -194,7 +247,8 @@ function expand(list: readonly Part[], next: () => string): { source: string[]; 
       const canBeSkipped = keyword === 'break' || (keyword === 'alt' && branches.length === 1);
       for (const [n, branch] of branches.entries()) {
         const inner = expand(['message', ...branch], next);
-        result.source.push(`${n === 0 ? keyword : 'else'} case ${inner.source.length % 3}`, ...inner.source);
+        const condition = ['case 0', 'case 1', 'error 2'][inner.source.length % 3];
+        result.source.push(`${n === 0 ? keyword : 'else'} ${condition}`, ...inner.source);
         result.branches += inner.branches + (n > 0 || canBeSkipped ? 1 : 0);
         for (const { messages, isBroken } of inner.allowed)
           options.push({ messages, isBroken: keyword === 'break' || (isBroken && keyword !== 'loop') });

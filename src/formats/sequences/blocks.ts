@@ -30,7 +30,7 @@ export interface BlockTree {
  * - `always`: the branch is part of each execution that reaches its block.
  * - `alternative`: an execution takes exactly one branch of the block.
  * - `exception`: an execution takes at most one such branch of the block, and by default none.
- * - `optional`: the only branch of an `alt`. An execution skips it by default.
+ * - `optional`: the only branch of an `alt`. By default, an execution skips it only if it looks like an exit.
  */
 export type BranchRole = 'always' | 'alternative' | 'exception' | 'optional';
 

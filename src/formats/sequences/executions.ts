@@ -7,6 +7,7 @@
  */
 import { conditionOf, isBlock, isParallel, keywordOf, roleOf } from './blocks';
 import type { Block, Branch, Item } from './blocks';
+import { looksLikeExit } from './exits';
 import { labelText } from './sequence';
 import type { Statement } from './sequence';
 
@@ -19,9 +20,9 @@ export interface Execution {
   readonly reached: readonly Branch[];
   /** True if it combines the branches of several blocks, and their conditions do not show that they belong together. */
   readonly isGuess: boolean;
-  /** True if statements follow an optional branch that it takes. The author may have meant an early exit. */
-  readonly continuesAfterOptional: boolean;
-  /** True if it is offered only because the other executions skip an optional branch. */
+  /** True if statements follow an exit that it takes. The author may have meant the flow to end there. */
+  readonly continuesAfterExit: boolean;
+  /** True if it is offered only to take or to skip an optional branch. */
   readonly isForOptional: boolean;
   /** Returns its steps, including those that it skips. */
   steps(): readonly Step[];
@@ -42,48 +43,82 @@ interface Choice {
   readonly outer: Choice | undefined;
 }
 
-interface Walk extends Pick<Execution, 'taken' | 'reached' | 'isGuess' | 'continuesAfterOptional'> {
+interface Walk extends Pick<Execution, 'taken' | 'reached' | 'isGuess' | 'continuesAfterExit'> {
   readonly steps: readonly Step[];
+  /** The taken branches that name the execution: all except the optional ones that are no exits. */
+  readonly named: readonly Branch[];
+  /** The taken branches that need no execution of their own, because they are not implicit. */
+  readonly covered: readonly Branch[];
+}
+
+type Route = Pick<Execution, 'taken' | 'reached'>;
+
+interface Plan {
+  readonly target: Choice | undefined;
+  /** The optional branches that look like an exit. A walk skips them unless they lead to its target. */
+  readonly exits: ReadonlySet<Branch>;
+  /** An optional branch to skip although it is no exit. */
+  readonly omitted?: Branch | undefined;
 }
 
 /** The position of a walk in the tree. */
 interface Scope {
   /** The number of choices around it, without the optional branches. */
   readonly depth: number;
-  /** The number of optional branches around it. */
-  readonly optionalDepth: number;
+  /** The number of exits around it. */
+  readonly exitDepth: number;
+  /** True in an optional branch that does not lead to the target. */
+  readonly isImplicit: boolean;
   readonly skippedIn: Branch | undefined;
 }
 
 const MAX_NAMED_CONDITIONS = 4;
 
 /**
- * Yields at least one execution. The first one takes the first branch of each block, and no exception or optional
- * branch. The executions for optional branches come last, because stored links have the numbers of the others.
+ * Yields at least one execution. The first one takes the first branch of each block, and no exception or exit.
+ * The executions for optional branches come last. Stored links have the numbers of executions, so these numbers must
+ * not depend on which branches look like an exit.
  */
 export function* executionsOf(items: readonly Item[]): Generator<Execution> {
   const choices = choicesIn(items, undefined);
-  const [allReached, allTaken] = [new Set<Branch>(), new Set<Branch>()];
+  const optionalBranches = choices.filter(isOptional).map(({ branch }) => branch);
+  const exits = new Set(optionalBranches.filter(looksLikeExit));
+  const [allReached, allCovered] = [new Set<Branch>(), new Set<Branch>()];
+  const offered: Route[] = [];
   yield executionFor(undefined, false);
   for (const choice of choices)
     if (!isOptional(choice) && !allReached.has(choice.branch)) yield executionFor(choice, false);
-  for (const choice of choices) if (!allTaken.has(choice.branch)) yield executionFor(choice, true);
+  for (const choice of choices) if (!allCovered.has(choice.branch)) yield executionFor(choice, true);
 
   function executionFor(target: Choice | undefined, isForOptional: boolean): Execution {
-    const { taken, reached, isGuess, continuesAfterOptional } = walk(items, target);
-    for (const branch of reached) allReached.add(branch);
-    for (const branch of taken) allTaken.add(branch);
-    const name = taken.length === 0 && choices.length > 0 ? 'main flow' : nameOf(taken, target);
+    const complete = walk(items, { target, exits });
+    for (const branch of complete.reached) allReached.add(branch);
+    for (const branch of complete.covered) allCovered.add(branch);
+    // An execution that would repeat an earlier one shows the flow without the optional branch instead.
+    const isRepeated = isForOptional && offered.some((other) => isSameRoute(other, complete));
+    const omitted = isRepeated ? pathTo(target).findLast(isOptional)?.branch : undefined;
+    const plan: Plan = { target, exits, omitted };
+    const { taken, named, reached, isGuess, continuesAfterExit } = isRepeated ? walk(items, plan) : complete;
+    offered.push({ taken, reached });
     return {
-      name,
+      name: choices.length === 0 ? '' : nameOf(named, plan),
       taken,
       reached,
       isGuess,
-      continuesAfterOptional,
+      continuesAfterExit,
       isForOptional,
-      steps: () => walk(items, target).steps,
+      steps: () => walk(items, plan).steps,
     };
   }
+}
+
+/** `reached` must be equal too, because a link is redirected only between executions with the same superset. */
+function isSameRoute(a: Route, b: Route): boolean {
+  return areSameBranches(a.taken, b.taken) && areSameBranches(a.reached, b.reached);
+}
+
+export function areSameBranches(a: readonly Branch[], b: readonly Branch[]): boolean {
+  return a.length === b.length && a.every((branch, k) => branch === b[k]);
 }
 
 function isOptional({ block, branch }: Choice): boolean {
@@ -101,26 +136,33 @@ function choicesIn(items: readonly Item[], outer: Choice | undefined, choices: C
   return choices;
 }
 
-function walk(root: readonly Item[], target: Choice | undefined): Walk {
-  /** The choices that lead to the target, outermost first. */
+/** Returns the choices that lead to the target, outermost first. */
+function pathTo(target: Choice | undefined): Choice[] {
   const path: Choice[] = [];
   for (let choice = target; choice !== undefined; choice = choice.outer) path.unshift(choice);
+  return path;
+}
+
+function walk(root: readonly Item[], { target, exits, omitted }: Plan): Walk {
+  const path = pathTo(target);
   const required = new Map(path.map(({ block, branch }) => [block, branch]));
   const conditions = new Set(path.map(({ branch }) => conditionKey(branch)));
   const models = path.filter((choice) => !isOptional(choice));
   const steps: Step[] = [];
   const taken: Branch[] = [];
+  const named: Branch[] = [];
+  const covered: Branch[] = [];
   const reached: Branch[] = [];
   /** The distinct conditions of the taken branches. A branch without a condition stands for itself. */
   const decisions = new Set<string | Branch>();
   let isGuess = false;
-  /** The number of steps up to the end of the first optional branch that is taken. */
-  let optionalEnd = Infinity;
-  addItems(root, { depth: 0, optionalDepth: 0, skippedIn: undefined });
-  const continuesAfterOptional = steps
-    .slice(optionalEnd)
+  /** The number of steps up to the end of the first exit that is taken. */
+  let exitEnd = Infinity;
+  addItems(root, { depth: 0, exitDepth: 0, isImplicit: false, skippedIn: undefined });
+  const continuesAfterExit = steps
+    .slice(exitEnd)
     .some(({ content, skippedIn }) => skippedIn === undefined && typeof content !== 'string' && content.text !== '');
-  return { steps, taken, reached, isGuess, continuesAfterOptional };
+  return { steps, taken, named, covered, reached, isGuess, continuesAfterExit };
 
   /** Returns false if a `break` ends the items. */
   function addItems(items: readonly Item[], scope: Scope): boolean {
@@ -133,12 +175,24 @@ function walk(root: readonly Item[], target: Choice | undefined): Walk {
 
   function addOptional(block: Block, outer: Scope): boolean {
     const [branch] = block.branches;
-    if (required.has(block)) take(branch, outer);
-    const skippedIn = required.has(block) ? undefined : branch;
-    steps.push({ content: branch.header.text, skippedIn });
-    const continues = addItems(branch.items, { ...outer, optionalDepth: outer.optionalDepth + 1, skippedIn });
-    steps.push({ content: `end of ${block.keyword}`, skippedIn });
-    if (skippedIn === undefined) optionalEnd = Math.min(optionalEnd, steps.length);
+    const [isExit, isRequired] = [exits.has(branch), required.has(block)];
+    const isSkipped = outer.skippedIn !== undefined || branch === omitted || (isExit && !isRequired);
+    const scope: Scope = {
+      depth: outer.depth,
+      exitDepth: outer.exitDepth + (isExit ? 1 : 0),
+      isImplicit: !isRequired,
+      skippedIn: isSkipped ? branch : undefined,
+    };
+    const takesExit = isExit && !isSkipped;
+    if (!isSkipped) take(branch, scope);
+    if (takesExit) decide(branch, outer);
+    // The start note marks a skipped block. An additional note would shift the ordinals in stored rules.
+    const marksGap = isSkipped && outer.skippedIn === undefined;
+    if (marksGap) steps.push({ content: `skipped: ${branch.header.text}`, skippedIn: undefined });
+    else steps.push({ content: branch.header.text, skippedIn: scope.skippedIn });
+    const continues = addItems(branch.items, scope);
+    steps.push({ content: `end of ${block.keyword}`, skippedIn: scope.skippedIn });
+    if (takesExit) exitEnd = Math.min(exitEnd, steps.length);
     return continues;
   }
 
@@ -150,7 +204,10 @@ function walk(root: readonly Item[], target: Choice | undefined): Walk {
     if (chosen !== undefined) {
       reached.push(chosen);
       conditions.add(conditionKey(chosen));
-      if (skippedIn === undefined) take(chosen, scope);
+      if (skippedIn === undefined) {
+        take(chosen, scope);
+        decide(chosen, scope);
+      }
     }
     let continues = !(block.keyword === 'break' && chosen === block.branches[0]);
     for (const branch of branches) {
@@ -162,12 +219,17 @@ function walk(root: readonly Item[], target: Choice | undefined): Walk {
     return continues || block.keyword === 'loop' || isParallel(block);
   }
 
-  /** The diagram relates a new decision only to the decisions around it. */
-  function take(branch: Branch, { depth, optionalDepth }: Scope): void {
-    const decision = conditionKey(branch) || branch;
-    if (!decisions.has(decision) && decisions.size > depth + optionalDepth) isGuess = true;
-    decisions.add(decision);
+  function take(branch: Branch, { isImplicit }: Scope): void {
     taken.push(branch);
+    if (!isImplicit) covered.push(branch);
+  }
+
+  /** The diagram relates a new decision only to the decisions around it. */
+  function decide(branch: Branch, { depth, exitDepth }: Scope): void {
+    const decision = conditionKey(branch) || branch;
+    if (!decisions.has(decision) && decisions.size > depth + exitDepth) isGuess = true;
+    decisions.add(decision);
+    named.push(branch);
   }
 
   /**
@@ -193,11 +255,13 @@ function conditionKey(branch: Branch): string {
 }
 
 /** A long name keeps the conditions up to the target, because the target distinguishes the execution. */
-function nameOf(taken: readonly Branch[], target: Choice | undefined): string {
+function nameOf(taken: readonly Branch[], { target, omitted }: Plan): string {
   const end = Math.max(MAX_NAMED_CONDITIONS, target === undefined ? 0 : taken.indexOf(target.branch) + 1);
   const start = end - MAX_NAMED_CONDITIONS;
   const names = new Set(taken.slice(start, end).map(branchName));
-  return [...(start > 0 ? ['…'] : []), ...names, ...(end < taken.length ? ['…'] : [])].join('; ');
+  const parts = [...(start > 0 ? ['…'] : []), ...names, ...(end < taken.length ? ['…'] : [])];
+  if (omitted !== undefined) parts.push(`skipped: ${branchName(omitted)}`);
+  return parts.join('; ') || 'main flow';
 }
 
 function branchName(branch: Branch): string {

@@ -8,7 +8,7 @@ import type { ReadContext } from '../io/reader';
 import { withDecoding } from '../io/with-decoding';
 import { MAX_BLOCK_DEPTH, blockTreeOf } from './blocks';
 import type { BlockTree, Branch } from './blocks';
-import { executionsOf } from './executions';
+import { areSameBranches, executionsOf } from './executions';
 import type { Execution, Step } from './executions';
 import { createMermaidInterpreter, parseMermaid } from './mermaid';
 import { createPlantUmlInterpreter, parsePlantUml } from './plantuml';
@@ -125,7 +125,7 @@ function readSequence(dialect: Dialect, options: ReadOptions): TraceReader {
     const drawn = yield* eventsOf(drawnSteps, lanes, dialect);
     reportBlocks(diagram, context);
     if (diagram.executions.length > 1) context.note(alternativesNote(selected, offers));
-    if (execution.continuesAfterOptional) context.note(CONTINUES_NOTE);
+    if (execution.continuesAfterExit) context.note(CONTINUES_NOTE);
     if (diagrams.length > 1) context.note(otherDiagramsNote(diagrams.filter((other) => other !== diagram)));
     if (drawn.events.length === 0 && diagram.executions.length === 1) context.error('this diagram has no messages');
     for (const lane of lanes.values()) context.builder.node(lane);
@@ -158,10 +158,7 @@ function* eventsOf(
 /** Returns the number of the execution that takes an optional branch, and has the same superset as `execution`. */
 function numberTaking(branch: Branch, { reached }: Execution, offers: readonly Offer[]): number | undefined {
   const index = offers.findIndex(
-    ({ execution: other }) =>
-      other.taken.includes(branch) &&
-      other.reached.length === reached.length &&
-      other.reached.every((each, k) => each === reached[k]),
+    ({ execution: other }) => other.taken.includes(branch) && areSameBranches(other.reached, reached),
   );
   return index < 0 ? undefined : index + 1;
 }
