@@ -323,3 +323,9 @@ it('does not take the strings of a large JSON document for log lines', { tags: '
   };
   expect(detectFormat(new TextEncoder().encode(JSON.stringify(settings, null, 2)))).toBeUndefined();
 });
+
+it('reads a bare list of states as ITF, but not a list of Elasticsearch documents', () => {
+  const formatOf = (key: string) =>
+    detectFormat(JSON.stringify([1, 2].map((n) => ({ [key]: { spanId: `${n}` } }))))?.id;
+  expect([formatOf('owner'), formatOf('_source')]).toEqual(['itf', undefined]);
+});

@@ -59,7 +59,7 @@ export const itf: Format = {
     const isState =
       states.length > 1 &&
       names.every((each) => each !== '' && each === names[0]) &&
-      !/\b(?:\w*[iI]d|ph|ts|time\w*|type|kind|name|msg|message|src|dest|from|to|level|event)\b/.test(names[0]!);
+      !/\b(?:\w*[iI]d|ph|ts|time\w*|type|kind|name|msg|message|src|dest|from|to|level|event|_source)\b/.test(names[0]!);
     return isState &&
       states.every((state) => Object.values(state as JsonObject).some((value) => typeof value === 'object'))
       ? 0.3
