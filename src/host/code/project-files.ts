@@ -15,7 +15,7 @@ export interface Project {
   /** The names of the two files to open. */
   readonly code: string;
   readonly scenario: string;
-  /** The code's fraction of the editor's width. If it is set, the side bar closes. */
+  /** The code's fraction of the editor's width. It applies only if the editor was not split, and closes the side bar. */
   readonly codeShare?: number;
 }
 
@@ -66,6 +66,7 @@ export async function createProject(host: Host, root: Uri, path: string, project
 
 /** Opens the code on the left, with the focus, and the diagram on the right. */
 export async function openProject(code: Uri, scenario: Uri, codeShare: number | undefined): Promise<void> {
+  const wasSplit = window.tabGroups.all.length > 1;
   const showCode = (): Thenable<unknown> =>
     window.showTextDocument(code, { viewColumn: ViewColumn.One, preview: false });
   await openWithWordWrap(code, showCode);
@@ -74,7 +75,7 @@ export async function openProject(code: Uri, scenario: Uri, codeShare: number | 
   // A new group becomes active despite `preserveFocus`, and an active diagram would scroll the task out of view.
   if (window.tabGroups.activeTabGroup.viewColumn !== ViewColumn.One) await showCode();
   // A change of the layout focuses the active group. A diagram would take that focus later, when its page has loaded.
-  if (codeShare !== undefined) await widenCodeColumn(codeShare);
+  if (codeShare !== undefined && !wasSplit) await widenCodeColumn(codeShare);
 }
 
 /** On a laptop, the lines of a puzzle or a starter fit only without the side bar, and in the larger of two columns. */
