@@ -1,5 +1,6 @@
 // A preload module that gives `node:fs` the habits of other systems: it ignores case and composition, like APFS, and
 // lists every entry as a link, like OneDrive on Windows. `rmSync` keeps a path that is not ASCII, like Node 24.13 there.
+// `lstatSync` fails on `pagefile.sys`, which Windows locks.
 import fs from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
@@ -26,6 +27,12 @@ for (const name of PATH_FUNCTIONS) {
   Reflect.set(fs, `${name}Sync`, ignoringCase(Reflect.get(fs, `${name}Sync`)));
   Reflect.set(fs.promises, name, ignoringCase(Reflect.get(fs.promises, name)));
 }
+const { lstatSync } = fs;
+Reflect.set(fs, 'lstatSync', (/** @type {string} */ path, /** @type {any} */ options) => {
+  if (String(path).endsWith('pagefile.sys'))
+    throw Object.assign(new Error(`EPERM: lstat '${path}'`), { code: 'EPERM' });
+  return lstatSync(path, options);
+});
 fs.existsSync = ignoringCase(existsSync);
 fs.createReadStream = ignoringCase(fs.createReadStream);
 fs.realpathSync.native = ignoringCase(native);

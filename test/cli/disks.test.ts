@@ -72,6 +72,13 @@ test('an export includes subfolders, and names the files that it omits', async (
     expect(err).toContain(omitted);
 });
 
+test('`test` skips an unrelated file that is locked', async () => {
+  file('drive/pagefile.sys', '');
+  file('drive/week/a.scenario.yaml', SCENARIO);
+  const { status, out, err } = await onAwkwardDisk('test', 'drive');
+  expect([status, out], err).toEqual([0, expect.stringContaining('1 scenario,')]);
+});
+
 test('a write into a Cyrillic folder leaves no temporary file', async () => {
   file('Клуб/a.scenario.yaml', SCENARIO);
   await onAwkwardDisk('run', 'Клуб/a.scenario.yaml', '--format', 'jsonl', '--out', 'Клуб/a.jsonl');

@@ -1,5 +1,5 @@
 /** `faultline test`: runs scenarios as tests, interactively or in continuous integration. */
-import { accessSync, constants, lstatSync, statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { MAX_RUNS, MAX_SEED } from '../../scenario/schema/limits';
 import { EXPLORE_TIMEOUT_SECONDS, exploredCase } from '../../test-runner/explored-case';
@@ -15,7 +15,7 @@ import type { Command } from '../command';
 import { pathFromWorkingDirectory } from '../files-around';
 import { EXIT, formatLines, inputError } from '../io';
 import type { Io } from '../io';
-import { namesIn } from '../list-folder';
+import { namesIn, subfoldersOf } from '../list-folder';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } from '../read-scenarios';
 import { parseRuns } from './run-many';
 import { searchDriver } from '../search-driver';
@@ -118,10 +118,10 @@ function isReadableFolder(path: string): boolean {
  */
 function findScenarioFiles(folder: string): string[] {
   const names = namesIn(folder).filter((name) => !SKIPPED_FOLDERS.has(name));
+  const subfolders = new Set(subfoldersOf(folder));
   return names.sort().flatMap((name) => {
     const path = joinPath(folder, name);
-    if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory())
-      return isReadableFolder(path) ? findScenarioFiles(path) : [path];
+    if (subfolders.has(name)) return isReadableFolder(path) ? findScenarioFiles(path) : [path];
     return name.endsWith('.scenario.yaml') ? [path] : [];
   });
 }
