@@ -52,6 +52,10 @@ class LiveView implements UserCodeView {
     this.world.ruleMemory = memory;
   }
 
+  get optIns(): readonly string[] | undefined {
+    return this.world.spec.optIns;
+  }
+
   byRole(role: string): readonly NodeView[] {
     let nodes = this.roles.get(role);
     if (nodes === undefined) {

@@ -120,6 +120,8 @@ export interface WorldView {
   readonly nowUs: number;
   readonly params: PlainObject;
   readonly nodes: readonly NodeView[];
+  /** The ids of the opt-in invariants that the scenario's expectations name. */
+  readonly optIns?: readonly string[] | undefined;
   byRole(role: string): readonly NodeView[];
   readonly operations: readonly OperationView[];
   /** Returns the indices of the `state` events that set this field of this node, as evidence for a violation. */
@@ -226,6 +228,8 @@ export interface Invariant {
   readonly failsDespiteRetry?: true;
   /** Whether these parameters guarantee it, also where *Why* offers only a cheaper design choice. */
   readonly isGuaranteed?: (params: PlainObject) => boolean;
+  /** Whether, with these parameters, it applies only if an expectation names it. `WorldView.optIns` then has its id. */
+  readonly isOptIn?: (params: PlainObject) => boolean;
   check(view: WorldView): Finding | undefined;
   /** At the end of a run: the reason why `check` did not cover this run, if any. The verdict is then "not checked". */
   skipped?(view: WorldView): string | undefined;

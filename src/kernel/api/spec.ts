@@ -26,6 +26,8 @@ export interface WorldSpec {
   readonly faults: readonly FaultSpec[];
   readonly untilUs: number;
   readonly limits: Limits;
+  /** The ids of the opt-in invariants to check. Absent if there are none. */
+  readonly optIns?: readonly string[];
 }
 
 /** A distribution of durations. `normal` is truncated at zero; every sample is rounded to microseconds. */

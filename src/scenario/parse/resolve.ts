@@ -39,10 +39,15 @@ const DEFAULT_SEED = 1;
 /** Resolves a scenario. `value` must have been parsed from `root` without errors. */
 export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: ReadonlyMap<string, string>): Scenario {
   const { runs: maxRuns = DEFAULT_TABLE_RUNS, ...limits } = value.limits ?? {};
+  const expect = (value.expect ?? []).map((item, i) =>
+    expectationOf(item, value.sessions, model, spanOf(root, 'expect', i)),
+  );
+  const params = withDefaults(model.params, value.params);
+  const optIns = optInsOf(model, params, expect);
   const world: WorldSpec = {
     title: value.title ?? '',
     model,
-    params: withDefaults(model.params, value.params),
+    params,
     seed: value.seed ?? DEFAULT_SEED,
     nodes: [...nodes].map(([id, role]) => ({ id, role })),
     network: {
@@ -56,10 +61,8 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     faults: (value.faults ?? []).map((fault) => faultOf(fault, { nodes, regions: value.regions ?? {} })),
     untilUs: value.until ?? DEFAULT_UNTIL_US,
     limits: { ...DEFAULT_LIMITS, ...limits },
+    ...(optIns.length === 0 ? {} : { optIns }),
   };
-  const expect = (value.expect ?? []).map((item, i) =>
-    expectationOf(item, value.sessions, model, spanOf(root, 'expect', i)),
-  );
   const { model: _model, ...setup } = world;
   const { verdict } = value;
   return {
@@ -89,6 +92,16 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     ...(value.explore === undefined ? {} : { explore: value.explore }),
     ...(value.compare === undefined ? {} : { compare: { node: value.compare.node, with: value.compare.with } }),
   };
+}
+
+function optInsOf({ invariants }: Model, params: PlainObject, expect: readonly Expectation[]): string[] {
+  const named = expect.map(invariantOf);
+  return invariants.filter(({ id, isOptIn }) => isOptIn?.(params) === true && named.includes(id)).map(({ id }) => id);
+}
+
+function invariantOf(expectation: Expectation): string | undefined {
+  if ('invariant' in expectation) return expectation.invariant;
+  return expectation.kind === 'event' && expectation.rule.kind === 'violation' ? expectation.rule.name : undefined;
 }
 
 function operationOf(

@@ -220,3 +220,23 @@ workload:
 until: 120ms`;
   expect(hashOf(runScenario(parseScenario(text, [model]).scenario!))).toBe('3a84385f261ea9c5d8aec335eec5a6fc');
 });
+
+test.each([
+  ['lamport', 'violated: one-winner', 'not checked'],
+  ['lamport', 'violated: order-means-cause', false],
+  ['lamport', 'holds: order-means-cause', false],
+  ['lamport', 'event: { kind: violation, name: order-means-cause }', false],
+  ['vector', 'holds: order-means-cause', true],
+])('with a unique name, %s clocks and `%s`, order-means-cause is %s', (kind, expectation, expected) => {
+  const text = `
+faultline: 1
+model: logical-clocks
+params: { clock: ${kind}, uniqueName: fox }
+workload:
+  - { at: 0ms, client: alice, op: post, args: { text: "fox: alice" } }
+  - { at: 1ms, client: bob, op: post, args: { text: "fox: bob" } }
+expect: [{ ${expectation} }]`;
+  const { invariants } = runScenario(parseScenario(text, [model]).scenario!);
+  const { holds, notChecked } = invariants.find(({ id }) => id === 'order-means-cause')!;
+  expect(notChecked === undefined ? holds : 'not checked').toBe(expected);
+});

@@ -82,6 +82,7 @@ const causeFirst: Invariant = {
 };
 
 function needsTotalOrder(view: WorldView): boolean {
+  if (view.optIns?.includes(orderIsCause.id)) return false;
   const { uniqueName, realTime } = view.params as Params;
   return uniqueName !== '' || realTime;
 }
@@ -92,6 +93,8 @@ const orderIsCause: Invariant = {
   failsDespiteRetry: true,
   summary: 'A post is ordered after another post only if its writer had read that post.',
   when: 'always',
+  // Stored variants of `lamport-name-claims` inherit `uniqueName`, and can expect this invariant.
+  isOptIn: ({ uniqueName }) => uniqueName !== '',
   skipped: (view) => (needsTotalOrder(view) ? 'this run needs a total order of concurrent posts' : undefined),
   check(view) {
     if (needsTotalOrder(view)) return undefined;

@@ -49,7 +49,7 @@ export const params = {
     default: '',
     maxChars: 40,
     summary:
-      'A name that only one node may own. A post that starts with this name and a colon claims it. If set, the run checks `one-winner` instead of `order-means-cause`.',
+      'A name that only one node may own. A post that starts with this name and a colon claims it. If set, the run checks `one-winner`, and `order-means-cause` only if `expect` names it.',
   },
   realTime: {
     type: 'boolean',
