@@ -2,6 +2,7 @@
 import { addTo } from '../base/collections';
 import { htmlText } from '../notes/html-text';
 import type { Gallery, GalleryScenario } from '../notes/gallery';
+import { isInDependency } from '../notes/matching/dependency-folders';
 import { quotationOf } from '../notes/matching/quotation';
 import { isTitle } from '../notes/matching/study-blocks';
 import { createStudyReader, rankPassages } from '../notes/matching/study-passages';
@@ -48,7 +49,7 @@ export function* addedDiagrams(
 ): Generator<void, AddedDiagram[]> {
   const read = createStudyReader(gallery, PUZZLES);
   const candidates = new Map<GalleryScenario, Candidate[]>();
-  for (const file of files) {
+  for (const file of files.filter(({ path }) => !isInDependency(path))) {
     for (const passage of read(file.markdown, file.path).passages())
       if (passage.form !== 'address' && file.shownLines.has(passage.block.line))
         for (const scenario of subjectsOf(passage)) addTo(candidates, scenario, { ...passage, file });

@@ -266,8 +266,9 @@ export interface Quotation {
   readonly blocks: readonly Block[];
 }
 export interface QuotedPassage extends Quotation {
-  /** The name and the URI of the file. */
+  /** The name of the file, its path in the workspace, and its URI. */
   readonly file: string;
+  readonly path: string;
   readonly document: string;
   /** Zero-based. */
   readonly line: number;

@@ -1,12 +1,15 @@
 /** Finds the passages of the workspace's study notes that the *Chapter* tab of a scenario quotes. */
+import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import type { Gallery, GalleryScenario } from '../../notes/gallery';
+import { isInDependency } from '../../notes/matching/dependency-folders';
 import type { StudyPassage } from '../../notes/matching/study-passages';
 import { namesakeOf } from '../../notes/namesake';
 import type { QuotedPassages } from '../../rpc/messages';
 import { bundledIdOf } from '../../scenario/parse/base-path';
 import type { Scenario } from '../../scenario/scenario';
 import { scenarioIdOf } from '../bundled-files';
+import { studyPath } from '../documents/study-files';
 import { nameOf } from '../files';
 import { SLICE_MS, yieldToEventLoop } from '../slices';
 import { studyDocumentOf, studyFiles } from './study-index';
@@ -69,6 +72,7 @@ async function quote(
   const passages = all.slice(0, MAX_PASSAGES).map((passage) => ({
     ...quotationOf(passage),
     file: nameOf(passage.uri),
+    path: workspace.asRelativePath(passage.uri),
     document: passage.uri.toString(),
     line: passage.block.line,
   }));
@@ -105,7 +109,7 @@ function originalOf(
 
 async function originPassage(gallery: Gallery, scenario: Uri): Promise<FilePassage | undefined> {
   const origin = await originOf(scenario);
-  if (origin === undefined) return undefined;
+  if (origin === undefined || isInDependency(studyPath(origin.document))) return undefined;
   const { uri } = origin.document;
   const passage = (await studyDocumentOf(gallery, { uri, text: origin.document.getText() })).passageAt(origin.line);
   return passage && { ...passage, uri };

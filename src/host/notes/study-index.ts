@@ -7,6 +7,7 @@ import type { Uri } from 'vscode';
 import { cached } from '../../base/collections';
 import { baseName } from '../../base/relative-path';
 import type { Gallery } from '../../notes/gallery';
+import { isInDependency } from '../../notes/matching/dependency-folders';
 import { introducesTheBook, studyKindOf } from '../../notes/matching/study-notes';
 import type { StudyDocument, StudyReader } from '../../notes/matching/study-passages';
 import { folderOf } from '../../notes/user/run-name';
@@ -38,7 +39,7 @@ let reader: Promise<StudyReader> | undefined;
 /** Resolves to the study notes, in the order of their paths. */
 export async function studyFiles(): Promise<StudyFile[]> {
   subscription ??= notesIndex().onMarkdownChange(forget);
-  const addresses = withinLimit(await notesIndex().markdownFiles());
+  const addresses = withinLimit((await notesIndex().markdownFiles()).filter(isOwnFile));
   const readmes = addresses.filter((address) => README.test(baseName(address)));
   const readmeEntries = await mapConcurrently(readmes, (address) => entryOf(address, false));
   const studyFolders = new Set(readmes.filter((_, k) => readmeEntries[k]!.introducesTheBook).map(folderOf));
@@ -61,6 +62,11 @@ export async function studyDocumentOf(gallery: Gallery, file: StudyFile): Promis
   const document = documents.get(file) ?? (await reader)(file.text, studyPath(file));
   documents.set(file, document);
   return document;
+}
+
+/** The address is tested first, because the path in the workspace is slower to compute. */
+function isOwnFile(address: string): boolean {
+  return !isInDependency(address) || !isInDependency(studyPath({ uri: uriAt(address) }));
 }
 
 function withinLimit(addresses: readonly string[]): string[] {

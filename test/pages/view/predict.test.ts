@@ -82,7 +82,9 @@ test('hides a passage until the answer, and keeps the chapter note in view below
   await page.getByRole('button', { name: 'Skip' }).waitFor();
   const text = 'The <b>paused</b> leader overwrites a newer value. '.repeat(10);
   const blocks = [{ kind: 'paragraph', inline: [{ kind: 'text', text }] }] as const;
-  const passages = [{ file: 'notes.md', document: 'file:///notes.md', line: 3, heading: 'Leases', blocks }];
+  const passages = [
+    { file: 'notes.md', path: 'club/notes.md', document: 'file:///notes.md', line: 3, heading: 'Leases', blocks },
+  ];
   await page.evaluate((quoted) => window.fakeHost.send({ type: 'passages', quoted }), { passages, total: 1 });
   const passage = page.getByRole('region', { name: 'From your study notes' });
   await page.locator('.view').press('Home');
@@ -92,6 +94,7 @@ test('hides a passage until the answer, and keeps the chapter note in view below
   await page.getByRole('button', { name: 'Skip' }).click();
   await page.locator('.view').press('Home');
   await expect.poll(() => passage.innerText()).toContain('The <b>paused</b> leader');
+  expect(await passage.locator('.source').getAttribute('title')).toContain('club/notes.md');
   await page.getByText('References', { exact: true }).waitFor();
   const firstParagraph = await page.locator('fl-chapter-page p').first().boundingBox();
   await view.screenshot('passage');

@@ -68,9 +68,9 @@ class StudyPassages extends LitElement {
     </section>`;
   }
 
-  #source({ file, heading, line }: QuotedPassage, index: number): TemplateResult {
-    const label = heading === '' ? file : `${file} › ${heading}`;
-    return html`<button class="source" title="${label}. Open line ${line + 1} to the side" @click=${() => this.#open(index)}>${glyph('note')}<span>${label}</span></button>`;
+  #source({ file, path, heading, line }: QuotedPassage, index: number): TemplateResult {
+    const section = heading === '' ? '' : ` › ${heading}`;
+    return html`<button class="source" title="${path}${section}. Open line ${line + 1} to the side" @click=${() => this.#open(index)}>${glyph('note')}<span>${file}${section}</span></button>`;
   }
 
   #foldButton(): TemplateResult | typeof nothing {
