@@ -30,6 +30,10 @@ export function parseMarkdown(text: string): Token[] {
   return parser.parse(text, {});
 }
 
+export function parseInline(text: string): Token[] {
+  return parser.parseInline(text, {})[0]!.children ?? [];
+}
+
 /** Splits HTML into tokens for its tags and its decoded text. */
 export function parseHtml(html: string): Token[] {
   return htmlParser.parseInline(html, {})[0]!.children ?? [];

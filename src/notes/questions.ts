@@ -32,7 +32,7 @@ export function asQuestion(blocks: readonly Block[], id: string): Question | und
 }
 
 /** Returns the bold keyword at the start of a paragraph, without its trailing punctuation. */
-function leadingKeyword(inline: readonly Inline[]): string | undefined {
+export function leadingKeyword(inline: readonly Inline[]): string | undefined {
   const [first] = inline;
   if (first?.kind !== 'strong' || first.inline.length !== 1 || first.inline[0]?.kind !== 'text') return undefined;
   return first.inline[0].text.replace(/[.:]$/, '');

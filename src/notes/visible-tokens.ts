@@ -2,10 +2,11 @@
 import type { Token } from 'markdown-it';
 import { CELL, ON_OWN_LINE, tagOf } from './html-tags';
 import type { Tag } from './html-tags';
-import { parseHtml } from './markdown';
+import { parseHtml, parseInline } from './markdown';
 
 /** Elements whose content is not markup of the page. Only their own closing tag ends them. */
 const OPAQUE = /^(?:script|style|template|noscript|noembed|noframes|iframe|title|datalist)$/;
+const COMMENT_END = '-->';
 const VOID = /^(?:area|base|br|col|embed|hr|img|input|link|meta|source|track|wbr)$/;
 const HIDING_STYLE = /(?:^|;)\s*(?:display\s*:\s*none|visibility\s*:\s*(?:hidden|collapse))\b/i;
 /** An opening tag that matches `by` closes the element `closes`, unless an element `scope` is open inside that. */
@@ -22,12 +23,22 @@ const MAX_OPEN_ELEMENTS = 96;
 
 /** Returns the visible block tokens. An HTML block gets its tags and its text as `children`. */
 export function visibleTokens(tokens: readonly Token[], closedTags: ReadonlySet<string>): Token[] {
-  const isVisible = visibilityTracker(closedTags);
+  return filterTokens(tokens, visibilityTracker(closedTags, isHidden));
+}
+
+/** Like `visibleTokens`, but also removes each `<details>` element that is not open. */
+export function unfoldedTokens(tokens: readonly Token[], closedTags: ReadonlySet<string>): Token[] {
+  const hides = (tag: Tag): boolean => isHidden(tag) || isFolded(tag);
+  return filterTokens(tokens, visibilityTracker(closedTags, hides));
+}
+
+function filterTokens(tokens: readonly Token[], isVisible: (token: Token) => boolean): Token[] {
+  if (!tokens.some(hasHtml)) return [...tokens];
   const visible: Token[] = [];
   /** The open Markdown containers. An opening token is added once the container has visible content. */
   const containers: Token[] = [];
   let addedContainers = 0;
-  for (const token of tokens) {
+  for (const token of withoutCommentedBlocks(tokens)) {
     if (token.type === 'html_block') token.children = parseHtmlBlock(token.content);
     let isShown = isVisible(token);
     if (token.nesting < 0) {
@@ -50,18 +61,43 @@ export function visibleTokens(tokens: readonly Token[], closedTags: ReadonlySet<
   return visible;
 }
 
+function hasHtml({ type, children }: Token): boolean {
+  return type === 'html_block' || type === 'html_inline' || children?.some(hasHtml) === true;
+}
+
 export function isPreformatted(html: string): boolean {
   return /^\s*<pre[\s>]/i.test(html);
 }
 
+/**
+ * A blank line ends an HTML block such as `<div>`, but not a comment in it. Removes the content of the following blocks
+ * up to the end of that comment. Their containers stay, so that the tokens are balanced.
+ */
+function withoutCommentedBlocks(tokens: readonly Token[]): Token[] {
+  const lastEnd = tokens.findLastIndex(({ content }) => content.includes(COMMENT_END));
+  let isInComment = false;
+  return tokens.filter((token, at) => {
+    if (isInComment && token.nesting === 0) {
+      const end = token.content.indexOf(COMMENT_END);
+      isInComment = end < 0;
+      token.content = isInComment ? '' : token.content.slice(end + COMMENT_END.length);
+      if (token.type === 'inline') token.children = parseInline(token.content);
+      else if (token.content.trim() === '') return false;
+    }
+    if (token.type === 'html_block' && at < lastEnd)
+      isInComment = token.content.lastIndexOf('<!--') > token.content.lastIndexOf(COMMENT_END);
+    return true;
+  });
+}
+
 function parseHtmlBlock(source: string): Token[] {
-  // A comment that is not closed ends with its block.
+  // A comment that is never closed ends with its block.
   const html = source.replace(/<!--.*?(?:-->|$)/gs, '');
   return parseHtml(isPreformatted(source) ? html : html.replace(/\s+/g, ' ').trim());
 }
 
 /** Returns a function that must be called with every token of a document, in order. */
-function visibilityTracker(closedTags: ReadonlySet<string>): (token: Token) => boolean {
+function visibilityTracker(closedTags: ReadonlySet<string>, hides: (tag: Tag) => boolean): (token: Token) => boolean {
   const open: string[] = [];
   /** The index in `open` of the outermost hidden element. */
   let hiddenAt = Infinity;
@@ -74,7 +110,8 @@ function visibilityTracker(closedTags: ReadonlySet<string>): (token: Token) => b
     const depth = open.lastIndexOf(name);
     const isShown = hiddenAt === Infinity || (depth >= 0 && depth < hiddenAt);
     // The end of an inline element does not close a hidden block in it.
-    const isBlocked = isShown && !ON_OWN_LINE.test(name) && !CELL.test(name) && open[hiddenAt] === 'div';
+    const isBlocked =
+      isShown && !ON_OWN_LINE.test(name) && !CELL.test(name) && /^(?:div|details)$/.test(open[hiddenAt] ?? '');
     if (depth >= 0 && !isBlocked) closeFrom(depth);
     return isShown;
   };
@@ -84,7 +121,7 @@ function visibilityTracker(closedTags: ReadonlySet<string>): (token: Token) => b
       const depth = by.test(name) ? open.findLastIndex((each) => closes.test(each) || scope.test(each)) : -1;
       if (depth >= 0 && closes.test(open[depth]!)) closeFrom(depth);
     }
-    const startsHiding = hiddenAt === Infinity && isHidden(tag);
+    const startsHiding = hiddenAt === Infinity && hides(tag);
     if (VOID.test(name)) return hiddenAt === Infinity && !startsHiding;
     if (startsHiding) hiddenAt = open.length;
     if (startsHiding || open.length < MAX_OPEN_ELEMENTS) open.push(name);
@@ -102,6 +139,10 @@ function visibilityTracker(closedTags: ReadonlySet<string>): (token: Token) => b
     if (OPAQUE.test(tag.name) && closedTags.has(tag.name)) opaque = tag.name;
     return opaque === undefined && enter(tag);
   };
+}
+
+function isFolded({ name, attribute }: Tag): boolean {
+  return name === 'details' && attribute('open') === undefined;
 }
 
 function isHidden({ name, attribute }: Tag): boolean {

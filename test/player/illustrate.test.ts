@@ -1,56 +1,71 @@
 /** Tests the diagrams that the player adds to study notes. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { buildDeck } from '../../src/player/build-deck';
 import { MAX_FILES } from '../../src/player/deck-files';
+import { LINE_ENDINGS } from '../notes/matching/line-endings';
 import { memoryEnvironment } from './environment';
 
 const LOST = 'The client cannot tell a **lost reply** from any other failure.';
 const PAUSE = 'A **process pause** can outlast the lock that the node holds.';
 const NOTES = `---\ntitle: Notes\n---\n# Chapter 8\n\n## Plan\n\n- Lost reply\n\n## Networks\n\n${LOST}\n\n## Pauses\n\n${PAUSE}\n`;
 
-function build(files: Record<string, string>, isIllustrated = true) {
-  const environment = memoryEnvironment(files);
-  const studyPathOf = isIllustrated ? async (address: string) => address : undefined;
-  return buildDeck({ files: ['club'] }, { ...environment, studyPathOf }, false);
-}
+describe.each(LINE_ENDINGS)('with %s', (_name, ending) => {
+  function build(files: Record<string, string>, isIllustrated = true) {
+    const saved = Object.entries(files).map(([path, text]) => [path, text.replaceAll('\n', ending)]);
+    const environment = memoryEnvironment(Object.fromEntries(saved));
+    const studyPathOf = isIllustrated ? async (address: string) => address : undefined;
+    return buildDeck({ files: ['club'] }, { ...environment, studyPathOf }, false);
+  }
 
-const outlineOf = async (files: Record<string, string>) =>
-  (await build(files)).deck.pages.map(({ id, isAdded }) => (isAdded ? `+${id}` : id));
+  const outlineOf = async (files: Record<string, string>) =>
+    (await build(files)).deck.pages.map(({ id, isAdded }) => (isAdded ? `+${id}` : id));
 
-test('a scenario follows its best passage once, with that passage and its question', async () => {
-  const { pages } = (await build({ 'club/a.md': NOTES })).deck;
-  expect(pages.map(({ id }) => id)).toEqual(['plan', 'networks', 'reply-lost', 'pauses', 'lease-pause']);
-  const { notes, questions } = pages[2]!.run!;
-  expect(notes[0]).toMatchObject({ event: -1, html: expect.stringContaining('cannot tell a <strong>lost reply') });
-  expect(questions).toHaveLength(1);
-  expect(pages.filter(({ isAdded }) => !isAdded)).toEqual((await build({ 'club/a.md': NOTES }, false)).deck.pages);
-});
+  test('a scenario follows its best passage once, with that passage and its question', async () => {
+    const { pages } = (await build({ 'club/a.md': NOTES })).deck;
+    expect(pages.map(({ id }) => id)).toEqual(['plan', 'networks', 'reply-lost', 'pauses', 'lease-pause']);
+    const { notes, questions } = pages[2]!.run!;
+    expect(notes[0]).toMatchObject({ event: -1, html: expect.stringContaining('cannot tell a <strong>lost reply') });
+    expect(questions).toHaveLength(1);
+    expect(pages.filter(({ isAdded }) => !isAdded)).toEqual((await build({ 'club/a.md': NOTES }, false)).deck.pages);
+  });
 
-test('a scenario appears once in a folder', async () => {
-  const files = { 'club/a.md': '## Plan\n\n- Lost reply', 'club/b.md': `## Networks\n\n${LOST}` };
-  expect(await outlineOf(files)).toEqual(['plan', 'networks', '+reply-lost']);
-});
+  test('a scenario appears once in a folder', async () => {
+    const files = { 'club/a.md': '## Plan\n\n- Lost reply', 'club/b.md': `## Networks\n\n${LOST}` };
+    expect(await outlineOf(files)).toEqual(['plan', 'networks', '+reply-lost']);
+  });
 
-test('a heading without text gets its diagram before the next section', async () => {
-  expect(await outlineOf({ 'club/a.md': '## Lost reply\n## End\nText.' })).toEqual(['+reply-lost', 'end']);
-});
+  test('a heading without text gets its diagram before the next section', async () => {
+    expect(await outlineOf({ 'club/a.md': '## Lost reply\n## End\nText.' })).toEqual(['+reply-lost', 'end']);
+  });
 
-test.each([
-  ['a passing mention', 'Last week our shop had an outage, and a lost reply was one of its causes.'],
-  ['an address', '- https://example.org/lost-reply'],
-  ['hidden text', `Text.\n\n<div hidden>\n\n${LOST}\n\n</div>`],
-  ['its diagram elsewhere', `${LOST}\n\n## End\n\n\`\`\`faultline\nscenario: reply-lost\n\`\`\``],
-  ['another diagram after the passage', `${LOST}\n\n\`\`\`faultline\nscenario: reply-late\n\`\`\``],
-])('%s adds no diagram', async (_, markdown) => {
-  const outline = await outlineOf({ 'club/a.md': `## Networks\n\n${markdown}` });
-  expect(outline[0]).toBe('networks');
-  expect(outline.filter((id) => id.startsWith('+'))).toEqual([]);
-});
+  test.each([
+    ['a passing mention', 'Last week our shop had an outage, and a lost reply was one of its causes.'],
+    ['an address', '- https://example.org/lost-reply'],
+    ['hidden text', `Text.\n\n<div hidden>\n\n${LOST}\n\n</div>`],
+    ['its diagram elsewhere', `${LOST}\n\n## End\n\n\`\`\`faultline\nscenario: reply-lost\n\`\`\``],
+    ['another diagram after the passage', `${LOST}\n\n\`\`\`faultline\nscenario: reply-late\n\`\`\``],
+  ])('%s adds no diagram', async (_, markdown) => {
+    const outline = await outlineOf({ 'club/a.md': `## Networks\n\n${markdown}` });
+    expect(outline[0]).toBe('networks');
+    expect(outline.filter((id) => id.startsWith('+'))).toEqual([]);
+  });
 
-test('beyond the limit, the text stays and the later diagrams are omitted', async () => {
-  const others = Array.from({ length: MAX_FILES - 2 }, (_, k) => [`club/z${k}.md`, 'Text.']);
-  const { deck, omissions } = await build({ 'club/a.md': NOTES, ...Object.fromEntries(others) });
-  expect(deck.pages.filter(({ isAdded }) => isAdded).map(({ id }) => id)).toEqual(['reply-lost']);
-  expect(deck.pages).toHaveLength(4 + others.length);
-  expect(omissions).toEqual([expect.stringContaining('the last 1 added diagram')]);
+  test('beyond the limit, the text stays and the later diagrams are omitted', async () => {
+    const others = Array.from({ length: MAX_FILES - 2 }, (_, k) => [`club/z${k}.md`, 'Text.']);
+    const { deck, omissions } = await build({ 'club/a.md': NOTES, ...Object.fromEntries(others) });
+    expect(deck.pages.filter(({ isAdded }) => isAdded).map(({ id }) => id)).toEqual(['reply-lost']);
+    expect(deck.pages).toHaveLength(4 + others.length);
+    expect(omissions).toEqual([expect.stringContaining('the last 1 added diagram')]);
+  });
+
+  test('a lesson does not contain a comment below its passage', async () => {
+    const { deck } = await build({ 'club/a.md': `## Lost reply\n\n${LOST}\n\n<!--\nNot for the handout.\n-->\n` });
+    expect(deck.pages.filter(({ isAdded }) => isAdded)).toHaveLength(1);
+    expect(JSON.stringify(deck)).not.toContain('Not for the handout');
+  });
+
+  test('a dependency is not quoted', async () => {
+    const files = { 'club/a.md': '## Plan\n\nText.', 'club/vendor/lock/a.md': `## Networks\n\n${LOST}` };
+    expect(await outlineOf(files)).not.toContain('+reply-lost');
+  });
 });

@@ -1,19 +1,19 @@
 /** Converts a passage of study notes to blocks, for display. As in any note, the result has no HTML. */
 import type { Block, Quotation } from '../../rpc/messages';
 import { inlineText } from '../inline';
-import { readPage } from '../pages';
-import { isTitle, markdownOf } from './study-blocks';
+import { MAX_NESTING } from '../markdown';
+import { isTitle } from './study-blocks';
 import type { StudyBlock } from './study-blocks';
 import type { StudyPassage } from './study-passages';
 
 /** Omits the later blocks that exceed `maxChars`. The first block is always complete. */
 export function quotationOf({ block, below, form }: StudyPassage, maxChars = Infinity): Quotation {
   const own = form === 'prose' && !isTitle(block) ? [{ ...block, bullet: '' }] : [];
-  const blocks = blocksOf(markdownOf(withinChars([...own, ...below], maxChars)));
-  if (own.length > 0) return { heading: plainText(block.heading), blocks };
-  if (form === 'prose') return { heading: plainText(block.isHeading ? block.heading : block.text), blocks };
-  const heading = block.isHeading ? '' : plainText(block.heading);
-  return { heading, term: plainText(block.isHeading ? block.heading : block.text), blocks };
+  const blocks = nested(withinChars([...own, ...below], maxChars));
+  if (own.length > 0) return { heading: block.heading, blocks };
+  const text = inlineText(block.inline()).trim();
+  if (form === 'prose') return { heading: text, blocks };
+  return { heading: block.isHeading ? '' : block.heading, term: text, blocks };
 }
 
 function withinChars(blocks: readonly StudyBlock[], maxChars: number): StudyBlock[] {
@@ -21,13 +21,27 @@ function withinChars(blocks: readonly StudyBlock[], maxChars: number): StudyBloc
   return blocks.filter(({ text }, k) => (chars += text.length) <= maxChars || k === 0);
 }
 
-/** A relative link becomes its text, because a quotation is shown outside its folder. */
-function blocksOf(markdown: string): readonly Block[] {
-  return readPage('', markdown, (href) => /^https:\/\//i.test(href)).blocks;
+/** Puts each block into the nearest list item of a lower depth. */
+function nested(blocks: readonly StudyBlock[]): Block[] {
+  const root: Block[] = [];
+  const openItems: { readonly depth: number; readonly content: Block[] }[] = [];
+  for (const { depth, bullet, inline } of blocks) {
+    while (openItems.length > 0 && openItems.at(-1)!.depth >= depth) openItems.pop();
+    const siblings = openItems.at(-1)?.content ?? root;
+    const content: Block[] = [{ kind: 'paragraph', inline: inline() }];
+    if (bullet === '' || openItems.length === MAX_NESTING) siblings.push(...content);
+    else {
+      addItem(siblings, bullet, content);
+      openItems.push({ depth, content });
+    }
+  }
+  return root;
 }
 
-/** As a heading, a text such as “1. Leases” is not parsed as a list. */
-function plainText(markdown: string): string {
-  const [block] = blocksOf(`# ${markdown}`);
-  return block?.kind === 'heading' ? inlineText(block.inline).trim() : '';
+function addItem(siblings: Block[], bullet: string, item: readonly Block[]): void {
+  const ordered = /\d/.test(bullet);
+  const last = siblings.at(-1);
+  if (last?.kind === 'list' && last.ordered === ordered)
+    siblings[siblings.length - 1] = { ...last, items: [...last.items, item] };
+  else siblings.push({ kind: 'list', ordered, start: ordered ? Number.parseInt(bullet, 10) : 1, items: [item] });
 }

@@ -1,7 +1,11 @@
 /**
- * Splits study notes into blocks: headings, paragraphs and list items, each with its wrapped lines joined. A block can
- * be quoted with the blocks that belong to it.
+ * Groups the shown lines of study notes into blocks: headings, paragraphs and list items, each with its wrapped lines
+ * joined. A block can be quoted with the blocks that belong to it.
  */
+import type { Inline } from '../../rpc/messages';
+import { inlineText } from '../inline';
+import { shownLines } from './shown-lines';
+import type { ShownLine } from './shown-lines';
 import { PARAGRAPH_DEPTH, markersOf, studyOutline } from './study-lines';
 import type { StudyLine } from './study-lines';
 
@@ -9,14 +13,16 @@ export interface StudyBlock {
   /** The zero-based lines. `end` is exclusive. */
   readonly line: number;
   readonly end: number;
-  /** Markdown, without the markers of headings, lists and quotes. */
+  /** The input of the matcher, without the markers of headings, lists and quotes. */
   readonly text: string;
+  /** Returns the content for display. */
+  readonly inline: () => Inline[];
   /** The marker of a list item, such as `-` or `2.`, or ''. */
   readonly bullet: string;
   /** Lower for an enclosing block. */
   readonly depth: number;
   readonly isHeading: boolean;
-  /** The nearest heading at or before the block. */
+  /** The plain text of the nearest heading at or before the block. */
   readonly heading: string;
 }
 
@@ -28,8 +34,6 @@ export interface StudyBlocks {
 
 const FRONT_MATTER = /^\uFEFF?---[ \t]*\r?\n(?:.*?\n)??(?:---|\.\.\.)[ \t]*(?:\r?\n|$)/s;
 
-const COMMENT = /^[ \t]*<!--.*?(?:-->|$(?!\n))/gms;
-const IMAGE = /!\[[^\]]*\]\([^)]*\)|<img\b[^>]*>/g;
 const NOT_WORDS = /\[[^\]]*\]\([^)]*\)|\([^()]*\)|<[^>]*>|https?:\/\/\S+/g;
 const WORD = /[\p{L}\p{N}]+(?:[-'’][\p{L}\p{N}]+)*/gu;
 const BOLD_LINE = /^(?:\*\*[^*]+\*\*|__[^_]+__):?$/;
@@ -40,32 +44,54 @@ const MIN_PROSE_WORDS = 8;
 const MIN_SENTENCE_WORDS = 5;
 
 export function studyBlocks(markdown: string, path: string): StudyBlocks {
-  const outline = studyOutline(markdown.replace(COMMENT, lineBreaksOf), path);
-  const firstLine = lineBreaksOf(FRONT_MATTER.exec(markdown)?.[0] ?? '').length;
-  const blocks: StudyBlock[] = [];
+  const body = withBlankFrontMatter(markdown.replace(/\r\n?/g, '\n')).replace(/^\uFEFF/, '');
+  const { lines, inlineOf } = shownLines(body);
+  const outline = studyOutline(outlineSource(lines), path, markdown);
+  const outlined = lines.filter(({ line }) => (outline.depths[line] ?? 0) > 0);
   let heading = '';
-  let isWrapped = false;
-  for (let line = firstLine; line < outline.lines.length; line++) {
+  const blocks = groupWrapped(outlined).map((group): StudyBlock => {
+    const { line, markers } = group[0]!;
     const depth = outline.depths[line]!;
-    if (depth === 0) continue;
-    const source = outline.lines[line]!;
-    const { length, bullet } = markersOf(source);
-    const text = source.slice(length).replace(IMAGE, '').trim();
     const isHeading = depth < PARAGRAPH_DEPTH;
-    const previous = blocks.at(-1);
-    if (isHeading) heading = text.replace(/ #+$/, '');
-    if (isWrapped && previous?.end === line && !isHeading && bullet === '' && previous.text.length < MAX_BLOCK_CHARS)
-      blocks[blocks.length - 1] = { ...previous, end: line + 1, text: `${previous.text} ${text}` };
-    else if (text !== '') blocks.push({ line, end: line + 1, text, bullet, depth, isHeading, heading });
-    isWrapped = !isHeading && text.length >= MIN_WRAPPED_CHARS && !isTableRow(text) && !BOLD_LINE.test(text);
-  }
+    const inline = (): Inline[] => inlineOf(group);
+    if (isHeading) heading = inlineText(inline()).trim();
+    const text = group.map((each) => each.text).join(' ');
+    return { line, end: group.at(-1)!.end, text, inline, bullet: markersOf(markers).bullet, depth, isHeading, heading };
+  });
   return { blocks, studyLineOf };
 
   function studyLineOf({ line, end }: StudyBlock): StudyLine {
     const first = outline.lineAt(line)!;
-    const texts = Array.from({ length: end - line }, (_, k) => outline.lineAt(line + k)!.text);
-    return { ...first, text: texts.join(' ') };
+    const texts = Array.from({ length: end - line }, (_, k) => outline.lineAt(line + k)?.text ?? []);
+    return { ...first, text: texts.flat().join(' ') };
   }
+}
+
+/** Writes each shown line at its line number, so that hidden text names no topic and encloses no line. */
+function outlineSource(lines: readonly ShownLine[]): string {
+  const sources: string[] = [];
+  for (const { line, markers, text } of lines) sources[line] = markers + text;
+  return sources.join('\n');
+}
+
+function groupWrapped(lines: readonly ShownLine[]): ShownLine[][] {
+  const groups: ShownLine[][] = [];
+  let chars = 0;
+  for (const line of lines) {
+    const previous = groups.at(-1)?.at(-1);
+    if (previous === undefined || chars >= MAX_BLOCK_CHARS || !isWrapped(previous, line)) {
+      groups.push([]);
+      chars = 0;
+    }
+    groups.at(-1)!.push(line);
+    chars += line.text.length;
+  }
+  return groups;
+}
+
+function isWrapped({ text, isLastOfBlock, end }: ShownLine, next: ShownLine): boolean {
+  if (isLastOfBlock || end !== next.line || markersOf(next.markers).bullet !== '') return false;
+  return text.length >= MIN_WRAPPED_CHARS && !isTableRow(text) && !BOLD_LINE.test(text);
 }
 
 /** Removes the front matter except its line breaks, so that the rest keeps its line numbers. */
@@ -101,19 +127,6 @@ export function blocksBelow(blocks: readonly StudyBlock[], at: number, maxChars:
     chars += next.text.length;
   }
   return below;
-}
-
-/** Writes blocks as Markdown. The indentation is normalized, so that no item becomes code. */
-export function markdownOf(blocks: readonly StudyBlock[]): string {
-  const enclosing: StudyBlock[] = [];
-  const texts = blocks.map((block) => {
-    while (enclosing.length > 0 && enclosing.at(-1)!.depth >= block.depth) enclosing.pop();
-    const indent = enclosing.map(({ bullet }) => ' '.repeat(bullet.length + 1)).join('');
-    if (block.bullet === '') return indent + block.text;
-    enclosing.push(block);
-    return `${indent}${block.bullet} ${block.text}`;
-  });
-  return texts.join('\n\n');
 }
 
 function lineBreaksOf(text: string): string {

@@ -20,7 +20,6 @@ export interface StudyLine {
 export interface StudyOutline {
   /** The zero-based lines of the headings. */
   readonly headings: readonly number[];
-  readonly lines: readonly string[];
   /** The depth of each line: lower for an enclosing line, and 0 for code and for an empty line. */
   readonly depths: Int32Array;
   /** Returns undefined for code and for an empty line. */
@@ -55,8 +54,11 @@ const ASIDE = /[(;,]\s*(?:see|cf\.|e\.g\.|for example|such as|like|similar to|с
 const cachedText = memoize(maskedMarkup, MAX_LINES);
 const cachedTitle = memoize((line: string) => readChapterTitle(cachedText(line)), MAX_LINES);
 
-/** Finds the structure in one pass, without a Markdown parser, because it runs on every edit. */
-export function studyOutline(markdown: string, path = ''): StudyOutline {
+/**
+ * Finds the structure in one pass, without a Markdown parser, because it runs on every edit. If `markdown` is an extract,
+ * `original` is the whole file, whose front matter may state the edition.
+ */
+export function studyOutline(markdown: string, path = '', original = markdown): StudyOutline {
   const lines = markdown.split(/\r\n|[\r\n]/, MAX_LINES);
   const depths = new Int32Array(lines.length);
   const parentOf = new Int32Array(lines.length);
@@ -75,11 +77,10 @@ export function studyOutline(markdown: string, path = ''): StudyOutline {
   const titles = headings
     .slice(0, MAX_EDITION_HEADINGS)
     .map((at) => ({ title: cachedTitle(sourceAt(at)), depth: depths[at]! }));
-  const filePlace = placeOfFile(path, titles, markdown.slice(0, INTRODUCTION_CHARS));
+  const filePlace = placeOfFile(path, titles, original.slice(0, INTRODUCTION_CHARS));
   const read = new Map<number, StudyLine>();
   return {
     headings,
-    lines,
     depths,
     sourceAt,
     lineAt: (at) => ((depths[at] ?? 0) === 0 ? undefined : readLine(at, MAX_PARENTS)),

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { createLinkReader } from '../../../src/notes/matching/document-links';
 import { PUZZLES } from '../../../src/puzzles/catalogue';
 import { bundledGallery } from '../../bundled';
+import { withBothLineEndings } from './line-endings';
 
-const readLinks = createLinkReader(bundledGallery(), PUZZLES);
+const readLinks = withBothLineEndings(createLinkReader(bundledGallery(), PUZZLES));
 const firstOffer = (...lines: string[]) => readLinks(lines.join('\n')).at(lines.length - 1)?.scenarios[0]?.id;
 
 /** The second edition lists only its new headings. A heading without an id has no scenario. Model-labelled. */

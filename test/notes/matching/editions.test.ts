@@ -3,9 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { createLinkReader } from '../../../src/notes/matching/document-links';
 import { pathOf } from '../../../src/notes/paths';
 import { bundledGallery } from '../../bundled';
+import { withBothLineEndings } from './line-endings';
 
 const gallery = bundledGallery();
-const readLinks = createLinkReader(gallery, []);
+const readLinks = withBothLineEndings(createLinkReader(gallery, []));
 
 /** The two tables of contents: name, name in a folder, number in each edition, and the folder of the path. */
 const CONTENTS = [

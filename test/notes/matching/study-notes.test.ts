@@ -4,9 +4,10 @@ import { createLinkReader } from '../../../src/notes/matching/document-links';
 import { LIST_ITEMS } from '../../../src/notes/matching/list-items';
 import { studyKindOf } from '../../../src/notes/matching/study-notes';
 import { bundledGallery } from '../../bundled';
+import { withBothLineEndings } from './line-endings';
 
 const gallery = bundledGallery();
-const readLinks = createLinkReader(gallery, []);
+const readLinks = withBothLineEndings(createLinkReader(gallery, []));
 const lastLinkOf = (markdown: string) => readLinks(markdown).at(markdown.split('\n').length - 1);
 
 function spellingsOf(name: string): string[] {

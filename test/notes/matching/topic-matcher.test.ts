@@ -7,9 +7,10 @@ import { introducesTheBook, studyKindOf } from '../../../src/notes/matching/stud
 import { ROWS } from '../../../src/notes/syllabus';
 import { PUZZLES } from '../../../src/puzzles/catalogue';
 import { bundledGallery, root } from '../../bundled';
+import { withBothLineEndings } from './line-endings';
 
 const gallery = bundledGallery();
-const readLinks = createLinkReader(gallery, PUZZLES);
+const readLinks = withBothLineEndings(createLinkReader(gallery, PUZZLES));
 const club = readFileSync(join(root, 'test/fixtures/club-notes.md'), 'utf8');
 
 /** Returns the link of the last line with this text, or of the last line. */

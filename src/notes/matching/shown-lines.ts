@@ -1,0 +1,172 @@
+/**
+ * Splits the text that a Markdown page shows into its source lines. The whole file is parsed once, because only the
+ * context of a line decides whether it is hidden. Code, questions and folded sections are omitted.
+ */
+import type { Token } from 'markdown-it';
+import type { Inline } from '../../rpc/messages';
+import { closedTagsOf, tagOf } from '../html-tags';
+import { readInline } from '../inline';
+import type { InlineContext } from '../inline';
+import { parseHtml, parseMarkdown } from '../markdown';
+import { leadingKeyword } from '../questions';
+import { isPreformatted, unfoldedTokens } from '../visible-tokens';
+import { markersOf } from './study-lines';
+
+export interface ShownLine {
+  /** The zero-based lines. `end` is exclusive. An HTML block, or a line with a long comment, has several. */
+  readonly line: number;
+  readonly end: number;
+  /** The indentation, and the markers of quotes, lists and headings. */
+  readonly markers: string;
+  /** The input of the matcher, with emphasis and links in Markdown syntax. It is never displayed. */
+  readonly text: string;
+  /** The content for display, with the line break at its end. */
+  readonly tokens: readonly Token[];
+  readonly isLastOfBlock: boolean;
+}
+
+export interface ShownLines {
+  readonly lines: readonly ShownLine[];
+  /** Returns the formatted text of consecutive lines. */
+  inlineOf(lines: readonly ShownLine[]): Inline[];
+}
+
+type LineTokens = Pick<ShownLine, 'line' | 'end' | 'tokens'>;
+
+const MAX_CHARS = 1_000_000;
+/** The parser leaves a checkbox in the text, and also the bullet of an item that is indented too far. */
+const UNPARSED_MARKERS = /^(?:(?:[-+*]|\d{1,3}[.)])\s+)*(?:\[[ xX]\]\s+)?/;
+const QUESTION_KEYWORD = /^(?:Question|Predict)$/;
+const CELL_SEPARATOR = parseHtml(' | ');
+
+/** `body` has LF line endings and no front matter. */
+export function shownLines(body: string): ShownLines {
+  const context: InlineContext = {
+    closedTags: closedTagsOf(body),
+    // A relative link becomes its text, because a quotation is shown outside its folder.
+    keepsLink: (href) => /^https:\/\//i.test(href),
+  };
+  const markdown = withinLimit(body);
+  const sources = markdown.split('\n');
+  const parsed = parseMarkdown(markdown);
+  parsed.forEach(numberLineBreaks);
+  const tokens = unfoldedTokens(parsed, context.closedTags);
+  const lines: ShownLine[] = [];
+  for (let at = 0; at < tokens.length; at++) {
+    const token = tokens[at]!;
+    if (isQuestionAt(tokens, at, context)) at = closingIndex(tokens, at);
+    else if (token.type === 'tr_open') {
+      const end = closingIndex(tokens, at);
+      add(rowOf(token, tokens.slice(at, end)));
+      at = end;
+    } else if (token.type === 'heading_open') add(splitLines(tokens[++at]!), Number(token.tag.slice(1)));
+    else if (token.type === 'inline') add(splitLines(token));
+    else if (token.type === 'html_block' && !isPreformatted(token.content)) add(splitLines(token));
+  }
+  return { lines, inlineOf };
+
+  function add(parts: readonly LineTokens[], headingLevel = 0): void {
+    for (const { line, end, tokens: all } of parts) {
+      const content = all.filter((token) => !isImage(token, context));
+      const source = sources[line]!;
+      const { length, bullet } = markersOf(source);
+      const first = content[0];
+      if (headingLevel === 0 && bullet !== '' && first?.type === 'text')
+        first.content = first.content.replace(UNPARSED_MARKERS, '');
+      const markers = headingLevel === 0 ? source.slice(0, length) : `${'#'.repeat(headingLevel)} `;
+      const text = matcherText(content);
+      if (text !== '')
+        lines.push({ line, end, markers, text, tokens: content, isLastOfBlock: end === parts.at(-1)!.end });
+    }
+  }
+
+  function inlineOf(parts: readonly ShownLine[]): Inline[] {
+    const content = parts.flatMap((part) => part.tokens);
+    return readInline(content.slice(0, content.findLastIndex((token) => !isLineBreak(token)) + 1), context);
+  }
+}
+
+/** Truncates at a blank line, because a part of a paragraph could end inside a comment. */
+function withinLimit(body: string): string {
+  return body.length <= MAX_CHARS ? body : body.slice(0, body.lastIndexOf('\n\n', MAX_CHARS) + 1);
+}
+
+/** Gives each line break of a block its source line. Call before the hidden tokens are removed. */
+function numberLineBreaks({ map, children }: Token): void {
+  if (map === null || children === null || map[1] - map[0] === 1) return;
+  let line = map[0];
+  for (const child of children) {
+    if (isLineBreak(child)) {
+      child.map = [line, line + 1];
+      line += 1;
+    } else if (child.type !== 'text') line += child.content.split('\n').length - 1;
+  }
+}
+
+/** A line break inside emphasis or a link does not split the text. */
+function splitLines({ map, children }: Token): LineTokens[] {
+  if (map === null) return [];
+  const parts: LineTokens[] = [];
+  let line = map[0];
+  let tokens: Token[] = [];
+  for (const child of children ?? []) {
+    tokens.push(child);
+    if (child.map === null || child.level > 0) continue;
+    parts.push({ line, end: child.map[1], tokens });
+    [line, tokens] = [child.map[1], []];
+  }
+  return [...parts, { line, end: map[1], tokens }];
+}
+
+function rowOf({ map }: Token, cells: readonly Token[]): LineTokens[] {
+  const tokens = cells.flatMap(({ children }) => (children === null ? [] : [...CELL_SEPARATOR, ...children]));
+  return map === null ? [] : [{ line: map[0], end: map[1], tokens }];
+}
+
+/** The page folds the answer of a question, and does not mark its right choice. */
+function isQuestionAt(tokens: readonly Token[], at: number, context: InlineContext): boolean {
+  const { type, level } = tokens[at]!;
+  if (type !== 'blockquote_open') return false;
+  // The text of a paragraph is one level below the paragraph.
+  const [first, ...others] = tokens
+    .slice(at, closingIndex(tokens, at))
+    .filter((token) => token.level === level + (token.type === 'inline' ? 2 : 1) && (token.children?.length ?? 0) > 0);
+  const keywordOf = ({ children }: Token): string => leadingKeyword(readInline(children ?? [], context)) ?? '';
+  if (first === undefined || !QUESTION_KEYWORD.test(keywordOf(first))) return false;
+  return others.some((token) => keywordOf(token) === 'Answer');
+}
+
+function closingIndex(tokens: readonly Token[], opening: number): number {
+  let at = opening + 1;
+  while (at < tokens.length && tokens[at]!.level > tokens[opening]!.level) at++;
+  return at;
+}
+
+function matcherText(tokens: readonly Token[]): string {
+  let href = '';
+  const texts = tokens.map((token) => {
+    const { type, content, markup, info } = token;
+    if (type === 'text') return content;
+    if (type === 'code_inline') return `\`${content}\``;
+    if (type === 'html_inline' || isLineBreak(token)) return ' ';
+    // The text of an autolink is its address.
+    if (info === 'auto') return '';
+    if (type === 'link_close') return `](${href})`;
+    if (type !== 'link_open') return markup;
+    href = String(token.attrGet('href'));
+    return '[';
+  });
+  // A formula or a character reference can contain a line break.
+  return texts
+    .join('')
+    .replace(/[\r\n]/g, ' ')
+    .trim();
+}
+
+function isLineBreak({ type }: Token): boolean {
+  return type === 'softbreak' || type === 'hardbreak';
+}
+
+function isImage(token: Token, { closedTags }: InlineContext): boolean {
+  return token.type === 'image' || (token.type === 'html_inline' && tagOf(token, closedTags)?.name === 'img');
+}
