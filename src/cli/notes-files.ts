@@ -1,13 +1,12 @@
 /** Finds notes files on the command line, with the editor's search (notes-search.ts) and rule (notes-owner.ts). */
 import { existsSync, statSync } from 'node:fs';
 import { lstat, readdir, realpath, stat } from 'node:fs/promises';
-import { dirname, parse, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, parse, resolve } from 'node:path';
 import { addTo } from '../base/collections';
 import { foldedPath } from '../base/file-names';
 import { baseName } from '../base/relative-path';
 import { decodeFileText } from '../formats/io/normalize';
 import { diskSpelling } from '../notes/user/disk-spelling';
-import { withoutCopies } from '../notes/user/identical-notes';
 import { nodeDisk } from '../notes/user/node-disk';
 import { MAX_NOTES_FILE_BYTES, isNotesFile } from '../notes/user/notes-name';
 import { createOwnerRule, mayName, omissionWarning, orphanWarning } from '../notes/user/notes-owner';
@@ -18,13 +17,19 @@ import { folderOf } from '../notes/user/run-name';
 import { parseNotesFile, unreadNotesFile } from '../notes/user/notes-file';
 import type { ReaderNote } from '../notes/user/notes-file';
 import type { FolderContent, Workspace } from '../player/environment';
+import { createPublication } from '../player/publish/publication';
+import type { Publication } from '../player/publish/publication';
 import { bundledPath, gallery } from './bundled';
 import { fileErrorCause, isFileError } from './file-error';
 import { joinPath, withSlashes } from './paths';
+import { displayed, publishHost } from './publish-host';
 import { readBytesSync } from './read-files';
 
 export interface WorkspaceNotes {
-  /** Resolves to the notes on the run at a path, which may be that of a bundled scenario. */
+  readonly publication: Publication;
+  /** Resolves to the address of a path in the publication and in the workspace. */
+  keyOf(path: string): Promise<string>;
+  /** Resolves to the published notes on the run at a path, which may be that of a bundled scenario. */
   notesOf(path: string): Promise<ReaderNote[]>;
   /** Resolves to the files in and below a folder, and the other scenarios on which they have notes. */
   contentOf(folder: string): Promise<FolderContent>;
@@ -65,12 +70,21 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
   });
   const files = search.then(({ files: found }) => Promise.all(found.filter(isNotesFile).sort().map(read)));
   const bundledPaths = new Map([...bundled].map(([path, run]) => [run, path]));
-  const keyOf = async (path: string): Promise<string> => bundled.get(path) ?? spelledAddress(path);
+  const foundFiles = search.then(({ files: found }) => new Set(found));
   const addressOf = (run: string): string => bundledPaths.get(run) ?? displayed(run);
   /** The files that `notesOf` has read outside the workspace. */
   const adjacentFiles = new Map<string, NotesFile>();
+  const isFolder = existsSync(input) && statSync(input).isDirectory();
+  // The working directory is a workspace folder even if its repository ignores it, like `my-notes` of `npm start`.
+  const isWorkspaceFolder = cwd.startsWith(root) && home.startsWith(cwd);
+  const publication = await createPublication(publishHost(DISK), {
+    named: [isFolder ? home : await keyOf(input)],
+    workspace: isWorkspaceFolder ? [root, cwd] : [root],
+  });
 
   return {
+    publication,
+    keyOf,
     async notesOf(path) {
       const run = await keyOf(path);
       // The default folder of the run's notes can be outside the workspace.
@@ -82,7 +96,7 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       const adjacent = await Promise.all(outside.map(read));
       for (const file of adjacent) adjacentFiles.set(file.address, file);
       const shown = [...(await files), ...adjacent].filter(({ runs }) => runs.includes(run));
-      return withoutCopies(shown).flatMap(({ notes }) => notes);
+      return publication.notesIn(shown);
     },
     async contentOf(folder) {
       const start = await spelledFolder(folder);
@@ -91,14 +105,17 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       const own = found.map(pathOf).map((path) => ({ address: joinPath(folder, path), path }));
       const annotated = (await files).flatMap(({ address: file, runs: [run = ''] }) => {
         if (!file.startsWith(start) || run.startsWith(start) || !run.endsWith(SCENARIO)) return [];
-        return { address: addressOf(run), path: folderOf(pathOf(file)) + baseName(run) };
+        return { address: addressOf(run), path: folderOf(pathOf(file)) + baseName(run), notesFile: file };
       });
       return { files: [...own, ...annotated], unreadable: unreadable.map(pathOf), isComplete };
     },
     async workspace() {
       const keys = (await search).files.filter((file) => file.endsWith(SCENARIO));
       const scenarios = keys.map((key) => ({ key, path: key.slice(root.length), text: scenarioText(key) }));
-      return { scenarios, annotated: (await files).flatMap(({ runs }) => runs), keyOf, addressOf };
+      const annotations = (await files).flatMap(({ address, runs }) =>
+        runs.length > 0 ? { notesFile: address, runs } : [],
+      );
+      return { scenarios, annotations, keyOf, addressOf };
     },
     warnings: async () => [
       ...((await search).isComplete ? [] : [incompleteSearchWarning(root)]),
@@ -109,6 +126,14 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
     ],
     omissions,
   };
+
+  async function keyOf(path: string): Promise<string> {
+    const address = withSlashes(resolve(path));
+    const media = folderAddress(bundledPath('media'));
+    // Only an absolute path refers to a bundled file. A relative one is a file of the workspace.
+    if (isAbsolute(path) && address.startsWith(media)) return BUNDLED_PREFIX + address.slice(media.length);
+    return (await foundFiles).has(address) ? address : spelledAddress(path);
+  }
 
   async function omissions(): Promise<string[]> {
     return [...(await files), ...adjacentFiles.values()].flatMap(({ address, omission }) =>
@@ -137,10 +162,6 @@ function scenarioText(address: string): string {
     if (isFileError(error)) return '';
     throw error;
   }
-}
-
-function displayed(address: string): string {
-  return withSlashes(relative('.', address));
 }
 
 /** Resolves to the address of an existing file in the disk's spelling, which the addresses of the search have. */

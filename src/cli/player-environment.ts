@@ -10,6 +10,7 @@ import { runName } from '../notes/user/run-name';
 import type { DocumentHost } from '../player/document';
 import { PageError } from '../player/embed-run';
 import type { Environment, LoadedRun } from '../player/environment';
+import { publishedEnvironment } from '../player/publish/published-environment';
 import { pinReaderNotes } from '../player/reader-notes';
 import { openDraft } from '../scenario/edit/draft';
 import type { Draft } from '../scenario/edit/draft';
@@ -30,7 +31,7 @@ const BUNDLED = 'faultline:/';
 /** The root of the project is the working directory or, for a file that is not found there, the folder of the input. */
 export function playerEnvironment(args: Args, notes: WorkspaceNotes): Environment & DocumentHost {
   const roots = ['.', isFolder(args.files[0]!) ? args.files[0]! : dirname(args.files[0]!)];
-  return {
+  const full: Environment & DocumentHost = {
     gallery: gallery(),
     bundled: bundledPath,
     linked(path, from) {
@@ -52,7 +53,7 @@ export function playerEnvironment(args: Args, notes: WorkspaceNotes): Environmen
       recordInput(path);
       return existsSync(path) && statSync(path).size > maxBytes ? undefined : readBytes(path);
     },
-    loadRun: (path) => loadRun(path, args, notes),
+    loadRun: (path, mode) => loadRun(path, args, mode === 'trace-only' ? undefined : notes),
     notesOf: notes.notesOf,
     workspace: async () => (SCENARIO_OPTIONS.some(({ name }) => args.has(name)) ? undefined : notes.workspace()),
     // The option declares all Markdown files to be study notes.
@@ -61,6 +62,7 @@ export function playerEnvironment(args: Args, notes: WorkspaceNotes): Environmen
     readBuilt: async (name) => readUtf8Sync(join(__dirname, name)),
     sha256: (bytes) => webcrypto.subtle.digest('SHA-256', bytes),
   };
+  return publishedEnvironment(full, notes.publication, notes.keyOf);
 }
 
 /** Returns the path with the name of the working directory, which may name the chapter. */
@@ -80,7 +82,7 @@ function readBytes(path: string): Uint8Array {
   }
 }
 
-async function loadRun(path: string, args: Args, notes: WorkspaceNotes): Promise<LoadedRun> {
+async function loadRun(path: string, args: Args, notes: WorkspaceNotes | undefined): Promise<LoadedRun> {
   const bundled = gallery().scenarios.find((each) => bundledPath(each.path) === path);
   // By its id, a bundled scenario may extend the other bundled ones.
   const name = bundled === undefined || existsSync(bundled.id) ? path : bundled.id;
@@ -96,7 +98,7 @@ async function loadRun(path: string, args: Args, notes: WorkspaceNotes): Promise
   const { trace, source, notes: missing } = run;
   if (draft !== undefined && source!.overrides.length > 0) return whatIfRun(draft, runName(basename(path)));
   const inline = draft === undefined ? [] : pinNotes(draft.scenario, trace).notes;
-  const all = [...inline, ...pinReaderNotes(await notes.notesOf(path), trace, inline)];
+  const all = [...inline, ...pinReaderNotes((await notes?.notesOf(path)) ?? [], trace, inline)];
   return draft === undefined ? { trace, missing, notes: all } : { trace, draft, notes: all };
 }
 

@@ -6,6 +6,7 @@ import { registerTerminalCommand } from './assistants/terminal-command';
 import { registerCurrentTool } from './assistants/current-tool';
 import type { Thread } from '../explore/threads';
 import type { NodeFiles } from '../notes/user/node-disk';
+import type { GitSystem } from '../player/publish/git';
 import type { ReceiverModule } from '../receiver/receiving';
 import { activate as start } from './activate';
 import { setGitCeilings } from './documents/repository';
@@ -21,6 +22,11 @@ export function activate(context: ExtensionContext): ReturnType<typeof start> {
   // The receiver is a separate bundle, because few users need it.
   const loadReceiver = (): ReceiverModule => require(`${context.extensionPath}/dist/receiver.js`) as ReceiverModule;
   const { open, chmod } = require('node:fs/promises') as Pick<NodeSystem, 'chmod'> & { readonly open: OpenFile };
+  const home = (require('node:os') as { readonly homedir: () => string }).homedir();
+  const gitSystem = (): GitSystem => {
+    const { execFile } = require('node:child_process') as Pick<GitSystem, 'execFile'>;
+    return { execFile, env: process.env, home, programFolder: context.extensionPath };
+  };
   setGitCeilings(process.env['GIT_CEILING_DIRECTORIES'], process.platform);
   return start(context, {
     registerExtras(host) {
@@ -31,8 +37,8 @@ export function activate(context: ExtensionContext): ReturnType<typeof start> {
       return [registerLive(host, context, loadReceiver), command, registerCurrentTool(host, command)];
     },
     openFile: open,
-    localFiles: { files: require('node:fs/promises') as NodeFiles, platform: process.platform },
-    homeFolder: Uri.file((require('node:os') as { readonly homedir: () => string }).homedir()),
+    localFiles: { files: require('node:fs/promises') as NodeFiles, platform: process.platform, gitSystem },
+    homeFolder: Uri.file(home),
     workers: { createWorker, cores },
   });
 }

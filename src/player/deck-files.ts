@@ -68,6 +68,10 @@ export async function deckFiles(inputs: readonly string[], { list, nameOf }: Env
   return { files: [...direct, ...optional], omissions };
 }
 
+export function isPageOrDataFile(path: string): boolean {
+  return PAGE_FILE.test(path) || DATA_FILE.test(path);
+}
+
 function isDataFile(path: string): boolean {
   return !PAGE_FILE.test(path) && DATA_FILE.test(path);
 }

@@ -46,7 +46,7 @@ export async function withVariants(
   const references = scenarios.map(({ key, text }) => ({ address: key, reference: originalReferenceOf(text) }));
   const variants = findVariants(references, gallery.scenarios.map(bundledKeyOf));
   const signed = scenarios.filter(({ text }) => signedNotesOf(text).length > 0).map(({ key }) => key);
-  const annotated = new Set([...workspace.annotated, ...signed]);
+  const annotated = new Set([...workspace.annotations.flatMap(({ runs }) => runs), ...signed]);
   const paths = new Map(scenarios.map(({ key, path }) => [key, path]));
   const added = (key: string): Keyed => ({
     key,

@@ -22,6 +22,9 @@ export class PageError extends Error {
   }
 }
 
+/** The publish rule omits a file, which does not fail the export. The message is the reason. */
+export class OmittedFileError extends PageError {}
+
 /** The events of a page. `to` is inclusive. */
 export interface Part {
   readonly from: number;

@@ -22,6 +22,8 @@ export interface FolderFile {
   readonly address: string;
   /** The path from the listed folder, with slashes. A scenario outside it has the folder of its notes file. */
   readonly path: string;
+  /** For a scenario outside the folder, the key of the notes file that annotates it. */
+  readonly notesFile?: string;
 }
 
 export interface FolderContent {
@@ -42,8 +44,8 @@ export interface WorkspaceScenario {
 /** The scenarios and notes of the workspace. A key is an address in the form of notes-owner.ts, one for each file. */
 export interface Workspace {
   readonly scenarios: readonly WorkspaceScenario[];
-  /** The keys of the runs that have notes in a notes file. */
-  readonly annotated: readonly string[];
+  /** The key of each notes file that has notes, with the keys of its runs. */
+  readonly annotations: readonly { readonly notesFile: string; readonly runs: readonly string[] }[];
   keyOf(address: string): Promise<string>;
   addressOf(key: string): string;
 }
@@ -64,7 +66,8 @@ export interface Environment {
   readText(address: string): Promise<string>;
   /** Resolves to undefined, without reading, if the file is larger than `maxBytes`. */
   readBytes(address: string, maxBytes: number): Promise<Uint8Array | undefined>;
-  loadRun(address: string): Promise<LoadedRun>;
+  /** `trace-only` reads no notes file, so the export does not report its authors. */
+  loadRun(address: string, mode?: 'trace-only'): Promise<LoadedRun>;
   /** Resolves to the notes in the notes files of a run. */
   notesOf(address: string): Promise<readonly ReaderNote[]>;
   /** Resolves to undefined if the input is a what-if, to which the variants of its file do not belong. */

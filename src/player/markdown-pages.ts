@@ -64,15 +64,19 @@ async function addSection(document: Document, section: Section, sectionTitle: st
   const { list, file, targets, anchors } = document;
   const unasked = new Set(section.predictions);
   const addRun = (reference: RunReference, title: string, intro: Html, heading?: string): Promise<void> =>
-    list.attempt(title, async () => {
-      const { loaded, address, caption = reference.caption ?? '', ...range } = await load(document, reference);
-      const own = section.predictions.filter(({ path }) => list.environment.linked(path, file) === address);
-      for (const prediction of own) unasked.delete(prediction);
-      const texts = [intro, caption === loaded.trace.header.title ? '' : paragraphHtml(caption)];
-      const notes = texts.flatMap((html): Note[] => (html === '' ? [] : [{ event: -1, html }]));
-      const questions = own.map((prediction) => questionOf(prediction, loaded.trace, targets));
-      await list.addRun(loaded, address, { ...range, notes, questions }, heading);
-    });
+    list.attempt(
+      title,
+      async () => {
+        const { loaded, address, caption = reference.caption ?? '', ...range } = await load(document, reference);
+        const own = section.predictions.filter(({ path }) => list.environment.linked(path, file) === address);
+        for (const prediction of own) unasked.delete(prediction);
+        const texts = [intro, caption === loaded.trace.header.title ? '' : paragraphHtml(caption)];
+        const notes = texts.flatMap((html): Note[] => (html === '' ? [] : [{ event: -1, html }]));
+        const questions = own.map((prediction) => questionOf(prediction, loaded.trace, targets));
+        await list.addRun(loaded, address, { ...range, notes, questions }, heading);
+      },
+      intro,
+    );
 
   anchors.push(...section.anchors);
   const slides = paginate(section.content, sectionTitle, targets.pictures);

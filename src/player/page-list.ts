@@ -4,8 +4,8 @@ import { runName } from '../notes/user/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
 import { INTRODUCTIONS } from '../notes/predictions/introductions';
 import { puzzleOfScenario } from '../puzzles/catalogue';
-import type { Article, Page } from './deck';
-import { PageError } from './embed-run';
+import type { Article, Html, Page } from './deck';
+import { OmittedFileError, PageError } from './embed-run';
 import type { Environment, LoadedRun } from './environment';
 import { paragraphHtml } from './html';
 import { remedyOf } from './remedy';
@@ -32,8 +32,8 @@ export interface PageList {
     options?: Omit<RunPageOptions, 'name' | 'hasWhatIfs'> & { readonly id?: string | undefined },
     heading?: string,
   ): Promise<void>;
-  /** Runs `build`. If that throws a `PageError`, adds a page with its message. */
-  attempt(title: string, build: () => Promise<void>): Promise<void>;
+  /** Runs `build`. If that throws a `PageError`, adds a page with `intro` and its message. */
+  attempt(title: string, build: () => Promise<void>, intro?: Html): Promise<void>;
   /** Runs `build`. Resolves to its failures, which `errors` omits. After a failure, `remove` drops all its pages. */
   failuresOf(build: () => Promise<unknown>, onFailure: 'keep' | 'remove'): Promise<readonly string[]>;
 }
@@ -98,21 +98,27 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       }
       return errors.splice(errorCount);
     },
-    async attempt(title, build) {
+    async attempt(title, build, intro = '') {
       try {
         await build();
       } catch (error) {
         if (!(error instanceof PageError)) throw error;
-        errors.push(`Page “${title}”: ${error.message}`);
+        if (!(error instanceof OmittedFileError)) errors.push(`Page “${title}”: ${error.message}`);
         add({
           id: slugOf(title),
           title,
-          html: paragraphHtml(`This page cannot be shown: ${error.pageMessage}`),
+          html: intro + paragraphHtml(placeholderText(error)),
           omissions: [],
         });
       }
     },
   };
+}
+
+function placeholderText(error: PageError): string {
+  return error instanceof OmittedFileError
+    ? `This run is not included, because ${error.message}.`
+    : `This page cannot be shown: ${error.pageMessage}`;
 }
 
 /** The name of a run's file, without its extensions. */

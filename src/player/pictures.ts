@@ -2,7 +2,7 @@
 import { strFromU8 } from 'fflate';
 import { scenarioOfPicture } from '../notes/user/inserted-picture';
 import { decodePath } from '../notes/user/picture-path';
-import { PageError } from './embed-run';
+import { OmittedFileError, PageError } from './embed-run';
 import type { Environment } from './environment';
 import { base64Of } from './html';
 import { partsOf } from './leaves';
@@ -57,6 +57,8 @@ export async function loadPictures(
       pictures.set(src, await load(src, path));
     } catch (error) {
       if (!(error instanceof PageError)) throw error;
+      // The publication reports the files that it omits.
+      if (error instanceof OmittedFileError) continue;
       problems.push(`The image ${path.slice(0, 200)} of ${environment.nameOf(file)} is omitted: ${error.message}.`);
     }
   }

@@ -59,7 +59,7 @@ async function bundledRemedy(
   const scenario = change === undefined ? nextWithSameModel(failure, gallery) : named;
   if (scenario === undefined) return undefined;
   try {
-    const { trace } = await environment.loadRun(environment.bundled(scenario.path));
+    const { trace } = await environment.loadRun(environment.bundled(scenario.path), 'trace-only');
     const sentence = sentenceOf(trace);
     if (sentence === undefined || sentence.isFailure || sentence.isNeutral) return undefined;
     return { title: titleOf(trace), run: embedRun(trace, stepsOf(trace, [])).run, condition: change?.condition };

@@ -32,6 +32,7 @@ test('an export has each note once after other tools, and warns of the files bey
   file('tools/сбой.scenario.yaml'.normalize('NFD'), 'faultline: 1\nmodel: request-reply\n');
   for (const folder of ['tools', 'tools/_site']) file(`${folder}/сбой.kim.notes.md`, notes('Note-copied'));
   file('tools/.local/share/Trash/files/сбой.kim.notes.md', notes('Note-deleted'));
+  file('tools/week.notes.md', notes('Note-single'));
   file('elsewhere/week.notes.md', notes('Note-linked'));
   symlinkSync(pathOf('elsewhere'), pathOf('tools/linked'), 'junction');
   const exported = async (): Promise<[string, string[]]> => {
@@ -39,7 +40,10 @@ test('an export has each note once after other tools, and warns of the files bey
     return [err, readFileSync(pathOf('out.html'), 'utf8').match(/Note-\w+/g)!];
   };
   const [warnings, found] = await exported();
-  expect([warnings, new Set(found)]).toEqual(['', new Set(['Note-copied', 'Note-linked'])]);
+  expect(warnings).toBe(
+    'faultline: warning: Not included, because it links to a place outside the folder: tools/linked/.\n',
+  );
+  expect(new Set(found)).toEqual(new Set(['Note-copied', 'Note-single']));
   expect(found.filter((text) => text === 'Note-copied')).toHaveLength(found.length / 2);
 
   file('tools/long.notes.md', notes(`${'QUJD'.repeat(260_000)}\n\n## Lane shop\n\nLater.`));

@@ -35,7 +35,11 @@ vi.mock('vscode', async () => {
 // The user cancels each dialog, so nothing is exported.
 vi.mock('../../src/host/compare/compare-sides', () => ({ isScenario: undefined, openSide: undefined }));
 vi.mock('../../src/host/documents/notes-files', () => ({ orphanWarnings: undefined }));
-vi.mock('../../src/host/documents/pinned-reader-notes', () => ({ pinnedReaderNotes: undefined }));
+vi.mock('../../src/host/export/publication', () => ({
+  keyOf: undefined,
+  openPublication: undefined,
+  publishedNotes: undefined,
+}));
 vi.mock('../../src/host/export/notebook', () => ({ notebookRuns: undefined }));
 vi.mock('../../src/host/export/player-environment', () => ({
   playerEnvironment: undefined,

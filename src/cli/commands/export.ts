@@ -8,7 +8,7 @@ import { playerHtml } from '../../player/document';
 import { bundledPath, bundledScenario } from '../bundled';
 import type { Command } from '../command';
 import { namesScenario } from '../input';
-import { EXIT, inputError, printDiagnostic, reportError } from '../io';
+import { EXIT, formatLines, inputError, printDiagnostic, reportError } from '../io';
 import { workspaceNotes } from '../notes-files';
 import { isFolder, playerEnvironment } from '../player-environment';
 import { recordInput } from '../read-files';
@@ -45,11 +45,13 @@ export const exportPlayer: Command = {
     const environment = playerEnvironment(args, notes);
     const { deck, errors, warnings } = await buildDeck(input, environment, !args.has('no-what-if'));
     for (const error of errors) reportError(io, error);
-    for (const warning of [...warnings, ...(await notes.warnings())])
+    for (const warning of [...notes.publication.warnings(), ...warnings, ...(await notes.warnings())])
       printDiagnostic(io, `faultline: warning: ${warning}`);
     if (errors.length > 0) return EXIT.wrongInput;
     const html = await playerHtml(deck, environment);
     await writeFiles(({ write }) => write(out, html));
+    const contents = notes.publication.contents();
+    if (contents.length > 0) await io.out(formatLines(contents));
     return EXIT.ok;
   },
 };

@@ -54,6 +54,6 @@ export async function storyMermaid(
 async function readerNotes(displayPath: string, path: string, { onTruncated }: WriteOptions): Promise<ReaderNote[]> {
   const workspace = await workspaceNotes(displayPath);
   const notes = await workspace.notesOf(path);
-  for (const warning of await workspace.omissions()) onTruncated?.(warning);
+  for (const warning of [...workspace.publication.warnings(), ...(await workspace.omissions())]) onTruncated?.(warning);
   return notes;
 }

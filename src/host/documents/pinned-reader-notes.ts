@@ -1,4 +1,4 @@
-/** Pins the notes of a run's notes files to the events of its trace, for exports. */
+/** Pins the notes of a run's notes files to the events of its trace. */
 import type { Uri } from 'vscode';
 import { pinReaderNotes } from '../../player/reader-notes';
 import type { PinnedNote } from '../../rpc/messages';

@@ -4,6 +4,7 @@ import { nodeDisk } from '../../notes/user/node-disk';
 import type { NodeFiles } from '../../notes/user/node-disk';
 import type { Disk } from '../../notes/user/notes-search';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
+import type { GitSystem } from '../../player/publish/git';
 import { bundledUri, isBundled } from '../bundled-files';
 import { mapConcurrently, readDirectory } from '../files';
 import { segmentsOf } from '../uris';
@@ -12,6 +13,7 @@ import { segmentsOf } from '../uris';
 export interface LocalFiles {
   readonly files: NodeFiles;
   readonly platform: string;
+  readonly gitSystem?: () => GitSystem;
 }
 
 /** Returns the address of a file in the rule of notes-owner.ts. */

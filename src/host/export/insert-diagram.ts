@@ -114,7 +114,7 @@ async function pictureName(document: Uri, scenario: Uri): Promise<string> {
 
 /** Returns the scenario's title. */
 async function writePicture(host: Host, target: Uri, scenario: Uri): Promise<string> {
-  const { svg, title } = await drawStory(scenario, host.onError);
+  const { svg, title } = await drawStory(scenario, host);
   await writeVerified(target, withScenarioMarker(svg, scenarioPath(scenario, target)));
   return title;
 }

@@ -5,9 +5,11 @@ import { isOwnNote } from '../../base/link-note';
 import { MODELS } from '../../models/registry';
 import type { Gallery } from '../../notes/gallery';
 import { namesakeOf } from '../../notes/namesake';
+import { withoutCopies } from '../../notes/user/identical-notes';
 import { isNotesFile } from '../../notes/user/notes-name';
 import { runName } from '../../notes/user/run-name';
 import { inBookOrder } from '../../notes/paths';
+import type { Publication } from '../../player/publish/publication';
 import { PUZZLES } from '../../puzzles/catalogue';
 import { parseScenario } from '../../scenario/parse/parse';
 import { setupHash } from '../../scenario/same-outcome';
@@ -15,8 +17,8 @@ import type { Scenario } from '../../scenario/scenario';
 import { isBundled } from '../bundled-files';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { annotatedRuns, allNotesFiles } from '../documents/notes-files';
-import { EXCLUDED_FILES, notesIndex, uriAt } from '../documents/notes-index';
-import { findFiles, isFolder, latestTextOf, mapConcurrently, nameOf } from '../files';
+import { EXCLUDED_FILES, addressOfUri, notesIndex, uriAt } from '../documents/notes-index';
+import { exists, findFiles, isFolder, latestTextOf, mapConcurrently, nameOf } from '../files';
 import { uriOf } from '../gallery';
 import { pathInside } from '../uris';
 
@@ -29,22 +31,37 @@ export interface RunHead {
   readonly rank: number;
 }
 
+const SCENARIO_FILE = /\.scenario\.ya?ml$/;
 const SCENARIOS = '**/*.{scenario.yaml,scenario.yml}';
 
 /** Resolves to the selected runs, the runs of selected notes files, and the notebooks of selected folders. */
 export async function notebookRuns(
   sources: readonly Uri[] | 'workspace',
+  publication: Publication,
   gallery: Gallery,
   token?: CancellationToken,
 ): Promise<Uri[]> {
   notesIndex().invalidate();
   const runs: Uri[] = [];
   for (const uri of sources === 'workspace' ? [undefined] : sources) {
-    if (uri === undefined || (await isFolder(uri))) runs.push(...(await runsInFolder(uri, gallery, token)));
+    if (uri === undefined || (await isFolder(uri)))
+      runs.push(...(await runsInFolder(uri, publication, gallery, token)));
     else runs.push(...(isNotesFile(uri.path) ? (await annotatedRuns([uri])).map(({ run }) => run) : [uri]));
   }
   const distinct = [...new Map(runs.map((uri) => [uri.toString(), uri])).values()];
-  return (await mapConcurrently(distinct, createRunHeads(gallery))).sort(byBookOrder).map(({ run }) => run);
+  const published = await mapConcurrently(distinct, async (uri) =>
+    (await isPublished(uri, publication)) ? [uri] : [],
+  );
+  return (await mapConcurrently(published.flat(), createRunHeads(gallery))).sort(byBookOrder).map(({ run }) => run);
+}
+
+async function isPublished(run: Uri, publication: Publication): Promise<boolean> {
+  const key = addressOfUri(await notesIndex().respelled(run));
+  if ((await publication.check(key)) !== undefined) return false;
+  const text = SCENARIO_FILE.test(run.path) ? await latestTextOf(run) : undefined;
+  const uris = text === undefined ? [] : ((await loadScenarioFiles(run, text))?.uris ?? []);
+  const dependencies = await mapConcurrently(uris, async (uri) => ((await exists(uri)) ? [addressOfUri(uri)] : []));
+  return (await publication.checkDependencies(key, dependencies.flat())) === undefined;
 }
 
 /** A copy or a variant follows the bundled scenario that it is named after. Another scenario ends its chapter. */
@@ -69,18 +86,34 @@ export function byBookOrder(a: RunHead, b: RunHead): number {
 
 /** Resolves to undefined for a recording, and for a scenario with errors. */
 async function scenarioOf(uri: Uri): Promise<Scenario | undefined> {
-  const text = /\.scenario\.ya?ml$/.test(uri.path) ? await latestTextOf(uri) : undefined;
+  const text = SCENARIO_FILE.test(uri.path) ? await latestTextOf(uri) : undefined;
   return text === undefined
     ? undefined
     : parseScenario(text, MODELS, (await loadScenarioFiles(uri, text))?.files).scenario;
 }
 
 /** An annotated run is in a folder if its own file or a notes file is. Without a folder, searches the workspace. */
-async function runsInFolder(folder: Uri | undefined, gallery: Gallery, token?: CancellationToken): Promise<Uri[]> {
+async function runsInFolder(
+  folder: Uri | undefined,
+  publication: Publication,
+  gallery: Gallery,
+  token?: CancellationToken,
+): Promise<Uri[]> {
   const isInside = (uri: Uri): boolean => folder === undefined || pathInside(folder, uri) !== undefined;
-  const runs = (await allNotesFiles()).flatMap(({ uri, notes, runs: [run] }) =>
-    run !== undefined && notes.length > 0 && [uri, uriAt(run)].some(isInside) ? uriAt(run) : [],
-  );
+  const files = await mapConcurrently(await allNotesFiles(), async (file) => {
+    const {
+      uri,
+      address,
+      storedNotes,
+      runs: [run],
+    } = file;
+    const isWanted = run !== undefined && storedNotes.length > 0 && [uri, uriAt(run)].some(isInside);
+    return isWanted && (await publication.check(address)) === undefined
+      ? [{ address, notes: storedNotes, run: uriAt(run) }]
+      : [];
+  });
+  const originals = withoutCopies(files.flat(), ({ run }) => nameOf(run));
+  const runs = originals.flatMap(({ notes, run }) => (notes.length > 0 ? run : []));
   const pattern = folder ? new RelativePattern(folder, SCENARIOS) : SCENARIOS;
   const found = await findFiles(pattern, EXCLUDED_FILES, undefined, token);
   // A selected folder is exported even if the search of the workspace skips it.

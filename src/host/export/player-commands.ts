@@ -8,6 +8,7 @@ import { runName } from '../../notes/user/run-name';
 import { buildDeck } from '../../player/build-deck';
 import type { BuiltDeck, DeckInput } from '../../player/build-deck';
 import { playerHtml } from '../../player/document';
+import type { Publication } from '../../player/publish/publication';
 import { activeFile } from '../active-file';
 import { isScenario } from '../compare/compare-sides';
 import { orphanWarnings } from '../documents/notes-files';
@@ -17,13 +18,15 @@ import { canOpenExternally } from '../uris';
 import { writeVerified } from '../write-file';
 import { nameOf, playerEnvironment } from './player-environment';
 import { takeNotes } from './present-notes';
-
-const MAX_REMARKS = 3;
+import { openPublication } from './publication';
+import { remarksText } from './remarks';
 
 /** Resolves to whether the player opened. */
 export async function present(host: Host, argument: unknown, selected: unknown): Promise<boolean> {
   const input = await inputOf(host, argument, selected);
-  const built = input && (await build(host, input, 'Preparing the presentation'));
+  if (input === undefined) return false;
+  const publication = await publicationOf(host, input);
+  const built = await build(host, input, publication, 'Preparing the presentation');
   if (built === undefined) return false;
   const panel = window.createWebviewPanel('faultline.player', built.deck.title, ViewColumn.Active, {
     enableScripts: true,
@@ -31,10 +34,11 @@ export async function present(host: Host, argument: unknown, selected: unknown):
     // The page has the position and the answers.
     retainContextWhenHidden: true,
   });
-  takeNotes(host, panel, built.sources);
+  takeNotes(host, panel, built.sources, publication);
   panel.webview.html = built.html;
   const remarks = [...built.errors, ...built.omissions];
-  if (remarks.length > 0) void window.showWarningMessage(remarksText(remarks));
+  const warning = remarksText(remarks, publication.warnings());
+  if (warning !== '') void window.showWarningMessage(warning);
   return true;
 }
 
@@ -44,20 +48,39 @@ export async function exportPlayer(host: Host, argument: unknown, selected: unkn
   if (input === undefined) return false;
   const { target } = (argument ?? {}) as { readonly target?: unknown };
   const file = target instanceof Uri ? target : await chooseTarget(host, input);
-  return file !== undefined && writePlayer(host, input, file);
+  return file !== undefined && writePlayer(host, input, await publicationOf(host, input), file);
 }
 
-export async function writePlayer(host: Host, input: DeckInput, target: Uri): Promise<boolean> {
-  const built = await build(host, input, `Exporting ${nameOf(target)}`);
+function publicationOf(host: Host, input: DeckInput): Promise<Publication> {
+  return openPublication(host, 'files' in input ? input.files.map((file) => Uri.parse(file)) : []);
+}
+
+export async function writePlayer(
+  host: Host,
+  input: DeckInput,
+  publication: Publication,
+  target: Uri,
+): Promise<boolean> {
+  const built = await build(host, input, publication, `Exporting ${nameOf(target)}`);
   if (built === undefined) return false;
   await writeVerified(target, built.html);
   const remarks = [...built.errors, ...(await orphanWarnings()), ...built.warnings];
-  const summary = `Exported ${nameOf(target)}: ${countText(built.deck.pages.length, 'page')}. ${remarksText(remarks)}`;
-  void offerToOpen(target, summary.trim(), remarks.length > 0);
+  reportExport(
+    target,
+    `Exported ${nameOf(target)}: ${countText(built.deck.pages.length, 'page')}.`,
+    publication,
+    remarks,
+  );
   return true;
 }
 
-export async function offerToOpen(target: Uri, summary: string, isWarning = false): Promise<void> {
+export function reportExport(target: Uri, summary: string, publication: Publication, remarks: readonly string[]): void {
+  const warning = remarksText(remarks, publication.warnings());
+  const parts = [summary, warning, remarksText([], publication.contents())];
+  void offerToOpen(target, parts.filter((part) => part !== '').join(' '), warning !== '');
+}
+
+async function offerToOpen(target: Uri, summary: string, isWarning: boolean): Promise<void> {
   const open = 'Open';
   const choice = isWarning ? window.showWarningMessage(summary, open) : window.showInformationMessage(summary, open);
   if ((await choice) !== open) return;
@@ -72,17 +95,20 @@ export async function offerToOpen(target: Uri, summary: string, isWarning = fals
 async function build(
   host: Host,
   input: DeckInput,
+  publication: Publication,
   title: string,
 ): Promise<(BuiltDeck & { readonly html: string }) | undefined> {
   try {
     return await window.withProgress(
       { location: ProgressLocation.Notification, title, cancellable: true },
       async (progress, token) => {
-        const environment = await playerEnvironment(host, input, token, (message) => progress.report({ message }));
+        const environment = await playerEnvironment(host, input, publication, token, (message) =>
+          progress.report({ message }),
+        );
         const built = await buildDeck(input, environment);
         if (built.errors.length < built.deck.pages.length)
           return { ...built, html: await playerHtml(built.deck, environment) };
-        void window.showErrorMessage(remarksText([...built.errors, ...built.omissions]));
+        void window.showErrorMessage(remarksText([...built.errors, ...built.omissions], publication.warnings()));
         return undefined;
       },
     );
@@ -90,13 +116,6 @@ async function build(
     if (error instanceof CancellationError) return undefined;
     throw error;
   }
-}
-
-/** A notification would render a Markdown link in a title or a file name. */
-export function remarksText(remarks: readonly string[]): string {
-  const shown = remarks.slice(0, MAX_REMARKS).map((remark) => remark.replace(/\.?$/, '.').replaceAll('](', '] ('));
-  const more = remarks.length - shown.length;
-  return [...shown, ...(more > 0 ? [`${more} more are not listed.`] : [])].join(' ');
 }
 
 /** The argument is a file with the selection of the Explorer, a row of the side bar, or the id of a chapter. */

@@ -9,7 +9,8 @@ import type { DeckInput } from '../../player/build-deck';
 import type { DocumentHost } from '../../player/document';
 import { PageError, checkLength } from '../../player/embed-run';
 import type { Environment, FolderContent, LoadedRun, Workspace } from '../../player/environment';
-import { pinReaderNotes } from '../../player/reader-notes';
+import type { Publication } from '../../player/publish/publication';
+import { publishedEnvironment } from '../../player/publish/published-environment';
 import { openDraft } from '../../scenario/edit/draft';
 import { isBundled } from '../bundled-files';
 import { loadScenarioFiles } from '../code/protocol-files';
@@ -18,24 +19,25 @@ import { shownWhatIf } from '../code/shown-what-if';
 import { isScenario, openSide } from '../compare/compare-sides';
 import { addressOfUri, notesIndex, uriAt } from '../documents/notes-index';
 import { linkedFile } from '../documents/run-address';
-import { allNotesFiles, annotatedRuns, notesFilesOfAll, readerNotesOf } from '../documents/notes-files';
+import { allNotesFiles, annotatedRuns } from '../documents/notes-files';
 import { exists, isFolder, latestTextOf } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { isStudyNotes, studyPath } from '../documents/study-files';
 import { resultOf } from '../slices';
 import { pathInside } from '../uris';
-import { ownersOfNotes } from '../view/feed';
 import type { LiveRun } from '../view/feed';
+import { keyOf, publishedNotes, publishedReaderNotes } from './publication';
 
 /** After cancellation, the methods reject with a `CancellationError`. If `input` is one scenario, its what-if is exported. */
 export async function playerEnvironment(
   host: Host,
   input: DeckInput,
+  publication: Publication,
   token: CancellationToken,
   onProgress: (name: string) => void,
 ): Promise<Environment & DocumentHost> {
-  return {
+  const full: Environment & DocumentHost = {
     gallery: await host.gallery(),
     bundled: (path) => uriOf({ path }).toString(),
     linked(path, from) {
@@ -62,8 +64,11 @@ export async function playerEnvironment(
         throw error instanceof FileSystemError ? unreadable(Uri.parse(address)) : error;
       }
     },
-    loadRun: (address) => loadRun(host, Uri.parse(address), 'files' in input && String(input.files) === address, token),
-    notesOf: (address) => readerNotesOf(Uri.parse(address)),
+    loadRun(address, mode) {
+      const isOnlyInput = 'files' in input && String(input.files) === address;
+      return loadRun(host, Uri.parse(address), isOnlyInput, mode === 'trace-only' ? undefined : publication, token);
+    },
+    notesOf: (address) => publishedReaderNotes(publication, [Uri.parse(address)]),
     async workspace() {
       const only = 'files' in input && input.files.length === 1 ? Uri.parse(input.files[0]!) : undefined;
       return only && (await shownWhatIf(host.views, only)) ? undefined : readWorkspace();
@@ -82,6 +87,7 @@ export async function playerEnvironment(
       new TextDecoder().decode(await workspace.fs.readFile(Uri.joinPath(host.extensionUri, 'dist', name))),
     sha256: (bytes) => crypto.subtle.digest('SHA-256', new Uint8Array(bytes)),
   };
+  return publishedEnvironment(full, publication, (address) => keyOf(Uri.parse(address)));
 }
 
 export function nameOf({ path }: Uri): string {
@@ -95,7 +101,7 @@ async function contentOf(folder: Uri): Promise<FolderContent> {
   const own = files.map(pathOf).map((path) => ({ address: Uri.joinPath(folder, path).toString(), path }));
   const annotated = (await annotatedRuns(files.filter(isNotesFile).map(uriAt)))
     .filter(({ run }) => isScenario(run) && pathInside(folder, run) === undefined)
-    .map(({ file, run }) => ({ address: run.toString(), path: folderOf(pathOf(file)) + nameOf(run) }));
+    .map(({ file, run }) => ({ address: run.toString(), path: folderOf(pathOf(file)) + nameOf(run), notesFile: file }));
   return { files: [...own, ...annotated], unreadable: unreadableFolders.map(pathOf), isComplete };
 }
 
@@ -104,8 +110,10 @@ async function readWorkspace(): Promise<Workspace> {
   const pathOf = (key: string): string => key.slice(roots.find((root) => key.startsWith(root))?.length);
   return {
     scenarios: files.map(({ address: key, text = '' }) => ({ key, path: pathOf(key), text })),
-    annotated: (await allNotesFiles()).flatMap(({ storedNotes, runs }) => (storedNotes.length > 0 ? runs : [])),
-    keyOf: async (address) => addressOfUri(await notesIndex().respelled(Uri.parse(address))),
+    annotations: (await allNotesFiles()).flatMap(({ address, storedNotes, runs }) =>
+      storedNotes.length > 0 ? { notesFile: address, runs } : [],
+    ),
+    keyOf: (address) => keyOf(Uri.parse(address)),
     addressOf: (key) => uriAt(key).toString(),
   };
 }
@@ -121,18 +129,22 @@ async function textOf(uri: Uri): Promise<string> {
   return text;
 }
 
-async function loadRun(host: Host, uri: Uri, isOnlyInput: boolean, token: CancellationToken): Promise<LoadedRun> {
+/** Without a publication, no notes file is read. */
+async function loadRun(
+  host: Host,
+  uri: Uri,
+  isOnlyInput: boolean,
+  publication: Publication | undefined,
+  token: CancellationToken,
+): Promise<LoadedRun> {
   const whatIf = isOnlyInput ? await shownWhatIf(host.views, uri) : undefined;
   // An open diagram shows the trace and the layout that the user selected. A received trace has no file at all.
   const shown = [...host.views.all].find((view) => view.uri.toString() === uri.toString())?.feed.run;
   const isShown = !isScenario(uri) && shown?.over === true && shown.compared === undefined;
   if (whatIf?.run.over === false) throw new PageError('the what-if is still running');
-  const { trace, notes, missing } = whatIf?.run ?? (isShown ? shown : await readRun(host, uri, token));
-  const written = (await notesFilesOfAll(ownersOfNotes(uri, whatIf?.run))).flatMap((file) => file.notes);
-  const all = [
-    ...notes.filter(({ isInNotesFile }) => isInNotesFile !== true),
-    ...pinReaderNotes(written, trace, notes),
-  ];
+  const run = whatIf?.run ?? (isShown ? shown : await readRun(host, uri, token));
+  const { trace, missing } = run;
+  const all = publication === undefined ? [] : await publishedNotes(publication, uri, run);
   if (!isScenario(uri)) return { trace, notes: all, missing };
   const text = whatIf?.text ?? (await textOf(uri));
   const opened = openDraft(text, MODELS, (await loadScenarioFiles(uri, text))?.files);

@@ -4,16 +4,22 @@ import type { WebviewPanel } from 'vscode';
 import type { BuiltDeck } from '../../player/build-deck';
 import type { CardsUpdate, NoteRequest } from '../../player/deck';
 import { playerNotes } from '../../player/note-html';
-import { pinnedReaderNotes } from '../documents/pinned-reader-notes';
+import type { Publication } from '../../player/publish/publication';
 import type { Host } from '../host';
 import { LIVE_SCHEME } from '../documents/live-scheme';
 import { openNoteForm } from '../documents/open-note-form';
 import type { LiveRun } from '../view/feed';
+import { publishedNotes } from './publication';
 
 const WHAT_IF = 'A what-if in a presentation is not saved, so it cannot have notes. Undo it, and press A again.';
 const NO_RUN = 'A note belongs to a run in a file. Go to a page with a scenario or a saved trace, and press A again.';
 
-export function takeNotes(host: Host, panel: WebviewPanel, sources: BuiltDeck['sources']): void {
+export function takeNotes(
+  host: Host,
+  panel: WebviewPanel,
+  sources: BuiltDeck['sources'],
+  publication: Publication,
+): void {
   /** The runs whose note form was opened, by the id of their page. */
   const annotated = new Map<string, { readonly uri: Uri; readonly run: LiveRun }>();
 
@@ -29,8 +35,7 @@ export function takeNotes(host: Host, panel: WebviewPanel, sources: BuiltDeck['s
 
   async function sendCards(): Promise<void> {
     for (const [page, { uri, run }] of annotated) {
-      const inline = run.notes.filter(({ isInNotesFile }) => isInNotesFile !== true);
-      const notes = playerNotes([...inline, ...(await pinnedReaderNotes(uri, run.trace, inline))]);
+      const notes = playerNotes(await publishedNotes(publication, uri, run));
       const update: CardsUpdate = { page, cards: notes.filter(({ byline }) => byline !== undefined) };
       await panel.webview.postMessage(update);
     }

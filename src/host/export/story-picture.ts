@@ -6,7 +6,8 @@ import { storyOptions } from '../../formats/svg/story';
 import { writeSvg } from '../../formats/svg/write';
 import { plainNotes } from '../../notes/note-blocks';
 import { openSide } from '../compare/compare-sides';
-import { pinnedReaderNotes } from '../documents/pinned-reader-notes';
+import type { Host } from '../host';
+import { pictureNotes } from './publication';
 
 export interface StoryPicture {
   readonly svg: string;
@@ -18,20 +19,16 @@ const PAGE_PX = 640;
 
 /**
  * Rejects with a message for the user if the scenario cannot run. A thumbnail has no title and no notes; any other
- * picture lists the scenario's notes and the user's own.
+ * picture lists the scenario's notes and the readers' published notes.
  */
-export async function drawStory(
-  uri: Uri,
-  onError: (error: unknown) => void,
-  thumbnail?: Pick<SvgOptions, 'theme'>,
-): Promise<StoryPicture> {
-  const side = await openSide({ uri: uri.toString() }, { of: () => undefined }, onError);
+export async function drawStory(uri: Uri, host: Host, thumbnail?: Pick<SvgOptions, 'theme'>): Promise<StoryPicture> {
+  const side = await openSide({ uri: uri.toString() }, { of: () => undefined }, host.onError);
   try {
     await side.settled();
     const { run } = side.feed;
     if (run === undefined || run.trace.length === 0) throw new Error('the scenario has errors or no events');
     const { trace } = run;
-    const pinned = [...run.notes, ...(thumbnail ? [] : await pinnedReaderNotes(uri, trace, run.notes))];
+    const pinned = thumbnail ? run.notes : await pictureNotes(host, uri, run);
     const options: SvgOptions = {
       ...storyOptions(
         trace,

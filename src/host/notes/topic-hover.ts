@@ -81,6 +81,6 @@ async function thumbnail(host: Host, scenario: GalleryScenario): Promise<string>
     import('../export/picture'),
   ]);
   const isLight = [ColorThemeKind.Light, ColorThemeKind.HighContrastLight].includes(window.activeColorTheme.kind);
-  const url = svgDataUrl((await drawStory(uriOf(scenario), host.onError, { theme: isLight ? 'light' : 'dark' })).svg);
+  const url = svgDataUrl((await drawStory(uriOf(scenario), host, { theme: isLight ? 'light' : 'dark' })).svg);
   return url.length > MAX_PICTURE_CHARS ? '' : `![Space-time diagram](${url}|height=${PICTURE_HEIGHT_PX})`;
 }

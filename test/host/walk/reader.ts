@@ -47,6 +47,9 @@ const BUNDLED = new Map(bundledFiles('.scenario.yaml').map(({ path, text }) => [
 export const REPLY_LOST = new Uri('faultline', '/scenarios/ch8/reply-lost.scenario.yaml');
 /** This file makes the workspace a Git repository. */
 export const GIT_HEAD = `${FOLDER}/.git/HEAD`;
+/** The web host cannot run Git, which an export in a repository reports. This matches only if that is its one warning. */
+const EXPORTED_WITHOUT_GIT =
+  /^Exported page\.html: \d+ pages?\. Could not check the global ignore rules[^.]*\. The \.gitignore files apply\.(?: Included: |$)/;
 /** The folders that get copies of the notes files. Each sorts before the originals, or is less nested than some. */
 export const COPY_FOLDERS = [`${FOLDER}/_site`, `${FOLDER}/.backup`, `${FOLDER}/ch8 copy`];
 export const SKIPPED_FOLDERS = [`${FOLDER}/.Trash-1000`, `${FOLDER}/branch`];
@@ -173,7 +176,8 @@ export class Reader {
   private checkAlerts({ failure, alert }: Asked): void {
     const { alerts, disk, tabs } = this.window;
     const pages = tabs.tabs.flatMap(({ panel }) => panel?.page ?? []);
-    const shown = [...alerts.splice(0), ...pages.flatMap(({ formErrors }) => formErrors.splice(0))];
+    const others = alerts.splice(0).filter((text) => !EXPORTED_WITHOUT_GIT.test(text));
+    const shown = [...others, ...pages.flatMap(({ formErrors }) => formErrors.splice(0))];
     const [failed] = disk.failed;
     if (failed === undefined) return expect(shown, 'alerts').toEqual(alert ? [expect.stringMatching(alert)] : []);
     expect(shown, 'alerts').toEqual([expect.stringContaining(posix.basename(failed))]);

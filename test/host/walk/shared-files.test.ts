@@ -138,6 +138,30 @@ test('the web page of a folder has the runs and notes of its subfolders', async 
   expect(new Set(window.disk.read(target).match(/>(?:First|Second)\./g))).toEqual(new Set(['>First.', '>Second.']));
 });
 
+test.each([
+  ['faultline.exportPlayer', { uri: Uri.file(FOLDER) }],
+  ['faultline.exportPlayer', { uri: Uri.file(`${FOLDER}/${RUN}`) }],
+  ['faultline.exportNotes', { of: [Uri.file(FOLDER)], form: 'page' }],
+  ['faultline.exportNotes', { of: [Uri.file(FOLDER)], form: 'document' }],
+])('%s omits the ignored files, whose notes the diagram shows (%#)', async (command, request) => {
+  const window = await openAs('Anna', {
+    '.git/HEAD': '',
+    '.gitignore': 'own/\r\n',
+    'members/run.anna.notes.md': BY_ANNA,
+    'own/run.anna.notes.md': BY_ANNA,
+    'own/run.notes.md': `${HEAD}Confidential.\n`,
+    'own/diary.md': 'Confidential.',
+    'own/draft.scenario.yaml': `${SCENARIO}title: Confidential\n`,
+  });
+  expect(pageOf(window).notes).toHaveLength(2);
+  const target = Uri.file(`${FOLDER}/handout`);
+  await Promise.all([window.execute(command, { ...request, target }), window.clock.settle()]);
+  expect(new Set(window.disk.read(target).match(/First\.|Confidential/g))).toEqual(new Set(['First.']));
+  expect(window.alerts).toEqual([
+    expect.stringMatching(/Could not check the global.*Git ignores it: own\/\..*Notes by Anna \(members\//),
+  ]);
+});
+
 /** Saves the note form, and resolves to its errors. */
 async function saveAs(author: string, window: FakeWindow): Promise<string[]> {
   const page = pageOf(window);

@@ -1,0 +1,79 @@
+/** The publish rule in the editor. */
+import { Uri, window, workspace } from 'vscode';
+import { nodeGit } from '../../player/publish/git';
+import type { PublishHost } from '../../player/publish/ignore-rules';
+import { createPublication } from '../../player/publish/publication';
+import type { Publication } from '../../player/publish/publication';
+import { pinReaderNotes } from '../../player/reader-notes';
+import type { ReaderNote } from '../../notes/user/notes-file';
+import type { PinnedNote } from '../../rpc/messages';
+import { isBundled } from '../bundled-files';
+import { notesFilesOfAll } from '../documents/notes-files';
+import { addressOfUri, notesIndex, uriAt } from '../documents/notes-index';
+import { workspaceDisk } from '../documents/workspace-disk';
+import { isFolder } from '../files';
+import type { Host } from '../host';
+import { ownersOfNotes } from '../view/feed';
+import type { LiveRun } from '../view/feed';
+import { remarksText } from './remarks';
+
+/** As on the command line, the workspace of a named file outside the workspace folders is its own folder. */
+export async function openPublication(host: Host, uris: readonly Uri[]): Promise<Publication> {
+  const folders = (workspace.workspaceFolders ?? []).map(({ uri }) => uri);
+  const named: string[] = [];
+  for (const uri of uris.filter((each) => !isBundled(each))) {
+    if (await isFolder(uri)) {
+      named.push(folderKeyOf(uri));
+      continue;
+    }
+    named.push(await keyOf(uri));
+    const isOutside = uri.path.startsWith('/') && workspace.getWorkspaceFolder(uri) === undefined;
+    if (isOutside) folders.push(Uri.joinPath(uri, '..'));
+  }
+  return createPublication(publishHost(host), { named, workspace: folders.map(folderKeyOf) });
+}
+
+/** Resolves to the address of a file in a publication. */
+export async function keyOf(uri: Uri): Promise<string> {
+  return addressOfUri(await notesIndex().respelled(uri));
+}
+
+/** `storedNotes` are used, because the editor may show a note from its copy in an ignored file. */
+export async function publishedReaderNotes(publication: Publication, runs: readonly Uri[]): Promise<ReaderNote[]> {
+  const files = await notesFilesOfAll(runs);
+  return publication.notesIn(files.map(({ address, storedNotes }) => ({ address, notes: storedNotes })));
+}
+
+/** Resolves to the notes of a run's own file, and those of its published notes files. */
+export async function publishedNotes(
+  publication: Publication,
+  uri: Uri,
+  run: Pick<LiveRun, 'trace' | 'notes' | 'equalVariants'>,
+): Promise<PinnedNote[]> {
+  const inline = run.notes.filter(({ isInNotesFile }) => isInNotesFile !== true);
+  const written = await publishedReaderNotes(publication, ownersOfNotes(uri, run));
+  return [...inline, ...pinReaderNotes(written, run.trace, inline)];
+}
+
+/** Resolves to the notes of a saved or copied picture, and warns of the omitted ones. */
+export async function pictureNotes(host: Host, uri: Uri, run: LiveRun): Promise<PinnedNote[]> {
+  const publication = await openPublication(host, [uri]);
+  const notes = await publishedNotes(publication, uri, run);
+  const warning = remarksText([], publication.warnings());
+  if (warning !== '') void window.showWarningMessage(warning);
+  return notes;
+}
+
+function folderKeyOf(uri: Uri): string {
+  return addressOfUri(uri).replace(/\/?$/, '/');
+}
+
+function publishHost({ localFiles }: Host): PublishHost {
+  const system = workspace.isTrusted ? localFiles?.gitSystem?.() : undefined;
+  return {
+    disk: workspaceDisk(localFiles),
+    git: system && nodeGit(system, (address) => (address.startsWith('file:') ? uriAt(address).fsPath : undefined)),
+    addressOf: (path) => addressOfUri(Uri.file(path)),
+    displayed: (address) => workspace.asRelativePath(uriAt(address)).replaceAll('\\', '/'),
+  };
+}

@@ -1,0 +1,11 @@
+/** Formats the remarks of an export for a notification. */
+const MAX_REMARKS = 3;
+
+/** The `required` remarks are never truncated. A notification would render a Markdown link in a title or a file name. */
+export function remarksText(remarks: readonly string[], required: readonly string[]): string {
+  const shown = [...required, ...remarks.slice(0, MAX_REMARKS)].map((remark) =>
+    remark.replace(/\.?$/, '.').replaceAll('](', '] ('),
+  );
+  const more = remarks.length - MAX_REMARKS;
+  return [...shown, ...(more > 0 ? [`${more} more are not listed.`] : [])].join(' ');
+}

@@ -1,0 +1,114 @@
+/** Applies the publish rule during one export, and reports what the export includes and omits. */
+import { countText } from '../../base/count';
+import { withoutCopies } from '../../notes/user/identical-notes';
+import type { ReaderNote } from '../../notes/user/notes-file';
+import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
+import { folderOf } from '../../notes/user/run-name';
+import { omission } from '../deck-files';
+import type { PublishHost } from './ignore-rules';
+import { createPublishRule } from './publish-rule';
+import type { Selection } from './publish-rule';
+
+interface NotesFile {
+  readonly address: string;
+  readonly notes: readonly ReaderNote[];
+}
+
+/** Addresses are those of notes-search.ts. */
+export interface Publication {
+  /** Records no omission, unlike `check`. */
+  allows(file: string): Promise<boolean>;
+  /** Resolves to the reason why a file is omitted, if it is, and records the omission. */
+  check(file: string): Promise<string | undefined>;
+  /** Like `check`, for the bases and the code of a scenario. A named scenario keeps them, with a warning. */
+  checkDependencies(scenario: string, files: readonly string[]): Promise<string | undefined>;
+  /** Records an included file, and the authors of the notes in it. */
+  include(file: string, authors?: readonly string[]): void;
+  /** Resolves to the notes of the allowed files, each note once. */
+  notesIn(files: readonly NotesFile[]): Promise<ReaderNote[]>;
+  /** Returns sentences that name the included folders and authors. */
+  contents(): string[];
+  /** Returns sentences about what could not be checked, and what is omitted. */
+  warnings(): string[];
+}
+
+type Groups = Map<string, Set<string>>;
+
+export async function createPublication(host: PublishHost, selection: Selection): Promise<Publication> {
+  const { displayed } = host;
+  const rule = await createPublishRule(host, selection);
+  const omittedByReason: Groups = new Map();
+  const filesByFolder: Groups = new Map();
+  const filesByAuthor: Groups = new Map();
+  const disclosures = new Set<string>();
+
+  return {
+    allows: async (file) => (await rule.exclusionOf(file)) === undefined,
+    check,
+    async checkDependencies(scenario, files) {
+      for (const file of files) {
+        const exclusion = await rule.exclusionOf(file);
+        if (exclusion === undefined) continue;
+        if (selection.named.includes(scenario)) {
+          disclosures.add(`The run of ${displayed(scenario)} uses ${displayed(file)}, although ${exclusion.reason}.`);
+          continue;
+        }
+        const reason = 'it needs a file that is not included';
+        add(omittedByReason, reason, pathOf(scenario));
+        await check(file);
+        return reason;
+      }
+      return undefined;
+    },
+    include,
+    async notesIn(files) {
+      const allowed: NotesFile[] = [];
+      for (const file of files) if ((await check(file.address)) === undefined) allowed.push(file);
+      const shown = withoutCopies(allowed);
+      for (const { address, notes } of shown)
+        for (const { author } of notes) include(address, [author || 'an unnamed reader']);
+      return shown.flatMap(({ notes }) => notes);
+    },
+    contents() {
+      if (filesByFolder.size === 0) return [];
+      const folders = sorted(filesByFolder).map(
+        ([folder, files]) => `${countText(files.length, 'file')} from ${folder}`,
+      );
+      const authors = sorted(filesByAuthor).map(([author, files]) => `${author} (${files.join(', ')})`);
+      return [
+        `Included: ${folders.join(', ')}.`,
+        ...(authors.length > 0 ? [`Notes by ${authors.join(', ')}.`] : []),
+        ...(rule.hasRepository ? [] : ['There is no Git repository, so only .gitignore files were checked.']),
+      ];
+    },
+    warnings: () => [
+      ...rule.unchecked,
+      ...disclosures,
+      ...sorted(omittedByReason).flatMap(([reason, paths]) => omission(reason, paths)),
+    ],
+  };
+
+  async function check(file: string): Promise<string | undefined> {
+    const exclusion = await rule.exclusionOf(file);
+    if (exclusion !== undefined) add(omittedByReason, exclusion.reason, pathOf(exclusion.address));
+    return exclusion?.reason;
+  }
+
+  function include(file: string, authors: readonly string[] = []): void {
+    if (file.startsWith(BUNDLED_PREFIX)) return;
+    add(filesByFolder, folderOf(displayed(file)) || 'the top folder', file);
+    for (const author of authors) add(filesByAuthor, author, displayed(file));
+  }
+
+  function pathOf(address: string): string {
+    return displayed(address) + (address.endsWith('/') ? '/' : '');
+  }
+}
+
+function add(groups: Groups, key: string, value: string): void {
+  groups.set(key, (groups.get(key) ?? new Set<string>()).add(value));
+}
+
+function sorted(groups: Groups): [string, string[]][] {
+  return [...groups.keys()].sort().map((key) => [key, [...groups.get(key)!].sort()]);
+}

@@ -1,0 +1,112 @@
+/** Restricts the file access of a deck to what its publication allows. Hosts pass notes files to `notesIn`. */
+import { isNotesFile } from '../../notes/user/notes-name';
+import { openDraft } from '../../scenario/edit/draft';
+import type { Draft } from '../../scenario/edit/draft';
+import { bundledIdOf } from '../../scenario/parse/base-path';
+import { isPageOrDataFile } from '../deck-files';
+import { OmittedFileError, PageError } from '../embed-run';
+import type { Environment, FolderFile, WorkspaceScenario } from '../environment';
+import { signedNotesOf } from '../unpinned-notes';
+import type { Publication } from './publication';
+
+/** Hidden files and earlier exports are not part of a recording. */
+const NOT_A_LOG = /(?:^|\/)\.|\.html?$/i;
+
+/** `keyOf` converts an address of the environment to one of the publication. */
+export function publishedEnvironment<Full extends Environment>(
+  full: Full,
+  publication: Publication,
+  keyOf: (address: string) => Promise<string>,
+): Full {
+  const restricted: Pick<Environment, 'list' | 'readText' | 'readBytes' | 'loadRun' | 'workspace'> = {
+    async list(folder) {
+      const content = await full.list(folder);
+      if (content === undefined) return undefined;
+      const files: FolderFile[] = [];
+      for (const file of content.files) if (await isListed(file)) files.push(file);
+      return { ...content, files };
+    },
+    readText: (address) => read(address, () => full.readText(address)),
+    readBytes: (address, maxBytes) => read(address, () => full.readBytes(address, maxBytes)),
+    async loadRun(address, mode) {
+      const folder = await full.list(address);
+      if (folder !== undefined) {
+        await checkLogs(folder.files);
+        return full.loadRun(address, mode);
+      }
+      const key = await checkedKey(address);
+      const loaded = await full.loadRun(address, mode);
+      const dependencies = dependenciesOf(loaded.draft).map((path) => keyOf(full.linked(path, address)));
+      const reason = await publication.checkDependencies(key, await Promise.all(dependencies));
+      if (reason !== undefined) throw new OmittedFileError(reason);
+      const authors = loaded.notes.flatMap(({ author, isInNotesFile }) => (author && !isInNotesFile ? author : []));
+      publication.include(key, authors);
+      return loaded;
+    },
+    async workspace() {
+      const workspace = await full.workspace?.();
+      if (workspace === undefined) return undefined;
+      const reasons = await Promise.all(workspace.annotations.map(({ notesFile }) => publication.check(notesFile)));
+      const annotations = workspace.annotations.filter((_, k) => reasons[k] === undefined);
+      const annotated = new Set(workspace.annotations.flatMap(({ runs }) => runs));
+      const scenarios: WorkspaceScenario[] = [];
+      for (const scenario of workspace.scenarios) {
+        const { key, text } = scenario;
+        if (await publication.allows(key)) scenarios.push(scenario);
+        else if (annotated.has(key) || signedNotesOf(text).length > 0) await publication.check(key);
+      }
+      return { ...workspace, scenarios, annotations };
+    },
+  };
+  return { ...full, ...restricted };
+
+  async function isListed({ address, path, notesFile }: FolderFile): Promise<boolean> {
+    if (!isPageOrDataFile(path) && !isNotesFile(path)) return false;
+    if (notesFile !== undefined && (await publication.check(notesFile)) !== undefined) return false;
+    return (await publication.check(await keyOf(address))) === undefined;
+  }
+
+  async function read<T>(address: string, readFile: () => Promise<T>): Promise<T> {
+    const key = await checkedKey(address);
+    const content = await readFile();
+    if (content !== undefined) publication.include(key);
+    return content;
+  }
+
+  /** A missing file passes, so that its reader reports the broken link. */
+  async function checkedKey(address: string): Promise<string> {
+    const key = await keyOf(address);
+    if ((await publication.allows(key)) || !(await full.exists(address))) return key;
+    throw new OmittedFileError((await publication.check(key))!);
+  }
+
+  /** A folder of logs is one run, which would be wrong without one of its files. */
+  async function checkLogs(files: readonly FolderFile[]): Promise<void> {
+    for (const { address, path, notesFile } of files) {
+      if (notesFile !== undefined || isNotesFile(path) || NOT_A_LOG.test(path)) continue;
+      const key = await keyOf(address);
+      const reason = await publication.check(key);
+      if (reason !== undefined)
+        throw new PageError(
+          `the logs are one run, but ${path} is not included, because ${reason}`,
+          'one of its logs is not included',
+        );
+      if (isPageOrDataFile(path)) publication.include(key);
+    }
+  }
+}
+
+/** Returns the paths of a scenario's bases, protocol and puzzle answer, from the scenario's folder. */
+function dependenciesOf(draft: Draft | undefined): string[] {
+  if (draft?.files === undefined) return [];
+  const { files } = draft;
+  const paths = new Set(draft.scenario.world.model.sources?.entries);
+  const read = (path: string): string | undefined => {
+    const text = files.read(path);
+    if (text !== undefined) paths.add(path);
+    return text;
+  };
+  openDraft(draft.text, draft.models, { at: files.at, read });
+  const root = '../'.repeat(files.at.split('/').length - 1);
+  return [...paths].filter((path) => bundledIdOf(path) === undefined).map((path) => root + path);
+}

@@ -1,0 +1,49 @@
+// @module-tag slow
+import { execFileSync } from 'node:child_process';
+import * as files from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, onTestFinished, test } from 'vitest';
+import { withSlashes } from '../../src/cli/paths';
+import { publishHost } from '../../src/cli/publish-host';
+import { nodeDisk } from '../../src/notes/user/node-disk';
+import { createPublishRule } from '../../src/player/publish/publish-rule';
+
+const FOLDERS = ['', 'a/', 'b/', 'a/b/', 'a/b/a/'];
+const PATHS = FOLDERS.flatMap((folder) => ['x.md', 'y z.md', 'я.log'].map((name) => folder + name));
+const segment = fc.constantFrom('a', 'b', 'A', '*', '**', '*.md', 'x.md', '[a-x]*', '?', 'y z.md', 'я.*');
+const pattern = fc
+  .tuple(
+    fc.constantFrom('', '', '!', '/', '!/'),
+    fc.array(segment, { minLength: 1, maxLength: 3 }),
+    fc.constantFrom('', '', '/', ' '),
+  )
+  .map(([start, segments, end]) => start + segments.join('/') + end);
+const ignoreFiles = fc.tuple(...FOLDERS.map(() => fc.array(pattern, { maxLength: 3 })));
+
+test('publishes exactly the files that Git lists, for generated ignore files', async () => {
+  const root = `${withSlashes(await files.mkdtemp(join(tmpdir(), 'faultline-publish-')))}/`;
+  onTestFinished(() => files.rm(root, { recursive: true }));
+  const git = (...args: string[]): string => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' });
+  const cases = fc.sample(ignoreFiles, { seed: 1, numRuns: 300 });
+  for (const [k, patterns] of cases.entries()) {
+    for (const [at, folder] of FOLDERS.entries()) {
+      await files.mkdir(`${root}${k}/${folder}`);
+      await files.writeFile(`${root}${k}/${folder}.gitignore`, patterns[at]!.join(k % 2 === 0 ? '\n' : '\r\n'));
+    }
+    await Promise.all(PATHS.map((path) => files.writeFile(`${root}${k}/${path}`, '')));
+  }
+  git('init');
+  git('add', '-f', ...cases.map((_, k) => `${k}/${PATHS[k % PATHS.length]}`));
+  const listed = new Set(git('ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0'));
+
+  const rule = await createPublishRule(publishHost(nodeDisk(files, (path) => path)), { named: [], workspace: [root] });
+  const differences: string[] = [];
+  for (const [k, patterns] of cases.entries()) {
+    const exclusions = await Promise.all(PATHS.map((path) => rule.exclusionOf(`${root}${k}/${path}`)));
+    const wrong = PATHS.find((path, at) => (exclusions[at] === undefined) !== listed.has(`${k}/${path}`));
+    if (wrong !== undefined) differences.push(`${wrong} with ${patterns.join(' | ')}`);
+  }
+  expect(differences).toEqual([]);
+}, 120_000);
