@@ -46,4 +46,4 @@ test('publishes exactly the files that Git lists, for generated ignore files', a
     if (wrong !== undefined) differences.push(`${wrong} with ${patterns.join(' | ')}`);
   }
   expect(differences).toEqual([]);
-}, 120_000);
+});
