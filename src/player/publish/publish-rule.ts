@@ -13,7 +13,7 @@ export interface Selection {
   readonly workspace: readonly string[];
 }
 
-export interface Exclusion {
+interface Exclusion {
   readonly reason: string;
   /** The file, or the folder to which the reason applies. */
   readonly address: string;
