@@ -28,6 +28,8 @@ export interface Cause extends Suspect {
 }
 
 export interface Causes {
+  /** Set if the violation no longer needs the causes that the notes of its scenario describe. */
+  readonly contradictsNotes?: true;
   /** The assumptions of the model that the needed faults break, and what a real system does instead. */
   readonly assumptions?: readonly string[];
   /** Whether the violation ends with the permanent faults, in a full sentence. */
@@ -47,7 +49,7 @@ export interface DesignChange {
   readonly condition?: string | undefined;
   /** The label of a button that applies it: `Try asynchronous commit`. */
   readonly action: string;
-  /** The parameters that it changes. Empty if parameters can't express it. */
+  /** The parameters that it changes. Empty if parameters can't express it, or if only `scenario` demonstrates it. */
   readonly params: PlainObject;
   /** The invariants that hold in the original run, but not with this change. */
   readonly violates: readonly string[];

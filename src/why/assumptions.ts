@@ -31,11 +31,13 @@ export function brokenAssumptions(
   const invariant = world.model.invariants.find(({ id }) => id === labelOf(trace, violation));
   const losses = invariant?.failsDespiteRetry ? [] : lossesOf(trace, violation);
   const faults = causes.flatMap(({ removal }) => (removal.of === 'fault' ? world.faults[removal.index]! : []));
-  return assumptionLines(
+  const lines = assumptionLines(
     world,
     losses.filter((loss) => causes.some((cause) => loses(world, cause, loss))).map(({ type }) => type),
     faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : [])),
   );
+  const timing = world.model.timingRemark?.(trace);
+  return timing === undefined ? lines : [...lines, timing];
 }
 
 function assumptionLines({ model, nodes }: WorldSpec, lost: readonly string[], crashed: readonly string[]): string[] {

@@ -13,6 +13,7 @@ import { endFaults } from '../scenario/run/faults-ended';
 import { SKIPPED, verdictOf } from './experiment';
 import type { Lab, Trial } from './experiment';
 import { faultEndText } from '../scenario/run/fault-end-wording';
+import { needsOriginalCauses } from './original-causes';
 import type { Violation } from './property';
 import { suspectsOf, without } from './suspects';
 
@@ -25,7 +26,13 @@ export function* findCauses(lab: Lab, violation: Violation): Generator<void, Cau
   if (lab.isAsWritten) return causes;
   const assumptions = brokenAssumptions(lab.scenario.world, lab.trace, causes.needed, violation.event);
   const faultEnd = (yield* endFaults(lab)).find(({ id }) => id === violation.id);
-  return { ...causes, assumptions, ...(faultEnd && { afterFaults: faultEndText(faultEnd) }) };
+  const contradictsNotes = violation.notes.length > 0 && !(yield* needsOriginalCauses(lab, violation));
+  return {
+    ...causes,
+    assumptions,
+    ...(contradictsNotes && { contradictsNotes }),
+    ...(faultEnd && { afterFaults: faultEndText(faultEnd) }),
+  };
 }
 
 function* runWithoutSuspects(lab: Lab, violation: Violation): Generator<void, Causes> {

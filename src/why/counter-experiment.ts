@@ -11,6 +11,8 @@ import type { FaultEnd } from '../scenario/run/faults-ended';
 import { continuedMilestones, milestonesOf } from '../scenario/run/milestones';
 import type { Scenario } from '../scenario/scenario';
 import type { Trace } from '../trace/trace';
+import { runControls } from './control-run';
+import type { Control, ControlResult } from './control-run';
 import type { Lab } from './experiment';
 import { checkLuck } from './luck';
 import { findMissingStep } from './missing-step';
@@ -32,6 +34,8 @@ export interface Doubts {
   readonly goal?: Goal | undefined;
   /** With a `goal`: the types of message that only this run sends. */
   readonly addedMessages?: readonly string[];
+  /** The remedies that this run may not need, because it has other changes too. */
+  readonly controls?: readonly Control[];
 }
 
 /** The result of a short search for the `goal` of the doubts. */
@@ -46,6 +50,7 @@ export interface CounterExperiment {
   readonly avoided?: AvoidedViolation | undefined;
   readonly missingStep?: MissingStep | undefined;
   readonly recurrence?: Recurrence | undefined;
+  readonly controls?: readonly ControlResult[];
 }
 
 export const NO_COUNTER_EXPERIMENT: CounterExperiment = { faultEnds: [] };
@@ -59,13 +64,19 @@ const MAX_SCHEDULES = 60;
 /** A quick check, which saves most outcomes a job. */
 export function needsCounterExperiment(
   { scenario, trace }: { readonly scenario: Scenario; readonly trace: Trace },
-  { faults, goal }: Doubts,
+  { faults, goal, controls = [] }: Doubts,
 ): boolean {
+  if (controls.length > 0) return true;
   if (violationEvents(trace).length === 0) return faults.length > 0 || goal !== undefined;
   return scenario.world.faults.some(({ kind }) => kind === 'crash' || kind === 'partition');
 }
 
 export function* runCounterExperiment(lab: Lab, doubts: Doubts): Generator<void, CounterExperiment> {
+  const controls = yield* runControls(lab, doubts.controls ?? []);
+  return { ...(yield* varyFaults(lab, doubts)), controls };
+}
+
+function* varyFaults(lab: Lab, doubts: Doubts): Generator<void, CounterExperiment> {
   // A scenario with a verdict was written for its faults, and explains them itself.
   if (lab.isAsWritten) return NO_COUNTER_EXPERIMENT;
   if (lab.violated.size > 0) return { faultEnds: yield* endFaults(lab) };

@@ -32,6 +32,11 @@ export function oppositeParams(world: WorldSpec, { params = {}, opposite }: Desi
   return Object.fromEntries(booleans.map(([name, value]) => [name, value !== true]));
 }
 
+/** Returns the values that the parameters of a choice have in the original. */
+export function originalParams(world: WorldSpec, { params = {} }: DesignChoice, original: WorldSpec): PlainObject {
+  return Object.fromEntries(Object.keys(valuesOf(world, params)).map((name) => [name, original.params[name]!]));
+}
+
 export function hasParams({ params }: { readonly params: PlainObject }): boolean {
   return Object.keys(params).length > 0;
 }

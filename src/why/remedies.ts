@@ -10,6 +10,7 @@ import { find } from '../trace/match';
 import type { EventDetails, Trace } from '../trace/trace';
 import { verdictOf } from './experiment';
 import type { Lab } from './experiment';
+import { needsOriginalCauses } from './original-causes';
 import {
   changedParams,
   hasParams,
@@ -23,7 +24,7 @@ import { violationsIn, writtenVerdict } from './property';
 import type { Violation } from './property';
 import { remedyScenarioOf } from './remedy-scenario';
 import { MIN_SCHEDULES, searchRemedies } from './search-remedies';
-import { stopsBeforeFault, undoneWork, unfinishedWork } from './work-done';
+import { stopsBeforeFault, undoneWork, unfinishedWork, untriggeredFault } from './work-done';
 
 export const NO_REMEDIES: Remedies = { changes: [], remarks: [] };
 const NOT_CHECKED: Remedies = {
@@ -59,9 +60,14 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
   if (!lab.affords(choices.length)) return NOT_CHECKED;
   const changes: DesignChange[] = [];
   const rejections: string[] = [];
+  let hasOriginalCauses: boolean | undefined;
   for (const choice of choices) {
     const { name, effect, condition, cost, see } = choice;
     const params = changedParams(world, choice.params ?? {});
+    if (!hasParams({ params }) && choice.isRuledOut === undefined) {
+      hasOriginalCauses ??= yield* needsOriginalCauses(lab, violation);
+      if (!hasOriginalCauses) continue;
+    }
     const changed = withParams(world, params);
     const trial = hasParams({ params }) ? yield* lab.run(changed) : undefined;
     if (hasParams({ params }) && verdictOf(trial, violation) !== 'holds') continue;
@@ -82,10 +88,26 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
     ];
     const text = [effect, condition, cost, ...tradeOffs].filter(Boolean).join(' ');
     const scenario = remedyScenarioOf(choice, changed, violation.id);
-    changes.push({ lead: leadOf(name), text, condition, action: `Try ${name}`, params, violates, see, scenario });
+    const opensScenario = scenario !== undefined && run !== undefined && !demonstrates(run, choice, lab);
+    changes.push({
+      lead: leadOf(name),
+      text,
+      condition,
+      action: `Try ${name}`,
+      params: opensScenario ? {} : params,
+      violates,
+      see,
+      scenario,
+    });
   }
   const limits = lab.isAsWritten ? [] : limitsOf(world, relevant, violation, changes.length > 0);
   return { changes, remarks: [...rejections, ...limits] };
+}
+
+/** Whether a run has the step of a remedy, and the faults of the original. A bundled remedy may have them after `until`. */
+function demonstrates(run: Pick<Lab, 'scenario' | 'trace'>, choice: DesignChoice, original: Lab): boolean {
+  if (choice.hasActed?.(run.trace) === true && untriggeredFault(run, original) === undefined) return true;
+  return remedyWithSetup(run.scenario.world) !== undefined;
 }
 
 /**

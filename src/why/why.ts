@@ -27,9 +27,7 @@ export function answerWhy(
   const unneeded = proven?.causes.notNeeded.map((each) => each.event) ?? [];
   const options = { isShown, causes: needed, operations, unneeded, onlyKnown };
   const { paths, sentences: generated } = chainOf(trace, event, options);
-  const isWritten =
-    proven !== undefined && proven.violation.notes.length >= (proven.violation.costOf === undefined ? MIN_NOTES : 1);
-  const sentences = isWritten ? writtenChain(proven) : generated;
+  const sentences = proven !== undefined && hasWrittenChain(proven) ? writtenChain(proven) : generated;
   return {
     event,
     lead: proven === undefined ? [] : leadOf(proven),
@@ -39,6 +37,10 @@ export function answerWhy(
     otherCauses: needed.filter((cause) => sentences.every((sentence) => sentence.cause !== cause)),
     remarks: proven?.causes.remarks ?? [],
   };
+}
+
+function hasWrittenChain({ violation: { notes, costOf }, causes }: Proven): boolean {
+  return causes.contradictsNotes !== true && notes.length >= (costOf === undefined ? MIN_NOTES : 1);
 }
 
 function leadOf({ violation: { recovery, costOf, text }, causes }: Proven): readonly string[] {

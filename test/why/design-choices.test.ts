@@ -66,6 +66,34 @@ test('each choice names invariants of its model, a section of the notes and a bu
   ).toEqual([]);
 });
 
+test('each choice with parameters declares its step', () => {
+  const undeclared = CHOICES.filter(({ choice }) => choice.params !== undefined && choice.hasActed === undefined);
+  expect(
+    undeclared.map(({ key }) => key),
+    'Add `hasActed` to the design choice',
+  ).toEqual([]);
+});
+
+test(
+  'the step of a choice occurs in its scenario, and not in a run that ends at its start',
+  { tags: 'slow', timeout: 120_000 },
+  () => {
+    for (const { key, model, choice } of CHOICES) {
+      if (choice.hasActed === undefined || choice.scenario === undefined) continue;
+      const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => path.includes(`/${choice.scenario}.`))!;
+      const scenario = { ...sharedParse(text, files).scenario!, expect: [] };
+      if (scenario.world.model !== model) continue;
+      const start = { ...scenario, world: { ...scenario.world, workload: [], untilUs: 1 } };
+      expect
+        .soft(
+          [scenario, start].map((each) => choice.hasActed!(runScenario(each).trace)),
+          key,
+        )
+        .toEqual([true, false]);
+    }
+  },
+);
+
 test('a choice that faults can break states its condition', () => {
   const conditional = CHOICES.filter(({ choice }) => choice.condition !== undefined).map(({ key }) => key);
   expect(

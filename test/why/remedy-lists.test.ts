@@ -1,6 +1,7 @@
 // @module-tag slow
 /** The generated lists of bundled remedies. `npm run golden -- remedy` rewrites them. */
 import { expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
 import type { DesignChoice } from '../../src/kernel/api/model';
 import type { WorldSpec } from '../../src/kernel/api/spec';
 import { MODELS } from '../../src/models/registry';
@@ -10,6 +11,8 @@ import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { find } from '../../src/trace/match';
+import { createLab } from '../../src/why/experiment';
+import { causesKey, neededKinds } from '../../src/why/original-causes';
 import { changedParams, hasParams, isChosen, oppositeParams, withParams } from '../../src/why/parameters';
 import { violationEvents, violationsIn } from '../../src/why/property';
 import { bundledFiles } from '../bundled';
@@ -55,6 +58,20 @@ test('the list of remedy runs is current', { timeout: 120_000 }, () => {
   }
   expect(Object.keys(runs)).toContain('lease');
   expectGenerated('src/scenario/remedy-runs.json', () => asJson(runs));
+});
+
+test('the list of the causes of the bundled failures is current', { timeout: 300_000 }, () => {
+  const causes: { [key: string]: string[][] } = {};
+  for (const scenario of BUNDLED.values()) {
+    const lab = createLab(scenario, runScenario({ ...scenario, expect: [] }).trace);
+    for (const violation of violationsIn(lab)) {
+      const kinds = runToEnd(neededKinds(lab, violation));
+      const known = (causes[causesKey(lab, violation)] ??= []);
+      if (known.every((each) => each.join() !== kinds.join())) known.push(kinds);
+    }
+  }
+  expect(causes['byzantine-generals: ic2']).toEqual([['lie']]);
+  expectGenerated('src/why/original-causes.json', () => asJson(causes));
 });
 
 /** Returns the world without the choice: with its opposite, and with the values of each bundled failure. */

@@ -55,7 +55,7 @@ async function changeLines(original: Opened, remedy: DesignChange): Promise<stri
 }
 
 /** *Compare* runs the text of the what-if again, so its trace has no sentence from the outcome yet. */
-async function comparedTrace({ run: left }: Opened, { run }: Trial): Promise<Trace | undefined> {
+export async function comparedTrace({ run: left }: Opened, { run }: Trial): Promise<Trace | undefined> {
   const right = { ...run, trace: runScenario(run.scenario!).trace };
   const job = startCompareJob(left.trace, right.trace);
   while (!job.advance(10_000));

@@ -60,16 +60,20 @@ export async function menuFaults({ draft, run: { trace } }: Opened): Promise<Ges
   return [...gestures.values()];
 }
 
-/** Resolves to undefined if the editor rejects the gesture. */
-export async function tryWhatIf(original: Opened, gesture: Gesture): Promise<Trial | undefined> {
+/** Resolves to undefined if the editor rejects the gesture. The outcome compares the run with `baseline`. */
+export async function tryWhatIf(
+  original: Opened,
+  gesture: Gesture,
+  baseline: Opened = original,
+): Promise<Trial | undefined> {
   const planned = nextStep([], original.draft, gesture, original.run.trace);
   if (!planned.ok) return undefined;
-  const { draft, step } = await withConsequence(planned, gesture, original.run);
+  const { draft, step } = await withConsequence(planned, gesture, baseline.run);
   const { files } = original.draft;
   const versionOf = (text: string) => ({ ...readScenario(text, files), text });
   const parse = { files, written: versionOf(step.base), steps: [step], shown: versionOf(step.text) };
   const run = await runOf(await scenarioToRun(runTargetOf(parse, undefined)!));
-  const { outcome, trace } = (await outcomeWithTrace(run, original.run, NEVER))!;
+  const { outcome, trace } = (await outcomeWithTrace(run, baseline.run, NEVER))!;
   return { draft, run: { ...run, trace }, words: step.words, ...outcome };
 }
 

@@ -267,6 +267,8 @@ export interface DesignChoice {
   readonly isRuledOut?: (log: EventLog, params: PlainObject) => boolean;
   /** Whether it corrects a wrong result of this scenario that violates no invariant, and that its verdict describes. */
   readonly correctsResult?: (setup: Setup) => boolean;
+  /** Whether a run has the step that `effect` describes. Required with `params`: no other run credits the technique. */
+  readonly hasActed?: (log: EventLog) => boolean;
   /** How it works, what it relies on, and what it costs, each in full sentences. */
   readonly effect: string;
   readonly condition?: string;
@@ -305,6 +307,8 @@ export interface Model {
   readonly messages: { readonly [type: string]: MessageSpec };
   /** What a real system does if a `reliable` message is lost, in full sentences. */
   readonly ifLost?: string;
+  /** States, in full sentences, a timing assumption that a run breaks. *Why* shows it for a changed run. */
+  readonly timingRemark?: (log: EventLog) => string | undefined;
   /** Explains, in full sentences, a setup whose result is easy to misread. The outcome shows it as a remark. */
   readonly setupRemark?: (setup: Setup) => string | undefined;
   readonly operations: { readonly [name: string]: OperationSpec };

@@ -9,6 +9,7 @@ import { appended } from '../../base/persistent';
 import type { Finding, Invariant, Model, Monitor, ParamValues } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process } from '../../kernel/api/process';
 import { DUPLICATE } from '../parts/calls';
+import { delivered } from '../parts/evidence';
 
 const params = {
   format: {
@@ -268,6 +269,7 @@ export const model: Model = {
       params: { format: 'row' },
       opposite: { name: 'statement-based replication', params: { format: 'statement' } },
       protects: ['replicas-agree'],
+      hasActed: delivered('Replicate'),
       effect: 'Only the leader evaluates the statement, and the followers store its result.',
       cost: 'The log grows with the number of rows that a statement changes.',
       see: 'ch5/leaders-and-followers#replication-log-formats',

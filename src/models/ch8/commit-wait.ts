@@ -11,6 +11,7 @@
 import type { Finding, Invariant, Model, Monitor, OperationView, ParamValues } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process } from '../../kernel/api/process';
 import { findLastPosition } from '../parts/log';
+import { occurs } from '../parts/evidence';
 
 const params = {
   commitWait: {
@@ -219,6 +220,7 @@ export const model: Model = {
       name: 'commit wait',
       params: { commitWait: true },
       protects: ['external-consistency'],
+      hasActed: occurs('timer', 'commit wait'),
       effect: 'A shard acknowledges a write only when its timestamp is certainly in the past.',
       condition: 'Each clock must stay within its stated uncertainty.',
       cost: 'Each write waits for about twice the uncertainty.',

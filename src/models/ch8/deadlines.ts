@@ -11,6 +11,7 @@
  */
 import type { Invariant, Model, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Process, Timer } from '../../kernel/api/process';
+import { delivered } from '../parts/evidence';
 
 const params = {
   deadline: {
@@ -262,6 +263,7 @@ export const model: Model = {
       params: { deadline: 'remaining' },
       opposite: { name: 'a deadline as a clock reading', params: { deadline: 'monotonic' } },
       protects: ['refused-only-if-expired'],
+      hasActed: delivered('Request'),
       effect: 'A duration means the same on every machine, apart from clock drift.',
       cost: 'The network delay is not counted, so the server may process an expired request.',
       see: 'ch8/clocks#deadline-propagation',

@@ -11,6 +11,7 @@
 import type { Finding, Invariant, Model, OperationView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Process, Timer } from '../../kernel/api/process';
 import { checkOnReturn } from '../parts/returns';
+import { changed } from '../parts/evidence';
 
 const params = {
   clock: {
@@ -182,6 +183,7 @@ export const model: Model = {
       params: { clock: 'monotonic' },
       opposite: { name: 'the time-of-day clock', params: { clock: 'wall' } },
       protects: ['elapsed-not-negative', 'elapsed-accurate'],
+      hasActed: changed('elapsedUs'),
       effect: 'A clock step doesn’t affect it.',
       condition: 'Drift and slewing still change its rate.',
       cost: 'Its readings have no meaning on another machine.',

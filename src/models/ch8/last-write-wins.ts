@@ -18,6 +18,7 @@ import type { Context, Message, Operation, Process } from '../../kernel/api/proc
 import type { Phrase, Show } from '../../kernel/api/show';
 import { covers, mergeVectors } from '../parts/versions';
 import type { VersionVector } from '../parts/versions';
+import { delivered } from '../parts/evidence';
 
 const params = {
   order: {
@@ -334,6 +335,7 @@ export const model: Model = {
       params: { order: 'version-vector' },
       opposite: { name: 'last write wins', params: { order: 'wall-clock' } },
       protects: ['later-write-survives'],
+      hasActed: delivered('Replicate'),
       effect: 'A write replaces only the values that it is based on, whatever the clocks show.',
       cost: 'Concurrent writes become siblings, which the application must merge.',
       see: 'ch8/ordering-events#version-vectors',

@@ -10,6 +10,7 @@
  */
 import type { Invariant, Model, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Process } from '../../kernel/api/process';
+import { delivered } from '../parts/evidence';
 
 const params = {
   interval: {
@@ -190,6 +191,7 @@ export const model: Model = {
       params: { evidence: 'answered' },
       opposite: { name: 'heartbeats only', params: { evidence: 'heard' } },
       protects: ['agree-on-the-link'],
+      hasActed: delivered('Ping'),
       effect: 'A peer counts as reachable only if it responds to a ping, which tests both directions.',
       cost: 'Detection alone doesn’t decide which side may continue.',
       see: 'ch8/partitions-and-delays#round-trip-checks',

@@ -14,6 +14,7 @@ import { indexBy, sumBy } from '../../base/list-index';
 import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/persistent';
 import type { Finding, Invariant, Model, Monitor, NodeView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process, Timer } from '../../kernel/api/process';
+import { answeredTwice } from '../parts/evidence';
 
 const params = {
   timeout: {
@@ -329,6 +330,7 @@ export const model: Model = {
       name: 'an idempotency key',
       params: { idempotencyKey: true },
       protects: ['charged-at-most-once'],
+      hasActed: answeredTwice('Reply', 'order'),
       effect: 'The shop recognizes the retry and returns the stored result.',
       cost: 'It must store the key atomically with the charge, for as long as a retry can arrive.',
       see: 'ch8/unreliable-networks#idempotency-keys',

@@ -12,6 +12,7 @@ import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/pers
 import type { Finding, Invariant, Model, Monitor, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Process, Timer } from '../../kernel/api/process';
 import { DUPLICATE } from '../parts/calls';
+import { occurs } from '../parts/evidence';
 
 const MAX_BACKOFF_US = 60_000_000;
 /** A longer queue can count as a retry storm. */
@@ -235,6 +236,7 @@ export const model: Model = {
       params: { backoff: 2_000_000 },
       opposite: { name: 'immediate retries', params: { backoff: 0 } },
       protects: ['no-retry-storm'],
+      hasActed: occurs('timer', 'timeout'),
       effect: 'Each retry waits for a random time whose limit doubles, so the retry rate falls until the queue drains.',
       condition:
         'New requests alone must not overload the server, and short waits or network delays can still make several retries arrive together.',
@@ -247,6 +249,7 @@ export const model: Model = {
       params: { retries: 1 },
       applies: ({ params: { retries } }) => (retries as number) > 1,
       protects: ['no-retry-storm'],
+      hasActed: occurs('timer', 'timeout'),
       effect: 'Each operation sends at most two requests.',
       condition: 'The server must have the capacity for two requests per operation.',
       cost: 'An operation fails if both attempts time out.',

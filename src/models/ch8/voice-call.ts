@@ -17,6 +17,7 @@
 import type { Finding, Invariant, Model, Monitor, NodeView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Process } from '../../kernel/api/process';
 import type { Show } from '../../kernel/api/show';
+import { allOf, occurs, sent } from '../parts/evidence';
 
 const params = {
   transport: {
@@ -460,6 +461,7 @@ export const model: Model = {
       name: 'UDP',
       params: { transport: 'udp' },
       protects: ['steady-delay'],
+      hasActed: allOf(occurs('lose'), occurs('timer', 'play udp')),
       effect: 'A lost packet is not retransmitted, so it delays no later frame.',
       condition: 'A pause of the sender or the receiver still delays frames.',
       cost: 'Each lost packet leaves a gap in the audio.',
@@ -470,6 +472,7 @@ export const model: Model = {
       name: 'TCP',
       params: { transport: 'tcp' },
       protects: ['nothing-lost'],
+      hasActed: sent('Retransmit'),
       effect: 'A lost packet is retransmitted.',
       condition: 'The connection must last until the retransmission arrives.',
       cost: 'Each loss delays all later audio.',

@@ -13,6 +13,7 @@
 import type { Finding, Invariant, Model, Monitor, ParamValues } from '../../kernel/api/model';
 import type { Message, Operation, Process } from '../../kernel/api/process';
 import { DUPLICATE } from '../parts/calls';
+import { sent } from '../parts/evidence';
 
 const params = {
   readFrom: {
@@ -270,6 +271,7 @@ export const model: Model = {
       params: { readFrom: 'leader' },
       opposite: { name: 'reads from the follower', params: { readFrom: 'follower' } },
       protects: ['job-reads-its-file'],
+      hasActed: sent('Content'),
       effect: 'The leader serves the read, and it has every acknowledged write.',
       condition: 'The node that serves the read must still be the leader.',
       cost: 'The follower takes no read load, and no job completes while the leader is unreachable.',

@@ -1,9 +1,11 @@
 /** What differs between the scenarios of two runs: the protocol, or only what happens to it. */
+import type { DesignChoice } from '../../kernel/api/model';
 import type { WorldSpec } from '../../kernel/api/spec';
+import { remedyKey } from '../../scenario/bundled-remedy';
 import type { Scenario } from '../../scenario/scenario';
 import type { Trace } from '../../trace/trace';
 import type { Doubts } from '../counter-experiment';
-import { addedChoices } from '../parameters';
+import { addedChoices, originalParams, withParams } from '../parameters';
 import { violationsIn } from '../property';
 
 /** A change that leaves the protocol as it is, so it is no remedy. */
@@ -29,15 +31,25 @@ export function doubtsAbout({ scenario: { world }, trace }: Run, original: Run |
   if (original === undefined) return { faults: [...world.faults.keys()] };
   const old = original.scenario.world;
   if (hasSameProtocol(world, old)) return { faults: [] };
-  const [violation] = violationsIn(original);
+  const violations = violationsIn(original);
+  const [violation] = violations;
   if (violation === undefined) return { faults: [] };
   const keepsFaults = world.model.id === old.model.id && addedFaults(old, world).length === 0;
   // User code is too slow to search at each edit.
   const isSearched = keepsFaults && !isKnownRemedy(world, old, violation.id) && world.model.sources === undefined;
   const faults = addedFaults(world, old);
-  if (!isSearched) return { faults };
+  const controls = addedChoices(world, old)
+    .filter((choice) => !isOnlyChange(world, choice, old))
+    .map((choice) => ({ choice: choice.name, params: originalParams(world, choice, old), violations }));
+  if (!isSearched) return { faults, controls };
   const isAdded = (type: string): boolean => trace.labels.includes(type) && !original.trace.labels.includes(type);
-  return { faults, goal: violation.goal, addedMessages: Object.keys(world.model.messages).filter(isAdded) };
+  return { faults, controls, goal: violation.goal, addedMessages: Object.keys(world.model.messages).filter(isAdded) };
+}
+
+/** Whether the original is the control run of a choice. A what-if may extend `until`. */
+export function isOnlyChange(world: WorldSpec, choice: DesignChoice, original: WorldSpec): boolean {
+  const control = withParams(world, originalParams(world, choice, original));
+  return world.untilUs >= original.untilUs && remedyKey(control) === remedyKey(original);
 }
 
 /** Whether the model declares that the new settings protect a property. */

@@ -16,8 +16,8 @@ import { clientDifferences, isTime } from './clients';
 import type { ClientDifference } from './clients';
 import { nodeDifference } from './nodes';
 import type { NodeDifference } from './nodes';
-import { appliedRemedy, removedSafeguard } from './remedy';
-import type { AppliedRemedy } from './remedy';
+import { judgeRemedy, removedSafeguard } from './remedy';
+import type { AppliedRemedy, UnprovenRemedy } from './remedy';
 import { safetyOf } from './safety';
 import type { ObservedRun, Safety } from './safety';
 import { scriptedWrite } from './scripted';
@@ -31,6 +31,8 @@ export interface ObservedOutcome {
   readonly later: Safety | undefined;
   /** Set if the change is a design choice that fixes the failure of the earlier run. */
   readonly remedy: AppliedRemedy | undefined;
+  /** Set if the change has such a design choice, but this run is no evidence for it. */
+  readonly unprovenRemedy: UnprovenRemedy | undefined;
   /** The name of a design choice that only the earlier run has. */
   readonly removedSafeguard: string | undefined;
   readonly clients: readonly ClientDifference[];
@@ -71,11 +73,13 @@ export function findOutcome(
   const isAsWritten = explainsItsFaults(run, original);
   const { safety, later } = safetyOf(run, original, counter);
   const missingStep = original === undefined ? counter.missingStep : stepLostToFault(run, after, original);
+  const remedy = original && judgeRemedy({ run, original, safety, counter });
   return {
     isCompared: original !== undefined,
     safety,
     later,
-    remedy: original && appliedRemedy(run, original, safety),
+    remedy: remedy?.applied,
+    unprovenRemedy: remedy?.unproven,
     removedSafeguard: original && removedSafeguard(scenario.world, original.scenario.world),
     clients,
     failures: clientDifferences(after, undefined),

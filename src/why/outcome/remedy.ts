@@ -3,8 +3,11 @@ import type { DesignChoice } from '../../kernel/api/model';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { bundledRemedyOf } from '../../scenario/bundled-remedy';
 import { sentenceOf } from '../../trace/lesson';
+import type { CounterExperiment } from '../counter-experiment';
 import { addedChoices, changedParams } from '../parameters';
 import { writtenVerdict } from '../property';
+import { untriggeredFault } from '../work-done';
+import { isOnlyChange } from './change';
 import type { ObservedRun, Safety } from './safety';
 
 export interface AppliedRemedy extends Pick<DesignChoice, 'name' | 'effect' | 'cost'> {
@@ -12,13 +15,64 @@ export interface AppliedRemedy extends Pick<DesignChoice, 'name' | 'effect' | 'c
   readonly written: string | undefined;
 }
 
-export function appliedRemedy(run: ObservedRun, original: ObservedRun, safety: Safety): AppliedRemedy | undefined {
-  const choice = fixingChoice(run.scenario.world, original, safety);
-  if (choice === undefined) return undefined;
-  const { name, effect, cost } = choice;
+/**
+ * Why a run is no evidence for a remedy. `unneeded`: the property also holds in the control run. `unchecked`: the
+ * control run has no result. `untested`: a fault does not occur. `idle`: the step of the remedy does not occur.
+ */
+type Objection = 'unneeded' | 'unchecked' | 'untested' | 'idle';
+
+export interface UnprovenRemedy {
+  readonly name: string;
+  readonly objection: Objection;
+}
+
+interface Comparison {
+  readonly run: ObservedRun;
+  readonly original: ObservedRun;
+  readonly safety: Safety;
+  readonly counter: CounterExperiment;
+}
+
+/** Credits the first design choice without an objection. If there is none, returns the first objection. */
+export function judgeRemedy(comparison: Comparison): {
+  readonly applied?: AppliedRemedy;
+  readonly unproven?: UnprovenRemedy;
+} {
+  const { run, original, safety } = comparison;
   const bundled = bundledRemedyOf(run.scenario.world)?.text;
   const written = sentenceOf(run.trace)?.text === bundled ? bundled : undefined;
-  return { name, effect, ...(cost !== undefined && { cost }), written };
+  let unproven: UnprovenRemedy | undefined;
+  for (const choice of fixingChoices(run.scenario.world, original, safety)) {
+    const { name, effect, cost } = choice;
+    // A bundled remedy has a sentence for exactly this run, and a bundled failure as its control run.
+    const objection = written === undefined ? objectionTo(choice, comparison) : undefined;
+    if (objection === undefined) return { applied: { name, effect, ...(cost !== undefined && { cost }), written } };
+    unproven ??= { name, objection };
+  }
+  return unproven === undefined ? {} : { unproven };
+}
+
+function objectionTo(choice: DesignChoice, comparison: Comparison): Objection | undefined {
+  const { run, original } = comparison;
+  const needsControl = !isOnlyChange(run.scenario.world, choice, original.scenario.world);
+  const objection = needsControl ? controlObjection(choice, comparison) : undefined;
+  if (objection !== undefined) return objection;
+  if (untriggeredFault(run, original) !== undefined) return 'untested';
+  return choice.hasActed?.(run.trace) === true ? undefined : 'idle';
+}
+
+function controlObjection({ name }: DesignChoice, { safety, counter }: Comparison): Objection | undefined {
+  const control = counter.controls?.find(({ choice }) => choice === name);
+  const id = goneIdOf(safety);
+  if (control === undefined || id === undefined) return 'unchecked';
+  if (control.verdicts[id] === 'holds') return 'unneeded';
+  if (control.verdicts[id] !== 'violated') return 'unchecked';
+  return control.hasMoreFaults ? 'untested' : undefined;
+}
+
+function goneIdOf(safety: Safety): string | undefined {
+  if (safety.kind === 'gone') return safety.id;
+  return safety.kind === 'fewer' ? safety.goneId : undefined;
 }
 
 /**
@@ -36,20 +90,20 @@ export function removedSafeguard(world: WorldSpec, original: WorldSpec): string 
   )?.name;
 }
 
-function fixingChoice(world: WorldSpec, { scenario, trace }: ObservedRun, safety: Safety): DesignChoice | undefined {
+function fixingChoices(world: WorldSpec, { scenario, trace }: ObservedRun, safety: Safety): DesignChoice[] {
   // A CRDT counter also removes the violation of a shopping cart, but only because it rejects the items.
   const added = addedChoices(world, scenario.world).filter(
     ({ applies }) => applies === undefined || applies(scenario.world) || applies(world),
   );
-  if (safety.kind === 'fewer') return added.find(({ protects }) => protects.includes(safety.goneId!));
+  if (safety.kind === 'fewer') return added.filter(({ protects }) => protects.includes(safety.goneId!));
   if (safety.kind === 'gone') {
-    const declared = added.find(({ protects }) => protects.includes(safety.id));
+    const declared = added.filter(({ protects }) => protects.includes(safety.id));
     // A stronger choice can guarantee an invariant that it does not list, as reads from the leader do.
     const invariant = world.model.invariants.find(({ id }) => id === safety.id);
     const isGuaranteed = added.length === 1 && invariant?.isGuaranteed?.(world.params) === true;
-    return declared ?? (isGuaranteed ? added[0] : undefined);
+    return isGuaranteed ? added : declared;
   }
   // Only the author's verdict describes a failure that violates no invariant.
-  const correction = safety.kind === 'none' ? added.find((each) => each.correctsResult?.(scenario.world)) : undefined;
-  return correction && writtenVerdict(scenario, trace)?.isFailure === true ? correction : undefined;
+  const isCorrected = safety.kind === 'none' && writtenVerdict(scenario, trace)?.isFailure === true;
+  return isCorrected ? added.filter((each) => each.correctsResult?.(scenario.world)) : [];
 }

@@ -58,6 +58,7 @@ function clausesOf(outcome: ObservedOutcome): Clauses {
         ...goneClauses(outcome, safety.text),
         safety.recurrence && movedCrashText(outcome),
         noRemedyText(safety),
+        unprovenText(outcome),
         scriptedText(outcome),
       ];
     case 'avoided':
@@ -75,7 +76,7 @@ function clausesOf(outcome: ObservedOutcome): Clauses {
     case 'recovers':
       return difference === undefined || isMinor(outcome) ? [verdict, effectText(outcome)] : [difference, verdict];
     default:
-      return [verdict, difference];
+      return [verdict, difference, unprovenText(outcome)];
   }
 }
 
@@ -94,6 +95,17 @@ function remedyClauses(outcome: ObservedOutcome, { name, effect, cost, written }
   if (outcome.safety.kind === 'fewer')
     return [`One violation is gone, because of ${name}`, effect, `Another remains: ${outcome.safety.text}`, costText];
   return isGone ? [`No violation now, because of ${name}`, effect, costText] : [effect, differenceText(outcome), cost];
+}
+
+function unprovenText({ unprovenRemedy }: ObservedOutcome): string | undefined {
+  if (unprovenRemedy === undefined) return undefined;
+  const { name, objection } = unprovenRemedy;
+  return {
+    unneeded: `The original violation is also absent without ${name}`,
+    unchecked: `Faultline could not check whether this run needs ${name}`,
+    untested: `A run that skips a fault does not test ${name}`,
+    idle: `This run does not demonstrate ${name}, because the remedy’s step does not occur`,
+  }[objection];
 }
 
 /** A violation is gone. The outcome qualifies that with the first reason why the change may be no repair. */

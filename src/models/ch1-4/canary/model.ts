@@ -10,6 +10,7 @@ import type { Invariant, Model, Monitor } from '../../../kernel/api/model';
 import { KIND } from '../../../kernel/event';
 import type { EventDetails } from '../../../kernel/event';
 import type { EventLog } from '../../../kernel/log';
+import { delivered } from '../../parts/evidence';
 import { manager, stepsOf } from './manager';
 import { client, router, server, store } from './processes';
 import { show } from './show';
@@ -208,6 +209,7 @@ export const model: Model = {
       name: 'preserving unknown fields',
       params: { keepUnknown: true },
       protects: ['no-field-lost'],
+      hasActed: delivered('Store'),
       effect: 'Old code writes back the fields that it doesn’t know.',
       condition: 'Every version that rewrites a record must do this.',
       see: 'ch1-4/old-and-new-code#forward-compatibility',
@@ -222,6 +224,7 @@ export const model: Model = {
       protects: ['few-see-errors'],
       applies: ({ params: { bugPer10000 } }) => bugPer10000 !== 0,
       isRuledOut: (log, values) => hasDetectedBug(log, values as Params),
+      hasActed: delivered('Served'),
       effect: 'The canary serves enough requests to show the bug with a probability of 95%.',
       condition: 'A rarer bug needs more requests.',
       cost: 'The release takes longer.',

@@ -9,6 +9,7 @@
 import type { Invariant, Model, WorldView } from '../../../kernel/api/model';
 import { noStaleRead } from '../../parts/register-history';
 import { PARTIAL_QUORUM_CAPTION, READ_WRITE_CAPTIONS } from '../../parts/captions';
+import { changed } from '../../parts/evidence';
 import { client } from './client';
 import { replica } from './replica';
 import { params } from './state';
@@ -176,6 +177,7 @@ export const model: Model = {
       params: { mode: 'refuse' },
       opposite: { name: 'local responses', params: { mode: 'answer' } },
       protects: ['no-stale-read', 'linearizable'],
+      hasActed: changed('rounds'),
       effect: 'A replica responds only after it has contacted a majority, so no read is stale.',
       cost: 'Requests take longer, and they fail on the minority side of a partition.',
       see: 'ch1-4/consistent-or-available#choosing-consistency',

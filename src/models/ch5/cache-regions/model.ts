@@ -6,6 +6,7 @@
  * (§4.1), and remote markers (§5).
  */
 import type { Model } from '../../../kernel/api/model';
+import { allOf, delivered, ignored, sent } from '../../parts/evidence';
 import { cache } from './cache';
 import { database } from './database';
 import { invariants, staleUs } from './invariants';
@@ -129,6 +130,7 @@ export const model: Model = {
       params: { invalidate: 'by-stream' },
       opposite: { name: 'invalidation by the web server', params: { invalidate: 'by-web' } },
       protects: ['cache-catches-up'],
+      hasActed: allOf(delivered('Replicate'), delivered('Delete')),
       effect: 'Each database invalidates its region’s cache after it has applied the write.',
       condition: 'The invalidation must arrive, and a fill that arrives after it can still be stale.',
       cost: 'The cache is stale during the replication lag.',
@@ -140,6 +142,7 @@ export const model: Model = {
       params: { lease: true },
       protects: ['cache-catches-up'],
       applies: ({ params: { invalidate } }) => invalidate === 'by-stream',
+      hasActed: ignored('Fill', 'lease void'),
       effect: 'An invalidation revokes the lease, so the cache rejects the stale fill.',
       condition: 'The invalidation must reach the cache.',
       cost: 'Other readers of the key wait for the lease holder.',
@@ -150,6 +153,7 @@ export const model: Model = {
       name: 'a cache lease',
       params: { lease: true },
       protects: ['one-database-read'],
+      hasActed: sent('Wait'),
       effect: 'Only the lease holder queries the database.',
       cost: 'The other readers wait and retry the cache.',
       see: 'ch5/caches-in-two-regions#thundering-herd',
@@ -159,6 +163,7 @@ export const model: Model = {
       name: 'a remote marker',
       params: { marker: true },
       protects: ['reads-own-write'],
+      hasActed: allOf(delivered('Mark'), delivered('Select')),
       effect: 'A read that finds the marker queries the leader.',
       condition: 'The cache must not lose the marker, and a concurrent write can remove it too early.',
       cost: 'That read is slower.',

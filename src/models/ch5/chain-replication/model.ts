@@ -7,6 +7,7 @@
  */
 import type { Model } from '../../../kernel/api/model';
 import { READ_WRITE_CAPTIONS } from '../../parts/captions';
+import { allOf, delivered, sent } from '../../parts/evidence';
 import { client } from './client';
 import { invariants } from './invariants';
 import { master } from './master';
@@ -209,6 +210,7 @@ export const model: Model = {
       params: { answers: 'tail' },
       opposite: { name: 'acknowledgement by the head', params: { answers: 'head' } },
       protects: ['acknowledged-survives', 'linearizable'],
+      hasActed: sent('Done'),
       effect: 'Every server has applied a write before it is acknowledged.',
       cost: 'Each server adds to the latency of a write.',
       see: 'ch5/chain-replication#head-and-tail',
@@ -218,6 +220,7 @@ export const model: Model = {
       name: 'resending after a failure',
       params: { resend: true },
       protects: ['sent-fills-the-gap'],
+      hasActed: allOf(delivered('NewSuccessor'), delivered('Forward')),
       effect: 'The predecessor resends the writes that its new successor lacks.',
       cost: 'Each server keeps a write until the tail has applied it.',
       see: 'ch5/chain-replication#failover-in-a-chain',

@@ -6,6 +6,7 @@
  * The monitor is a single point of failure. Avoiding that requires consensus; see the Raft model.
  */
 import type { Model } from '../../../kernel/api/model';
+import { allOf, changed, delivered, sent } from '../../parts/evidence';
 import { client } from './client';
 import { database } from './database';
 import { invariants, lostWrites, suspectedUs } from './invariants';
@@ -184,6 +185,7 @@ export const model: Model = {
       name: 'fencing the old leader',
       params: { fence: true },
       protects: ['one-leader'],
+      hasActed: allOf(delivered('IsOff'), sent('Promote')),
       effect: 'The monitor powers off the old leader (STONITH) before it promotes a follower.',
       cost: 'If the power switch is unreachable, no follower is promoted.',
       see: 'ch5/failover#split-brain',
@@ -194,6 +196,7 @@ export const model: Model = {
       params: { recovery: 'manual' },
       opposite: { name: 'automatic failover', params: { recovery: 'automatic' } },
       protects: ['one-leader'],
+      hasActed: delivered('Alarm'),
       effect: 'The monitor only alerts an operator, who decides.',
       condition: 'The operator must not promote a follower while the leader is running.',
       cost: 'After a real crash, writes wait for the operator.',
@@ -205,6 +208,7 @@ export const model: Model = {
       params: { waitFor: 1 },
       opposite: { name: 'asynchronous replication', params: { waitFor: 0 } },
       protects: ['acknowledged-survives'],
+      hasActed: delivered('Replicated'),
       effect: 'The leader acknowledges a write only after a follower has stored it.',
       condition: 'That follower must be the one that is promoted.',
       cost: 'Each write takes one more round trip.',
@@ -216,6 +220,7 @@ export const model: Model = {
       params: { rejoin: 'rewind' },
       opposite: { params: { rejoin: 'keep' } },
       protects: ['logs-agree'],
+      hasActed: changed('discarded'),
       effect: 'The old leader truncates its log and copies the new leader’s entries.',
       cost: 'The truncated writes are lost.',
       see: 'ch5/failover#log-divergence-and-rewind',
@@ -226,6 +231,7 @@ export const model: Model = {
       params: { numbers: 'by-epoch' },
       opposite: { name: 'auto-increment keys', params: { numbers: 'counted' } },
       protects: ['key-used-once'],
+      hasActed: allOf(delivered('Promote'), sent('Ok')),
       effect: 'Each leader uses its epoch as a key prefix, so no key is reused.',
       cost: 'The rows that were not replicated are still lost.',
       see: 'ch5/failover#reused-primary-keys',

@@ -9,6 +9,7 @@ import type { Model } from '../../../kernel/api/model';
 import { KIND } from '../../../kernel/event';
 import type { EventDetails } from '../../../kernel/event';
 import type { EventLog } from '../../../kernel/log';
+import { allOf, changed, delivered, occurs, sent } from '../../parts/evidence';
 import { broker } from './broker';
 import { client } from './client';
 import { controller } from './controller';
@@ -348,6 +349,7 @@ export const model: Model = {
       params: { acks: 'all' },
       opposite: { name: 'acks=1', params: { acks: '1' } },
       protects: ['acknowledged-survives'],
+      hasActed: allOf(changed('highWatermark'), sent('Produced')),
       effect: 'The leader acknowledges a record when all in-sync replicas have stored it.',
       condition: 'An in-sync replica must keep the record and become the leader.',
       cost: 'Each write waits for the slowest in-sync replica.',
@@ -360,6 +362,7 @@ export const model: Model = {
       opposite: { name: 'unclean leader election', params: { unclean: true } },
       protects: ['acknowledged-survives', 'committed-survives'],
       isRuledOut: hasNoFailover,
+      hasActed: occurs('timer', /^silence of/),
       effect: 'The controller elects only an in-sync replica.',
       condition: 'The elected replica must not have lost its unsynced records.',
       cost: 'The partition is unavailable until one restarts.',
@@ -372,6 +375,7 @@ export const model: Model = {
       opposite: { name: 'min.insync.replicas=1', params: { minInsync: 1 } },
       protects: ['acknowledged-survives'],
       isRuledOut: hasNoFailover,
+      hasActed: occurs('send', /^(Produced|NotEnoughReplicas)$/),
       effect: 'With acks=all, every acknowledged record is on at least two brokers.',
       condition: 'An in-sync replica must keep the record and become the leader.',
       cost: 'The leader rejects writes while it is the only in-sync replica.',
@@ -384,6 +388,7 @@ export const model: Model = {
       opposite: { name: 'truncation to the high watermark', params: { truncateBy: 'high-watermark' } },
       protects: ['acknowledged-survives', 'committed-survives'],
       isRuledOut: hasNoFailover,
+      hasActed: changed('truncating'),
       effect: 'A follower truncates only the records that the leader doesn’t have.',
       condition: 'It can’t restore a record that the new leader has lost.',
       see: 'ch5/kafka#log-truncation-and-leader-epochs',
@@ -394,6 +399,7 @@ export const model: Model = {
       params: { truncateBy: 'epoch' },
       opposite: { name: 'truncation to the high watermark', params: { truncateBy: 'high-watermark' } },
       protects: ['same-offset-same-record'],
+      hasActed: delivered('EpochEnd'),
       effect: 'A follower asks the leader where its last epoch ends, and truncates its log there.',
       cost: 'A record that the new leader has lost stays lost.',
       see: 'ch5/kafka#log-truncation-and-leader-epochs',
@@ -405,6 +411,7 @@ export const model: Model = {
       protects: ['committed-survives', 'acknowledged-survives'],
       applies: ({ params: { minInsync, truncateBy } }) => Number(minInsync) >= 2 && truncateBy === 'epoch',
       isRuledOut: hasNoFailover,
+      hasActed: changed('elr'),
       effect: 'The controller prefers a replica with all committed records to one that lost power.',
       condition: 'It needs min.insync.replicas of at least 2, and an eligible replica that keeps its data.',
       see: 'ch5/kafka#the-last-replica-standing',

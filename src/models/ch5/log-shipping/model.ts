@@ -8,6 +8,7 @@
  * `failover`.
  */
 import type { Model } from '../../../kernel/api/model';
+import { allOf, delivered, occurs } from '../../parts/evidence';
 import { client } from './client';
 import { primary, standby } from './database';
 import { invariants, lostWrites } from './invariants';
@@ -130,6 +131,7 @@ export const model: Model = {
       opposite: { name: 'asynchronous replication', params: { waitFor: 0 } },
       protects: ['acknowledged-survives'],
       applies: ({ params: { waitFor } }) => waitFor === 0,
+      hasActed: delivered('Progress'),
       effect: 'The primary waits until one standby has stored the write.',
       condition: 'The write survives only if that standby is promoted.',
       cost: 'Each write takes one more round trip.',
@@ -141,6 +143,7 @@ export const model: Model = {
       params: ({ nodes }) => ({ waitFor: nodes.filter(({ role }) => role === 'standby').length }),
       opposite: { name: 'asynchronous replication', params: { waitFor: 0 } },
       protects: ['acknowledged-survives'],
+      hasActed: delivered('Progress'),
       effect: 'The primary waits for all standbys, so any of them can be promoted.',
       cost: 'If one standby is down, all writes are blocked.',
       see: 'ch5/leaders-and-followers#synchronous-and-asynchronous-replication',
@@ -152,6 +155,7 @@ export const model: Model = {
       opposite: { name: 'asynchronous commit', params: { commit: 'off' } },
       protects: ['acknowledged-survives'],
       applies: ({ params: { commit } }) => commit === 'off',
+      hasActed: occurs('disk', 'sync wal'),
       effect: 'The commit is on the primary’s disk before it is acknowledged.',
       condition: 'It survives a restart, but a failover can lose it.',
       cost: 'Each commit waits for the disk.',
@@ -163,6 +167,7 @@ export const model: Model = {
       params: { commit: 'on' },
       opposite: { name: 'no flush on the standby', params: { commit: 'remote_write' } },
       protects: ['acknowledged-survives'],
+      hasActed: allOf(occurs('disk', 'sync wal'), delivered('Progress')),
       effect: 'The commit is on two disks before it is acknowledged.',
       condition: 'In a failover, the standby that confirmed it must be promoted.',
       cost: 'Each commit waits for the standby’s disk.',
@@ -174,6 +179,7 @@ export const model: Model = {
       params: { commit: 'remote_apply' },
       opposite: { params: { commit: 'on' } },
       protects: ['visible-after-ok'],
+      hasActed: allOf(occurs('timer', 'apply'), delivered('Progress')),
       effect: 'A commit is acknowledged only when reads on the standby return it.',
       condition: 'The read must go to a standby that has confirmed the commit.',
       cost: 'Each commit takes longer.',

@@ -8,6 +8,7 @@
  * Atomic Group Multicast", ACM TOCS 9(3), 1991.
  */
 import type { Model, Setup } from '../../../kernel/api/model';
+import { changed, delivered } from '../../parts/evidence';
 import { client } from './client';
 import { invariants, stats } from './invariants';
 import { leader } from './leader';
@@ -116,6 +117,7 @@ export const model: Model = {
       name: 'causal delivery',
       params: { causal: true },
       protects: ['cause-before-effect'],
+      hasActed: changed('held'),
       effect: 'A leader buffers a write until it has applied the writes that this write depends on.',
       cost: 'A write can wait for an unrelated earlier write.',
       see: 'ch5/several-leaders#consistent-prefix-reads',
@@ -126,6 +128,7 @@ export const model: Model = {
       params: { topology: 'all-to-all' },
       opposite: { name: 'a circular topology', params: { topology: 'ring' } },
       protects: ['leaders-converge'],
+      hasActed: delivered('Update'),
       effect: 'Each leader sends its writes directly to the others, so one crash doesn’t stop replication.',
       condition: 'Leaders converge only while they can reach each other.',
       cost: 'A write can overtake a write that it depends on.',
@@ -138,6 +141,7 @@ export const model: Model = {
       opposite: { name: 'last write wins', params: { merge: 'last-write' } },
       protects: ['no-write-vanishes'],
       applies: (setup) => !isCounting(setup),
+      hasActed: delivered('Update'),
       effect: 'The leaders keep both concurrent versions, and a read returns both.',
       cost: 'The application must merge them.',
       see: 'ch5/several-leaders#write-conflicts',
@@ -150,6 +154,7 @@ export const model: Model = {
       protects: ['no-write-vanishes', 'every-write-counts'],
       applies: (setup) => !isCounting(setup),
       correctsResult: ({ workload }) => workload.some(({ op }) => op === 'remove'),
+      hasActed: delivered('Update'),
       effect: 'The leaders replicate each addition and removal, so a merge neither drops nor restores an item.',
       cost: 'Each removal needs a tombstone.',
       see: 'ch5/several-leaders#crdts',
@@ -161,6 +166,7 @@ export const model: Model = {
       opposite: { name: 'last write wins', params: { merge: 'last-write' } },
       protects: ['no-write-vanishes', 'every-write-counts'],
       applies: isCounting,
+      hasActed: delivered('Increment'),
       effect: 'Each leader increments only its own number, and the value is the sum.',
       cost: 'The counter stores one number per leader.',
       see: 'ch5/several-leaders#crdts',

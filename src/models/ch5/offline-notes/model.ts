@@ -6,6 +6,7 @@
  * that is no longer the latest. CouchDB detects conflicts per document, which is `keep-both` here.
  */
 import type { Model } from '../../../kernel/api/model';
+import { changed, delivered } from '../../parts/evidence';
 import { device } from './device';
 import { invariants } from './invariants';
 import { server } from './server';
@@ -98,6 +99,7 @@ export const model: Model = {
       params: { merge: 'keep-both' },
       opposite: { name: 'last write wins', params: { merge: 'last-write' } },
       protects: ['no-edit-lost'],
+      hasActed: changed('conflicts'),
       effect: 'The server detects the conflict from the base version of each edit, and keeps both.',
       cost: 'The user must resolve every conflict.',
       see: 'ch5/offline-clients#conflict-detection-and-three-way-merge',
@@ -108,6 +110,7 @@ export const model: Model = {
       params: { merge: 'three-way' },
       opposite: { name: 'last write wins', params: { merge: 'last-write' } },
       protects: ['no-edit-lost'],
+      hasActed: delivered('Push'),
       effect: 'The server compares both edits with their base, and applies changes to different fields.',
       cost: 'The user must choose if both edits change the same field.',
       see: 'ch5/offline-clients#conflict-detection-and-three-way-merge',

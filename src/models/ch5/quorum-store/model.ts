@@ -8,6 +8,7 @@
  * is lost; with `vector`, both are kept as siblings (§4.4).
  */
 import type { Model, Setup, WorldView } from '../../../kernel/api/model';
+import { delivered, sent } from '../../parts/evidence';
 import { client } from './client';
 import { invariants, stats } from './invariants';
 import { replica } from './replica';
@@ -122,6 +123,7 @@ export const model: Model = {
       opposite: { name: 'w = r = 1', params: { w: 1, r: 1 } },
       protects: ['fresh-read'],
       applies: ({ params: { n, r, w } }) => Number(w) + Number(r) <= Number(n),
+      hasActed: delivered('Value'),
       effect: 'With w + r > n, every read includes a replica that has the latest acknowledged write.',
       condition: 'The quorums must be strict, and timestamps must order the writes correctly.',
       cost: 'Each request waits for a majority.',
@@ -133,6 +135,7 @@ export const model: Model = {
       params: { sloppy: false },
       opposite: { name: 'a sloppy quorum', params: { sloppy: true } },
       protects: ['fresh-read'],
+      hasActed: sent('Put'),
       effect: 'Only the home replicas count, so quorums with w + r > n overlap.',
       cost: 'A write fails if it can’t reach w home replicas.',
       see: 'ch5/quorums#sloppy-quorums-and-hinted-handoff',
@@ -144,6 +147,7 @@ export const model: Model = {
       protects: ['linearizable'],
       applies: ({ params: { n, r, w, sloppy, versions } }) =>
         Number(w) + Number(r) > Number(n) && sloppy === false && versions === 'stamp',
+      hasActed: delivered('WriteBack'),
       effect: 'A reader stores the value on a write quorum before it returns, so every later read finds it.',
       condition: 'Timestamps must order the writes correctly. Read repair in the background is not enough.',
       cost: 'A read can take two round trips.',
@@ -156,6 +160,7 @@ export const model: Model = {
       opposite: { name: 'a write to all replicas', params: ({ params: { n } }) => ({ w: Number(n) }) },
       protects: ['answered-in-time'],
       applies: (setup) => Number(setup.params['w']) > majorityOf(setup),
+      hasActed: delivered('Stored'),
       effect: 'A write doesn’t wait for the slowest replica.',
       condition: 'A majority must respond in time.',
       cost: 'A fresh read must also wait for a majority.',
@@ -167,6 +172,7 @@ export const model: Model = {
       params: { versions: 'vector' },
       opposite: { name: 'last write wins', params: { versions: 'stamp' } },
       protects: ['no-write-vanishes'],
+      hasActed: delivered('Put'),
       effect: 'The replicas detect concurrent writes and keep both values as siblings.',
       cost: 'The application must merge them.',
       see: 'ch5/quorums#concurrent-writes',
@@ -187,6 +193,7 @@ export const model: Model = {
       params: { repair: true },
       protects: ['replicas-converge'],
       applies: hasVersions,
+      hasActed: sent('Repair'),
       effect: 'A reader sends the newest value to the replicas that returned a stale one.',
       condition: 'It repairs only keys that are read, on replicas that respond in time.',
       see: 'ch5/quorums#read-repair-and-anti-entropy',
@@ -198,6 +205,7 @@ export const model: Model = {
       opposite: { params: { antiEntropy: 0 } },
       protects: ['replicas-converge'],
       applies: hasVersions,
+      hasActed: delivered('Entries'),
       effect: 'A background process compares the replicas and copies missing values.',
       condition: 'The replicas must be able to reach each other.',
       cost: 'A replica is stale until the next comparison.',

@@ -7,6 +7,7 @@
  * missed after a restart, and when it detects a gap in the log.
  */
 import type { Model } from '../../../kernel/api/model';
+import { allOf, changed, delivered } from '../../parts/evidence';
 import { client } from './client';
 import { convergenceUs, invariants } from './invariants';
 import { directory, follower, leader } from './replica';
@@ -142,6 +143,7 @@ export const model: Model = {
       params: { readFrom: 'leader-after-write' },
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['reads-own-write'],
+      hasActed: allOf(changed('wroteUs'), delivered('Read')),
       effect: 'For some time after its write, a client reads from the leader.',
       condition: 'It fails if a follower still lags when the client returns to the followers.',
       cost: 'It adds load on the leader.',
@@ -153,6 +155,7 @@ export const model: Model = {
       params: { readFrom: 'position' },
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['reads-own-write'],
+      hasActed: delivered('Read'),
       effect: 'Each read carries the position of the client’s last write, so it works for any lag.',
       cost: 'A lagging follower must wait, or forward the read to the leader.',
       see: 'ch5/replication-lag#reading-your-own-writes',
@@ -163,6 +166,7 @@ export const model: Model = {
       params: { shared: true },
       protects: ['reads-own-write'],
       applies: ({ params: { readFrom } }) => readFrom === 'position',
+      hasActed: delivered('Remember'),
       effect: 'A central directory stores the position for each user.',
       cost: 'Each operation also waits for the directory.',
       see: 'ch5/replication-lag#cross-device-read-after-write-consistency',
@@ -173,6 +177,7 @@ export const model: Model = {
       params: { readFrom: 'sticky' },
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['reads-move-forward'],
+      hasActed: delivered('Read'),
       effect: 'All reads of a user go to the same follower.',
       condition: 'If that follower fails, the next one may have an older state.',
       see: 'ch5/replication-lag#monotonic-reads',
@@ -183,6 +188,7 @@ export const model: Model = {
       params: { readFrom: 'position' },
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['reads-move-forward'],
+      hasActed: delivered('Read'),
       effect: 'Each read requires at least the position of the previous response.',
       cost: 'A lagging follower must wait, or forward the read to the leader.',
       see: 'ch5/replication-lag#monotonic-reads',
@@ -193,6 +199,7 @@ export const model: Model = {
       params: { readFrom: 'leader' },
       opposite: { name: 'reads from any follower', params: { readFrom: 'any' } },
       protects: ['linearizable'],
+      hasActed: delivered('Read'),
       effect: 'All operations use one copy of the data, so each takes effect when the leader executes it.',
       condition: 'With failover, the leader must also have every acknowledged write, and confirm that it still leads.',
       cost: 'The followers serve no reads, and reads fail while the leader is unreachable.',

@@ -6,6 +6,7 @@
 import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import { READ_WRITE_CAPTIONS } from '../../parts/captions';
+import { delivered } from '../../parts/evidence';
 import { client } from './client';
 import { disk } from './disk';
 import { invariants, stats } from './invariants';
@@ -166,6 +167,7 @@ export const model: Model = {
       name: 'a lock manager',
       params: { locking: true },
       protects: ['one-writer-per-block', 'no-change-lost'],
+      hasActed: delivered('Locked'),
       effect: 'Only one machine at a time may modify a block.',
       condition: 'No write may reach the disk after its machine has released the lock.',
       cost: 'Locking adds messages, and all machines depend on the lock manager.',
@@ -178,6 +180,7 @@ export const model: Model = {
         nodes.filter(({ role }) => role === 'machine').length > 1 ? { architecture: 'shared-nothing' } : {},
       opposite: { name: 'a shared disk', params: { architecture: 'shared-disk' } },
       protects: ['nobody-waits'],
+      hasActed: delivered('Put'),
       effect: 'Each machine has its own disk.',
       condition: 'Requests for keys on the same machine still queue.',
       cost: 'One machine can be overloaded while another is idle.',

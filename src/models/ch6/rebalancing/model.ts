@@ -9,6 +9,7 @@
  */
 import { countText } from '../../../base/count';
 import type { Invariant, Model, Setup, WorldView } from '../../../kernel/api/model';
+import { delivered } from '../../parts/evidence';
 import { node, planner } from './processes';
 import { show } from './show';
 import { params } from './state';
@@ -149,6 +150,7 @@ export const model: Model = {
       params: { strategy: 'partitions' },
       opposite: { name: 'hash mod N', params: { strategy: 'mod' } },
       protects: ['moves-little', 'even-load'],
+      hasActed: delivered('Keys'),
       effect: 'A new node takes whole partitions, and no other key moves.',
       condition: 'There must be many more partitions than nodes.',
       cost: 'The system must maintain a partition map.',
@@ -160,6 +162,7 @@ export const model: Model = {
       params: { strategy: 'ring' },
       opposite: { name: 'hash mod N', params: { strategy: 'mod' } },
       protects: ['moves-little'],
+      hasActed: delivered('Keys'),
       effect: 'Keys move only to the new node.',
       cost: 'The load is uneven unless each node has many positions on the ring.',
       see: 'ch6/rebalancing#consistent-hashing',
@@ -170,6 +173,7 @@ export const model: Model = {
       params: { virtualNodes: 100 },
       opposite: { params: { virtualNodes: 1 } },
       protects: ['even-load'],
+      hasActed: delivered('Map'),
       effect: 'Each node has 100 positions on the ring.',
       cost: 'A node’s share still differs from the average by about 10%.',
       see: 'ch6/rebalancing#consistent-hashing',

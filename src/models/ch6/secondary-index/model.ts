@@ -5,6 +5,7 @@
  * merges the results of all shards. The global index is updated asynchronously, like a global secondary index of DynamoDB.
  */
 import type { Model } from '../../../kernel/api/model';
+import { delivered } from '../../parts/evidence';
 import { client } from './client';
 import { freshQuery } from './invariants';
 import { shard } from './shard';
@@ -81,6 +82,7 @@ export const model: Model = {
       params: { index: 'local' },
       opposite: { name: 'a global index', params: { index: 'global' } },
       protects: ['fresh-query'],
+      hasActed: delivered('Put'),
       effect: 'A shard stores a document and its index entry in one atomic write.',
       cost: 'Each query goes to every shard, and waits for the slowest.',
       see: 'ch6/secondary-indexes#local-indexes',

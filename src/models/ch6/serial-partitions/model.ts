@@ -7,6 +7,7 @@
  * blocking, and speculative execution of single-partition transactions.
  */
 import type { Model } from '../../../kernel/api/model';
+import { changed, delivered } from '../../parts/evidence';
 import { client, coordinator } from './coordinator';
 import { invariants } from './invariants';
 import { partition } from './partition';
@@ -185,6 +186,7 @@ export const model: Model = {
       params: { scheme: 'speculative' },
       opposite: { params: { scheme: 'blocking' } },
       protects: ['never-idle'],
+      hasActed: changed('speculated'),
       effect: 'A waiting partition runs the next transactions and withholds their responses.',
       condition: 'It helps only transactions that use one partition.',
       cost: 'After an abort, it must run them again.',
@@ -196,6 +198,7 @@ export const model: Model = {
       params: { scheme: 'speculative' },
       opposite: { name: 'early responses', params: { scheme: 'hasty' } },
       protects: ['serializable'],
+      hasActed: changed('speculated'),
       effect: 'No client sees a result that an abort can still undo.',
       cost: 'The response waits for the decision.',
       see: 'ch6/serial-partitions#speculation',
@@ -205,6 +208,7 @@ export const model: Model = {
       name: 'a global order',
       params: { oneOrder: true },
       protects: ['no-deadlock'],
+      hasActed: delivered('Begin'),
       effect: 'One coordinator orders all multi-partition transactions, so they can’t wait in a cycle.',
       condition: 'A crash or a lost message can still block a transaction.',
       see: 'ch6/serial-partitions#deadlocks-and-global-ordering',

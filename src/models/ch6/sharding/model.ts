@@ -8,6 +8,7 @@
  * data between nodes, see the model `rebalancing`.
  */
 import type { Model, WorldView } from '../../../kernel/api/model';
+import { delivered } from '../../parts/evidence';
 import { invariants } from './invariants';
 import { router } from './router';
 import { shard } from './shard';
@@ -107,6 +108,7 @@ export const model: Model = {
       params: { by: 'hash' },
       opposite: { name: 'key-range partitioning', params: { by: 'range' } },
       protects: ['no-hot-shard'],
+      hasActed: delivered('Put'),
       effect: 'Adjacent keys go to unrelated shards.',
       condition: 'It doesn’t spread the load of one hot key.',
       cost: 'A range scan must query every shard.',
@@ -119,6 +121,7 @@ export const model: Model = {
       opposite: { params: { salt: 0 } },
       protects: ['no-hot-shard'],
       applies: ({ params: { by } }) => by === 'hash',
+      hasActed: delivered('Put'),
       effect: 'A suffix splits the hot key into four keys, which are likely to spread over several shards.',
       cost: 'Each read must query all four keys.',
       see: 'ch6/sharding#hot-keys-and-salting',

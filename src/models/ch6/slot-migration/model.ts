@@ -6,6 +6,7 @@
  * moved. Request ids and deduplication are additions of this model.
  */
 import type { Model } from '../../../kernel/api/model';
+import { answeredTwice, changed, delivered } from '../../parts/evidence';
 import { client } from './client';
 import { invariants } from './invariants';
 import { node } from './node';
@@ -144,6 +145,7 @@ export const model: Model = {
       name: 'a redirect to the owner',
       params: { redirect: true },
       protects: ['nothing-lost', 'key-has-one-home'],
+      hasActed: delivered('Moved'),
       effect: 'A node that doesn’t own the slot responds with MOVED, and the client updates its map.',
       cost: 'That request takes one more round trip.',
       see: 'ch6/request-routing#stale-partition-maps',
@@ -154,6 +156,7 @@ export const model: Model = {
       params: { handover: 'redirect' },
       opposite: { params: { handover: 'copy-then-switch' } },
       protects: ['nothing-lost'],
+      hasActed: changed('held'),
       effect: 'The source queues requests for a key in transit, and then redirects them.',
       cost: 'These requests wait until the key has moved.',
       see: 'ch6/request-routing#slot-migration',
@@ -163,6 +166,7 @@ export const model: Model = {
       name: 'request IDs that move with the key',
       params: { ids: true },
       protects: ['served-once'],
+      hasActed: answeredTwice('Answer', 'id', { bySameNode: false }),
       effect: 'The new owner recognizes the retry and returns the stored response.',
       cost: 'The nodes must store the IDs.',
       see: 'ch6/request-routing#deduplication-during-a-migration',

@@ -8,6 +8,7 @@
  * ACM TODS 31(1), 2006, §3 (module TwoPhase).
  */
 import type { Invariant, Model, Monitor, NodeView, WorldView } from '../../../kernel/api/model';
+import { delivered } from '../../parts/evidence';
 import { isOnlyCoordinatorDown } from './blocking';
 import { client } from './client';
 import { coordinator } from './coordinator';
@@ -284,6 +285,7 @@ export const model: Model = {
       name: 'cooperative termination',
       params: { ask: true },
       protects: ['no-lock-for-ever'],
+      hasActed: delivered('Inquire'),
       effect: 'A participant that is in doubt asks the others for the decision.',
       condition: 'If all participants are in doubt, they remain blocked.',
       see: 'ch7/atomic-commit#cooperative-termination',

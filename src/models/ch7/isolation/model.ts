@@ -7,6 +7,7 @@
  */
 import type { PlainObject } from '../../../base/plain';
 import type { Invariant, Model, NodeView, Setup, WorldView } from '../../../kernel/api/model';
+import { changed, delivered, sent } from '../../parts/evidence';
 import { ANOMALIES } from './anomalies';
 import type { Transaction } from './records';
 import { databaseIn, oncePerStatement } from './running';
@@ -245,6 +246,7 @@ export const model: Model = {
       params: { level: 'read-committed' },
       opposite: { params: { level: 'none' } },
       protects: ['no-dirty-write'],
+      hasActed: changed('holds'),
       effect: 'At read committed, a transaction locks each row that it writes until it ends.',
       cost: 'A second writer of the row must wait.',
       see: 'ch7/isolation#dirty-writes',
@@ -255,6 +257,7 @@ export const model: Model = {
       params: { level: 'read-committed' },
       opposite: { params: { level: 'none' } },
       protects: ['no-dirty-read'],
+      hasActed: delivered('Read'),
       effect: 'Readers get the committed version of a row.',
       cost: 'The database keeps two versions until the writer commits.',
       see: 'ch7/isolation#dirty-reads',
@@ -265,6 +268,7 @@ export const model: Model = {
       params: { level: 'snapshot' },
       opposite: { name: 'read committed', params: { level: 'read-committed' } },
       protects: ['no-read-skew'],
+      hasActed: delivered('Read'),
       effect: 'Each transaction reads the data that was committed when it began.',
       cost: 'The database must keep several versions of each row.',
       see: 'ch7/isolation#read-skew',
@@ -275,6 +279,7 @@ export const model: Model = {
       params: { level: 'snapshot' },
       opposite: { name: 'read committed', params: { level: 'read-committed' } },
       protects: ['no-phantom'],
+      hasActed: delivered('Insert'),
       effect: 'The snapshot hides rows that are inserted later.',
       condition: 'It doesn’t prevent write skew by phantoms.',
       see: 'ch7/isolation#phantoms',
@@ -285,6 +290,7 @@ export const model: Model = {
       params: { level: 'snapshot' },
       opposite: { name: 'read committed', params: { level: 'read-committed' } },
       protects: ['no-lost-update'],
+      hasActed: sent('Aborted'),
       effect: 'With snapshot isolation, the database aborts a writer whose row has changed since its snapshot.',
       cost: 'The application must retry.',
       see: 'ch7/isolation#lost-updates',
@@ -295,6 +301,7 @@ export const model: Model = {
       params: { level: 'ssi' },
       opposite: { name: 'snapshot isolation', params: { level: 'snapshot' } },
       protects: ['no-write-skew', 'serializable'],
+      hasActed: sent('Aborted'),
       effect: 'The database tracks the reads, and aborts a commit that could violate serializability.',
       cost: 'The application must retry the aborted transaction.',
       see: 'ch7/isolation#serializability',
@@ -305,6 +312,7 @@ export const model: Model = {
       params: { level: '2pl' },
       opposite: { name: 'read committed', params: { level: 'read-committed' } },
       protects: ['no-read-skew', 'no-lost-update', 'no-phantom', 'no-write-skew', 'serializable'],
+      hasActed: changed('holds'),
       effect: 'A transaction locks what it reads and writes until it ends.',
       cost: 'Transactions wait for each other, and a deadlock aborts one of them.',
       see: 'ch7/isolation#serializability',

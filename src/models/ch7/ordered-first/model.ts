@@ -6,6 +6,7 @@
  * The messages are from the YDB documentation, "DataShard: distributed transactions".
  */
 import type { Model } from '../../../kernel/api/model';
+import { delivered } from '../../parts/evidence';
 import { client } from './client';
 import { coordinator } from './coordinator';
 import { invariants } from './invariants';
@@ -130,6 +131,7 @@ export const model: Model = {
       params: { order: 'planned' },
       opposite: { name: 'execution in order of arrival', params: { order: 'arrival' } },
       protects: ['same-order', 'sum-is-right'],
+      hasActed: delivered('Step'),
       effect: 'A sequencer orders the transactions before any shard executes them.',
       cost: 'Transactions wait for the next plan step, and stop while the sequencer is down.',
       see: 'ch7/distributed-sql#deterministic-transactions',

@@ -6,6 +6,7 @@
  * is idempotent: Pat Helland, "Idempotence Is Not a Medical Condition", ACM Queue 10(4), 2012.
  */
 import type { Model } from '../../../kernel/api/model';
+import { allOf, occurs } from '../../parts/evidence';
 import { invariants, outcome } from './invariants';
 import { camera, counter } from './processes';
 import { params } from './state';
@@ -107,6 +108,7 @@ export const model: Model = {
       params: { method: 'part-and-rename', syncCopy: true },
       opposite: { params: { method: 'direct' } },
       protects: ['copies-are-whole'],
+      hasActed: occurs('disk', /^rename output/),
       effect: 'The copy gets its final name only after it is written and synced.',
       cost: 'Each photo needs a sync and a rename.',
       see: 'ch7/files-and-crashes#directory-sync',
@@ -117,6 +119,7 @@ export const model: Model = {
       params: { method: 'part-and-rename', syncCopy: true, syncOutput: true },
       opposite: { name: 'a sync of the file only', params: { syncOutput: false } },
       protects: ['no-photo-lost'],
+      hasActed: occurs('disk', 'sync output/'),
       effect: 'The copy and its name are durable before the original is deleted.',
       cost: 'Each photo waits for two syncs.',
       see: 'ch7/files-and-crashes#directory-sync',
@@ -127,6 +130,7 @@ export const model: Model = {
       params: { names: 'same' },
       opposite: { name: 'a new name for each copy', params: { names: 'fresh' } },
       protects: ['one-copy-each'],
+      hasActed: allOf(occurs('restart'), occurs('disk', /^write output/)),
       effect: 'A retry uses the name of the first copy, so the recovery is idempotent.',
       cost: 'The work still runs twice.',
       see: 'ch7/files-and-crashes#idempotent-recovery',

@@ -8,6 +8,7 @@
  */
 import { indexBy } from '../../../base/list-index';
 import type { Invariant, Model, NodeView, WorldView } from '../../../kernel/api/model';
+import { allOf, answeredTwice, delivered, sent } from '../../parts/evidence';
 import { client } from './client';
 import { coordinator } from './coordinator';
 import { service } from './service';
@@ -219,6 +220,7 @@ export const model: Model = {
       name: 'an idempotency key',
       params: { idempotent: true },
       protects: ['booked-once'],
+      hasActed: answeredTwice('Done', 'saga'),
       effect: 'The service recognizes the retry by the saga’s ID, and doesn’t book again.',
       cost: 'Each service must store the IDs together with its bookings.',
       see: 'ch7/sagas#saga-log-and-recovery',
@@ -228,6 +230,7 @@ export const model: Model = {
       name: 'a record of each compensation',
       params: { idempotent: true },
       protects: ['all-or-compensated'],
+      hasActed: allOf(delivered('Compensate'), sent('Refused')),
       effect: 'The service remembers that the saga was compensated, and refuses the late request.',
       condition: 'The compensation must reach the service.',
       cost: 'The service must keep the record as long as a request can arrive.',

@@ -8,6 +8,7 @@
  */
 import type { Model, Setup } from '../../../kernel/api/model';
 import type { Phrase } from '../../../kernel/api/show';
+import { occurs } from '../../parts/evidence';
 import { invariants, outcome } from './invariants';
 import { editor, user } from './processes';
 import { JOURNAL, params, TEMP } from './state';
@@ -118,6 +119,7 @@ export const model: Model = {
       opposite: { name: 'an in-place update', params: { method: 'in-place' } },
       protects: ['list-is-whole', 'sum-is-right'],
       applies: overwrites,
+      hasActed: occurs('disk', 'sync journal'),
       effect: 'The old lines are synced to a journal first, so recovery can restore them.',
       cost: 'Each save waits for four syncs.',
       see: 'ch7/files-and-crashes#rollback-journal',
@@ -129,6 +131,7 @@ export const model: Model = {
       opposite: { name: 'an in-place update', params: { method: 'in-place' } },
       protects: ['list-is-whole', 'sum-is-right'],
       applies: overwrites,
+      hasActed: occurs('disk', 'sync log'),
       effect: 'The new lines are synced to a log first, so recovery can complete the update.',
       cost: 'Each change is written twice.',
       see: 'ch7/files-and-crashes#write-ahead-log',
@@ -140,6 +143,7 @@ export const model: Model = {
       opposite: { name: 'an in-place update', params: { method: 'in-place' } },
       protects: ['list-is-whole', 'sum-is-right'],
       applies: overwrites,
+      hasActed: occurs('disk', 'rename list.new'),
       effect: 'A complete, synced file replaces the list in one step.',
       condition: 'The file system must keep a rename atomic across a power failure.',
       cost: 'Each save rewrites the whole file.',
@@ -150,6 +154,7 @@ export const model: Model = {
       name: 'a sync of the new file',
       params: { syncFirst: true },
       protects: ['list-is-whole', 'sum-is-right'],
+      hasActed: occurs('disk', 'sync list.new'),
       effect: 'The new contents are on disk before the old list is replaced.',
       cost: 'Each save waits for one more sync.',
       see: 'ch7/files-and-crashes#atomic-rename',
@@ -159,6 +164,7 @@ export const model: Model = {
       name: 'a directory sync',
       params: { syncDirectory: true },
       protects: ['saved-stays-saved'],
+      hasActed: occurs('disk', 'sync /'),
       effect: 'The change of the directory is durable before the save is acknowledged.',
       cost: 'Each save waits for one more sync.',
       see: 'ch7/files-and-crashes#atomic-rename',

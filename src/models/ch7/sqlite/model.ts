@@ -5,6 +5,7 @@
  * Follows "Atomic Commit In SQLite", §3 and §4, "Write-Ahead Logging", and "File Locking And Concurrency", §3 to §5.
  */
 import type { Model, Monitor } from '../../../kernel/api/model';
+import { occurs } from '../../parts/evidence';
 import { client } from './client';
 import { database } from './database';
 import { invariants, outcome } from './invariants';
@@ -202,6 +203,7 @@ export const model: Model = {
       opposite: { name: 'synchronous=normal', params: { synchronous: 'normal' } },
       protects: ['committed-survives'],
       applies: ({ params: { journal } }) => journal === 'wal',
+      hasActed: occurs('disk', 'sync db-wal'),
       effect: 'The write-ahead log is synced before each acknowledgement.',
       cost: 'Each commit waits for one sync.',
       see: 'ch7/files-and-crashes#sqlite-durability',
@@ -213,6 +215,7 @@ export const model: Model = {
       opposite: { name: 'synchronous=full', params: { synchronous: 'full' } },
       protects: ['committed-survives'],
       applies: ({ params: { journal } }) => journal === 'delete',
+      hasActed: occurs('disk', 'delete db-journal'),
       effect: 'The journal can’t reappear and roll back an acknowledged commit.',
       cost: 'Each commit waits for five syncs.',
       see: 'ch7/files-and-crashes#sqlite-durability',

@@ -8,6 +8,7 @@
  */
 import type { Invariant, Model, NodeView, OperationView, WorldView } from '../../../kernel/api/model';
 import type { Show } from '../../../kernel/api/show';
+import { allOf, changed, delivered, occurs } from '../../parts/evidence';
 import { client } from './client';
 import { ACCOUNT_NAMES, ACCOUNTS, params, TOTAL } from './state';
 import type { Account, StoreState } from './state';
@@ -216,6 +217,7 @@ export const model: Model = {
       params: { write: 'saga' },
       opposite: { params: { write: 'naive' } },
       protects: ['transfer-all-or-nothing'],
+      hasActed: allOf(changed('records'), occurs('restart')),
       effect: 'The client logs both balances first, and repeats the remaining writes after a restart.',
       condition: 'The client must restart, and no other transfer may change the accounts in between.',
       cost: 'A reader can still see half a transfer.',
@@ -227,6 +229,7 @@ export const model: Model = {
       params: { write: 'intents', read: 'twice' },
       opposite: { name: 'a single round of reads', params: { read: 'record' } },
       protects: ['sum-is-constant', 'transfer-all-or-nothing'],
+      hasActed: delivered('CompareAndSet'),
       effect: 'One write commits both balances, and the reader repeats its reads until nothing has changed.',
       cost: 'Transfers and reads need more round trips.',
       see: 'ch7/transfer#consistent-reads',

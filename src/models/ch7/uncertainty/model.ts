@@ -9,6 +9,7 @@
 import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import type { Show } from '../../../kernel/api/show';
+import { changed } from '../../parts/evidence';
 import { client } from './client';
 import { invariants } from './invariants';
 import { node } from './node';
@@ -246,6 +247,7 @@ export const model: Model = {
       name: 'an uncertainty restart',
       params: { restart: true },
       protects: ['no-stale-read'],
+      hasActed: changed('restarts'),
       effect: 'A read restarts if it finds a value that may have been written before it began.',
       condition: 'The clock skew must stay below the maximum clock offset.',
       cost: 'Each restart adds a round trip.',
@@ -258,6 +260,7 @@ export const model: Model = {
         nodes.filter(({ role }) => role === 'node').length > 2 ? { enforce: true } : {},
       protects: ['no-stale-read'],
       applies: ({ params: { restart } }) => restart === true,
+      hasActed: changed('stopped'),
       effect: 'A node shuts down if its clock differs too much from the other clocks.',
       condition: 'This needs at least three nodes, and a read can be stale until the next comparison.',
       cost: 'That node is unavailable.',

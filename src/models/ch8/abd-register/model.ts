@@ -13,6 +13,7 @@
 import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import { PARTIAL_QUORUM_CAPTION } from '../../parts/captions';
+import { delivered, occurs } from '../../parts/evidence';
 import { client } from './client';
 import { invariants } from './invariants';
 import { params } from './register';
@@ -86,6 +87,7 @@ export const model: Model = {
       opposite: { name: 'a fixed wait for responses', params: { rule: 'all-alive' } },
       protects: ['no-stale-read', 'atomic'],
       applies: ({ params: { rule } }) => rule === 'all-alive',
+      hasActed: delivered('Answer'),
       effect: 'Any two majorities overlap, so a read finds every completed write under any timing.',
       cost: 'Operations block while a majority is down.',
       see: 'ch8/system-models#timing-models',
@@ -97,6 +99,7 @@ export const model: Model = {
         nodes.filter(({ role }) => role === 'replica').length > 4 * Number(f) ? { rule: 'masking' } : {},
       opposite: { name: 'a majority quorum', params: { rule: 'majority' } },
       protects: ['no-invented-value'],
+      hasActed: delivered('Answer'),
       effect: 'A client waits for four of five replicas, and accepts a value only if two of them report it.',
       condition: 'At most one of the five may be Byzantine.',
       cost: 'It needs two more replicas than a majority quorum.',
@@ -108,6 +111,7 @@ export const model: Model = {
       params: { storage: 'synced' },
       opposite: { params: { storage: 'memory' } },
       protects: ['no-stale-read', 'atomic'],
+      hasActed: occurs('disk', 'sync register'),
       effect: 'A replica stores each value on disk before it acknowledges it, so a restart looks like a delay.',
       cost: 'Each write waits for the disk.',
       see: 'ch8/system-models#node-failure-models',
@@ -117,6 +121,7 @@ export const model: Model = {
       name: 'a write-back before each read returns',
       params: { writeBack: true },
       protects: ['atomic'],
+      hasActed: delivered('Store'),
       effect: 'A reader stores the value on a majority, so no later read returns an older one.',
       cost: 'Each read takes two round trips.',
       see: 'ch9/linearizability#linearizability-and-quorums',

@@ -12,6 +12,7 @@
 import { KIND } from '../../../kernel/event';
 import type { Invariant, Model, Monitor, NodeView, WorldView } from '../../../kernel/api/model';
 import { detectionTimeUs, suspicionMonitor } from '../failure-detector/suspicions';
+import { occurs } from '../../parts/evidence';
 import { monitor, server } from './monitor';
 import { DETECTORS, params } from './state';
 import type { Detector, MonitorState } from './state';
@@ -175,6 +176,7 @@ export const model: Model = {
       name: 'Karn’s rule',
       params: { karn: true },
       protects: ['measured-truly'],
+      hasActed: occurs('timer', 'tcp'),
       effect: 'The sender takes no measurement from a retransmitted message, and keeps the doubled timeout.',
       cost: 'It has no new measurement until a message succeeds without a retransmission.',
       see: 'ch8/timeouts#tcp-retransmission-timeout',

@@ -7,12 +7,24 @@
  * generals is §2, figures 1 and 2. Figures 3, 4 and 5 are bundled as scenarios.
  */
 import type { Invariant, Model, NodeView, WorldView } from '../../../kernel/api/model';
+import type { EventLog } from '../../../kernel/log';
+import { delivered, ignored } from '../../parts/evidence';
 import { commander, lieutenant } from './general';
 import type { GeneralState } from './general';
 import { params } from './orders';
 import type { Params } from './orders';
 import { show } from './show';
 import { lieArgs, lies } from './traitor';
+
+function timingRemark(log: EventLog): string | undefined {
+  const assumption = 'The algorithm assumes that each message arrives within its round.';
+  const lateOrders = [ignored('Order', 'not of this round'), ignored('Signed', 'too few signatures for this round')];
+  if (lateOrders.some((isIn) => isIn(log)))
+    return `${assumption} An order arrives too late, so a lieutenant ignores it.`;
+  if (ignored('Relay', 'not of this round')(log))
+    return `${assumption} A relayed order misses its round, so a lieutenant ignores it.`;
+  return undefined;
+}
 
 const stateOf = (node: NodeView) => node.state as GeneralState;
 
@@ -117,6 +129,7 @@ export const model: Model = {
   ifLost:
     'The algorithm counts a lost message as a fault of its sender. Protocols for real networks, such as PBFT, retransmit.',
   operations: {},
+  timingRemark,
   designChoices: [
     {
       name: 'more than three generals per traitor',
@@ -133,6 +146,7 @@ export const model: Model = {
       params: { algorithm: 'signed' },
       opposite: { name: 'oral messages', params: { algorithm: 'oral' } },
       protects: ['ic1', 'ic2'],
+      hasActed: delivered('Signed'),
       effect: 'A traitor can’t misreport the order that it has received.',
       condition: 'The keys must stay secret, and every message must arrive within its round.',
       see: 'ch8/byzantine-faults#signatures',

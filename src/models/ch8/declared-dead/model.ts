@@ -9,6 +9,7 @@
  */
 import type { Invariant, Model, Monitor, WorldView } from '../../../kernel/api/model';
 import { READ_WRITE_CAPTIONS } from '../../parts/captions';
+import { sent } from '../../parts/evidence';
 import { client } from './client';
 import type { ClientState, Observation } from './client';
 import { member } from './member';
@@ -185,6 +186,7 @@ export const model: Model = {
       params: { trust: 'majority' },
       opposite: { params: { trust: 'itself' } },
       protects: ['no-answer-after-death', 'linearizable'],
+      hasActed: sent('Store'),
       effect: 'The primary responds only after a majority has stored the value, and steps down without one.',
       cost: 'Each request takes one more round trip, and the minority side of a partition has no service.',
       see: 'ch8/majority#stepping-down',

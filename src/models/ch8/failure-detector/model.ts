@@ -15,6 +15,7 @@ import type { PlainObject } from '../../../base/plain';
 import { indexBy } from '../../../base/list-index';
 import type { Invariant, Model, Monitor, NodeView, WorldView } from '../../../kernel/api/model';
 import type { Show } from '../../../kernel/api/show';
+import { delivered, sent } from '../../parts/evidence';
 import { dispatcher } from './dispatcher';
 import { customer, node } from './node';
 import { params } from './state';
@@ -225,6 +226,7 @@ export const model: Model = {
       opposite: { name: 'a short timeout', params: { timeout: 1_500_000 } },
       protects: ['strong-accuracy', 'sent-once'],
       applies: ({ params: { timeout } }) => Number(timeout) < 4_000_000,
+      hasActed: delivered('Heartbeat'),
       effect: 'The dispatcher waits 4 s for a heartbeat before it suspects a node.',
       condition:
         'A node that is silent for longer is still suspected, so a timeout alone can’t prevent duplicate work.',
@@ -245,6 +247,7 @@ export const model: Model = {
       params: { queueLimit: 1 },
       opposite: { params: { queueLimit: 0 } },
       protects: ['some-node-left'],
+      hasActed: sent('Refused'),
       effect: 'A node rejects new work when its queue is full, so added load doesn’t delay its heartbeat much.',
       condition: 'The timeout must exceed the heartbeat interval plus one job and the network delay.',
       cost: 'The rejected requests fail.',

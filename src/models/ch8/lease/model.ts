@@ -11,6 +11,7 @@
  * is the sequencer of Burrows, "The Chubby Lock Service", OSDI 2006, §2.4.
  */
 import type { Model } from '../../../kernel/api/model';
+import { ignored } from '../../parts/evidence';
 import { invariants } from './invariants';
 import { node } from './node';
 import { lockService, storage } from './services';
@@ -121,6 +122,7 @@ export const model: Model = {
       name: 'fencing tokens',
       params: { fencing: true },
       protects: ['no-old-writer'],
+      hasActed: ignored('Write', 'fenced'),
       effect: 'The storage rejects a write whose token is lower than one that it has seen.',
       condition: 'The storage itself must check the tokens, and a new holder must present its token before it reads.',
       see: 'ch8/process-pauses#fencing-tokens',

@@ -1,5 +1,6 @@
 /** A peer-to-peer group chat that orders its posts by wall, Lamport, vector or hybrid timestamps. */
 import type { Model, Setup } from '../../../kernel/api/model';
+import { delivered } from '../../parts/evidence';
 import { invariants, stats } from './invariants';
 import { params, person } from './person';
 
@@ -99,6 +100,7 @@ export const model: Model = {
       params: { clock: 'lamport' },
       opposite: { name: 'wall clocks', params: { clock: 'wall' } },
       protects: ['cause-first'],
+      hasActed: delivered('Post'),
       effect: 'Each message carries a counter, so a cause always has the lower timestamp.',
       cost: 'The timestamps don’t show which events are concurrent.',
       see: 'ch8/logical-clocks#lamport-clocks',
@@ -109,6 +111,7 @@ export const model: Model = {
       params: { clock: 'vector' },
       opposite: { name: 'Lamport clocks', params: { clock: 'lamport' } },
       protects: ['order-means-cause', 'cause-first'],
+      hasActed: delivered('Post'),
       effect: 'The timestamps order causes before their effects, and identify concurrent events.',
       cost: 'Each timestamp has one number per node, and the timestamps don’t decide which concurrent event wins.',
       see: 'ch8/logical-clocks#vector-clocks',
@@ -119,6 +122,7 @@ export const model: Model = {
       params: { clock: 'hybrid' },
       opposite: { name: 'a naive hybrid clock', params: { clock: 'naive-hybrid' } },
       protects: ['near-true-time', 'cause-first'],
+      hasActed: delivered('Post'),
       effect: 'A separate counter preserves causality, so the timestamps stay close to physical time.',
       condition: 'One clock that is far ahead still advances all timestamps.',
       see: 'ch8/logical-clocks#hybrid-logical-clocks',

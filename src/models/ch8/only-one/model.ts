@@ -8,6 +8,7 @@
 import type { PlainObject } from '../../../base/plain';
 import type { Invariant, Model, Monitor, WorldView } from '../../../kernel/api/model';
 import type { Show } from '../../../kernel/api/show';
+import { delivered } from '../../parts/evidence';
 import { client } from './client';
 import type { ClientState } from './client';
 import { node } from './node';
@@ -227,6 +228,7 @@ export const model: Model = {
       params: { decide: 'quorum' },
       opposite: { name: 'a local decision', params: { decide: 'own-belief' } },
       protects: ['one-owner', 'linearizable'],
+      hasActed: delivered('Accept'),
       effect:
         'A majority must accept the new owner, and any majority includes a node that has stored the current owner.',
       cost: 'It takes two round trips, and the minority side of a partition has no service.',

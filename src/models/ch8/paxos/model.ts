@@ -7,6 +7,7 @@
  * operation can return.
  */
 import type { Model, Monitor, Setup } from '../../../kernel/api/model';
+import { allOf, delivered, occurs } from '../../parts/evidence';
 import { acceptor } from './acceptor';
 import { invariants } from './invariants';
 import { learner } from './learner';
@@ -210,6 +211,7 @@ export const model: Model = {
       params: { storage: 'synced' },
       opposite: { params: { storage: 'memory' } },
       protects: ['agreement'],
+      hasActed: occurs('disk', /^sync promises/),
       effect: 'An acceptor syncs each promise and each accepted proposal to disk before it responds.',
       cost: 'Each phase waits for the disk.',
       see: 'ch8/consensus#stable-storage',
@@ -220,6 +222,7 @@ export const model: Model = {
       params: { backoff: 'random' },
       protects: [],
       correctsResult: ({ params: { storage } }) => storage === 'synced',
+      hasActed: allOf(delivered('Reject'), occurs('timer', 'retry')),
       effect: 'A rejected proposer waits for a random time, so the other proposer can complete both phases.',
       condition: 'It makes a livelock unlikely, but not impossible.',
       cost: 'Each retry starts later.',
