@@ -60,14 +60,9 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
   if (!lab.affords(choices.length)) return NOT_CHECKED;
   const changes: DesignChange[] = [];
   const rejections: string[] = [];
-  let hasOriginalCauses: boolean | undefined;
-  for (const choice of choices) {
+  for (const choice of yield* forSameCauses(lab, violation, choices)) {
     const { name, effect, condition, cost, see } = choice;
     const params = changedParams(world, choice.params ?? {});
-    if (!hasParams({ params }) && choice.isRuledOut === undefined) {
-      hasOriginalCauses ??= yield* needsOriginalCauses(lab, violation);
-      if (!hasOriginalCauses) continue;
-    }
     const changed = withParams(world, params);
     const trial = hasParams({ params }) ? yield* lab.run(changed) : undefined;
     if (hasParams({ params }) && verdictOf(trial, violation) !== 'holds') continue;
@@ -102,6 +97,14 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
   }
   const limits = lab.isAsWritten ? [] : limitsOf(world, relevant, violation, changes.length > 0);
   return { changes, remarks: [...rejections, ...limits] };
+}
+
+/** Omits the choices that neither a run nor `isRuledOut` checks, unless the violation needs its original causes. */
+function* forSameCauses(lab: Lab, violation: Violation, choices: DesignChoice[]): Generator<void, DesignChoice[]> {
+  const isChecked = ({ params = {}, isRuledOut }: DesignChoice): boolean =>
+    isRuledOut !== undefined || hasParams({ params: changedParams(lab.scenario.world, params) });
+  if (choices.every(isChecked) || (yield* needsOriginalCauses(lab, violation))) return choices;
+  return choices.filter(isChecked);
 }
 
 /** Whether a run has the step of a remedy, and the faults of the original. A bundled remedy may have them after `until`. */

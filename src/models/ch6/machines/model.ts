@@ -6,7 +6,7 @@
 import type { PlainObject } from '../../../base/plain';
 import type { Model } from '../../../kernel/api/model';
 import { READ_WRITE_CAPTIONS } from '../../parts/captions';
-import { delivered } from '../../parts/evidence';
+import { delivered, occurs } from '../../parts/evidence';
 import { client } from './client';
 import { disk } from './disk';
 import { invariants, stats } from './invariants';
@@ -180,7 +180,7 @@ export const model: Model = {
         nodes.filter(({ role }) => role === 'machine').length > 1 ? { architecture: 'shared-nothing' } : {},
       opposite: { name: 'a shared disk', params: { architecture: 'shared-disk' } },
       protects: ['nobody-waits'],
-      hasActed: delivered('Put'),
+      hasActed: occurs('deliver', /^(Put|Get)$/),
       effect: 'Each machine has its own disk.',
       condition: 'Requests for keys on the same machine still queue.',
       cost: 'One machine can be overloaded while another is idle.',
