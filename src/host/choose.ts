@@ -7,7 +7,7 @@ import type { QuickPickItem } from 'vscode';
 import { CHANGE_COMMANDS } from './scenario/gestures/change-names';
 import type { Changes } from './scenario/changes/changes';
 import type { Host } from './host';
-import { NOTE_COMMANDS } from './notes/note-names';
+import { NOTE_COMMANDS } from './notes/editing/note-names';
 import { SCENARIO_EDITOR } from './open';
 import type { View } from './view/views';
 

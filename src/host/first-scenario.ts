@@ -4,7 +4,7 @@ import { stateOf } from '../notes/progress';
 import { exists } from './files';
 import { uriOf } from './gallery';
 import type { Host } from './host';
-import { askPrediction } from './notes/predictions';
+import { askPrediction } from './notes/reading/predictions';
 import { openDiagram } from './open';
 import { isSameUri } from './uris';
 
@@ -24,6 +24,6 @@ async function annotatedCopy(host: Host, bundledPath: string): Promise<Uri | und
   const folder = workspace.workspaceFolders?.[0]?.uri;
   const copy = folder && Uri.joinPath(folder, ...bundledPath.split('/').slice(-2));
   if (copy === undefined || !(await exists(copy))) return undefined;
-  const notes = await (await import('./notes/own-notes')).ownNotes(host);
+  const notes = await (await import('./notes/lists/own-notes')).ownNotes(host);
   return notes.some(({ run, isOwn }) => isOwn && isSameUri(run, copy)) ? copy : undefined;
 }

@@ -19,7 +19,7 @@ import { bundledUri, scenarioIdOf } from './bundled-files';
 import { REPEATED_SCENARIOS, chaptersOf, numberedName, titleInBothEditions } from '../notes/chapters';
 import type { Chapter, Page } from '../notes/chapters';
 import { GLOSSARY_PATH, uriOf } from './gallery';
-import { createNoteMarks } from './notes/note-marks';
+import { createNoteMarks } from './notes/lists/note-marks';
 import type { Host } from './host';
 import type { ListedFile } from './listed-file';
 import { pathOf } from '../notes/paths';
@@ -80,7 +80,7 @@ export function registerGalleryView(host: Host): Disposable {
     tree,
     marks,
     commands.registerCommand('faultline.askMissedQuestions', async (chapter: string) =>
-      (await import('./notes/missed-questions')).askMissedQuestions(host, chapter),
+      (await import('./notes/reading/missed-questions')).askMissedQuestions(host, chapter),
     ),
     host.progress.onDidChange(() => changed.fire(undefined)),
     host.views.changed.on(followActiveView),

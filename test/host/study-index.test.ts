@@ -1,6 +1,6 @@
 /** Tests which Markdown files of a workspace are read and quoted as study notes. */
 import { expect, test, vi } from 'vitest';
-import { studyFiles } from '../../src/host/notes/study-index';
+import { studyFiles } from '../../src/host/notes/study/study-index';
 import type { Uri } from './walk/fake/values';
 
 // The workspace folder and its parent have the names of dependency folders.

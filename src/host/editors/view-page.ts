@@ -15,14 +15,14 @@ import type { Feed, LiveRun } from '../view/feed';
 import { runDefault, setEditingField } from '../view/field-undo';
 import type { Finder } from '../view/find';
 import type { Host } from '../host';
-import { recordPrediction, resumePrediction } from '../notes/predictions';
+import { recordPrediction, resumePrediction } from '../notes/reading/predictions';
 import { openSource } from '../open';
 import { newNonce, pageHtml } from '../view/page';
 import { startPumps } from '../view/side-pumps';
 import type { Seeds } from '../scenario/commands/seeds';
 import type { Tables } from '../scenario/commands/tables';
 import { viewSettings } from '../settings';
-import { followPassages } from '../notes/follow-passages';
+import { followPassages } from '../notes/study/follow-passages';
 import { newSignal } from '../signal';
 import type { View } from '../view/views';
 import { applyKeptView } from '../view/kept-view';
@@ -127,9 +127,9 @@ export function openView(
       },
       openLink: async ({ href, base }) =>
         base === ''
-          ? (await import('../notes/run-locations')).openOwnLink(host, feed.run?.equalVariants?.[0] ?? uri, href)
-          : (await import('../notes/open-link')).openLink(host, view, href, base),
-      openVariant: async ({ address }) => (await import('../notes/variant-list')).openVariant(address),
+          ? (await import('../notes/links/run-locations')).openOwnLink(host, feed.run?.equalVariants?.[0] ?? uri, href)
+          : (await import('../notes/links/open-link')).openLink(host, view, href, base),
+      openVariant: async ({ address }) => (await import('../notes/lists/variant-list')).openVariant(address),
       openPassage: ({ index }) => passages.open(index),
       openSource: () => openSource(uri),
       async goToSource({ location }) {
@@ -156,7 +156,7 @@ export function openView(
       predicted: ({ how }) => recordPrediction(host, uri, how),
       editingField: ({ isEditing }) => setEditingField(view, isEditing),
       fieldCommandDeclined: ({ command }) => runDefault(command),
-      openNext: async () => (await import('../notes/note-queries')).openNextScenario(host, view, changes),
+      openNext: async () => (await import('../notes/reading/note-queries')).openNextScenario(host, view, changes),
       drag: async ({ run, drag }) => changes?.drag(view, run, drag),
       dismissGhost: ({ run }) => dismissGhost?.(run),
       note: async ({ what, run, note, event }) =>
@@ -239,16 +239,18 @@ export function openView(
         },
         writeNote: async ({ run, note }) => {
           shown(run);
-          return (await import('../notes/note-commands')).saveNoteForm(host, view, changes, note, stateSaved);
+          return (await import('../notes/editing/note-commands')).saveNoteForm(host, view, changes, note, stateSaved);
         },
         notePreview: async ({ text }) => (await import('../../notes/pages')).readPage('', text).blocks,
-        notePage: async ({ page }) => (await import('../notes/note-queries')).notePage(host, uri, page),
+        notePage: async ({ page }) => (await import('../notes/reading/note-queries')).notePage(host, uri, page),
         glossary: async () => (await host.gallery()).glossary,
-        sectionsAbout: async ({ run }) => (await import('../notes/note-queries')).sectionsOf(host, uri, shown(run)),
+        sectionsAbout: async ({ run }) =>
+          (await import('../notes/reading/note-queries')).sectionsOf(host, uri, shown(run)),
         variantOutcome: async ({ run, address }) =>
-          (await import('../notes/variant-list')).variantOutcome(feed, shown(run), address),
-        nextScenario: async () => (await import('../notes/note-queries')).nextScenarioOf(host, uri),
-        prediction: async ({ run }) => (await import('../notes/note-queries')).predictionOf(host, uri, shown(run)),
+          (await import('../notes/lists/variant-list')).variantOutcome(feed, shown(run), address),
+        nextScenario: async () => (await import('../notes/reading/note-queries')).nextScenarioOf(host, uri),
+        prediction: async ({ run }) =>
+          (await import('../notes/reading/note-queries')).predictionOf(host, uri, shown(run)),
         perspective: async ({ run, node, beside }) => {
           if (beside === undefined || shown(run).compared) return perspective(shown(run), node);
           return (await import('../compare/comparison')).compareNodePerspectives(shown(run).trace, node, beside);

@@ -1,0 +1,333 @@
+/**
+ * Commands that write notes on an event, a range, a lane or the whole run. A new note goes to its author's notes file.
+ * A note under `notes:` is edited where it is. Loaded on first use.
+ */
+import { window, workspace } from 'vscode';
+import type { Uri } from 'vscode';
+import { find } from '../../../trace/match';
+import { eventCaption } from '../../../trace/labels/caption';
+import { notesTitle } from '../../../notes/user/notes-title';
+import { noteHeading, stepCaptions } from '../../../player/reader-notes';
+import type { NoteTarget } from '../../../rpc/messages';
+import { findNote, nameNote } from '../../../rpc/named-note';
+import type { NamedNote } from '../../../rpc/named-note';
+import type { NoteOffer, NoteToWrite, NoteWritten } from '../../../rpc/note-draft';
+import { ruleFor } from '../../../notes/user/event-rule';
+import { markdownText } from '../../../notes/markdown-text';
+import type { NoteLocation } from '../../../notes/user/location-heading';
+import { runName } from '../../../notes/user/run-name';
+import { addReaderNote, changeReaderNote } from '../../../notes/user/edit-notes-file';
+import { MAX_NOTE_CHARS } from '../../../scenario/schema/limits';
+import type { Changes } from '../../scenario/changes/changes';
+import type { Host } from '../../host';
+import { ownersOfNotes } from '../../view/feed';
+import type { LiveRun } from '../../view/feed';
+import type { NoteCommand } from './note-names';
+import { SCENARIO_EDITOR } from '../../open';
+import { linkToRun, notesFileFor } from '../../documents/notes-target';
+import { viewOf } from '../../documents/open-run';
+import { cleanAuthor, configuredAuthor, dateFor, rememberAuthor } from '../../documents/note-author';
+import type { View } from '../../view/views';
+import { nextValue } from '../../signal';
+import type { Signal } from '../../signal';
+import { isWritable } from '../../writable';
+import { WriteError } from '../../write-file';
+import { NOT_CONFIRMED } from './note-consent';
+import { changeScenarioNote, deleteScenarioNote } from './scenario-notes';
+import { NOTE_CHANGED, changeStoredNote, deleteStoredNote } from './stored-notes';
+import { unsignedNoteWarning } from './unsigned-notes';
+import { reasonOf, writeNotesFile } from './write-notes-file';
+
+const READ_ONLY = 'this note belongs to a read-only scenario. Open a copy in the workspace to change it';
+const RUN_CHANGED = 'the run has changed in the meantime. Try again';
+const NOT_KEPT = 'the what-if was not kept, and a note needs a scenario file';
+/** The longest wait for a page to discard a saved draft. */
+const DRAFT_TIMEOUT_MS = 2_000;
+const NO_FOLDER = 'open a folder first. Notes on bundled scenarios are saved in the workspace';
+
+/**
+ * The argument from menus, keybindings and other extensions. Omitted fields default to the current step, or are entered
+ * in the view.
+ */
+interface NoteCommandArgs extends NoteTarget {
+  readonly run?: number;
+  readonly node?: string;
+  readonly text?: string;
+  /** The note to edit or delete. */
+  readonly note?: NamedNote;
+}
+
+export async function runNoteCommand(
+  host: Host,
+  command: NoteCommand,
+  view: View,
+  changes: Changes,
+  argument: unknown,
+): Promise<boolean> {
+  const { run } = view.feed;
+  const args: NoteCommandArgs = argument !== null && typeof argument === 'object' ? (argument as NoteCommandArgs) : {};
+  if (command === 'addNote' && args.text === undefined && isWhatIfPending(view, args.run))
+    return addNoteOnceShown(host, view, changes);
+  if (run === undefined || !run.over || run.compared !== undefined)
+    return reject('you can only add notes to a single run that has finished');
+  const event = typeof args.event === 'number' ? args.event : (view.step?.event ?? 0);
+  if (command === 'editNote' || command === 'deleteNote') return changeNote(command, view, changes, run, args, event);
+  if (args.run !== undefined && args.run !== run.number) return reject(RUN_CHANGED);
+  if (!(event >= 0 && event < run.trace.length)) return reject('there is no such event');
+  const offer = offerOf(command, run, args, event);
+  // Without a text, open the note editor in the view. Other extensions pass the text.
+  if (args.text === undefined) {
+    if (isUnsaved(run)) return openNoteEditor(view, offer);
+    const file = await notesFileFor(view.uri, offer.author);
+    if (command === 'addNote' && isWhatIfPending(view, run.number)) return addNoteOnceShown(host, view, changes);
+    return file === undefined
+      ? reject(NO_FOLDER)
+      : openNoteEditor(view, { ...offer, file: workspace.asRelativePath(file) });
+  }
+  if (args.text.trim() === '') return false;
+  return reportOutcome(
+    await writeNote(view, changes, { place: offer, text: args.text, author: offer.author, date: offer.date }),
+  );
+}
+
+/** Whether a what-if is still running, or has replaced the run that the page shows. */
+function isWhatIfPending({ feed: { run } }: View, shownRun: number | undefined): boolean {
+  return run?.info.isWhatIf === true && (!run.over || (shownRun ?? run.number) !== run.number);
+}
+
+/** Opens the note editor at the step at which the page shows the finished what-if. */
+async function addNoteOnceShown(host: Host, view: View, changes: Changes): Promise<boolean> {
+  return (await viewOf(host, view.uri)) === view && runNoteCommand(host, 'addNote', view, changes, undefined);
+}
+
+/**
+ * Saves the note form of a view. If that creates a variant, its diagram hides the page. So the response comes first,
+ * and the variant opens once the page has stored its state without the draft.
+ */
+export async function saveNoteForm(
+  { memory, onError }: Host,
+  view: View,
+  changes: Changes | undefined,
+  note: NoteToWrite,
+  stateSaved: Signal<void>,
+): Promise<NoteWritten> {
+  const { run } = view.feed;
+  const isNewAndUnsigned = note.note === undefined && cleanAuthor(note.author) === '';
+  const warning = isNewAndUnsigned ? await unsignedNoteWarning(memory, view.uri) : undefined;
+  if (warning !== undefined) return { problem: warning };
+  if (view.feed.run !== run) return { problem: RUN_CHANGED };
+  return new Promise((resolve) => {
+    const onWritten = (): Promise<void> => {
+      resolve({ problem: '' });
+      return nextValue(stateSaved, DRAFT_TIMEOUT_MS);
+    };
+    writeNote(view, changes, note, onWritten).then(
+      (problem = '') => resolve({ problem }),
+      (error: unknown) => {
+        onError(error);
+        resolve({ problem: error instanceof Error ? error.message : String(error) });
+      },
+    );
+  });
+}
+
+/** Resolves to the reason for a failure, or to undefined. `onWritten` is called before a variant opens. */
+async function writeNote(
+  view: View,
+  changes: Changes | undefined,
+  { place: pinned, note: named, ...written }: NoteToWrite,
+  onWritten?: () => Promise<void>,
+): Promise<string | undefined> {
+  const { run } = view.feed;
+  if (run === undefined || !run.over || run.compared !== undefined)
+    return 'you can only add notes to a single run that has finished';
+  const text = written.text.trim();
+  if (text === '') return 'the note is empty';
+  if (text.length > MAX_NOTE_CHARS) return `a note has at most ${MAX_NOTE_CHARS} characters`;
+  const location = pinned && locationOf(run, pinned);
+  if (pinned !== undefined && location === undefined) return 'there is no such event or lane';
+  const author = cleanAuthor(written.author);
+  const storedDate = /^\d{4}-\d{2}-\d{2}$/.test(written.date) ? written.date : '';
+  const date = named === undefined ? dateFor(author) : storedDate;
+  const attribution = { ...(author === '' ? {} : { author }), ...(date === '' ? {} : { date }) };
+  if (named !== undefined && (location === undefined || named.side === undefined || !isUnsaved(run)))
+    return updateNote(view, changes, run, named, text, location, attribution);
+  if (location === undefined) return 'the note has no place in the run';
+  if (named === undefined) await rememberAuthor(author);
+  const write = async (uri: Uri, stored = run): Promise<string | undefined> => {
+    const title = stored.trace.header.title || runName(uri.path);
+    const header = { place: location, caption: captionOf(view, stored, location), ...attribution };
+    // A note that is moved to an event of a what-if is new in the variant, unless the variant has its previous event.
+    const moved =
+      named && (await changeStoredNote([uri], named, (file, index) => changeReaderNote(file, index, text, header)));
+    if (named !== undefined && moved !== NOTE_CHANGED) return moved;
+    const target = await notesFileFor(uri, author);
+    if (target === undefined) return NO_FOLDER;
+    const firstLine = notesTitle(markdownText(title), linkToRun(target, uri));
+    return writeNotesFile(target, (file) => addReaderNote(file, { ...header, text }), `${firstLine}\n`);
+  };
+  if (changes === undefined || !isUnsaved(run)) return write(view.uri);
+  const addNote = async (kept: Uri, keptRun?: LiveRun): Promise<void> => {
+    const problem = await write(kept, keptRun);
+    if (problem !== undefined) throw new WriteError(problem);
+    await onWritten?.();
+  };
+  return changes.keep(view, { addNote }).then((kept) => (kept ? undefined : NOT_KEPT), reasonOf);
+}
+
+/** Whether no file has this run. It is kept before it gets a note, which would otherwise belong to no run. */
+function isUnsaved({ info }: LiveRun): boolean {
+  return info.isWhatIf === true || info.isFailingRun === true || info.tried !== undefined;
+}
+
+async function updateNote(
+  view: View,
+  changes: Changes | undefined,
+  run: LiveRun,
+  named: NamedNote,
+  text: string,
+  location: NoteLocation | undefined,
+  attribution: { readonly author?: string; readonly date?: string },
+): Promise<string | undefined> {
+  const before = run.notes[findNote(run.notes, named)];
+  if (before === undefined) return NOTE_CHANGED;
+  const sameHead =
+    location === undefined &&
+    (before.author ?? '') === (attribution.author ?? '') &&
+    (before.date ?? '') === (attribution.date ?? '');
+  if (before.isInNotesFile === undefined) {
+    if (changes === undefined || !isWritableScenario(view)) return READ_ONLY;
+    return changeScenarioNote(view, changes, named, ({ at, until, lane }, note) => {
+      const where = location ?? { ...(at && { at }), ...(until && { until }), ...(lane === undefined ? {} : { lane }) };
+      return { do: 'change-note', note, text, ...(sameHead ? {} : { as: { ...where, ...attribution } }) };
+    });
+  }
+  return changeStoredNote(ownersOfNotes(view.uri, run), named, (file, index) => {
+    const { heading, place } = file.notes[index]!;
+    const caption = location === undefined ? heading : captionOf(view, run, location);
+    // Keep a heading that names no location until the user assigns one.
+    const where = location ?? place;
+    const header = sameHead || where === undefined ? undefined : { place: where, caption, ...attribution };
+    return changeReaderNote(file, index, text, header);
+  });
+}
+
+/**
+ * Converts a target to a rule-based location, which also applies to other runs. Returns undefined if it does not exist.
+ */
+function locationOf({ trace }: LiveRun, location: NonNullable<NoteToWrite['place']>): NoteLocation | undefined {
+  const isEvent = (event: number): boolean => Number.isInteger(event) && event >= 0 && event < trace.length;
+  switch (location.on) {
+    case 'whole':
+      return {};
+    case 'lane':
+      return trace.header.nodes.some(({ id }) => id === location.lane) ? { lane: location.lane } : undefined;
+    case 'event':
+      return isEvent(location.event) ? { at: ruleFor(trace, location.event) } : undefined;
+    case 'stretch': {
+      const [from, to] =
+        location.until < location.event ? [location.until, location.event] : [location.event, location.until];
+      if (!isEvent(from) || !isEvent(to)) return undefined;
+      return from === to ? { at: ruleFor(trace, from) } : { at: ruleFor(trace, from), until: ruleFor(trace, to) };
+    }
+  }
+}
+
+/** Returns the heading of a note on events: the caption of its step. Outside the story, each event is a step. */
+function captionOf({ step }: View, { trace, notes }: LiveRun, { at, until }: NoteLocation): string | undefined {
+  const showsEverything = step !== undefined && step.story === undefined;
+  const captions = showsEverything ? (event: number): string => eventCaption(trace, event) : stepCaptions(trace, notes);
+  return at && noteHeading(captions, find(trace, at), until && find(trace, until));
+}
+
+const ON = { addNote: 'event', addNoteToStretch: 'stretch', addNoteToLane: 'lane', addNoteToWhole: 'whole' } as const;
+
+/** Returns the initial values of the note editor. */
+function offerOf(
+  command: keyof typeof ON,
+  { number, trace }: LiveRun,
+  { node, until }: NoteCommandArgs,
+  event: number,
+): NoteOffer {
+  const lane =
+    node !== undefined && trace.header.nodes.some(({ id }) => id === node)
+      ? node
+      : trace.header.nodes[trace.node[event]!]!.id;
+  const author = configuredAuthor();
+  return {
+    run: number,
+    on: ON[command],
+    event,
+    until: until ?? Math.min(trace.length - 1, event + 1),
+    lane,
+    author,
+    date: dateFor(author),
+  };
+}
+
+function openNoteEditor(view: View, offer: NoteOffer): true {
+  view.send({ type: 'writeNote', offer });
+  return true;
+}
+
+async function changeNote(
+  command: 'editNote' | 'deleteNote',
+  view: View,
+  changes: Changes,
+  run: LiveRun,
+  args: NoteCommandArgs,
+  event: number,
+): Promise<boolean> {
+  const named =
+    args.note ??
+    (await pickNote(run, event, command === 'editNote' ? 'Select a note to edit' : 'Select a note to delete'));
+  if (named === undefined) return false;
+  if (named.side === undefined && !isWritableScenario(view)) return reject(READ_ONLY);
+  if (command === 'deleteNote') return deleteNote(view, changes, named);
+  const note = run.notes[findNote(run.notes, named)];
+  if (note === undefined) return reject(NOTE_CHANGED);
+  const { author = '', date = '' } = note;
+  if (args.text !== undefined)
+    return reportOutcome(await writeNote(view, changes, { text: args.text, author, date, note: named }));
+  return openNoteEditor(view, { ...offerOf('addNote', run, {}, Math.max(0, note.event)), note: named, author, date });
+}
+
+async function deleteNote(view: View, changes: Changes, named: NamedNote): Promise<boolean> {
+  const problem = await (named.side
+    ? deleteStoredNote(ownersOfNotes(view.uri, view.feed.run), named)
+    : deleteScenarioNote(view, changes, named));
+  if (problem !== undefined && problem !== NOT_CONFIRMED)
+    void window.showWarningMessage(`The note was not deleted: ${problem}.`);
+  return problem === undefined;
+}
+
+async function pickNote({ notes, trace }: LiveRun, event: number, placeHolder: string): Promise<NamedNote | undefined> {
+  const written = notes.flatMap((note, at) => (note.text === undefined ? [] : [{ note, named: nameNote(notes, at) }]));
+  const current = written.filter(({ note }) => note.event === event);
+  const candidates = current.length > 0 ? current : written;
+  if (candidates.length === 0) {
+    void window.showInformationMessage('This run has no notes yet.');
+    return undefined;
+  }
+  if (candidates.length === 1 && current.length === 1) return candidates[0]!.named;
+  const items = candidates.map(({ note, named }) => ({
+    label: (note.text ?? '').split('\n', 1)[0]!,
+    description: note.event >= 0 ? eventCaption(trace, note.event) : (note.lane ?? 'on the whole run'),
+    named,
+  }));
+  return (await window.showQuickPick(items, { placeHolder }))?.named;
+}
+
+/** Whether the notes under `notes:` can be edited. */
+function isWritableScenario(view: View): boolean {
+  return view.viewType === SCENARIO_EDITOR && isWritable(view.uri);
+}
+
+function reportOutcome(problem: string | undefined): boolean {
+  return problem === undefined ? true : reject(problem);
+}
+
+function reject(reason: string): false {
+  void window.showWarningMessage(`The note was not saved: ${reason}.`);
+  return false;
+}

@@ -1,0 +1,50 @@
+/**
+ * Opens a run at the location in a link's fragment, which identifies an event by number, kind or time. Loaded on first
+ * use.
+ */
+import { Uri, commands, env, window } from 'vscode';
+import { isSafeHref, puzzleIdOf } from '../../../notes/links';
+import { parseRunLocation } from '../../../notes/user/location';
+import { runLinkOf } from '../../../notes/user/run-link';
+import { isBundled } from '../../bundled-files';
+import type { Host } from '../../host';
+import { exists } from '../../files';
+import { notesFilesOf } from '../../documents/notes-files';
+import { openRun } from '../../documents/open-run';
+import { linkedFile } from '../../documents/run-address';
+
+/**
+ * Opens the diagram of `uri` and, once its run has finished, goes to the location in `fragment` ('' for none). Resolves
+ * to whether that succeeded. A bundled puzzle is copied into the workspace first.
+ */
+export async function openRunLocation(host: Host, uri: Uri, fragment: string): Promise<boolean> {
+  const puzzle = isBundled(uri) ? puzzleIdOf(uri.path) : undefined;
+  if (puzzle !== undefined) return (await commands.executeCommand('faultline.solvePuzzle', puzzle)) !== undefined;
+  const parsed = fragment === '' ? undefined : parseRunLocation(fragment);
+  if (parsed?.ok === false) {
+    void window.showErrorMessage(`This link is incomplete: ${parsed.message}.`);
+    return false;
+  }
+  return openRun(host, uri, parsed?.place, parsed?.execution);
+}
+
+/** Follows a link in a user's note on the run `base`: to a location in a run, a Markdown file or a web page. */
+export async function openOwnLink(host: Host, base: Uri, href: string): Promise<void> {
+  const run = runLinkOf(href);
+  const file = run === undefined ? undefined : await linkedInNote(run.path, base, href);
+  if (run !== undefined && file !== undefined) return void (await openRunLocation(host, file, run.fragment));
+  if (/^https:\/\/[^\s/]+/i.test(href)) return void (await env.openExternal(Uri.parse(href, true)));
+  const path = isSafeHref(href) ? decodeURIComponent(href.split('#')[0]!) : '';
+  const note = path.endsWith('.md') ? await linkedInNote(path, base, href) : undefined;
+  if (note !== undefined) await commands.executeCommand('vscode.open', note);
+  else await window.showWarningMessage(`The note links to “${href.slice(0, 200)}”, which can’t be opened from here.`);
+}
+
+/** A path is relative to the notes file that has the link. If that leads to no file, it is relative to the run. */
+async function linkedInNote(path: string, run: Uri, href: string): Promise<Uri | undefined> {
+  for (const { uri, source } of await notesFilesOf(run)) {
+    const target = source.includes(href) || source.includes(path) ? linkedFile(path, uri) : undefined;
+    if (target !== undefined && (await exists(target))) return target;
+  }
+  return linkedFile(path, run);
+}

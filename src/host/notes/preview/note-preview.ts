@@ -1,0 +1,56 @@
+/**
+ * Shows the bundled notes in VS Code's Markdown preview: supplies src/notes/preview with page data from the gallery
+ * index.
+ */
+import { commands } from 'vscode';
+import type { Gallery } from '../../../notes/gallery';
+import { GLOSSARY_PAGE } from '../../../notes/anchors';
+import { previewNotes } from '../../../notes/preview';
+import type { PreviewedPage } from '../../../notes/preview';
+import { pageSections } from '../../../notes/shown';
+import { termFinder } from '../../../trace/labels/terms';
+import type { TermFinder } from '../../../trace/labels/terms';
+import type { Host } from '../../host';
+import { trackPreviewWork } from '../../preview-work';
+import type { MarkdownIt } from './markdown-preview';
+import { movedAnchorsOf } from '../../../notes/moved-anchors';
+
+const PAGE = /^\/notes\/(.+)\.md$/;
+
+/** Extends the preview's renderer. A page rendered before the index is loaded is refreshed afterwards. */
+export function extendNotePreview(md: MarkdownIt, host: Host): MarkdownIt {
+  let gallery: Gallery | undefined;
+  let find: TermFinder = () => [];
+  let waiting = false;
+  const loading = host
+    .gallery()
+    .then((loaded) => {
+      gallery = loaded;
+      find = termFinder(loaded.glossary);
+      return waiting ? commands.executeCommand('markdown.preview.refresh') : undefined;
+    })
+    .then(undefined, host.onError);
+  trackPreviewWork(loading);
+
+  const pageOf = (env: unknown): PreviewedPage | undefined => {
+    const { currentDocument } = (env ?? {}) as {
+      readonly currentDocument?: { readonly scheme?: unknown; readonly path?: unknown };
+    };
+    if (currentDocument?.scheme !== 'faultline') return undefined;
+    const name = PAGE.exec(String(currentDocument.path))?.[1];
+    if (name === undefined) return undefined;
+    const moved = movedAnchorsOf(name);
+    // The glossary defines its terms in place, so they are not marked.
+    if (name === GLOSSARY_PAGE) return { find: () => [], glossary: '', moved, sections: [] };
+    waiting = gallery === undefined;
+    const note = gallery?.notes.find(({ page }) => page === name);
+    return {
+      find,
+      moved,
+      glossary: '../glossary.md',
+      sections: note && gallery ? pageSections(note, gallery.scenarios, host.progress.now, '') : [],
+    };
+  };
+  previewNotes(md, pageOf);
+  return md;
+}

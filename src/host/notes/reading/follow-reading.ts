@@ -1,0 +1,39 @@
+/** Records reading progress from the views, and registers the command that resets it. */
+import { Disposable, commands, window } from 'vscode';
+import { scenarioIdOf } from '../../bundled-files';
+import type { Host } from '../../host';
+import type { View } from '../../view/views';
+
+/** The number of steps that counts as stepping through any run. For a short run, half of its steps count. */
+const ENOUGH_STEPS = 8;
+
+/**
+ * Marks a bundled scenario as opened when it is shown, and as stepped through when its last step is reached. A jump to
+ * the end alone does not count. An answered prediction counts too (predictions.ts).
+ */
+export function trackReadingProgress({ progress, views }: Host): Disposable {
+  const visited = new WeakMap<View, Set<number>>();
+  const subscription = views.changed.on((view) => {
+    const id = scenarioIdOf(view.uri);
+    if (id === undefined) return;
+    progress.opened(id);
+    const { run } = view.feed;
+    if (view.step === undefined || run === undefined || view.step.run !== run.number) return;
+    const { row, rows } = view.step.story ?? { row: view.step.event + 1, rows: run.trace.length };
+    const steps = visited.get(view) ?? new Set();
+    visited.set(view, steps.add(row));
+    if (row === rows && steps.size >= Math.min(ENOUGH_STEPS, rows / 2)) progress.stepped(id);
+  });
+  return Disposable.from(
+    { dispose: () => subscription.dispose() },
+    commands.registerCommand('faultline.resetProgress', async () => {
+      const reset = 'Reset';
+      const answer = await window.showWarningMessage(
+        'Forget which scenarios you opened and stepped through, and which questions you answered, in this workspace?',
+        { modal: true, detail: 'Your files and notes don’t change.' },
+        reset,
+      );
+      if (answer === reset) progress.reset();
+    }),
+  );
+}

@@ -1,0 +1,110 @@
+/** Handles a view's queries about the bundled notes, which also serve scenarios in the workspace. */
+import { workspace } from 'vscode';
+import type { Uri } from 'vscode';
+import { baseName } from '../../../base/relative-path';
+import { GLOSSARY_PAGE } from '../../../notes/anchors';
+import { markTerms } from '../../../notes/mark-terms';
+import { readPage } from '../../../notes/pages';
+import { nextScenario, scenariosOfChapter } from '../../../notes/paths';
+import type { ListedScenario } from '../../../notes/paths';
+import { puzzleOfScenario } from '../../../puzzles/catalogue';
+import { openPrediction, titleOnPath } from '../../../notes/predictions/all';
+import { pose } from '../../../notes/predictions/prediction';
+import { sectionsAbout, pageWithProgress } from '../../../notes/shown';
+import { PUZZLES } from '../../../puzzles/catalogue';
+import type { NotePage, Requests, SectionAbout } from '../../../rpc/messages';
+import { termFinder } from '../../../trace/labels/terms';
+import type { TermFinder } from '../../../trace/labels/terms';
+import { bundledUri, isBundled, scenarioIdOf } from '../../bundled-files';
+import { RequestError } from '../../view/channel';
+import type { LiveRun } from '../../view/feed';
+import type { Host } from '../../host';
+import { uriOf } from '../../gallery';
+import { openDiagram } from '../../open';
+import type { Changes } from '../../scenario/changes/changes';
+import type { View } from '../../view/views';
+import { followChapter } from './follow-chapter';
+import { askPrediction } from './predictions';
+import { movedAnchorsOf } from '../../../notes/moved-anchors';
+import { keepViewFor } from '../../view/kept-view';
+
+let finder: TermFinder | undefined;
+/** The first picture of a scenario waits for its page, and a read is a round trip to the window. */
+const parsedPages = new Map<string, NotePage>();
+
+/**
+ * Returns a page for the view of `uri`, with glossary terms marked, each section's scenarios, and the answered
+ * questions.
+ */
+export async function notePage(host: Host, uri: Uri, page: string): Promise<NotePage> {
+  const gallery = await host.gallery();
+  const parsed = parsedPages.get(page) ?? { ...readPage(page, await textOf(page)), moved: movedAnchorsOf(page) };
+  parsedPages.set(page, parsed);
+  // The glossary defines its terms in place, so they are not marked.
+  if (page === GLOSSARY_PAGE) return parsed;
+  finder ??= termFinder(gallery.glossary);
+  return markTerms(pageWithProgress(parsed, gallery, host.progress.now, scenarioIdOf(uri) ?? ''), finder);
+}
+
+export async function sectionsOf(host: Host, uri: Uri, run: LiveRun): Promise<SectionAbout[]> {
+  const { header, covers, hasCode } = run.info;
+  const puzzle = hasCode && PUZZLES.find(({ scenarios }) => scenarios.includes(baseName(uri.path)));
+  const subject = { id: scenarioIdOf(uri), page: puzzle?.see, model: header.model };
+  return sectionsAbout(await host.gallery(), { ...subject, covers: isBundled(uri) ? [] : covers });
+}
+
+export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['nextScenario']['result']> {
+  const next = await scenarioAfter(host, uri);
+  const puzzle = puzzleOfScenario(scenarioIdOf(uri));
+  return {
+    title: next && titleOnPath(host.progress.now, next),
+    puzzle: puzzle && {
+      title: puzzle.title,
+      href: `../../puzzles/${puzzle.id}/${puzzle.scenarios[0]}`,
+      base: puzzle.see,
+    },
+  };
+}
+
+/** Opens the next scenario in place of the current one, unless that has a what-if, which closing would discard. */
+export async function openNextScenario(host: Host, view: View, changes: Changes | undefined): Promise<void> {
+  const next = await scenarioAfter(host, view.uri);
+  if (next === undefined) return;
+  const wasActive = view.panel.active;
+  const uri = uriOf(next);
+  followChapter(host, next.listedIn);
+  await askPrediction(host, uri);
+  keepViewFor(uri, view, host.views.all);
+  await openDiagram(uri);
+  // VS Code has already closed a preview tab.
+  if (wasActive && host.views.all.has(view) && changes?.hasWhatIf(view) !== true) view.panel.dispose();
+}
+
+/** Returns the open prediction of a view. Its choices don't apply to a run with another seed or to a variant. */
+export async function predictionOf(host: Host, uri: Uri, run: LiveRun): Promise<Requests['prediction']['result']> {
+  const id = scenarioIdOf(uri);
+  const scenario = (await host.gallery()).scenarios.find((each) => each.id === id);
+  if (scenario?.title !== run.info.title || run.info.tried !== undefined || run.info.isFailingRun) return undefined;
+  const prediction = openPrediction(host.progress.now, scenario.id);
+  return prediction && pose(prediction, run.trace);
+}
+
+async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | undefined> {
+  const id = scenarioIdOf(uri);
+  if (id === undefined) return undefined;
+  const gallery = await host.gallery();
+  const { chapter = '', reopened = [] } = host.progress.now;
+  // A reader who repeats the missed questions skips the scenarios between them.
+  const scenarios = scenariosOfChapter(gallery, chapter);
+  const at = scenarios.findIndex((each) => each.id === id);
+  const missed = at < 0 ? undefined : scenarios.slice(at + 1).find((each) => reopened.includes(each.id));
+  return missed ? { ...missed, listedIn: chapter } : nextScenario(gallery, id, chapter);
+}
+
+async function textOf(page: string): Promise<string> {
+  try {
+    return new TextDecoder().decode(await workspace.fs.readFile(bundledUri(`notes/${page}.md`)));
+  } catch {
+    throw new RequestError(`The notes have no page “${page}”.`);
+  }
+}

@@ -1,0 +1,116 @@
+/** Finds the passages of the workspace's study notes that the *Chapter* tab of a scenario quotes. */
+import { workspace } from 'vscode';
+import type { Uri } from 'vscode';
+import type { Gallery, GalleryScenario } from '../../../notes/gallery';
+import { isInDependency } from '../../../notes/matching/dependency-folders';
+import type { StudyPassage } from '../../../notes/matching/study-passages';
+import { namesakeOf } from '../../../notes/namesake';
+import type { QuotedPassages } from '../../../rpc/messages';
+import { bundledIdOf } from '../../../scenario/parse/base-path';
+import type { Scenario } from '../../../scenario/scenario';
+import { scenarioIdOf } from '../../bundled-files';
+import { studyPath } from '../../documents/study-files';
+import { nameOf } from '../../files';
+import { SLICE_MS, yieldToEventLoop } from '../../slices';
+import { studyDocumentOf, studyFiles } from './study-index';
+import { originOf } from './study-origins';
+
+interface FilePassage extends StudyPassage {
+  readonly uri: Uri;
+}
+
+const MAX_PASSAGES = 20;
+
+const NO_PASSAGES: QuotedPassages = { passages: [], total: 0 };
+
+/** After this time, a search of many files reports the passages that it has found so far. */
+const INTERIM_AFTER_MS = 200;
+
+/** `onInterim` is called at most once. A better passage of a later file can replace its best one. */
+export async function quotedPassages(
+  gallery: Gallery,
+  uri: Uri,
+  scenario: Scenario,
+  onInterim: (quoted: QuotedPassages) => void,
+): Promise<QuotedPassages> {
+  const original = originalOf(gallery, uri, scenario);
+  if (original === undefined) return NO_PASSAGES;
+  const origin = await originPassage(gallery, uri);
+  const candidates: FilePassage[] = [];
+  let interimMs = performance.now() + INTERIM_AFTER_MS;
+  let sliceEndMs = 0;
+  for (const file of await studyFiles()) {
+    const document = await studyDocumentOf(gallery, file);
+    for (const passage of document.passages(original)) candidates.push({ ...passage, uri: file.uri });
+    if (performance.now() > interimMs) {
+      const interim = await quote(gallery, original, origin, candidates);
+      if (interim.total > 0) {
+        onInterim(interim);
+        interimMs = Infinity;
+      }
+    }
+    if (performance.now() < sliceEndMs) continue;
+    await yieldToEventLoop();
+    sliceEndMs = performance.now() + SLICE_MS;
+  }
+  return quote(gallery, original, origin, candidates);
+}
+
+async function quote(
+  gallery: Gallery,
+  original: GalleryScenario,
+  origin: FilePassage | undefined,
+  candidates: readonly FilePassage[],
+): Promise<QuotedPassages> {
+  if (origin === undefined && candidates.length === 0) return NO_PASSAGES;
+  const [{ rankPassages }, { quotationOf }] = await Promise.all([
+    import('../../../notes/matching/study-passages'),
+    import('../../../notes/matching/quotation'),
+  ]);
+  const ranked = rankPassages(gallery, original, candidates);
+  const all = withoutRepetitions(origin === undefined ? ranked : [origin, ...ranked]);
+  const passages = all.slice(0, MAX_PASSAGES).map((passage) => ({
+    ...quotationOf(passage),
+    file: nameOf(passage.uri),
+    path: workspace.asRelativePath(passage.uri),
+    document: passage.uri.toString(),
+    line: passage.block.line,
+  }));
+  return { passages, total: all.length };
+}
+
+/** Omits a passage that a better one already quotes, such as the first paragraph below a heading. */
+function withoutRepetitions(passages: readonly FilePassage[]): FilePassage[] {
+  const quotedLines = new Set<string>();
+  return passages.filter(({ uri, block, below }) => {
+    const keyOf = (line: number): string => `${line} ${uri.toString()}`;
+    if (quotedLines.has(keyOf(block.line))) return false;
+    for (const { line } of [block, ...below]) quotedLines.add(keyOf(line));
+    return true;
+  });
+}
+
+/** Returns the bundled scenario that a file is, extends, or is a copy or a variant of. */
+function originalOf(
+  gallery: Gallery,
+  uri: Uri,
+  { extended = [], title, world }: Scenario,
+): GalleryScenario | undefined {
+  const withId = (id: string | undefined): GalleryScenario | undefined =>
+    gallery.scenarios.find((each) => each.id === id);
+  const originals = [
+    withId(scenarioIdOf(uri)),
+    ...extended.map(({ file }) => withId(bundledIdOf(file)) ?? namesakeOf(gallery, file)),
+    gallery.scenarios.find((each) => each.title === title),
+    namesakeOf(gallery, uri.path),
+  ];
+  return originals.find((original) => original?.model === world.model.id);
+}
+
+async function originPassage(gallery: Gallery, scenario: Uri): Promise<FilePassage | undefined> {
+  const origin = await originOf(scenario);
+  if (origin === undefined || isInDependency(studyPath(origin.document))) return undefined;
+  const { uri } = origin.document;
+  const passage = (await studyDocumentOf(gallery, { uri, text: origin.document.getText() })).passageAt(origin.line);
+  return passage && { ...passage, uri };
+}

@@ -1,0 +1,105 @@
+/**
+ * The study notes of the workspace, as passages. The notes index supplies the Markdown files and their changes, so there
+ * is no second search or watcher. A file is read again only after it has changed.
+ */
+import { workspace } from 'vscode';
+import type { Uri } from 'vscode';
+import { cached } from '../../../base/collections';
+import { baseName } from '../../../base/relative-path';
+import type { Gallery } from '../../../notes/gallery';
+import { isInDependency } from '../../../notes/matching/dependency-folders';
+import { introducesTheBook, studyKindOf } from '../../../notes/matching/study-notes';
+import type { StudyDocument, StudyReader } from '../../../notes/matching/study-passages';
+import { folderOf } from '../../../notes/user/run-name';
+import { PUZZLES } from '../../../puzzles/catalogue';
+import { addressOfUri, notesIndex, uriAt } from '../../documents/notes-index';
+import { mapConcurrently } from '../../files';
+import { README, studyFoldersOf, studyPath } from '../../documents/study-files';
+
+export interface StudyFile {
+  readonly uri: Uri;
+  readonly text: string;
+}
+
+interface Entry {
+  readonly isStudyNotes: boolean;
+  readonly introducesTheBook: boolean;
+  /** Only study notes keep their text. */
+  readonly file: StudyFile | undefined;
+}
+
+/** Each file must be read to be recognized. In a larger workspace, the files nearest to the root are read. */
+const MAX_MARKDOWN_FILES = 2_000;
+
+const entries = new Map<string, Promise<Entry>>();
+const documents = new WeakMap<StudyFile, StudyDocument>();
+let subscription: { dispose(): void } | undefined;
+let reader: Promise<StudyReader> | undefined;
+
+/** Resolves to the study notes, in the order of their paths. */
+export async function studyFiles(): Promise<StudyFile[]> {
+  subscription ??= notesIndex().onMarkdownChange(forget);
+  const addresses = withinLimit((await notesIndex().markdownFiles()).filter(isOwnFile));
+  const readmes = addresses.filter((address) => README.test(baseName(address)));
+  const readmeEntries = await mapConcurrently(readmes, (address) => entryOf(address, false));
+  const studyFolders = new Set(readmes.filter((_, k) => readmeEntries[k]!.introducesTheBook).map(folderOf));
+  const isStudyFolder = cached((folder: string) =>
+    studyFoldersOf(uriAt(folder)).some((each) => studyFolders.has(`${addressOfUri(each)}/`)),
+  );
+  const files = await mapConcurrently(addresses, async (address) => {
+    const isInStudyFolder = studyFolders.size > 0 && isStudyFolder(folderOf(address));
+    const { isStudyNotes, file } = await entryOf(address, isInStudyFolder);
+    return isStudyNotes || isInStudyFolder ? file : undefined;
+  });
+  return [...files.filter((file) => file !== undefined), ...untitledFiles()];
+}
+
+/** The matcher is loaded with the first study notes, so a workspace without them never loads it. */
+export async function studyDocumentOf(gallery: Gallery, file: StudyFile): Promise<StudyDocument> {
+  reader ??= import('../../../notes/matching/study-passages').then(({ createStudyReader }) =>
+    createStudyReader(gallery, PUZZLES),
+  );
+  const document = documents.get(file) ?? (await reader)(file.text, studyPath(file));
+  documents.set(file, document);
+  return document;
+}
+
+/** The address is tested first, because the path in the workspace is slower to compute. */
+function isOwnFile(address: string): boolean {
+  return !isInDependency(address) || !isInDependency(studyPath({ uri: uriAt(address) }));
+}
+
+function withinLimit(addresses: readonly string[]): string[] {
+  const depthOf = cached((address: string) => address.split('/').length);
+  const nearest = addresses.toSorted((a, b) => depthOf(a) - depthOf(b)).slice(0, MAX_MARKDOWN_FILES);
+  return nearest.sort();
+}
+
+async function entryOf(address: string, needsText: boolean): Promise<Entry> {
+  const known = await entries.get(address);
+  if (known !== undefined && (known.file !== undefined || !needsText)) return known;
+  const entry = read(uriAt(address), needsText);
+  entries.set(address, entry);
+  return entry;
+}
+
+async function read(uri: Uri, needsText: boolean): Promise<Entry> {
+  const text = (await notesIndex().read(uri))?.text ?? '';
+  const isStudyNotes = studyKindOf(text, studyPath({ uri })) === 'notes';
+  const file = isStudyNotes || needsText ? { uri, text } : undefined;
+  return { isStudyNotes, introducesTheBook: introducesTheBook(text), file };
+}
+
+/** Notes that were pasted into a new editor have no file yet. */
+function untitledFiles(): StudyFile[] {
+  return workspace.textDocuments
+    .filter(({ isUntitled, isClosed, languageId }) => isUntitled && !isClosed && languageId === 'markdown')
+    .map((document) => ({ uri: document.uri, text: document.getText() }))
+    .filter(({ text }) => studyKindOf(text, '') === 'notes');
+}
+
+/** `changed` is the address of a file or of a folder. */
+function forget(changed: string): void {
+  if (entries.delete(changed)) return;
+  for (const address of entries.keys()) if (address.startsWith(changed)) entries.delete(address);
+}
