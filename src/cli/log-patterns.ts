@@ -1,5 +1,5 @@
 /** Reads the pattern files for logs on the command line: those named by `--patterns`, or else those beside the logs. */
-import type { LogPatterns } from '../formats/cluster/patterns';
+import type { LogPatterns } from '../formats/cluster/rules/patterns';
 import { patternFilesIn } from '../formats/files/folder';
 import { decodeFileText } from '../formats/io/normalize';
 import { parsePatterns } from '../log-patterns/parse';

@@ -6,7 +6,7 @@
  */
 import type { Problem } from '../base/problem';
 import type { Trace } from '../trace/trace';
-import type { LogPatterns } from './cluster/patterns';
+import type { LogPatterns } from './cluster/rules/patterns';
 
 /** The first bytes of a file, from which its format is detected. */
 export interface FileHead {

@@ -2,7 +2,7 @@
 import type { Format } from './format';
 import { detectAmong } from './detect';
 import { createFilesFormat } from './files/files';
-import type { LogPatterns } from './cluster/patterns';
+import type { LogPatterns } from './cluster/rules/patterns';
 import { clusterLog, matchesPatterns } from './cluster/read';
 import { chrome } from './events/chrome';
 import { otelConsole } from './console/console';

@@ -1,11 +1,11 @@
 /** Parses and validates a pattern file. */
 import type { Problem } from '../base/problem';
 import { nearest } from '../base/suggest';
-import { compileExpression } from '../formats/cluster/expression';
-import type { Expression } from '../formats/cluster/expression';
-import { INDEX_VARIABLE, PROCESS_GROUP } from '../formats/cluster/patterns';
-import type { LogPatterns } from '../formats/cluster/patterns';
-import { variablesIn } from '../formats/cluster/template';
+import { compileExpression } from '../formats/cluster/rules/expression';
+import type { Expression } from '../formats/cluster/rules/expression';
+import { INDEX_VARIABLE, PROCESS_GROUP } from '../formats/cluster/rules/patterns';
+import type { LogPatterns } from '../formats/cluster/rules/patterns';
+import { variablesIn } from '../formats/cluster/rules/template';
 import { countLines } from '../formats/io/joined';
 import { readShape } from '../scenario/parse/read-shape';
 import { createReport } from '../scenario/parse/report';

@@ -8,10 +8,10 @@ import { causalOrder } from '../events/causal-order';
 import { UNKNOWN_NODE } from '../events/raw-event';
 import type { ReadContext } from '../io/reader';
 import { lineLabel } from '../logs/line-time';
-import { UNMATCHED } from './interpret';
+import { UNMATCHED } from './events/interpret';
 import { UNKNOWN_ROLE, laneOf } from './run';
 import type { LogEvent, Run } from './run';
-import type { System } from './select';
+import type { System } from './rules/select';
 
 const SLICE = 2000;
 const MAX_LABEL_CHARS = 200;

@@ -16,17 +16,17 @@ import type { ReadContext } from '../io/reader';
 import { withDecoding } from '../io/with-decoding';
 import { NO_PATTERN } from '../unknown';
 import { buildTrace, showOf } from './build-trace';
-import { alignClocks } from './clocks';
-import { interpretLogs } from './interpret';
-import { connectMessages } from './messages';
-import { nodeLogsOf } from './node-logs';
-import type { LogPatterns } from './patterns';
-import { prepareReport } from './report';
+import { alignClocks } from './events/clocks';
+import { interpretLogs } from './events/interpret';
+import { connectMessages } from './events/messages';
+import { nodeLogsOf } from './lines/node-logs';
+import type { LogPatterns } from './rules/patterns';
+import { prepareReport } from './findings/report';
 import type { Run } from './run';
-import { scanLines } from './scan';
-import { selectPatterns, systemOf } from './select';
-import { dropUnmatchedEvents, thinned } from './thin';
-import { withoutUnmatchedFiles } from './unmatched-files';
+import { scanLines } from './lines/scan';
+import { selectPatterns, systemOf } from './rules/select';
+import { dropUnmatchedEvents, thinned } from './events/thin';
+import { withoutUnmatchedFiles } from './lines/unmatched-files';
 
 const MAX_LINE_CHARS = 2000;
 

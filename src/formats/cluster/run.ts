@@ -1,8 +1,8 @@
 /** The run that the logs describe, before it becomes a trace. */
 import { firstWhere } from '../../base/binary-search';
 import type { RawEvent } from '../events/raw-event';
-import { ANY_LEADER, MAJORITY } from './patterns';
-import type { Line } from './scan';
+import { ANY_LEADER, MAJORITY } from './rules/patterns';
+import type { Line } from './lines/scan';
 
 export interface LogEvent extends RawEvent {
   /** Microseconds. The correction of the clocks changes it. */

@@ -5,9 +5,9 @@
 import { countText } from '../../base/count';
 import type { Problem } from '../../base/problem';
 import { CLUSTER_LOG } from '../../trace/cluster/report';
-import type { LogPatterns } from '../cluster/patterns';
+import type { LogPatterns } from '../cluster/rules/patterns';
 import { addClusterLogs } from '../cluster/read';
-import { selectPatterns } from '../cluster/select';
+import { selectPatterns } from '../cluster/rules/select';
 import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
 import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';

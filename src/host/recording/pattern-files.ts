@@ -1,6 +1,6 @@
 /** The pattern files beside the logs of a document. Unsaved edits count, so that the diagram follows them. */
 import { Uri, workspace } from 'vscode';
-import type { LogPatterns } from '../../formats/cluster/patterns';
+import type { LogPatterns } from '../../formats/cluster/rules/patterns';
 import { patternFilesIn } from '../../formats/files/folder';
 import { parsePatterns } from '../../log-patterns/parse';
 import { isFolder, readText } from '../files';

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeUtf8 } from '../../../src/base/utf8';
-import type { Expression } from '../../../src/formats/cluster/expression';
-import { literalFilter } from '../../../src/formats/cluster/literal-filter';
+import type { Expression } from '../../../src/formats/cluster/rules/expression';
+import { literalFilter } from '../../../src/formats/cluster/rules/literal-filter';
 import { headerOf } from '../../../src/formats/io/joined';
 import { linesOf, storedInput } from '../../../src/formats/io/stored';
 import { readAll } from '../../../src/formats/format';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { compileExpression } from '../../../src/formats/cluster/expression';
+import { compileExpression } from '../../../src/formats/cluster/rules/expression';
 import { readAll } from '../../../src/formats/format';
 import { detectFormat } from '../../../src/formats/formats';
 import { parsePatterns } from '../../../src/log-patterns/parse';

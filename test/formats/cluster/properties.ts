@@ -1,6 +1,6 @@
 /** The cuts that users make in logs, and the properties that the findings must have under each of them. */
 import { dateText } from '../../../src/base/clock-time';
-import { validExpression } from '../../../src/formats/cluster/expression';
+import { validExpression } from '../../../src/formats/cluster/rules/expression';
 import { createTimeReader } from '../../../src/formats/logs/line-time';
 import type { ClusterFinding } from '../../../src/trace/cluster/report';
 import type { DatedFinding, Logs, summary } from './clusters';

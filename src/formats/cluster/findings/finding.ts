@@ -1,0 +1,27 @@
+/** A finding about a cluster, and the facts from which it is derived. */
+import type { ClusterFinding } from '../../../trace/cluster/report';
+import type { LogEvent, Run } from '../run';
+import type { System } from '../rules/select';
+
+export interface Finding extends Pick<
+  ClusterFinding,
+  'kind' | 'nodes' | 'us' | 'minUs' | 'elections' | 'isSafe' | 'headline' | 'detail' | 'lesson'
+> {
+  readonly at: LogEvent;
+  /** The line that the headline begins with, if that is not `at`. Its time is printed. */
+  readonly datedBy?: LogEvent;
+  /** The other lines that the text names. */
+  readonly lines?: readonly (LogEvent | undefined)[];
+  /** The ends of the longest length in the headline. */
+  readonly period?: readonly [from: LogEvent, to: LogEvent] | undefined;
+  /** For a finding that is drawn as a violation: its label and the events that prove it. */
+  readonly violation?: { readonly text: string; readonly events: readonly LogEvent[] };
+}
+
+export interface Facts {
+  readonly run: Run;
+  readonly system: System;
+  readonly isTimed: boolean;
+  /** False if no message connects the logs, so that their clocks cannot be compared. */
+  readonly areClocksLinked: boolean;
+}
