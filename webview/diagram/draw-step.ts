@@ -4,8 +4,8 @@ import { futureFrom, nowLineGaps } from '../../src/diagram/draw/now-line';
 import { drawMarked } from '../../src/diagram/draw/marked';
 import { drawCurrentOrigin } from '../../src/diagram/draw/origins';
 import { drawSkew } from '../../src/diagram/draw/skew';
-import { PARTS, STRIP_PART, TYPE_PART } from '../../src/diagram/frame/frame';
 import type { OverlayFrame } from '../../src/diagram/frame/frame';
+import { PART, eventOfKey, partOfKey } from '../../src/diagram/frame/keys';
 import { yOf } from '../../src/diagram/layout/axis';
 import { isHidden } from '../../src/diagram/structure/rows';
 import { round } from '../../src/diagram/layout/round';
@@ -120,7 +120,7 @@ const LINE_PX = 13;
  * also counts if it is more than a line below the now line.
  */
 function isAhead(key: number, along: number, step: number, now: number, rightward: boolean): boolean {
-  if (key < 0 || Math.floor(key) % PARTS === TYPE_PART) return along > now;
-  const isOfStrip = Math.floor(key) % PARTS === STRIP_PART;
-  return Math.floor(key / PARTS) > step || (!rightward && !isOfStrip && along > now + LINE_PX);
+  if (key < 0 || partOfKey(key) === PART.type) return along > now;
+  const isOfStrip = partOfKey(key) === PART.strip;
+  return eventOfKey(key) > step || (!rightward && !isOfStrip && along > now + LINE_PX);
 }

@@ -1,7 +1,8 @@
 /** Note badges next to event marks. In an export, each badge shows the number of its footnote. */
+import { PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { laneHalfPx, laneX } from '../layout/lanes';
-import { isLaneIn, keyOf, requestFixedLabel } from '../frame/frame';
+import { isLaneIn, requestFixedLabel } from '../frame/frame';
 import type { Frame, Stroke } from '../frame/frame';
 import { BADGE } from '../frame/glyphs';
 import { pointOf } from '../frame/mark-positions';
@@ -9,7 +10,6 @@ import { pointOf } from '../frame/mark-positions';
 /** Half the width of a one-digit badge, the maximum number of badges in a row, and the key part of the number. */
 const NUMBER_PX = 7.5;
 const MAX_NUMBERS = 4;
-const BADGE_PART = 11;
 /** In a story, a badge keeps this distance from arrows if it can. */
 const CLEAR_PX = 11;
 
@@ -59,7 +59,7 @@ function distanceTo({ x1, y1, x2, y2 }: Stroke, x: number, y: number): number {
 function drawBadgeAt(frame: Frame, i: number, x: number, y: number): void {
   const number = frame.printed?.numbers.get(i);
   if (number !== undefined) return drawNumber(frame, i, number, x, y);
-  frame.layers.marks.glyph(keyOf(i, 2), 'badge', BADGE, x, y - frame.base);
+  frame.layers.marks.glyph(keyOf(i, PART.badge), 'badge', BADGE, x, y - frame.base);
   frame.spots.push({ event: i, x, y, note: true });
 }
 
@@ -77,7 +77,7 @@ function drawNumber(frame: Frame, i: number, number: string, x: number, y: numbe
     });
     if (isTaken) continue;
     frame.layers.marks.glyph(
-      keyOf(i, 2),
+      keyOf(i, PART.badge),
       'badge',
       `M${-halfPx} -7.5H${halfPx}V4L${halfPx - 3.5} 7.5H${-halfPx}z`,
       at,
@@ -85,7 +85,7 @@ function drawNumber(frame: Frame, i: number, number: string, x: number, y: numbe
     );
     requestFixedLabel(
       frame,
-      { key: keyOf(i, BADGE_PART), className: 'badge-number', text: number, event: i },
+      { key: keyOf(i, PART.badgeNumber), className: 'badge-number', text: number, event: i },
       at,
       y - frame.base,
       2 * halfPx,

@@ -1,7 +1,7 @@
 /** The zoomed-out view for windows with thousands of events: event density per lane, plus faults and violations. */
+import { PART, keyOf } from '../frame/keys';
 import { densityIn, densityShape, landmarksIn } from '../layout/density';
 import { laneX } from '../layout/lanes';
-import { keyOf } from '../frame/frame';
 import { nodesIn } from '../content/text-frame';
 import type { Frame } from '../frame/frame';
 import { CROSS, RING } from '../frame/glyphs';
@@ -22,8 +22,8 @@ export function drawDensity(frame: Frame): void {
   );
   for (const { event, y, violation } of landmarksIn(axis, top, bottom, columns.faults, columns.violations)) {
     const x = laneX(lanes, columns.node[event]!);
-    if (violation) layers.marks.glyph(keyOf(event, 1), 'decisive failure', RING, x, y - base);
-    else layers.marks.glyph(keyOf(event, 0), 'mark lose', CROSS, x, y - base);
+    if (violation) layers.marks.glyph(keyOf(event, PART.mark), 'decisive failure', RING, x, y - base);
+    else layers.marks.glyph(keyOf(event, PART.message), 'mark lose', CROSS, x, y - base);
     frame.spots.push({ event, x, y });
   }
 }

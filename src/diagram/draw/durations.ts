@@ -2,13 +2,14 @@
  * Draws everything that has a duration: partitions, operations (bars on the client's lane), timers (brackets next to
  * the lane), and groups of simultaneous events on one node.
  */
+import { PART, keyOf } from '../frame/keys';
 import { heightOf, yOf } from '../layout/axis';
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { eventOfRow, isHidden, rowCount, rowsBefore } from '../structure/rows';
 import { spanOf } from '../scene/crossing-index';
 import { KIND } from '../../trace/trace';
 import { drawPartition } from './partitions';
-import { isLaneIn, keyOf } from '../frame/frame';
+import { isLaneIn } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { drawEffectOrder, drawOperation } from './operations';
 import type { Extent } from './operations';
@@ -44,7 +45,7 @@ export function drawInstants(frame: Frame): void {
       const y = yOf(axis, firstEvent);
       const height = round(yOf(axis, at(end)) - y);
       frame.layers.bars.path(
-        keyOf(firstEvent, 5),
+        keyOf(firstEvent, PART.instant),
         'instant',
         `M-3 0a3 3 0 0 1 6 0V${height}a3 3 0 0 1 -6 0z`,
         laneX(frame.lanes, lane) + laneHalfPx(frame.lanes, lane, at(end)),
@@ -111,7 +112,7 @@ function drawTimer(frame: Frame, start: number, lane: number): void {
   const bottom = ends ? `V${height - 3}q0 3 3 3H${endX}` : `V${height}`;
   const cancelled = frame.scene.columns.kind[end] === KIND['timer-cancel'];
   frame.layers.bars.path(
-    keyOf(start, 1),
+    keyOf(start, PART.timer),
     cancelled ? 'timer-line cancelled' : 'timer-line',
     top + bottom,
     laneX(frame.lanes, lane),

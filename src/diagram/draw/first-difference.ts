@@ -1,12 +1,9 @@
 /** In a story beside another story, a dashed line above the first step that differs. It ends in the sign ≠. */
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
+import { PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { round } from '../layout/round';
 
-/** Key parts in the bands layer. A story of one run has no origins, which use the same parts. */
-const SIGN_PART = 29;
-const LINE_PART = 31;
 const SIGN_PX = 14;
 /** Distance from the row. It clears a ring, and fits the margin of a story. */
 const OFFSET_PX = 10;
@@ -15,8 +12,14 @@ export function drawFirstDifference({ scene, axis, base, left, right, rightward,
   if (scene.firstDifference === undefined) return;
   const { event, isAfter } = scene.firstDifference;
   const y = yOf(axis, event) - base + (isAfter ? OFFSET_PX : -OFFSET_PX);
-  layers.bands.path(keyOf(event, LINE_PART), 'first-difference', `M0 0H${round(right - left - SIGN_PX)}`, left, y);
+  layers.bands.path(
+    keyOf(event, PART.firstDifference),
+    'first-difference',
+    `M0 0H${round(right - left - SIGN_PX)}`,
+    left,
+    y,
+  );
   const x = right - SIGN_PX / 2;
   const at = rightward ? { x: y, y: x } : { x, y };
-  layers.bands.text(keyOf(event, SIGN_PART), 'difference-sign', '≠', at.x, at.y + 5, 'middle');
+  layers.bands.text(keyOf(event, PART.origin), 'difference-sign', '≠', at.x, at.y + 5, 'middle');
 }

@@ -2,6 +2,7 @@
  * Fog over what the selected node cannot know: each lane from the last event known to the node, or the whole lane if it
  * knows none. A message with an unknown outcome points into the fog and ends in a question mark.
  */
+import { PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../structure/importance';
 import { laneX } from '../layout/lanes';
@@ -10,7 +11,7 @@ import { candidatesAround } from '../layout/rightward';
 import { KIND } from '../../trace/trace';
 import { fogFrom } from '../frame/emphasis';
 import { detailIn, labelAt } from '../content/text-frame';
-import { keyOf, maxLabelPx } from '../frame/frame';
+import { maxLabelPx } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { round } from '../layout/round';
 
@@ -21,7 +22,6 @@ const FALL_PX = 13;
 /** The same extent in the rightward layout. */
 const RIGHTWARD_REACH_PX = 20;
 const RIGHTWARD_FALL_PX = 40;
-const QUESTION_MARK_PART = 30;
 
 /** Drawn over lanes, bands and bars, and under messages. */
 export function drawFog(frame: Frame): void {
@@ -78,11 +78,11 @@ export function drawUnknownFates(frame: Frame): void {
       ? [side * RIGHTWARD_REACH_PX, RIGHTWARD_FALL_PX]
       : [side * REACH_PX, FALL_PX];
     const y = yOf(axis, i);
-    layers.lines.path(keyOf(i, QUESTION_MARK_PART), 'message open', `M0 0L${across} ${fall}`, x, y - base);
+    layers.lines.path(keyOf(i, PART.unknownFate), 'message open', `M0 0L${across} ${fall}`, x, y - base);
     const questionMark = frame.rightward
       ? { x: y + fall * 1.14 - base, y: x + across * 1.14 + 5 }
       : { x: x + across * 1.14, y: y + fall + 5 - base };
-    layers.labels.text(keyOf(i, QUESTION_MARK_PART), 'label unknown', '?', questionMark.x, questionMark.y, 'middle');
+    layers.labels.text(keyOf(i, PART.unknownFate), 'label unknown', '?', questionMark.x, questionMark.y, 'middle');
     const name = frame.ruler.fit(labelAt(frame, i), maxLabelPx(frame, REACH_PX + 36));
     const candidate = {
       x: x + across * 1.32,
@@ -92,7 +92,7 @@ export function drawUnknownFates(frame: Frame): void {
     } as const;
     if (name !== '')
       frame.labelRequests.push({
-        label: { key: keyOf(i, QUESTION_MARK_PART + 1), className: 'label type', text: name, event: i },
+        label: { key: keyOf(i, PART.unknownType), className: 'label type', text: name, event: i },
         priority: IMPORTANCE.send,
         candidates: [candidate],
         rightward: candidatesAround(questionMark.x, questionMark.y - 5, 8, candidate.widthPx),

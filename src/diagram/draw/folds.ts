@@ -1,4 +1,5 @@
 /** Folds, each drawn as a stacked box across the participating lanes and labelled with its count. */
+import { PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import type { Fold } from '../structure/folds';
 import { IMPORTANCE_OF } from '../structure/importance';
@@ -6,13 +7,9 @@ import type { LabelBox } from '../layout/labels';
 import { laneX } from '../layout/lanes';
 import { laneIndexOf } from '../structure/lane-list';
 import { foldLabel } from '../content/fold-labels';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { round } from '../layout/round';
 
-const BOX_PART = 28;
-const PILE_PART = 29;
-const LABEL_PART = 30;
 /** Number of leading events scanned to find the lanes that take part in a fold. */
 const MAX_SCANNED = 200;
 /** Distance that a box extends beyond its outer lanes. */
@@ -69,9 +66,9 @@ function drawFold(frame: Frame, fold: Fold, event: number): void {
   const top = Math.max(frame.top - 40, even ? y - half : y);
   const bottom = Math.min(frame.bottom + 40, even ? y + half : Math.max(y + 2 * half, yOf(axis, fold.to - 1)));
   const [width, height] = [round(right - left), round(bottom - top)];
-  layers.bars.path(keyOf(event, PILE_PART), 'fold pile', `M4 ${height + 3}H${width - 4}`, left, top - base);
+  layers.bars.path(keyOf(event, PART.foldPile), 'fold pile', `M4 ${height + 3}H${width - 4}`, left, top - base);
   layers.bars.path(
-    keyOf(event, BOX_PART),
+    keyOf(event, PART.fold),
     even ? 'fold' : 'fold lasting',
     `M5 0H${width - 5}q5 0 5 5V${height - 5}q0 5 -5 5H5q-5 0 -5 -5V5q0 -5 5 -5z`,
     left,
@@ -97,7 +94,7 @@ function drawFold(frame: Frame, fold: Fold, event: number): void {
       } as const)
     : ({ x: (from + to) / 2, y: at + 4 - base, anchor: 'middle', widthPx } as const);
   frame.labelRequests.push({
-    label: { key: keyOf(event, LABEL_PART), className: 'label folded', text, event },
+    label: { key: keyOf(event, PART.foldLabel), className: 'label folded', text, event },
     priority: IMPORTANCE_OF.fold,
     candidates: [candidate],
     rightward: frame.rightward ? betweenLanes(frame, first, last, at - base, widthPx) : undefined,

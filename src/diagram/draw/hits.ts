@@ -2,10 +2,10 @@
  * Search hits in the window: an arrow glyph in the gutter and a box around the mark, so that shape identifies them as
  * well as colour. The current hit has a thicker box. Zoomed out, there is one glyph per bin of a few pixels.
  */
+import { PART, keyOf } from '../frame/keys';
 import { eventsBetween, yOf } from '../layout/axis';
 import type { Hits } from '../scene/scene';
 import { pointOf } from '../frame/mark-positions';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import type { Layer } from '../frame/layer';
 
@@ -14,9 +14,6 @@ const BOX = 'M-12 -11H12V11H-12z';
 const BIN_PX = 6;
 /** Offset of the glyph from the gutter's right edge. */
 const GLYPH_PX = 9;
-
-/** Key part of an event's hit marker. */
-const HIT_PART = 30;
 
 /** `gutter` is the layer of the time labels; `boxes` is a layer below the marks. */
 export function drawHits(
@@ -34,14 +31,14 @@ export function drawHits(
       const { from, to } = eventsBetween(axis, y, y + BIN_PX - 0.01);
       const hit = find.hits.at(find.hits.before(from));
       if (hit >= 0 && hit < to)
-        gutter.path(keyOf(hit, HIT_PART), 'hit-sign', GLYPH, lanes.gutterPx - GLYPH_PX, y + BIN_PX / 2 - base);
+        gutter.path(keyOf(hit, PART.hit), 'hit-sign', GLYPH, lanes.gutterPx - GLYPH_PX, y + BIN_PX / 2 - base);
     }
     return;
   }
   for (const event of frame.events) {
     if (!find.isHit(event)) continue;
-    gutter.path(keyOf(event, HIT_PART), 'hit-sign', GLYPH, lanes.gutterPx - GLYPH_PX, yOf(axis, event) - base);
+    gutter.path(keyOf(event, PART.hit), 'hit-sign', GLYPH, lanes.gutterPx - GLYPH_PX, yOf(axis, event) - base);
     const { x, y } = pointOf(frame, event);
-    if (x > frame.left - 20 && x < frame.right + 20) boxes.path(keyOf(event, HIT_PART), 'hit', BOX, x, y - base);
+    if (x > frame.left - 20 && x < frame.right + 20) boxes.path(keyOf(event, PART.hit), 'hit', BOX, x, y - base);
   }
 }

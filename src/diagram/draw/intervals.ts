@@ -4,18 +4,15 @@
  */
 import { boundsContain, boundsOf, isNearTrace, violatesBounds } from '../../trace/clocks/bounds';
 import type { ReadingBounds } from '../../trace/clocks/bounds';
+import { PART, keyOf } from '../frame/keys';
 import { heightOf, yOf, yOfTime } from '../layout/axis';
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
 import { isTimed } from '../scene/scene';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { round } from '../layout/round';
 
-/** Key parts of an event's clock elements. */
-const BAR_PART = 25;
-const POINTER_PART = 26;
 /** Interval bars are left of the lane; each additional bar is one step further left. */
 const BAR_PX = 7;
 const BAR_STEP_PX = 6;
@@ -59,7 +56,7 @@ function drawInterval(
   const className = wrong ? 'interval wrong' : 'interval';
   if (bottom >= top) {
     const caps = `${y1 >= top ? 'M-3 0H3' : ''}${y2 <= bottom ? `M-3 ${round(bottom - top)}H3` : ''}`;
-    layers.bars.path(keyOf(i, BAR_PART), className, `M0 0V${round(bottom - top)}${caps}`, x, top - base);
+    layers.bars.path(keyOf(i, PART.clockInterval), className, `M0 0V${round(bottom - top)}${caps}`, x, top - base);
   }
   // Connect the event to the nearest time that its reading allows. Compare times rather than positions, because even
   // rows cannot represent a time between two events.
@@ -71,7 +68,7 @@ function drawInterval(
   ];
   if (to - from > 3)
     layers.bars.path(
-      keyOf(i, POINTER_PART),
+      keyOf(i, PART.clockPointer),
       wrong ? 'interval pointer wrong' : 'interval pointer',
       `M0 0V${round(to - from)}`,
       x,

@@ -1,4 +1,5 @@
 /** The dots of events on the lanes, and their labels. */
+import { PART, keyOf } from '../frame/keys';
 import { momentsOf } from '../structure/row-axis';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE, IMPORTANCE_OF } from '../structure/importance';
@@ -7,7 +8,6 @@ import { isLastLane, laneHalfPx, laneX } from '../layout/lanes';
 import { MAX_RIGHTWARD_LABEL_PX } from '../layout/rightward';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import type { EventKind } from '../../trace/trace';
-import { TEXT_PART, keyOf } from '../frame/frame';
 import { detailIn } from '../content/text-frame';
 import type { Frame } from '../frame/frame';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
@@ -84,8 +84,8 @@ function drawFanned(frame: Frame, i: number, kind: EventKind, x: number, y: numb
   const { slot, slots } = fanPosition(frame, i);
   const maxShown = maxFanSlots(frame);
   if (slots <= maxShown || slot < maxShown - 1)
-    frame.layers.marks.glyph(keyOf(i, 1), `mark dot ${kind}`, DOT, x, y - frame.base);
-  else if (slot === maxShown - 1) frame.layers.marks.glyph(keyOf(i, 1), 'mark more', MORE, x, y - frame.base);
+    frame.layers.marks.glyph(keyOf(i, PART.mark), `mark dot ${kind}`, DOT, x, y - frame.base);
+  else if (slot === maxShown - 1) frame.layers.marks.glyph(keyOf(i, PART.mark), 'mark more', MORE, x, y - frame.base);
 }
 
 /**
@@ -105,7 +105,13 @@ function drawShared(frame: Frame, i: number, x: number, y: number): void {
   if (events.length === 0 || mainEventOf(columns, events) !== i) return;
   const kind = EVENT_KINDS[columns.kind[i]!]!;
   const receives = kind !== 'deliver' && events.some((other) => columns.kind[other] === KIND.deliver);
-  frame.layers.marks.glyph(keyOf(i, 1), `mark dot ${kind}${receives ? ' deliver' : ''}`, DOT, x, y - frame.base);
+  frame.layers.marks.glyph(
+    keyOf(i, PART.mark),
+    `mark dot ${kind}${receives ? ' deliver' : ''}`,
+    DOT,
+    x,
+    y - frame.base,
+  );
 }
 
 /** Whether the edge of a block says all about a crash, a restart, a pause or a resume in a story. */
@@ -131,7 +137,7 @@ function requestMarkLabel(frame: Frame, i: number, kind: EventKind, x: number, y
   const lane = laneX(lanes, scene.columns.node[i]!);
   const className = `label ${kind === 'violation' && recovers(scene, i) ? 'quiet' : kind}${isLate ? ' late' : ''}${roleClass === undefined ? '' : ` ${roleClass}`}`;
   const request = {
-    label: { key: keyOf(i, TEXT_PART), className, text: fullText, event: i },
+    label: { key: keyOf(i, PART.text), className, text: fullText, event: i },
     priority: isPhrase ? Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]) : IMPORTANCE[kind],
   };
   if (frame.whole) {

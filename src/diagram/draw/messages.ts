@@ -1,11 +1,11 @@
 /** Messages: slanted lines from send to delivery, and the outcome of those that were not delivered. */
 import { CROSS, OPEN_END, arrowHead } from '../frame/glyphs';
+import { PART, keyOf } from '../frame/keys';
 import { messageLine, messagesIn } from '../layout/messages';
 import type { MessageLine } from '../layout/messages';
 import { isDrawnByOwner } from '../structure/shared-lanes';
 import type { EventDetail } from '../../trace/trace';
 import { detailIn } from '../content/text-frame';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { operationClass } from '../content/colours';
 import { markX } from '../frame/mark-positions';
@@ -58,7 +58,7 @@ function drawMessage(frame: Frame, line: MessageLine): string {
   const owner = line.fate === 'lost' || line.send < 0 ? '' : ownerClass(frame, line.send);
   const classes = `${line.fate}${owner === '' ? '' : ` ${owner}`}`;
   const shown = messagePath(line, frame.top - 60, frame.bottom + 60);
-  layers.lines.path(keyOf(event, 0), `message ${classes}`, shown.d, shown.x, shown.y - base);
+  layers.lines.path(keyOf(event, PART.message), `message ${classes}`, shown.d, shown.x, shown.y - base);
   if (frame.printed === undefined || frame.whole)
     frame.strokes.push({ from: line.send, to: line.end, x1: line.x1, y1: line.y1, x2: line.x2, y2: line.y2 });
   if (line.self)
@@ -70,7 +70,7 @@ function drawMessage(frame: Frame, line: MessageLine): string {
     const from = Math.max(line.y2, frame.top - 60);
     const to = Math.min(line.handledY, frame.bottom + 60);
     layers.lines.path(
-      keyOf(event, 2),
+      keyOf(event, PART.queued),
       `waiting ${owner}`,
       `M0 0V${round(to - from)}`,
       line.x2 + (line.x1 <= line.x2 ? -10 : 10),
@@ -105,12 +105,12 @@ function drawEnd(frame: Frame, line: MessageLine, event: number, classes: string
   if (line.fate === 'lost' || line.fate === 'in-flight') {
     reserveAround(frame, line.x2, line.y2);
     frame.signs.push({ event, x: line.x2, y: line.y2 });
-    if (line.fate === 'lost') layers.marks.glyph(keyOf(event, 0), 'mark lose', CROSS, line.x2, y);
-    else layers.marks.glyph(keyOf(event, 0), `stub ${classes}`, OPEN_END, line.x2, y);
+    if (line.fate === 'lost') layers.marks.glyph(keyOf(event, PART.message), 'mark lose', CROSS, line.x2, y);
+    else layers.marks.glyph(keyOf(event, PART.message), `stub ${classes}`, OPEN_END, line.x2, y);
     return requestLossLabel(frame, line, event);
   }
   if (line.fate === 'open') {
-    layers.lines.path(keyOf(event, 1), `stub ${classes}`, OPEN_END, line.x2, y);
+    layers.lines.path(keyOf(event, PART.messageEnd), `stub ${classes}`, OPEN_END, line.x2, y);
     const isKnown = detailIn(frame, event)?.['fate'] === 'unrecorded';
     if (isKnown || frame.printed !== undefined)
       requestUnknownFateLabel(frame, event, line.x2, y, isKnown ? '?' : 'fate unknown');
@@ -123,5 +123,11 @@ function drawEnd(frame: Frame, line: MessageLine, event: number, classes: string
   const gap = headGap(line);
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   const head = arrowHead(dx, dy, HEAD_PX);
-  layers.lines.path(keyOf(event, 1), `arrow ${classes}`, head, line.x2 - (dx / length) * gap, y - (dy / length) * gap);
+  layers.lines.path(
+    keyOf(event, PART.messageEnd),
+    `arrow ${classes}`,
+    head,
+    line.x2 - (dx / length) * gap,
+    y - (dy / length) * gap,
+  );
 }

@@ -3,6 +3,7 @@
  * each bar shows the operation's rank and linearization point, and a line joins the points. Otherwise the operation
  * that cannot be linearized is marked.
  */
+import { PART, keyOf } from '../frame/keys';
 import { momentsOf } from '../structure/row-axis';
 import { yOf, yOfRow } from '../layout/axis';
 import { rowAbove } from '../placement/clear-marks';
@@ -10,7 +11,7 @@ import type { Axis } from '../layout/axis';
 import { IMPORTANCE_OF } from '../structure/importance';
 import { laneX } from '../layout/lanes';
 import type { CycleEdge, Placing } from '../scene/scene';
-import { isLaneIn, keyOf, requestFixedLabel } from '../frame/frame';
+import { isLaneIn, requestFixedLabel } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { clientClass } from '../content/colours';
 import { roundedRect } from '../figures/pen';
@@ -26,10 +27,6 @@ export interface Extent {
 
 const OPERATION_PX = 8;
 const HALF = OPERATION_PX / 2;
-/** Key parts of an operation's elements. */
-const NUMBER_PART = 25;
-export const CROSS_PART = 26;
-const CYCLE_PART = 27;
 const BADGE_PX = 7;
 /** Radius of the cross glyph including its margin, and the bend of an arrow between two crosses. */
 const CROSS_PX = 12;
@@ -50,7 +47,7 @@ export function drawOperation(frame: Frame, start: number, lane: number, { y1, y
   const unplaced = placings?.unplaced === start || placings?.missed === start || inCycle !== undefined;
   const className = `operation${unplaced ? ' unplaced' : ''}${owner && ` ${owner}`}`;
   // Strips and blocks cover the bar.
-  frame.layers.bands.path(keyOf(start, 0), className, bar, x - HALF, y1 - frame.base);
+  frame.layers.bands.path(keyOf(start, PART.operation), className, bar, x - HALF, y1 - frame.base);
   if (frame.whole && columns.slotOf(start) > 0)
     frame.obstacles.push({
       left: x - HALF,
@@ -91,13 +88,18 @@ export function drawEffectOrder(frame: Frame): void {
   for (const [k, { event, x, y }] of points.slice(1).entries()) {
     const previous = points[k]!;
     const d = `M0 0L${round(previous.x - x)} ${round(previous.y - y)}`;
-    frame.layers.bars.path(keyOf(event, NUMBER_PART), 'operation-order', d, x, y);
+    frame.layers.bars.path(keyOf(event, PART.effect), 'operation-order', d, x, y);
   }
   const [first] = points;
   if (first === undefined) return;
   const widthPx = frame.ruler.widthPx(POINT_CAPTION);
   frame.labelRequests.push({
-    label: { key: keyOf(first.event, CROSS_PART), className: 'label order', text: POINT_CAPTION, event: first.event },
+    label: {
+      key: keyOf(first.event, PART.effectVerdict),
+      className: 'label order',
+      text: POINT_CAPTION,
+      event: first.event,
+    },
     priority: IMPORTANCE_OF.order,
     candidates: points.flatMap(({ x, y }) => {
       const right = { x: x + BADGE_PX + 4, y: y + 4, anchor: 'start', widthPx } as const;
@@ -130,10 +132,10 @@ function drawLinearizationPoint(frame: Frame, start: number, x: number, placing:
   const half = BADGE_PX + ((text.length - 1) * DIGIT_PX) / 2;
   const flat = half - BADGE_PX;
   const badge = `M${-flat} ${-BADGE_PX}H${flat}a${BADGE_PX} ${BADGE_PX} 0 0 1 0 ${2 * BADGE_PX}H${-flat}a${BADGE_PX} ${BADGE_PX} 0 0 1 0 ${-2 * BADGE_PX}z`;
-  frame.layers.marks.glyph(keyOf(start, NUMBER_PART), 'operation-place', badge, x, y - frame.base);
+  frame.layers.marks.glyph(keyOf(start, PART.effect), 'operation-place', badge, x, y - frame.base);
   requestFixedLabel(
     frame,
-    { key: keyOf(start, NUMBER_PART), className: 'operation-number', text, event: start },
+    { key: keyOf(start, PART.effect), className: 'operation-number', text, event: start },
     x,
     y - frame.base,
     2 * half,
@@ -170,7 +172,7 @@ function drawInCycle(
   const [tipX, tipY] = [dx - right * CROSS_PX, dy - down * CROSS_PX];
   const head = `M${round(tipX - right * 8 - down * 4)} ${round(tipY - down * 8 + right * 4)}L${round(tipX)} ${round(tipY)}L${round(tipX - right * 8 + down * 4)} ${round(tipY - down * 8 - right * 4)}`;
   frame.layers.lines.path(
-    keyOf(start, CYCLE_PART),
+    keyOf(start, PART.cycle),
     'operation-cycle',
     `M${round(right * CROSS_PX)} ${round(down * CROSS_PX)}Q${round(bendX)} ${round(bendY)} ${round(tipX)} ${round(tipY)}${head}`,
     x,
@@ -196,7 +198,7 @@ function markY({ axis, top, bottom, base }: Frame, y1: number, y2: number): numb
 function drawUnplaced(frame: Frame, start: number, x: number, y1: number, y2: number, text: string): void {
   const y = markY(frame, y1, y2);
   frame.layers.marks.glyph(
-    keyOf(start, CROSS_PART),
+    keyOf(start, PART.effectVerdict),
     'operation-cross',
     'M-8 0A8 8 0 0 1 8 0A8 8 0 0 1 -8 0zM-3.5 -3.5l7 7M3.5 -3.5l-7 7',
     x,
@@ -208,7 +210,7 @@ function drawUnplaced(frame: Frame, start: number, x: number, y1: number, y2: nu
   const left = { x: x - 14, anchor: 'end', widthPx } as const;
   const candidates = [4, 18, -10, 32, -24].flatMap((down) => [right, left].map((box) => ({ ...box, y: y + down })));
   frame.labelRequests.push({
-    label: { key: keyOf(start, CROSS_PART), className: 'label violation', text, event: start },
+    label: { key: keyOf(start, PART.effectVerdict), className: 'label violation', text, event: start },
     priority: IMPORTANCE_OF.unplaced,
     candidates,
     subject: { text, x, y },

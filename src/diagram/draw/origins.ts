@@ -2,18 +2,15 @@
  * Differences between two compared runs. Each differing row gets VS Code's diff colour and a gutter glyph, so that
  * colour is not the only cue. At the first divergence, a line crosses the lanes and the glyph is framed.
  */
+import { PART, eventOfKey, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { ORIGINS } from '../../trace/compare/merged';
 import { ORIGIN_GLYPHS } from '../content/origin-glyphs';
 import type { Scene } from '../scene/scene';
-import { PARTS, keyOf } from '../frame/frame';
 import type { Frame, Layers } from '../frame/frame';
 import type { Layer } from '../frame/layer';
 import { round } from '../layout/round';
 
-/** Key parts in the bands layer. */
-const ROW_PART = 29;
-const DIVERGENCE_PART = 31;
 const GLYPH_PX = 8;
 /** The frame around a glyph, and the offset of the divergence line when time is to scale. */
 const FRAME = 'M-6 -8h12v16h-12z';
@@ -28,7 +25,7 @@ function originClass(scene: Scene, event: number): string {
 /** Wraps the layers so that each element of an event gets the CSS class of the event's origin. */
 export function withOrigins(layers: Layers, scene: Scene, crowded: boolean): Layers {
   if (scene.info.comparison === undefined) return layers;
-  const suffix = (key: number): string => (key < 0 ? '' : originClass(scene, Math.floor(key / PARTS)));
+  const suffix = (key: number): string => (key < 0 ? '' : originClass(scene, eventOfKey(key)));
   const decorate = (layer: Layer): Layer => ({
     begin: () => layer.begin(),
     path: (key, className, d, x, y) => layer.path(key, className + suffix(key), d, x, y),
@@ -70,13 +67,13 @@ export function drawOrigins(frame: Frame, rows: Layer, gutter: Layer): void {
     const suffix = originClass(scene, event);
     // With time to scale, there are no rows to colour.
     if (axis.spacing === 'even')
-      rows.path(keyOf(event, ROW_PART), `origin-row${suffix}`, `M0 ${-half}H${width}V${half}H0z`, frame.left, y);
+      rows.path(keyOf(event, PART.origin), `origin-row${suffix}`, `M0 ${-half}H${width}V${half}H0z`, frame.left, y);
     const at = frame.rightward ? { x: y, y: GLYPH_PX + 4 } : { x: GLYPH_PX, y: y + 4 };
     gutter.text(event * 2 + 1, `origin-sign${suffix}`, glyph, at.x, at.y, 'middle');
     if (event !== scene.info.comparison.first) continue;
-    gutter.glyph(keyOf(event, DIVERGENCE_PART), 'origin-first', FRAME, GLYPH_PX, y);
+    gutter.glyph(keyOf(event, PART.firstDifference), 'origin-first', FRAME, GLYPH_PX, y);
     rows.path(
-      keyOf(event, DIVERGENCE_PART),
+      keyOf(event, PART.firstDifference),
       'origin-parting',
       `M0 ${axis.spacing === 'even' ? -half : -ABOVE_PX}H${width}`,
       frame.left,

@@ -5,9 +5,9 @@
  */
 import { KIND } from '../../trace/trace';
 import { detailIn, nodesIn } from '../content/text-frame';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { markText } from '../../trace/labels/mark-text';
+import { PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../structure/importance';
 import { laneX } from '../layout/lanes';
@@ -25,7 +25,6 @@ const MAX_RIGHTWARD_PX = 300;
 const REPEAT_PX = 168;
 /** Length of the ticks of a bracket. */
 const TICK_PX = 9;
-const LABEL_PART = 12;
 
 /** The visible extent of a partition. */
 export interface PartitionExtent {
@@ -52,7 +51,13 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
     // Both brackets of a long trace may be outside the window, so a line in the margin joins them.
     const d = `M0 0V${round(extent.y2 - extent.y1)}`;
     if (!frame.whole)
-      frame.layers.bands.path(keyOf(start, 5), 'bracket', d, lanes.gutterPx + 4, extent.y1 - frame.base);
+      frame.layers.bands.path(
+        keyOf(start, PART.gutterBracket),
+        'bracket',
+        d,
+        lanes.gutterPx + 4,
+        extent.y1 - frame.base,
+      );
   }
   // A wall shows the sides by itself, unless some lanes are on neither. So does a bracket that joins two lanes.
   const isEvident = wallX === undefined ? sides.length === 2 && gaps[0]?.direction === 0 : sides.length === lanes.count;
@@ -109,13 +114,13 @@ function drawWall(
     coverable: true,
     isBarrier: true,
   });
-  layers.bands.path(keyOf(start, 3), 'wall', `M${x} 0V${height}`, 0, y1 - base);
+  layers.bands.path(keyOf(start, PART.wall), 'wall', `M${x} 0V${height}`, 0, y1 - base);
   if (gap.direction === 0) return;
   let arrows = begins && height > 34 ? pathAt(oneWayGlyph(gap.direction), x, 22) : '';
   // Align to diagram coordinates, so that the arrows stay fixed on scrolling.
   for (let y = Math.ceil((y1 + 14 - axis.marginPx) / REPEAT_PX) * REPEAT_PX + axis.marginPx; y < y2 - 8; y += REPEAT_PX)
     arrows += pathAt(oneWayGlyph(gap.direction), x, round(y - y1));
-  if (arrows !== '') layers.bands.path(keyOf(start, 4), 'one-way', arrows, 0, y1 - base);
+  if (arrows !== '') layers.bands.path(keyOf(start, PART.oneWay), 'one-way', arrows, 0, y1 - base);
 }
 
 /** Draws a line across the affected lanes, with a tick on each. Its label names the sides. */
@@ -129,7 +134,7 @@ function drawBracket(frame: Frame, event: number, sides: readonly PartitionSide[
     if (left <= x && x <= right) frame.signs.push({ event, x, y: y + frame.base });
   }
   frame.obstacles.push({ left, right, top: y - 1.5, bottom: y + 1.5 });
-  frame.layers.lines.path(keyOf(event, 2), 'bracket', `M${left} 0H${right}${ticks}`, 0, y);
+  frame.layers.lines.path(keyOf(event, PART.laneBracket), 'bracket', `M${left} 0H${right}${ticks}`, 0, y);
 }
 
 function requestLabel(frame: Frame, event: number, label: string, x: number, otherXs: readonly number[]): void {
@@ -138,7 +143,7 @@ function requestLabel(frame: Frame, event: number, label: string, x: number, oth
   const text = ruler.fit(label, rightward ? MAX_RIGHTWARD_PX : Math.max(80, right - left - 40));
   const widthPx = ruler.widthPx(text);
   labelRequests.push({
-    label: { key: keyOf(event, LABEL_PART), className: 'label cut', text, event },
+    label: { key: keyOf(event, PART.partitionLabel), className: 'label cut', text, event },
     priority: IMPORTANCE.partition,
     candidates: [4, 16].map((down) => ({ x: left + 22, y: y + down, anchor: 'start', widthPx })),
     rightward: [16, 29].map((down) => ({ x: y + 11, y: left + down, anchor: 'start', widthPx })),

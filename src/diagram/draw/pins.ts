@@ -1,10 +1,11 @@
 /** Pinned fields as narrow strips along their node's lane: one segment per value, labelled at its start. */
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import { heightOf, yOf } from '../layout/axis';
 import { IMPORTANCE_OF } from '../structure/importance';
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { splitJsonPointer } from '../../trace/state/field-changes';
 import { truncatedLine } from '../../base/text';
-import { isLaneIn, keyOf, maxLabelPx } from '../frame/frame';
+import { isLaneIn, maxLabelPx } from '../frame/frame';
 import type { Pin } from '../scene/scene';
 import type { Frame } from '../frame/frame';
 import { round } from '../layout/round';
@@ -52,7 +53,12 @@ export function drawPins(frame: Frame): void {
       const y = Math.max(y1, top) - base;
       const right = { x: x + WIDTH_PX + 3, anchor: 'start', widthPx } as const;
       frame.labelRequests.push({
-        label: { key: keyOf(event, 27) + number * 0.01, className: 'label pin', text: fitted, event },
+        label: {
+          key: keyOf(event, PART.pin) + number * FRACTION.perTrack,
+          className: 'label pin',
+          text: fitted,
+          event,
+        },
         priority: IMPORTANCE_OF.pin,
         candidates: [11, 20, 3].filter((down) => down < y2 - y1 + 6).map((down) => ({ ...right, y: y + down })),
         rightward: [12, 23].map((down) => ({ ...right, x: y + 1, y: x + WIDTH_PX + down })),

@@ -4,13 +4,11 @@
  */
 import { KIND } from '../../trace/trace';
 import { detailIn } from '../content/text-frame';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
+import { PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { round } from '../layout/round';
-
-const LINE_PART = 27;
 
 export function drawSameIdLinks(frame: Frame): void {
   const {
@@ -30,7 +28,7 @@ export function drawSameIdLinks(frame: Frame): void {
     if (other === undefined || columns.node[other] === columns.node[event]) continue;
     const [x, y] = [laneX(lanes, columns.node[other]!), yOf(axis, other)];
     layers.lines.path(
-      keyOf(event, LINE_PART),
+      keyOf(event, PART.same),
       'same-id',
       `M0 0L${round(laneX(lanes, columns.node[event]!) - x)} ${round(yOf(axis, event) - y)}`,
       x,

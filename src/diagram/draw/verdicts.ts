@@ -5,9 +5,9 @@
 import { KIND } from '../../trace/trace';
 import { shownSentence, lookOfSentence, recovers } from '../content/sentence';
 import { roundedRect } from '../figures/pen';
-import { keyOf } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { RING, RING_PX } from '../frame/glyphs';
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import { laneIndexOf } from '../structure/lane-list';
 import { laneX } from '../layout/lanes';
 import { isHidden } from '../structure/rows';
@@ -17,8 +17,6 @@ import { yOf } from '../layout/axis';
 import { round } from '../layout/round';
 import { ringedEvent } from '../content/ring-event';
 
-const RING_PART = 5;
-const PERIOD_PART = 7;
 const CARD_RING_PX = 3.5;
 
 /** The rings are in the top layer, because the plates and boxes of a strip would cover them. */
@@ -37,7 +35,7 @@ export function drawRings(frame: Frame): void {
 
 /** Rings an event or, if its mark is on a card, that card. */
 function drawRing(frame: Frame, event: number, look: string): void {
-  const [key, className] = [keyOf(event, RING_PART) + 0.5, `decisive ${look}`];
+  const [key, className] = [keyOf(event, PART.ring) + FRACTION.outline, `decisive ${look}`];
   const { x, y } = pointOf(frame, event);
   const top = y - frame.base;
   const node = frame.scene.columns.node[event]!;
@@ -64,5 +62,5 @@ export function drawMeasuredPeriod({ axis, base, bottom, lanes, layers, scene, t
   const { from, to } = sentence.period;
   const [y1, y2] = [Math.max(top, yOf(axis, from)), Math.min(bottom, yOf(axis, to))];
   const d = `M0 0H${lanes.widthPx - lanes.gutterPx}V${round(y2 - y1)}H0z`;
-  if (y2 > y1) layers.bands.path(keyOf(from, PERIOD_PART), 'measured', d, lanes.gutterPx, y1 - base);
+  if (y2 > y1) layers.bands.path(keyOf(from, PART.period), 'measured', d, lanes.gutterPx, y1 - base);
 }

@@ -1,7 +1,8 @@
 /** The long waits of a story, each drawn as a break across the lanes that states its length. */
-import { keyOf, onScreen } from '../frame/frame';
+import { onScreen } from '../frame/frame';
 import { nodesIn } from '../content/text-frame';
 import type { Frame, Wait } from '../frame/frame';
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import { momentsOf } from '../structure/row-axis';
 import { yOfRow } from '../layout/axis';
 import { IMPORTANCE_OF } from '../structure/importance';
@@ -15,7 +16,6 @@ import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
 import { BREAK_HALF_PX } from '../strips/breaks';
 import { waitBefore, waitLabel } from '../content/waits';
 
-const WAIT_PART = 6;
 const TEXT_GAP_PX = 2;
 /** The distance from the middle of a line of text to its baseline. */
 const BASELINE_PX = 4;
@@ -55,10 +55,10 @@ function isInPause(frame: Frame, row: number): boolean {
 export function drawWaits({ base, lanes, layers, waits }: Frame): void {
   const widthPx = round(lanes.widthPx - lanes.gutterPx);
   for (const { event, y } of waits) {
-    const [key, top] = [keyOf(event, WAIT_PART), y - BREAK_HALF_PX - base];
+    const [key, top] = [keyOf(event, PART.wait), y - BREAK_HALF_PX - base];
     layers.regions.path(key, 'wait', `M0 0H${widthPx}v${2 * BREAK_HALF_PX}H0z`, lanes.gutterPx, top);
     layers.regions.path(
-      key + 0.5,
+      key + FRACTION.outline,
       'wait-edge',
       `M0 0H${widthPx}M0 ${2 * BREAK_HALF_PX}H${widthPx}`,
       lanes.gutterPx,
@@ -85,7 +85,7 @@ export function reserveWaits(frame: Frame): void {
       const at = onScreen(frame, x, y - base);
       return { x: at.x, y: at.y + BASELINE_PX, anchor: 'middle', widthPx, plate: true };
     });
-    const label = { key: keyOf(event, WAIT_PART), className: 'label later', text, event };
+    const label = { key: keyOf(event, PART.wait), className: 'label later', text, event };
     frame.labelRequests.push({ label, priority: IMPORTANCE_OF.fold, candidates, rightward: candidates });
   }
 }

@@ -6,8 +6,8 @@ import type { Emphasis } from '../scene/scene';
 import { yOf } from '../layout/axis';
 import { laneAt } from '../layout/lanes';
 import type { LabelRequest } from '../layout/labels';
-import { PARTS } from './frame';
 import type { Frame, Label, Layers } from './frame';
+import { eventOfKey } from './keys';
 import type { Layer } from './layer';
 
 /**
@@ -20,7 +20,7 @@ export function emphasised(
   crowded: boolean,
   fogged?: (x: number, y: number) => boolean,
 ): Layers {
-  const byEvent = (layer: Layer): Layer => wrapped(layer, (key) => (key < 0 ? '' : emphasis(Math.floor(key / PARTS))));
+  const byEvent = (layer: Layer): Layer => wrapped(layer, (key) => (key < 0 ? '' : emphasis(eventOfKey(key))));
   return {
     ...layers,
     bands: byEvent(layers.bands),

@@ -168,18 +168,6 @@ export type OverlayFrame = Pick<
   'axis' | 'lanes' | 'scene' | 'crowded' | 'base' | 'top' | 'bottom' | 'rightward' | 'labelBounds'
 >;
 
-/** Number of keys per event in a layer, one for each part of the event. */
-export const PARTS = 32;
-/** Key part of an event's mark label. */
-export const TEXT_PART = 13;
-/** Key part of the type label on a message line. */
-export const TYPE_PART = 15;
-/** Key part of the strips, blocks and cards that an event starts. */
-export const STRIP_PART = 29;
-export function keyOf(event: number, part = 0): number {
-  return event * PARTS + part;
-}
-
 /** Whether a node's lane is shown and in the window. */
 export function isLaneIn(frame: Pick<Frame, 'lanes' | 'laneFrom' | 'laneTo'>, node: number): boolean {
   const index = laneIndexOf(frame.lanes, node);

@@ -1,14 +1,12 @@
 /** Draws labels at the positions that placement chose, with their insets and plates. */
-import { TEXT_PART, keyOf } from '../frame/frame';
 import type { Frame, Label } from '../frame/frame';
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import { LABEL_PX, extentOf } from '../layout/labels';
 import type { LabelBox } from '../layout/labels';
 import { round } from '../layout/round';
 
 /** Distance from the middle of a line of text to its baseline. */
 const BASELINE_PX = 4;
-/** The lines of a label differ by this fraction in their keys. */
-const LINE_KEY = 0.001;
 const PLATE_PAD_PX = 2;
 const LEVEL = { cos: 1, sin: 0 };
 
@@ -21,7 +19,7 @@ export function drawLabels(frame: Frame, placed: PlacedLabels): void {
     if (frame.printed === undefined) frame.labelBounds.push({ ...extentOf(box, LABEL_PX), box });
     if (box.plate === true) frame.layers.chips.glyph(-++plates, 'plate', platePath(box), 0, 0);
     drawLine(frame, label, box);
-    if (frame.printed === undefined && label.key === keyOf(label.event, TEXT_PART)) frame.texts.set(label.event, box);
+    if (frame.printed === undefined && label.key === keyOf(label.event, PART.text)) frame.texts.set(label.event, box);
   }
 }
 
@@ -29,7 +27,7 @@ function drawLine(frame: Frame, label: Label, box: LabelBox): void {
   const { labels } = frame.layers;
   const { className, inset } = label;
   const { line = 0, text = label.text } = box;
-  const key = label.key + line * LINE_KEY;
+  const key = label.key + line * FRACTION.perLine;
   if (line === 0 && inset !== undefined) {
     if (text !== '') labels.text(key, className, text, ...pointIn(box, 0, 0), 'start', box.along);
     inset.draw(...pointIn(box, box.widthPx - inset.widthPx, -BASELINE_PX), box.along);

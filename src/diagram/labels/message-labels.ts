@@ -1,5 +1,6 @@
 /** Labels on message lines: the message type, a hidden sender or receiver, and the reason for a loss. */
 import { delayedDeliveries } from '../content/delays';
+import { PART, keyOf } from '../frame/keys';
 import { IMPORTANCE } from '../structure/importance';
 import { fitsIn, leftOf, messageLabelCandidates, slantedLabelCandidates } from '../layout/labels';
 import type { LabelBox, LabelRequest } from '../layout/labels';
@@ -18,7 +19,6 @@ import type { EventDetails, Plain } from '../../trace/trace';
 import { shortText, truncatedLine } from '../../base/text';
 import { arrowText, tagsOf } from '../content/arrow-text';
 import type { ArrowText } from '../content/arrow-text';
-import { TYPE_PART, keyOf } from '../frame/frame';
 import { detailIn } from '../content/text-frame';
 import type { Frame, Label } from '../frame/frame';
 import { laneName } from '../content/lane-names';
@@ -40,7 +40,7 @@ const NAME_PX = 100;
 export function requestUnknownFateLabel(frame: Frame, event: number, x: number, y: number, text: string): void {
   const widthPx = frame.ruler.widthPx(text);
   frame.labelRequests.push({
-    label: { key: keyOf(event, 14), className: 'label quiet', text, event },
+    label: { key: keyOf(event, PART.fate), className: 'label quiet', text, event },
     priority: IMPORTANCE.send,
     candidates: [{ x: x + 6, y: y + 4, anchor: 'start', widthPx }],
     rightward: candidatesAround(y, x, 6, widthPx),
@@ -62,7 +62,12 @@ export function requestLossLabel(frame: Frame, line: MessageLine, event: number)
     box === left ? left.x - widthPx > frame.left : box !== right || right.x + widthPx < frame.right,
   );
   frame.labelRequests.push({
-    label: { key: keyOf(event, 14), className: line.fate === 'lost' ? 'label lose' : 'label quiet', text, event },
+    label: {
+      key: keyOf(event, PART.fate),
+      className: line.fate === 'lost' ? 'label lose' : 'label quiet',
+      text,
+      event,
+    },
     priority: IMPORTANCE.lose,
     candidates,
     rightward: candidatesAround(y, line.x2, 14, widthPx, line.reason === 'receiver-down'),
@@ -122,7 +127,7 @@ function requestHiddenPeerLabel(frame: Frame, line: MessageLine, event: number, 
   };
   const candidates = [...(widthPx <= maxPx ? [beyond, above] : [above, beyond])].filter(isVisible);
   frame.labelRequests.push({
-    label: { key: keyOf(event, TYPE_PART), className: `label type away ${classes}`, text, event },
+    label: { key: keyOf(event, PART.type), className: `label type away ${classes}`, text, event },
     priority: IMPORTANCE.send,
     candidates,
     rightward: candidatesAround(y - frame.base, x, offsetPx + 2, widthPx),
@@ -196,7 +201,7 @@ function requestStoryLabel(
   if (text === '' && inset === undefined) return;
   const based = (line: MessageLine): MessageLine => ({ ...line, y1: line.y1 - frame.base, y2: line.y2 - frame.base });
   frame.labelRequests.push({
-    label: { key: keyOf(event, TYPE_PART), className, text, event, ...(inset && { inset }) },
+    label: { key: keyOf(event, PART.type), className, text, event, ...(inset && { inset }) },
     priority: IMPORTANCE.send,
     candidates: [],
     subject: { text, arrows: arrows.map(based), fallbacks: fallbacks.map(based) },
@@ -230,7 +235,7 @@ function requestLabel(frame: Frame, line: MessageLine, { name, suffix }: ArrowTe
   const widthPx = frame.ruler.widthPx(text);
   const shown = clipped(line, frame.top, frame.bottom);
   if (frame.rightward)
-    return requestRightwardLabel(frame, line, shown, { key: keyOf(event, TYPE_PART), className, text, event }, widthPx);
+    return requestRightwardLabel(frame, line, shown, { key: keyOf(event, PART.type), className, text, event }, widthPx);
   const based = frame.base === 0 ? line : { ...line, y1: line.y1 - frame.base, y2: line.y2 - frame.base };
   // If the line comes from an off-screen lane, use its visible part.
   const part = clippedHorizontally(based, frame.left, frame.right);
@@ -262,7 +267,7 @@ function requestLabel(frame: Frame, line: MessageLine, { name, suffix }: ArrowTe
     });
   }
   frame.labelRequests.push({
-    label: { key: keyOf(event, TYPE_PART), className, text, event },
+    label: { key: keyOf(event, PART.type), className, text, event },
     priority: IMPORTANCE.send,
     candidates,
   });

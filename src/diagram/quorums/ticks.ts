@@ -3,8 +3,9 @@ import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
 import type { QuorumRow } from '../../trace/quorums/quorum-row';
 import { KIND } from '../../trace/trace';
 import { operationClass } from '../content/colours';
-import { isLaneIn, keyOf, requestFixedLabel } from '../frame/frame';
+import { isLaneIn, requestFixedLabel } from '../frame/frame';
 import type { Frame } from '../frame/frame';
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../structure/importance';
 import { laneLabelBox } from '../layout/labels';
@@ -25,9 +26,6 @@ export const TICK_SHAPES = {
   refused: SQUARE + CROSS,
   missing: 'M-7 0a7 7 0 1 0 14 0a7 7 0 1 0 -14 0z',
 } as const;
-/** Key part of all shapes and labels of a row. Fractions distinguish them. */
-const PART = 4;
-const LANE_KEY = 1e-6;
 /** Half the width of the outline around a node that is in two quorums. */
 const OUTLINE_PX = 13;
 /** Two quorums share one outline if they are at most this far apart. */
@@ -83,7 +81,7 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
       const x = laneX(lanes, node);
       if (vote !== 'missing') xs.push(x);
       if (!isLaneIn(frame, node)) continue;
-      const key = keyOf(event, PART) + (node + 1) * LANE_KEY;
+      const key = keyOf(event, PART.quorum) + (node + 1) * FRACTION.perLane;
       layers.marks.glyph(key, `tick ${vote} ${look}`, TICK_SHAPES[vote], x, top);
       if (vote === 'granted') layers.chips.glyph(key, 'tick-check', CHECK, x, top);
       reserveTick(frame, event, x, TICK_PX);
@@ -97,7 +95,13 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
   }
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   if (right > left) {
-    layers.lines.path(keyOf(event, PART) + 0.5, `quorum-line ${look}`, `M0 0H${round(right - left)}`, left, top);
+    layers.lines.path(
+      keyOf(event, PART.quorum) + FRACTION.outline,
+      `quorum-line ${look}`,
+      `M0 0H${round(right - left)}`,
+      left,
+      top,
+    );
     frame.obstacles.push({ left, right, top: top - 1, bottom: top + 1 });
     frame.rowSpaces.push({ event, abovePx: CLEARANCE_PX, belowPx: CLEARANCE_PX });
   }
@@ -111,7 +115,7 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
 /** Draws how many nodes of a shared lane were counted, in place of a tick. */
 function drawShare(frame: Frame, event: number, owner: number, text: string): void {
   const [x, top] = [laneX(frame.lanes, owner), yOf(frame.axis, event) - frame.base];
-  const key = keyOf(event, PART) + (owner + 1) * LANE_KEY;
+  const key = keyOf(event, PART.quorum) + (owner + 1) * FRACTION.perLane;
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
   const flat = round(widthPx / 2 - 3);
   frame.layers.marks.glyph(
@@ -141,7 +145,15 @@ function drawOverlap(frame: Frame, event: number, row: QuorumRow, bottom: number
   const comparison = overlapText(scene, event, row);
   if (overlap === undefined || comparison === '' || isViewOfNode(frame) || isHidden(axis.rows, overlap.event)) return;
   if (overlap.shared.length === 0)
-    return requestLabel(frame, event, 0.2, 'disjoint', comparison, scene.columns.node[event]!, bottom);
+    return requestLabel(
+      frame,
+      event,
+      FRACTION.overlapLabel,
+      'disjoint',
+      comparison,
+      scene.columns.node[event]!,
+      bottom,
+    );
   const shared = nodesOf(frame, overlap.shared).filter((each) => isLaneIn(frame, each));
   const earlier = yOf(axis, overlap.event) - frame.base;
   const isJoined = frame.whole && bottom - earlier <= MAX_JOINED_PX;
@@ -150,13 +162,28 @@ function drawOverlap(frame: Frame, event: number, row: QuorumRow, bottom: number
   const d = `M${-r} 0a${r} ${r} 0 0 1 ${2 * r} 0v${round(bottom - top)}a${r} ${r} 0 0 1 ${-2 * r} 0z`;
   for (const each of shared) {
     const x = laneX(frame.lanes, each);
-    frame.layers.lines.path(keyOf(event, PART) + 0.6 + each * LANE_KEY, 'quorum-overlap', d, x, top);
+    frame.layers.lines.path(
+      keyOf(event, PART.quorum) + FRACTION.overlap + each * FRACTION.perLane,
+      'quorum-overlap',
+      d,
+      x,
+      top,
+    );
     frame.obstacles.push({ left: x - r, right: x + r, top: bottom - r, bottom: bottom + r });
     if (isJoined) frame.obstacles.push({ left: x - r, right: x + r, top: top - r, bottom });
   }
   const text = isJoined ? 'in both quorums' : comparison;
   if (shared.length > 0 && frame.whole)
-    requestLabel(frame, event, 0.2, 'overlap', text, shared[0]!, isJoined ? (top + bottom) / 2 : bottom - r, [-r, r]);
+    requestLabel(
+      frame,
+      event,
+      FRACTION.overlapLabel,
+      'overlap',
+      text,
+      shared[0]!,
+      isJoined ? (top + bottom) / 2 : bottom - r,
+      [-r, r],
+    );
 }
 
 /** Returns the visible lanes that have only nodes with these names. */
@@ -169,7 +196,7 @@ function nodesOf({ lanes, scene }: Frame, names: readonly string[]): number[] {
 function requestLabel(
   frame: Frame,
   event: number,
-  part: number,
+  fraction: number,
   look: string,
   text: string,
   node: number,
@@ -180,7 +207,7 @@ function requestLabel(
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
   const below = y + (frame.scene.columns.kind[event] === KIND.quorum ? 0 : TICK_PX + 4);
   frame.labelRequests.push({
-    label: { key: keyOf(event, PART) + part, className: `label ${look}`, text, event },
+    label: { key: keyOf(event, PART.quorum) + fraction, className: `label ${look}`, text, event },
     priority: IMPORTANCE.quorum,
     candidates: [laneLabelBox(x + TICK_PX, below, widthPx, true), laneLabelBox(x - TICK_PX, below, widthPx, false)],
     subject: { text, x, y, node, otherXs: edgesPx.map((px) => x + px) },

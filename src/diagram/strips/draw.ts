@@ -2,8 +2,9 @@
 import { hatching } from '../frame/glyphs';
 import { fogFrom } from '../frame/emphasis';
 import { roundedRect } from '../figures/pen';
-import { STRIP_PART, keyOf, onScreen } from '../frame/frame';
+import { onScreen } from '../frame/frame';
 import type { Frame } from '../frame/frame';
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import type { PlacedLabels } from '../labels/draw-labels';
 import { LABEL_PX, extentOf } from '../layout/labels';
 import { laneX } from '../layout/lanes';
@@ -19,8 +20,6 @@ const HATCH_PX = 9;
 const CLEAR_PX = 2;
 /** A segment extends at most this far beyond the window. */
 const OVERSCAN_PX = 20;
-/** The elements of one event differ by this fraction in their keys. */
-const KEY_STEP = 2 ** -12;
 /** The keys of elements without an event count down from here. */
 const FIRST_KEY = -2_000_000;
 
@@ -30,7 +29,7 @@ function createKeys(): (event: number) => number {
   return (event) => {
     const count = (counts.get(event) ?? 0) + 1;
     counts.set(event, count);
-    return event < 0 ? FIRST_KEY - count : keyOf(event, STRIP_PART) + count * KEY_STEP;
+    return event < 0 ? FIRST_KEY - count : keyOf(event, PART.strip) + count * FRACTION.perStripShape;
   };
 }
 

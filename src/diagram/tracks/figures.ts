@@ -1,8 +1,9 @@
 /** Draws the boxes on the arrows that carry data. */
 import type { Box } from '../../trace/figures/data';
 import { KIND } from '../../trace/trace';
-import { keyOf, onScreen } from '../frame/frame';
+import { onScreen } from '../frame/frame';
 import type { Frame } from '../frame/frame';
+import { FRACTION, PART, keyOf } from '../frame/keys';
 import { setArrowInset } from '../labels/insets';
 import type { Inset } from '../labels/insets';
 import { vectorOn } from '../content/vector-clocks';
@@ -17,8 +18,6 @@ const HEIGHT_PX = 17;
 const GAP_PX = 2;
 const MAX_WIDTH_PX = 96;
 const MIN_BOX_PX = 64;
-/** Key part of insets. A fraction distinguishes their elements. */
-const PART = 30;
 
 export function drawPayloads({ frame, lane }: TrackPen): void {
   const marks = frame.events.filter((event) => frame.scene.columns.node[event] === lane);
@@ -66,7 +65,7 @@ function insetOf(frame: Frame, event: number, all: readonly Box[], maxPx: number
     widthPx: widths.reduce((sum, px) => sum + px + GAP_PX, -GAP_PX),
     heightPx: HEIGHT_PX + 1,
     draw(left, middle, slant) {
-      const pen = penAt(frame, keyOf(event, PART), left, middle, slant);
+      const pen = penAt(frame, keyOf(event, PART.inset), left, middle, slant);
       let x = 0;
       for (const [k, box] of boxes.entries()) {
         const width = widths[k]!;
@@ -94,7 +93,7 @@ function penAt(frame: Frame, firstKey: number, left: number, middle: number, sla
   const { cos, sin } = slant ?? { cos: 1, sin: 0 };
   const moved = (x: number, y: number): [number, number] => [left + x * cos - y * sin, middle + x * sin + y * cos];
   let count = 0;
-  const nextKey = (): number => firstKey + ++count / 512;
+  const nextKey = (): number => firstKey + ++count * FRACTION.perInsetShape;
   return {
     scene: frame.scene,
     ruler: frame.ruler,

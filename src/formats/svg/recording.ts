@@ -1,10 +1,9 @@
 /** Records the calls of the renderer, so that a picture can be replayed without its future. No label moves then. */
 import { rejectionOf } from '../../diagram/content/rejections';
-import { CROSS_PART } from '../../diagram/draw/operations';
 import { drawWindow } from '../../diagram/draw/window';
 import type { DrawWindowOptions } from '../../diagram/draw/window';
-import { PARTS, STRIP_PART, TYPE_PART } from '../../diagram/frame/frame';
 import type { Frame, Layers } from '../../diagram/frame/frame';
+import { PART, eventOfKey, partOfKey } from '../../diagram/frame/keys';
 import type { Layer } from '../../diagram/frame/layer';
 import type { Scene } from '../../diagram/scene/scene';
 import { KIND } from '../../trace/trace';
@@ -75,7 +74,7 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
   const labelsOf = new Map<number, Set<number>>();
   for (const { key, y } of calls.get('labels')!) {
     if (key < 0) continue;
-    const [label, event] = [labelKeyOf(key), Math.floor(key / PARTS)];
+    const [label, event] = [labelKeyOf(key), eventOfKey(key)];
     const [top, bottom] = extents.get(label) ?? [y, y];
     extents.set(label, [Math.min(top, y), Math.max(bottom, y)]);
     labelsOf.set(event, (labelsOf.get(event) ?? new Set<number>()).add(label));
@@ -83,7 +82,7 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
 
   /** Returns the class with which a call is replayed, or undefined if it belongs to the future. */
   function classIn({ hasHappened, veilY }: Past, name: LayerName, { key, className, y }: Call): string | undefined {
-    const event = name === 'times' || key < 0 ? -1 : Math.floor(key / PARTS);
+    const event = name === 'times' || key < 0 ? -1 : eventOfKey(key);
     const isPast = event < 0 || hasHappened(event);
     const isInFlight = !isPast && isSent(window.scene.columns, event, hasHappened);
     const shown = isPast ? className : className.replace(FATES, '');
@@ -91,7 +90,7 @@ export function recordWindow(window: DrawWindowOptions, hasTimes: boolean): Reco
     if (VEILED.has(name)) return isPast || name !== 'bands' ? shown : undefined;
     const isLabel = name === 'labels' || className.startsWith('plate');
     const [top, bottom] = (isLabel ? extents.get(labelKeyOf(key)) : undefined) ?? [y, y];
-    if (event >= 0 && Math.floor(key % PARTS) === TYPE_PART)
+    if (event >= 0 && partOfKey(key) === PART.type)
       return (isPast || isInFlight) && (bottom <= veilY + 4 || (isPast && top <= veilY)) ? shown : undefined;
     return isPast && top - (isLabel ? ASCENT_PX : 0) <= veilY ? shown : undefined;
   }
@@ -124,14 +123,14 @@ function withoutOutcome(scene: Scene, past: Past, call: Call, className: string 
   if (undecidedFrom !== undefined && revealsAnswer(scene, call, undecidedFrom)) return undefined;
   if (scene.placings === undefined || hasHappened(scene.sentence?.event ?? Infinity)) return className;
   // The marks of a wrong result belong to the start of its operation, but only the run's sentence proves them.
-  const isMark = Math.floor(call.key % PARTS) === CROSS_PART || className === 'operation-cycle';
+  const isMark = partOfKey(call.key) === PART.effectVerdict || className === 'operation-cycle';
   return isMark ? undefined : className?.replace(' unplaced', '');
 }
 
 /** The ring states the outcome, and the card at a delivery states that the node rejects the message. */
 function revealsAnswer(scene: Scene, { key, className }: Call, undecidedFrom: number): boolean {
-  const event = Math.floor(key / PARTS);
-  const isOfStrip = event >= undecidedFrom && Math.floor(key % PARTS) === STRIP_PART;
+  const event = eventOfKey(key);
+  const isOfStrip = event >= undecidedFrom && partOfKey(key) === PART.strip;
   return className.startsWith('decisive') || (isOfStrip && rejectionOf(scene, event) !== undefined);
 }
 

@@ -1,9 +1,9 @@
 /** Tooltips of an SVG export: a description of each event, and of the state that holds on a lane over time. */
+import { PART, eventOfKey, partOfKey } from '../../diagram/frame/keys';
 import { breaksBetween, yOf } from '../../diagram/layout/axis';
 import { laneX } from '../../diagram/layout/lanes';
 import { forEachVisibleChange } from '../../diagram/layout/pieces';
 import { fateNames } from '../../diagram/content/fate';
-import { PARTS } from '../../diagram/frame/frame';
 import { nodesIn } from '../../diagram/content/text-frame';
 import type { Frame, Layers } from '../../diagram/frame/frame';
 import type { Scene } from '../../diagram/scene/scene';
@@ -30,7 +30,7 @@ const PIN_PX = 8;
 const MIN_PX = 2;
 const MAX_BREAKS = 2000;
 
-/** Returns the tooltip function of each layer. A shape's key encodes its event and part (src/diagram/frame.ts). */
+/** Returns the tooltip function of each layer. A shape's key encodes its event and part (src/diagram/frame/keys.ts). */
 export function tooltipsOf(
   trace: Trace,
   scene: Scene,
@@ -49,12 +49,12 @@ export function tooltipsOf(
     (tooltip: (event: number, part: number) => string): ShapeTooltip =>
     (key) => {
       if (key < 0) return '';
-      const event = Math.floor(key / PARTS);
-      return event < trace.length ? tooltip(event, Math.floor(key) % PARTS) : '';
+      const event = eventOfKey(key);
+      return event < trace.length ? tooltip(event, partOfKey(key)) : '';
     };
   return {
     lines: byEventPart((event, part) =>
-      part === 0
+      part === PART.message
         ? [pairText(trace.partner[event]!, event), xmlText(fateNames(scene, event))]
             .filter((text) => text !== '')
             .join(', ')
@@ -63,19 +63,19 @@ export function tooltipsOf(
     marks: byEventPart((event, part) => {
       switch (part) {
         // The mark of a lost message is on its line.
-        case 0:
+        case PART.message:
           return pairText(trace.partner[event]!, event);
         // The mark of a send is the start of its line, whose tooltip has more detail.
-        case 1:
+        case PART.mark:
           return trace.kind[event] === KIND.send ? '' : eventText(event);
-        case 2:
+        case PART.badge:
           return xmlText(
             notes
               .filter((note) => note.event === event)
               .map(({ text }) => text)
               .join(' · '),
           );
-        case 25:
+        case PART.effect:
           return `${eventText(event)}: took effect here, as number ${scene.placings?.placeOf(event)?.number ?? 0}`;
         default:
           return '';
@@ -84,16 +84,16 @@ export function tooltipsOf(
     bars: crowded
       ? undefined
       : byEventPart((event, part) => {
-          if (part === 0)
+          if (part === PART.operation)
             return trace.partner[event]! > event ? pairText(event, trace.partner[event]!) : eventText(event);
-          if (part === 1) return eventText(event);
-          return part === 28
+          if (part === PART.timer) return eventText(event);
+          return part === PART.fold
             ? xmlText(folds.filter((fold) => fold.event === event).map((fold) => foldLabel(scene, fold))[0] ?? '')
             : '';
         }),
     bands: byEventPart((event, part) => {
-      if (part === 0 || part === 3) return eventText(event);
-      return part === 29 && compared !== undefined
+      if (part === PART.operation || part === PART.wall) return eventText(event);
+      return part === PART.origin && compared !== undefined
         ? xmlText(originLabel(compared, ORIGINS[compared.origins[event]!]!))
         : '';
     }),

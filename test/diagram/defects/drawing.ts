@@ -2,8 +2,8 @@
 import { nowLineGaps } from '../../../src/diagram/draw/now-line';
 import { drawWindow } from '../../../src/diagram/draw/window';
 import type { DrawWindowOptions } from '../../../src/diagram/draw/window';
-import { PARTS } from '../../../src/diagram/frame/frame';
 import type { Frame } from '../../../src/diagram/frame/frame';
+import { eventOfKey } from '../../../src/diagram/frame/keys';
 import type { Layer } from '../../../src/diagram/frame/layer';
 import { heightOf, yOf } from '../../../src/diagram/layout/axis';
 import { fitText } from '../../../src/diagram/layout/labels';
@@ -119,7 +119,7 @@ export function drawStory(trace: Trace, noted: readonly number[], viewport: View
     const element = (key: number, className: string) => ({
       layer,
       key,
-      event: Math.floor(key / PARTS),
+      event: eventOfKey(key),
       classes: className.split(' '),
     });
     return {

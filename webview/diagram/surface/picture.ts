@@ -5,9 +5,9 @@
  * Layers are grouped into SVG planes that are slightly larger than the viewport. Scrolling only translates the planes,
  * so it causes no layout or paint until the viewport leaves the drawn range.
  */
+import { eventOfKey } from '../../../src/diagram/frame/keys';
 import { createLayer } from './pool';
 import type { Layer } from '../../../src/diagram/frame/layer';
-import { PARTS } from '../../../src/diagram/frame/frame';
 import type { Layers } from '../../../src/diagram/frame/frame';
 
 export interface DiagramSurface {
@@ -123,7 +123,7 @@ export function createDiagramSurface(): DiagramSurface {
     dim(isDim, crowded) {
       const { bands, bars, lines, marks, labels } = layers;
       for (const layer of crowded ? [bands, lines, marks, labels] : [bands, bars, lines, marks, labels]) {
-        layer.dim((key) => key >= 0 && isDim(Math.floor(key / PARTS)));
+        layer.dim((key) => key >= 0 && isDim(eventOfKey(key)));
       }
     },
     resize(widthPx, heightPx, gutterPx, rightward) {
