@@ -4,6 +4,7 @@ import type { Gesture } from '../scenario/edit/gesture';
 import type { SpreadData } from '../trace/figures/data';
 import type { Sentence, EffectOrder, Recovery } from '../trace/lesson';
 import type { PanelsData } from '../trace/panels';
+import type { SentenceFlags } from '../trace/sentence';
 
 /** Markup that Faultline generated. All text in it is escaped. */
 export type Html = string;
@@ -83,7 +84,7 @@ export interface Run {
   readonly events: readonly number[];
   readonly folds: readonly (SvgFold & { readonly caption: string })[];
   /** The sentence, under the field names of the exported file. */
-  readonly decisive?: (Omit<Sentence, 'text'> & { readonly verdict: string }) | undefined;
+  readonly decisive?: (Omit<Sentence, 'text' | 'kind'> & SentenceFlags & { readonly verdict: string }) | undefined;
   readonly recoveries?: readonly Recovery[];
   readonly panels?: PanelsData | undefined;
   readonly order?: EffectOrder | undefined;

@@ -82,6 +82,12 @@ export function embedRun(
 function embeddedSentence(trace: Trace): Run['decisive'] {
   const sentence = sentenceOf(trace);
   if (sentence === undefined) return undefined;
-  const { event, text, ...rest } = sentence;
-  return { event, verdict: text, ...rest };
+  const { event, text, kind, ...rest } = sentence;
+  return {
+    event,
+    verdict: text,
+    isFailure: kind === 'failure',
+    ...(kind === 'neutral' && { isNeutral: true }),
+    ...rest,
+  };
 }

@@ -10,6 +10,7 @@ import { layOutSteps } from '../formats/svg/steps';
 import type { SteppedPicture, StepsLayout } from '../formats/svg/steps';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import type { Lesson } from '../trace/lesson';
+import { kindOfFlags } from '../trace/sentence';
 import type { Trace } from '../trace/trace';
 import type { Note, Question, Run } from './deck';
 
@@ -91,7 +92,7 @@ function traceOf({ jsonl, decisive, recoveries, panels, order }: Run): Trace {
   reader.finish();
   while (!reader.step());
   const lesson: Lesson = {
-    sentence: () => decisive && { ...decisive, text: decisive.verdict },
+    sentence: () => decisive && { ...decisive, text: decisive.verdict, kind: kindOfFlags(decisive) },
     recoveries: () => recoveries,
     panels: () => panels,
     order: () => order,

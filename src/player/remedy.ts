@@ -61,7 +61,7 @@ async function bundledRemedy(
   try {
     const { trace } = await environment.loadRun(environment.bundled(scenario.path), 'trace-only');
     const sentence = sentenceOf(trace);
-    if (sentence === undefined || sentence.isFailure || sentence.isNeutral) return undefined;
+    if (sentence?.kind !== 'remedy') return undefined;
     return { title: titleOf(trace), run: embedRun(trace, stepsOf(trace, [])).run, condition: change?.condition };
   } catch (error) {
     if (error instanceof PageError) return undefined;

@@ -69,7 +69,8 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const report = experiments
     ? reportFrom(experiments, trace, steps)
     : draft && (yield* reportOf(draft.scenario, trace, steps));
-  const isFailure = sentenceOf(trace)?.isFailure ?? report?.violation !== undefined;
+  const sentence = sentenceOf(trace);
+  const isFailure = sentence ? sentence.kind === 'failure' : report?.violation !== undefined;
   const remedies = report && isFailure && isWhole && isShort(run) ? remediesOf(report) : undefined;
   const shownNotes = notes.filter(({ event }) => event < 0 || (event >= first && event <= last));
   return {

@@ -9,6 +9,7 @@ import type { Plain, PlainObject } from '../base/plain';
 import type { EventKind } from '../kernel/event';
 import type { Show } from '../kernel/api/show';
 import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
+import type { SentenceFlags } from '../trace/sentence';
 import type { Exploration } from './explore-options';
 import type { Quantiles } from './run/quantiles';
 import type { EventRule } from '../trace/match';
@@ -123,12 +124,10 @@ export const FAILURE_KINDS: readonly Expectation['kind'][] = [
 ];
 
 /** The scenario's sentence about its failure or its remedy. */
-export interface ScenarioVerdict {
+export interface ScenarioVerdict extends SentenceFlags {
   /** Default: the event of the first failure in `expect`. */
   readonly at: EventRule | undefined;
   readonly text: string;
-  readonly isFailure: boolean;
-  readonly isNeutral?: true;
   /** The run that the sentence was written for. A copy of the scenario with another setup does not show it. */
   readonly setup: Omit<WorldSpec, 'model'>;
   readonly expect: readonly Expectation[];

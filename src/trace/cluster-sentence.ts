@@ -14,8 +14,7 @@ export function clusterSentence(trace: Trace): Sentence | undefined {
   return {
     event,
     text: headline,
-    isFailure,
-    ...(!isFailure && { isNeutral: true }),
+    kind: isFailure ? 'failure' : 'neutral',
     ...(period && { period: isOverlap ? { ...period, nodes } : period }),
   };
 }

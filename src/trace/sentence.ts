@@ -4,10 +4,18 @@
 export interface Sentence {
   readonly event: number;
   readonly text: string;
-  /** Whether the sentence states a failure or a cost (red), rather than a remedy (green). */
-  readonly isFailure: boolean;
-  /** Set if the sentence is neither of these (gray), such as a failover in a log, or a violation that a longer run resolves. */
-  readonly isNeutral?: true;
+  /** A failure or a cost is red, and a remedy is green. Anything else is gray, such as a failover in a log. */
+  readonly kind: 'failure' | 'remedy' | 'neutral';
   /** The period that the sentence measures, between two events. It is tinted on the lanes of `nodes`, or else on all. */
   readonly period?: { readonly from: number; readonly to: number; readonly nodes?: readonly string[] };
+}
+
+/** The kind of a sentence as scenarios and exported pages store it. */
+export interface SentenceFlags {
+  readonly isFailure: boolean;
+  readonly isNeutral?: true;
+}
+
+export function kindOfFlags({ isFailure, isNeutral }: SentenceFlags): Sentence['kind'] {
+  return isNeutral ? 'neutral' : isFailure ? 'failure' : 'remedy';
 }

@@ -59,7 +59,7 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
   const recovery = recoveryAt(trace, event);
   if (recovery !== undefined) return { ...violation, notes: [], recovery: recoveryText(recovery) };
   const verdict = writtenVerdict(scenario, trace);
-  if (verdict?.isFailure === false)
+  if (verdict !== undefined && verdict.kind !== 'failure')
     return { ...violation, notes: notesUntil(scenario, trace, trace.length - 1), costOf: verdict.text };
   return { ...violation, notes: isExpected ? notesUntil(scenario, trace, event) : [] };
 }

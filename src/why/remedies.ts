@@ -177,7 +177,7 @@ export function* findCorrections(lab: Lab): Generator<void, readonly DesignChang
     (each) => each.correctsResult?.(world) === true && !isChosen(world, each),
   );
   if (choices.length === 0 || !lab.affords(choices.length)) return [];
-  const isWritten = writtenVerdict(lab.scenario, lab.trace)?.isFailure === true;
+  const isWritten = writtenVerdict(lab.scenario, lab.trace)?.kind === 'failure';
   if (!isWritten && (yield* unfinishedWork(lab)) === undefined) return [];
   const corrections: DesignChange[] = [];
   for (const { name, effect, condition, cost, see, params: settings = {} } of choices) {

@@ -67,7 +67,7 @@ function* experimentsOn(lab: Lab, violation: Violation | undefined): Generator<v
     const recovered = first && violationAt(lab.scenario, lab.trace, first.event);
     const verdict = writtenVerdict(lab.scenario, lab.trace);
     return {
-      ...(verdict?.isFailure && { failure: verdict.text }),
+      ...(verdict?.kind === 'failure' && { failure: verdict.text }),
       recoveries: recoveryLines(lab.trace),
       recovered,
       safeguards: yield* findSafeguards(lab),

@@ -32,7 +32,7 @@ test('is the verdict of the scenario', () => {
 test('is otherwise the expected violation, or the first one', () => {
   expect(sentencesIn(writeSvg(TRACE))).toEqual(['failure: a &lt; b']);
   const expected = [{ kind: 'violated', invariant: 'second' }] as Expectation[];
-  expect(laterExpectedViolation(expected, TRACE)).toEqual({ event: 2, text: 'b is lost', isFailure: true });
+  expect(laterExpectedViolation(expected, TRACE)).toEqual({ event: 2, text: 'b is lost', kind: 'failure' });
 });
 
 test('is not revealed by an export of the earlier events, or under a question', () => {

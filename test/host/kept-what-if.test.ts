@@ -187,7 +187,7 @@ test('a kept remedy has the bundled sentence in green, the section of the remedy
   expect(sentenceOf(runScenario(scenario).trace)).toEqual({
     event: expect.any(Number),
     text: 'The shop recognizes the idempotency key of the retry, so alice is charged only once.',
-    isFailure: false,
+    kind: 'remedy',
   });
   expect(scenario.notes).toMatchObject([
     { see: 'ch8/unreliable-networks#idempotency-keys', text: expect.stringContaining('(reply-lost.scenario.yaml)') },
@@ -214,5 +214,5 @@ test('a cancelled what-if has no content', async () => {
 test('a kept fault that avoids the violation is not shown as a remedy', async () => {
   const lose: Plan = (_, trace) => ({ do: 'lose', event: firstSend(trace, 'Charge') });
   const { scenario } = await keep(await openBundled('reply-lost'), [lose]);
-  expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({ isFailure: false, isNeutral: true });
+  expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({ kind: 'neutral' });
 });

@@ -20,15 +20,15 @@ test('a what-if has its outcome as the sentence, and neither the title nor the v
   const run = (await comparedScenarios(lost, { ...lost, text, changes: ['with a key'] })).run!;
   const [failure, remedy] = run.stories!.map(({ trace }) => sentenceOf(trace)!);
   expect(titlesOf(run)).toEqual(['Lost reply: the retry charges twice', expect.stringMatching(/: with a key$/)]);
-  expect(failure).toMatchObject({ isFailure: true, text: expect.stringContaining('charges her twice') });
-  expect([remedy!.isFailure, remedy!.isNeutral]).toEqual([false, undefined]);
+  expect(failure).toMatchObject({ kind: 'failure', text: expect.stringContaining('charges her twice') });
+  expect(remedy!.kind).toBe('remedy');
   expect(remedy!.text).toMatch(/^No violation now, because of an idempotency key\. The shop recognizes the retry/);
 });
 
 test('a run that only lacks the fault is no remedy, and equal titles give way to the names', async () => {
   const text = shortScenario('reply lost');
   const run = (await comparedScenarios({ text }, { text: text.replace(/faults:\n.*\n/, '') })).run!;
-  expect(sentenceOf(run.stories![1].trace)).toMatchObject({ isFailure: false, isNeutral: true });
+  expect(sentenceOf(run.stories![1].trace)).toMatchObject({ kind: 'neutral' });
   expect(titlesOf(run)).toEqual(['A', 'B']);
   expect(await storyOf(run)).toBeUndefined();
 });

@@ -75,7 +75,7 @@ test(
     let [credited, denied, seed] = [0, 0, RUN_SEED];
     for (const id of pathScenarios()) {
       const original = await openBundled(id);
-      if (sentenceOf(original.run.trace)?.isFailure !== true) continue;
+      if (sentenceOf(original.run.trace)?.kind !== 'failure') continue;
       const { scenario } = original.draft;
       const broken = brokenRules(scenario, scenario);
       const { designChoices = [] } = scenario.world.model;

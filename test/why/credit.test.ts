@@ -29,11 +29,11 @@ async function outcomeEverywhere(
 ): Promise<{ text: string; isGreen: boolean }> {
   const trial = (await tryWhatIf(shown, gesture, original))!;
   const { text } = trial;
-  const isGreen = sentenceOf(trial.run.trace)?.isFailure === false;
+  const isGreen = sentenceOf(trial.run.trace)?.kind === 'remedy';
   const kept = (await keptWhatIf(original.draft, trial.draft))!;
   for (const trace of [(await comparedTrace(original, trial))!, runScenario(kept.draft.scenario).trace]) {
     expect(sentenceOf(trace)!.text).toBe(text);
-    expect(sentenceOf(trace)!.isNeutral === true).toBe(!isGreen);
+    expect(sentenceOf(trace)!.kind === 'neutral').toBe(!isGreen);
   }
   const played = runWhatIf({ scenario: shown.draft.text, original: original.draft.text, gesture });
   expect(played).toMatchObject({ run: { whatIf: { outcome: text } } });

@@ -161,7 +161,7 @@ test('the new violation is chosen over the old one', async () => {
   expect(sentenceOf(run.trace)).toEqual({
     event: newViolation,
     text: '120 in total, instead of 150',
-    isFailure: true,
+    kind: 'failure',
   });
 });
 

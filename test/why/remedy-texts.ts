@@ -24,7 +24,7 @@ export async function remedyLines(id: string): Promise<string[]> {
   const original = await openBundled(id);
   const { scenario } = original.draft;
   const { trace } = original.run;
-  if (sentenceOf(trace)?.isFailure !== true) return [];
+  if (sentenceOf(trace)?.kind !== 'failure') return [];
   const steps = stepsOf(trace);
   const report = runToEnd(reportOf(scenario, trace, steps));
   const remedies = report.violation ? report.remedies.changes : report.safeguards.filter(({ isRemedy }) => isRemedy);
@@ -65,7 +65,7 @@ export async function comparedTrace({ run: left }: Opened, { run }: Trial): Prom
 function viewLines(trace: Trace): string[] {
   const sentence = sentenceOf(trace);
   if (sentence === undefined) return [titleOf(trace)];
-  const { event, text, isFailure, isNeutral } = sentence;
-  const colour = isNeutral ? 'gray' : isFailure ? 'red' : 'green';
+  const { event, text, kind } = sentence;
+  const colour = { neutral: 'gray', failure: 'red', remedy: 'green' }[kind];
   return [titleOf(trace), `${text} (${colour} ring: ${eventCaption(trace, event)})`];
 }

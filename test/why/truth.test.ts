@@ -63,7 +63,7 @@ describe('a violation of linearizability', () => {
     expect(explain(scenario)).toContain(`violates linearizable: ${text}`);
     const { trace, expectations } = runScenario(scenario);
     const event = find(trace, { kind: 'return', node: 'dave' });
-    expect(sentenceOf(trace)).toEqual({ event, text: expect.stringContaining(text), isFailure: true });
+    expect(sentenceOf(trace)).toEqual({ event, text: expect.stringContaining(text), kind: 'failure' });
     expect(expectations.map(({ ok }) => ok)).toEqual([true, true]);
   });
 
@@ -73,13 +73,13 @@ describe('a violation of linearizability', () => {
     expect(sentenceOf(remedy.run.trace)).toEqual({
       event: find(remedy.run.trace, { kind: 'return', node: 'dave' }),
       text: expect.stringContaining('All operations use one copy of the data'),
-      isFailure: false,
+      kind: 'remedy',
     });
     const failure = await kept(remedy, param('readFrom', 'sticky'));
     expect(failure.draft.scenario.expect.map(expectationText)).toContain('notLinearizable: kv');
     expect(sentenceOf(failure.run.trace)).toMatchObject({
       text: expect.stringMatching(/^New violation: dave’s read starts after/),
-      isFailure: true,
+      kind: 'failure',
     });
   });
 
@@ -129,7 +129,7 @@ describe('a remedy', () => {
     const { text, run } = (await tryWhatIf(original, param('fencing', true)))!;
     expect(text).toMatch(/^No violation now, because of fencing tokens\. The storage rejects .* node-1’s write fails/);
     const event = find(run.trace, { kind: 'deliver', ignored: 'fenced' });
-    expect(sentenceOf(run.trace)).toEqual({ event, text, isFailure: false });
+    expect(sentenceOf(run.trace)).toEqual({ event, text, kind: 'remedy' });
     expect(titleOf(run.trace)).not.toContain('rejects');
   });
 

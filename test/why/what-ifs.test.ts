@@ -123,7 +123,7 @@ test.each([
   const fault = { kind: 'lose', type, from, nth: 1 } as const;
   const scenario = withFault(BUNDLED.get(id)!, fault);
   expect(whyOf(id, fault)[0]).toMatch(sentence);
-  expect(sentenceOf(traceOf(scenario))).toMatchObject({ isFailure: false, isNeutral: true });
+  expect(sentenceOf(traceOf(scenario))).toMatchObject({ kind: 'neutral' });
   const longer = runScenario({ ...scenario, world: { ...scenario.world, untilUs: 70_000_000 } });
   expect(longer.invariants.filter(({ holds, notChecked }) => !holds && !notChecked)).toEqual([]);
 });

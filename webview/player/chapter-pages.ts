@@ -4,6 +4,7 @@ import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { lookOfSentence } from '../../src/diagram/content/sentence';
 import type { Page } from '../../src/player/deck';
+import { kindOfFlags } from '../../src/trace/sentence';
 import { SKIPPED } from './player';
 import type { Player } from './player';
 
@@ -55,7 +56,7 @@ export function summaryTemplate(player: Player): TemplateResult {
 function sentenceItem({ id, title, run }: Page): View {
   if (run?.decisive === undefined) return nothing;
   const { verdict } = run.decisive;
-  return html`<li class=${lookOfSentence({ ...run.decisive, text: verdict })}>
+  return html`<li class=${lookOfSentence({ kind: kindOfFlags(run.decisive) })}>
     <a href="#${id}/end">${title.split(': ')[0]}</a> ${verdict}</li>`;
 }
 

@@ -33,6 +33,9 @@ export function overlapText(scene: Scene, event: number, { overlap }: QuorumRow)
   if (overlap.shared.length === 0) return `no overlap with ${other}’s quorum`;
   const sentence = shownSentence(scene);
   const isRemedy =
-    sentence?.isFailure === false && node[sentence.event] === node[event] && t[sentence.event] === t[event];
+    sentence !== undefined &&
+    sentence.kind !== 'failure' &&
+    node[sentence.event] === node[event] &&
+    t[sentence.event] === t[event];
   return isRemedy ? `also in ${other}’s quorum` : '';
 }

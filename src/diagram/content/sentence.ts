@@ -19,12 +19,12 @@ export function shownSentence(
   const event = columns.violations.at(0);
   const violation = details.get(event) as EventDetails['violation'] | undefined;
   const text = details.description(event) || violation?.detail || violation?.invariant || '';
-  return { event, text: truncatedLine(text, maxChars), isFailure: true };
+  return { event, text: truncatedLine(text, maxChars), kind: 'failure' };
 }
 
 /** Returns the class of the sentence and of its ring. */
-export function lookOfSentence({ isFailure, isNeutral }: Sentence): 'failure' | 'remedy' | 'outcome' {
-  return isNeutral === true ? 'outcome' : isFailure ? 'failure' : 'remedy';
+export function lookOfSentence({ kind }: Pick<Sentence, 'kind'>): 'failure' | 'remedy' | 'outcome' {
+  return kind === 'neutral' ? 'outcome' : kind;
 }
 
 /** Whether a longer run resolves a violation, which is then no failure. */

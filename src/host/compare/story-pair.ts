@@ -64,7 +64,8 @@ function readOnlyCopy(run: LiveRun): LiveRun {
 /** Returns the trace of one side. Without a written verdict, its sentence is a violation, a remedy or its outcome. */
 async function pairedTrace(run: LiveRun, original: LiveRun | undefined, cancellation: Cancellation): Promise<Trace> {
   const { scenario, trace } = run;
-  const keepsSentence = writtenVerdict(scenario!, trace) !== undefined || sentenceOf(trace)?.isFailure === false;
+  const kind = sentenceOf(trace)?.kind;
+  const keepsSentence = writtenVerdict(scenario!, trace) !== undefined || kind === 'remedy' || kind === 'neutral';
   if (keepsSentence || trace.length === 0) return trace;
   const found = await outcomeWithTrace(run, original, cancellation);
   if (found === undefined) return trace;

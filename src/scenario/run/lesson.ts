@@ -36,7 +36,7 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
     if (notLinearizable !== undefined) return notLinearizable;
     const derived =
       sentenceAfter(recoveries()!, trace) ?? (verdict || panels ? laterExpectedViolation(expect, trace) : undefined);
-    if (derived?.isFailure === false) return derived;
+    if (derived !== undefined && derived.kind !== 'failure') return derived;
     const violation = derived?.event ?? violationsOf(trace)[0] ?? -1;
     return temporaryViolation(world, trace, violation) ?? derived;
   }
@@ -63,5 +63,5 @@ function temporaryViolation({ spec, over }: World, trace: Trace, event: number):
   const faultEnds = runToEnd(endFaults({ scenario: { world: spec }, trace }));
   const faultEnd = faultEnds.find(({ id }) => id === labelOf(trace, event));
   if (faultEnd?.holdsAgain !== true) return undefined;
-  return { event, text: temporaryViolationText(eventCaption(trace, event), faultEnd), isFailure: true };
+  return { event, text: temporaryViolationText(eventCaption(trace, event), faultEnd), kind: 'failure' };
 }

@@ -20,7 +20,7 @@ const MAX_EVENTS = 10_000;
 export function linearizabilitySentence(scenario: Scenario, trace: Trace): Sentence | undefined {
   const named = trace.length > MAX_EVENTS ? undefined : linearizabilityCheckOf(scenario);
   const violation = named && findNotLinearizable(named, trace, MAX_STATES);
-  return violation && { event: violation.event, text: asSentence(violation.text), isFailure: true };
+  return violation && { event: violation.event, text: asSentence(violation.text), kind: 'failure' };
 }
 
 /** Returns undefined if the model's operations have no specification, or if the check exceeds its limits. */

@@ -39,9 +39,9 @@ export function sentenceAfter(recoveries: readonly Recovery[], trace: Trace): Se
   const [first] = recoveries;
   if (first === undefined) return undefined;
   const event = violationsOf(trace).find((each) => recoveries.every((recovery) => recovery.event !== each));
-  if (event === undefined) return { event: first.event, text: recoveryText(first), isFailure: false, isNeutral: true };
+  if (event === undefined) return { event: first.event, text: recoveryText(first), kind: 'neutral' };
   if (event < first.event) return undefined;
-  return { event, text: mainClause(captionSourceOf(trace), [event]), isFailure: true };
+  return { event, text: mainClause(captionSourceOf(trace), [event]), kind: 'failure' };
 }
 
 export function recoveryText({ text, sequel }: Recovery): string {

@@ -7,6 +7,7 @@ import type { World } from '../../kernel/world';
 import { displayedDetail } from '../../trace/labels/violation';
 import type { Sentence } from '../../trace/lesson';
 import { find } from '../../trace/match';
+import { kindOfFlags } from '../../trace/sentence';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
@@ -20,11 +21,8 @@ import { uncheckedInvariants } from './unchecked';
 const MAX_SLICES = 100;
 const STEPS_PER_SLICE = 2_000;
 
-export function findSentence(
-  { at, text, isFailure, isNeutral, setup, expect }: ScenarioVerdict,
-  world: World,
-  trace: Trace,
-): Sentence | undefined {
+export function findSentence(verdict: ScenarioVerdict, world: World, trace: Trace): Sentence | undefined {
+  const { at, text, isFailure, setup, expect } = verdict;
   if (world.over?.reason === 'limit' || world.over?.error !== undefined) return undefined;
   const { model: _model, ...actual } = world.spec;
   if (!deepEqual(actual as unknown as Plain, setup as unknown as Plain)) return undefined;
@@ -33,7 +31,7 @@ export function findSentence(
   if (results === undefined) return undefined;
   const expectedFailure = results[expect.findIndex(({ kind }) => FAILURE_KINDS.includes(kind))];
   const event = at === undefined ? (expectedFailure?.event ?? -1) : find(trace, at);
-  return event < 0 ? undefined : { event, text, isFailure, ...(isNeutral && { isNeutral }) };
+  return event < 0 ? undefined : { event, text, kind: kindOfFlags(verdict) };
 }
 
 /** Returns the verdict of the bundled remedy that has the same run, if there is one. */
@@ -41,7 +39,7 @@ export function bundledRemedySentence({ spec, over }: World, trace: Trace): Sent
   const remedy = bundledRemedyOf(spec);
   if (remedy === undefined || over?.reason === 'limit' || hasUnexpectedViolation(trace, [])) return undefined;
   const event = find(trace, remedy.at);
-  return event < 0 ? undefined : { event, text: remedy.text, isFailure: false };
+  return event < 0 ? undefined : { event, text: remedy.text, kind: 'remedy' };
 }
 
 /** Without a verdict, a diagram concludes with its first violation. Returns the expected one, if that is a later one. */
@@ -49,7 +47,7 @@ export function laterExpectedViolation(expect: readonly Expectation[], trace: Tr
   const name = expect.find((each) => each.kind === 'violated')?.invariant;
   const event = name === undefined ? -1 : find(trace, { kind: 'violation', name });
   if (event < 0 || event === find(trace, { kind: 'violation' })) return undefined;
-  return { event, text: (displayedDetail(trace, event) as EventDetails['violation']).detail, isFailure: true };
+  return { event, text: (displayedDetail(trace, event) as EventDetails['violation']).detail, kind: 'failure' };
 }
 
 /** Returns the result of each expectation, or undefined unless the run meets them all. */

@@ -111,7 +111,7 @@ function violationCaption(
     return `${statementText(cause)} ${statementText(violation)}`;
   if (cause !== undefined) return statementText(violation);
   const sentence = source.sentence?.();
-  return sentence?.isFailure === true && events.includes(sentence.event)
+  return sentence?.kind === 'failure' && events.includes(sentence.event)
     ? asSentence(sentence.text)
     : statementText(violation);
 }

@@ -104,6 +104,6 @@ function fixingChoices(world: WorldSpec, { scenario, trace }: ObservedRun, safet
     return isGuaranteed ? added : declared;
   }
   // Only the author's verdict describes a failure that violates no invariant.
-  const isCorrected = safety.kind === 'none' && writtenVerdict(scenario, trace)?.isFailure === true;
+  const isCorrected = safety.kind === 'none' && writtenVerdict(scenario, trace)?.kind === 'failure';
   return isCorrected ? added.filter((each) => each.correctsResult?.(scenario.world)) : [];
 }

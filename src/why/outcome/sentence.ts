@@ -26,14 +26,14 @@ export function withOutcomeSentence(
   if (original === undefined || !isGeneratedRemedy) return trace;
   const event = trace.length > MAX_STORY_EVENTS ? -1 : remedyEvent(trace, original);
   const { text, assumptions } = stateOutcome(outcome);
-  return event < 0 ? trace : withSentence(trace, { event, text: [text, ...assumptions].join(' '), isFailure: false });
+  return event < 0 ? trace : withSentence(trace, { event, text: [text, ...assumptions].join(' '), kind: 'remedy' });
 }
 
 function withNewViolation(trace: Trace, violation: DrawnViolation): Trace {
   const { event, faultEnd } = violation;
   if (event === (sentenceOf(trace)?.event ?? violationEvents(trace)[0])) return trace;
   const text = faultEnd?.holdsAgain === true ? temporaryViolationText(violation.text, faultEnd) : violation.text;
-  return withSentence(trace, { event, text, isFailure: true });
+  return withSentence(trace, { event, text, kind: 'failure' });
 }
 
 /** Returns the step at which the earlier run failed, or else the last response. The ring must not add a step. */

@@ -38,16 +38,16 @@ describe('the verdict of a scenario', () => {
   });
 
   test('is a remedy at its event, unless it says otherwise', () => {
-    expect([TEXT, `${TEXT}  remedy: false\n`].map((text) => sentenceOf(run(text).trace)!.isFailure)).toEqual([
-      false,
-      true,
+    expect([TEXT, `${TEXT}  remedy: false\n`].map((text) => sentenceOf(run(text).trace)!.kind)).toEqual([
+      'remedy',
+      'failure',
     ]);
   });
 
   test('without an event is a failure at the expected violation', () => {
     const { trace } = run(`${FAILING}verdict: { text: alice pays twice. }\n`);
     const { event, ...sentence } = sentenceOf(trace)!;
-    expect(sentence).toEqual({ text: 'alice pays twice.', isFailure: true });
+    expect(sentence).toEqual({ text: 'alice pays twice.', kind: 'failure' });
     expect(eventAt(trace, event)).toMatchObject({ kind: 'violation' });
   });
 

@@ -69,7 +69,7 @@ test('opens on the violation that a what-if adds, and a resolved violation has n
   store.receive({ type: 'complete', run: 1, total: trace.length, missing: [], resolved: [old] });
   const ghost = ghostOf(compareRuns(traceOfSteps(LOST_REPLY), trace));
   const outcome = { text: '', assumptions: [], newViolation };
-  const sentence = { event: newViolation, text: 'the new violation', isFailure: true };
+  const sentence = { event: newViolation, text: 'the new violation', kind: 'failure' } as const;
   store.receive({ type: 'ghost', run: 1, ghost: { ...ghost, outcome }, sentence });
   expect(store.run!.sentence).toEqual(sentence);
   await expect.poll(() => why.answer?.event).toBe(newViolation);

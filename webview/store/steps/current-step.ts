@@ -186,6 +186,6 @@ function notedEvents({ notes }: Run): readonly number[] {
 
 /** A violation of linearizability has no event of its own, so the sentence locates it. A perspective must not. */
 function failureWithoutEvent({ columns, info, sentence, seenBy }: Run): number | undefined {
-  const isShown = sentence?.isFailure === true && seenBy === undefined && sentence.event < columns.length;
+  const isShown = sentence?.kind === 'failure' && seenBy === undefined && sentence.event < columns.length;
   return isShown && info.kind === 'scenario' && columns.violations.length === 0 ? sentence.event : undefined;
 }

@@ -9,9 +9,9 @@ import type { OutcomeWithTrace } from './outcomes';
 export function outcomeSentence({ outcome: { text, newViolation }, trace }: OutcomeWithTrace): Sentence {
   const own = sentenceOf(trace);
   // A violation of linearizability has no event of its own, so only the run's sentence locates it.
-  const violation = newViolation ?? violationEvents(trace)[0] ?? (own?.isFailure === true ? own.event : undefined);
-  if (violation !== undefined) return { event: violation, text, isFailure: true };
-  if (own !== undefined && own.isNeutral !== true) return own;
+  const violation = newViolation ?? violationEvents(trace)[0] ?? (own?.kind === 'failure' ? own.event : undefined);
+  if (violation !== undefined) return { event: violation, text, kind: 'failure' };
+  if (own !== undefined && own.kind !== 'neutral') return own;
   const event = matches(trace, { kind: 'return' }).at(-1) ?? trace.length - 1;
-  return { event, text, isFailure: false, isNeutral: true };
+  return { event, text, kind: 'neutral' };
 }

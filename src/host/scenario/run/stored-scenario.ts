@@ -60,8 +60,7 @@ export async function storedOutcome(
 /** As below the diagram, a run without a sentence has its first violation instead. */
 function outcomeOf(trace: Trace): VariantOutcome {
   const sentence = sentenceOf(trace);
-  if (sentence !== undefined)
-    return { kind: sentence.isNeutral ? 'neutral' : sentence.isFailure ? 'failure' : 'remedy', text: sentence.text };
+  if (sentence !== undefined) return { kind: sentence.kind, text: sentence.text };
   const violation = trace.kind.subarray(0, trace.length).indexOf(KIND.violation);
   if (violation < 0) return { kind: 'neutral', text: 'The run has no violation.' };
   return { kind: 'failure', text: eventCaption(trace, violation) };
