@@ -170,9 +170,9 @@ it('states missing parents and times, a caller without a row, and a slow call', 
   expect(lines(rows)).toEqual([
     'web → bank pay, 10 ms in the server · 100 ms',
     ' 3 × query · 3 ms',
-    'web orphan, parent missing · no end',
+    'web orphan, parent missing · no end time',
     'web x, no parent · 1 ms',
-    ' y · no start',
+    ' y · no start time',
   ]);
 });
 

@@ -3,7 +3,7 @@ import { grouped } from '../../base/count';
 import { formatDuration } from '../../base/duration';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import type { Explanation, Finding, RepeatedFinding, Write } from '../../trace/span-report/explanation';
-import { errorLine } from '../../trace/span-report/text';
+import { durationText, errorLine } from '../../trace/span-report/text';
 import { oneLine } from '../../base/text';
 import { SENDS, SLICE, barOfSpan, hasOwnBar } from './bars';
 import type { Bars } from './bars';
@@ -139,20 +139,13 @@ export function spanName({ spans }: Explanation, span: number): string {
   return shortText(spans.texts[spans.name[span]!]!) || 'unnamed';
 }
 
-/** Returns the duration of a span, or which of its times the file lacks. */
-export function durationText({ spans }: Explanation, span: number): string {
-  if ((spans.flags[span]! & SPAN_FLAG.noStart) !== 0) return 'no start time';
-  if ((spans.flags[span]! & SPAN_FLAG.noEnd) !== 0) return 'no end time';
-  return formatDuration(spans.end[span]! - spans.start[span]!);
-}
-
 /** Describes a span in one line, for tooltips and screen readers. */
 export function describeSpan(explanation: Explanation, span: number, annotations?: Annotations): string {
   const { texts, service, flags } = explanation.spans;
   const [error, warning] = [annotations?.errors.get(span), annotations?.warnings.get(span)];
   return [
     `${shortText(texts[service[span]!]!)} ${spanName(explanation, span)}`,
-    durationText(explanation, span),
+    durationText(explanation.spans, span),
     ...((flags[span]! & SPAN_FLAG.failed) === 0 ? [] : [error === undefined ? 'failed' : `failed: ${error}`]),
     ...(warning === undefined ? [] : [warning]),
   ].join(' · ');

@@ -1,8 +1,9 @@
 /** Labels the bars: with name and duration inside if they fit, and otherwise next to the bar. */
 import { grouped } from '../../base/count';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
+import { durationText } from '../../trace/span-report/text';
 import type { Extent } from '../layout/occupied';
-import { durationText, spanName } from './annotations';
+import { spanName } from './annotations';
 import type { Bracket } from './annotations';
 import { clampedXAt, keyFor } from './frame';
 import type { DrawnBar, TimelineFrame } from './frame';
@@ -79,7 +80,7 @@ function requestNameLabel(frame: TimelineFrame, group: Group): void {
     className: '',
     prefix: isShared ? `${grouped(group.count)} × ` : '',
     name: spanName(explanation, span),
-    suffix: isShared || hasDuration ? '' : ` · ${durationText(explanation, span)}`,
+    suffix: isShared || hasDuration ? '' : ` · ${durationText(explanation.spans, span)}`,
     target: { span },
     places: placesAround(labelledExtent(group), frame.widthPx),
   });
@@ -100,7 +101,7 @@ function labelInside(frame: TimelineFrame, drawn: DrawnBar): 'name' | 'duration'
   const warning = isLocalHalf ? undefined : annotations.warnings.get(span);
   if (roomPx <= 0 && warning === undefined) return 'nothing';
   const sign = (explanation.spans.flags[span]! & SPAN_FLAG.failed) === 0 ? '' : '✕ ';
-  const [name, duration] = [spanName(explanation, span), durationText(explanation, span)];
+  const [name, duration] = [spanName(explanation, span), durationText(explanation.spans, span)];
   const fixedPx = ruler.widthPx(`${sign} · ${duration}`);
   const minPx = fixedPx + Math.min(MIN_NAME_PX, ruler.widthPx(name));
   if (warning !== undefined) {

@@ -1,8 +1,9 @@
 /** Draws the marks of a timeline: failed calls, logs, pauses, notes, selected inner spans and the current event. */
 import { formatTime } from '../../base/time';
+import { durationText } from '../../trace/span-report/text';
 import { BADGE } from '../frame/glyphs';
 import { round } from '../layout/round';
-import { durationText, failedCallText, spanName } from './annotations';
+import { failedCallText, spanName } from './annotations';
 import { SENDS, barOnLane } from './bars';
 import { around, clampedXAt, drawRect, keyFor, rowAt, xAt } from './frame';
 import type { Point, TimelineFrame } from './frame';
@@ -108,7 +109,7 @@ export function drawInnerSelection(frame: TimelineFrame): void {
       priority: PRIORITY.selected,
       className: 'quiet',
       name: spanName(explanation, span),
-      suffix: ` · ${durationText(explanation, span)}`,
+      suffix: ` · ${durationText(explanation.spans, span)}`,
       target: { span },
       places: (widthPx) => placesAround(extent, frame.widthPx)(widthPx).slice(2),
     });

@@ -13,12 +13,13 @@ import type {
   RetryFinding,
   RowKind,
   SpanError,
+  SpanTable,
   TimeComparison,
   TimeRow,
   TraceSummary,
   WriteFinding,
 } from './explanation';
-import { SPAN_ROLE } from './explanation';
+import { SPAN_FLAG, SPAN_ROLE } from './explanation';
 import { FINDING_KINDS, TRACE_STATUSES } from './finding-kinds';
 
 /** A finding as a sentence around the name of its spans. */
@@ -290,4 +291,10 @@ function spanCount(count: number): string {
 
 function quote(text: string): string {
   return `“${truncateText(text, MAX_MESSAGE_CHARS)}”`;
+}
+
+/** Returns the duration of a span, or which of its times the file lacks. */
+export function durationText({ start, end, flags }: SpanTable, span: number): string {
+  if ((flags[span]! & SPAN_FLAG.noStart) !== 0) return 'no start time';
+  return (flags[span]! & SPAN_FLAG.noEnd) !== 0 ? 'no end time' : formatDuration(end[span]! - start[span]!);
 }

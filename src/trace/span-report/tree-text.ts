@@ -5,7 +5,7 @@ import { memoize } from '../../base/memoize';
 import { oneLine } from '../../base/text';
 import { SPAN_FLAG } from './explanation';
 import type { Explanation } from './explanation';
-import { shortName } from './text';
+import { durationText, shortName } from './text';
 import { visibleRows } from './tree-folds';
 import type { Unfolded } from './tree-folds';
 import { hasFailed, hasTimes, timedSpan } from './tree-rows';
@@ -57,7 +57,7 @@ export function rowLabel(rows: TreeRows, row: number, isUnfolded: boolean, names
     failure: joined([ownFailure(rows, row), isUnfolded ? '' : hiddenFailures(rows, row)]),
     remark: joined([rootRemark(rows, row), isLate ? 'finished late' : '']),
     detail: serverDetail(rows, row),
-    duration: durationText(rows, row),
+    duration: rowDuration(rows, row),
   };
 }
 
@@ -148,10 +148,10 @@ function serverDetail({ explanation: { spans, summary }, span, client, us }: Tre
   return differs ? `${formatDuration(serverUs)} in the server` : '';
 }
 
-function durationText({ explanation: { spans }, span, client, isGroup, us }: TreeRows, row: number): string {
+function rowDuration({ explanation: { spans }, span, client, isGroup, us }: TreeRows, row: number): string {
   const timed = timedSpan(spans, client[row]!, span[row]!);
   if (hasTimes(spans, timed) || (isGroup[row] === 1 && us[row]! > 0)) return formatDuration(us[row]!);
-  return (spans.flags[timed]! & SPAN_FLAG.noStart) === 0 ? 'no end' : 'no start';
+  return durationText(spans, timed);
 }
 
 function joined(parts: readonly string[], separator = ', '): string {

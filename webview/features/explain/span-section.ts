@@ -1,12 +1,12 @@
 /** The selected span: its timing, caller, attributes, inner spans, logs, stack and process. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration, formatOffset } from '../../../src/base/duration';
+import { formatOffset } from '../../../src/base/duration';
 import type { SpanDetail } from '../../../src/trace/span-report/explained';
 import { SPAN_FLAG, SPAN_ROLE } from '../../../src/trace/span-report/explanation';
 import type { Explanation, SpanTable } from '../../../src/trace/span-report/explanation';
 import { spanSource, stacksOf } from '../../../src/trace/span-report/span-source';
-import { qualifiedName, shortName } from '../../../src/trace/span-report/text';
+import { durationText, qualifiedName, shortName } from '../../../src/trace/span-report/text';
 import type { SourceLocation } from '../../../src/trace/source-location';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/transport';
@@ -148,11 +148,6 @@ function revealSection(): void {
 
 function nameOf({ texts, name }: SpanTable, span: number): string {
   return texts[name[span]!] || 'unnamed';
-}
-
-function durationText({ start, end, flags }: SpanTable, span: number): string {
-  if ((flags[span]! & SPAN_FLAG.noEnd) !== 0) return 'no end recorded';
-  return (flags[span]! & SPAN_FLAG.noStart) === 0 ? formatDuration(end[span]! - start[span]!) : 'no start recorded';
 }
 
 function timingText(spans: SpanTable, span: number): string {
