@@ -3,6 +3,11 @@ export function countText(count: number, noun: string, none: 0 | 'no' = 0): stri
   return `${count === 0 ? none : count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** Like `countText`, with thousands separators: `1,200 runs`. */
+export function groupedCountText(count: number, noun: string): string {
+  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
+}
+
 /** `first`, `second`, `third`, `4th`, `11th`, `21st` */
 export function ordinal(n: number): string {
   const isTeen = n % 100 > 10 && n % 100 < 20;

@@ -8,6 +8,7 @@
  * started after the other ended. Overlapping writes never cause a violation.
  */
 import { firstWhere } from '../base/binary-search';
+import { countText } from '../base/count';
 import type { Plain } from '../base/plain';
 import type { Model } from '../kernel/api/model';
 import { operationStart, operationEnd, operationText } from './history';
@@ -115,7 +116,7 @@ export function checkSessions(history: History, guarantee: Guarantee, sessions: 
 /** `bob: get(x) → 1 misses alice: put(x, 2)` */
 export function sessionText(result: SessionResult): string {
   if (result.verdict === 'undecided') return `undecided: ${result.reason}`;
-  if (result.verdict === 'kept') return `${result.reads} read${result.reads === 1 ? '' : 's'} checked`;
+  if (result.verdict === 'kept') return `${countText(result.reads, 'read')} checked`;
   return `${operationText(result.read)} misses ${operationText(result.missed)}`;
 }
 

@@ -1,6 +1,7 @@
 /**
  * Writes a transcript with one readable line per event, in aligned columns, for terminals, golden files and sharing.
  */
+import { countText } from '../base/count';
 import { describe } from '../trace/labels/transcript';
 import { formatTime } from '../base/time';
 import { oneLine, truncateText } from '../base/text';
@@ -41,7 +42,7 @@ function headerText({ header, length }: Trace): string {
   if (header.model !== undefined) facts.push(`model ${header.model}`);
   if (header.seed !== undefined) facts.push(`seed ${header.seed}`);
   if (header.source !== undefined) facts.push(`read from ${header.source}`);
-  facts.push(`${header.nodes.length} ${header.nodes.length === 1 ? 'node' : 'nodes'}`);
-  facts.push(`${length} ${length === 1 ? 'event' : 'events'}`);
+  facts.push(countText(header.nodes.length, 'node'));
+  facts.push(countText(length, 'event'));
   return `# ${oneLine(header.title === '' ? 'Untitled' : header.title)}\n# ${oneLine(facts.join(' · '))}\n`;
 }

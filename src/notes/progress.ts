@@ -2,6 +2,7 @@
  * The user's progress through the bundled content: opened items, scenarios stepped through to the end, and answered
  * questions. It is only displayed; there are no reminders.
  */
+import { countText } from '../base/count';
 import type { Answered } from '../rpc/messages';
 import type { GalleryScenario } from './gallery';
 import type { Section } from './sections';
@@ -146,7 +147,7 @@ export function tallyOf(
 export function progressTallyText({ scenarios, stepped, questions, answered, missed }: Tally): string {
   const parts = [
     ...(stepped > 0 ? [`${stepped} of ${scenarios} stepped through`] : []),
-    ...(answered > 0 ? [`${answered} of ${questions} ${questions === 1 ? 'question' : 'questions'}`] : []),
+    ...(answered > 0 ? [`${answered} of ${countText(questions, 'question')}`] : []),
     ...(missed > 0 ? [`${missed} missed`] : []),
   ];
   return parts.join(', ');

@@ -1,5 +1,5 @@
 /** The one-line verdicts of the judge. */
-import { countText, grouped } from '../base/count';
+import { countText, groupedCountText } from '../base/count';
 import { baseName } from '../base/relative-path';
 import { historyOf } from '../check/history';
 import type { HistoryOperation } from '../check/history';
@@ -160,5 +160,5 @@ function conditionText(faults: readonly SearchFault[], sources: readonly EventSo
 }
 
 function schedulesText(count: number): string {
-  return `${grouped(count)} ${count === 1 ? 'schedule' : 'schedules'}`;
+  return groupedCountText(count, 'schedule');
 }

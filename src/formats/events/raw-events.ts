@@ -2,7 +2,7 @@
  * Builds a trace for formats that list individual events. It pairs the messages, corrects clock skew and sorts the
  * events. A send without evidence of its arrival gets the fate `unrecorded`.
  */
-import { grouped } from '../../base/count';
+import { grouped, groupedCountText } from '../../base/count';
 import { MAX_TRACE_NODES } from '../../trace/builder';
 import { KIND } from '../../trace/trace';
 import type { EventDetail, EventKind } from '../../trace/trace';
@@ -163,7 +163,7 @@ function guessNote(events: readonly RawEvent[], { guessed, arrivalOf }: Pairs): 
   const first = guessed.reduce((a, b) => Math.min(a, b));
   const { node, detail } = events[first]!;
   const message = `“${String(detail['type']).slice(0, 60)}” from ${node} to ${events[arrivalOf[first]!]!.node}`;
-  const count = guessed.length === 1 ? '1 message' : `${grouped(guessed.length)} messages`;
+  const count = groupedCountText(guessed.length, 'message');
   return (
     `The pairing of send and arrival is guessed for ${count}, because no id or ` +
     `content identifies ${guessed.length === 1 ? `it: ${message}` : `them. The first is ${message}`}.`

@@ -83,10 +83,7 @@ export function* addOperations(
     builder.add(now, node, KIND.return, invocation.row, returnDetail(invocation, status, value));
   }
   if (nilReads > 0) note(nilReadsText(nilReads, isNilExact));
-  if (missingInvocations > 0)
-    hole(
-      `The invocation of ${missingInvocations === 1 ? '1 operation' : `${missingInvocations} operations`} is missing.`,
-    );
+  if (missingInvocations > 0) hole(`The invocation of ${countText(missingInvocations, 'operation')} is missing.`);
 }
 
 function noteText(f: string, value: Plain): string {

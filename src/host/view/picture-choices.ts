@@ -3,6 +3,7 @@
  * from VS Code.
  */
 import type { QuickPickItem, QuickPickItemKind, Uri } from 'vscode';
+import { groupedCountText } from '../../base/count';
 import { MAX_SVG_EVENTS } from '../../formats/svg/options';
 import type { PicturePart, PictureScene } from '../../rpc/picture';
 
@@ -92,7 +93,7 @@ export function readChoice(value: unknown): Partial<PictureChoice> {
 }
 
 function eventsText(total: number): string {
-  return `${total.toLocaleString('en')} ${total === 1 ? 'event' : 'events'}${total > MAX_SVG_EVENTS ? ', shown as the number of events on each lane' : ''}`;
+  return `${groupedCountText(total, 'event')}${total > MAX_SVG_EVENTS ? ', shown as the number of events on each lane' : ''}`;
 }
 
 function moveToFront<T>(all: readonly T[], first: T | undefined): readonly T[] {

@@ -1,4 +1,5 @@
 /** Resolves the nodes of a scenario: those that it names or counts, and the model's defaults for the other roles. */
+import { countText } from '../../base/count';
 import { MAX_NODES } from '../../kernel/api/spec';
 import type { Model, RoleSpec } from '../../kernel/api/model';
 import { ownServicesSuffix } from './messages';
@@ -82,6 +83,6 @@ export function namesFor(role: string, spec: Pick<RoleSpec, 'names'>, count: num
 }
 
 function rangeText({ min, max }: RoleSpec): string {
-  if (min === max) return `exactly ${min} ${min === 1 ? 'node' : 'nodes'}`;
+  if (min === max) return `exactly ${countText(min, 'node')}`;
   return `${min} to ${max} nodes`;
 }

@@ -1,5 +1,5 @@
 /** Runs the seeds of a `spread` figure in slices, and bins the statistic of each variant on one axis. */
-import { grouped } from '../../base/count';
+import { groupedCountText } from '../../base/count';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { ln } from '../../kernel/exact-math';
 import { worldView } from '../../kernel/world';
@@ -98,7 +98,7 @@ export function startSpread(scenario: Scenario, figure: SpreadFigure): SpreadJob
     }
     const text = (value: number): string =>
       Number.isFinite(value) ? amountText(value, figure.stat.endsWith('Us') ? 'us' : '') : '';
-    const total = `in ${grouped(rounds)} ${rounds === 1 ? 'run' : 'runs'}${variants.length > 1 ? ' each' : ''}`;
+    const total = `in ${groupedCountText(rounds, 'run')}${variants.length > 1 ? ' each' : ''}`;
     return {
       is: 'spread',
       title: figure.title,
@@ -174,7 +174,7 @@ function variantsOf(world: WorldSpec, { variants }: SpreadFigure): readonly Vari
     const resized = Array.from({ length: count }, (_, k) => members[k] ?? { id: `${role}-${k + 1}`, role });
     const isOwn = count === members.length;
     return {
-      label: `${grouped(count)} ${role}${count === 1 ? '' : 's'}`,
+      label: groupedCountText(count, role),
       world: isOwn ? world : { ...world, nodes: [...world.nodes.filter((node) => node.role !== role), ...resized] },
       choices: isOwn ? [] : undefined,
     };

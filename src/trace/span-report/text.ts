@@ -1,5 +1,5 @@
 /** The wording of an explanation, shared by the view, the command line and the Markdown export. */
-import { countText, grouped } from '../../base/count';
+import { countText, grouped, groupedCountText } from '../../base/count';
 import { truncateText } from '../../base/text';
 import { formatDuration } from '../../base/duration';
 import type {
@@ -286,7 +286,7 @@ export function comparedText(us: number, otherUs: number, { medianOf }: TimeComp
 }
 
 function spanCount(count: number): string {
-  return `${grouped(count)} ${count === 1 ? 'span' : 'spans'}`;
+  return groupedCountText(count, 'span');
 }
 
 function quote(text: string): string {

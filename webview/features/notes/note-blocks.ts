@@ -4,6 +4,7 @@
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { countText } from '../../../src/base/count';
 import type { Block, Inline, Question } from '../../../src/rpc/messages';
 import { glyph } from '../../ui/glyphs';
 import './note-diagram';
@@ -54,7 +55,7 @@ function renderBlock(block: Block, options: BlockOptions): TemplateResult {
           <thead><tr>${block.head.map((cell) => html`<th scope="col">${renderInline(cell, options)}</th>`)}</tr></thead>
           <tbody>${rows.map((row) => html`<tr>${row.map((cell) => html`<td>${renderInline(cell, options)}</td>`)}</tr>`)}</tbody>
         </table>
-        ${omitted === 0 ? nothing : html`<p class="quiet">${omitted} more ${omitted === 1 ? 'row' : 'rows'}, to be read in the file.</p>`}
+        ${omitted === 0 ? nothing : html`<p class="quiet">${countText(omitted, 'more row')}, to be read in the file.</p>`}
       </div>`;
     }
     case 'rule':

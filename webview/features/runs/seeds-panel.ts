@@ -12,7 +12,7 @@ import { LitElement, html, nothing, svg } from 'lit';
 import type { TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { HeldRow, SeedsResult, SeedsState, StatRow } from '../../../src/rpc/seeds';
-import { grouped } from '../../../src/base/count';
+import { grouped, groupedCountText } from '../../../src/base/count';
 import { formatTime } from '../../../src/base/time';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
@@ -82,7 +82,7 @@ export class SeedsPanel extends LitElement {
         ? nothing
         : html`<section aria-labelledby=${kind}><h3 id=${kind}>${title}</h3>${list(kind)}</section>`;
     return html`<div class=${state.stale ? 'old' : ''}>
-      <p class="quiet">${grouped(runs)} ${runs === 1 ? 'run' : 'runs'}, seeds ${from} to ${to}${stoppedNote}</p>
+      <p class="quiet">${groupedCountText(runs, 'run')}, seeds ${from} to ${to}${stoppedNote}</p>
       ${group('Invariants never violated', 'invariant')}${group('Expectations met', 'expectation')}
       ${rowsOfKind('event').length === 0 ? nothing : html`<details><summary>Expectations about events</summary><p class="quiet">A correct run with another seed can have other events.</p>${list('event')}</details>`}
       ${
