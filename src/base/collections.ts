@@ -15,12 +15,3 @@ export function addTo<K, V>(lists: Map<K, V[]>, key: K, item: V): void {
   if (list === undefined) lists.set(key, [item]);
   else list.push(item);
 }
-
-/** Returns a function that computes the value of each key once. */
-export function cached<K, V>(compute: (key: K) => V): (key: K) => V {
-  const values = new Map<K, V>();
-  return (key) => {
-    if (!values.has(key)) values.set(key, compute(key));
-    return values.get(key)!;
-  };
-}

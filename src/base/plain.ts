@@ -82,3 +82,7 @@ function isList(value: readonly Plain[] | PlainObject): value is readonly Plain[
 export function isRecord(value: unknown): value is PlainObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
+
+export function numberIn(value: unknown, min: number, max: number, fallback: number): number {
+  return typeof value === 'number' && value >= min && value <= max ? value : fallback;
+}

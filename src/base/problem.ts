@@ -26,3 +26,7 @@ export interface Problem {
     readonly suggestion?: string;
   };
 }
+
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -95,3 +95,12 @@ export function displayWidth(text: string): number {
   }
   return units;
 }
+
+export function endOfLine(text: string, at: number): number {
+  const end = text.indexOf('\n', at);
+  return end < 0 ? text.length : end;
+}
+
+export function isLineBreak(char: string | undefined): boolean {
+  return char === '\n' || char === '\r';
+}

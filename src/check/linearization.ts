@@ -14,7 +14,7 @@ import { operationText } from './history';
 import { historyPrefix } from './object';
 import { startSearch } from './search';
 import type { Budget, Search } from './search';
-import { SPECIFICATIONS, stateKey } from './specification';
+import { SPECIFICATIONS, keyOf, stateKey } from './specification';
 import { createTransitions } from './transitions';
 
 /** The linearization point of an operation, which is identified by its invoke event. */
@@ -192,8 +192,4 @@ function candidateResults(object: History, { f, result }: HistoryOperation, init
 function casTarget(value: Plain | undefined): Plain | undefined {
   if (Array.isArray(value)) return value[1] as Plain;
   return value !== null && typeof value === 'object' ? (value as { readonly to?: Plain }).to : undefined;
-}
-
-function keyOf({ key }: HistoryOperation): string {
-  return key === undefined ? '' : stateKey(key);
 }

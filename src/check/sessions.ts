@@ -13,7 +13,7 @@ import type { Plain } from '../base/plain';
 import type { Model } from '../kernel/api/model';
 import { operationStart, operationEnd, operationText } from './history';
 import type { History, HistoryOperation } from './history';
-import { objectsOf, stateKey } from './specification';
+import { keyOf, objectsOf, stateKey } from './specification';
 import type { SpecificationId } from './specification';
 
 export const GUARANTEES = {
@@ -225,8 +225,4 @@ function isVector(version: Plain): version is { readonly [node: string]: number 
     !Array.isArray(version) &&
     Object.values(version).every((count) => typeof count === 'number')
   );
-}
-
-function keyOf({ key }: HistoryOperation): string {
-  return key === undefined ? '' : stateKey(key);
 }

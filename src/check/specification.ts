@@ -252,3 +252,7 @@ function textOf(value: Plain): string {
 function isList(value: Plain): value is readonly Plain[] {
   return Array.isArray(value);
 }
+
+export function keyOf({ key }: HistoryOperation): string {
+  return key === undefined ? '' : stateKey(key);
+}

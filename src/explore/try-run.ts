@@ -1,4 +1,5 @@
 /** Runs a scenario with additional faults and checks the goals. */
+import { errorMessage } from '../base/problem';
 import type { CodeProblem } from '../kernel/api/user-code';
 import type { WorldSpec } from '../kernel/api/spec';
 import { runLonger } from '../kernel/longer-run';
@@ -113,7 +114,7 @@ export function createTrials(original: Scenario, goals: readonly Goal[]): Trials
         finish();
       } catch (error) {
         const { faults, variation } = followed.schedule;
-        return confirmed({ faults, trace: EMPTY_TRACE, defect: messageOf(error) }, variation);
+        return confirmed({ faults, trace: EMPTY_TRACE, defect: errorMessage(error) }, variation);
       }
       const { world, schedule } = followed;
       const checked = world.over === undefined ? safetyGoals : goalsFor(schedule.variation);
@@ -154,7 +155,7 @@ function finishRun(
     runToEnd(world);
   } catch (error) {
     const faults = trace === EMPTY_TRACE ? schedule : withObservations(schedule, trace);
-    return { faults, trace, defect: messageOf(error) };
+    return { faults, trace, defect: errorMessage(error) };
   }
   return checkGoals(scenario, schedule, goals, world, trace);
 }
@@ -201,7 +202,3 @@ export function trialFailed({ broken, defect }: TrialResult): boolean {
 }
 
 const EMPTY_TRACE = { length: 0 } as Trace;
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

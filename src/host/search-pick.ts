@@ -1,4 +1,4 @@
-import { window } from 'vscode';
+import { QuickPickItemKind, window } from 'vscode';
 import type { QuickPick, QuickPickItem } from 'vscode';
 
 /**
@@ -48,4 +48,8 @@ export function showSearchPick<T extends QuickPickItem, V>(
       pick.busy = false;
     }, reject);
   });
+}
+
+export function separator(label: string): QuickPickItem {
+  return { label, kind: QuickPickItemKind.Separator };
 }

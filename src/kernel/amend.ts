@@ -80,7 +80,7 @@ export function arrivalUs({ queue }: WorldState, send: number): number | undefin
   return queue.due[positionOfEntry(queue, packEntry(DELIVER, send))];
 }
 
-function isMessageFault(fault: FaultSpec): fault is MessageFault {
+export function isMessageFault(fault: FaultSpec): fault is MessageFault {
   return fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate';
 }
 

@@ -10,7 +10,7 @@ import { countLines } from '../formats/io/joined';
 import { readShape } from '../scenario/parse/read-shape';
 import { createReport } from '../scenario/parse/report';
 import type { Report } from '../scenario/parse/report';
-import { readYaml, valueAt } from '../scenario/parse/yaml-tree';
+import { readYaml, stringOf, valueAt } from '../scenario/parse/yaml-tree';
 import type { Tree } from '../scenario/parse/yaml-tree';
 import { patternFile } from './shape';
 
@@ -95,8 +95,4 @@ function templatesIn(tree: Tree): Tree[] {
 
 function itemsOf(tree: Tree | undefined): readonly Tree[] {
   return tree?.kind === 'list' ? tree.items : [];
-}
-
-function stringOf(tree: Tree | undefined): string | undefined {
-  return tree?.kind === 'scalar' && typeof tree.value === 'string' ? tree.value : undefined;
 }

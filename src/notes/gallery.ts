@@ -5,7 +5,7 @@
 import { mergeLayers } from '../scenario/parse/extend';
 import type { Files } from '../scenario/parse/extend';
 import { SILENT } from '../scenario/parse/report';
-import { readYaml, valueAt } from '../scenario/parse/yaml-tree';
+import { readYaml, stringOf, valueAt } from '../scenario/parse/yaml-tree';
 import type { Tree } from '../scenario/parse/yaml-tree';
 import type { Term } from '../trace/labels/terms';
 import { readGlossary } from './glossary';
@@ -119,13 +119,14 @@ function scenarioEntry(path: string, chapter: string, id: string, root: Tree | u
   return {
     id,
     path,
-    title: textOf(valueAt(root, 'title')) ?? id,
-    about: textOf(valueAt(root, 'about')) ?? '',
+    title: stringOf(valueAt(root, 'title')) ?? id,
+    about: stringOf(valueAt(root, 'about')) ?? '',
     topics: textsOf(valueAt(root, 'topics')),
     chapter,
-    model: textOf(valueAt(root, 'model')) ?? '',
+    model: stringOf(valueAt(root, 'model')) ?? '',
     covers: textsOf(valueAt(root, 'covers')),
-    sees: notes?.kind === 'list' ? [...new Set(notes.items.flatMap((note) => textOf(valueAt(note, 'see')) ?? []))] : [],
+    sees:
+      notes?.kind === 'list' ? [...new Set(notes.items.flatMap((note) => stringOf(valueAt(note, 'see')) ?? []))] : [],
   };
 }
 
@@ -150,7 +151,7 @@ function scenarioPassage(
 ): Passage {
   const notes = valueAt(root, 'notes');
   const written = [valueAt(root, 'verdict'), ...(notes?.kind === 'list' ? notes.items : [])];
-  const texts = written.flatMap((each) => textOf(valueAt(each, 'text') ?? each) ?? []);
+  const texts = written.flatMap((each) => stringOf(valueAt(each, 'text') ?? each) ?? []);
   const topicWords = new Set(withAliases(topics, all).flatMap((name) => name.split(' ')));
   return passageOf([id], title, [about, ...texts, ...topicWords]);
 }
@@ -162,10 +163,6 @@ function sectionPassages({ page, sections }: GalleryNote, markdown: string): Pas
   });
 }
 
-function textOf(tree: Tree | undefined): string | undefined {
-  return tree?.kind === 'scalar' && typeof tree.value === 'string' ? tree.value : undefined;
-}
-
 function textsOf(tree: Tree | undefined): string[] {
-  return tree?.kind === 'list' ? tree.items.flatMap((item) => textOf(item) ?? []) : [];
+  return tree?.kind === 'list' ? tree.items.flatMap((item) => stringOf(item) ?? []) : [];
 }

@@ -6,7 +6,7 @@
  * are direct causes (the transitive reduction).
  */
 import { firstWhere } from '../../base/binary-search';
-import { cached } from '../../base/collections';
+import { memoize } from '../../base/memoize';
 import { nodeName } from '../../trace/names';
 import { parseClock } from './clock';
 import type { LogRecord } from './records';
@@ -61,7 +61,7 @@ export function* eventsOf(
   const hostIndex = new Map<string, number>();
   const hosts: string[] = [];
   // The trace has one lane for all spellings of a name, so they must have one index too.
-  const nameOf = cached(nodeName);
+  const nameOf = memoize(nodeName);
   const indexOf = (name: string): number => {
     let index = hostIndex.get(name);
     if (index === undefined) {

@@ -9,6 +9,7 @@
  */
 import { runToEnd } from '../../base/job';
 import { countText } from '../../base/count';
+import { endOfLine } from '../../base/text';
 import { createTraceBuilder } from '../../trace/builder';
 import { shiftClocks, shiftNotes } from '../events/clock-skew';
 import type { ReadOptions, TraceReader } from '../format';
@@ -25,7 +26,7 @@ import { causalOrderOf } from './order';
 import { readRecords } from './read-records';
 import { executionsOf } from './records';
 import type { Execution } from './records';
-import { clockLinesIn, endOfLine, resolveLayout } from './resolve-layout';
+import { clockLinesIn, resolveLayout } from './resolve-layout';
 import { addLogRows } from './rows';
 
 /** Detection score of a file that matches a known layout. */

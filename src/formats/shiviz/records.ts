@@ -5,6 +5,8 @@
  * even for a hostile expression or log. The generators yield after a few milliseconds of work.
  */
 import type { Matcher } from '../../base/regex/match';
+import { endOfLine } from '../../base/text';
+import { countLines } from '../io/joined';
 
 /** Maximum size of a record. The line limit applies to expressions that can cover any number of lines. */
 export const MAX_RECORD_CHARS = 65_536;
@@ -57,7 +59,7 @@ export function* executionsOf(
   let yieldAt = at + SLICE_STEPS;
   let yieldSteps = delimiter.steps + SLICE_STEPS;
   while (at < text.length) {
-    const end = lineEnd(text, at);
+    const end = endOfLine(text, at);
     const match = end - at > MAX_RECORD_CHARS ? undefined : delimiter.find(text.slice(at, end), 0, end - at, MAX_STEPS);
     if (match !== undefined && match !== 'too long' && match.end > match.start) {
       finish(at);
@@ -117,7 +119,7 @@ export function* recordsOf(
       // Text after a match on the same line belongs to that record, so it is not reported.
       else if (from === 0 && /\S/.test(window.slice(0, firstEnd))) sink.unmatched(line);
       // Skip the whole line, even if it extends beyond the window.
-      lineStart = lineEnd(text, lineStart) + 1;
+      lineStart = endOfLine(text, lineStart) + 1;
       line++;
       from = 0;
     }
@@ -148,8 +150,8 @@ function recordOf(
   const clockAt = match.startOf('clock');
   const before = window.slice(0, clockAt);
   return {
-    line: line + newlines(window.slice(0, match.start)),
-    clockLine: line + newlines(before),
+    line: line + countLines(window.slice(0, match.start)),
+    clockLine: line + countLines(before),
     clockColumn: clockAt - before.lastIndexOf('\n'),
     event: event.trim(),
     host: host.trim(),
@@ -170,15 +172,4 @@ function windowEnd(text: string, from: number, to: number, maxLines: number): nu
     if (end - from > MAX_RECORD_CHARS) break;
   }
   return Math.min(end, from + MAX_RECORD_CHARS, to);
-}
-
-function lineEnd(text: string, at: number): number {
-  const end = text.indexOf('\n', at);
-  return end < 0 ? text.length : end;
-}
-
-function newlines(text: string): number {
-  let count = 0;
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++;
-  return count;
 }

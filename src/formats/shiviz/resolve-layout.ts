@@ -1,4 +1,5 @@
 /** Determines the record pattern and the execution delimiter of a log, and where its records start. */
+import { endOfLine } from '../../base/text';
 import { valuesIn } from '../io/sniff';
 import { countClockLines } from './by-line';
 import { LOG_SAMPLE_CHARS, LOG_SAMPLE_LINES } from './clean-text';
@@ -135,9 +136,4 @@ function isDelimiterPattern(line: string, text: string, from: number): boolean {
         other.trim() === '' || other.length > 1000 ? undefined : matcher.find(other, 0, other.length, 10_000);
       return match !== undefined && match !== 'too long' && match.end > match.start;
     });
-}
-
-export function endOfLine(text: string, at: number): number {
-  const end = text.indexOf('\n', at);
-  return end < 0 ? text.length : end;
 }

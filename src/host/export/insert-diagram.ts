@@ -2,6 +2,7 @@
 import { Position, ProgressLocation, Uri, WorkspaceEdit, window, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
 import { portableName } from '../../base/file-names';
+import { errorMessage } from '../../base/problem';
 import { baseName } from '../../base/relative-path';
 import { writeVerified } from '../write-file';
 import { countText } from '../../base/count';
@@ -59,7 +60,7 @@ export async function insertDiagram(host: Host, args: InsertDiagramArgs): Promis
     await insertBelow(document, line, pictureMarkdown(name, title || runName(scenario.path)));
     return target;
   } catch (error) {
-    void window.showErrorMessage(`The diagram was not inserted: ${messageOf(error)}.`);
+    void window.showErrorMessage(`The diagram was not inserted: ${errorMessage(error)}.`);
     return undefined;
   }
 }
@@ -78,7 +79,7 @@ export async function refreshDiagrams(host: Host): Promise<number> {
         progress.report({ message: path, increment: 100 / paths.length });
         await refreshPicture(host, path, document!.uri).then(
           () => refreshed++,
-          (error: unknown) => skipped.push(`${path} (${messageOf(error)})`),
+          (error: unknown) => skipped.push(`${path} (${errorMessage(error)})`),
         );
       }
     },
@@ -132,8 +133,4 @@ async function insertBelow(document: TextDocument, line: number, markdown: strin
     `${before}${markdown.replace(/^(?=.)/gm, point.indent)}${isNextBlank ? '' : '\n'}`,
   );
   if (!(await workspace.applyEdit(edit))) throw new Error('VS Code rejected the edit');
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,5 +1,5 @@
 /** “Open Trace or Log…”: opens a file, a folder, a trace on a server or a bundled recording as a diagram. */
-import { QuickPickItemKind, Uri, commands, window, workspace } from 'vscode';
+import { Uri, commands, window, workspace } from 'vscode';
 import type { QuickPickItem, ViewColumn } from 'vscode';
 import { baseName } from '../../base/relative-path';
 import { findFiles } from '../files';
@@ -7,6 +7,7 @@ import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { targetColumn } from '../active-file';
 import { RECORDING_EDITOR } from '../open';
+import { separator } from '../search-pick';
 import { selectionUri } from './joined-logs';
 
 /**
@@ -84,8 +85,4 @@ async function choices(host: Host, files: string): Promise<Choice[]> {
     separator('Bundled with Faultline'),
     ...logs.map((log): Choice => ({ label: baseName(log.path), uri: uriOf(log) })),
   ];
-}
-
-function separator(label: string): Choice {
-  return { label, kind: QuickPickItemKind.Separator };
 }

@@ -2,7 +2,7 @@
  * Rejects most of the text that cannot contain one of some names, by substrings alone. The matcher is too slow for all lines of
  * all study notes.
  */
-import { cached } from '../../base/collections';
+import { memoize } from '../../base/memoize';
 import type { Name } from './names';
 import { synonymsOf } from './tokens';
 
@@ -25,7 +25,7 @@ export function nameFilterOf(names: readonly Name[]): NameFilter {
   return (text, context) => {
     const found = [...text.matchAll(anyKeyword)].filter(({ 0: prefix, index }) => mayBeWord(text, index, prefix));
     if (found.length === 0) return false;
-    const positionsOf = cached((prefix: string) =>
+    const positionsOf = memoize((prefix: string) =>
       found
         .filter((match) => match[0].startsWith(prefix) && (prefix.length > 1 || match[0] === prefix))
         .map(({ index }) => index),

@@ -1,5 +1,5 @@
 /** Finds and ranks the passages of study notes that are about a scenario, for the *Chapter* tab and for lessons. */
-import { cached } from '../../base/collections';
+import { memoize } from '../../base/memoize';
 import type { Gallery, GalleryScenario } from '../gallery';
 import { pathOf } from '../paths';
 import { pathFoldersOf, topicFoldersOf } from './book-chapters';
@@ -58,7 +58,7 @@ export function createStudyReader(gallery: Gallery, puzzles: readonly NamedPuzzl
   const names = indexNames(gallery, puzzles);
   const match = createTopicMatcher(gallery, puzzles, names);
   const allNames = [...new Set([...names.values()].flat())];
-  const filterOf = cached((scenario: GalleryScenario) =>
+  const filterOf = memoize((scenario: GalleryScenario) =>
     nameFilterOf(allNames.filter((name) => mayBeAbout(name, scenario))),
   );
   /** An edit changes few blocks, so the mentions of the others are kept. */
@@ -66,8 +66,8 @@ export function createStudyReader(gallery: Gallery, puzzles: readonly NamedPuzzl
 
   return (markdown, path) => {
     const { blocks, studyLineOf } = studyBlocks(markdown, path);
-    const foldedHeading = cached(foldedText);
-    const passageOf = cached((at: number): StudyPassage => {
+    const foldedHeading = memoize(foldedText);
+    const passageOf = memoize((at: number): StudyPassage => {
       const block = blocks[at]!;
       const line = studyLineOf(block);
       const key = [line.text, line.isHeading, line.isChapterHeading, ...line.place.chapters, ...line.parents].join(
@@ -87,7 +87,7 @@ export function createStudyReader(gallery: Gallery, puzzles: readonly NamedPuzzl
         mentions: knownMentions.get(key)!,
       };
     });
-    const candidatesOf = cached((scenario: GalleryScenario | undefined) => {
+    const candidatesOf = memoize((scenario: GalleryScenario | undefined) => {
       const mayName = scenario && filterOf(scenario);
       return blocks.flatMap(({ text, heading }, at) => {
         if (mayName?.(foldedText(text), foldedHeading(heading)) === false) return [];
@@ -114,7 +114,7 @@ export function rankPassages<T extends StudyPassage>(
   scenario: GalleryScenario,
   passages: readonly T[],
 ): T[] {
-  const isOnPath = cached((folder: string) => pathOf(gallery, folder).includes(scenario));
+  const isOnPath = memoize((folder: string) => pathOf(gallery, folder).includes(scenario));
   const chapterRankOf = ({ chapters }: StudyPassage): number => {
     if (pathFoldersOf(chapters).some((folder) => folder === scenario.chapter || isOnPath(folder)))
       return CHAPTER_RANKS.own;

@@ -9,8 +9,9 @@
  * Names are compared in composed form (NFC), because archives and macOS can decompose a letter such as “й”.
  * A name in another case matches if no file has the exact name, because Windows and macOS open such a link.
  */
-import { addTo, cached } from '../../base/collections';
+import { addTo } from '../../base/collections';
 import { foldedPath } from '../../base/file-names';
+import { memoize } from '../../base/memoize';
 import { baseName } from '../../base/relative-path';
 import { NOTES_EXTENSION, comparableName } from './notes-name';
 import { BUNDLED_PREFIX } from './notes-title';
@@ -52,7 +53,7 @@ function composedName(path: string): string {
 /** The rule lists each folder once, so it does not see later changes. */
 export function createOwnerRule(files: WorkspaceFiles): OwnerRule {
   const bundled = new Map(files.bundled.map((run) => [baseName(run), [run]]));
-  const runsIn = cached(async (folder: string) => runsByName(folder, await files.namesIn(folder)));
+  const runsIn = memoize(async (folder: string) => runsByName(folder, await files.namesIn(folder)));
   const adjacent = async (file: string, name: string): Promise<readonly string[]> =>
     (await runsIn(folderOf(file))).get(foldedPath(name)) ?? [];
   /** Resolves to the address of a run with the name as the disk spells it, or to undefined if there is no such run. */

@@ -2,6 +2,7 @@
  * Git's ignore rules below a published folder. `git check-ignore` cannot replace this: the web host has no Git, and Git
  * applies no rule inside a folder that it ignores as a whole. Addresses are those of notes-search.ts.
  */
+import { memoize } from '../../base/memoize';
 import { baseName } from '../../base/relative-path';
 import { decodeFileText } from '../../formats/io/normalize';
 import type { Disk } from '../../notes/user/notes-search';
@@ -47,24 +48,24 @@ const ANY_NAME = '\uE000';
 export function createIgnoreRules(host: PublishHost, tops: readonly string[]): IgnoreRules {
   const { disk, git, displayed } = host;
   const unchecked = new Set<string>();
-  const entriesOf = cached(async (folder) => (await disk.list(folder)) ?? []);
-  const trackedIn = cached(async (root) => git && trackedPaths(git, root));
+  const entriesOf = memoize(async (folder: string) => (await disk.list(folder)) ?? []);
+  const trackedIn = memoize(async (root: string) => git && trackedPaths(git, root));
 
-  const repositoryOf = cached(async (folder): Promise<string | undefined> => {
+  const repositoryOf = memoize(async (folder: string): Promise<string | undefined> => {
     if (await exists(`${folder}.git`)) return folder;
     const parent = parentOf(folder);
     return parent === undefined ? undefined : repositoryOf(parent);
   });
 
-  const inheritedRules = cached(async (folder): Promise<FolderRules> => {
+  const inheritedRules = memoize(async (folder: string): Promise<FolderRules> => {
     const repository = await repositoryOf(folder);
     if (repository === undefined && !tops.some((top) => folder.startsWith(top))) return NO_RULES;
     const parent = repository === folder ? undefined : parentOf(folder);
     return enter(folder, parent === undefined ? NO_RULES : await inheritedRules(parent));
   });
 
-  const rulesBelow = cached((top) => {
-    const rulesOf = cached(async (folder): Promise<FolderRules> => {
+  const rulesBelow = memoize((top: string) => {
+    const rulesOf = memoize(async (folder: string): Promise<FolderRules> => {
       if (folder === top) return topRules(top);
       const outer = await rulesOf(parentOf(folder)!);
       const ignored = await ignoredPartOf(folder, outer);
@@ -149,12 +150,4 @@ function isAbsolute(path: string): boolean {
 function parentOf(folder: string): string | undefined {
   const parent = folderOf(folder.slice(0, -1));
   return /^(?:[^/]*\/\/)?$/.test(parent) ? undefined : parent;
-}
-
-export function cached<T>(compute: (key: string) => T): (key: string) => T {
-  const results = new Map<string, T>();
-  return (key) => {
-    if (!results.has(key)) results.set(key, compute(key));
-    return results.get(key)!;
-  };
 }

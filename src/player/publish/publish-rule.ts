@@ -2,8 +2,9 @@
  * The rule of every export: a file is published only if the user named it, or if it is inside a named folder or the
  * workspace and Git does not ignore it. A symbolic link and its target must both pass.
  */
+import { memoize } from '../../base/memoize';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
-import { cached, createIgnoreRules } from './ignore-rules';
+import { createIgnoreRules } from './ignore-rules';
 import type { PublishHost } from './ignore-rules';
 
 /** The address of a folder ends with a slash. */
@@ -44,10 +45,10 @@ export async function createPublishRule(host: PublishHost, { named, workspace }:
     host,
     tops.map(({ real }) => real),
   );
-  const entriesOf = cached(async (folder) => (await host.disk.list(folder)) ?? []);
+  const entriesOf = memoize(async (folder: string) => (await host.disk.list(folder)) ?? []);
   const repositories = await Promise.all(tops.map(({ real }) => rules.repositoryOf(real)));
   const hasRepository = repositories.some((repository) => repository !== undefined);
-  return { hasRepository, exclusionOf: cached(exclusionOf), unchecked: rules.unchecked };
+  return { hasRepository, exclusionOf: memoize(exclusionOf), unchecked: rules.unchecked };
 
   async function exclusionOf(file: string): Promise<Exclusion | undefined> {
     if (file.startsWith(BUNDLED_PREFIX) || named.includes(file)) return undefined;

@@ -6,6 +6,7 @@
  * and including those that are lost to a partition or at random. A fault on a message does not affect earlier sends, so
  * a rule from one run identifies the same message in the next.
  */
+import { isMessageFault } from '../../kernel/amend';
 import type { FaultSpec, MessageRule } from '../../kernel/api/spec';
 import { KIND, nodeOf } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
@@ -17,7 +18,6 @@ export interface Message {
   readonly from: string;
   readonly to: string;
 }
-type MessageFault = Extract<FaultSpec, MessageRule>;
 
 /** Returns the message of a send, deliver or lose event. Undefined for other events and for an index out of range. */
 export function messageOf(trace: Trace, event: number): Message | undefined {
@@ -28,10 +28,6 @@ export function messageOf(trace: Trace, event: number): Message | undefined {
   if (send < 0 || trace.kind[send] !== KIND.send) return undefined;
   const { type, to } = trace.detail(send) as EventDetails['send'];
   return { send, type, from: nodeOf(trace, send), to };
-}
-
-function isMessageFault(fault: FaultSpec): fault is MessageFault {
-  return fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate';
 }
 
 /**

@@ -92,6 +92,6 @@ function indexOf(items: readonly unknown[], item: unknown, start: number): numbe
   return -1;
 }
 
-function itemsOf(value: unknown): readonly unknown[] {
+export function itemsOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }

@@ -2,18 +2,19 @@
  * Line-based helpers for a text offset. They inspect only nearby text, so editing a long file costs no more than
  * parsing it.
  */
+import { isLineBreak } from '../../base/text';
 import type { Tree } from '../parse/yaml-tree';
 
 export function lineStart(text: string, offset: number): number {
   let start = offset;
-  while (start > 0 && !isBreak(text[start - 1])) start--;
+  while (start > 0 && !isLineBreak(text[start - 1])) start--;
   return start;
 }
 
 /** Returns the end of the line, excluding the line break. */
 export function lineEnd(text: string, offset: number): number {
   let end = offset;
-  while (end < text.length && !isBreak(text[end])) end++;
+  while (end < text.length && !isLineBreak(text[end])) end++;
   return end;
 }
 
@@ -79,8 +80,4 @@ export function isBlock(text: string, tree: Tree | undefined): boolean {
 
 export function spaces(count: number): string {
   return ' '.repeat(count);
-}
-
-function isBreak(char: string | undefined): boolean {
-  return char === '\n' || char === '\r';
 }

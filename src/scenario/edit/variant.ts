@@ -15,6 +15,7 @@ import { valueAt } from '../parse/yaml-tree';
 import type { MapTree, Tree } from '../parse/yaml-tree';
 import { isEquivalentValue, isSameScenario, withoutEmpty } from './change';
 import type { Draft } from './draft';
+import { itemsOf } from './patch';
 import { renderAfterKey, renderListItem } from './render';
 import type { RenderHints } from './render';
 import { keyText, scalarSourceText } from './scalar';
@@ -194,8 +195,4 @@ function renderEntry(
     );
   });
   return [head, ...lines].join(style.eol);
-}
-
-function itemsOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }

@@ -1,4 +1,5 @@
 /** Hover documentation for the key or value under the pointer. */
+import { grouped } from '../../base/count';
 import type { Span } from '../scenario';
 import { parseDuration } from '../schema/units';
 import type { ShapeData } from '../schema/shape';
@@ -119,9 +120,5 @@ function valueHover(location: ValueLocation, { scope, library }: AnalyzedText): 
 
 function unitDoc(value: string, shape: ShapeData): string {
   const duration = shape.type === 'duration' ? parseDuration(value) : undefined;
-  return duration?.ok ? `${value} = ${groupDigits(duration.value)} µs\n\n*${rangeOf(shape)}*` : '';
-}
-
-function groupDigits(integer: number): string {
-  return String(integer).replace(/\B(?=(\d{3})+$)/g, ',');
+  return duration?.ok ? `${value} = ${grouped(duration.value)} µs\n\n*${rangeOf(shape)}*` : '';
 }

@@ -1,7 +1,8 @@
 /** Scalars of the error-tolerant YAML parser (loose-tree.ts): plain, quoted, literal and folded. */
+import { isLineBreak } from '../../base/text';
 import type { Span } from '../scenario';
 import type { ScalarTree } from '../parse/yaml-tree';
-import { isLineBreak, isSpace, type LooseScanner } from './loose-scanner';
+import { isSpace, type LooseScanner } from './loose-scanner';
 
 const FLOW_INDICATORS = ',[]{}';
 

@@ -1,4 +1,5 @@
 /** Position tracking and lookahead for the error-tolerant YAML parser (loose-tree.ts). */
+import { isLineBreak } from '../../base/text';
 
 /** A saved scanner position, for backtracking. */
 export interface ScannerMark {
@@ -127,10 +128,6 @@ export class LooseScanner {
       else return true;
     }
   }
-}
-
-export function isLineBreak(char: string | undefined): boolean {
-  return char === '\n' || char === '\r';
 }
 
 /** The start and the end of the text (undefined) count as whitespace. */

@@ -320,3 +320,7 @@ function normalizeMessage(message: string): string {
   const first = message.split('\n')[0]!.trim();
   return (first.charAt(0).toLowerCase() + first.slice(1)).replace(/\.$/, '');
 }
+
+export function stringOf(tree: Tree | undefined): string | undefined {
+  return tree?.kind === 'scalar' && typeof tree.value === 'string' ? tree.value : undefined;
+}

@@ -1,6 +1,7 @@
 /** Image export. Describes the current view to the host, rasterises the SVG that the host draws, and copies images. */
 import { mapPair } from '../../../src/base/pair';
 import type { Pair } from '../../../src/base/pair';
+import { errorMessage } from '../../../src/base/problem';
 import { packEvents } from '../../../src/rpc/event-bits';
 import type {
   PictureEvents,
@@ -171,8 +172,4 @@ function waitForFocus(): Promise<void> {
     addEventListener('focus', () => resolve(), { once: true });
     setTimeout(resolve, 1000);
   });
-}
-
-function errorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,7 +1,7 @@
 /** Collects the notes of the whole workspace, for the search and the My Notes view. */
 import type { Uri } from 'vscode';
 import { isOwnNote } from '../../../base/link-note';
-import { cached } from '../../../base/collections';
+import { memoize } from '../../../base/memoize';
 import type { NoteLocation } from '../../../notes/user/location-heading';
 import { inDateOrder, pinOf } from '../../../notes/user/pins';
 import { find } from '../../../trace/match';
@@ -33,7 +33,7 @@ export interface OwnNote extends RunHead {
 /** Resolves to the notes in the book's order of their runs, and in order of date within a run. */
 export async function ownNotes(host: Host): Promise<OwnNote[]> {
   const headOf = createRunHeads(await host.gallery());
-  const headAt = cached((address: string) => headOf(uriAt(address)));
+  const headAt = memoize((address: string) => headOf(uriAt(address)));
   const written = await mapConcurrently(await allNotesFiles(), async ({ notes, runs: [run] }): Promise<OwnNote[]> => {
     if (run === undefined) return [];
     const head = await headAt(run);

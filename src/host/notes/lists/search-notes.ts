@@ -2,7 +2,7 @@
  * “Search Notes…”: searches the user's notes, the chapter notes and the glossary while typing. A user's note opens in
  * the diagram at its event; other results open at their section.
  */
-import { QuickPickItemKind, workspace } from 'vscode';
+import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { lookUpFigures, missingTexts } from '../../../notes/book/look-up';
 import type { BookMatch } from '../../../notes/book/look-up';
@@ -15,7 +15,7 @@ import { runName } from '../../../notes/user/run-name';
 import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import { openNoteAt } from '../../open';
-import { createSearchPick } from '../../search-pick';
+import { createSearchPick, separator } from '../../search-pick';
 import type { OwnNote } from './own-notes';
 
 type Choice = QuickPickItem & { readonly see?: string; readonly note?: OwnNote };
@@ -111,10 +111,6 @@ function figureChoices(gallery: Gallery, figures: readonly BookMatch[]): Choice[
     return [{ ...choice({ title, of: note.title }, `${figure.label} · ${figure.scenarios[0]!.title}`), see }];
   });
   return [...sections, ...missingTexts(figures).map((label) => ({ label, alwaysShow: true }))];
-}
-
-function separator(label: string): Choice {
-  return { label, kind: QuickPickItemKind.Separator };
 }
 
 async function sectionsOf(host: Host): Promise<readonly NoteSection[]> {

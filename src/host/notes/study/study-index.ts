@@ -4,7 +4,7 @@
  */
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { cached } from '../../../base/collections';
+import { memoize } from '../../../base/memoize';
 import { baseName } from '../../../base/relative-path';
 import type { Gallery } from '../../../notes/gallery';
 import { isInDependency } from '../../../notes/matching/dependency-folders';
@@ -43,7 +43,7 @@ export async function studyFiles(): Promise<StudyFile[]> {
   const readmes = addresses.filter((address) => README.test(baseName(address)));
   const readmeEntries = await mapConcurrently(readmes, (address) => entryOf(address, false));
   const studyFolders = new Set(readmes.filter((_, k) => readmeEntries[k]!.introducesTheBook).map(folderOf));
-  const isStudyFolder = cached((folder: string) =>
+  const isStudyFolder = memoize((folder: string) =>
     studyFoldersOf(uriAt(folder)).some((each) => studyFolders.has(`${addressOfUri(each)}/`)),
   );
   const files = await mapConcurrently(addresses, async (address) => {
@@ -70,7 +70,7 @@ function isOwnFile(address: string): boolean {
 }
 
 function withinLimit(addresses: readonly string[]): string[] {
-  const depthOf = cached((address: string) => address.split('/').length);
+  const depthOf = memoize((address: string) => address.split('/').length);
   const nearest = addresses.toSorted((a, b) => depthOf(a) - depthOf(b)).slice(0, MAX_MARKDOWN_FILES);
   return nearest.sort();
 }

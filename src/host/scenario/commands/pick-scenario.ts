@@ -1,5 +1,5 @@
 /** “Open Scenario…”: lists the scenarios and traces of the workspace and the bundled scenarios, and searches them. */
-import { QuickPickItemKind, workspace } from 'vscode';
+import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { baseName } from '../../../base/relative-path';
 import { chaptersOf } from '../../../notes/chapters';
@@ -9,7 +9,7 @@ import type { Starter } from '../../../scenario/starters';
 import { uriOf } from '../../gallery';
 import type { ListedFile } from '../../listed-file';
 import type { Host } from '../../host';
-import { showSearchPick } from '../../search-pick';
+import { separator, showSearchPick } from '../../search-pick';
 import type { SearchChoices } from '../../search-pick';
 import { titleOf, workspaceFiles } from '../../workspace-view';
 
@@ -82,8 +82,4 @@ function bundledChoice(scenario: GalleryScenario): Choice {
     alwaysShow: true,
     file: { uri: uriOf(scenario), kind: 'scenario' },
   };
-}
-
-function separator(label: string): Choice {
-  return { label, kind: QuickPickItemKind.Separator };
 }

@@ -359,7 +359,7 @@ export function gesturePointOf(trace: Trace, event: number): GesturePoint {
   return { event, node: nodeOf(trace, event), atUs: trace.t[event]! };
 }
 
-function shortList(names: readonly string[]): string {
+export function shortList(names: readonly string[]): string {
   return names.length <= 4 ? names.join(', ') : `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
 }
 

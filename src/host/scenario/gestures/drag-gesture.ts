@@ -10,6 +10,7 @@ import { durationLiteral } from '../../../scenario/schema/units';
 import { KIND } from '../../../trace/trace';
 import type { Trace } from '../../../trace/trace';
 import type { Prompter, PickItem, NotApplicable } from './change-gesture';
+import { shortList } from './change-gesture';
 
 /** Returns how far an event can be dragged, or why it cannot be. */
 export function dragLimit(draft: Draft, trace: Trace, event: number): DragLimit {
@@ -112,8 +113,4 @@ export function partitionsAcross(dragged: readonly string[], all: readonly strin
     { label: `${first} ←✕ ${last}`, description: 'one way', value: { from: [last], to: [first] } },
   );
   return partitions;
-}
-
-function shortList(names: readonly string[]): string {
-  return names.length <= 4 ? names.join(', ') : `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`;
 }

@@ -16,6 +16,7 @@ import { inSlices } from '../../slices';
 import type { Cancellation } from '../../slices';
 import { RequestError } from '../../view/channel';
 import type { Feed, LiveRun } from '../../view/feed';
+import { untilReplaced } from '../../view/feed';
 import { readStory } from '../../view/story';
 import { outcomeOfRun, scenarioAsRun } from './outcomes';
 
@@ -41,9 +42,9 @@ export async function whyOf(run: LiveRun, feed: Pick<Feed, 'run'>, request: WhyR
   const causes =
     found &&
     violation &&
-    (await cached(found.causes, violation, () => runJob('causes', found.subject, violation, untilReplaced(run, feed))));
+    (await cached(found.causes, violation, () => runJob('causes', found.subject, violation, untilReplaced(feed, run))));
   const noted = run.notes.map((note) => note.event);
-  const isShown = await storyOf(run.trace, noted, untilReplaced(run, feed));
+  const isShown = await storyOf(run.trace, noted, untilReplaced(feed, run));
   return answerWhy(run.trace, event, isShown, violation && causes && { violation, causes }, onlyKnown);
 }
 
@@ -51,7 +52,7 @@ export async function remediesOf(run: LiveRun, feed: Pick<Feed, 'run'>, event: n
   const [violation, found] = [violationOf(run, event), resultsOf(run)];
   if (violation === undefined || found === undefined) return NO_REMEDIES;
   return cached(found.remedies, violation, () =>
-    runJob('remedies', found.subject, violation, untilReplaced(run, feed)),
+    runJob('remedies', found.subject, violation, untilReplaced(feed, run)),
   );
 }
 
@@ -61,7 +62,7 @@ export async function whyOverviewOf(run: LiveRun, feed: Pick<Feed, 'run'>): Prom
   if (found === undefined || run.code?.error !== undefined) return { safeguards: [] };
   const violation = firstViolation(found.subject.scenario, run.trace);
   if (violation !== undefined) return { violation: violation.event, safeguards: [] };
-  const cancellation = untilReplaced(run, feed);
+  const cancellation = untilReplaced(feed, run);
   const safeguards = await finished(runJob('safeguards', found.subject, undefined, cancellation));
   // The bar of a what-if already has its outcome.
   const outcome = run.info.isWhatIf ? undefined : await outcomeOfRun(run, undefined, cancellation);
@@ -91,14 +92,6 @@ function cached<T>(cache: Map<string, Promise<T>>, { id }: Violation, start: () 
   // A failing run can be shown again after it was replaced.
   result.catch(() => cache.delete(id));
   return result;
-}
-
-function untilReplaced(run: LiveRun, feed: Pick<Feed, 'run'>): Cancellation {
-  return {
-    get isCancellationRequested() {
-      return feed.run !== run;
-    },
-  };
 }
 
 async function finished<T>(job: Promise<T | undefined>): Promise<T> {
@@ -133,7 +126,7 @@ async function whyInComparison(
     sideOf(comparison, event) === 'left'
       ? [comparison.left, comparison.ofLeft, comparison.rowOfLeft]
       : [comparison.right, comparison.ofRight, comparison.rowOfRight];
-  const isShown = await storyOf(trace, [], untilReplaced(run, feed));
+  const isShown = await storyOf(trace, [], untilReplaced(feed, run));
   const answer = answerWhy(trace, events[event]!, isShown, undefined, onlyKnown);
   const inRows = <T extends { readonly event: number }>(each: T): T => ({ ...each, event: rows[each.event]! });
   return {
