@@ -12,13 +12,8 @@ export function drawFirstDifference({ scene, axis, base, left, right, rightward,
   if (scene.firstDifference === undefined) return;
   const { event, isAfter } = scene.firstDifference;
   const y = yOf(axis, event) - base + (isAfter ? OFFSET_PX : -OFFSET_PX);
-  layers.bands.path(
-    keyOf(event, PART.firstDifference),
-    'first-difference',
-    `M0 0H${round(right - left - SIGN_PX)}`,
-    left,
-    y,
-  );
+  const key = keyOf(event, PART.firstDifference);
+  layers.bands.path(key, 'first-difference', `M0 0H${round(right - left - SIGN_PX)}`, left, y);
   const x = right - SIGN_PX / 2;
   const at = rightward ? { x: y, y: x } : { x, y };
   layers.bands.text(keyOf(event, PART.origin), 'difference-sign', '≠', at.x, at.y + 5, 'middle');

@@ -105,13 +105,8 @@ function drawShared(frame: Frame, i: number, x: number, y: number): void {
   if (events.length === 0 || mainEventOf(columns, events) !== i) return;
   const kind = EVENT_KINDS[columns.kind[i]!]!;
   const receives = kind !== 'deliver' && events.some((other) => columns.kind[other] === KIND.deliver);
-  frame.layers.marks.glyph(
-    keyOf(i, PART.mark),
-    `mark dot ${kind}${receives ? ' deliver' : ''}`,
-    DOT,
-    x,
-    y - frame.base,
-  );
+  const key = keyOf(i, PART.mark);
+  frame.layers.marks.glyph(key, `mark dot ${kind}${receives ? ' deliver' : ''}`, DOT, x, y - frame.base);
 }
 
 /** Whether the edge of a block says all about a crash, a restart, a pause or a resume in a story. */

@@ -123,11 +123,6 @@ function drawEnd(frame: Frame, line: MessageLine, event: number, classes: string
   const gap = headGap(line);
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   const head = arrowHead(dx, dy, HEAD_PX);
-  layers.lines.path(
-    keyOf(event, PART.messageEnd),
-    `arrow ${classes}`,
-    head,
-    line.x2 - (dx / length) * gap,
-    y - (dy / length) * gap,
-  );
+  const key = keyOf(event, PART.messageEnd);
+  layers.lines.path(key, `arrow ${classes}`, head, line.x2 - (dx / length) * gap, y - (dy / length) * gap);
 }

@@ -93,13 +93,9 @@ export function drawEffectOrder(frame: Frame): void {
   const [first] = points;
   if (first === undefined) return;
   const widthPx = frame.ruler.widthPx(POINT_CAPTION);
+  const key = keyOf(first.event, PART.effectVerdict);
   frame.labelRequests.push({
-    label: {
-      key: keyOf(first.event, PART.effectVerdict),
-      className: 'label order',
-      text: POINT_CAPTION,
-      event: first.event,
-    },
+    label: { key, className: 'label order', text: POINT_CAPTION, event: first.event },
     priority: IMPORTANCE_OF.order,
     candidates: points.flatMap(({ x, y }) => {
       const right = { x: x + BADGE_PX + 4, y: y + 4, anchor: 'start', widthPx } as const;

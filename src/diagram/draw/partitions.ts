@@ -50,14 +50,8 @@ export function drawPartition(frame: Frame, start: number, extent: PartitionExte
     if (gaps.length > 0 && showsHeal) drawBracket(frame, heal, sides);
     // Both brackets of a long trace may be outside the window, so a line in the margin joins them.
     const d = `M0 0V${round(extent.y2 - extent.y1)}`;
-    if (!frame.whole)
-      frame.layers.bands.path(
-        keyOf(start, PART.gutterBracket),
-        'bracket',
-        d,
-        lanes.gutterPx + 4,
-        extent.y1 - frame.base,
-      );
+    const key = keyOf(start, PART.gutterBracket);
+    if (!frame.whole) frame.layers.bands.path(key, 'bracket', d, lanes.gutterPx + 4, extent.y1 - frame.base);
   }
   // A wall shows the sides by itself, unless some lanes are on neither. So does a bracket that joins two lanes.
   const isEvident = wallX === undefined ? sides.length === 2 && gaps[0]?.direction === 0 : sides.length === lanes.count;

@@ -52,13 +52,9 @@ export function drawPins(frame: Frame): void {
       // A segment that starts above the window is labelled at the top.
       const y = Math.max(y1, top) - base;
       const right = { x: x + WIDTH_PX + 3, anchor: 'start', widthPx } as const;
+      const key = keyOf(event, PART.pin) + number * FRACTION.perTrack;
       frame.labelRequests.push({
-        label: {
-          key: keyOf(event, PART.pin) + number * FRACTION.perTrack,
-          className: 'label pin',
-          text: fitted,
-          event,
-        },
+        label: { key, className: 'label pin', text: fitted, event },
         priority: IMPORTANCE_OF.pin,
         candidates: [11, 20, 3].filter((down) => down < y2 - y1 + 6).map((down) => ({ ...right, y: y + down })),
         rightward: [12, 23].map((down) => ({ ...right, x: y + 1, y: x + WIDTH_PX + down })),

@@ -46,6 +46,7 @@ export const PART = {
 
 /** Fractions distinguish the shapes of one part. A `per…` fraction is multiplied by an index. */
 export const FRACTION = {
+  quorumLabel: 0.1,
   overlapLabel: 0.2,
   outline: 0.5,
   overlap: 0.6,

@@ -61,13 +61,9 @@ export function requestLossLabel(frame: Frame, line: MessageLine, event: number)
   const candidates = inOrder.filter((box) =>
     box === left ? left.x - widthPx > frame.left : box !== right || right.x + widthPx < frame.right,
   );
+  const key = keyOf(event, PART.fate);
   frame.labelRequests.push({
-    label: {
-      key: keyOf(event, PART.fate),
-      className: line.fate === 'lost' ? 'label lose' : 'label quiet',
-      text,
-      event,
-    },
+    label: { key, className: line.fate === 'lost' ? 'label lose' : 'label quiet', text, event },
     priority: IMPORTANCE.lose,
     candidates,
     rightward: candidatesAround(y, line.x2, 14, widthPx, line.reason === 'receiver-down'),

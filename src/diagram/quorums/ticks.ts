@@ -95,20 +95,15 @@ function drawRow(frame: Frame, event: number, row: QuorumRow): void {
   }
   const [left, right] = [Math.min(...xs), Math.max(...xs)];
   if (right > left) {
-    layers.lines.path(
-      keyOf(event, PART.quorum) + FRACTION.outline,
-      `quorum-line ${look}`,
-      `M0 0H${round(right - left)}`,
-      left,
-      top,
-    );
+    const shapeKey = keyOf(event, PART.quorum) + FRACTION.outline;
+    layers.lines.path(shapeKey, `quorum-line ${look}`, `M0 0H${round(right - left)}`, left, top);
     frame.obstacles.push({ left, right, top: top - 1, bottom: top + 1 });
     frame.rowSpaces.push({ event, abovePx: CLEARANCE_PX, belowPx: CLEARANCE_PX });
   }
   // “1 refused” would contradict a lane on which all nodes refuse.
   const isShownByTicks = scene.columns.kind[event] === KIND.decide && hasTick(frame, xs[0]!, y);
   if (row.text !== '' && !isShownByTicks && (row.granted.length > 0 || partly(row.refused).length === 0))
-    requestLabel(frame, event, 0.1, 'quorum', row.text, scene.columns.node[event]!, top);
+    requestLabel(frame, event, 'quorum', row.text, scene.columns.node[event]!, top);
   if (row.state === 'reached') drawOverlap(frame, event, row, top);
 }
 
@@ -145,15 +140,7 @@ function drawOverlap(frame: Frame, event: number, row: QuorumRow, bottom: number
   const comparison = overlapText(scene, event, row);
   if (overlap === undefined || comparison === '' || isViewOfNode(frame) || isHidden(axis.rows, overlap.event)) return;
   if (overlap.shared.length === 0)
-    return requestLabel(
-      frame,
-      event,
-      FRACTION.overlapLabel,
-      'disjoint',
-      comparison,
-      scene.columns.node[event]!,
-      bottom,
-    );
+    return requestLabel(frame, event, 'disjoint', comparison, scene.columns.node[event]!, bottom);
   const shared = nodesOf(frame, overlap.shared).filter((each) => isLaneIn(frame, each));
   const earlier = yOf(axis, overlap.event) - frame.base;
   const isJoined = frame.whole && bottom - earlier <= MAX_JOINED_PX;
@@ -162,28 +149,14 @@ function drawOverlap(frame: Frame, event: number, row: QuorumRow, bottom: number
   const d = `M${-r} 0a${r} ${r} 0 0 1 ${2 * r} 0v${round(bottom - top)}a${r} ${r} 0 0 1 ${-2 * r} 0z`;
   for (const each of shared) {
     const x = laneX(frame.lanes, each);
-    frame.layers.lines.path(
-      keyOf(event, PART.quorum) + FRACTION.overlap + each * FRACTION.perLane,
-      'quorum-overlap',
-      d,
-      x,
-      top,
-    );
+    const shapeKey = keyOf(event, PART.quorum) + FRACTION.overlap + each * FRACTION.perLane;
+    frame.layers.lines.path(shapeKey, 'quorum-overlap', d, x, top);
     frame.obstacles.push({ left: x - r, right: x + r, top: bottom - r, bottom: bottom + r });
     if (isJoined) frame.obstacles.push({ left: x - r, right: x + r, top: top - r, bottom });
   }
   const text = isJoined ? 'in both quorums' : comparison;
   if (shared.length > 0 && frame.whole)
-    requestLabel(
-      frame,
-      event,
-      FRACTION.overlapLabel,
-      'overlap',
-      text,
-      shared[0]!,
-      isJoined ? (top + bottom) / 2 : bottom - r,
-      [-r, r],
-    );
+    requestLabel(frame, event, 'overlap', text, shared[0]!, isJoined ? (top + bottom) / 2 : bottom - r, [-r, r]);
 }
 
 /** Returns the visible lanes that have only nodes with these names. */
@@ -196,8 +169,7 @@ function nodesOf({ lanes, scene }: Frame, names: readonly string[]): number[] {
 function requestLabel(
   frame: Frame,
   event: number,
-  fraction: number,
-  look: string,
+  look: 'quorum' | 'disjoint' | 'overlap',
   text: string,
   node: number,
   y: number,
@@ -205,6 +177,7 @@ function requestLabel(
 ): void {
   const x = laneX(frame.lanes, node);
   const widthPx = frame.ruler.widthPx(text) * BOLD_WIDTH_FACTOR;
+  const fraction = look === 'quorum' ? FRACTION.quorumLabel : FRACTION.overlapLabel;
   const below = y + (frame.scene.columns.kind[event] === KIND.quorum ? 0 : TICK_PX + 4);
   frame.labelRequests.push({
     label: { key: keyOf(event, PART.quorum) + fraction, className: `label ${look}`, text, event },
