@@ -27,9 +27,10 @@ export function sameOutcomeOf({ world }: Pick<Scenario, 'world'>): string | unde
   return Object.values(CHECKED_LESSONS).find(({ setup }) => setup === hash)?.line;
 }
 
-/** Hashes all input that determines the events of a bundled model. */
+/** Hashes all input that determines the events of a bundled model. It omits defaults, so a new parameter keeps it. */
 export function setupHash({ title: _title, model, ...setup }: WorldSpec): string {
+  const changed = Object.entries(setup.params).filter(([name, value]) => value !== model.params[name]?.default);
   const digest = createDigest();
-  digest.update(canonicalText({ model: model.id, ...setup } as unknown as Plain));
+  digest.update(canonicalText({ model: model.id, ...setup, params: Object.fromEntries(changed) } as unknown as Plain));
   return digest.hex();
 }

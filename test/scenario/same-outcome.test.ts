@@ -27,6 +27,14 @@ it('stays if only the text about the run changes', () => {
   expect(sameOutcomeOf(parsed('reply-lost', (text) => text.replace(/^title: .*/m, 'title: Mine')))).toMatch(LINE);
 });
 
+it('stays if the model gets a new parameter, unless the run changes that parameter', () => {
+  const { world } = parsed('reply-lost');
+  const added = { type: 'boolean', default: false, summary: 'A new parameter.' } as const;
+  const model = { ...world.model, params: { ...world.model.params, added } };
+  expect(sameOutcomeOf({ world: { ...world, model, params: { ...world.params, added: false } } })).toMatch(LINE);
+  expect(sameOutcomeOf({ world: { ...world, model, params: { ...world.params, added: true } } })).toBeUndefined();
+});
+
 describe('a changed run has no line', () => {
   it.each([
     ['fault', 'type: Reply, from: shop, to: alice, nth: 1', 'type: Reply, from: shop, to: alice, nth: 2'],
