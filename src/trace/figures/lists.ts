@@ -1,11 +1,11 @@
 /** Reads a `boxes` figure whose entries are lists in the state. The cost does not depend on the length of a list. */
-import { entriesOf } from '../../base/persistent';
-import { deepEqual, isRecord } from '../../base/plain';
+import { deepEqual } from '../../base/plain';
 import { statesOf } from '../state/state-index';
 import { KIND, labelOf } from '../trace';
 import type { BoxesFigure, BoxesRow, Plain, Trace } from '../trace';
-import { colourCode } from './data';
-import type { Box, BoxesData, BoxesRowData, Look } from './data';
+import type { Box, BoxesData, BoxesRowData } from './data';
+import { createListEntries } from './list-entries';
+import type { ListEntries, Lists } from './list-entries';
 import {
   MAX_SHORT_LIST,
   bodyOf,
@@ -19,28 +19,13 @@ import {
   visibleNodes,
 } from './reader';
 import type { Emit, FigureReader, ListContext, Viewer } from './reader';
-import { isList, member, numberAt, pathsIn, textOf, valueAt } from './values';
-import type { Values } from './values';
-
-/** Gray for the first term, and the other colours that no client has. */
-const TERM_COLOURS = [5, 3, 4];
+import { member, valueAt } from './values';
 
 /** Numbers of changed entries in the small form, and of entries in the large form. */
 const LANE_ENTRIES = 2;
 const LARGE_ENTRIES = 12;
 /** Number of lost entries that are shown. */
 const LOST_ENTRIES = 2;
-const MAX_RECENT = 256;
-
-/** The lists of one row of one node. `pending` continues `list`. */
-interface Lists {
-  readonly list: readonly Plain[];
-  readonly pending: readonly Plain[];
-  readonly lost: readonly Plain[];
-  readonly length: number;
-  readonly safe: number;
-  readonly marks: readonly { readonly word: string; readonly at: number }[];
-}
 
 interface ChangedEntry {
   readonly box: Box;
@@ -54,13 +39,10 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     ...rows.flatMap(({ list, safe, pending, lost }) => [list, safe, pending, lost]),
     ...(figure.marks ?? []).map(({ field }) => field),
   ]);
-  const usesKey = pathsIn(figure.say).includes('key');
+  const source = createListEntries(figure);
+  const { listsOf, entriesAt, boxOf, boxesOf, withColour } = source;
   /** By node and row: the last lists, their time, and the lists before that instant. */
   const latest = new Map<number, { readonly lists: Lists; readonly t: number; readonly earlier: Lists | undefined }>();
-  /** The boxes of recent entries, which are drawn again with each later entry. */
-  const recent = new Map<Plain, { [K in Look]?: Box }>();
-  /** The terms of the entries, numbered in order of appearance, which selects their colours in the large form. */
-  const terms = new Map<Box['note'], number>();
   /** The reports of deleted entries, and the number of entries that each covers. */
   const deletions: { readonly event: number; readonly count: number }[] = [];
 
@@ -76,48 +58,6 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     at,
   };
 
-  function listsOf(row: BoxesRow, values: Values): Lists {
-    const [list, pending] = [entriesAt(row.list, values), entriesAt(row.pending, values)];
-    return {
-      list,
-      pending,
-      lost: entriesAt(row.lost, values),
-      length: list.length + pending.length,
-      safe: row.safe === undefined ? list.length : row.safe === false ? 0 : (numberAt(row.safe, values) ?? 0),
-      marks: (figure.marks ?? []).map(({ field, word }) => ({ word, at: numberAt(field, values) ?? 0 })),
-    };
-  }
-
-  function entriesAt(path: string | undefined, values: Values): readonly Plain[] {
-    const value = valueAt(path, values);
-    if (value === undefined || value === null || value === '') return [];
-    if (isList(value)) return value;
-    if (!isRecord(value) || !(usesKey || Object.values(value).every(isRecord))) return [value];
-    return entriesOf(value).map(([key, item]): Plain => (isRecord(item) ? { key, ...item } : { key, value: item }));
-  }
-
-  function boxOf(entry: Plain, look: Look): Box {
-    let byLook = recent.get(entry);
-    if (byLook === undefined) {
-      if (recent.size > MAX_RECENT) recent.clear();
-      const term = figure.colour === undefined ? undefined : member(entry, figure.colour);
-      const note = typeof term === 'number' ? `${figure.colour} ${term}` : undefined;
-      if (note !== undefined && !terms.has(note)) terms.set(note, terms.size);
-      recent.set(entry, (byLook = { safe: { text: textOf(figure.say, entry), look: 'safe', note } }));
-    }
-    return (byLook[look] ??= { ...byLook.safe!, look });
-  }
-
-  /** Returns the boxes of the positions [from, to). */
-  function boxesOf({ list, pending, length, safe }: Lists, from: number, to: number): Box[] {
-    const boxes: Box[] = [];
-    for (let k = Math.max(0, from); k < Math.min(to, length); k++)
-      boxes.push(
-        k < list.length ? boxOf(list[k]!, k < safe ? 'safe' : 'pending') : boxOf(pending[k - list.length]!, 'pending'),
-      );
-    return boxes;
-  }
-
   function readRow(event: number, part: number, lists: Lists): void {
     const slot = trace.node[event]! * rows.length + part;
     const previous = latest.get(slot);
@@ -132,7 +72,7 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       (before === undefined ? lists.length > 0 : hasNewEntry(before, lists));
     if (!isNew && (before === undefined || hasSamePositions(before, lists))) return;
     const { name } = rows[part]!;
-    const entries = withDisplaced(changedEntries(earlier, lists), earlier, lists);
+    const entries = withDisplaced(changedEntries(source, earlier, lists), earlier, lists);
     const changed = [...entries.map(({ box }) => box), ...removed];
     const boxes = changed.length > 0 || earlier === undefined ? changed : otherChange(earlier, lists);
     const named = name === undefined || boxes.length === 0 ? boxes : [plain(name), ...boxes];
@@ -164,19 +104,6 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
     const moved = now.marks.find(({ at }, k) => at !== before.marks[k]!.at);
     if (moved !== undefined) return [plain(`${moved.word} ${moved.at}`)];
     return figure.queue === true && now.length > 0 ? [plain(`length ${now.length}`)] : [];
-  }
-
-  /** Returns the last entries that are new or have become safe. An entry that only moves has not changed. */
-  function changedEntries(before: Lists | undefined, now: Lists): readonly ChangedEntry[] {
-    const from = Math.max(0, now.length - LARGE_ENTRIES);
-    const old = before === undefined ? [] : boxesOf(before, from, now.length + LARGE_ENTRIES);
-    const entries = boxesOf(now, from, now.length).map((box, k) => ({ box, position: from + k }));
-    const changed = entries.filter(({ box }) => {
-      const at = old.findIndex((each) => each.text === box.text && each.look === box.look && each.note === box.note);
-      if (at >= 0) old.splice(at, 1);
-      return at < 0;
-    });
-    return changed.slice(-LANE_ENTRIES);
   }
 
   /** Adds the entry that follows an insertion into a queue. Without it, the lane would show the order of arrival. */
@@ -261,7 +188,7 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
           ? { boxes: boxesOf(lists, 0, LARGE_ENTRIES) }
           : {
               from,
-              boxes: comparedBoxes(lists, from, peers, mustBeComplete).map((box, k): Box =>
+              boxes: comparedBoxes(source, lists, from, peers, mustBeComplete).map((box, k): Box =>
                 from + k < deleted ? { ...box, look: 'lost', note: 'deleted' } : box,
               ),
               safe: typeof row.safe === 'string' ? lists.safe : undefined,
@@ -273,33 +200,41 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
         ? [main]
         : [main, { name: '', detail: head.words.lost, boxes: lost, length: lists.lost.length }];
     });
-    // The lanes colour an entry by its writer, so a term never has the colour of a client.
-    const withColour = (box: Box): Box =>
-      terms.has(box.note)
-        ? { ...box, colour: colourCode('owner', TERM_COLOURS[terms.get(box.note)! % TERM_COLOURS.length]!) }
-        : box;
     const coloured = data.map((row) => ({ ...row, boxes: row.boxes.map(withColour) }));
     return { is: 'boxes', ...head, omitted, first: figure.first ?? 1, rows: coloured };
   }
+}
 
-  /** Returns a row's boxes, and marks where it contradicts or lacks an entry that is safe on a peer. */
-  function comparedBoxes(
-    lists: Lists,
-    from: number,
-    peers: readonly { readonly lists: Lists }[],
-    mustBeComplete: boolean,
-  ): readonly Box[] {
-    const boxes = boxesOf(lists, from, from + LARGE_ENTRIES);
-    for (let k = Math.max(from, lists.safe); k < from + LARGE_ENTRIES; k++) {
-      const committed = peers.find((peer) => k < Math.min(peer.lists.safe, peer.lists.list.length))?.lists.list[k];
-      if (committed === undefined) break;
-      if (k < lists.list.length && !deepEqual(lists.list[k], committed))
-        boxes[k - from] = boxOf(lists.list[k]!, 'lost');
-      else if (k >= lists.length && mustBeComplete)
-        boxes[k - from] = { text: `${boxOf(committed, 'lost').text} is missing`, look: 'lost' };
-    }
-    return boxes;
+/** Returns the last entries that are new or have become safe. An entry that only moves has not changed. */
+function changedEntries({ boxesOf }: ListEntries, before: Lists | undefined, now: Lists): readonly ChangedEntry[] {
+  const from = Math.max(0, now.length - LARGE_ENTRIES);
+  const old = before === undefined ? [] : boxesOf(before, from, now.length + LARGE_ENTRIES);
+  const entries = boxesOf(now, from, now.length).map((box, k) => ({ box, position: from + k }));
+  const changed = entries.filter(({ box }) => {
+    const at = old.findIndex((each) => each.text === box.text && each.look === box.look && each.note === box.note);
+    if (at >= 0) old.splice(at, 1);
+    return at < 0;
+  });
+  return changed.slice(-LANE_ENTRIES);
+}
+
+/** Returns a row's boxes, and marks where it contradicts or lacks an entry that is safe on a peer. */
+function comparedBoxes(
+  { boxOf, boxesOf }: ListEntries,
+  lists: Lists,
+  from: number,
+  peers: readonly { readonly lists: Lists }[],
+  mustBeComplete: boolean,
+): readonly Box[] {
+  const boxes = boxesOf(lists, from, from + LARGE_ENTRIES);
+  for (let k = Math.max(from, lists.safe); k < from + LARGE_ENTRIES; k++) {
+    const committed = peers.find((peer) => k < Math.min(peer.lists.safe, peer.lists.list.length))?.lists.list[k];
+    if (committed === undefined) break;
+    if (k < lists.list.length && !deepEqual(lists.list[k], committed)) boxes[k - from] = boxOf(lists.list[k]!, 'lost');
+    else if (k >= lists.length && mustBeComplete)
+      boxes[k - from] = { text: `${boxOf(committed, 'lost').text} is missing`, look: 'lost' };
   }
+  return boxes;
 }
 
 function hasNewEntry(before: Lists, now: Lists): boolean {
