@@ -69,24 +69,29 @@ export async function readRecording(args: Args, io: Io, options: ReadOptions = {
   const head = named === undefined ? await readHead(source) : undefined;
   let format = named ?? detectFormat(head!);
   const isGuess = format === undefined || format.isGuess === true;
-  const patterns = isGuess || format!.id === 'files' || format!.id === CLUSTER_LOG ? await readPatterns(args, io) : [];
+  const patterns = isGuess || usesPatterns(format!) ? await readPatterns(args, io) : [];
   if (isGuess && head !== undefined && patterns.length > 0) format = detectFormat(head, patterns);
   if (format === undefined) {
     const { message, isLog, line = 1, column = 1 } = explainNoFormat(head!);
     return isLog === true && options.reportOnly === true ? fail(NO_PATTERN) : fail(message, `:${line}:${column}`);
   }
-  if (options.reportOnly === true && format.hasSpans !== true && format.id !== 'files' && format.id !== CLUSTER_LOG)
-    return fail(
-      format.isGuess === true
-        ? NO_PATTERN
-        : `this file has no spans; its format is “${format.title}”. Draw it with \`faultline convert\``,
-    );
+  if (options.reportOnly === true && format.hasSpans !== true && !usesPatterns(format))
+    return fail(noReportText(format));
   if (size > MAX_INPUT_MB * 1024 * 1024 && !LINE_BASED_FORMATS.has(format.id))
     return fail(`the file has ${Math.round(size / 1024 / 1024)} MB; at most ${MAX_INPUT_MB} MB can be opened`);
   const filesFormat = isJoined && requested !== undefined ? { filesFormat: requested } : {};
   const reader = format.read!({ fileName: basename(path), patterns, ...filesFormat, ...options });
   await feed(reader, source, io);
   return { displayPath, format, reader };
+}
+
+function usesPatterns({ id }: Format): boolean {
+  return id === 'files' || id === CLUSTER_LOG;
+}
+
+function noReportText(format: Format): string {
+  if (format.isGuess === true) return NO_PATTERN;
+  return `this file has no spans; its format is “${format.title}”. Draw it with \`faultline convert\``;
 }
 
 /** Prints the problems of a recording, and returns true if one of them is an error. */

@@ -69,9 +69,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const report = experiments
     ? reportFrom(experiments, trace, steps)
     : draft && (yield* reportOf(draft.scenario, trace, steps));
-  const sentence = sentenceOf(trace);
-  const isFailure = sentence ? sentence.kind === 'failure' : report?.violation !== undefined;
-  const remedies = report && isFailure && isWhole && isShort(run) ? remediesOf(report) : undefined;
+  const remedies = report && isFailure(trace, report) && isWhole && isShort(run) ? remediesOf(report) : undefined;
   const shownNotes = notes.filter(({ event }) => event < 0 || (event >= first && event <= last));
   return {
     id: slugOf(name),
@@ -90,6 +88,11 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
       whatIf: options.hasWhatIfs && draft && report ? whatIfBaseOf(draft, report) : undefined,
     },
   };
+}
+
+function isFailure(trace: Trace, report: WhyReport): boolean {
+  const sentence = sentenceOf(trace);
+  return sentence ? sentence.kind === 'failure' : report.violation !== undefined;
 }
 
 function summaryHtml(scenario: Scenario): string {

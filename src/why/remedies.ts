@@ -75,13 +75,9 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
       rejections.push(`With ${name}, this run has no such violation, but ${undone}.`);
       continue;
     }
-    const violates = [...(trial?.violated.keys() ?? [])].filter((id) => !lab.violated.has(id));
+    const violates = trial === undefined ? [] : [...trial.violated.keys()].filter((id) => !lab.violated.has(id));
     const unfinished = undone ?? (run && (yield* unfinishedWork(run)));
-    const tradeOffs = [
-      unfinished && `With the faults of this run, ${unfinished}.`,
-      violates.length > 0 && `This run then violates ${listText(violates)}.`,
-    ];
-    const text = [effect, condition, cost, ...tradeOffs].filter(Boolean).join(' ');
+    const text = [effect, condition, cost, ...tradeOffsOf(unfinished, violates)].filter(Boolean).join(' ');
     const scenario = remedyScenarioOf(choice, changed, violation.id);
     const opensScenario = scenario !== undefined && run !== undefined && !demonstrates(run, choice, lab);
     changes.push({
@@ -97,6 +93,11 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
   }
   const limits = lab.isAsWritten ? [] : limitsOf(world, relevant, violation, changes.length > 0);
   return { changes, remarks: [...rejections, ...limits] };
+}
+
+function* tradeOffsOf(unfinished: string | undefined, violates: readonly string[]): Generator<string> {
+  if (unfinished) yield `With the faults of this run, ${unfinished}.`;
+  if (violates.length > 0) yield `This run then violates ${listText(violates)}.`;
 }
 
 /** Omits the choices that neither a run nor `isRuledOut` checks, unless the violation needs its original causes. */

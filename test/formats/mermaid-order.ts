@@ -133,16 +133,17 @@ function ruleFor(trace: Trace, a: Shown, b: Shown): string | undefined {
     if (!isStart(a) && b.line.text.includes('delayed: ')) return 'delay';
     if (a.is === 'send' && isClient(a) && isClient(b) && !isToClient(trace, a.event)) return 'overlap';
   }
-  if (trace.node[a.event] === trace.node[b.event]) {
-    if (a.is !== 'send') return 'lane';
-    // The note of a handler stands above its messages.
-    return b.is === 'note' && !b.line.events.includes(a.event) ? 'lane' : undefined;
-  }
+  if (trace.node[a.event] === trace.node[b.event]) return isOrderedInLane(a, b) ? 'lane' : undefined;
   if (!isTimed) return undefined;
   if (isClient(a) && isClient(b) && !isStart(a) && isStart(b)) return 'clients';
   if (a.is === 'note' && b.is === 'note') return 'notes';
   if ((isFault(a) && isStart(b)) || (isFault(b) && !isStart(a))) return 'fault';
   return undefined;
+}
+
+/** The note of a handler stands above its messages. */
+function isOrderedInLane(a: Shown, b: Shown): boolean {
+  return a.is !== 'send' || (b.is === 'note' && !b.line.events.includes(a.event));
 }
 
 function isToClient(trace: Trace, send: number): boolean {

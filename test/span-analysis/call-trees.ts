@@ -150,13 +150,7 @@ export function simulate(choose: (n: number) => number): Simulated {
     if (how === 'timeout' || how === 'reset')
       fail(first.outer, `${word()}: ${how === 'reset' ? 'ECONNRESET' : 'timed out'}`);
     const executed = server(first.inner, at + 6, service, path);
-    const fate = how === 'reset' ? 'early' : pick(['late', 'ends at the disconnect', 'cancelled']);
-    const write = fate === 'cancelled' ? undefined : insert(executed, fate === 'early' ? at + 10 : gaveUp + 60);
-    if (write === undefined) {
-      fail(query(executed, at + 8, undefined, first.inner.end - at - 7), 'context canceled');
-      finish(executed, first.inner.end + 2, 499);
-    } else finish(executed, fate === 'ends at the disconnect' ? first.inner.end + 2 : write.end + 2, 200);
-    const isLate = write !== undefined && fate !== 'early';
+    const { write, isLate } = executeUnanswered(executed, first.inner.end);
 
     const next = pick(['retry', 'retry', 'replica', 'refused retry', 'fallback']);
     const isRetried = next !== 'fallback';
@@ -180,6 +174,16 @@ export function simulate(choose: (n: number) => number): Simulated {
     else if (twice) truth.push(`duplicate ${executed.id},${again.id}`);
     else if (write !== undefined) truth.push(`write ${write.id}`);
     return query(parent, gaveUp + 42);
+
+    function executeUnanswered(executed: SimulatedSpan, disconnect: number) {
+      const fate = how === 'reset' ? 'early' : pick(['late', 'ends at the disconnect', 'cancelled']);
+      const write = fate === 'cancelled' ? undefined : insert(executed, fate === 'early' ? at + 10 : gaveUp + 60);
+      if (write === undefined) {
+        fail(query(executed, at + 8, undefined, disconnect - at - 7), 'context canceled');
+        finish(executed, disconnect + 2, 499);
+      } else finish(executed, fate === 'ends at the disconnect' ? disconnect + 2 : write.end + 2, 200);
+      return { write, isLate: write !== undefined && fate !== 'early' };
+    }
   }
 
   function transaction(parent: SimulatedSpan, at: number): Step {

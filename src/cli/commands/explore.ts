@@ -201,18 +201,15 @@ async function exploreFaults(
     ...(shrunk.moved?.length && { moved: shrunk.moved.map(({ client, op, atUs }) => ({ client, op, atUs })) }),
     written: written ?? null,
   };
+  const faults = faultSentences(shrunk).map((line) => `  ${line}`);
   if (json) await io.out(`${JSON.stringify({ ...report, found: failure }, null, 1)}\n`);
-  else
-    await io.out(
-      formatLines([
-        message,
-        ...faultSentences(shrunk).map((line) => `  ${line}`),
-        ...(written === undefined
-          ? []
-          : [...(isBugInOwnCode && !args.has('as-test') ? [AS_TEST_HINT] : []), `Written: ${written}`]),
-      ]),
-    );
+  else await io.out(formatLines([message, ...faults, ...writtenLines(written, isBugInOwnCode, args)]));
   return statusAfterWrite(io, output, found.defect === undefined ? EXIT.notHeld : EXIT.defect);
+}
+
+function writtenLines(written: string | undefined, isBugInOwnCode: boolean, args: Args): readonly string[] {
+  if (written === undefined) return [];
+  return [...(isBugInOwnCode && !args.has('as-test') ? [AS_TEST_HINT] : []), `Written: ${written}`];
 }
 
 /** An interleaving has no timing, so this reproduces the failure with delayed messages and writes that scenario. */

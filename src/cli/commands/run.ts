@@ -127,12 +127,15 @@ async function runOne(
       ? await (format === 'svg' ? storySvg : storyMermaid)(named, outcome.trace, options)
       : formatById(format)!.write!(outcome.trace, options);
     for (const chunk of chunks) await io.out(chunk);
-    if (!held && error === undefined)
-      for (const { ok, text, found, detail } of outcome.expectations)
-        if (!ok) printDiagnostic(io, `${displayPath}: expectation not met: ${text} (${detail ?? `${found} found`})`);
+    if (error === undefined) reportUnmetExpectations(io, displayPath, outcome);
   }
   if (error !== undefined || tableError !== undefined) return EXIT.wrongInput;
   return held ? EXIT.ok : EXIT.notHeld;
+}
+
+function reportUnmetExpectations(io: Io, displayPath: string, outcome: Outcome): void {
+  for (const { ok, text, found, detail } of outcome.expectations)
+    if (!ok) printDiagnostic(io, `${displayPath}: expectation not met: ${text} (${detail ?? `${found} found`})`);
 }
 
 function summary(displayPath: string, outcome: Outcome, tableResult: TableResult | undefined): string {

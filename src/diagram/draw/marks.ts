@@ -13,6 +13,7 @@ import type { Frame } from '../frame/frame';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
 import { shownSentence, recovers } from '../content/sentence';
 import { isLabelDeferred, markLabel } from '../content/mark-label';
+import type { MarkLabel } from '../content/mark-label';
 import { arrowTextsAt } from '../labels/arrows-at-mark';
 import { markAt } from '../content/calls';
 import { mainEventOf } from '../structure/moments';
@@ -127,10 +128,9 @@ function requestMarkLabel(frame: Frame, i: number, kind: EventKind, x: number, y
   if (frame.whole && kind === 'deliver' && !isNoted && sharesDotWithAccepted(frame, i)) return;
   const label = markLabel(frame, i, () => arrowTextsAt(frame, i));
   if (label === undefined) return;
-  const { text: fullText, isPhrase, isLate } = label;
-  const roleClass = kind === 'state' && isPhrase ? roleClassAt(frame, i) : undefined;
+  const { text: fullText, isPhrase } = label;
   const lane = laneX(lanes, scene.columns.node[i]!);
-  const className = `label ${kind === 'violation' && recovers(scene, i) ? 'quiet' : kind}${isLate ? ' late' : ''}${roleClass === undefined ? '' : ` ${roleClass}`}`;
+  const className = labelClass(frame, i, kind, label);
   const request = {
     label: { key: keyOf(i, PART.text), className, text: fullText, event: i },
     priority: isPhrase ? Math.max(IMPORTANCE_OF.description, IMPORTANCE[kind]) : IMPORTANCE[kind],
@@ -165,6 +165,12 @@ function requestMarkLabel(frame: Frame, i: number, kind: EventKind, x: number, y
   if (text !== fullText && onRight && !frame.rightward && crowd + 16 + fullPx < frame.right - EDGE_PX)
     candidates.unshift({ ...right, widthPx: fullPx, text: fullText, clear: true });
   frame.labelRequests.push({ label: { ...request.label, text }, priority: request.priority, candidates });
+}
+
+function labelClass(frame: Frame, i: number, kind: EventKind, { isPhrase, isLate }: MarkLabel): string {
+  const roleClass = kind === 'state' && isPhrase ? roleClassAt(frame, i) : undefined;
+  const kindClass = kind === 'violation' && recovers(frame.scene, i) ? 'quiet' : kind;
+  return `label ${kindClass}${isLate ? ' late' : ''}${roleClass === undefined ? '' : ` ${roleClass}`}`;
 }
 
 /** Whether an ignored message ends at one dot with an accepted one of its type. “ignored” would seem to apply to both. */

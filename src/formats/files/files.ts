@@ -125,18 +125,21 @@ interface Selection {
   readonly files: readonly StoredFile[];
 }
 
-/** Chooses the format, the files that have it and their patterns, and reports the other files. */
+/**
+ * Chooses the format, the files that have it and their patterns, and reports the other files. For example, two etcd
+ * logs, an empty log and a PNG give a cluster log with the three logs and etcd's patterns. The PNG is reported.
+ */
 function* selectFiles(
   all: readonly StoredFile[],
-  { filesFormat, pattern, delimiter, patterns: userPatterns = [], reportOnly = false }: ReadOptions,
+  options: ReadOptions,
   registry: Registry,
   { error, hole, note }: ReadContext,
 ): Generator<void, (Selection & { readonly patterns: readonly LogPatterns[] }) | undefined> {
+  const { patterns: userPatterns = [], reportOnly = false } = options;
   const nonEmpty = all.filter((file) => /\S/.test(headText(file)));
   const texts = nonEmpty.filter((file) => !headText(file).startsWith(NOT_TEXT));
   if (texts.length === 0) return void error(`the files are ${nonEmpty.length === 0 ? 'empty' : 'not text'}`);
-  const id = filesFormat ?? ((pattern ?? delimiter) === undefined ? undefined : 'shiviz');
-  const requested = id === undefined || id === 'files' ? undefined : registry.byId(id);
+  const requested = requestedFormat(options, registry);
   const formats: (Format | undefined)[] = [];
   for (const file of texts) yield void formats.push(requested ?? registry.detect(headOfText(headText(file))));
   const logs = texts.filter((_, n) => isLog(formats[n]) || formats[n]!.isGuess === true);
@@ -158,6 +161,12 @@ function* selectFiles(
   const omitted = nonEmpty.filter((file) => !files.includes(file));
   if (omitted.length > 0) hole(omittedText(omitted));
   return { format, files, patterns };
+}
+
+/** A pattern or a delimiter implies a log with vector clocks. */
+function requestedFormat({ filesFormat, pattern, delimiter }: ReadOptions, registry: Registry): Format | undefined {
+  const id = filesFormat ?? ((pattern ?? delimiter) === undefined ? undefined : 'shiviz');
+  return id === undefined || id === 'files' ? undefined : registry.byId(id);
 }
 
 /** Vector clocks may be evident only in the logs of several hosts together. */

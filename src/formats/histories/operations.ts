@@ -55,9 +55,10 @@ export function* addOperations(
       continue;
     }
     const node = builder.node(isNumbered ? `process ${process}` : process);
+    const call = { f, ...(key === undefined ? {} : { key }) };
     if (line['type'] === 'invoke') {
       op++;
-      const detail = { op, f, ...(key === undefined ? {} : { key }), ...(hasArgument(f, value) ? { value } : {}) };
+      const detail = { op, ...call, ...(hasArgument(f, value) ? { value } : {}) };
       open.set(process, { row: builder.add(now, node, KIND.invoke, -1, detail), op, f, value, key });
       continue;
     }
@@ -68,13 +69,7 @@ export function* addOperations(
       op++;
       if (line['type'] !== 'ok') continue;
       missingInvocations++;
-      invocation = {
-        row: builder.add(now, node, KIND.invoke, -1, { op, f, ...(key === undefined ? {} : { key }) }),
-        op,
-        f,
-        value,
-        key,
-      };
+      invocation = { row: builder.add(now, node, KIND.invoke, -1, { op, ...call }), op, f, value, key };
     }
     // Knossos, Jepsen's checker, treats a read of nil as consistent with any value.
     const isNilRead = line['type'] === 'ok' && invocation.f === 'read' && value === null;

@@ -134,12 +134,13 @@ function explicitEnds(line: FieldLine, writer: Writer | undefined, names: NodeNa
     detail: kind === 'send' ? { to: other, type, body: NO_BODY } : { from: other, type },
     content,
   });
-  const sender = addressOf(line.from ?? (direction === 'deliver' ? line.peer : undefined));
-  const receiver = addressOf(line.to ?? (direction === 'send' ? line.peer : undefined));
-  const [from, to] = [
-    sender ?? (direction === 'send' ? self : undefined),
-    receiver ?? (direction === 'deliver' ? self : undefined),
-  ];
+  const partyOf = (name: string | undefined, role: End['kind']): string | undefined => {
+    const peerRole = role === 'send' ? 'deliver' : 'send';
+    return (
+      addressOf(name ?? (direction === peerRole ? line.peer : undefined)) ?? (direction === role ? self : undefined)
+    );
+  };
+  const [from, to] = [partyOf(line.from, 'send'), partyOf(line.to, 'deliver')];
   if (from === undefined || to === undefined) {
     // The text counts only if the peer also writes to this log: an email to a customer is not a message between nodes.
     const phrases = self === undefined || text === undefined || hasFailed ? [] : phrasesOf(text, line);

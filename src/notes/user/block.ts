@@ -17,11 +17,13 @@
  */
 import { isBaseName, withExtension } from '../../scenario/parse/base-path';
 import { createReport } from '../../scenario/parse/report';
+import type { Report } from '../../scenario/parse/report';
 import type { Problem } from '../../base/problem';
 import { parseDestination } from '../../trace/find/go-to';
 import { nearest } from '../../base/suggest';
 import type { Trace } from '../../trace/trace';
 import { entryAt, readYaml } from '../../scenario/parse/yaml-tree';
+import type { MapTree } from '../../scenario/parse/yaml-tree';
 import { parseMarkdown } from '../markdown';
 import { runLinkOf } from './run-link';
 
@@ -94,20 +96,7 @@ export function parseBlock(text: string): ParsedBlock {
     return { problems: report.problems() };
   }
   if (entryAt(root, 'faultline') !== undefined) return { block: { scenario: { text } }, problems: [] };
-  const fields: { [key: string]: string } = {};
-  for (const { key, keySpan, value } of root.entries) {
-    if (!Object.hasOwn(BLOCK_KEYS, key)) {
-      const suggestion = nearest(key, Object.keys(BLOCK_KEYS));
-      report.error(
-        'unknown-key',
-        keySpan,
-        `unknown key "${key.slice(0, 40)}" in a block; valid: ${Object.keys(BLOCK_KEYS).join(', ')}`,
-        suggestion,
-      );
-    } else if (value.kind !== 'scalar' || value.value === null || typeof value.value === 'boolean')
-      report.error('wrong-type', value.span, `"${key}" is one line of text${key === 'caption' ? '' : ' or a number'}`);
-    else fields[key] = String(value.value);
-  }
+  const fields = readFields(root, report);
   const { scenario, ...others } = fields;
   const scenarioSpan = entryAt(root, 'scenario')?.value.span ?? root.entries[0]?.keySpan ?? { start: 0, end: 0 };
   if (scenario === undefined && entryAt(root, 'scenario') === undefined)
@@ -130,6 +119,24 @@ export function parseBlock(text: string): ParsedBlock {
     report.error('wrong-type', entryAt(root, 'show')!.value.span, '"show" is story or everything');
   if (report.hasErrors || scenario === undefined) return { problems: report.problems() };
   return { block: { scenario: inline ? { text: scenario } : { path: path! }, ...others }, problems: report.problems() };
+}
+
+function readFields(root: MapTree, report: Report): { readonly [key: string]: string } {
+  const fields: { [key: string]: string } = {};
+  for (const { key, keySpan, value } of root.entries) {
+    if (!Object.hasOwn(BLOCK_KEYS, key)) {
+      const suggestion = nearest(key, Object.keys(BLOCK_KEYS));
+      report.error(
+        'unknown-key',
+        keySpan,
+        `unknown key "${key.slice(0, 40)}" in a block; valid: ${Object.keys(BLOCK_KEYS).join(', ')}`,
+        suggestion,
+      );
+    } else if (value.kind !== 'scalar' || value.value === null || typeof value.value === 'boolean')
+      report.error('wrong-type', value.span, `"${key}" is one line of text${key === 'caption' ? '' : ' or a number'}`);
+    else fields[key] = String(value.value);
+  }
+  return fields;
 }
 
 function pathOf(name: string): string | undefined {

@@ -2,6 +2,9 @@
  * Finds the code in a notes file. Faultline writes by the rules of CommonMark, but releases up to 0.5.0 used the legacy
  * rule, which ignores lists and quotes. One file can have notes of both kinds, so the rule is chosen for each note:
  * a note ends at the first line that starts another note under either rule.
+ *
+ *     - ```js     CommonMark opens a block in the list item. The legacy rule reads text.
+ *       ```       CommonMark closes the block. The legacy rule opens one, which would hide the next note.
  */
 import { fencedBlocks, mayHaveFence } from '../../base/code-fences';
 import type { FencedBlock } from '../../base/code-fences';

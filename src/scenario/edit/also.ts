@@ -19,23 +19,15 @@ export function afterInherited(draft: Draft, change: Change): Change {
 
 /**
  * Translates a change of the merged scenario into a sequence of changes of this file. `wanted` is the intended result.
+ * For example, with two inherited faults, an insertion at `faults[2]` becomes one at `also.faults[0]`, but a change
+ * of `faults[0]` writes the whole list to this file.
  */
 export function toLocalChanges(draft: Draft, change: Change, wanted: ScenarioValue): readonly Change[] | Refusal {
   const { doc, value } = draft;
   const section = String(change.path[0]);
   const { isOwn, baseCount, also } = sectionLayout(draft, section);
-  if (APPENDABLE_SECTIONS.has(section)) {
-    const index = change.path.length > 1 ? (change.path[1] as number) : change.do === 'insert' ? change.at : -1;
-    const isInAlso = index > baseCount || (index === baseCount && !(isOwn && change.path.length === 1));
-    if (isInAlso && baseCount + also > 0 && (also > 0 || !isOwn)) {
-      const path = ['also', section, ...(change.path.length > 1 ? [index - baseCount, ...change.path.slice(2)] : [])];
-      return [
-        change.do === 'insert' && change.path.length === 1
-          ? { ...change, path, at: index - baseCount }
-          : { ...change, path },
-      ];
-    }
-  }
+  const appended = APPENDABLE_SECTIONS.has(section) ? changeUnderAlso(draft, change, section) : undefined;
+  if (appended !== undefined) return [appended];
   // Removing the last item would remove the section, and the inherited section would apply again.
   if (change.do === 'remove' && change.path.length === 2 && isOwn && baseCount === 1)
     return [{ do: 'set', path: [section], value: [] }];
@@ -50,6 +42,18 @@ export function toLocalChanges(draft: Draft, change: Change, wanted: ScenarioVal
     ...(also > 0 ? [{ do: 'remove', path: ['also', section] } as const] : []),
     { do: 'set', path: unit, value: wantedValue },
   ];
+}
+
+/** Returns undefined if the changed item does not belong under `also`. */
+function changeUnderAlso(draft: Draft, change: Change, section: string): Change | undefined {
+  const { isOwn, baseCount, also } = sectionLayout(draft, section);
+  const isOnList = change.path.length === 1;
+  const index = !isOnList ? (change.path[1] as number) : change.do === 'insert' ? change.at : -1;
+  const isAfterBase = index > baseCount || (index === baseCount && !(isOwn && isOnList));
+  const usesAlso = baseCount + also > 0 && (also > 0 || !isOwn);
+  if (!isAfterBase || !usesAlso) return undefined;
+  const path = ['also', section, ...(isOnList ? [] : [index - baseCount, ...change.path.slice(2)])];
+  return change.do === 'insert' && isOnList ? { ...change, path, at: index - baseCount } : { ...change, path };
 }
 
 /** Returns the scenario value in the layout of this file, with the items under `also` listed there. */

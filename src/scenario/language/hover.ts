@@ -72,29 +72,13 @@ function nodesAlongPath(
   return trees;
 }
 
-function valueHover(location: ValueLocation, { scope, library }: AnalyzedText): string {
+function valueHover(location: ValueLocation, analyzed: AnalyzedText): string {
   const { shape, path, tree } = location;
   const value = String(tree.value ?? '');
+  const { scope } = analyzed;
   const { model } = scope;
   const key = lastKey(path);
-  if (shape?.type === 'text') {
-    if (key === 'see') return noteDoc(library, value);
-    if (path[0] === 'covers') return rowDoc(library, value);
-    if (path[0] === 'nodes') return nodeDoc(scope, value);
-    if (path[0] === 'extend') return `Everything else is as in \`${value.replaceAll('`', '')}\`.`;
-    if (path[0] === 'compare')
-      return library.scenarios
-        .filter(({ id }) => id === value)
-        .map(({ title }) => `**${title}**`)
-        .join('');
-    const kind = key === 'name' ? namesByKind(siblingText(location, 'kind')) : undefined;
-    if (!model || kind === undefined) return '';
-    return kind === 'invariant'
-      ? invariantDoc(model, value)
-      : kind === 'operation'
-        ? operationDoc(model, value)
-        : messageDoc(model, value);
-  }
+  if (shape?.type === 'text') return textHover(location, value, analyzed);
   if (shape?.type === 'choice')
     return key === 'kind' ? (EVENT_DOCS[value as keyof typeof EVENT_DOCS] ?? '') : specificationDoc(value);
   if (shape?.type === 'duration' || shape?.type === 'drift') return unitDoc(value, shape);
@@ -116,6 +100,24 @@ function valueHover(location: ValueLocation, { scope, library }: AnalyzedText): 
     lie: lieDoc,
     param: paramDocOf,
   }[shape.of](model, value);
+}
+
+function textHover(location: ValueLocation, value: string, { scope, library }: AnalyzedText): string {
+  const { path } = location;
+  const key = lastKey(path);
+  if (key === 'see') return noteDoc(library, value);
+  if (path[0] === 'covers') return rowDoc(library, value);
+  if (path[0] === 'nodes') return nodeDoc(scope, value);
+  if (path[0] === 'extend') return `Everything else is as in \`${value.replaceAll('`', '')}\`.`;
+  if (path[0] === 'compare')
+    return library.scenarios
+      .filter(({ id }) => id === value)
+      .map(({ title }) => `**${title}**`)
+      .join('');
+  const kind = key === 'name' ? namesByKind(siblingText(location, 'kind')) : undefined;
+  if (!scope.model || kind === undefined) return '';
+  const docOf = kind === 'invariant' ? invariantDoc : kind === 'operation' ? operationDoc : messageDoc;
+  return docOf(scope.model, value);
 }
 
 function unitDoc(value: string, shape: ShapeData): string {

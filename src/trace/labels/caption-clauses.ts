@@ -180,21 +180,8 @@ function defaultWords(source: CaptionSource, events: readonly number[], kind: Ev
       const text = truncateText(detail(kind)?.detail || `${label} is violated`, MAX_TEXT_CHARS);
       return sentence(template`${text.replace(/\.$/, '')}`, RANK.violation);
     }
-    case 'note': {
-      const note = detail(kind);
-      const text = truncateText(note === undefined ? label : noteText(note), MAX_TEXT_CHARS);
-      const { slow, lie, over } = note?.facts ?? {};
-      if (slow !== undefined) return verb(fromPredicate(text), RANK.fault);
-      if (lie !== undefined)
-        return verb(
-          over ? template`follows the protocol again` : template`deviates from the protocol (${lie})`,
-          RANK.fault,
-        );
-      return verb(
-        note?.log === undefined && startsWithVerb(text) ? fromPredicate(text) : template`logs “${text}”`,
-        RANK.result,
-      );
-    }
+    case 'note':
+      return noteWords(label, detail(kind));
     case 'begin':
       return verb(template`begins ${quoted(label)}`, RANK.call);
     case 'end': {
@@ -205,6 +192,21 @@ function defaultWords(source: CaptionSource, events: readonly number[], kind: Ev
       return verb(template`fails in ${work}${error ? ` (${error})` : ''}`, RANK.result);
     }
   }
+}
+
+function noteWords(label: string, note: EventDetails['note'] | undefined): Words {
+  const text = truncateText(note === undefined ? label : noteText(note), MAX_TEXT_CHARS);
+  const { slow, lie, over } = note?.facts ?? {};
+  if (slow !== undefined) return verb(fromPredicate(text), RANK.fault);
+  if (lie !== undefined)
+    return verb(
+      over ? template`follows the protocol again` : template`deviates from the protocol (${lie})`,
+      RANK.fault,
+    );
+  return verb(
+    note?.log === undefined && startsWithVerb(text) ? fromPredicate(text) : template`logs “${text}”`,
+    RANK.result,
+  );
 }
 
 function timerWords(source: CaptionSource, event: number): Words {

@@ -42,8 +42,7 @@ export function markText(
     case 'timer-cancel':
       return `${label} cancelled`;
     case 'crash':
-      if (detail?.['by'] !== undefined) return `switched off by ${str(detail['by'])}`;
-      return (detail?.['facts'] as EventDetails['crash']['facts'])?.powerCut === true ? 'lost power' : 'crashed';
+      return crashText(detail);
     case 'restart':
       return detail?.['by'] === undefined ? 'restarted' : `switched on by ${str(detail['by'])}`;
     case 'pause':
@@ -86,6 +85,11 @@ export function markText(
     case 'end':
       return detail?.['status'] === 'fail' ? str(detail['detail'] ?? 'failed') : '';
   }
+}
+
+function crashText(detail: Fields): string {
+  if (detail?.['by'] !== undefined) return `switched off by ${str(detail['by'])}`;
+  return (detail?.['facts'] as EventDetails['crash']['facts'])?.powerCut === true ? 'lost power' : 'crashed';
 }
 
 const LOST: { readonly [reason: string]: string } = {

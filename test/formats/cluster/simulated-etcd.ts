@@ -149,6 +149,12 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     }
     Object.assign(server, { role, term, leader });
   };
+  const resume = (node: string, server: Server): void => {
+    const fields = `,"exceeded-duration":"${ms - server.pausedAt!}ms"`;
+    if (server.role === 'leader' && !server.isDown && server.pausedAt !== undefined)
+      write(node, 'leader failed to send out heartbeat on time', fields);
+    server.pausedAt = undefined;
+  };
 
   for (const node of servers) start(node, FIRST_TERM);
   for (let i = 0; i < log.length; i++) {
@@ -186,12 +192,7 @@ export function simulate(seed: number, hasFaults = true): Simulation {
     }
     if (is('restart') !== undefined) start(node, server.term);
     if (is('pause') !== undefined) server.pausedAt = ms;
-    if (is('resume') !== undefined) {
-      const fields = `,"exceeded-duration":"${ms - server.pausedAt!}ms"`;
-      if (server.role === 'leader' && !server.isDown && server.pausedAt !== undefined)
-        write(node, 'leader failed to send out heartbeat on time', fields);
-      server.pausedAt = undefined;
-    }
+    if (is('resume') !== undefined) resume(node, server);
   }
   return { servers, lines, leaderships, contacts };
 }

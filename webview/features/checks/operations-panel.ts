@@ -179,22 +179,23 @@ export class OperationsPanel extends LitElement {
     const { invoke, returned, client, call, status, result } = row;
     const { step } = this;
     const point = this.placings?.placeOf(invoke);
-    const inCycle = this.placings?.cycle?.get(invoke);
-    const isViolation = this.placings?.unplaced === invoke || this.placings?.missed === invoke || inCycle !== undefined;
+    const violation = this.#violationLabel(invoke);
+    const isViolation = violation !== undefined;
+    const isCurrent = invoke === step || returned === step;
     const ahead = invoke > step;
     const hasReturned = returned >= 0 && returned <= step;
     const [start, end] = [this.whenOf(invoke), returned < 0 ? '' : this.whenOf(returned)];
     const classes = [
       ahead ? 'ahead' : hasReturned ? '' : 'going',
       isViolation ? 'wrong' : '',
-      invoke === step || returned === step ? 'current' : '',
+      isCurrent ? 'current' : '',
     ].join(' ');
-    return html`<tr class=${classes} aria-current=${invoke === step || returned === step ? 'step' : nothing}>
+    return html`<tr class=${classes} aria-current=${isCurrent ? 'step' : nothing}>
       ${hasOrder ? html`<td class="no">${point === undefined ? html`<span class="quiet" title="It may never have taken effect">–</span>` : point.number}</td>` : nothing}
       <th scope="row"><bdi>${truncatedLine(client, 24)}</bdi></th>
       <td>
         <button tabindex="-1" title=${`Go to ${stepLabel(invoke)}, where it begins`} @click=${() => this.#go(invoke)}>
-          ${isViolation ? glyph('lost') : nothing}<bdi>${call}</bdi>${isViolation ? html`<span class="says">${inCycle !== undefined ? `in the cycle, ${inCycle.number}` : this.placings?.missed === undefined ? 'has no place' : missedLabel(this.placings.missed === invoke)}</span>` : nothing}
+          ${isViolation ? glyph('lost') : nothing}<bdi>${call}</bdi>${isViolation ? html`<span class="says">${violation}</span>` : nothing}
         </button>
         <span class="result ${hasReturned ? '' : 'ahead'}">
         ${
@@ -208,6 +209,14 @@ export class OperationsPanel extends LitElement {
         <div class="time">${start === '' ? stepLabel(invoke) : start} – ${returned < 0 ? '?' : end === '' ? stepLabel(returned) : end}${ahead ? html`<span class="unseen">, lies ahead</span>` : nothing}</div>
       </td>
     </tr>`;
+  }
+
+  #violationLabel(invoke: number): string | undefined {
+    const { cycle, unplaced, missed } = this.placings ?? {};
+    const inCycle = cycle?.get(invoke);
+    if (inCycle !== undefined) return `in the cycle, ${inCycle.number}`;
+    if (unplaced !== invoke && missed !== invoke) return undefined;
+    return missed === undefined ? 'has no place' : missedLabel(missed === invoke);
   }
 
   #pager({ rows, from, total }: OperationsPage): TemplateResult | typeof nothing {
