@@ -166,7 +166,8 @@ export function createDrawnWindow({
     else if (storyFit.update(state.axis, contentOf(run))) state.dirty = true;
     const { axis, lanes } = state;
     const { along, alongPx, across, widthPx, heightPx, totalPx, rightward } = camera;
-    const key = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${lanes.gutterPx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
+    const geometryKey = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${lanes.gutterPx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx}`;
+    const key = `${geometryKey} ${state.visibilityVersion} ${store.view.clocks} ${store.view.cones}`;
     const inside =
       drawn !== undefined &&
       (along >= drawn.top || drawn.top <= 0) &&

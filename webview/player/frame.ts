@@ -104,7 +104,9 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
   const { timeline } = page;
   if (player.comparedSide !== undefined) return pairTemplate(player, page, page.remedy!);
   if (open !== undefined)
-    return html`<main class="p-run"><div class="p-diagram">${stageElement('Diagram')}${player.whatIf || player.openQuestionOf(page) ? nothing : sentenceBar(open, step)}</div>${runSide(player, page, open)}</main>`;
+    return html`<main class="p-run"><div class="p-diagram">${stageElement('Diagram')}${
+      player.whatIf || player.openQuestionOf(page) ? nothing : sentenceBar(open, step)
+    }</div>${runSide(player, page, open)}</main>`;
   if (timeline !== undefined)
     return html`<main class="p-spans">${timelineStage(timeline, step, screen)}${timelineSide(page, timeline, step)}</main>`;
   return html`<main class="p-text" tabindex="0"><div>${unsafeHTML(page.html)}${omissionsTemplate(page.omissions)}</div></main>`;

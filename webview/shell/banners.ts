@@ -53,7 +53,20 @@ export function createBanners(
   };
 
   function template(): TemplateResult {
-    return html`${staleBanner()}${idleBanner()}${trialSeedBanner()}${comparisonBanner(store, transport)}${executionsBanner()}${clocksBanner()}${lanesBanner()}${warningsBanner()}${progressBanner()}${perspectiveBanner(store, causal)}${conesBanner(store, causal)}`;
+    const banners = [
+      staleBanner(),
+      idleBanner(),
+      trialSeedBanner(),
+      comparisonBanner(store, transport),
+      executionsBanner(),
+      clocksBanner(),
+      lanesBanner(),
+      warningsBanner(),
+      progressBanner(),
+      perspectiveBanner(store, causal),
+      conesBanner(store, causal),
+    ];
+    return html`${banners}`;
   }
 
   function staleBanner(): TemplateResult | typeof nothing {
@@ -135,12 +148,27 @@ export function createBanners(
       <select id="execution" @change=${(event: Event) => show(Number((event.target as HTMLSelectElement).value))}>
         ${labels.slice(from, from + MAX_EXECUTIONS).map((label, k) => {
           const execution = from + k + 1;
-          return html`<option value=${String(execution)} .selected=${execution === shown}>${received === undefined ? [String(execution), ...(label === '' ? [] : [truncatedLine(label, 110)])].join(': ') : truncatedLine(label, 110)}</option>`;
+          return html`<option value=${String(execution)} .selected=${execution === shown}>${
+            received === undefined
+              ? [String(execution), ...(label === '' ? [] : [truncatedLine(label, 110)])].join(': ')
+              : truncatedLine(label, 110)
+          }</option>`;
         })}
       </select>
-      <span class="count">${received === undefined ? `of ${grouped(labels.length)} in this ${isLog ? 'log' : 'file'}` : shown === 1 ? `${grouped(received)} received` : `of ${grouped(received)} received`}</span>
+      <span class="count">${
+        received === undefined
+          ? `of ${grouped(labels.length)} in this ${isLog ? 'log' : 'file'}`
+          : shown === 1
+            ? `${grouped(received)} received`
+            : `of ${grouped(received)} received`
+      }</span>
       ${stepButton(-1, isLog ? 'Previous execution' : 'Previous trace', 'chevron-left')}${stepButton(1, isLog ? 'Next execution' : 'Next trace', 'chevron-right')}
-      ${received === undefined || shown !== 1 || isLastStep(store) ? nothing : html`<vscode-button appearance="secondary" aria-label="Go to Newest" title="Go to Newest (End)" @click=${() => store.move('last')}>${icon('debug-continue')}<span class="words">Go to Newest</span></vscode-button>`}
+      ${
+        received === undefined || shown !== 1 || isLastStep(store)
+          ? nothing
+          : html`<vscode-button appearance="secondary" aria-label="Go to Newest" title="Go to Newest (End)"
+            @click=${() => store.move('last')}>${icon('debug-continue')}<span class="words">Go to Newest</span></vscode-button>`
+      }
     </div>`;
   }
 
@@ -185,7 +213,11 @@ export function createBanners(
     const { progress: currentProgress } = store;
     if (currentProgress === undefined) return nothing;
     return html`<div class="banner progress">
-      ${currentProgress.fraction === 0 ? nothing : html`<progress max="1" .value=${currentProgress.fraction} aria-label=${currentProgress.text}></progress>`}<span class="text">${currentProgress.text}</span>
+      ${
+        currentProgress.fraction === 0
+          ? nothing
+          : html`<progress max="1" .value=${currentProgress.fraction} aria-label=${currentProgress.text}></progress>`
+      }<span class="text">${currentProgress.text}</span>
     </div>`;
   }
 }

@@ -63,6 +63,10 @@ export function createLegend(store: Store): Legend {
 
 function item({ name, shapes, letter }: Omit<LegendView, 'isInUse'>, text: TemplateResult | string): TemplateResult {
   return html`<li data-sign=${name}><svg viewBox="-30 -12 60 24" width="60" height="24" aria-hidden="true">
-      ${shapes.map(({ className, d, x, y }) => svg`<path class=${className} d=${d} transform=${`translate(${x} ${y})`}/>`)}${letter === undefined ? nothing : svg`<text class=${letter.className} y="3.5" text-anchor="middle">${letter.text}</text>`}
+      ${shapes.map(({ className, d, x, y }) => svg`<path class=${className} d=${d} transform=${`translate(${x} ${y})`}/>`)}${
+        letter === undefined
+          ? nothing
+          : svg`<text class=${letter.className} y="3.5" text-anchor="middle">${letter.text}</text>`
+      }
     </svg><span>${text}</span></li>`;
 }

@@ -76,5 +76,6 @@ function rowTicks(run: Run, { all }: Moments): unknown {
       )
       .join('');
   const isNoted = (event: number): boolean => notes.some((note) => note.event === event);
-  return svg`<path class="faults" d=${path(has(columns.faults), '2h1v4h-1z')}/><path class="violations" d=${path(has(unresolvedViolations(run)), '0h1.4v8h-1.4z')}/><path class="notes" d=${path(isNoted, '6.500h1v1.500h-1z')}/>`;
+  return svg`<path class="faults" d=${path(has(columns.faults), '2h1v4h-1z')}/><path class="violations"
+    d=${path(has(unresolvedViolations(run)), '0h1.4v8h-1.4z')}/><path class="notes" d=${path(isNoted, '6.500h1v1.500h-1z')}/>`;
 }

@@ -96,7 +96,8 @@ export function createStage({
     const { tab } = store.view;
     const seenBy = store.run?.seenBy;
     return html`<div id="view-diagram" class="stage-view" ?hidden=${tab !== 'diagram'}>${pair.isShown ? pair.element : singleDiagram()}</div>
-      <div id="view-sequence" class="stage-view" ?hidden=${tab !== 'sequence'}>${seenBy === undefined || seenBy.reader ? sequence.template() : hiddenNotice(seenBy)}${tab === 'sequence' ? sentence.element : nothing}</div>
+      <div id="view-sequence" class="stage-view"
+        ?hidden=${tab !== 'sequence'}>${seenBy === undefined || seenBy.reader ? sequence.template() : hiddenNotice(seenBy)}${tab === 'sequence' ? sentence.element : nothing}</div>
       <div id="view-events" class="stage-view" ?hidden=${tab !== 'events'}>${events()}</div>`;
   }
 

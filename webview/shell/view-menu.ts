@@ -24,7 +24,9 @@ export function viewMenu(services: Services): TemplateResult {
     <div id=${MENU_ID} class="menu view-menu" popover role="group" aria-label="More controls" @beforetoggle=${renderCommands} @keydown=${moveInMenu}>
       <section @click=${closeMenu}></section>
       <section>${store.view.tab === 'diagram' ? [directionItem(store), clocksItem(store)] : nothing}</section>
-      <section @click=${closeMenu}>${singleNodeItem(services)}${hostItem(services, 'viewOptions', 'More view options…', 'settings')}${menuItem({ icon: 'question', name: 'Legend', key: '?', run: showLegend })}</section>
+      <section @click=${closeMenu}>${singleNodeItem(services)}${hostItem(services, 'viewOptions', 'More view options…', 'settings')}${menuItem(
+        { icon: 'question', name: 'Legend', key: '?', run: showLegend },
+      )}</section>
     </div>`;
 }
 

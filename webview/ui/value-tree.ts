@@ -156,12 +156,21 @@ export class ValueTree extends LitElement {
       @click=${() => this.#onClick(row)}
     >
       <span class="line">
-        ${row.mark === 'none' ? nothing : html`<span class="mark" title=${changeLabel || nothing}>${glyph(row.mark)}</span>`}${row.expandable ? html`<span class="twist">${glyph(row.open ? 'down' : 'right')}</span>` : nothing}
+        ${
+          row.mark === 'none'
+            ? nothing
+            : html`<span class="mark"
+          title=${changeLabel || nothing}>${glyph(row.mark)}</span>`
+        }${row.expandable ? html`<span class="twist">${glyph(row.open ? 'down' : 'right')}</span>` : nothing}
         <span class="text"
           ><bdi class="name">${rowName(row.name)}</bdi><span class="tone-sign">: </span>${row.tokens.map(
             (token) =>
               html`<bdi class="tone-${token.tone} ${token.changed && row.mark === 'inside' ? 'hot' : ''}">${token.text}</bdi>`,
-          )}${row.previousText === undefined ? nothing : html`<span class="was" aria-hidden="true"> (${this.formerly} ${row.previousText})</span>`}${row.removed === undefined || row.previousText !== undefined ? nothing : html`<span class="was" aria-hidden="true"> (${grouped(row.removed)} removed)</span>`}${
+          )}${row.previousText === undefined ? nothing : html`<span class="was" aria-hidden="true"> (${this.formerly} ${row.previousText})</span>`}${
+            row.removed === undefined || row.previousText !== undefined
+              ? nothing
+              : html`<span class="was" aria-hidden="true"> (${grouped(row.removed)} removed)</span>`
+          }${
             changeLabel ? html`<span class="unseen">, ${changeLabel}</span>` : nothing
           }${this.#violationMarker(row)}</span
         >${this.#pinButton(row)}

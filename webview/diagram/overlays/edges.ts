@@ -165,7 +165,9 @@ export function createEdges(store: Store, goTo: (event: number) => void): Edges 
       more.textContent = `+${count} more`;
       more.style.left = `${moreX}px`;
       more.style.top = `${moreY}px`;
-      more.title = `${count} further messages ${edge === 'top' ? `come into the window from ${rightward ? 'the left' : 'above'}` : rightward ? 'go on right of the window' : 'go on below the window'}: go to the nearest`;
+      const [before, after] = rightward ? ['the left', 'right of'] : ['above', 'below'];
+      const course = edge === 'top' ? `come into the window from ${before}` : `go on ${after} the window`;
+      more.title = `${count} further messages ${course}: go to the nearest`;
     };
 
     /** Sizes the strip to its chips and to the whole edge. Hides the strip if there are no chips. */

@@ -157,7 +157,8 @@ export function createMinimap(find: Find, scrollTo: (middle: number) => void): M
     }
     // Unless idle gaps are compressed, zooming affects the minimap only through the diagram's margin.
     const zoom = (axis.gaps?.count ?? 0) > 0 ? totalPx : Math.round((axis.marginPx / totalPx) * heightPx * scale);
-    const key = `${run.number} ${run.columns.length} ${run.complete} ${run.notes.length} ${version} ${axis.spacing} ${zoom} ${lanes.count} ${columns.width} ${heightPx} ${scale} ${find.version} ${rightward}`;
+    const runKey = `${run.number} ${run.columns.length} ${run.complete} ${run.notes.length}`;
+    const key = `${runKey} ${version} ${axis.spacing} ${zoom} ${lanes.count} ${columns.width} ${heightPx} ${scale} ${find.version} ${rightward}`;
     if (key === cacheKey) return;
     cacheKey = key;
     resizeCanvas(cache, columns.width, heightPx, scale, rightward);

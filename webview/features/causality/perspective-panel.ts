@@ -116,8 +116,10 @@ export class PerspectivePanel extends LitElement {
 
   #nodeVerdict({ node, firstDifference: first }: PerspectiveTable, beside: string): TemplateResult {
     return first < 0
-      ? html`<p class="verdict">${glyph('same')}<span><strong><bdi>${node}</bdi> and <bdi>${beside}</bdi> saw the same, event for event.</strong> A program could not tell which of the two it runs on.</span></p>`
-      : html`<p class="verdict">${glyph('differs')}<span><strong><bdi>${node}</bdi> and <bdi>${beside}</bdi> saw different things from row ${grouped(first + 1)} on.</strong> ${describeCommonPrefix(first)}</span></p>`;
+      ? html`<p class="verdict">${glyph('same')}<span
+          ><strong><bdi>${node}</bdi> and <bdi>${beside}</bdi> saw the same, event for event.</strong> A program could not tell which of the two it runs on.</span></p>`
+      : html`<p class="verdict">${glyph('differs')}<span
+          ><strong><bdi>${node}</bdi> and <bdi>${beside}</bdi> saw different things from row ${grouped(first + 1)} on.</strong> ${describeCommonPrefix(first)}</span></p>`;
   }
 
   #table(table: PerspectiveTable): TemplateResult {
@@ -276,7 +278,8 @@ function comparableColumns({ columns }: PerspectiveTable): PerspectiveTable['col
 }
 
 const EXPLANATION =
-  'Compare what one node saw in this run with what it saw in other runs. A node knows only its own messages, timers and clocks. It never knows what became of a message that it sent. Choose a node with the eye beside its name.';
+  'Compare what one node saw in this run with what it saw in other runs. A node knows only its own messages, timers and clocks. ' +
+  'It never knows what became of a message that it sent. Choose a node with the eye beside its name.';
 
 /** Describes the common prefix of columns that first differ at row `first`. */
 function describeCommonPrefix(first: number): string {

@@ -57,7 +57,11 @@ function chainTemplate(
     const step = grouped(stepPosition(store, at).row);
     return html`<li class=${cause === undefined ? '' : 'needed'}>
       <button class="step" aria-current=${current.includes(at) ? 'step' : nothing} aria-label=${`Go to step ${step}`} title=${`Go to step ${step}`} @click=${() => goTo(at)}>${step}</button>
-      <p><bdi class="text">${asSentence(text)}</bdi>${isGuess ? html` <span class="quiet">The log records no cause, so this is a guess from the last message received.</span>` : nothing}${proofTemplate(why, cause)}</p>
+      <p><bdi class="text">${asSentence(text)}</bdi>${
+        isGuess
+          ? html` <span class="quiet">The log records no cause, so this is a guess from the last message received.</span>`
+          : nothing
+      }${proofTemplate(why, cause)}</p>
     </li>`;
   };
   const hasEarlierStep = otherCauses.length > 0 || sentences.some((each) => each.event !== event);
@@ -96,7 +100,8 @@ function changesTemplate(why: Why, heading: string, changes: readonly DesignChan
 function tryButtons(why: Why, { action, lead, params }: DesignChange): Template {
   return Object.keys(params).length === 0
     ? nothing
-    : html`<span class="buttons"><button class="primary" aria-label=${action} @click=${() => why.apply({ params })}>Try it</button> <button class="link" aria-label=${`Compare: ${lead}`} title="Show both runs side by side" @click=${() => why.compare({ params })}>Compare</button></span>`;
+    : html`<span class="buttons"><button class="primary" aria-label=${action} @click=${() => why.apply({ params })}>Try it</button> <button class="link"
+      aria-label=${`Compare: ${lead}`} title="Show both runs side by side" @click=${() => why.compare({ params })}>Compare</button></span>`;
 }
 
 /** Links to the scenario that shows a remedy, or else to its section of the notes. */

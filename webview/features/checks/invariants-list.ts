@@ -77,13 +77,23 @@ export class InvariantsList extends LitElement {
     return html`<li class=${state}>
       ${glyph(STATE_GLYPHS[state])}
       <div>
-        <p><b><bdi>${truncatedLine(id, 60)}</bdi></b> <span class=${state === 'broken' || state === 'violated' ? 'wrong' : 'quiet'}>${STATE_LABELS[state]}${state === 'unchecked' ? withInlineCode(`: ${detail}`) : nothing}</span>${restoredAt === undefined || restoredAt < 0 ? nothing : html` <span class="quiet">since</span> <button class="link" @click=${() => emit(this, 'go', { index: restoredAt })}>${stepLabel(restoredAt)}</button>`}</p>
+        <p><b><bdi>${truncatedLine(id, 60)}</bdi></b> <span class=${state === 'broken' || state === 'violated' ? 'wrong' : 'quiet'}>${STATE_LABELS[state]}${
+          state === 'unchecked' ? withInlineCode(`: ${detail}`) : nothing
+        }</span>${
+          restoredAt === undefined || restoredAt < 0
+            ? nothing
+            : html` <span class="quiet">since</span> <button class="link" @click=${() => emit(this, 'go', { index: restoredAt })}>${stepLabel(restoredAt)}</button>`
+        }</p>
         ${summary === '' ? nothing : html`<p class="quiet">${withInlineCode(truncatedLine(summary, 300))}</p>`}
         ${
           event < 0
             ? nothing
             : html`<p>
-                <button class="link" @click=${() => emit(this, 'go', { index: event })}>${state === 'again' ? 'Was violated at' : 'Violated at'} ${stepLabel(event)}</button>${count > 1 ? `, the last of ${grouped(count)}` : ''}${detail === '' ? nothing : html`: <bdi>${truncatedLine(detail, 400)}</bdi>`}
+                <button class="link" @click=${() => emit(this, 'go', { index: event })}>${
+                  state === 'again' ? 'Was violated at' : 'Violated at'
+                } ${stepLabel(event)}</button>${count > 1 ? `, the last of ${grouped(count)}` : ''}${
+                  detail === '' ? nothing : html`: <bdi>${truncatedLine(detail, 400)}</bdi>`
+                }
               </p>
               ${
                 evidence.length === 0

@@ -102,7 +102,8 @@ export class OperationsPanel extends LitElement {
         ? nothing
         : html`<p class="quiet">Not checked, because ${found.title} has no such operations: ${truncatedLine(found.others.join(', '), 120)}.</p>`;
     if (found.verdict === 'undecided' && found.holes !== undefined) {
-      return html`<div class="verdict">${glyph('warning')}<div><p><strong>No verdict.</strong> A verdict needs the whole history, and parts of this one are missing. ${found.holes.join(' ')}</p></div></div>`;
+      return html`<div class="verdict">${glyph('warning')}<div
+        ><p><strong>No verdict.</strong> A verdict needs the whole history, and parts of this one are missing. ${found.holes.join(' ')}</p></div></div>`;
     }
     if (found.verdict === 'kept')
       return html`<div class="verdict">${glyph('ok')}<div><p><strong>Kept:</strong> every user got what ${found.title} promises.</p></div></div>`;
@@ -115,14 +116,19 @@ export class OperationsPanel extends LitElement {
       const { anomaly, steps, title } = found;
       return html`<div class="verdict">${glyph('lost')}<div>
         <p><strong>Broken:</strong> ${anomaly}, which ${title} does not allow.${steps.length > 1 ? ' Each of these would have to come before the next, and the last before the first:' : ''}</p>
-        <ol>${steps.map(({ invoke, words, why }) => html`<li><button class="inline" title=${`Go to ${stepLabel(invoke)}`} @click=${() => this.#go(invoke)}><bdi>${truncatedLine(words, 160)}</bdi></button>${why === '' ? nothing : html` <span class="quiet"><bdi>${truncatedLine(why, 160)}</bdi></span>`}</li>`)}</ol>
+        <ol>${steps.map(
+          ({ invoke, words, why }) =>
+            html`<li><button class="inline" title=${`Go to ${stepLabel(invoke)}`}
+              @click=${() => this.#go(invoke)}><bdi>${truncatedLine(words, 160)}</bdi></button>${why === '' ? nothing : html` <span class="quiet"><bdi>${truncatedLine(why, 160)}</bdi></span>`}</li>`,
+        )}</ol>
       </div></div>`;
     }
     if (found.verdict === 'undecided' && found.reason !== undefined)
       return html`<div class="verdict">${glyph('warning')}<div><p><strong>Undecided:</strong> ${truncatedLine(found.reason, 300)}.</p></div></div>`;
     if (found.verdict === 'undecided') {
       const after = found.states > 0 ? ` after ${grouped(found.states)} states` : '';
-      return html`<div class="verdict">${glyph('warning')}<div><p><strong>${found.stopped ? 'Stopped' : 'Undecided'}${after}.</strong> There are too many orders to try.</p>${uncheckedNote}</div></div>`;
+      return html`<div class="verdict">${glyph('warning')}<div
+        ><p><strong>${found.stopped ? 'Stopped' : 'Undecided'}${after}.</strong> There are too many orders to try.</p>${uncheckedNote}</div></div>`;
     }
     if (found.verdict === 'linearizable') {
       const count = found.operations;
@@ -137,8 +143,18 @@ export class OperationsPanel extends LitElement {
       <p><strong>Not linearizable:</strong>
         <button class="inline" title=${`Go to ${stepLabel(found.unplaced)}`} @click=${() => this.#go(found.unplaced)}><bdi>${truncatedLine(operation, 160)}</bdi></button>
         has no place in any order.</p>
-      <p>${last === undefined ? `At the start ${object} ${state}.` : html`What came before it can be explained. After <bdi>${truncatedLine(last, 120)}</bdi>, ${truncatedLine(object, 60)} ${truncatedLine(state, 120)}.`}
-        ${could === undefined ? nothing : could.length === 0 ? 'Nothing it could have returned would fit: it should not have succeeded.' : `It could have returned ${joinWithOr(could.map((value) => shortText(value, 40)))}.`}</p>
+      <p>${
+        last === undefined
+          ? `At the start ${object} ${state}.`
+          : html`What came before it can be explained. After <bdi>${truncatedLine(last, 120)}</bdi>, ${truncatedLine(object, 60)} ${truncatedLine(state, 120)}.`
+      }
+        ${
+          could === undefined
+            ? nothing
+            : could.length === 0
+              ? 'Nothing it could have returned would fit: it should not have succeeded.'
+              : `It could have returned ${joinWithOr(could.map((value) => shortText(value, 40)))}.`
+        }</p>
       ${uncheckedNote}${this.#order(found, 'The order up to there')}
     </div></div>`;
   }
@@ -202,11 +218,17 @@ export class OperationsPanel extends LitElement {
           returned < 0
             ? html`<span class="quiet">? ${STATUS_LABELS[status]}</span>`
             : html`<button tabindex="-1" class=${status} title=${`Go to ${stepLabel(returned)}, where it returns`} @click=${() => this.#go(returned)}>
-              → ${status === 'ok' ? nothing : html`<span class="status">${status === 'unknown' ? '? ' : glyph('lost')}${STATUS_LABELS[status]}</span> `}<bdi>${result === '' ? (status === 'ok' ? 'ok' : '') : truncatedLine(result, 60)}</bdi>
+              → ${
+                status === 'ok'
+                  ? nothing
+                  : html`<span class="status">${status === 'unknown' ? '? ' : glyph('lost')}${STATUS_LABELS[status]}</span> `
+              }<bdi>${result === '' ? (status === 'ok' ? 'ok' : '') : truncatedLine(result, 60)}</bdi>
             </button>`
         }
         </span>
-        <div class="time">${start === '' ? stepLabel(invoke) : start} – ${returned < 0 ? '?' : end === '' ? stepLabel(returned) : end}${ahead ? html`<span class="unseen">, lies ahead</span>` : nothing}</div>
+        <div class="time">${start === '' ? stepLabel(invoke) : start} – ${returned < 0 ? '?' : end === '' ? stepLabel(returned) : end}${
+          ahead ? html`<span class="unseen">, lies ahead</span>` : nothing
+        }</div>
       </td>
     </tr>`;
   }

@@ -47,11 +47,15 @@ export class ComparedEvent extends LitElement {
         left === undefined || right === undefined
           ? nothing
           : html`<table>
-            <thead><tr><td></td><th scope="col"><span class="sign left" aria-hidden="true">−</span><bdi>${leftName}</bdi></th><th scope="col"><span class="sign right" aria-hidden="true">+</span><bdi>${rightName}</bdi></th></tr></thead>
+            <thead><tr><td></td><th scope="col"><span class="sign left" aria-hidden="true">−</span><bdi>${leftName}</bdi></th><th
+              scope="col"><span class="sign right" aria-hidden="true">+</span><bdi>${rightName}</bdi></th></tr></thead>
             <tbody>
               <tr><th scope="row">Event</th><td>${eventNumber(left.event)}</td><td>${eventNumber(right.event)}</td></tr>
               <tr class=${moved ? 'differs' : ''}><th scope="row">Time</th><td>${formatTime(left.t)}</td><td>${formatTime(right.t)}</td></tr>
-              ${fields.map(({ path, left: a, right: b }) => html`<tr class="differs"><th scope="row"><bdi>${truncatedLine(path, MAX_NAME_CHARS)}</bdi></th><td><bdi>${formatValue(a)}</bdi></td><td><bdi>${formatValue(b)}</bdi></td></tr>`)}
+              ${fields.map(
+                ({ path, left: a, right: b }) =>
+                  html`<tr class="differs"><th scope="row"><bdi>${truncatedLine(path, MAX_NAME_CHARS)}</bdi></th><td><bdi>${formatValue(a)}</bdi></td><td><bdi>${formatValue(b)}</bdi></td></tr>`,
+              )}
             </tbody>
           </table>`
       }

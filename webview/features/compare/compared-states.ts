@@ -63,7 +63,8 @@ export class ComparedStates extends LitElement {
       <h3>
         ${differs ? glyph('changed') : nothing}<bdi id="name-${i}">${truncatedLine(id, 60)}</bdi>
         <span class="verdict">${differs ? 'differs' : 'the same in both'}</span>
-        <button class="see" title="What could ${id} see in either run?" aria-label="What could ${id} see in either run?" @click=${() => emit(this, 'show-perspective', { node: id })}>${glyph('eye')}</button>
+        <button class="see" title="What could ${id} see in either run?" aria-label="What could ${id} see in either run?"
+          @click=${() => emit(this, 'show-perspective', { node: id })}>${glyph('eye')}</button>
       </h3>
       ${
         differs
@@ -83,11 +84,16 @@ export class ComparedStates extends LitElement {
   ): TemplateResult {
     const name = truncatedLine(title, MAX_NAME_CHARS);
     return html`<div class="side ${side}">
-      <h4><span class="sign" aria-hidden="true">${side === 'left' ? '−' : '+'}</span><bdi>${name}</bdi>${state === undefined ? nothing : html`<span class="is">${[state.role, state.status === 'up' ? '' : state.status].filter((word) => word !== '').join(', ')}</span>`}</h4>
+      <h4><span class="sign" aria-hidden="true">${side === 'left' ? '−' : '+'}</span><bdi>${name}</bdi>${
+        state === undefined
+          ? nothing
+          : html`<span class="is">${[state.role, state.status === 'up' ? '' : state.status].filter((word) => word !== '').join(', ')}</span>`
+      }</h4>
       ${
         state === undefined
           ? html`<p class="empty">There is no such node.</p>`
-          : html`<fl-value-tree brief formerly="there:" .value=${state.state} .previous=${otherState?.state ?? NO_STATE} .label=${`State of ${state.id} in ${name}`} .empty=${'No fields yet.'}></fl-value-tree>`
+          : html`<fl-value-tree brief formerly="there:" .value=${state.state} .previous=${otherState?.state ?? NO_STATE}
+            .label=${`State of ${state.id} in ${name}`} .empty=${'No fields yet.'}></fl-value-tree>`
       }
     </div>`;
   }

@@ -34,7 +34,11 @@ export function comparisonBanner(store: Store, transport: Transport): TemplateRe
           ${moved === 0 ? nothing : countItem('moved', ORIGIN_GLYPHS.moved!, html`at a different time: ${grouped(moved)}`)}
           <span>the same: ${grouped(counts.same)}</span>`
       }
-      ${first < 0 || !expanded ? nothing : html`<span class="explanation" id="first-difference"><strong>First difference.</strong> <bdi>${truncatedLine(info.explanation.join(' '), MAX_EXPLANATION_CHARS)}</bdi></span>`}
+      ${
+        first < 0 || !expanded
+          ? nothing
+          : html`<span class="explanation" id="first-difference"><strong>First difference.</strong> <bdi>${truncatedLine(info.explanation.join(' '), MAX_EXPLANATION_CHARS)}</bdi></span>`
+      }
     </span>
     <span class="buttons">
       ${

@@ -189,7 +189,11 @@ export class EventsList extends LitElement {
       <span role="gridcell" class="time">${this.timed && !unknown ? formatMoment(event.t) : '–'}</span>
       <span role="gridcell" class="node"><bdi>${truncatedLine(event.node, 60)}</bdi></span>
       <span role="gridcell" class="what ${unknown ? 'unknown' : event.kind}" title=${annotation === '' ? text : `${text}; ${annotation}`}
-        ><span class="sign">${glyphName ? glyph(glyphName) : nothing}</span><bdi>${text}</bdi>${annotation === '' ? nothing : html`<span class="aside"><span class="spoken">; </span><bdi>${annotation}</bdi></span>`}</span
+        ><span class="sign">${glyphName ? glyph(glyphName) : nothing}</span><bdi>${text}</bdi>${
+          annotation === ''
+            ? nothing
+            : html`<span class="aside"><span class="spoken">; </span><bdi>${annotation}</bdi></span>`
+        }</span
       >
     </div>`;
   }

@@ -15,7 +15,11 @@ export function hiddenLine(store: Store, rows: Rows | undefined): TemplateResult
   if (seenBy !== undefined) {
     const hasOtherFilters = store.filtered || store.view.hiddenLanes.length > 0;
     return html`<div class="hidden-line">
-      <span>${seenBy.reader ? 'Showing only what has happened so far.' : html`Showing only events that <bdi>${truncatedLine(seenBy.name, 60)}</bdi> can know about.`}${hasOtherFilters ? ' Filters and hidden lanes also apply.' : ''}</span>
+      <span>${
+        seenBy.reader
+          ? 'Showing only what has happened so far.'
+          : html`Showing only events that <bdi>${truncatedLine(seenBy.name, 60)}</bdi> can know about.`
+      }${hasOtherFilters ? ' Filters and hidden lanes also apply.' : ''}</span>
       ${hasOtherFilters ? html`<vscode-button appearance="secondary" @click=${() => store.showAll()}>Show All</vscode-button>` : nothing}
     </div>`;
   }

@@ -56,7 +56,11 @@ export function createSpanSection(
       <h2 id="span-title">Span</h2>
       <p class="span-name"><strong>${spans.texts[spans.service[span]!]}</strong> <bdi>${shortName(detail?.name ?? nameOf(spans, span))}</bdi></p>
       <p class="quiet">${timingText(spans, span)}${relations(spans, span)}</p>
-      ${inner.length === 0 || span === explanation.root ? nothing : html`<p><button class="link" title="Show only this span and its descendants (Enter)" @click=${() => store.explainFrom(span)}>Show only this span</button></p>`}
+      ${
+        inner.length === 0 || span === explanation.root
+          ? nothing
+          : html`<p><button class="link" title="Show only this span and its descendants (Enter)" @click=${() => store.explainFrom(span)}>Show only this span</button></p>`
+      }
       ${outcome(spans, span, detail)} ${detail === undefined ? nothing : fieldList(detail.attributes)}
       ${innerSpans(spans, span, inner)} ${detail === undefined ? nothing : recordedData(detail)}
     </section>`;

@@ -19,6 +19,10 @@ export function figureTemplate(
   return html`<figure class="figure" data-figure=${data.is} aria-label=${data.title}>
     ${template(widthPx, heightPx)}
     <ul class="unseen">${describeFigure(data).map((line) => html`<li>${line}</li>`)}</ul>
-    ${targets.map((target) => html`<button class="target" title=${`${target.label}. Open such a run.`} @click=${() => open(target)} .style=${`left:${target.x}px;top:${target.y}px;width:${target.width}px;height:${target.height}px`}></button>`)}
+    ${targets.map(
+      (target) =>
+        html`<button class="target" title=${`${target.label}. Open such a run.`} @click=${() => open(target)}
+          .style=${`left:${target.x}px;top:${target.y}px;width:${target.width}px;height:${target.height}px`}></button>`,
+    )}
   </figure>`;
 }

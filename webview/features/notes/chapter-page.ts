@@ -83,7 +83,9 @@ class ChapterPage extends LitElement {
     };
     // The text does not depend on the step, so only the footers render again.
     const section = ({ anchor: own, blocks, scenarios }: NoteSection): TemplateResult =>
-      html`${guard([page, anchor, terms, this.#revision], () => renderBlocks(scenarios === undefined ? blocks : [...blocks, scenarios], options))}${own === undefined ? nothing : this.#sectionFooter(own)}`;
+      html`${guard([page, anchor, terms, this.#revision], () =>
+        renderBlocks(scenarios === undefined ? blocks : [...blocks, scenarios], options),
+      )}${own === undefined ? nothing : this.#sectionFooter(own)}`;
     return html`<article class="written" aria-label=${`Chapter note: ${page.title}`}>${shown.map(section)}</article>
       ${shown.length < all.length ? html`<button class="see" @click=${() => emit(this, 'show-page', { see: page.page })}>${glyph('page')}Whole page: ${page.title}</button>` : this.#scenarioList()}
       ${this.#tip.box()}`;

@@ -53,7 +53,11 @@ export function createNextScenario(store: Store, transport: Transport, onChange:
       const solve = (): void => transport.send({ type: 'openLink', href: puzzle!.href, base: puzzle!.base });
       // A title starts with its term, and the rest can reveal the outcome.
       return html`<nav class="next" aria-label="Next">
-        ${title === undefined ? nothing : html`<button class="link" title="${title} (J)" aria-keyshortcuts="J" @click=${open}><span>Next: ${title.split(': ')[0]}</span>${icon('chevron-right')}</button>`}
+        ${
+          title === undefined
+            ? nothing
+            : html`<button class="link" title="${title} (J)" aria-keyshortcuts="J" @click=${open}><span>Next: ${title.split(': ')[0]}</span>${icon('chevron-right')}</button>`
+        }
         ${puzzle === undefined ? nothing : html`<button class="link puzzle" title="Solve the puzzle: ${puzzle.title}" @click=${solve}>Puzzle</button>`}
       </nav>`;
     },

@@ -106,7 +106,8 @@ export class NoteEditor extends LitElement {
       </div>
       <div id="preview" role="tabpanel" aria-labelledby="tab-preview" tabindex="0" ?hidden=${!this.previewing}>${this.previewing ? this.#preview() : nothing}</div>
       <div class="signed">
-        <label>Author <input type="text" maxlength="60" autocomplete="off" placeholder="Your name (optional)" .value=${draft.author} @change=${(event: Event) => this.#change({ author: (event.target as HTMLInputElement).value })} /></label>
+        <label>Author <input type="text" maxlength="60" autocomplete="off" placeholder="Your name (optional)"
+          .value=${draft.author} @change=${(event: Event) => this.#change({ author: (event.target as HTMLInputElement).value })} /></label>
       </div>
       <p class="problem" role="alert">${this.warning ? html`${glyph('warning')}<span>${this.warning}</span>` : nothing}</p>
       <div class="buttons">
@@ -130,7 +131,9 @@ export class NoteEditor extends LitElement {
       </label>
       ${
         on === 'lane'
-          ? html`<label>Lane <select @change=${(event: Event) => this.#change({ lane: (event.target as HTMLSelectElement).value })}>${this.lanes.map((name) => html`<option value=${name} ?selected=${name === lane}>${truncatedLine(name, 60)}</option>`)}</select></label>`
+          ? html`<label>Lane <select @change=${(event: Event) => this.#change({ lane: (event.target as HTMLSelectElement).value })}>${this.lanes.map(
+              (name) => html`<option value=${name} ?selected=${name === lane}>${truncatedLine(name, 60)}</option>`,
+            )}</select></label>`
           : nothing
       }
       ${on === 'event' ? this.#eventField('', 'event', this.words[0]) : nothing}
@@ -148,7 +151,8 @@ export class NoteEditor extends LitElement {
   #tab(label: string, previewing: boolean): TemplateResult {
     const name = previewing ? 'preview' : 'write';
     const selected = this.previewing === previewing;
-    return html`<button type="button" role="tab" id="tab-${name}" aria-controls=${name} aria-selected=${String(selected)} tabindex=${selected ? 0 : -1} @click=${() => (this.previewing = previewing)}>${label}</button>`;
+    return html`<button type="button" role="tab" id="tab-${name}" aria-controls=${name} aria-selected=${String(selected)}
+      tabindex=${selected ? 0 : -1} @click=${() => (this.previewing = previewing)}>${label}</button>`;
   }
 
   #preview(): TemplateResult {

@@ -58,7 +58,11 @@ class NotesPanel extends LitElement {
       .filter(({ isInNotesFile }) => isInNotesFile)
       .sort((a, b) => Number(!a.was) - Number(!b.was) || a.event - b.event);
     const authors = this.notes.filter(({ isInNotesFile, text }) => !isInNotesFile && text);
-    return html`${own.length === 0 ? html`<p class="quiet">You have no notes on this run. Press A to add one to the current step.</p>` : this.#list(own.some(({ author }) => author) ? 'Readers’ notes' : 'Your notes', own)}
+    return html`${
+      own.length === 0
+        ? html`<p class="quiet">You have no notes on this run. Press A to add one to the current step.</p>`
+        : this.#list(own.some(({ author }) => author) ? 'Readers’ notes' : 'Your notes', own)
+    }
       <slot></slot>${authors.length === 0 ? nothing : this.#list('Notes of the scenario', authors)}${this.#related()}`;
   }
 

@@ -68,7 +68,10 @@ export function createPredicting(
     feedback: () =>
       prediction === undefined || chosen < 0
         ? nothing
-        : html`<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(({ isRight, lead, text }) => html`<p class=${isRight ? 'right' : 'wrong'}><strong>${lead}</strong> ${text}</p>`)}</div>
+        : html`<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(
+            ({ isRight, lead, text }) =>
+              html`<p class=${isRight ? 'right' : 'wrong'}><strong>${lead}</strong> ${text}</p>`,
+          )}</div>
           <button class="primary replay" @click=${replay}>Replay from the start</button>`,
   };
 

@@ -19,7 +19,10 @@ class PredictionCard extends LitElement {
     return html`<div role="group" aria-label="Prediction">
       <p class="head"><strong>Predict first</strong><button class="link" @click=${actions.skip}>Skip</button></p>
       <p class="ask">${prediction.ask}</p>
-      <ol role="list">${prediction.choices.map(({ text }, k) => html`<li><button class="choice" aria-keyshortcuts=${k + 1} @click=${() => actions.choose(k)}><kbd aria-hidden="true">${k + 1}</kbd><span>${text}</span></button></li>`)}</ol>
+      <ol role="list">${prediction.choices.map(
+        ({ text }, k) =>
+          html`<li><button class="choice" aria-keyshortcuts=${k + 1} @click=${() => actions.choose(k)}><kbd aria-hidden="true">${k + 1}</kbd><span>${text}</span></button></li>`,
+      )}</ol>
     </div>`;
   }
 

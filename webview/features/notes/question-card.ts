@@ -44,7 +44,11 @@ export function questionCard(
             return html`<li>
               <button class="row ${result}" aria-disabled=${open ? 'true' : nothing} @click=${() => !open && actions.choose(i)}>
                 ${glyph(result === 'right' ? 'ok' : result === 'wrong' ? 'lost' : 'none')}
-                <span>${plainInline(inline, options)}${result === '' ? nothing : html` <strong>${right ? (i === chosen ? 'Right, your choice.' : 'This is right.') : 'Your choice. This is wrong.'}</strong>`}</span>
+                <span>${plainInline(inline, options)}${
+                  result === ''
+                    ? nothing
+                    : html` <strong>${right ? (i === chosen ? 'Right, your choice.' : 'This is right.') : 'Your choice. This is wrong.'}</strong>`
+                }</span>
               </button>
             </li>`;
           })}

@@ -79,7 +79,12 @@ export function createStepText(store: Store, why: Why): StepText {
     const label = info.kind === 'scenario' ? 'Why, and what prevents it' : 'Why it happened';
     const canAddNote = columns.length > 0 && info.comparison === undefined;
     return html`${offersWhy ? html`<button class="primary" title="${label} (W)" @click=${askWhy}>${label}</button>` : nothing}
-      ${canAddNote ? html`<button class="add-note" aria-label="Add a note" title="Add a note to this step (A)" @click=${() => emit(element, 'write-note', { what: 'addNote' })}>+ Note${offersWhy ? '' : ' (A)'}</button>` : nothing}`;
+      ${
+        canAddNote
+          ? html`<button class="add-note" aria-label="Add a note" title="Add a note to this step (A)"
+            @click=${() => emit(element, 'write-note', { what: 'addNote' })}>+ Note${offersWhy ? '' : ' (A)'}</button>`
+          : nothing
+      }`;
   }
 
   /** The height only grows for one run and width, so that a change of the view moves nothing either. */

@@ -82,7 +82,8 @@ class StudyPassages extends LitElement {
   #othersButton(count: number): TemplateResult | typeof nothing {
     if (count === 0) return nothing;
     const label = countText(count, 'more passage');
-    return html`<button class="toggle" title=${label} aria-label=${label} aria-expanded=${String(this.showsOthers)} @click=${() => (this.showsOthers = !this.showsOthers)}>${this.showsOthers ? '−' : '+'}${count}</button>`;
+    return html`<button class="toggle" title=${label} aria-label=${label} aria-expanded=${String(this.showsOthers)}
+      @click=${() => (this.showsOthers = !this.showsOthers)}>${this.showsOthers ? '−' : '+'}${count}</button>`;
   }
 
   #text({ term, blocks }: QuotedPassage, index: number, isFolded: boolean): TemplateResult {

@@ -70,7 +70,8 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
         chosen = !isOpen;
         requestRender();
       };
-      return html`<button class="panels-toggle" aria-expanded=${isOpen} aria-controls="panels" title=${isOpen ? 'Hide the panels' : 'Show the panels'} aria-label="Panels" @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}<span>Panels</span></button>`;
+      return html`<button class="panels-toggle" aria-expanded=${isOpen} aria-controls="panels" title=${isOpen ? 'Hide the panels' : 'Show the panels'}
+        aria-label="Panels" @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}<span>Panels</span></button>`;
     },
     template() {
       const run = shownRun();
@@ -79,7 +80,9 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
       const end = store.endOf(store.step);
       const current = layout.panels.findLast(({ stops, along }) => along === undefined && isReached(stops[0], end));
       return html`<section id="panels" class="panels ${isAlone ? 'alone' : ''}" aria-label="Panels" data-run=${run.number} ?hidden=${!isOpenFor(run)}>
-        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${zoomOf(layout)}`}>${layout.panels.map((panel) => panelTemplate(run, panel, end, panel === current))}</div>
+        <div class="row" .style=${`width:${layout.widthPx}px;height:${layout.heightPx}px;zoom:${zoomOf(layout)}`}>${layout.panels.map(
+          (panel) => panelTemplate(run, panel, end, panel === current),
+        )}</div>
       </section>`;
     },
     get showsFigure() {
@@ -130,7 +133,8 @@ export function createPanels(store: Store, stage: HTMLElement, requestRender: ()
     });
     if (stops.length === 0)
       return html`<div class="panel" role="img" aria-label=${description} .style=${style}>${picture}</div>`;
-    return html`<div class="panel" .style=${style}>${picture}${veil(panel, end)}<button aria-label=${description} aria-current=${isCurrent ? 'step' : nothing} @click=${(event: MouseEvent) => store.goTo(stopAt(panel, event))}></button></div>`;
+    return html`<div class="panel" .style=${style}>${picture}${veil(panel, end)}<button aria-label=${description}
+      aria-current=${isCurrent ? 'step' : nothing} @click=${(event: MouseEvent) => store.goTo(stopAt(panel, event))}></button></div>`;
   }
 
   /** Dims the part of a panel that lies after the current step. Nothing is dimmed at the first step. */

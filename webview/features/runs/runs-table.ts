@@ -80,12 +80,18 @@ export class RunsTable extends LitElement {
     // An unmet expectation refers to the cells, so a collapsed table shows only the number of failures.
     const unmet = this.collapsed && bad > 0 ? [] : verdicts.filter(({ ok }) => !ok);
     return html`<div class="head">
-      <button class="title" aria-expanded=${this.collapsed ? 'false' : 'true'} @click=${() => (this.chosen = !this.collapsed)}>${glyph(this.collapsed ? 'right' : 'down')}<strong>${countText(total, 'run')}</strong></button>
+      <button class="title" aria-expanded=${this.collapsed ? 'false' : 'true'}
+        @click=${() => (this.chosen = !this.collapsed)}>${glyph(this.collapsed ? 'right' : 'down')}<strong>${countText(total, 'run')}</strong></button>
       ${
         going
-          ? html`<progress max=${total} .value=${runs.length} aria-label="Finished runs"></progress><span class="quiet">${grouped(runs.length)} of ${grouped(total)}</span><button class="action" @click=${() => this.#dispatch('stop-runs')}>Stop</button>`
+          ? html`<progress max=${total} .value=${runs.length} aria-label="Finished runs"></progress><span
+            class="quiet">${grouped(runs.length)} of ${grouped(total)}</span><button class="action" @click=${() => this.#dispatch('stop-runs')}>Stop</button>`
           : html`<span class=${bad > 0 ? 'bad' : 'good'}>${glyph(bad > 0 ? 'lost' : 'ok')}${bad > 0 ? countText(bad, 'failure') : 'No failure'}</span>
-            ${runs.length < total ? html`<span class="quiet">stopped after ${grouped(runs.length)}</span><button class="action" @click=${() => this.#dispatch('run-again')}>Run Again</button>` : nothing}`
+            ${
+              runs.length < total
+                ? html`<span class="quiet">stopped after ${grouped(runs.length)}</span><button class="action" @click=${() => this.#dispatch('run-again')}>Run Again</button>`
+                : nothing
+            }`
       }
       ${leftOut > 0 ? html`<span class="quiet">${grouped(leftOut)} left out; <code>limits: { runs }</code> allows more</span>` : nothing}
       ${unmet.map(({ words, detail }) => html`<span class="bad">${glyph('lost')}${truncatedLine(words, 100)}: ${truncatedLine(detail, 120)}</span>`)}
@@ -95,7 +101,9 @@ export class RunsTable extends LitElement {
   #table(state: TableState): TemplateResult {
     const runByCell = new Map(state.runs.map((run, i) => [`${run.row} ${run.column}`, i]));
     return html`<table aria-label=${`Results of ${countText(state.total, 'run')}, by ${state.title.rows} and ${state.title.columns}`}>
-      <thead><tr><th class="corner">${state.title.rows} <span class="quiet">\\ ${state.title.columns}</span></th>${state.columns.map((label) => html`<th scope="col">${truncatedLine(label, 40)}</th>`)}</tr></thead>
+      <thead><tr><th class="corner">${state.title.rows} <span class="quiet">\\ ${state.title.columns}</span></th>${state.columns.map(
+        (label) => html`<th scope="col">${truncatedLine(label, 40)}</th>`,
+      )}</tr></thead>
       <tbody>${state.rows.map(
         (label, row) => html`<tr><th scope="row">${truncatedLine(label, 60)}</th>
         ${state.columns.map((_, column) => {
@@ -111,8 +119,15 @@ export class RunsTable extends LitElement {
     const lineCount = Math.max(1, ...columns.map(({ length }) => length));
     const isCrash = state.runs.length > 0 && state.hasCrashRows === true;
     return html`<table class="strip" aria-label=${`Results of ${countText(state.total, 'run')}, by ${state.title.rows}`}>
-      <thead><tr><th class="corner">${state.title.rows}</th>${state.rows.map((label, row) => html`<th scope="col" title=${label}>${isCrash ? row : truncatedLine(label, 30)}<span class="unseen">${isCrash ? label : ''}</span></th>`)}</tr></thead>
-      <tbody>${Array.from({ length: lineCount }, (_, line) => html`<tr><td></td>${columns.map((groups) => html`<td>${groups[line] === undefined ? nothing : this.#cell(state, groups[line])}</td>`)}</tr>`)}</tbody>
+      <thead><tr><th class="corner">${state.title.rows}</th>${state.rows.map(
+        (label, row) =>
+          html`<th scope="col" title=${label}>${isCrash ? row : truncatedLine(label, 30)}<span class="unseen">${isCrash ? label : ''}</span></th>`,
+      )}</tr></thead>
+      <tbody>${Array.from(
+        { length: lineCount },
+        (_, line) =>
+          html`<tr><td></td>${columns.map((groups) => html`<td>${groups[line] === undefined ? nothing : this.#cell(state, groups[line])}</td>`)}</tr>`,
+      )}</tbody>
     </table>`;
   }
 
@@ -132,7 +147,11 @@ export class RunsTable extends LitElement {
 
   #caption(state: TableState): TemplateResult {
     const run = state.runs[this.hovered] === undefined ? state.current : this.hovered;
-    return html`<p class="words quiet">${run < 0 ? 'Select a result to see its run. Its settings are written into the scenario.' : html`<strong>${state.runs[run]!.word}</strong>: ${describeRun(state, run)}`}</p>`;
+    return html`<p class="words quiet">${
+      run < 0
+        ? 'Select a result to see its run. Its settings are written into the scenario.'
+        : html`<strong>${state.runs[run]!.word}</strong>: ${describeRun(state, run)}`
+    }</p>`;
   }
 
   #dispatch(name: string, detail: object = {}): void {

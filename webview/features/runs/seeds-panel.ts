@@ -49,19 +49,34 @@ export class SeedsPanel extends LitElement {
     const { state } = this;
     return html`${this.#form(state)}
       ${state?.problem === undefined ? nothing : html`<p class="problem" role="alert">${glyph('warning')}<span>${truncatedLine(state.problem, 300)}</span></p>`}
-      ${state?.stale === true && state.result !== undefined ? html`<p class="stale" role="status">${glyph('warning')}<span>The scenario has changed since. Run it again for new results.</span></p>` : nothing}
-      ${state?.result === undefined ? (state?.going === true ? nothing : html`<p class="empty">One run shows that something can happen. Many runs with different seeds show how often.</p>`) : this.#result(state.result, state)}`;
+      ${
+        state?.stale === true && state.result !== undefined
+          ? html`<p class="stale" role="status">${glyph('warning')}<span>The scenario has changed since. Run it again for new results.</span></p>`
+          : nothing
+      }
+      ${
+        state?.result === undefined
+          ? state?.going === true
+            ? nothing
+            : html`<p class="empty">One run shows that something can happen. Many runs with different seeds show how often.</p>`
+          : this.#result(state.result, state)
+      }`;
   }
 
   #form(state: SeedsState | undefined): TemplateResult {
     const running = state?.going === true;
     return html`<div class="form">
       <label for="runs">Seeds</label>
-      <input type="text" inputmode="numeric" id="runs" .value=${String(state?.runs ?? 100)} aria-describedby=${this.problem === '' ? nothing : 'runs-problem'} aria-invalid=${this.problem === '' ? nothing : 'true'}
+      <input type="text" inputmode="numeric" id="runs" .value=${String(state?.runs ?? 100)}
+        aria-describedby=${this.problem === '' ? nothing : 'runs-problem'} aria-invalid=${this.problem === '' ? nothing : 'true'}
         @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && this.#run()} @input=${() => (this.problem = '')} />
       ${running ? html`<button class="action" @click=${() => this.#dispatch('stop-seeds')}>Stop</button>` : html`<button class="action" @click=${() => this.#run()}>Run</button>`}
       <button class="action" title="Tries one seed after another until a run violates an invariant or does not meet an expectation" @click=${() => this.#dispatch('find-seed')}>Find a Seed…</button>
-      ${running ? html`<span class="going"><progress max=${state.runs} .value=${state.done} aria-label="Finished runs"></progress><span>${grouped(state.done)} of ${grouped(state.runs)}</span></span>` : nothing}
+      ${
+        running
+          ? html`<span class="going"><progress max=${state.runs} .value=${state.done} aria-label="Finished runs"></progress><span>${grouped(state.done)} of ${grouped(state.runs)}</span></span>`
+          : nothing
+      }
     </div>
     ${this.problem === '' ? nothing : html`<p class="problem" id="runs-problem" role="alert">${glyph('warning')}<span>${this.problem}</span></p>`}`;
   }
@@ -84,7 +99,11 @@ export class SeedsPanel extends LitElement {
     return html`<div class=${state.stale ? 'old' : ''}>
       <p class="quiet">${groupedCountText(runs, 'run')}, seeds ${from} to ${to}${stoppedNote}</p>
       ${group('Invariants never violated', 'invariant')}${group('Expectations met', 'expectation')}
-      ${rowsOfKind('event').length === 0 ? nothing : html`<details><summary>Expectations about events</summary><p class="quiet">A correct run with another seed can have other events.</p>${list('event')}</details>`}
+      ${
+        rowsOfKind('event').length === 0
+          ? nothing
+          : html`<details><summary>Expectations about events</summary><p class="quiet">A correct run with another seed can have other events.</p>${list('event')}</details>`
+      }
       ${
         stats.length === 0
           ? nothing
@@ -106,13 +125,24 @@ export class SeedsPanel extends LitElement {
     const more = runs - held - shown.length;
     return html`<li class="held">
       <span class="words">${glyph(alwaysHeld ? 'ok' : held === 0 ? 'lost' : 'inside')}<bdi>${truncatedLine(words, 200)}</bdi></span>
-      <span class="measure"><span class="bar" aria-hidden="true"><span class="fill" style="width:${(share * 100).toFixed(2)}%"></span></span><span class="number">${grouped(held)} of ${grouped(runs)}<span class="quiet"> · ${percent(share)}</span></span></span>
+      <span class="measure"><span class="bar" aria-hidden="true"><span class="fill" style="width:${(share * 100).toFixed(2)}%"></span></span><span
+        class="number">${grouped(held)} of ${grouped(runs)}<span class="quiet"> · ${percent(share)}</span></span></span>
       ${
         alwaysHeld
           ? nothing
           : html`<span class="seeds"><span class="quiet">${kind === 'event' ? 'Differs' : 'Failed'} with seed</span>
-        ${shown.map((seed) => html`<button class="seed ${seed === this.seed ? 'current' : ''}" aria-current=${seed === this.seed ? 'true' : nothing} aria-label=${`Show the run with seed ${seed}`} @click=${() => this.#dispatch('open-seed', { seed })}>${seed}</button>`)}
-        ${more > 0 && shown.length < seeds.length ? html`<button class="seed" @click=${() => this.#expand(key)}>${grouped(more)} more</button>` : more > 0 ? html`<span class="quiet">and ${grouped(more)} more</span>` : nothing}</span>`
+        ${shown.map(
+          (seed) =>
+            html`<button class="seed ${seed === this.seed ? 'current' : ''}" aria-current=${seed === this.seed ? 'true' : nothing}
+              aria-label=${`Show the run with seed ${seed}`} @click=${() => this.#dispatch('open-seed', { seed })}>${seed}</button>`,
+        )}
+        ${
+          more > 0 && shown.length < seeds.length
+            ? html`<button class="seed" @click=${() => this.#expand(key)}>${grouped(more)} more</button>`
+            : more > 0
+              ? html`<span class="quiet">and ${grouped(more)} more</span>`
+              : nothing
+        }</span>`
       }
     </li>`;
   }
@@ -137,10 +167,12 @@ export class SeedsPanel extends LitElement {
     ];
     return html`<li class="stat">
       <span class="name"><bdi>${truncatedLine(name, 60)}</bdi></span>
-      <svg class="chart" viewBox="0 -2 ${CHART_WIDTH} ${CHART_HEIGHT + 4}" preserveAspectRatio="none" role="img" aria-label=${`${name} in ${grouped(row.runs)} runs: from ${format(min)} to ${format(max)}; half of them at most ${format(median)}`}>
+      <svg class="chart" viewBox="0 -2 ${CHART_WIDTH} ${CHART_HEIGHT + 4}" preserveAspectRatio="none" role="img"
+        aria-label=${`${name} in ${grouped(row.runs)} runs: from ${format(min)} to ${format(max)}; half of them at most ${format(median)}`}>
         ${counts.map((count, i) => {
           const height = count === 0 ? 0 : Math.max(1.5, (count / maxCount) * CHART_HEIGHT);
-          return svg`<rect class="column" x=${i * barWidth + Math.min(0.5, barWidth * 0.1)} y=${CHART_HEIGHT - height} width=${Math.max(0.5, barWidth - Math.min(1, barWidth * 0.2))} height=${height}><title>${formatBucket(row, i)}: ${grouped(count)} ${count === 1 ? 'run' : 'runs'}</title></rect>`;
+          return svg`<rect class="column" x=${i * barWidth + Math.min(0.5, barWidth * 0.1)} y=${CHART_HEIGHT - height}
+            width=${Math.max(0.5, barWidth - Math.min(1, barWidth * 0.2))} height=${height}><title>${formatBucket(row, i)}: ${grouped(count)} ${count === 1 ? 'run' : 'runs'}</title></rect>`;
         })}
         <path class="base" d="M0 ${CHART_HEIGHT}H${CHART_WIDTH}" />
         <path class="median" d="M${xOf(median)} -2V${CHART_HEIGHT + 2}" />

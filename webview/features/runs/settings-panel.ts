@@ -71,7 +71,8 @@ export class SettingsPanel extends LitElement {
             ${others.map(
               ({ words, line }) => html`<li>
               <bdi>${truncatedLine(words, 160)}</bdi>
-              <button class="link" aria-label=${`Show line ${line}: ${truncatedLine(words, 80)}`} @click=${() => this.dispatchEvent(new CustomEvent('show-line', { detail: { line } }))}>Show Line</button>
+              <button class="link" aria-label=${`Show line ${line}: ${truncatedLine(words, 80)}`}
+                @click=${() => this.dispatchEvent(new CustomEvent('show-line', { detail: { line } }))}>Show Line</button>
             </li>`,
             )}
           </ul>`
@@ -95,7 +96,8 @@ export class SettingsPanel extends LitElement {
         ${control.kind === 'boolean' ? html`${this.#field(setting)}<label for=${name}>${label}</label>` : html`<label for=${name}>${label}</label>${this.#field(setting)}`}
         ${
           canReset
-            ? html`<button class="back" title=${`Remove it from the text, so that the default applies: ${setting.default}`} aria-label=${`${label}: back to the default, ${setting.default}`} @click=${() => this.#reset(id)}>${glyph('undo')}</button>`
+            ? html`<button class="back" title=${`Remove it from the text, so that the default applies: ${setting.default}`}
+              aria-label=${`${label}: back to the default, ${setting.default}`} @click=${() => this.#reset(id)}>${glyph('undo')}</button>`
             : nothing
         }
       </div>

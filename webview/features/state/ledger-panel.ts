@@ -115,7 +115,11 @@ export class LedgerPanel extends LitElement {
       <tr aria-current=${current ? 'step' : nothing}>
         <th scope="row" class="round">
           <button tabindex="-1" title=${`Go to ${stepLabel(last)}`} @click=${() => this.#go(last)}>
-            <b><bdi>${truncatedLine(round.round, 40)}</bdi></b>${describeParticipants(round) === '' ? nothing : html` <span class="quiet"><bdi>${truncatedLine(describeParticipants(round), 60)}</bdi></span>`}
+            <b><bdi>${truncatedLine(round.round, 40)}</bdi></b>${
+              describeParticipants(round) === ''
+                ? nothing
+                : html` <span class="quiet"><bdi>${truncatedLine(describeParticipants(round), 60)}</bdi></span>`
+            }
           </button>
         </th>
         <td class="tally">${this.#tally(round, tally.have, tally.reached)}</td>
@@ -141,7 +145,8 @@ export class LedgerPanel extends LitElement {
     const description = this.#describeVote(member, mark, shared);
     const marker = html`<span class="ring ${mark} ${shared.includes(member.name) ? 'shared' : ''}">${glyph(GLYPHS[mark])}</span>`;
     const name = round.members.length > MAX_NAMED ? nothing : html`<bdi>${truncatedLine(member.name, 24)}</bdi>`;
-    return html`<button tabindex="-1" class="sign" title=${description} aria-label=${description} aria-disabled=${event < 0 ? 'true' : nothing} @click=${() => this.#go(event)}>${marker}${name}</button>`;
+    return html`<button tabindex="-1" class="sign" title=${description} aria-label=${description}
+      aria-disabled=${event < 0 ? 'true' : nothing} @click=${() => this.#go(event)}>${marker}${name}</button>`;
   }
 
   /** Example: `s3: granted at 201 ms, step 3; counted at 206.8 ms, step 5; in the quorum before too`. */

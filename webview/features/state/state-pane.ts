@@ -34,7 +34,11 @@ export function stateTemplate(
           .total=${run.seenBy === undefined || run.seenBy.reader ? run.columns.nodes.length : 0}
           .comparable=${true}
           .reading=${!run.complete}
-        ></fl-state-panel>${run.seenBy === undefined || run.seenBy.reader ? nothing : html`<p class="unknown">${icon('eye')}<span>What other nodes hold, <bdi>${run.seenBy.name}</bdi> cannot see.</span></p>`}`;
+        ></fl-state-panel>${
+          run.seenBy === undefined || run.seenBy.reader
+            ? nothing
+            : html`<p class="unknown">${icon('eye')}<span>What other nodes hold, <bdi>${run.seenBy.name}</bdi> cannot see.</span></p>`
+        }`;
 }
 
 /** Returns true if a trace records no node state, as is typical for imported logs. */

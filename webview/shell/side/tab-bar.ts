@@ -40,7 +40,8 @@ export function tabBar(store: Store, tabs: SideTabs, run: Run, panels: Record<Si
     (event.currentTarget as HTMLElement).querySelectorAll('button')[to % count]!.focus();
   };
   const button = (tab: SideTab): TemplateResult =>
-    html`<button role="tab" id="side-tab-${tab}" aria-controls=${panels[tab].id} aria-selected=${tab === tabs.shown} tabindex=${tab === tabs.selected ? 0 : -1} @click=${(event: MouseEvent) => onClick(tab, event)}>${labelOf(tab, run)}</button>`;
+    html`<button role="tab" id="side-tab-${tab}" aria-controls=${panels[tab].id} aria-selected=${tab === tabs.shown}
+      tabindex=${tab === tabs.selected ? 0 : -1} @click=${(event: MouseEvent) => onClick(tab, event)}>${labelOf(tab, run)}</button>`;
   return html`<div class="side-tabs">
     <div role="tablist" aria-label="Side area" @keydown=${onKey}>${SIDE_TABS.map(button)}</div>
     ${tabs.isNarrow && tabs.shown !== undefined ? html`<button class="close" aria-label="Close the tab" title="Close the tab" @click=${close}>${icon('chevron-down')}</button>` : nothing}
