@@ -23,7 +23,7 @@ test('the golden list has the paths with more than 12 scenarios', () => {
   const ids = [...CHAPTERS.keys()];
   const lengths = ids.map((chapter) => [chapter, pathOf(gallery, chapter).length] as const);
   expectGoldenList(
-    'long-paths',
+    'paths/length',
     { ids, measuredIds: ids, offenders: new Map(lengths.filter(([, length]) => length > 12)) },
     'A path should have at most 12 scenarios. Remove one in src/notes/paths.ts.',
   );

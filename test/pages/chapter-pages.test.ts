@@ -65,7 +65,7 @@ test.each(SCREENS)(
     expect(problems).toEqual([]);
     if (viewport.width < viewport.height) return;
     const ids = idsOf([...CHAPTERS.keys()]);
-    const name = `player-ending-${viewport.width}x${viewport.height}`;
+    const name = `player-ending/${viewport.width}x${viewport.height}`;
     const advice = 'The last step of a page should show its whole diagram.';
     expectGoldenList(name, { ids, measuredIds: idsOf(chapters), offenders }, advice, 'npm run golden -- --pages');
     expect(offenders.size).toBeLessThanOrEqual(ids.length / 10);

@@ -55,9 +55,9 @@ describe.each(LAYOUTS)('in $name', (layout) => {
     const offending = measured.filter(([, defects]) => defects[kind].length > 0);
     const offenders = new Map(offending.map(([id, defects]) => [id, defects[kind].length]));
     expectGoldenList(
-      `${layout.folder}/${file}`,
+      `diagrams/${layout.folder}/${file}`,
       { ids: IDS, measuredIds: measured.map(([id]) => id), offenders },
-      `Each line counts the ${what} in one story.`,
+      `Each value counts the ${what} in one story.`,
     );
   });
 
