@@ -35,7 +35,7 @@ const stubImports: Plugin = {
   setup: (bundler) => bundler.onResolve({ filter: /^\./ }, ({ kind }) => ({ external: kind !== 'require-call' })),
 };
 
-/** Evaluates the files in a new context, and returns one line for each warning and each error. */
+/** Evaluates the files in a new context, and returns one line for each warning and each distinct error. */
 async function loadProblems(paths: readonly string[], imports: 'real' | 'stubs'): Promise<string[]> {
   const loaders = paths.map((path) => `['${path}', () => require('./${path}')]`);
   const { outputFiles, warnings } = await build({
@@ -53,16 +53,24 @@ async function loadProblems(paths: readonly string[], imports: 'real' | 'stubs')
   });
   const stubs = Object.fromEntries(PLATFORM_GLOBALS.map((name) => [name, stub]));
   const context = createContext({ ...stubs, TextDecoder, TextEncoder, URL });
-  runInContext(outputFiles.find(({ path }) => path.endsWith('.js'))!.text, context);
+  const bundle = outputFiles.find(({ path }) => path.endsWith('.js'))!.text;
+  runInContext(bundle, context, 'bundle.js');
   const problems = warnings.map(({ location, text }) => `${location?.file}: ${text}`);
   for (const [path, load] of context['loaders'] as [string, () => void][]) {
     try {
       load();
     } catch (error) {
-      problems.push(`${path}: ${String(error)}`);
+      problems.push(`${sourceOf(error, bundle) ?? path}: ${String(error)}`);
     }
   }
-  return problems;
+  return [...new Set(problems)];
+}
+
+/** Returns the file that threw. esbuild writes the path of each file in a comment above its code. */
+function sourceOf(error: unknown, bundle: string): string | undefined {
+  const line = Number(/bundle\.js:(\d+)/.exec((error as Error).stack ?? '')?.[1] ?? 0);
+  const comment = bundle.split('\n', line).findLast((text) => /^\/\/ (?:src|webview)\//.test(text));
+  return comment?.slice('// '.length);
 }
 
 test('every module and style sheet loads', async () => {
