@@ -1,4 +1,4 @@
-// The inner loop: the static checks, and the unit tests that uncommitted changes affect.
+// The inner loop: the static checks, and the unit and page tests that uncommitted changes affect.
 //   npm run check -- --only unit      only these steps
 import { spawnSync } from 'node:child_process';
 import { ensureDependencies } from './ensure-dependencies.mjs';
@@ -15,14 +15,16 @@ const IMPORTED_FILE = /^(src|webview|test)\/.*\.ts$/;
 const VITEST_ARGS = ['--experimental.fsModuleCache'];
 
 ensureDependencies();
-const steps = { ...staticChecks, unit: runUnitTests };
+let hasLoadError = false;
+const steps = { ...staticChecks, unit: runUnitTests, pages: runPageTests };
 const results = await runSteps(selectedSteps(steps, () => Object.keys(steps)).map((name) => [name, steps[name]]));
-reportAndExit(results, 'Most slow tests and all browser tests did not run. Run npm test -- --full before you push.');
+reportAndExit(results, 'Most slow tests and all tests in VS Code did not run. Run npm test -- --full before you push.');
 
 async function runUnitTests() {
   // A module that cannot load fails every test that imports it, so those tests would add no information.
   const loading = await runVitest('unit', { files: [LOAD_TEST], withSlow: true, reportName: 'unit-load' });
-  if (loading.failed > 0) return loading;
+  hasLoadError = loading.failed > 0;
+  if (hasLoadError) return loading;
   const changed = uncommittedFiles();
   const modules = changed.filter((path) => IMPORTED_FILE.test(path) && !UNIT_SETUP_FILES.includes(path));
   const onlyAffected = changed.length > 0 && modules.length === changed.length;
@@ -36,6 +38,14 @@ async function runUnitTests() {
     await runVitest('unit', { args: VITEST_ARGS, files: onlyAffected ? fast : undefined, allowEmpty: onlyAffected }),
     await runVitest('unit', { args: VITEST_ARGS, files: slow, withSlow: true, reportName: 'unit-slow' }),
   );
+}
+
+async function runPageTests() {
+  const changed = uncommittedFiles().filter((path) => path.startsWith('webview/'));
+  if (changed.length === 0 || hasLoadError) return merge();
+  // This module imports packages, which a fresh clone has only after ensureDependencies.
+  const { runCoveringPageTests } = await import('./test/covering-pages.mjs');
+  return runCoveringPageTests(changed);
 }
 
 /** Returns the changed, staged and untracked files; none outside a git repository. */

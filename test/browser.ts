@@ -1,10 +1,13 @@
 /** Launches Chromium for the browser tests. */
 import { chromium } from 'playwright-core';
 import type { Browser } from 'playwright-core';
+import { recordProbes } from '../scripts/test/probes.mjs';
 import { chromiumArgs, ensureChromium } from '../scripts/vscode/ensure-chromium.mjs';
 
-export function openBrowser(args: readonly string[] = []): Promise<Browser> {
-  return chromium.launch({ executablePath: ensureChromium(), args: [...chromiumArgs, ...args] });
+export async function openBrowser(args: readonly string[] = []): Promise<Browser> {
+  const browser = await chromium.launch({ executablePath: ensureChromium(), args: [...chromiumArgs, ...args] });
+  recordProbes(browser);
+  return browser;
 }
 
 let shared: Promise<Browser> | undefined;

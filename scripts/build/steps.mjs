@@ -9,6 +9,7 @@ import { writeGallery } from './gallery.mjs';
 import { writeScenarioSchema } from './schema.mjs';
 import { withSharedCore } from './split-bundle.mjs';
 import { alias, root } from '../shell.mjs';
+import { probePlugins } from '../test/probes.mjs';
 import { playerNotices, writeThirdPartyNotices } from './third-party.mjs';
 
 /** The entry points that `only` selects, if there are several. The notices in the player cover its worker too. */
@@ -76,6 +77,7 @@ function bundles({ production, tests }) {
     format: 'iife',
     loader: { '.ttf': 'file' },
     assetNames: '[name]',
+    plugins: probePlugins(),
   };
   const extension = {
     ...nodeOptions,
@@ -116,7 +118,7 @@ function bundles({ production, tests }) {
       entryPoints: { player: 'webview/player/main.ts', ...(production ? {} : worker) },
       minify: true,
       sourcemap: false,
-      plugins: [notices],
+      plugins: [...pageOptions.plugins, notices],
     },
     { ...pageOptions, entryPoints: { mermaid: 'webview/ui/mermaid-bundle.ts' } },
   ];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import type { Page } from 'playwright-core';
+import { probePlugins } from '../../../scripts/test/probes.mjs';
 import { sharedBrowser } from '../../browser';
 import { axeViolations } from '../axe';
 import type { AxeRules } from '../axe';
@@ -123,6 +124,7 @@ async function bundle(entry: string): Promise<string> {
     format: 'iife',
     target: 'es2022',
     minify: true,
+    plugins: probePlugins(),
     define: { 'process.env.NODE_ENV': '"production"' },
     logLevel: 'error',
   });
