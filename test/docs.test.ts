@@ -10,7 +10,7 @@ import { parseMarkdown } from '../src/notes/markdown';
 import { FAULT_KINDS } from '../src/scenario/schema/faults';
 import { parseScenario } from '../src/scenario/parse/parse';
 import { runScenario } from '../src/scenario/run/run';
-import { root } from './bundled';
+import { bundledFiles, root } from './bundled';
 import { faultline, file as writeFile, installProgram } from './cli/program';
 
 const pages = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`)];
@@ -52,6 +52,14 @@ test('the README links to every page', () => {
     pages.slice(1).filter((page) => !links.some((href) => href.split('#')[0] === page)),
     'Link these pages from README.md',
   ).toEqual([]);
+});
+
+test('the README has the counts of the scenarios and protocols', () => {
+  const [, scenarios, protocols] = /More than (\d+) scenarios cover (\d+) protocols/.exec(textOf('README.md')) ?? [];
+  const uncounted = bundledFiles('.scenario.yaml').length - Number(scenarios);
+  expect(uncounted).toBeGreaterThan(0);
+  expect(uncounted, 'Raise the number of scenarios in README.md').toBeLessThanOrEqual(20);
+  expect([...MODELS]).toHaveLength(Number(protocols));
 });
 
 test('the docs name each setting once', () => {
