@@ -28,6 +28,8 @@ const postgres = logOf((time, text) => `2026-04-07 ${time}.000 UTC [7] ${text}`)
 const [N1, N2, N3] = ['423b42ce2ce66e49', '9e737febb6b99eee', 'a4081436d7aba43'];
 const ELECTED = `raft.node: ${N2} elected leader ${N1} at term 2`;
 const LOST = `raft.node: ${N2} lost leader ${N1} at term 3`;
+const SWITCH = '+switch-master cache 127.0.0.1 23001 127.0.0.1 23003';
+const PROMOTED = 'MASTER MODE enabled';
 const MONITOR = '+monitor master cache 127.0.0.1 23001 quorum 2';
 const READY = 'Ready to accept connections';
 const STREAMING = 'LOG:  started streaming WAL from primary at 0/3000000 on timeline 1';
@@ -75,5 +77,10 @@ it.each<[string, Logs, string[]]>([
     'an unknown address is not a log that starts later',
     { r1: redis({ 50: READY }), s1: sentinel({ 10: MONITOR }) },
     ['127.0.0.1:23001', 'r1'],
+  ],
+  [
+    'the new master is the promoted log that continues until the switch',
+    { r3: redis({ 10: PROMOTED, 59: 'DB saved on disk' }), s1: sentinel({ 50: SWITCH }) },
+    ['r3'],
   ],
 ])('%s', (_, logs, leaders) => expect(readLogs(logs).leaders).toEqual(leaders));
