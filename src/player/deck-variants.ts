@@ -1,5 +1,6 @@
 /** Adds the annotated variants of the workspace to the files of a deck, each after its original. */
 import { baseName } from '../base/relative-path';
+import type { Gallery } from '../notes/gallery';
 import { isOnPath } from '../notes/paths';
 import { BUNDLED_PREFIX } from '../notes/user/notes-title';
 import { runName } from '../notes/user/run-name';
@@ -27,7 +28,7 @@ export interface DeckEntries {
 /** A file of the deck with its address in the workspace. */
 interface Keyed {
   readonly key: string;
-  readonly file: DeckFile;
+  readonly file: DeckEntry;
 }
 
 /** A chapter also gets its annotated scenarios that are on no path. */
@@ -40,7 +41,19 @@ export async function withVariants(
   const workspace = hasScenario ? await environment.workspace?.() : undefined;
   if (workspace === undefined) return { entries: files, omissions: [] };
 
-  const { gallery } = environment;
+  const given = await keyed(files, workspace);
+  const select = (source: Workspace): Keyed[] => selectEntries(given, source, environment.gallery, chapter);
+  await workspace.recordOmissions?.((unrestricted) => select(unrestricted).map(({ key }) => key));
+  const entries = select(workspace).map(({ file }) => file);
+  return withinLimit(entries, files);
+}
+
+function selectEntries(
+  given: readonly Keyed[],
+  workspace: Workspace,
+  gallery: Gallery,
+  chapter: string | undefined,
+): Keyed[] {
   const bundledKeyOf = ({ path }: { readonly path: string }): string => path.replace('media/', BUNDLED_PREFIX);
   const scenarios = withoutCopiedScenarios(workspace.scenarios);
   const references = scenarios.map(({ key, text }) => ({ address: key, reference: originalReferenceOf(text) }));
@@ -53,18 +66,16 @@ export async function withVariants(
     file: { address: workspace.addressOf(key), path: paths.get(key) ?? baseName(key), role: 'optional' },
   });
 
-  const given = await keyed(files, workspace);
   const offPath = gallery.scenarios
     .filter((scenario) => scenario.chapter === chapter && !isOnPath(scenario.id))
     .map(bundledKeyOf)
     .filter((key) => [key, ...variants.variantsOf(key)].some((each) => annotated.has(each)));
   const listed = [...withOriginals(given, variants, annotated, added), ...offPath.map(added)];
   const ordered = inOrder(listed, variants, annotated, added);
-  const entries = ordered.map(({ key, file, isNested }): DeckEntry => {
-    if (!annotated.has(key)) return file;
-    return { ...file, isAnnotated: true, isNested, origin: originOf(key, variants) };
+  return ordered.map(({ key, file, isNested }): Keyed => {
+    if (!annotated.has(key)) return { key, file };
+    return { key, file: { ...file, isAnnotated: true, isNested, origin: originOf(key, variants) } };
   });
-  return withinLimit(entries, files);
 }
 
 function keyed(files: readonly DeckFile[], workspace: Workspace): Promise<Keyed[]> {

@@ -48,6 +48,8 @@ export interface Workspace {
   readonly annotations: readonly { readonly notesFile: string; readonly runs: readonly string[] }[];
   keyOf(address: string): Promise<string>;
   addressOf(key: string): string;
+  /** Records the unpublished notes and variants among the keys that `select` returns for the unrestricted workspace. */
+  recordOmissions?(select: (unrestricted: Workspace) => readonly string[]): Promise<void>;
 }
 
 /** A method that cannot read its file rejects with a `PageError`. */

@@ -73,6 +73,19 @@ test('an added diagram, a bundled scenario and its Mermaid text omit ignored not
   expect(out.match(/Text-\w+/g)).toEqual(['Text-anna']);
 });
 
+test('a scenario warns only of the ignored notes and variants that it would include', async () => {
+  write({
+    'other.scenario.yaml': scenario('Text-other'),
+    'private/v.scenario.yaml': scenario('Text-private', 'extend: reply-lost'),
+    '.journal/v.notes.md': notes('../private/v', 'Me', 'Text-private'),
+  });
+  expect(await exported('other.scenario.yaml')).toMatchObject({ texts: ['other'], err: '' });
+  expect(await exported('reply-lost')).toMatchObject({
+    texts: [],
+    err: 'faultline: warning: Not included, because Git ignores it: .journal/, private/.\n',
+  });
+});
+
 test('a document keeps its text, but not its ignored or outside runs and images', async () => {
   const runs = ['private/a', 'alias/a', '../outside', 'derived'].map((path) => `[Run](${path}.scenario.yaml)`);
   write({

@@ -5,8 +5,7 @@ import type { Draft } from '../../scenario/edit/draft';
 import { bundledIdOf } from '../../scenario/parse/base-path';
 import { isPageOrDataFile } from '../deck-files';
 import { OmittedFileError, PageError } from '../embed-run';
-import type { Environment, FolderFile, WorkspaceScenario } from '../environment';
-import { signedNotesOf } from '../unpinned-notes';
+import type { Environment, FolderFile, Workspace } from '../environment';
 import type { Publication } from './publication';
 
 /** Hidden files and earlier exports are not part of a recording. */
@@ -45,17 +44,7 @@ export function publishedEnvironment<Full extends Environment>(
     },
     async workspace() {
       const workspace = await full.workspace?.();
-      if (workspace === undefined) return undefined;
-      const reasons = await Promise.all(workspace.annotations.map(({ notesFile }) => publication.check(notesFile)));
-      const annotations = workspace.annotations.filter((_, k) => reasons[k] === undefined);
-      const annotated = new Set(workspace.annotations.flatMap(({ runs }) => runs));
-      const scenarios: WorkspaceScenario[] = [];
-      for (const scenario of workspace.scenarios) {
-        const { key, text } = scenario;
-        if (await publication.allows(key)) scenarios.push(scenario);
-        else if (annotated.has(key) || signedNotesOf(text).length > 0) await publication.check(key);
-      }
-      return { ...workspace, scenarios, annotations };
+      return workspace && publishedWorkspace(workspace, publication);
     },
   };
   return { ...full, ...restricted };
@@ -94,6 +83,22 @@ export function publishedEnvironment<Full extends Environment>(
       if (isPageOrDataFile(path)) publication.include(key);
     }
   }
+}
+
+async function publishedWorkspace(full: Workspace, publication: Publication): Promise<Workspace> {
+  const allowedScenarios = await Promise.all(full.scenarios.map(({ key }) => publication.allows(key)));
+  const allowedNotes = await Promise.all(full.annotations.map(({ notesFile }) => publication.allows(notesFile)));
+  return {
+    ...full,
+    scenarios: full.scenarios.filter((_, k) => allowedScenarios[k]),
+    annotations: full.annotations.filter((_, k) => allowedNotes[k]),
+    async recordOmissions(select) {
+      const selected = new Set(select(full));
+      for (const { key } of full.scenarios) if (selected.has(key)) await publication.check(key);
+      for (const { notesFile, runs } of full.annotations)
+        if (runs.some((run) => selected.has(run))) await publication.check(notesFile);
+    },
+  };
 }
 
 /** Returns the paths of a scenario's bases, protocol and puzzle answer, from the scenario's folder. */
