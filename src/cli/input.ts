@@ -20,6 +20,7 @@ export type InputLookup =
 
 /** Maximum size of a pipe's content, and of a file in a format that is not read line by line. */
 export const MAX_INPUT_MB = 512;
+const MAX_SNIFFED_BYTES = 64 * 1024;
 
 export const LOCAL_FILES: Files = {
   isFolder: async (path) => (await stat(path).catch(withPath(path))).isDirectory(),
@@ -85,12 +86,17 @@ export function readText(path: string): string | { readonly line: number; readon
   return { line: before.length, column: before.at(-1)!.length + 1 };
 }
 
-/** Returns whether an input is a scenario. A pipe has no file name, so its content decides. */
+/** Returns whether an input is a scenario. The content decides for a pipe, and for a YAML file with another name. */
 export function isScenario(path: string): boolean {
   const piped = pipedBytes(path);
-  return piped === undefined
-    ? /\.scenario\.ya?ml$/i.test(path)
-    : /^\uFEFF?["']?faultline["']?\s*:/m.test(decodeUtf8(asUtf8(piped.subarray(0, 64 * 1024))));
+  if (piped !== undefined) return hasVersionKey(piped);
+  if (/\.scenario\.ya?ml$/i.test(path)) return true;
+  const isOtherYaml = /(?<!\.log-patterns)\.ya?ml$/i.test(path);
+  return isOtherYaml && statSync(path).size <= MAX_SNIFFED_BYTES && hasVersionKey(readBytesSync(path));
+}
+
+function hasVersionKey(bytes: Uint8Array): boolean {
+  return /^\uFEFF?["']?faultline["']?\s*:/m.test(decodeUtf8(asUtf8(bytes.subarray(0, MAX_SNIFFED_BYTES))));
 }
 
 export function namesScenario({ files }: Args): boolean {
