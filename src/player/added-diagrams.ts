@@ -18,8 +18,6 @@ export interface StudyFile {
   readonly markdown: string;
   /** The path that can name the file's chapter. */
   readonly path: string;
-  /** The lines that the pages show as text. */
-  readonly shownLines: ReadonlySet<number>;
   /** The last line of each text that a diagram of the author follows. */
   readonly illustratedLines: ReadonlySet<number>;
 }
@@ -51,7 +49,7 @@ export function* addedDiagrams(
   const candidates = new Map<GalleryScenario, Candidate[]>();
   for (const file of files.filter(({ path }) => !isInDependency(path))) {
     for (const passage of read(file.markdown, file.path).passages())
-      if (passage.form !== 'address' && file.shownLines.has(passage.block.line))
+      if (passage.form !== 'address')
         for (const scenario of subjectsOf(passage)) addTo(candidates, scenario, { ...passage, file });
     yield;
   }

@@ -28,7 +28,8 @@ export async function illustrate(environment: Environment, files: readonly strin
     if (source === undefined) continue;
     runPaths.push(...runPathsOf(source));
     const path = await studyPathOf(address, source.markdown);
-    if (path !== undefined) studyFiles.push({ address, markdown: source.markdown, path, ...linesOf(source) });
+    if (path !== undefined)
+      studyFiles.push({ address, markdown: source.markdown, path, illustratedLines: illustratedLinesOf(source) });
   }
   if (studyFiles.length === 0) return { diagrams: [], omissions: [] };
   const inserted = new Set(runPaths.flatMap((path) => namesakeOf(gallery, path) ?? []));
@@ -59,12 +60,7 @@ function pathOf(reference: RunReference): string | undefined {
   return scenario !== undefined && 'path' in scenario ? scenario.path : undefined;
 }
 
-function linesOf(source: MarkdownSource): Pick<StudyFile, 'shownLines' | 'illustratedLines'> {
-  const shownLines = new Set<number>();
-  for (const { block } of source.leaves) {
-    const range = block.kind === 'code' ? undefined : source.linesOf(block);
-    for (let line = range?.start ?? 0; line < (range?.end ?? 0); line++) shownLines.add(line);
-  }
+function illustratedLinesOf(source: MarkdownSource): Set<number> {
   const illustratedLines = new Set<number>();
   for (const { anchors, content } of source.sections) {
     let previous = anchors[0] === undefined ? undefined : source.linesOf(anchors[0]);
@@ -73,5 +69,5 @@ function linesOf(source: MarkdownSource): Pick<StudyFile, 'shownLines' | 'illust
       else if (previous !== undefined) illustratedLines.add(previous.end - 1);
     }
   }
-  return { shownLines, illustratedLines };
+  return illustratedLines;
 }
