@@ -72,8 +72,8 @@ function screenOnly(content: Html): Html {
 function runHtml(run: Run, addAnswer: AddAnswer): Html {
   const open = openRun(run, WIDTH_PX);
   const { widthPx, heightPx, steps } = open;
-  const { under, over } = open.draw(steps.length - 1);
-  const diagram = `${open.heads([])}<g transform="translate(0 ${HEADS_PX})">${under}${over}</g>`;
+  const content = open.draw(steps.length - 1);
+  const diagram = `${open.heads([])}<g transform="translate(0 ${HEADS_PX})">${content}</g>`;
   const blockHtml = (name: string, block: FigureBlock | undefined, blockPx: number): Html =>
     block === undefined || block.heightPx === 0 ? '' : svgHtml(name, blockPx, block.heightPx, block.draw(0));
   const timeHtml = (step: number): Html => `<p><b>${htmlText(steps[step]!.time || open.captionOf(step))}</b></p>`;

@@ -33,7 +33,7 @@ test.each([
   const run = (await pageOf(id)).run!;
   const open = openRun(run, 600, run.questions[0]);
   const pictures = [open.drawUntil(run.questions[0]!.lastShown), open.draw(open.steps.length - 1)];
-  expect(pictures.map(({ under, over }) => (under + over).includes(answer))).toEqual([false, true]);
+  expect(pictures.map((svg) => svg.includes(answer))).toEqual([false, true]);
 });
 
 test.each([

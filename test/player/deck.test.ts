@@ -49,20 +49,20 @@ describe('steps', () => {
   test('a picture hides the future, and its labels never move', async () => {
     const open = openRun(await runOf('reply-lost'), 600);
     const pictures = open.steps.map((_, k) => open.draw(k));
-    const labels = pictures.map(({ over }) =>
-      [...over.matchAll(/<text class="[^"]*"(.*)<\/text>/g)].map(([, rest]) => rest),
+    const labels = pictures.map((svg) =>
+      [...svg.matchAll(/<text class="(?:label|time)[^"]*"(.*)<\/text>/g)].map(([, rest]) => rest),
     );
     for (const [k, shown] of labels.slice(0, -1).entries())
       expect(labels[k + 1]).toEqual(expect.arrayContaining(shown));
     const asked = open.stepOfQuestion(open.run.questions[0]!);
-    expect([asked, pictures.findIndex(({ over }) => over.includes('decisive failure'))]).toEqual([5, 6]);
+    expect([asked, pictures.findIndex((svg) => svg.includes('decisive failure'))]).toEqual([5, 6]);
     // The reply is sent in step 3 and lost in step 4.
-    expect(pictures.findIndex(({ under, over }) => /class="[^"]*\blost\b/.test(under + over))).toBe(3);
+    expect(pictures.findIndex((svg) => /class="[^"]*\blost\b/.test(svg))).toBe(3);
   });
 
   test('the end of a lease is hidden until its step', async () => {
     const open = openRun(await runOf('lease-pause'), PHONE_PX);
-    expect([0, open.steps.length - 2].map((step) => open.draw(step).over.includes('lease-end'))).toEqual([false, true]);
+    expect([0, open.steps.length - 2].map((step) => open.draw(step).includes('lease-end'))).toEqual([false, true]);
   });
 
   test('equal nodes share a lane, which does not reveal the answer to a question', { tags: 'slow' }, async () => {

@@ -4,13 +4,14 @@ import { futureFrom, nowLineGaps } from '../../src/diagram/draw/now-line';
 import { drawMarked } from '../../src/diagram/draw/marked';
 import { drawCurrentOrigin } from '../../src/diagram/draw/origins';
 import { drawSkew } from '../../src/diagram/draw/skew';
-import type { OverlayFrame } from '../../src/diagram/frame/frame';
+import type { Frame, OverlayFrame } from '../../src/diagram/frame/frame';
 import { PART, eventOfKey, partOfKey } from '../../src/diagram/frame/keys';
 import { yOf } from '../../src/diagram/layout/axis';
 import { isHidden } from '../../src/diagram/structure/rows';
 import { round } from '../../src/diagram/layout/round';
 import type { Ruler } from '../../src/diagram/frame/ruler';
 import { timeLabel } from '../../src/diagram/frame/gutter';
+import { KIND } from '../../src/trace/trace';
 import { isFirstStep } from '../store/steps/step-position';
 import type { Skew } from '../store/skew';
 import { isTimed } from '../store/event-labels';
@@ -48,7 +49,7 @@ export function createStepDrawing({
     const { step } = store;
     const { lanes, crowded, drawn } = state;
     // Nothing is dimmed at the first step, so that the whole run is readable before the user starts stepping.
-    const atFirst = isFirstStep(store);
+    const fades = !isFirstStep(store) && run.seenBy?.reader !== true;
     const end = store.endOf(step);
     const futureY = futureFrom(axis, lanes, step);
     surface.patches.begin();
@@ -74,15 +75,17 @@ export function createStepDrawing({
       // A node's perspective does not include the clocks of other nodes.
       if (run.seenBy === undefined)
         drawSkew(surface.focus, context, step, ruler, skew.current(), camera.alongPx - y - edges.endStripPx);
-      surface.veil(atFirst ? Infinity : futureY - camera.along, y);
+      surface.veil(fades ? futureY - camera.along : Infinity, y);
       surface.interruptNow(nowLineGaps(context, step).map(([from, to]) => [from - camera.across, to - camera.across]));
-      if (!atFirst && axis.spacing !== 'even' && drawn !== undefined && !crowded)
+      if (fades && axis.spacing !== 'even' && drawn !== undefined && !crowded)
         veilFutureMarks(surface.patches, drawn, end);
       drawNowTime(timeLabel(axis, step, isTimed(run), run.info.header.start), y);
       drawCurrentOrigin(surface.nowTime, run, step, camera.rightward);
     }
     const nowAlong = futureY - base;
-    surface.markAhead((labelKey, along) => !atFirst && isAhead(labelKey, along, end, nowAlong, camera.rightward));
+    surface.markAhead(
+      (labelKey, along) => fades && drawn !== undefined && isAhead(drawn, labelKey, along, end, nowAlong),
+    );
     surface.patches.end();
     surface.focus.end();
     surface.nowTime.end();
@@ -114,13 +117,17 @@ export function createStepDrawing({
 /** Line height of labels. */
 const LINE_PX = 13;
 
+/** The parts whose labels may lie far below their event: a repeated state, an expiry or a linearization point. */
+const LASTING_PARTS: ReadonlySet<number> = new Set([PART.track, PART.pin, PART.effect, PART.partitionLabel]);
+
 /**
- * Returns true if a label lies after the current step. Event labels are compared by event. Message labels and labels
- * without an event are compared by position. The label of a long-running state is repeated further down its lane, so it
- * also counts if it is more than a line below the now line.
+ * Returns true if a label lies after the current step. Its event decides, so that all of its lines fade together. The
+ * label of a message belongs to the send.
  */
-function isAhead(key: number, along: number, step: number, now: number, rightward: boolean): boolean {
-  if (key < 0 || partOfKey(key) === PART.type) return along > now;
-  const isOfStrip = partOfKey(key) === PART.strip;
-  return eventOfKey(key) > step || (!rightward && !isOfStrip && along > now + LINE_PX);
+function isAhead({ scene, rightward }: Frame, key: number, along: number, step: number, now: number): boolean {
+  if (key < 0) return along > now;
+  const { kind, partner } = scene.columns;
+  const [event, part] = [eventOfKey(key), partOfKey(key)];
+  if (part === PART.type && kind[event] !== KIND.send && partner[event]! >= 0) return partner[event]! > step;
+  return event > step || (!rightward && LASTING_PARTS.has(part) && along > now + LINE_PX);
 }

@@ -5,6 +5,10 @@
  */
 import type { RemovedSpot } from '../../src/diagram/draw/ghost';
 import { drawWindow, redrawCones } from '../../src/diagram/draw/window';
+import type { DrawWindowOptions } from '../../src/diagram/draw/window';
+import { drawPast } from '../../src/diagram/past/draw-past';
+import { recordWindow } from '../../src/diagram/past/recording';
+import type { Recording } from '../../src/diagram/past/recording';
 import type { Frame } from '../../src/diagram/frame/frame';
 import { rowCount } from '../../src/diagram/structure/rows';
 import type { FitOptions } from '../../src/diagram/fit';
@@ -38,6 +42,14 @@ interface Overlays {
   heads(): void;
   edges(): void;
   minimap(): void;
+}
+
+/** While the future is hidden, a step only draws another part of the same layout. */
+interface HiddenFuture {
+  readonly recording: Recording;
+  readonly bottom: number;
+  /** The last event that is drawn. */
+  last: number;
 }
 
 /** Maximum magnitude of coordinates, because SVG uses single-precision floats. */
@@ -107,6 +119,7 @@ export function createDrawnWindow({
   let lastAlong = 0;
   /** True if the cones have changed since they were drawn. */
   let conesStale = false;
+  let past: HiddenFuture | undefined;
   let findVersion = -1;
   let findFilter = false;
   let cachedNoteCounts: ReadonlyMap<number, number> = new Map();
@@ -126,7 +139,8 @@ export function createDrawnWindow({
     // The cone sizes change at every step, even when the cones are not drawn.
     const { cones, knowledge, why } = causal;
     if (cones === drawnCausal.cones && knowledge === drawnCausal.knowledge && why === drawnCausal.why) return;
-    if (knowledge !== drawnCausal.knowledge) state.dirty = true;
+    const staysHidden = past !== undefined && store.run?.seenBy?.reader === true;
+    if (knowledge !== drawnCausal.knowledge && !staysHidden) state.dirty = true;
     drawnCausal = { cones, knowledge, why };
     conesStale = true;
   });
@@ -182,8 +196,9 @@ export function createDrawnWindow({
       drawnKey = key;
     } else {
       if (!flushed && (conesStale || along < committed.top || along + alongPx > committed.bottom)) flush(Infinity);
-      if (conesStale) redrawCones(surface, drawn!, state.crowded, causal);
-      if (whole && drawn!.left !== across + lanes.gutterPx) shiftAcross(drawn!);
+      if (past === undefined && conesStale) redrawCones(surface, drawn!, state.crowded, causal);
+      if (past !== undefined && past.last !== store.endOf(store.step)) state.drawn = drawUntilStep(past);
+      if (whole && state.drawn!.left !== across + lanes.gutterPx) shiftAcross(state.drawn!);
     }
     conesStale = false;
     overlays.step(run, axis, base);
@@ -251,22 +266,21 @@ export function createDrawnWindow({
     const { top, bottom, total, crowded } = range;
     state.crowded = crowded;
     ({ truncated } = range);
-    const result = drawWindow(
-      surface,
-      {
-        ...contentOf(run),
-        axis,
-        top,
-        bottom,
-        crowded,
-        left: camera.across,
-        widthPx: camera.acrossPx,
-        base,
-        causal,
-        find,
-      },
-      late,
-    );
+    const options: DrawWindowOptions = {
+      ...contentOf(run),
+      axis,
+      top,
+      bottom,
+      crowded,
+      left: camera.across,
+      widthPx: camera.acrossPx,
+      base,
+      causal,
+      find,
+    };
+    past = run.seenBy?.reader === true ? { recording: recordWindow(options), bottom, last: -1 } : undefined;
+    const result =
+      past === undefined ? drawWindow(surface, options, late) : { frame: drawUntilStep(past), removed: [] };
     [drawnRange, drawnAcross] = [[top, bottom - top], camera.across];
     surface.setRange(...drawnRange, drawnAcross, base);
     flushed = late === undefined;
@@ -275,12 +289,26 @@ export function createDrawnWindow({
       : { top: Math.max(top, committed.top), bottom: Math.min(bottom, committed.bottom) };
     state.dirty = stale = false;
     state.drawn = result.frame;
-    state.lanes = result.frame.lanes;
+    state.lanes = (past?.recording ?? result).frame.lanes;
     removedSpots = result.removed;
     const allHidden = run.columns.length > 0 && rowCount(axis.rows, run.columns.length) === 0;
     hint.hidden = !crowded && !allHidden;
     if (crowded) hint.textContent = `${grouped(total)} events in this window. Zoom in to see each.`;
     else if (allHidden) hint.textContent = `All ${grouped(run.columns.length)} events are hidden.`;
+  }
+
+  function drawUntilStep(hidden: HiddenFuture): Frame {
+    const { layers, times, grid, ghosts, changes } = surface;
+    const all = [...Object.values(layers), times, grid, ghosts, changes];
+    const last = (hidden.last = store.endOf(store.step));
+    for (const layer of all) layer.begin();
+    const frame = drawPast(
+      hidden.recording,
+      { ...layers, times },
+      { last, showsOutcome: false, bottom: hidden.bottom },
+    );
+    for (const layer of all) layer.end();
+    return frame;
   }
 
   /** Returns the drawing options that do not depend on the scroll position or the current step. */
@@ -303,7 +331,6 @@ export function createDrawnWindow({
 
   /** Returns the number of readers' notes per noted event, cached until the notes change. */
   function noteCounts(run: Run): ReadonlyMap<number, number> {
-    if (run.seenBy?.reader === true) return new Map();
     if (run.notes === countedNotes) return cachedNoteCounts;
     countedNotes = run.notes;
     const counts = new Map<number, number>();

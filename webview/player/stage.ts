@@ -1,7 +1,6 @@
 /** The diagram of one step. The picture is laid out for the screen, and scaled to a legible size. */
 import { html, nothing, render, svg } from 'lit';
 import type { TemplateResult } from 'lit';
-import { keyed } from 'lit/directives/keyed.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import { lookOfSentence, shownSentence } from '../../src/diagram/content/sentence';
 import { MAX_ROWS } from '../../src/diagram/placement/short-story';
@@ -18,7 +17,7 @@ import type { Screen } from './screen';
 
 const MARKER_PX = 30;
 /** The part of the future that stays in view, and the space around a highlighted bar. */
-const AHEAD_PX = 26;
+const AHEAD_PX = 60;
 const MARGIN_PX = 40;
 
 /** The latest whole story of each stage, with the inputs of its layout. */
@@ -49,10 +48,7 @@ export function drawWhole(stage: HTMLElement, open: ScaledRun, marked?: number, 
   return whole.scale;
 }
 
-/**
- * The veil hides the future only visually, and some browsers expose the text inside an image, so the picture's content
- * is hidden from screen readers.
- */
+/** Some browsers expose the text inside an image, so the picture's content is hidden from screen readers. */
 function drawStep(
   stage: HTMLElement,
   open: ScaledRun,
@@ -60,11 +56,11 @@ function drawStep(
   marked: number | undefined,
   lastEvent?: number,
 ): void {
-  const { widthPx, heightPx, laneXs, steps, scale } = open;
+  const { widthPx, heightPx, steps, scale } = open;
   const drawn = Math.min(step, steps.length - 1);
   const current = marked === undefined ? undefined : steps[marked];
-  const { veilY } = steps[drawn]!;
-  const { under, over } = lastEvent === undefined ? open.draw(drawn) : open.drawUntil(lastEvent);
+  const { futureY } = steps[drawn]!;
+  const content = lastEvent === undefined ? open.draw(drawn) : open.drawUntil(lastEvent);
   const marker =
     current &&
     svg`<rect class="p-now" aria-current="step" y=${current.y - MARKER_PX / 2} width=${widthPx} height=${MARKER_PX}></rect>`;
@@ -75,19 +71,13 @@ function drawStep(
     </div>
     <svg class="p-picture" role="img" aria-label="Space-time diagram" width=${widthPx * scale}
       height=${heightPx * scale} viewBox="0 0 ${widthPx} ${heightPx}">
-      <g aria-hidden="true">${unsafeSVG(under)}</g>
-      <g class="p-veil" transform="translate(0 ${veilY})">
-        <rect x="-1" width=${widthPx + 2} height=${heightPx}></rect>
-        <path d=${laneXs.map((x) => `M${x} 0V${heightPx}`).join('')}></path>
-      </g>
+      <g aria-hidden="true">${unsafeSVG(content)}</g>
       ${marker}
-      <g aria-hidden="true">${unsafeSVG(over)}</g>
     </svg>`;
-  // The veil of another layout must not slide into place.
-  render(keyed(open, picture), stage);
+  render(picture, stage);
   const held = stage.querySelector<SVGElement>('.p-held')!;
   const holdTexts = (): void => {
-    held.innerHTML = stage.scrollTop > 0 ? open.heldTexts(stage.scrollTop / scale, veilY) : '';
+    held.innerHTML = stage.scrollTop > 0 ? open.heldTexts(stage.scrollTop / scale, futureY) : '';
   };
   stage.onscroll = holdTexts;
   reveal(stage, open, marked ?? open.point ?? drawn);
@@ -104,14 +94,14 @@ export function sentenceBar(open: OpenRun, step: number): TemplateResult | typeo
 /** Scrolls to a step. If its lanes do not fit together, the first of them is shown. */
 function reveal(stage: Element, open: ScaledRun, step: number): void {
   const { scale } = open;
-  const { y, veilY, xs } = open.steps[step]!;
+  const { y, futureY, xs } = open.steps[step]!;
   const roomPx = stage.clientHeight - HEADS_PX * scale;
   const [from, to] = [Math.min(...xs), Math.max(...xs)];
   const centre = (to - from + open.lanePx) * scale <= stage.clientWidth ? (from + to) / 2 : xs[0]!;
   const [markerTop, markerBottom] = [(y - MARKER_PX / 2) * scale, (y + MARKER_PX / 2) * scale];
   const isInView = markerTop >= stage.scrollTop && markerBottom <= stage.scrollTop + roomPx;
   stage.scrollTo({
-    top: Math.min(markerTop, (Math.max(veilY, y + MARKER_PX) + AHEAD_PX) * scale - roomPx),
+    top: Math.min(markerTop, (Math.max(futureY, y + MARKER_PX) + AHEAD_PX) * scale - roomPx),
     left: centre * scale - stage.clientWidth / 2,
     behavior: isInView && !matchMedia('(prefers-reduced-motion)').matches ? 'smooth' : 'instant',
   });

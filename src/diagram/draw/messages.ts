@@ -81,7 +81,7 @@ function drawMessage(frame: Frame, line: MessageLine): string {
   return classes;
 }
 
-function ownerClass({ scene }: Frame, send: number): string {
+export function ownerClass({ scene }: Frame, send: number): string {
   return liarOf(scene, send) === '' ? operationClass(scene, send) : 'faulty';
 }
 

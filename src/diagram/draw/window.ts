@@ -6,6 +6,7 @@ import type { LabelRequest, MarkExtent } from '../layout/labels';
 import { lanesBetween } from '../layout/lanes';
 import type { Lanes } from '../layout/lanes';
 import { RIGHTWARD_GAP_PX, rightwardRequests } from '../layout/rightward';
+import type { Placed } from '../layout/strips';
 import { isDrawnByOwner } from '../structure/shared-lanes';
 import { isTimed } from '../scene/scene';
 import type { CausalView, Hits, Scene } from '../scene/scene';
@@ -81,18 +82,25 @@ export interface DrawWindowOptions {
   readonly printed?: PrintOptions;
   /**
    * `fitStory` draws without labels to measure the rows, and with a single attempt to find the labels that need space.
-   * Default: `final`.
+   * `place` is like `final`, but leaves the drawing of all texts to the caller. Default: `final`.
    */
-  readonly labelPass?: 'none' | 'trial' | 'final';
+  readonly labelPass?: 'none' | 'trial' | 'place' | 'final';
 }
 
 /** The drawn frame, for hit testing, and the hover targets of events that the last edit removed. */
-export interface DrawnWindow {
+export interface DrawnWindow extends PlacedTexts {
   readonly frame: Frame;
   readonly removed: readonly RemovedSpot[];
+}
+
+interface PlacedTexts {
+  readonly labels: PlacedLabels;
+  readonly stripTexts: readonly Placed[];
   /** The labels of a short story that found no clear position. */
   readonly misfits: readonly Misfit[];
 }
+
+const NO_TEXTS: PlacedTexts = { labels: [], stripTexts: [], misfits: [] };
 
 /** Draws a window synchronously. With `late`, the output is deferred until the painter's `settle`. */
 export function drawWindow(surfaces: Surfaces, options: DrawWindowOptions, late?: 'late'): DrawnWindow {
@@ -184,7 +192,7 @@ export function* drawInSlices(
     drawStrips(frame);
     drawDensity(frame);
   }
-  const misfits = crowded ? [] : yield* drawEvents(frame, options, folds);
+  const texts = crowded ? NO_TEXTS : yield* drawEvents(frame, options, folds);
   if (crowded && options.printed !== undefined) drawFarBadges(frame, options.noted);
   drawGutter(knownRows(surfaces.times, axis.spacing === 'even' ? options.causal.emphasis : () => ''), surfaces.grid, {
     axis,
@@ -208,7 +216,7 @@ export function* drawInSlices(
     scene.ghost === undefined ? [] : drawGhost(frame, scene.ghost, surfaces.ghosts, surfaces.changes, crowded);
   for (const layer of layers) layer.end(late);
   const visibleLanes = { left: options.left + lanes.gutterPx, right: options.left + options.widthPx };
-  return { frame: whole ? { ...frame, ...visibleLanes } : frame, removed, misfits };
+  return { frame: whole ? { ...frame, ...visibleLanes } : frame, removed, ...texts };
 }
 
 /** Updates the cones of a window that is already drawn. Only the cone lines, the fog and the dimming change. */
@@ -232,7 +240,7 @@ function* drawEvents(
   frame: Frame,
   { noted, labelPass = 'final' }: DrawWindowOptions,
   folds: readonly ShownFold[],
-): Generator<undefined, readonly Misfit[]> {
+): Generator<undefined, PlacedTexts> {
   drawPins(frame);
   drawFolds(frame, folds);
   drawDurations(frame);
@@ -248,17 +256,19 @@ function* drawEvents(
   drawUnknownFates(frame);
   drawRings(frame);
   const stripTexts = drawStrips(frame);
-  if (labelPass === 'none') return [];
+  if (labelPass === 'none') return NO_TEXTS;
   if (frame.whole) frame.waits.push(...waitsIn(frame, stripTexts));
   drawWaits(frame);
   reserveWaits(frame);
   removeUnknown(frame);
   const { placed, misfits } = frame.whole
-    ? placeStoryLabels(frame, essentialEvents(frame, noted), labelPass === 'final')
+    ? placeStoryLabels(frame, essentialEvents(frame, noted), labelPass !== 'trial')
     : { placed: placeWindowLabels(frame), misfits: [] };
   yield;
-  drawStripTexts(frame, stripTexts, placed);
-  drawLabels(frame, placed);
+  if (labelPass !== 'place') {
+    drawStripTexts(frame, stripTexts, placed);
+    drawLabels(frame, placed);
+  }
   const { details } = frame.scene;
   requestDetails(frame);
   let requested = 0;
@@ -266,7 +276,7 @@ function* drawEvents(
     if (requested++ >= MAX_WANTED) break;
     details.want(event, event + 1);
   }
-  return misfits;
+  return { labels: placed, stripTexts, misfits };
 }
 
 function placeWindowLabels(frame: Frame): PlacedLabels {

@@ -174,7 +174,7 @@ export function requestArrowLabels(frame: Frame, lines: readonly MessageLine[], 
 
 /** Returns the delayed deliveries in the story of a user's protocol, which has no note to point them out. */
 function markedDelays({ events, scene, whole }: Frame): ReadonlySet<number> {
-  if (!whole || scene.info.header.show?.labelsOperations !== true) return new Set();
+  if (!whole || scene.seenBy?.reader === true || scene.info.header.show?.labelsOperations !== true) return new Set();
   // A duplicate, and a message that waits at a paused node, have their own marks.
   const ordinary = events.filter((event) => {
     const { arrived, duplicate } = (scene.details.get(event) ?? {}) as Partial<EventDetails['deliver']>;

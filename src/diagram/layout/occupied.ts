@@ -45,3 +45,7 @@ export function createOccupied(rowPx: number): Occupied {
     },
   };
 }
+
+export function overlap(a: Extent, b: Extent): boolean {
+  return a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
+}

@@ -19,6 +19,8 @@ export interface Typeset {
 
 /** A range of a lane with one background. */
 export interface Segment {
+  /** The event that starts it. */
+  readonly event: number;
   readonly from: Position;
   readonly to: Position;
   readonly className: string;

@@ -8,6 +8,7 @@ import { FRACTION, PART, keyOf } from '../frame/keys';
 import type { PlacedLabels } from '../labels/draw-labels';
 import { LABEL_PX, extentOf } from '../layout/labels';
 import { laneX } from '../layout/lanes';
+import { overlap } from '../layout/occupied';
 import type { Extent } from '../layout/occupied';
 import { round } from '../layout/round';
 import { placeStrips } from './place';
@@ -124,10 +125,6 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
 
 function extentOfText({ base }: Frame, { content: { acrossPx, alongPx }, x, top }: Placed): Extent {
   return { left: x - acrossPx / 2, right: x + acrossPx / 2, top: top - base, bottom: top - base + alongPx };
-}
-
-function overlap(a: Extent, b: Extent): boolean {
-  return a.left < b.right && a.right > b.left && a.top < b.bottom && a.bottom > b.top;
 }
 
 /** Returns the strips and the block at the top of a text. */

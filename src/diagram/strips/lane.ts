@@ -81,15 +81,16 @@ export function stripOf(options: LaneOptions, range: StripRange, content: LaneCo
         const last = segments.at(-1);
         if (last?.className === className && last.to === from && last.x === x && isGray)
           segments[segments.length - 1] = { ...last, to };
-        else segments.push({ from, to, className, style, x, widthPx: stripPx });
+        else segments.push({ event, from, to, className, style, x, widthPx: stripPx });
       }
       const replaced = entered.flatMap((each) => eventsShownByBox(options.scene, range, each));
       addCaption({ event, from: at, to: until, isOfPeriod: false, track: '', replaced }, items, x, stripPx);
     });
   });
-  for (const { from, to, kind } of blocks) {
+  for (const { event, from, to, kind } of blocks) {
     const look = LOOKS[kind];
     segments.push({
+      event,
       from,
       to,
       className: `strip-block ${look}`,

@@ -11,19 +11,19 @@ type PlacedCaption = Placed & { readonly content: Caption };
 const GAP_PX = 2;
 
 /**
- * Returns a function that draws the texts for a picture whose visible part is from `topY` to `veilY`. The origin of its
+ * Returns a function that draws the texts for a picture whose visible part is from `topY` to `futureY`. The origin of its
  * SVG is at `topY`.
  */
-export function createHeldTexts(frame: Frame): (topY: number, veilY: number) => string {
+export function createHeldTexts(frame: Frame): (topY: number, futureY: number) => string {
   const { lanes, base } = frame;
   const yOf = positionToY(frame);
   let captions: readonly PlacedCaption[] | undefined;
-  return (topY, veilY) => {
+  return (topY, futureY) => {
     captions ??= (lanes.strips?.placed ?? placeStrips(frame)).filter(
       (text): text is PlacedCaption => 'to' in text.content,
     );
     const top = base + topY;
-    const endOf = ({ content }: PlacedCaption): number => Math.min(yOf(content.to), base + veilY);
+    const endOf = ({ content }: PlacedCaption): number => Math.min(yOf(content.to), base + futureY);
     const scrolled = captions.filter((text) => text.top < top && top + text.content.alongPx < endOf(text));
     const [plates, texts] = [createStringLayer(false), createStringLayer(false)];
     const bottoms = new Map<number, number>();

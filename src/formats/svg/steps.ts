@@ -12,22 +12,21 @@ import { laneHead } from '../../diagram/content/lane-names';
 import { roundedTime } from '../../diagram/content/row-times';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
 import type { Scene } from '../../diagram/scene/scene';
-import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { createHeldTexts } from './held-texts';
 import type { SvgOptions } from './options';
 import { FONT_PX, layOutPage } from './page';
-import { recordWindow } from './recording';
-import type { Recording, VeiledPicture } from './recording';
+import { shownSentence } from '../../diagram/content/sentence';
+import { drawPast, drawWholeRun } from '../../diagram/past/draw-past';
+import { presentAt } from '../../diagram/past/present';
+import { recordWindow } from '../../diagram/past/recording';
+import type { TargetLayers } from '../../diagram/past/recording';
+import { createStringLayer } from './string-layer';
+import type { StringLayer } from './string-layer';
+import { LAYERS } from './write';
 import { px, xmlText } from './xml';
 import { ownersOf } from '../../diagram/structure/part';
 
-/** The distances below a row that its marks reach, and that a message is drawn when it has just left. */
-const ROW_REACH_PX = 17;
-const SEND_REACH_PX = 34;
-/** The space that the veil leaves below a baseline, and above the next row. */
-const DESCENT_PX = 7;
-const NEXT_ROW_PX = 9;
 export const HEADS_PX = 36;
 /** A narrower lane has no room for a bold name. */
 const BOLD_LANE_PX = 68;
@@ -38,7 +37,7 @@ interface Step {
   readonly last: number;
   readonly y: number;
   /** The y at which the future begins. */
-  readonly veilY: number;
+  readonly futureY: number;
   /** The centres of the lanes that act in this step. */
   readonly xs: readonly number[];
   /** '' for a trace without times. */
@@ -60,13 +59,13 @@ export interface SteppedPicture {
   readonly steps: readonly Step[];
   /** Returns the zero-based step of an event. An event that the story omits belongs to the step before it. */
   stepOf(event: number): number;
-  draw(step: number): VeiledPicture;
+  draw(step: number): string;
   /** Returns the picture of a question. It ends at the event `last`, which may be inside a step. */
-  drawUntil(last: number): VeiledPicture;
+  drawUntil(last: number): string;
   /** Returns the SVG of the lane headers, `HEADS_PX` high. Those at `actingXs` are highlighted. */
   heads(actingXs: readonly number[]): string;
   /** Returns the SVG of the strips' texts that are above `topY` and still apply there. Its origin is at `topY`. */
-  heldTexts(topY: number, veilY: number): string;
+  heldTexts(topY: number, futureY: number): string;
 }
 
 /** `events` must not be empty. Under a question, `hiddenFrom` is its first hidden event. */
@@ -81,7 +80,7 @@ export function layOutSteps(
   const laneOwners = ownersOf(trace, story, hiddenFrom);
   const page = runToEnd(layOutPage(trace, { ...story, laneOwners, pagePx: availablePx, screen: true }));
   const { axis, lanes, scene, top } = page.window;
-  const recording = recordWindow(page.window, lanes.gutterPx > 0);
+  const recording = recordWindow(page.window);
   const moments = momentsOf(axis);
   const rows = moments?.all ?? events.map((event) => ({ events: [event], to: event + 1 }));
   const ys = rows.map((row) => yOf(axis, row.events[0]!) - top);
@@ -89,7 +88,7 @@ export function layOutSteps(
     events: row.events,
     last: Math.max(row.to - 1, ...row.events),
     y: ys[k]!,
-    veilY: k === rows.length - 1 ? page.diagramHeight : veilYOf(trace, recording, row.events, ys[k]!, ys[k + 1]!),
+    futureY: k === rows.length - 1 ? page.diagramHeight : presentAt(recording, row.to - 1).futureY,
     xs: [...new Set(row.events.map((event) => laneX(lanes, trace.node[event]!)))],
     time:
       trace.header.timed === false
@@ -104,6 +103,8 @@ export function layOutSteps(
       0,
       steps.findLastIndex((step) => step.events[0]! <= event),
     );
+  const pastSvg = (last: number, showsOutcome: boolean): string =>
+    svgOf((target) => drawPast(recording, target, { last, showsOutcome, bottom: top + page.diagramHeight }));
   return {
     scene,
     widthPx: page.diagramWidth,
@@ -111,35 +112,24 @@ export function layOutSteps(
     lanePx: lanes.lanePx,
     laneXs: Array.from({ length: lanes.count }, (_, index) => laneX(lanes, nodeAt(lanes, index))),
     omittedLanes: trace.header.nodes.filter((_, node) => laneIndexOf(lanes, node) < 0).length,
-    labelCount: recording.labelCount,
+    labelCount: new Set(recording.labels.map(([{ key }]) => key)).size,
     steps,
     stepOf,
     draw(k) {
-      const { last, veilY } = steps[k]!;
-      const hasHappened = (event: number): boolean => (shownIn.get(event) ?? (event <= last ? k : Infinity)) <= k;
-      return recording.replay(k === steps.length - 1 ? undefined : { hasHappened, veilY });
+      if (k === steps.length - 1) return svgOf((target) => drawWholeRun(recording, target));
+      const { last } = steps[k]!;
+      return pastSvg(last, stepOf(shownSentence(scene)?.event ?? Infinity) <= k);
     },
-    drawUntil(last) {
-      const k = stepOf(last);
-      const { events: shown, y, veilY } = steps[k]!;
-      const isInterrupted = shown.some((event) => event > last);
-      const hasHappened = (event: number): boolean => (shownIn.get(event) ?? k) < k || event <= last;
-      const undecidedFrom = isInterrupted ? shown[0]! : last + 1;
-      return recording.replay({ hasHappened, veilY, undecidedFrom, undecidedY: isInterrupted ? y : undefined });
-    },
+    drawUntil: (last) => pastSvg(last, false),
     heads: (actingXs) => drawHeads(trace, lanes, actingXs),
     heldTexts: createHeldTexts(recording.frame),
   };
 }
 
-/** The veil begins below the labels of a row. */
-function veilYOf(trace: Trace, recording: Recording, events: readonly number[], y: number, nextY: number): number {
-  const sends = events.some((event) => trace.kind[event] === KIND.send);
-  const ends = [
-    y + (sends ? Math.min(SEND_REACH_PX, 0.62 * (nextY - y)) : 0),
-    ...events.flatMap((event) => recording.labelEnds(event).flatMap((end) => (end < nextY ? [end + DESCENT_PX] : []))),
-  ];
-  return Math.max(y + ROW_REACH_PX, Math.min(nextY - NEXT_ROW_PX, Math.max(...ends)));
+function svgOf(draw: (target: TargetLayers) => void): string {
+  const layers = [...LAYERS, 'times'].map((name) => [name, createStringLayer(false)] as const);
+  draw(Object.fromEntries(layers) as Record<keyof TargetLayers, StringLayer>);
+  return layers.flatMap(([, layer]) => [...layer.svg()]).join('');
 }
 
 function drawHeads({ header }: Trace, lanes: Lanes, actingXs: readonly number[]): string {

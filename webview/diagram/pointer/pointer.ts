@@ -235,6 +235,7 @@ export function listenToPointer(view: HTMLElement, targets: PointerTargets): voi
     if (run === undefined || frame === undefined || frame.scene !== run) return tooltip.hide();
     const box = view.getBoundingClientRect();
     const { x, y } = targets.toDiagram(mouse.clientX - box.left, mouse.clientY - box.top);
+    if (run.seenBy?.reader === true && y > yOf(frame.axis, targets.store.step)) return tooltip.hide();
     const text = isFogged(frame, x, y - frame.base)
       ? `${truncatedLine(run.seenBy?.name ?? '', 60)} cannot know what happens here`
       : pinnedAt(frame, x, y) || describeTracksAt(frame, x, y);

@@ -1,0 +1,120 @@
+/** Draws a recorded window up to an event. The future is blank except for the lanes and the messages in flight. */
+import { nodesIn } from '../content/text-frame';
+import type { Frame, Label } from '../frame/frame';
+import { PART, eventOfKey, partOfKey } from '../frame/keys';
+import { drawLabels } from '../labels/draw-labels';
+import type { PlacedLabels } from '../labels/draw-labels';
+import { laneX } from '../layout/lanes';
+import { round } from '../layout/round';
+import { drawStripTexts, drawStrips } from '../strips/draw';
+import { drawInFlight } from './in-flight';
+import { SAME_ROW_PX, presentAt } from './present';
+import type { Present } from './present';
+import type { Recording, Shape, TargetLayers } from './recording';
+import { pastStrips } from './strips';
+
+export interface Past {
+  /** The last event that has happened. */
+  readonly last: number;
+  /** False to omit the signs that belong to a past event, but that only the result of the run proves. */
+  readonly showsOutcome: boolean;
+  /** The y to which the lanes run. */
+  readonly bottom: number;
+}
+
+const OUTCOME_SHAPES = /^(?:decisive|measured|operation-)/;
+const OUTCOME_LABELS: ReadonlySet<number> = new Set([PART.effect, PART.effectVerdict]);
+/** The cover extends beyond the frame, as the strips do. */
+const OVERSCAN_PX = 80;
+
+/** Returns the frame with the hit targets and the bounds of what is drawn. */
+export function drawPast(recording: Recording, target: TargetLayers, past: Past): Frame {
+  const present = presentAt(recording, past.last);
+  const frame = pastFrame(recording, present);
+  recording.forwardTo(target);
+  for (const recorded of recording.shapes) {
+    const shape = pastShape(frame, present, past.showsOutcome ? recorded : withoutOutcome(recorded));
+    shape?.draw(target[shape.layer], shape);
+  }
+  const stripTexts = drawStrips({ ...frame, obstacles: [] });
+  coverFuture(frame, present, past.bottom);
+  const markLabels = pastMarkLabels(recording, present, past);
+  const labels = [...markLabels, ...drawInFlight(recording, frame, present, markLabels)];
+  drawStripTexts(frame, stripTexts, labels);
+  drawLabels(frame, labels);
+  return frame;
+}
+
+export function drawWholeRun({ frame, shapes, stripTexts, labels, forwardTo }: Recording, target: TargetLayers): void {
+  forwardTo(target);
+  for (const shape of shapes) shape.draw(target[shape.layer], shape);
+  drawStripTexts(frame, stripTexts, labels);
+  drawLabels(frame, labels);
+}
+
+function pastFrame(recording: Recording, present: Present): Frame {
+  const { frame } = recording;
+  const { last, futureY } = present;
+  const strips = pastStrips(recording, present);
+  return {
+    ...frame,
+    lanes: { ...frame.lanes, ...(strips && { strips }) },
+    spots: frame.spots.filter(({ event }) => event <= last),
+    strokes: frame.strokes.filter(({ from, to }) => Math.max(from, to) <= last),
+    obstacles: frame.obstacles
+      .filter(({ top }) => top < futureY)
+      .map((obstacle) => ({ ...obstacle, bottom: Math.min(obstacle.bottom, futureY) })),
+    texts: new Map(),
+    labelBounds: [],
+  };
+}
+
+function withoutOutcome(shape: Shape): Shape | undefined {
+  if (OUTCOME_SHAPES.test(shape.className)) return undefined;
+  return { ...shape, className: shape.className.replace(' unplaced', '') };
+}
+
+/** Returns the part of a shape that has happened. The strips are drawn separately. */
+function pastShape(frame: Frame, { last, rowY }: Present, shape: Shape | undefined): Shape | undefined {
+  if (shape === undefined || shape.className.includes('strip-') || shape.className.startsWith('strip '))
+    return undefined;
+  const { layer, key, className, d, x, y } = shape;
+  const maxY = rowY + SAME_ROW_PX + 1;
+  if (className.includes('lease-end')) {
+    // One path has all the expiries of a lane.
+    const expiries = d.split(/(?=M)/).filter((line) => y + Number.parseFloat(line.split(' ')[1]!) <= maxY);
+    return expiries.length === 0 ? undefined : { ...shape, d: expiries.join('') };
+  }
+  const hasEvent = key >= 0 && layer !== 'times' && layer !== 'lanes' && !(frame.crowded && layer === 'bars');
+  if (hasEvent ? eventOfKey(key) <= last : y <= maxY) return shape;
+  // The events of a mark share one dot, which has the key of any of them.
+  const isShared =
+    className.startsWith('mark dot') && frame.spots.some((spot) => spot.x === x && spot.y - frame.base === y);
+  return isShared ? { ...shape, className: 'mark dot' } : undefined;
+}
+
+/** Returns the labels that are not on arrows. A label may lie far below its event, as that of a lease's expiry does. */
+function pastMarkLabels({ frame, labels }: Recording, present: Present, { showsOutcome }: Past): PlacedLabels {
+  const subjects = new Map(frame.labelRequests.map(({ label, subject }) => [label.key, subject]));
+  const hasHappened = ({ key, event }: Label, labelY: number): boolean => {
+    const part = partOfKey(key);
+    if (part === PART.type || event > present.last || (!showsOutcome && OUTCOME_LABELS.has(part))) return false;
+    if (part === PART.text || part === PART.fate) return true;
+    const subject = subjects.get(key);
+    if (subject === undefined || !('y' in subject)) return labelY <= present.futureY;
+    return subject.y <= (part === PART.track ? present.rowY + SAME_ROW_PX : present.futureY);
+  };
+  return labels.filter(([label, box]) => hasHappened(label, frame.rightward ? box.x : box.y));
+}
+
+/** Covers the lanes, strips and walls below the present, and continues each lane as a dotted line. */
+function coverFuture(frame: Frame, { futureY }: Present, bottom: number): void {
+  const { base, lanes, layers } = frame;
+  const y = Math.max(futureY, frame.top - base - OVERSCAN_PX);
+  const heightPx = round(bottom - base - y);
+  if (heightPx <= 0) return;
+  const widthPx = round(Math.max(frame.right, lanes.widthPx));
+  layers.regions.path(-1, 'future-cover', `M0 0H${widthPx}V${heightPx + OVERSCAN_PX}H0z`, 0, y);
+  const lines = nodesIn(frame).map((node) => `M${round(laneX(lanes, node))} 0v${heightPx}`);
+  layers.regions.path(-2, 'future-lane', lines.join(''), 0, y);
+}

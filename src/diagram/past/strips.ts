@@ -1,0 +1,59 @@
+/** Selects the segments and the texts of the strips that have begun. */
+import { rejectionOf } from '../content/rejections';
+import type { Frame } from '../frame/frame';
+import type { LaneStrip, Placed, Segment, Strips } from '../layout/strips';
+import { positionToY } from '../placement/row-positions';
+import type { Position } from '../structure/positions';
+import { SAME_ROW_PX } from './present';
+import type { Present } from './present';
+import type { Recording } from './recording';
+
+/** The distances of a block's text from the current row, and from the text above it. */
+const BELOW_ROW_PX = 8;
+const GAP_PX = 2;
+
+export function pastStrips({ frame, stripTexts }: Recording, present: Present): Strips | undefined {
+  const { strips } = frame.lanes;
+  if (strips === undefined) return undefined;
+  const yOf = positionToY(frame);
+  const belowRowPx = (position: Position): number => yOf(position) - frame.base - present.rowY;
+  const placed: Placed[] = [];
+  for (const text of stripTexts.filter(isShown).toSorted((a, b) => a.top - b.top))
+    placed.push(withoutLaterPieces(movedToPresent(frame, present, text, placed), present));
+  return { ...strips, lanes: strips.lanes.map(pastLane), placed };
+
+  function hasBegun({ event, from }: Pick<Segment, 'event' | 'from'>): boolean {
+    return belowRowPx(from) < (event <= present.last ? SAME_ROW_PX : -SAME_ROW_PX);
+  }
+
+  function isShown({ content }: Placed): boolean {
+    if (!('at' in content)) return hasBegun(content);
+    // The card at a delivery states that the node rejects the message, which the rest of the row decides.
+    const isUndecided = present.isInsideRow && belowRowPx(content.at) > -SAME_ROW_PX;
+    return content.event <= present.last && !(isUndecided && rejectionOf(frame.scene, content.event) !== undefined);
+  }
+
+  /** The end of a segment would reveal a change, so the segment continues in place of its hidden successor. */
+  function pastLane(lane: LaneStrip): LaneStrip {
+    const hidden = lane.segments.filter((segment) => !hasBegun(segment));
+    const segments = lane.segments.filter(hasBegun).map((segment) => {
+      const next = hidden.find(({ from, x }) => from === segment.to && x === segment.x);
+      return { ...segment, to: next?.to ?? segment.to };
+    });
+    return { ...lane, segments };
+  }
+}
+
+/** The text of a block may stand anywhere in it. It follows the current row until that row reaches its position. */
+function movedToPresent({ base }: Frame, { rowY }: Present, text: Placed, above: readonly Placed[]): Placed {
+  if ('at' in text.content || !text.content.isOfPeriod) return text;
+  const ends = above.filter(({ node }) => node === text.node).map(({ top, content }) => top + content.alongPx + GAP_PX);
+  return { ...text, top: Math.min(text.top, Math.max(base + rowY + BELOW_ROW_PX, ...ends)) };
+}
+
+/** Removes the duration of a period that has not ended. */
+function withoutLaterPieces(text: Placed, { last }: Present): Placed {
+  const { typeset } = text.content;
+  const pieces = typeset.pieces.filter((piece) => !('text' in piece) || (piece.event ?? last) <= last);
+  return { ...text, content: { ...text.content, typeset: { ...typeset, pieces } } };
+}
