@@ -28,4 +28,4 @@ notes:
     text: lieutenant-2 reports the order “retreat”. lieutenant-1 can’t tell whether the general or lieutenant-2 is the traitor.
   - at: { kind: violation }
     see: ch8/byzantine-faults#the-byzantine-generals-problem
-    text: The two values are tied, so lieutenant-1 retreats. This violates IC2, because the loyal general ordered “attack”.
+    text: The two values are tied, so lieutenant-1 retreats. It disobeys the loyal general, whose order was “attack”.

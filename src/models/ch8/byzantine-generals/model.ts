@@ -43,7 +43,7 @@ const skipped = (view: WorldView): string | undefined =>
 const ic1: Invariant = {
   id: 'ic1',
   condition: 'The algorithm tolerates at most m faulty generals. A general that crashes or is late counts as one.',
-  summary: 'IC1: all loyal lieutenants obey the same order.',
+  summary: 'Agreement: all loyal lieutenants obey the same order.',
   when: 'always',
   check(view) {
     const [first, ...others] = decidedLieutenants(view);
@@ -60,7 +60,7 @@ const ic1: Invariant = {
 const ic2: Invariant = {
   id: 'ic2',
   condition: 'The algorithm tolerates at most m faulty generals. A general that crashes or is late counts as one.',
-  summary: 'IC2: if the commander is loyal, every loyal lieutenant obeys the commander’s order.',
+  summary: 'Validity: if the commander is loyal, every loyal lieutenant obeys the commander’s order.',
   when: 'always',
   check(view) {
     const general = view.byRole('commander')[0]!;
