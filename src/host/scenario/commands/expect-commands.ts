@@ -1,4 +1,4 @@
-/** “Expect This”: adds what the run shows to the scenario's expectations, in one edit. Loaded on first use. */
+/** The “Assert …” commands add what the run shows to the scenario's expectations, in one edit. Loaded on first use. */
 import { window } from 'vscode';
 import type { Gesture } from '../../../scenario/edit/gesture';
 import { plainText } from '../../../base/text';
@@ -23,7 +23,7 @@ export async function expectState(changes: Changes, view: View, argument: unknow
   const chosen =
     node !== undefined && field !== undefined
       ? { node, field }
-      : await pickField(view, step, 'Expect This Value', 'Select a field. The scenario will expect its current value.');
+      : await pickField(view, step, 'Assert This Value', 'Select a field. The scenario will expect its current value.');
   if (chosen !== undefined) await addExpectation(changes, view, run, { do: 'expect-field', ...chosen, step });
 }
 
@@ -38,7 +38,7 @@ export async function expectAtEnd(changes: Changes, view: View, argument: unknow
       : await pickField(
           view,
           end,
-          'Expect This Value at the End',
+          'Assert This Value at the End',
           'Select a field. The scenario will expect its value at the end of this run.',
         );
   if (chosen !== undefined) await addExpectation(changes, view, run, { do: 'expect-end', ...chosen });

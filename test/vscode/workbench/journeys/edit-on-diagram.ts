@@ -88,7 +88,7 @@ async function expectValueAtEnd(workbench: Workbench, view: Frame): Promise<void
   await view.getByRole('tab', { name: /^Details/ }).click();
   await view.getByRole('button', { name: 'State', exact: true }).click();
   await view.locator('fl-state-panel .item[data-path]').first().click({ button: 'right' });
-  await chooseMenuItem(workbench.page, 'Expect This Value at the End');
+  await chooseMenuItem(workbench.page, 'Assert This Value at the End');
   await expect.poll(() => changeBanner(view)).toMatch(/; expect atEnd: /);
   await workbench.screenshot('expect-at-end');
 }
