@@ -1,5 +1,5 @@
 // `npm start`: runs Faultline in a real VS Code, even from a fresh clone. Repackages the extension if needed, installs
-// it into a separate profile, and opens a folder for notes and the first bundled scenario.
+// it into a separate profile, and opens a folder for notes, the Chapters view and the first bundled scenario.
 //   npm start -- FOLDER                     default: my-notes
 //   npm start -- --host server|desktop      default: desktop `code` if available, otherwise the server
 import { existsSync, mkdirSync, statSync } from 'node:fs';

@@ -1,5 +1,5 @@
-/** Opens the bundled scenario that `npm start` names, with its prediction. */
-import { Uri, window, workspace } from 'vscode';
+/** Opens the bundled scenario that `npm start` names, with its prediction. The first start also opens *Chapters*. */
+import { Uri, commands, window, workspace } from 'vscode';
 import { stateOf } from '../notes/progress';
 import { exists } from './files';
 import { uriOf } from './gallery';
@@ -12,9 +12,12 @@ import { isSameUri } from './uris';
 export async function openFirstScenario(host: Host, id: string): Promise<void> {
   const scenario = (await host.gallery()).scenarios.find((each) => each.id === id);
   const hasTabs = window.tabGroups.all.some(({ tabs }) => tabs.length > 0);
-  if (scenario === undefined || (hasTabs && stateOf(host.progress.now, id) !== 'new')) return;
+  const isNew = stateOf(host.progress.now, id) === 'new';
+  if (scenario === undefined || (hasTabs && !isNew)) return;
   const copy = await annotatedCopy(host, scenario.path);
   if (copy !== undefined) return hasTabs ? undefined : openDiagram(copy);
+  // The side bar opens first, so that the diagram gets the keyboard focus.
+  if (isNew) await commands.executeCommand('faultline.gallery.focus');
   await askPrediction(host, uriOf(scenario));
   await openDiagram(uriOf(scenario));
 }

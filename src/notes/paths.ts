@@ -3,110 +3,13 @@
  * A path may include scenarios of earlier chapters.
  */
 import { chaptersOf } from './chapters';
+import { CONTENTS } from './contents';
 import type { Gallery, GalleryScenario } from './gallery';
+import type { Progress } from './progress';
 
-const PATHS: ReadonlyMap<string, readonly string[]> = new Map([
-  [
-    'ch1-4',
-    [
-      'snowflake-failover',
-      'phoenix-failover',
-      'canary-too-small',
-      'canary-rolled-back',
-      'fan-out-tail',
-      'fan-out-tail-hedged',
-      'rolling-upgrade-loses-field',
-      'rolling-upgrade-keeps-field',
-      'cap-answer',
-      'cap-refuse',
-    ],
-  ],
-  [
-    'ch5',
-    [
-      'replication-asynchronous',
-      'replication-semi-synchronous',
-      'leader-fails',
-      'split-brain',
-      'split-brain-fenced',
-      'own-write-vanishes',
-      'own-write-from-leader',
-      'reads-go-back',
-      'two-centres-last-write',
-      'two-centres-siblings',
-      'quorum-too-small',
-      'quorum-overlaps',
-    ],
-  ],
-  [
-    'ch6',
-    [
-      'machines-shared-nothing',
-      'shard-range-sequential',
-      'shard-hash-sequential',
-      'shard-hash-scan',
-      'shard-hash-hot-key',
-      'shard-hash-salted',
-      'rebalance-mod',
-      'rebalance-partitions',
-      'stale-map-trusted',
-      'stale-map',
-    ],
-  ],
-  [
-    'ch7',
-    [
-      'list-in-place',
-      'list-journal',
-      'transfer-naive',
-      'transfer-intents',
-      'photos-output-not-synced',
-      'photos-safe',
-      'isolation-lost-update',
-      'isolation-lost-update-prevented',
-      'isolation-write-skew',
-      'isolation-write-skew-prevented',
-      'commit-all-yes',
-      'commit-in-doubt',
-    ],
-  ],
-  [
-    'ch8',
-    [
-      'reply-lost',
-      'reply-lost-with-key',
-      'cannot-tell-apart',
-      'timeout-short',
-      'adaptive-timeouts',
-      'clock-step',
-      'clock-step-monotonic',
-      'last-write-loses',
-      'lease-pause',
-      'lease-pause-fenced',
-      'raft-election',
-      'generals-three-lieutenant-lies',
-      'generals-four-lieutenant-lies',
-    ],
-  ],
-  [
-    'ch9',
-    [
-      'later-reader-sees-less',
-      'read-fits-no-order',
-      'two-channels-race',
-      'two-channels-linearizable',
-      'quorum-not-linearizable',
-      'quorum-linearizable',
-      'cap-refuse',
-      'causal-during-partition',
-      'lamport-name-claims',
-      'log-first-claim-wins',
-      'commit-in-doubt',
-      'raft-crash-before-commit',
-      'paxos-duel',
-    ],
-  ],
-]);
+const PATHS: ReadonlyMap<string, readonly string[]> = new Map(
+  [...CONTENTS].map(([chapter, sections]) => [chapter, sections.flatMap(({ names }) => Object.keys(names))]),
+);
 
 export function pathOf({ scenarios }: Pick<Gallery, 'scenarios'>, chapter: string): GalleryScenario[] {
   return (PATHS.get(chapter) ?? []).flatMap((id) => scenarios.find((each) => each.id === id) ?? []);
@@ -139,26 +42,50 @@ export interface ListedScenario extends GalleryScenario {
   readonly listedIn: string;
 }
 
+/** The last entry of a chapter's path. */
+export interface ListedSummary {
+  readonly id: 'summary';
+  readonly title: string;
+  readonly listedIn: string;
+}
+
 /**
- * Returns the scenario after this one: the next on its path, which continues into the next chapter, or else the next on
+ * Returns the entry after a scenario: the next on its path, which ends with the chapter's summary, or else the next on
  * its page of the notes. The path of another chapter than the scenario's own applies only if it is the `followed` one.
  */
 export function nextScenario(
   gallery: Pick<Gallery, 'scenarios' | 'notes'>,
   id: string,
   followed?: string,
-): ListedScenario | undefined {
-  const paths = [...PATHS.keys()].flatMap((chapter) => stepsOf(pathOf(gallery, chapter), chapter));
+): ListedScenario | ListedSummary | undefined {
+  const paths = [...PATHS.keys()].map((chapter) => [...stepsOf(pathOf(gallery, chapter), chapter), summaryOf(chapter)]);
   const pages = chaptersOf(gallery).flatMap((chapter) =>
     chapter.pages.map(({ scenarios }) => stepsOf(scenarios, chapter.id)),
   );
   const own = gallery.scenarios.find((each) => each.id === id)?.chapter;
   for (const chapter of [followed, own])
-    for (const steps of [paths, ...pages]) {
+    for (const steps of [...paths, ...pages]) {
       const at = steps.findIndex((step) => step.id === id && step.listedIn === chapter);
       if (at >= 0) return steps[at + 1];
     }
   return undefined;
+}
+
+/**
+ * Returns the id at which a reader continues a path: the first unfinished scenario from the newest opened one onwards,
+ * or else an earlier one. Returns undefined if the path is not started, or is finished.
+ */
+export function scenarioToContinue({ opened, stepped }: Progress, chapter: string): string | undefined {
+  const path = PATHS.get(chapter) ?? [];
+  // A scenario that an earlier path also lists does not start this one.
+  const isOwn = (id: string): boolean => [...PATHS.values()].find((each) => each.includes(id)) === path;
+  const newest = [...stepped, ...opened].filter(isOwn).at(-1);
+  if (newest === undefined) return undefined;
+  return [...path.slice(path.indexOf(newest)), ...path].find((id) => !stepped.includes(id));
+}
+
+function summaryOf(chapter: string): ListedSummary {
+  return { id: 'summary', title: 'Summary', listedIn: chapter };
 }
 
 function stepsOf(scenarios: readonly GalleryScenario[], chapter: string): ListedScenario[] {

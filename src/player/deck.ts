@@ -5,6 +5,7 @@ import type { SpreadData } from '../trace/figures/data';
 import type { Sentence, EffectOrder, Recovery } from '../trace/lesson';
 import type { PanelsData } from '../trace/panels';
 import type { SentenceFlags } from '../trace/sentence';
+import type { ReaderSummary } from './summary';
 
 /** Markup that Faultline generated. All text in it is escaped. */
 export type Html = string;
@@ -19,6 +20,8 @@ export interface Deck {
   readonly isChapter?: boolean;
   /** The legend of a chapter. It depends on the pictures, so it is added when the file is written. */
   readonly legend?: Html;
+  /** The only content of the deck that *Summary* in the side bar opens. */
+  readonly readerSummary?: ReaderSummary;
   /** The sections of the chapter notes that notes refer to, by `chapter/page#heading`. */
   readonly sections: { readonly [see: string]: Article };
 }

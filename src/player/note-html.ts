@@ -4,7 +4,7 @@ import { isLinkNote } from '../base/link-note';
 import { htmlText } from '../notes/html-text';
 import type { PinnedNote } from '../rpc/messages';
 import { blocksHtml } from './blocks-html';
-import type { Note } from './deck';
+import type { Html, Note } from './deck';
 import { paragraphHtml } from './html';
 
 /** Omits the notes that have no visible text. The cards are in order of date, after those without a date. */
@@ -22,14 +22,21 @@ export function bylinesOf(notes: readonly Note[]): string[] {
 
 function playerNote(note: PinnedNote): Note {
   const { event, see, text, blocks, date } = note;
-  const body = blocks === undefined ? paragraphHtml(text!) : blocksHtml(blocks);
+  const body = noteBodyHtml(text!, blocks);
   const byline = bylineOf(note);
   // A variant's link to its original leads to a file, which the player cannot open.
   if (byline === undefined && isLinkNote(note)) return { event, see, html: '' };
   if (byline === undefined) return { event, see, html: body + factsHtml([...locationFacts(note), date]) };
+  return { event, see, html: cardHtml(byline, date, body + factsHtml(locationFacts(note))), byline };
+}
+
+export function noteBodyHtml(text: string, blocks: PinnedNote['blocks']): Html {
+  return blocks === undefined ? paragraphHtml(text) : blocksHtml(blocks);
+}
+
+export function cardHtml(byline: string, date: string | undefined, body: Html): Html {
   const head = `<p class="p-byline"><b>${htmlText(byline)}</b>${date ? ` · ${htmlText(date)}` : ''}</p>`;
-  const html = `<div class="p-card">${head}${body}${factsHtml(locationFacts(note))}</div>`;
-  return { event, see, html, byline };
+  return `<div class="p-card">${head}${body}</div>`;
 }
 
 function locationFacts({ lane, was, writtenAt }: PinnedNote): (string | undefined)[] {

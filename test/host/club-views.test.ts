@@ -1,6 +1,7 @@
 /** The trees of the side bar, the variants of a scenario, and the references that follow a rename, with the real extension in a fake window. */
 // @module-tag slow
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { ReaderSummary, SummaryRequest } from '../../src/player/summary';
 import { loadExtension } from './walk/fake/extension';
 import type { Extension } from './walk/fake/extension';
 import { Uri } from './walk/fake/values';
@@ -93,6 +94,7 @@ test('a block that names a file by its id follows a rename, and one that names a
 interface Row {
   readonly label: string;
   readonly description?: string;
+  readonly accessibilityInformation?: { readonly label: string };
   readonly resourceUri?: Uri;
   readonly command?: { readonly command: string; readonly arguments: unknown[] };
 }
@@ -115,54 +117,106 @@ const pageOf = (window: FakeWindow) => activeTab(window).panel!.page!;
 const click = (window: FakeWindow, { command }: Row) =>
   settled(window, window.execute(command!.command, ...command!.arguments));
 
+async function summaryRow(window: FakeWindow, chapter: string): Promise<Row> {
+  return (await rowsOf(window, 'gallery', chapter)).find(({ label }) => label === 'Summary')!;
+}
+
+async function openSummary(window: FakeWindow, chapter: string): Promise<ReaderSummary> {
+  await click(window, await summaryRow(window, chapter));
+  return window.htmlPanel!.deck.readerSummary!;
+}
+
+const clickInSummary = (window: FakeWindow, request: SummaryRequest) =>
+  settled(window, window.htmlPanel!.messages.fire(request));
+
+async function askFirstMissed(window: FakeWindow, chapter: string): Promise<void> {
+  const { missed } = await openSummary(window, chapter);
+  await clickInSummary(window, { type: 'missed', id: missed![0]!.id });
+}
+
+test('a started chapter offers Continue, and its last scenario leads to the summary and the next chapter', async () => {
+  const window = openWindow({});
+  expect(await labelsOf(rowsOf(window, 'gallery', '8.'))).toEqual([
+    'Unreliable networks',
+    'Unreliable clocks',
+    'Knowledge, truth and lies',
+    'Summary',
+    'Puzzles and more scenarios',
+  ]);
+  await click(window, (await rowsOf(window, 'gallery', '8.', 'Knowledge')).at(-1)!);
+  await settled(window, window.execute('faultline.openItem', 'split-brain'));
+  const [first] = await rowsOf(window, 'gallery', '8.');
+  expect(first).toMatchObject({ label: 'Continue', description: 'Four generals' });
+  await click(window, first!);
+  await settled(window, pageOf(window).send({ type: 'predicted', how: 'right' }));
+  await settled(window, pageOf(window).send({ type: 'openNext' }));
+  const { results, missed } = window.htmlPanel!.deck.readerSummary!;
+  expect(missed).toEqual([]);
+  expect(results.filter(({ sentence }) => sentence).map(({ name }) => name)).toEqual(['Four generals']);
+  await clickInSummary(window, { type: 'next' });
+  expect(activeTab(window).input.uri.path).toContain('later-reader-sees-less');
+});
+
+test('the summary has the notes of its chapter as text, also if git ignores them', async () => {
+  const window = openWindow({
+    '.gitignore': '*.md\n',
+    'a.notes.md': notesOn(QUORUM, 'Anna', '2026-12-10', 'Is `<b>` **stale**?'),
+  });
+  expect((await openSummary(window, '8.')).notes).toEqual([]);
+  const { notes } = await openSummary(window, '9.');
+  expect(notes).toMatchObject([{ name: 'Strict quorum', html: expect.stringMatching(/Anna.*&#60;b.*<strong>stale/) }]);
+  await clickInSummary(window, { type: 'notes', id: notes[0]!.id });
+  expect(activeTab(window).input.uri.path).toContain('quorum-not-linearizable');
+});
+
 test('a chapter marks its missed questions, and asks only those again', async () => {
   const window = openWindow({});
-  const chapter = (): Promise<Row[]> => rowsOf(window, 'gallery', '8.');
+  const chapter = (): Promise<Row[]> => rowsOf(window, 'gallery', '8.', 'Unreliable networks');
   const answer = async (how: 'right' | 'wrong' | 'seen'): Promise<void> => {
     expect(pageOf(window).commands.splice(0)).toContain('predict');
     await settled(window, pageOf(window).send({ type: 'predicted', how }));
   };
   for (const [k, how] of (['wrong', 'right', 'wrong'] as const).entries()) {
-    await click(window, (await chapter()).filter(({ label }) => !label.startsWith('Ask'))[k]!);
+    await click(window, (await chapter())[k]!);
     await answer(how);
   }
-  const [ask, ...rows] = await chapter();
-  expect(ask!.label).toBe('Ask 2 missed questions again');
-  expect(rows.slice(0, 3).map((row) => row.description)).toEqual([
-    'question missed',
-    'stepped through',
-    'question missed',
+  const labels = (await chapter()).map((row) => row.accessibilityInformation!.label);
+  expect(labels.filter((label) => label.endsWith('another try'))).toEqual([
+    'Lost reply, worth another try',
+    'Lost request, worth another try',
   ]);
+  expect(labels).toContain('Short timeout, unread');
+  expect((await summaryRow(window, '8.')).description).toBe('2 to try again');
 
-  await click(window, ask!);
+  await askFirstMissed(window, '8.');
   await settled(window, window.reload());
   await answer('right');
   await settled(window, pageOf(window).send({ type: 'openNext' }));
   expect(activeTab(window).input.uri.path).toContain('cannot-tell-apart');
   await answer('seen');
-  expect((await chapter())[0]!.label).toBe('Ask 1 missed question again');
+  expect((await summaryRow(window, '8.')).description).toBe('1 to try again');
 });
 
 test('a chapter asks a missed prediction that has left its path, and a missed question of its notes', async () => {
   const window = openWindow({});
-  const askRow = async (): Promise<Row> => (await rowsOf(window, 'gallery', '9.'))[0]!;
+  const missedText = async (): Promise<unknown> => (await summaryRow(window, '9.')).description;
   const section = 'ch9/linearizability#linearization-points';
   await settled(window, window.execute('faultline.openItem', 'quorum-write-back'));
   await settled(window, pageOf(window).send({ type: 'answered', question: `${section}:1`, how: 'wrong' }));
-  expect((await rowsOf(window, 'gallery')).find(({ label }) => label.startsWith('9.'))!.description).toBe('1 missed');
+  expect(await missedText()).toBe('1 to try again');
   await settled(window, pageOf(window).send({ type: 'predicted', how: 'wrong' }));
-  expect((await askRow()).label).toBe('Ask 2 missed questions again');
+  expect(await missedText()).toBe('2 to try again');
 
-  await click(window, await askRow());
+  await askFirstMissed(window, '9.');
   expect(activeTab(window).input.uri.path).toContain('quorum-write-back');
   expect(pageOf(window).commands.splice(0)).toContain('predict');
   await settled(window, pageOf(window).send({ type: 'predicted', how: 'right' }));
 
-  await click(window, await askRow());
+  await askFirstMissed(window, '9.');
   expect(activeTab(window).input.uri.path).toContain('quorum-write-back');
   expect(pageOf(window).commands).toEqual([`showPage ${section}`]);
   await settled(window, pageOf(window).send({ type: 'answered', question: `${section}:1`, how: 'right' }));
-  expect((await askRow()).label).not.toContain('missed');
+  expect(await missedText()).toBe('');
 });
 
 test('a note that is requested for a replaced run opens its form in the what-if', async () => {
@@ -202,7 +256,7 @@ test('Chapters and My Notes have the notes of a variant at its original, in the 
     window.disk.write(Uri.file(`${FOLDER}/c.notes.md`), notesOn(QUORUM, 'Boris', '2026-12-02', 'C.')),
   );
   expect(await badges()).toEqual(['5./✎3', '9./✎3']);
-  expect(await badges('9.')).toHaveLength(1);
+  expect(await badges('9.', 'Linearizability')).toHaveLength(1);
   expect(await labelsOf(rowsOf(window, 'myNotes', 'Chapter 9', ''))).toEqual(['Boris: C.', 'Second']);
   expect(await labelsOf(rowsOf(window, 'myNotes', 'Chapter 9', '', 'Second'))).toEqual([
     'Maria: Question.',

@@ -1,21 +1,25 @@
 import { expect, test } from 'vitest';
 import { CHAPTERS } from '../../src/notes/chapters';
-import { inBookOrder, nextScenario, pathOf } from '../../src/notes/paths';
+import { CONTENTS, shortNameOf } from '../../src/notes/contents';
+import { inBookOrder, nextScenario, pathOf, scenarioToContinue } from '../../src/notes/paths';
+import { NO_PROGRESS } from '../../src/notes/progress';
 import { puzzleOfScenario } from '../../src/puzzles/catalogue';
 import { sectionsAbout } from '../../src/notes/shown';
+import { sentenceOf } from '../../src/trace/lesson';
 import { bundledGallery } from '../bundled';
 import { expectGoldenList } from '../golden/golden-list';
+import { bundledRun } from './runs';
 
 const gallery = bundledGallery();
 const chapters = [...CHAPTERS.keys()];
 
 test.each([...CHAPTERS.keys()])('the path of %s has 8 to 13 scenarios of that chapter or earlier ones', (chapter) => {
   const path = pathOf(gallery, chapter);
-  expect(path.length, 'A path needs at least 8 scenarios. Add one in src/notes/paths.ts').toBeGreaterThanOrEqual(8);
-  expect(path.length, 'A path has at most 13 scenarios. Remove one in src/notes/paths.ts').toBeLessThanOrEqual(13);
+  expect(path.length, 'A path needs at least 8 scenarios. Add one in src/notes/contents.ts').toBeGreaterThanOrEqual(8);
+  expect(path.length, 'A path has at most 13 scenarios. Remove one in src/notes/contents.ts').toBeLessThanOrEqual(13);
   expect(
     path.filter((scenario) => chapters.indexOf(scenario.chapter) > chapters.indexOf(chapter)),
-    'A path in src/notes/paths.ts must list no scenario of a later chapter',
+    'A path in src/notes/contents.ts must list no scenario of a later chapter',
   ).toEqual([]);
 });
 
@@ -25,37 +29,67 @@ test('the golden list has the paths with more than 12 scenarios', () => {
   expectGoldenList(
     'paths/length',
     { ids, measuredIds: ids, offenders: new Map(lengths.filter(([, length]) => length > 12)) },
-    'A path should have at most 12 scenarios. Remove one in src/notes/paths.ts.',
+    'A path should have at most 12 scenarios. Remove one in src/notes/contents.ts.',
   );
 });
 
 test.each([
   ['reply-lost', 'reply-lost-with-key'],
   ['split-brain', 'split-brain-fenced'],
-  ['quorum-overlaps', 'machines-shared-nothing'],
-  ['generals-four-lieutenant-lies', 'later-reader-sees-less'],
+  ['quorum-overlaps', 'summary'],
+  ['generals-four-lieutenant-lies', 'summary'],
   ['no-such-scenario', undefined],
 ])('%s is followed by %s', (id, next) => {
   expect(nextScenario(gallery, id)?.id).toBe(next);
 });
 
-test('from each row of each path, the Next links lead through the rest of the paths', () => {
-  const rows = chapters.flatMap((chapter) => pathOf(gallery, chapter).map(({ id }) => [chapter, id]));
-  const following = rows.map(([chapter, id]) => {
-    const next = nextScenario(gallery, id!, chapter);
-    return next && [next.listedIn, next.id];
-  });
-  expect(following).toEqual([...rows.slice(1), undefined]);
+test.each(chapters)('the Next links lead through the path of %s to its summary', (chapter) => {
+  const ids = pathOf(gallery, chapter).map(({ id }) => id);
+  const expected = [...ids.slice(1), 'summary'].map((id) => ({ id, listedIn: chapter }));
+  expect(ids.map((id) => nextScenario(gallery, id, chapter))).toMatchObject(expected);
+});
+
+test.each(chapters)('the names on the path of %s are short, distinct, and the same on every path', (chapter) => {
+  const names = CONTENTS.get(chapter)!.flatMap((section) => Object.values(section.names));
+  expect(pathOf(gallery, chapter).map(({ id }) => shortNameOf(id))).toEqual([...new Set(names)]);
+  expect(names.filter((name) => name.length > 22 || name.includes(':'))).toEqual([]);
+});
+
+test.each(chapters)('each scenario on the path of %s has a sentence for the summary', { tags: 'slow' }, (chapter) => {
+  const ids = pathOf(gallery, chapter).map(({ id }) => id);
+  expect(ids.filter((id) => sentenceOf(bundledRun(id).trace) === undefined)).toEqual([]);
+});
+
+test('each section opens its own page or heading of the chapter notes', () => {
+  const targets = gallery.notes.flatMap(({ page, sections }) => [
+    page,
+    ...sections.map(({ anchor }) => `${page}#${anchor}`),
+  ]);
+  const sees = [...CONTENTS.values()].flat().map(({ see }) => see);
+  expect([...new Set(sees)].filter((see) => targets.includes(see))).toEqual(sees);
+});
+
+const CHAPTER_8 = pathOf(gallery, 'ch8').map(({ id }) => id);
+
+test.each([
+  ['is not started', 'ch8', ['split-brain'], [], undefined],
+  ['shares a scenario with an earlier path', 'ch9', ['cap-refuse'], ['cap-refuse'], undefined],
+  ['has an unfinished scenario', 'ch8', ['reply-lost'], [], 'reply-lost'],
+  ['was entered in the middle', 'ch8', ['reply-lost', 'clock-step'], ['clock-step'], 'clock-step-monotonic'],
+  ['has a gap', 'ch8', CHAPTER_8, CHAPTER_8.slice(1), 'reply-lost'],
+  ['is finished', 'ch8', CHAPTER_8, CHAPTER_8, undefined],
+])('Continue, on a path that %s', (_, chapter, opened, stepped, expected) => {
+  expect(scenarioToContinue({ ...NO_PROGRESS, opened, stepped }, chapter)).toBe(expected);
 });
 
 test.each([
-  ['cap-refuse', undefined, 'replication-asynchronous'],
-  ['cap-refuse', 'ch6', 'replication-asynchronous'],
+  ['cap-refuse', undefined, 'summary'],
+  ['cap-refuse', 'ch6', 'summary'],
   ['cap-refuse', 'ch9', 'causal-during-partition'],
-  ['commit-in-doubt', 'ch7', 'reply-lost'],
+  ['commit-in-doubt', 'ch7', 'summary'],
   ['commit-in-doubt', 'ch9', 'raft-crash-before-commit'],
   ['paxos-duel', 'ch8', 'paxos-duel-backoff'],
-  ['paxos-duel', 'ch9', undefined],
+  ['paxos-duel', 'ch9', 'summary'],
   ['reply-lost', 'ch9', 'reply-lost-with-key'],
   ['reply-lost', 'no such chapter', 'reply-lost-with-key'],
 ])('%s, for a reader of %s, is followed by %s', (id, followed, next) => {

@@ -19,7 +19,7 @@ const onPaths = [...new Set([...CHAPTERS.keys()].flatMap((chapter) => pathOf(gal
 test('the scenarios on the paths have a prediction with a title of its own', () => {
   expect(
     [...PREDICTIONS.keys()],
-    'src/notes/predictions must have one prediction for each scenario in src/notes/paths.ts, in the same order',
+    'src/notes/predictions must have one prediction for each scenario in src/notes/contents.ts, in the same order',
   ).toEqual([...onPaths.map(({ id }) => id), ...Object.keys(OFF_PATH)]);
   const titles = [...PREDICTIONS.values(), ...onPaths].map(({ title }) => title);
   expect(

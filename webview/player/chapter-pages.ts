@@ -2,16 +2,21 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import { lookOfSentence } from '../../src/diagram/content/sentence';
-import type { Page } from '../../src/player/deck';
+import type { Page, Question } from '../../src/player/deck';
+import type { MissedQuestion, ScenarioNotes, ScenarioResult } from '../../src/player/summary';
 import { kindOfFlags } from '../../src/trace/sentence';
 import { SKIPPED } from './player';
 import type { Player } from './player';
+import { summarySections } from './summary';
 
 type View = TemplateResult | typeof nothing;
 
+interface MissedOnPage extends MissedQuestion {
+  readonly pageIndex: number;
+  readonly question: Question;
+}
+
 export const LEGEND_TITLE = 'How to read the diagrams';
-export const SUMMARY_TITLE = 'Summary';
 
 /** The site adds these links to the head of a chapter. An exported file has none. */
 function siteLink(relation: 'index' | 'next'): HTMLLinkElement | null {
@@ -41,40 +46,42 @@ export function legendTemplate({ deck }: Player): TemplateResult {
 
 export function summaryTemplate(player: Player): TemplateResult {
   const next = siteLink('next');
-  const pages = player.deck.pages.filter(({ origin }) => origin === undefined);
+  const { pages } = player.deck;
+  const missed = missedQuestions(player);
+  const askAgain = (id: string): void => {
+    const { pageIndex, question } = missed!.find((each) => each.id === id)!;
+    player.askAgain(pageIndex, question);
+  };
   return html`<div class="p-closing-page">
-    ${missedTemplate(player)}
-    <h2>What the scenarios showed</h2>
-    <ul class="p-sentences">${pages.map(sentenceItem)}</ul>
+    ${summarySections({ missed, notes: pages.flatMap(notesOf), results: pages.flatMap(resultOf) }, { askAgain })}
     <nav aria-label="Chapters" class="p-site" ?hidden=${siteLink('index') === null}>
       ${next && html`<a href=${next.href}>Next: ${next.title}</a>`}${indexLink()}
     </nav>
   </div>`;
 }
 
-/** The link opens the last step. */
-function sentenceItem({ id, title, run }: Page): View {
-  if (run?.decisive === undefined) return nothing;
-  const { verdict } = run.decisive;
-  return html`<li class=${lookOfSentence({ kind: kindOfFlags(run.decisive) })}>
-    <a href="#${id}/end">${title.split(': ')[0]}</a> ${verdict}</li>`;
+function resultOf({ id, title, run, origin }: Page): ScenarioResult[] {
+  if (run?.decisive === undefined || origin !== undefined) return [];
+  return [
+    { id, name: title.split(': ')[0]!, sentence: { text: run.decisive.verdict, kind: kindOfFlags(run.decisive) } },
+  ];
 }
 
-function missedTemplate(player: Player): View {
-  const asked = player.deck.pages.flatMap((page, index) =>
-    (page.run?.questions ?? [])
-      .filter((each) => player.answers.has(each))
-      .map((question) => ({ page, index, question })),
+function notesOf({ id, title, run }: Page): ScenarioNotes[] {
+  const cards = run?.notes.filter(({ byline }) => byline !== undefined) ?? [];
+  return cards.length === 0 ? [] : [{ id, name: title, html: cards.map((card) => card.html).join('') }];
+}
+
+function missedQuestions(player: Player): MissedOnPage[] | undefined {
+  const all = player.deck.pages.flatMap((page, pageIndex) =>
+    (page.run?.questions ?? []).map((question, k) => ({
+      id: `${page.id}/${k}`,
+      title: question.title ?? page.title,
+      isSkipped: player.answers.get(question) === SKIPPED,
+      pageIndex,
+      question,
+    })),
   );
-  if (asked.length === 0) return nothing;
-  const missed = asked.filter(({ question }) => !player.resultOf(question).isRight);
-  if (missed.length === 0) return html`<p>You have missed no question.</p>`;
-  return html`<h2>Missed questions</h2>
-    <ul class="p-missed">${missed.map(
-      ({ page, index, question }) =>
-        html`<li><button @click=${() => player.askAgain(index, question)}>
-          <b>${question.title ?? page.title}</b>
-          <span>${player.answers.get(question) === SKIPPED ? 'Skipped. Answer it now' : 'Answer again'}</span>
-        </button></li>`,
-    )}</ul>`;
+  const asked = all.filter(({ question }) => player.answers.has(question));
+  return asked.length === 0 ? undefined : asked.filter(({ question }) => !player.resultOf(question).isRight);
 }

@@ -6,13 +6,14 @@ import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Page } from '../../src/player/deck';
 import { sourceLineOf } from '../../src/player/source-line';
 import { announcementTemplate } from './announcement';
-import { LEGEND_TITLE, SUMMARY_TITLE, indexLink, legendTemplate, summaryTemplate } from './chapter-pages';
+import { LEGEND_TITLE, indexLink, legendTemplate, summaryTemplate } from './chapter-pages';
 import { notesLabel } from './note-marks';
 import { outcomeTemplate } from './offers';
 import { firstDifferences, pairTemplate } from './pair';
 import type { Dialog, Player } from './player';
 import { omissionsTemplate, runSide, timelineSide } from './side';
 import { sentenceBar, stageElement, timelineStage } from './stage';
+import { SUMMARY_TITLE } from './summary';
 
 /** The width of the panels in the units of the picture. A phone pans across them. */
 const OVERVIEW_PX = 780;

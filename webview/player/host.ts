@@ -1,15 +1,21 @@
 /** Connects *Present* to VS Code, where **A** adds a note. An exported page has no host. */
 import { mainEventOf } from '../../src/diagram/structure/moments';
 import type { CardsUpdate, NoteRequest } from '../../src/player/deck';
+import type { SummaryRequest } from '../../src/player/summary';
 import { shortcutKey } from '../ui/shortcut-key';
 import type { Player } from './player';
 
-interface Webview {
-  readonly acquireVsCodeApi?: () => { postMessage(request: NoteRequest): void };
+export interface HostApi {
+  postMessage(request: NoteRequest | SummaryRequest): void;
+}
+
+/** VS Code allows one call for each page. */
+export function acquireHost(): HostApi | undefined {
+  return (globalThis as { readonly acquireVsCodeApi?: () => HostApi }).acquireVsCodeApi?.();
 }
 
 export function connectToHost(player: Player): void {
-  const host = (globalThis as Webview).acquireVsCodeApi?.();
+  const host = acquireHost();
   if (host === undefined) return;
   addEventListener('keydown', (event) => {
     const hasModifier = event.ctrlKey || event.altKey || event.metaKey;

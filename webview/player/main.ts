@@ -10,12 +10,14 @@ import { listenToKeys, listenToPointer } from './input';
 import { attachNoteMarks } from './note-marks';
 import { drawPair } from './pair';
 import { Player } from './player';
+import { showReaderSummary } from './reader-summary';
 import { drawRun, revealTimeline } from './stage';
 import { createStepBar } from './step-bar';
 import './player.css';
 
 function start(deck: Deck): void {
   const root = document.getElementById('player')!;
+  if (deck.readerSummary !== undefined) return showReaderSummary(root, deck.title, deck.readerSummary);
   const player = new Player(deck, update);
   const stepBar = createStepBar({ move, goTo: (step) => player.goTo(step) });
   const showNoteMarks = attachNoteMarks(stepBar.slider);

@@ -129,7 +129,7 @@ function openChapters(page: Page): Promise<void> {
 async function followFirstSteps(page: Page): Promise<void> {
   const view = await visibleWebview(page, 'fl-prediction-card');
   await activeTab(page, 'Predict first').waitFor();
-  await openChapters(page);
+  await page.getByRole('treeitem', { name: 'Lost reply, unread', selected: true }).waitFor();
   await view.getByRole('button', { name: 'The shop charges alice' }).click();
   await activeTab(page, 'reply-lost.scenario.yaml').waitFor();
 

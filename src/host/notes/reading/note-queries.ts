@@ -3,10 +3,11 @@ import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { baseName } from '../../../base/relative-path';
 import { GLOSSARY_PAGE } from '../../../notes/anchors';
+import { shortNameOf } from '../../../notes/contents';
 import { markTerms } from '../../../notes/mark-terms';
 import { readPage } from '../../../notes/pages';
 import { nextScenario, scenariosOfChapter } from '../../../notes/paths';
-import type { ListedScenario } from '../../../notes/paths';
+import type { ListedScenario, ListedSummary } from '../../../notes/paths';
 import { puzzleOfScenario } from '../../../puzzles/catalogue';
 import { openPrediction, titleOnPath } from '../../../notes/predictions/all';
 import { pose } from '../../../notes/predictions/prediction';
@@ -57,7 +58,7 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
   const next = await scenarioAfter(host, uri);
   const puzzle = puzzleOfScenario(scenarioIdOf(uri));
   return {
-    title: next && titleOnPath(host.progress.now, next),
+    title: next && (shortNameOf(next.id) ?? titleOnPath(host.progress.now, next)),
     puzzle: puzzle && {
       title: puzzle.title,
       href: `../../puzzles/${puzzle.id}/${puzzle.scenarios[0]}`,
@@ -66,16 +67,18 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
   };
 }
 
-/** Opens the next scenario in place of the current one, unless that has a what-if, which closing would discard. */
+/** Opens the next scenario or the summary. The current view closes, unless that would discard its what-if. */
 export async function openNextScenario(host: Host, view: View, changes: Changes | undefined): Promise<void> {
   const next = await scenarioAfter(host, view.uri);
   if (next === undefined) return;
   const wasActive = view.panel.active;
-  const uri = uriOf(next);
   followChapter(host, next.listedIn);
-  await askPrediction(host, uri);
-  keepViewFor(uri, view, host.views.all);
-  await openDiagram(uri);
+  if ('path' in next) {
+    const uri = uriOf(next);
+    await askPrediction(host, uri);
+    keepViewFor(uri, view, host.views.all);
+    await openDiagram(uri);
+  } else await (await import('./summary-panel')).openSummary(host, next.listedIn);
   // VS Code has already closed a preview tab.
   if (wasActive && host.views.all.has(view) && changes?.hasWhatIf(view) !== true) view.panel.dispose();
 }
@@ -89,7 +92,7 @@ export async function predictionOf(host: Host, uri: Uri, run: LiveRun): Promise<
   return prediction && pose(prediction, run.trace);
 }
 
-async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | undefined> {
+async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | ListedSummary | undefined> {
   const id = scenarioIdOf(uri);
   if (id === undefined) return undefined;
   const gallery = await host.gallery();

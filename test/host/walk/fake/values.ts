@@ -127,6 +127,18 @@ export class TabInputCustom {
   ) {}
 }
 
+export class CancellationTokenSource {
+  readonly #cancelled = new EventEmitter<undefined>();
+  readonly token = { isCancellationRequested: false, onCancellationRequested: this.#cancelled.event };
+
+  cancel(): void {
+    this.token.isCancellationRequested = true;
+    this.#cancelled.fire(undefined);
+  }
+
+  dispose(): void {}
+}
+
 export const ConfigurationTarget = { Global: 1 };
 export const FileType = { File: 1, Directory: 2, SymbolicLink: 64 };
 export const ViewColumn = { Active: -1, Beside: -2, One: 1, Two: 2 };

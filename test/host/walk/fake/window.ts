@@ -7,6 +7,7 @@ import { Disk } from './disk';
 import { Documents } from './documents';
 import type { TextDocument } from './documents';
 import type { Extension } from './extension';
+import { HtmlPanel } from './html-panel';
 import { Tabs } from './tabs';
 import type { Panel, Tab } from './tabs';
 import { Disposable, EventEmitter, TabInputCustom, TabInputText, Uri, inert, matchesGlob, orInert } from './values';
@@ -41,6 +42,9 @@ export class FakeWindow {
   readonly disk: Disk;
   readonly documents: Documents;
   readonly tabs = new Tabs(this.clock, async (uri, panel) => this.resolveEditor(await this.documents.open(uri), panel));
+  focusedTree: string | undefined;
+  /** The newest panel that is no editor of a file. */
+  htmlPanel: HtmlPanel | undefined;
   readonly trees = new Map<string, TreeProvider>();
   /** The warnings and errors that the user sees, and the errors in the log. */
   alerts: string[] = [];
@@ -301,8 +305,10 @@ export class FakeWindow {
       withProgress: (_: unknown, task: (progress: object, token: object) => unknown) =>
         task(inert, { isCancellationRequested: false, onCancellationRequested: inert }),
       createOutputChannel: () => orInert({ error: (error: unknown) => this.logged.push(error) }),
+      createWebviewPanel: () => (this.htmlPanel = new HtmlPanel()),
       createTreeView: (id: string, { treeDataProvider }: { treeDataProvider: TreeProvider }) => {
         this.trees.set(id, treeDataProvider);
+        this.commands.set(`${id}.focus`, () => (this.focusedTree = id));
         return orInert({ visible: this.options.showsTrees === true });
       },
       registerCustomEditorProvider: (viewType: string, provider: { resolveCustomTextEditor(): void }) => {

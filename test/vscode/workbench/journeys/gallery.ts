@@ -28,7 +28,7 @@ export async function browseGallery(workbench: Workbench): Promise<void> {
   await comparePerspectives(workbench);
 }
 
-const galleryRow = ({ page }: Workbench, label: string): Promise<Locator> =>
+const galleryRow = ({ page }: Workbench, label: string | RegExp): Promise<Locator> =>
   scrollToRow(page, page.locator('.part.sidebar .pane-body .monaco-list').first(), label);
 
 async function openGalleryWithKeyboard(workbench: Workbench): Promise<void> {
@@ -36,10 +36,7 @@ async function openGalleryWithKeyboard(workbench: Workbench): Promise<void> {
   await page.locator('.activitybar .action-item:has([aria-label^="Faultline"])').press('Enter');
   await expect.poll(() => page.locator('.part.sidebar .composite.title h2').innerText()).toMatch(/faultline/i);
   await workbench.screenshot('installed');
-  // Collapsing the other view leaves more room for the chapters.
-  await page.locator('.pane-header', { hasText: 'In This Workspace' }).click();
   await page.locator('.part.sidebar .monaco-list-row', { hasText: '8. Distributed Systems' }).first().click();
-  await (await galleryRow(workbench, 'chapter notes and')).click();
 }
 
 async function followLinkInChapterNote(workbench: Workbench): Promise<void> {
@@ -58,7 +55,7 @@ async function followLinkInChapterNote(workbench: Workbench): Promise<void> {
 
 async function predictFirst(workbench: Workbench): Promise<void> {
   await workbench.execute('workbench.action.closeAllEditors');
-  await (await galleryRow(workbench, 'Lost reply: alice retries a payment')).click();
+  await (await galleryRow(workbench, /^Lost reply/)).click();
   const view = await workbench.webview('fl-prediction-card');
   await activeTab(workbench.page, 'Predict first').waitFor();
   await workbench.screenshot('predict');
@@ -68,7 +65,7 @@ async function predictFirst(workbench: Workbench): Promise<void> {
 
 async function openReplyLost(workbench: Workbench): Promise<Frame> {
   await workbench.execute('workbench.action.closeAllEditors');
-  await (await galleryRow(workbench, 'Lost reply: the retry charges twice')).click();
+  await (await galleryRow(workbench, /^Lost reply/)).click();
   await activeTab(workbench.page, 'reply-lost.scenario.yaml').waitFor();
   return workbench.webview(LOSS);
 }
@@ -141,9 +138,21 @@ async function trackReadingProgress(workbench: Workbench): Promise<void> {
   await activeTab(workbench.page, 'reply-lost-with-key.scenario.yaml').waitFor();
   await expect.poll(() => workbench.page.locator('.tabs-container .tab').count()).toBe(1);
   await workbench.page.locator('.part.sidebar .monaco-list-row.selected', { hasText: 'Idempoten' }).waitFor();
+  await readSummary(workbench);
   await workbench.command('Faultline: Reset Reading Progress');
   await workbench.page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Reset' }).click();
   await expect.poll(() => chapter.innerText()).not.toContain('/13');
+}
+
+async function readSummary(workbench: Workbench): Promise<void> {
+  await workbench.page.getByRole('treeitem', { name: 'Lost reply, finished' }).waitFor();
+  await (await galleryRow(workbench, /^Summary/)).click();
+  const summary = await workbench.webview('.p-closing-page');
+  expect(await summary.getByRole('main').innerText()).toContain('so the shop charges her twice');
+  await workbench.screenshot('summary');
+  await summary.getByRole('link', { name: 'Lost reply' }).last().click();
+  await workbench.webview(LOSS);
+  await galleryRow(workbench, '8. Distributed Systems');
 }
 
 async function searchNotes(workbench: Workbench): Promise<void> {

@@ -1,0 +1,110 @@
+/** The structure of the *Chapters* view. */
+import { REPEATED_SCENARIOS, chaptersOf } from '../notes/chapters';
+import type { Chapter, Page } from '../notes/chapters';
+import { CONTENTS } from '../notes/contents';
+import type { PathSection } from '../notes/contents';
+import type { Gallery, GalleryScenario } from '../notes/gallery';
+import { pathOf, scenarioToContinue } from '../notes/paths';
+import type { Progress } from '../notes/progress';
+import type { Puzzle } from '../puzzles/catalogue';
+import { bundledUri } from './bundled-files';
+import { GLOSSARY_PATH, uriOf } from './gallery';
+import type { ListedFile } from './listed-file';
+
+export interface ScenarioItem extends ListedFile {
+  readonly is: 'scenario';
+  readonly scenario: GalleryScenario;
+}
+
+export type Item =
+  | {
+      readonly is: 'chapter';
+      readonly chapter: Chapter;
+      readonly path: readonly GalleryScenario[];
+      readonly children: readonly Item[];
+    }
+  | { readonly is: 'continue'; readonly target: ScenarioItem }
+  | ({ readonly is: 'section'; readonly section: PathSection; readonly children: readonly Item[] } & ListedFile)
+  | { readonly is: 'summary'; readonly chapter: Chapter; readonly scenarios: readonly GalleryScenario[] }
+  | { readonly is: 'puzzle'; readonly puzzle: Puzzle; readonly id: string }
+  | { readonly is: 'puzzles'; readonly children: readonly Item[] }
+  | { readonly is: 'more'; readonly chapter: Chapter; readonly children: readonly Item[] }
+  | ({ readonly is: 'page'; readonly page: Page; readonly children: readonly Item[] } & ListedFile)
+  | ({ readonly is: 'glossary'; readonly terms: number } & ListedFile)
+  | ScenarioItem;
+
+export function rootItems(gallery: Gallery, puzzles: readonly Puzzle[]): Item[] {
+  const { length: terms } = gallery.glossary;
+  return [
+    ...chaptersOf(gallery).map((chapter) => chapterItem(chapter, pathOf(gallery, chapter.id), puzzles)),
+    { is: 'puzzles', children: puzzles.map((puzzle) => ({ is: 'puzzle', puzzle, id: `puzzles/${puzzle.id}` })) },
+    ...(terms > 0 ? [{ is: 'glossary', terms, uri: bundledUri(GLOSSARY_PATH), kind: 'note' } as const] : []),
+  ];
+}
+
+function chapterItem(chapter: Chapter, path: readonly GalleryScenario[], puzzles: readonly Puzzle[]): Item {
+  const offPath = (scenarios: readonly GalleryScenario[]): Item[] =>
+    scenarios
+      .filter((each) => !path.includes(each) && !REPEATED_SCENARIOS.has(each.id))
+      .map((each) => scenarioItem(each, chapter));
+  const pages = chapter.pages.map((page): Item => ({
+    is: 'page',
+    page,
+    children: offPath(page.scenarios),
+    uri: uriOf(page.note),
+    kind: 'note',
+  }));
+  const sections = (CONTENTS.get(chapter.id) ?? []).map((section) => sectionItem(section, chapter, path));
+  const exercises = puzzles
+    .filter((puzzle) => puzzle.chapter === chapter.id)
+    .map((puzzle): Item => ({ is: 'puzzle', puzzle, id: `${chapter.id}/puzzles/${puzzle.id}` }));
+  const more: Item = { is: 'more', chapter, children: [...exercises, ...pages, ...offPath(chapter.rest)] };
+  const summary: Item[] =
+    path.length === 0 ? [] : [{ is: 'summary', chapter, scenarios: scenariosIn([...sections, more]) }];
+  return { is: 'chapter', chapter, path, children: [...sections, ...summary, more] };
+}
+
+function sectionItem(section: PathSection, chapter: Chapter, path: readonly GalleryScenario[]): Item {
+  const [page, fragment = ''] = section.see.split('#');
+  const children = path.filter(({ id }) => Object.hasOwn(section.names, id)).map((each) => pathItem(each, chapter));
+  return { is: 'section', section, children, uri: bundledUri(`notes/${page}.md`).with({ fragment }), kind: 'note' };
+}
+
+function pathItem(scenario: GalleryScenario, chapter: Chapter): ScenarioItem {
+  return { ...scenarioItem(scenario, chapter), isOnPath: true };
+}
+
+function scenarioItem(scenario: GalleryScenario, chapter: Chapter): ScenarioItem {
+  return { is: 'scenario', scenario, uri: uriOf(scenario), kind: 'scenario', listedIn: chapter.id };
+}
+
+/** A started chapter begins with *Continue*, until its path is finished. */
+export function continueItems(item: Item, progress: Progress): Item[] {
+  if (item.is !== 'chapter') return [];
+  const id = scenarioToContinue(progress, item.chapter.id);
+  const scenario = item.path.find((each) => each.id === id);
+  return scenario === undefined ? [] : [{ is: 'continue', target: pathItem(scenario, item.chapter) }];
+}
+
+/** Returns the row of a scenario in the followed chapter, or else in its own chapter, which comes first. */
+export function rowOf(roots: readonly Item[], id: string, followed: string | undefined): Item | undefined {
+  const isRow = (item: Item): boolean => item.is === 'scenario' && item.scenario.id === id;
+  const ofFollowed = roots.filter((root) => root.is === 'chapter' && root.chapter.id === followed);
+  return findItem(ofFollowed, isRow) ?? findItem(roots, isRow);
+}
+
+export function childrenOf(item: Item): readonly Item[] {
+  return 'children' in item ? item.children : [];
+}
+
+export function findItem(items: readonly Item[], matches: (item: Item) => boolean): Item | undefined {
+  for (const item of items) {
+    const found = matches(item) ? item : findItem(childrenOf(item), matches);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+export function scenariosIn(items: readonly Item[]): GalleryScenario[] {
+  return items.flatMap((item) => (item.is === 'scenario' ? [item.scenario] : scenariosIn(childrenOf(item))));
+}

@@ -1,0 +1,161 @@
+/** The labels, marks and commands of the rows in the *Chapters* view. Loaded when the view is first shown. */
+import { MarkdownString, ThemeColor, ThemeIcon, TreeItem, TreeItemCollapsibleState } from 'vscode';
+import type { AccessibilityInformation } from 'vscode';
+import { countText } from '../base/count';
+import { BOOK_FIGURES } from '../notes/book/figures';
+import { numberedName, titleInBothEditions } from '../notes/chapters';
+import { shortNameOf } from '../notes/contents';
+import { openPrediction } from '../notes/predictions/all';
+import { isDone, isMissed, progressTallyText, stateOf, tallyOf } from '../notes/progress';
+import type { Progress } from '../notes/progress';
+import { scenariosIn } from './gallery-items';
+import type { Item, ScenarioItem } from './gallery-items';
+import { puzzleStateText } from './puzzles/puzzle-progress';
+
+type Mark = 'unread' | 'finished' | 'worth another try';
+
+export function treeItem(item: Item, progress: Progress): TreeItem {
+  const { None, Collapsed, Expanded } = TreeItemCollapsibleState;
+  switch (item.is) {
+    case 'chapter': {
+      const row = new TreeItem(numberedName(item.chapter), Collapsed);
+      row.id = item.chapter.id;
+      const tally = { ...tallyOf(progress, item.path, []), missed: 0 };
+      row.description = tally.stepped > 0 ? `${tally.stepped}/${tally.scenarios}` : '';
+      const details = [titleInBothEditions(item.chapter), item.chapter.topic, progressTallyText(tally)];
+      row.tooltip = details.filter((part) => part !== '').join(' · ');
+      row.accessibilityInformation = { label: row.tooltip };
+      row.contextValue = 'chapter';
+      return row;
+    }
+    case 'continue': {
+      const row = new TreeItem('Continue', None);
+      row.id = `${item.target.listedIn}/continue`;
+      row.description = shortNameOf(item.target.scenario.id)!;
+      row.iconPath = new ThemeIcon('arrow-right', new ThemeColor('textLink.foreground'));
+      row.accessibilityInformation = accessibleLabel(row);
+      row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item.target] };
+      return row;
+    }
+    case 'section': {
+      const row = new TreeItem(item.section.title, Expanded);
+      row.id = `sections/${item.section.see}`;
+      row.tooltip = `${item.section.title}: open the chapter notes`;
+      row.contextValue = 'notePage';
+      row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item] };
+      return row;
+    }
+    case 'summary': {
+      const row = new TreeItem('Summary', None);
+      row.id = `${item.chapter.id}/summary`;
+      const sections = item.chapter.pages.flatMap(({ note }) => note.sections);
+      const { missed } = tallyOf(progress, item.scenarios, sections);
+      row.description = missed > 0 ? `${missed} to try again` : '';
+      row.iconPath = new ThemeIcon('checklist');
+      row.accessibilityInformation = accessibleLabel(row);
+      row.command = { command: 'faultline.openSummary', title: 'Open', arguments: [item.chapter.id] };
+      return row;
+    }
+    case 'more': {
+      const hasPuzzles = item.children.some(({ is }) => is === 'puzzle');
+      const row = new TreeItem(hasPuzzles ? 'Puzzles and more scenarios' : 'More scenarios', Collapsed);
+      row.id = `${item.chapter.id}/more`;
+      row.tooltip = `All chapter notes, and ${countText(scenariosIn(item.children).length, 'more scenario', 'no')}`;
+      row.accessibilityInformation = accessibleLabel(row);
+      return row;
+    }
+    case 'page': {
+      const { note, scenarios } = item.page;
+      const row = new TreeItem(note.title, item.children.length > 0 ? Collapsed : None);
+      row.id = note.page;
+      const tally = tallyOf(progress, scenarios, note.sections);
+      row.iconPath =
+        tally.missed > 0 ? iconOf('worth another try') : isDone(tally) ? iconOf('finished') : new ThemeIcon('book');
+      row.description = progressTallyText(tally);
+      row.contextValue = 'notePage';
+      row.tooltip = new MarkdownString(
+        `**${escapeMarkdown(note.title)}**\n\nA note with ${countText(scenarios.length, 'scenario', 'no')}${tally.questions > 0 ? ` and ${countText(tally.questions, 'question', 'no')}` : ''}.${row.description === '' ? '' : ` ${escapeMarkdown(row.description)}.`}`,
+      );
+      row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item] };
+      return row;
+    }
+    case 'puzzles': {
+      const row = new TreeItem('Puzzles', Collapsed);
+      row.id = 'puzzles';
+      row.description = 'write the protocol yourself';
+      return row;
+    }
+    case 'puzzle': {
+      const { title, summary } = item.puzzle;
+      const row = new TreeItem(item.id.startsWith('puzzles/') ? title : `Puzzle: ${title}`, None);
+      row.id = item.id;
+      row.description = puzzleStateText(progress, item.puzzle);
+      row.iconPath = row.description === 'solved' ? iconOf('finished') : new ThemeIcon('code');
+      row.accessibilityInformation = accessibleLabel(row);
+      row.contextValue = 'puzzle';
+      row.tooltip = new MarkdownString(`**${escapeMarkdown(title)}**\n\n${escapeMarkdown(summary)}`);
+      row.command = { command: 'faultline.solvePuzzle', title: 'Solve', arguments: [item] };
+      return row;
+    }
+    case 'glossary': {
+      const row = new TreeItem('Glossary', None);
+      row.id = 'glossary';
+      row.iconPath = new ThemeIcon('symbol-text');
+      row.description = countText(item.terms, 'term', 'no');
+      row.contextValue = 'notePage';
+      row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item] };
+      return row;
+    }
+    case 'scenario':
+      return scenarioRow(item, progress);
+  }
+}
+
+function scenarioRow(item: ScenarioItem, progress: Progress): TreeItem {
+  const { id, model, chapter } = item.scenario;
+  // An open prediction replaces the title and the topics, because they can name the result.
+  const prediction = openPrediction(progress, id);
+  const { title, topics } = prediction === undefined ? item.scenario : { title: prediction.title, topics: [] };
+  const label = item.isOnPath ? shortNameOf(id)! : title;
+  const mark = markOf(progress, id);
+  const row = new TreeItem(label, TreeItemCollapsibleState.None);
+  row.id = item.listedIn === chapter ? id : `${item.listedIn}/${id}`;
+  row.iconPath = iconOf(mark);
+  row.description = item.isOnPath ? figureText(item) : '';
+  row.accessibilityInformation = { label: `${label}, ${mark}` };
+  row.contextValue = 'bundledScenario';
+  const paragraphs = [
+    `**${escapeMarkdown(title)}** (${mark})`,
+    ...(topics.length > 0 ? [`Topics: ${escapeMarkdown(topics.join(', '))}.`] : []),
+    `Protocol: ${escapeMarkdown(model)}.`,
+  ];
+  row.tooltip = new MarkdownString(paragraphs.join('\n\n'));
+  row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item] };
+  return row;
+}
+
+/** Names the figure of this chapter that the run reproduces. Like the chapter's number, it follows the first edition. */
+function figureText({ scenario, listedIn }: ScenarioItem): string {
+  const figures = BOOK_FIGURES.filter(({ scenarios, difference }) => scenarios.includes(scenario.id) && !difference);
+  const figure = figures.find(({ first }) => `ch${first}`.startsWith(`${listedIn}-`));
+  return figure === undefined ? '' : `Fig. ${figure.first}`;
+}
+
+function markOf(progress: Progress, scenario: string): Mark {
+  if (isMissed(progress, scenario)) return 'worth another try';
+  return stateOf(progress, scenario) === 'stepped' ? 'finished' : 'unread';
+}
+
+function iconOf(mark: Mark): ThemeIcon {
+  if (mark === 'finished') return new ThemeIcon('check', new ThemeColor('charts.green'));
+  return new ThemeIcon(mark === 'unread' ? 'circle-outline' : 'refresh');
+}
+
+function accessibleLabel({ label, description }: TreeItem): AccessibilityInformation {
+  return { label: [label, description].filter(Boolean).join(', ') };
+}
+
+// Titles are plain text and must not be interpreted as Markdown.
+function escapeMarkdown(text: string): string {
+  return text.replace(/[\\`*_{}[\]()#+\-.!<>|~]/g, '\\$&');
+}

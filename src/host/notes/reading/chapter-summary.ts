@@ -1,0 +1,76 @@
+/** Builds a chapter's summary from the reader's progress and the notes in the workspace. */
+import { bylineOf } from '../../../base/byline';
+import { CHAPTERS } from '../../../notes/chapters';
+import { shortNameOf } from '../../../notes/contents';
+import type { GalleryScenario } from '../../../notes/gallery';
+import { markdownBlocks } from '../../../notes/note-blocks';
+import { pathOf } from '../../../notes/paths';
+import { openPrediction } from '../../../notes/predictions/all';
+import { predictionKey } from '../../../notes/progress';
+import type { Environment } from '../../../player/environment';
+import { cardHtml, noteBodyHtml } from '../../../player/note-html';
+import type { ReaderSummary, ScenarioNotes, ScenarioResult } from '../../../player/summary';
+import { sentenceOf } from '../../../trace/lesson';
+import { scenarioIdOf } from '../../bundled-files';
+import type { Host } from '../../host';
+import { groupNotes } from '../lists/note-groups';
+import type { RunGroup } from '../lists/note-groups';
+import { ownNotes } from '../lists/own-notes';
+import { missedQuestionsOf } from './missed-questions';
+
+/** The sentences by scenario id. A bundled scenario never changes, so it runs once. */
+const sentences = new Map<string, ScenarioResult['sentence']>();
+
+export async function summaryOf(host: Host, chapter: string, environment: Environment): Promise<ReaderSummary> {
+  const { now } = host.progress;
+  const path = pathOf(environment.gallery, chapter);
+  const results = await Promise.all(
+    path.map(async (scenario): Promise<ScenarioResult> => ({
+      id: scenario.id,
+      name: shortNameOf(scenario.id)!,
+      sentence: openPrediction(now, scenario.id) ? undefined : await loadSentence(scenario, environment),
+    })),
+  );
+  const missed = missedQuestionsOf(environment.gallery, now, chapter);
+  const hasAnswers = missed.length > 0 || path.some(({ id }) => now.answered[predictionKey(id)] === 'right');
+  return {
+    missed: hasAnswers ? missed : undefined,
+    notes: (await annotatedRunsOf(host, chapter)).map(scenarioNotes),
+    results,
+    next: CHAPTERS.get(chapterAfter(chapter) ?? '')?.[1],
+  };
+}
+
+export function chapterAfter(chapter: string): string | undefined {
+  const chapters = [...CHAPTERS.keys()];
+  return chapters[chapters.indexOf(chapter) + 1];
+}
+
+/** The summary is not exported, so it includes the notes that git ignores, as *My Notes* does. */
+export async function annotatedRunsOf(host: Host, chapter: string): Promise<RunGroup[]> {
+  const gallery = await host.gallery();
+  const path = pathOf(gallery, chapter);
+  const written = (await ownNotes(host)).filter(({ isOwn }) => isOwn);
+  return (await groupNotes(gallery, written))
+    .filter((group) => group.chapter === chapter || path.some(({ id }) => id === scenarioIdOf(group.run)))
+    .flatMap((group) => [group, ...group.variants])
+    .filter(({ notes }) => notes.length > 0);
+}
+
+function scenarioNotes({ run, title, notes }: RunGroup): ScenarioNotes {
+  const cards = notes.map(({ text, author, date }) =>
+    cardHtml(bylineOf({ author, isInNotesFile: true })!, date, noteBodyHtml(text, markdownBlocks(text))),
+  );
+  return { id: run.toString(), name: shortNameOf(scenarioIdOf(run) ?? '') ?? title, html: cards.join('') };
+}
+
+async function loadSentence(
+  { id, path }: GalleryScenario,
+  environment: Environment,
+): Promise<ScenarioResult['sentence']> {
+  if (!sentences.has(id)) {
+    const { trace } = await environment.loadRun(environment.bundled(path), 'trace-only');
+    sentences.set(id, sentenceOf(trace));
+  }
+  return sentences.get(id);
+}

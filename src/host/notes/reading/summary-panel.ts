@@ -1,0 +1,83 @@
+/** The tab with a chapter's summary. It shows the player's closing page, and opens each link in the editor. */
+import { CancellationTokenSource, ViewColumn, window } from 'vscode';
+import type { CancellationToken, WebviewPanel } from 'vscode';
+import { CHAPTERS } from '../../../notes/chapters';
+import { pathOf, scenarioToContinue } from '../../../notes/paths';
+import { playerHtml } from '../../../player/document';
+import type { SummaryRequest } from '../../../player/summary';
+import { playerEnvironment } from '../../export/player-environment';
+import { openPublication } from '../../export/publication';
+import type { Host } from '../../host';
+import { openOwnNote } from '../lists/own-notes';
+import { annotatedRunsOf, chapterAfter, summaryOf } from './chapter-summary';
+import { askMissedQuestions } from './missed-questions';
+import { openOnPath } from './open-on-path';
+
+/** The open tabs, by chapter. */
+const panelsOfHost = new WeakMap<Host, Map<string, WebviewPanel>>();
+
+export async function openSummary(host: Host, chapter: string): Promise<void> {
+  const [number] = CHAPTERS.get(chapter) ?? [];
+  if (number === undefined) return;
+  const panels = panelsOfHost.get(host) ?? new Map<string, WebviewPanel>();
+  panelsOfHost.set(host, panels);
+  const existing = panels.get(chapter);
+  if (existing !== undefined) return existing.reveal();
+
+  const panel = window.createWebviewPanel('faultline.summary', `${number}: Summary`, ViewColumn.Active, {
+    enableScripts: true,
+    localResourceRoots: [],
+    // The reader returns from a scenario to the same scroll position.
+    retainContextWhenHidden: true,
+  });
+  panels.set(chapter, panel);
+  const closed = new CancellationTokenSource();
+  const render = async (): Promise<void> => {
+    try {
+      if (panel.visible) panel.webview.html = await summaryHtml(host, chapter, closed.token);
+    } catch (error) {
+      if (!closed.token.isCancellationRequested) host.onError(error);
+    }
+  };
+  let queue = Promise.resolve();
+  const update = (): Promise<void> => (queue = queue.then(render));
+  const subscription = host.progress.onDidChange(update);
+  panel.onDidChangeViewState(update);
+  panel.onDidDispose(() => {
+    closed.cancel();
+    subscription.dispose();
+    panels.delete(chapter);
+  });
+  panel.webview.onDidReceiveMessage((request: SummaryRequest) => handle(host, chapter, request).catch(host.onError));
+  await update();
+}
+
+async function summaryHtml(host: Host, chapter: string, token: CancellationToken): Promise<string> {
+  const [subtitle, title] = CHAPTERS.get(chapter)!;
+  const environment = await playerEnvironment(host, { chapter }, await openPublication(host, []), token, () => {});
+  const readerSummary = await summaryOf(host, chapter, environment);
+  return playerHtml({ title, subtitle, pages: [], sections: {}, readerSummary }, environment);
+}
+
+async function handle(host: Host, chapter: string, request: SummaryRequest): Promise<void> {
+  switch (request.type) {
+    case 'missed':
+      return askMissedQuestions(host, chapter, request.id);
+    case 'results':
+      return openOnPath(host, chapter, request.id);
+    case 'notes': {
+      const group = (await annotatedRunsOf(host, chapter)).find(({ run }) => run.toString() === request.id);
+      return group && openOwnNote(host, group.notes[0]!);
+    }
+    case 'next':
+      return openNextChapter(host, chapter);
+  }
+}
+
+async function openNextChapter(host: Host, chapter: string): Promise<void> {
+  const next = chapterAfter(chapter);
+  if (next === undefined) return;
+  const [first] = pathOf(await host.gallery(), next);
+  await openOnPath(host, next, scenarioToContinue(host.progress.now, next) ?? first!.id);
+  panelsOfHost.get(host)?.get(chapter)?.dispose();
+}

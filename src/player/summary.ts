@@ -1,0 +1,38 @@
+/** The closing page of a chapter, as plain data. The player derives it from its deck, and VS Code from stored progress. */
+import type { Sentence } from '../trace/lesson';
+
+export interface ChapterSummary {
+  /** Undefined if the reader has answered no question. */
+  readonly missed: readonly MissedQuestion[] | undefined;
+  readonly notes: readonly ScenarioNotes[];
+  readonly results: readonly ScenarioResult[];
+}
+
+export interface MissedQuestion {
+  readonly id: string;
+  readonly title: string;
+  readonly isSkipped?: boolean;
+}
+
+export interface ScenarioNotes {
+  readonly id: string;
+  readonly name: string;
+  /** The cards of the readers' notes, with all text escaped. */
+  readonly html: string;
+}
+
+export interface ScenarioResult {
+  readonly id: string;
+  readonly name: string;
+  /** Undefined while it would answer the scenario's open prediction. */
+  readonly sentence: Pick<Sentence, 'text' | 'kind'> | undefined;
+}
+
+/** The summary that the side bar opens. */
+export interface ReaderSummary extends ChapterSummary {
+  /** The name of the next chapter. */
+  readonly next: string | undefined;
+}
+
+/** A click in the summary. `id` is that of an entry in the list that `type` names. */
+export type SummaryRequest = { readonly type: keyof ChapterSummary; readonly id: string } | { readonly type: 'next' };

@@ -1,0 +1,25 @@
+/** A webview panel with a page of the player. It is always visible. */
+import { gunzipSync } from 'node:zlib';
+import type { Deck } from '../../../../src/player/deck';
+import { EventEmitter } from './values';
+
+export class HtmlPanel {
+  readonly messages = new EventEmitter<unknown>();
+  readonly #disposed = new EventEmitter<undefined>();
+  readonly visible = true;
+  readonly webview = { html: '', onDidReceiveMessage: this.messages.event };
+  readonly onDidDispose = this.#disposed.event;
+
+  get deck(): Deck {
+    const [, packed = ''] = /id="deck">([^<]*)/.exec(this.webview.html) ?? [];
+    return JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString()) as Deck;
+  }
+
+  onDidChangeViewState(): void {}
+
+  reveal(): void {}
+
+  dispose(): void {
+    this.#disposed.fire(undefined);
+  }
+}

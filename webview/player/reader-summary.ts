@@ -1,0 +1,23 @@
+/** The summary as its own tab in VS Code, which handles each click. */
+import { html, nothing, render } from 'lit';
+import type { ReaderSummary } from '../../src/player/summary';
+import { acquireHost } from './host';
+import { SUMMARY_TITLE, summarySections } from './summary';
+
+export function showReaderSummary(root: HTMLElement, title: string, summary: ReaderSummary): void {
+  const host = acquireHost();
+  const sections = summarySections(summary, {
+    askAgain: (id) => host?.postMessage({ type: 'missed', id }),
+    open: (type, id) => host?.postMessage({ type, id }),
+  });
+  const footer = html`<footer><div class="faultline-steps p-exit">
+    <button @click=${() => host?.postMessage({ type: 'next' })}>Next chapter: ${summary.next} →</button>
+  </div></footer>`;
+  document.documentElement.classList.add('p-reading');
+  render(
+    html`<header class="p-head"><h1><b>${SUMMARY_TITLE}</b> <span>${title}</span></h1></header>
+      <main class="p-text" tabindex="0"><div class="p-closing-page">${sections}</div></main>
+      ${summary.next === undefined ? nothing : footer}`,
+    root,
+  );
+}
