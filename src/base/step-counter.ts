@@ -1,4 +1,4 @@
-/** The step counter, which reads the same in the view and in the status bar. */
+/** The step counter of a view. */
 import { grouped } from './count';
 
 export interface StepPosition {

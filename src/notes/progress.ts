@@ -69,6 +69,13 @@ export function isAsked(progress: Progress, scenario: string): boolean {
   return progress.asked.includes(scenario) && isPredictionOpen(progress, scenario);
 }
 
+/** Returns true if a first visit has started, and the user has neither skipped its question nor stepped to its end. */
+export function isVisitUnfinished(progress: Progress, scenario: string): boolean {
+  if (isAsked(progress, scenario)) return true;
+  const { asked, stepped, answered } = progress;
+  return asked.includes(scenario) && !stepped.includes(scenario) && answered[predictionKey(scenario)] !== 'seen';
+}
+
 /** Returns true if the user has answered a scenario's prediction, but never correctly. */
 export function isMissed({ answered }: Progress, scenario: string): boolean {
   return answered[predictionKey(scenario)] === 'wrong';
@@ -100,8 +107,7 @@ export function withAnswer(progress: Progress, question: string, outcome: Answer
 
 /** Records the answer to a prediction, or its skip. Both close it. */
 export function withPrediction(progress: Progress, scenario: string, outcome: Answered): Progress {
-  const answered = withAnswer(progress, predictionKey(scenario), outcome);
-  const next = outcome === 'seen' ? answered : withStepped(answered, scenario);
+  const next = withAnswer(progress, predictionKey(scenario), outcome);
   const { reopened = [] } = next;
   return reopened.includes(scenario) ? { ...next, reopened: reopened.filter((id) => id !== scenario) } : next;
 }

@@ -8,6 +8,7 @@ import type { FigureBlock } from '../formats/svg/figures';
 import { layOutPanelsBlock } from '../formats/svg/panels';
 import { layOutSteps } from '../formats/svg/steps';
 import type { SteppedPicture, StepsLayout } from '../formats/svg/steps';
+import { feedbackStep } from '../rpc/prediction';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import type { Lesson } from '../trace/lesson';
 import { kindOfFlags } from '../trace/sentence';
@@ -71,7 +72,7 @@ export function openRun(run: Run, widthPx: number, question?: Question, layout: 
       return Math.min(stepOf(event) + (isAsked ? 1 : 0), steps.length - 1);
     },
     stepOfQuestion,
-    stepOfAnswer: (each) => Math.min(steps.length - 1, Math.max(stepOfQuestion(each) + 1, stepOf(each.deciding))),
+    stepOfAnswer: (each) => feedbackStep(stepOfQuestion(each), stepOf(each.deciding), steps.length - 1),
     figures: (step, pagePx, isAsking) =>
       runToEnd(
         layOutFigures(

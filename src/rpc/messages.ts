@@ -451,7 +451,7 @@ export type HostMessage =
   | { readonly type: 'showPage'; readonly see: string }
   /** The passages of the reader's study notes on this scenario have changed. */
   | { readonly type: 'passages'; readonly quoted: QuotedPassages }
-  /** Hide the run, and ask its prediction. */
+  /** Start a first visit, or continue an unanswered one. */
   | { readonly type: 'predict' }
   /** The reader follows another chapter now, so the next scenario may differ. */
   | { readonly type: 'nextChanged' }
@@ -497,8 +497,8 @@ export type WhatIfAction = 'undo' | 'redo' | 'keep' | 'keepInFile' | 'keepAsVari
 export interface ViewSettings {
   readonly timeDirection: TimeDirection;
   readonly spacing: Spacing;
-  /** Playback speed in steps per second. */
-  readonly playSpeed: number;
+  /** Playback speed in steps per second, if the user has set it. */
+  readonly playSpeed: number | undefined;
   readonly showNotes: boolean;
   readonly clocks: ClockMode;
   /** Show an overview of the whole trace as a narrow strip next to the diagram. */
@@ -647,7 +647,7 @@ export interface Requests {
   };
   /** What the last row of the side area offers. */
   nextScenario: { readonly args: { readonly run: number }; readonly result: NextOffers };
-  /** The open prediction of a finished run, if any. */
+  /** The prediction of a finished run, if any. */
   prediction: { readonly args: { readonly run: number }; readonly result: PosedPrediction | undefined };
   /** Compares a node's view of this run with its view of the `compare` scenarios, or with another node's view. */
   perspective: {

@@ -1,7 +1,7 @@
 /** A prediction as a view receives it. `src/notes/predictions` has the predictions themselves. */
 
 export interface PredictionText {
-  /** Replaces the scenario's title until the question is answered. It must not contain the result. */
+  /** Replaces the scenario's title during a first visit. It must not contain the result. */
   readonly title: string;
   /** Replaces the scenario's `about` in the same way. */
   readonly setup: string;
@@ -14,6 +14,13 @@ export interface PredictionText {
 export interface PosedPrediction extends PredictionText {
   readonly lastShown: number;
   readonly deciding: number;
+  /** The text of the first step, which names the nodes and their roles. */
+  readonly introduction?: string | undefined;
+}
+
+/** Returns the step that shows the feedback on an answer: the deciding step, but not that of the question. */
+export function feedbackStep(questionStep: number, decidingStep: number, lastStep: number): number {
+  return Math.min(lastStep, Math.max(questionStep + 1, decidingStep));
 }
 
 /** One paragraph of the feedback on an answer. `lead` is its start, in bold. */

@@ -90,8 +90,9 @@ async function measureRun(workbench: Workbench, id: string): Promise<Times> {
 }
 
 async function skipQuestion(workbench: Workbench): Promise<void> {
-  const view = await workbench.webview('fl-prediction-card, .next');
-  if ((await view.locator('fl-prediction-card').count()) > 0) await view.getByRole('button', { name: 'Skip' }).click();
+  const view = await workbench.webview('.next');
+  if ((await view.locator('.visit').count()) > 0)
+    await view.getByRole('button', { name: 'Show the whole run' }).click();
 }
 
 function figureOf(name: string, runs: readonly Times[], key: keyof Times, baseline?: keyof Times): Figure {

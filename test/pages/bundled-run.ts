@@ -6,8 +6,7 @@ import { NEVER } from '../../src/host/slices';
 import { pathOfPage } from '../../src/notes/links';
 import { readPage } from '../../src/notes/pages';
 import { nextScenario } from '../../src/notes/paths';
-import { PREDICTIONS } from '../../src/notes/predictions/all';
-import { pose } from '../../src/notes/predictions/prediction';
+import { poseForVisit } from '../../src/notes/predictions/all';
 import { sectionsAbout } from '../../src/notes/shown';
 import { sentenceOf, panelsOf } from '../../src/trace/lesson';
 import { bundledFiles, bundledGallery, idOf } from '../bundled';
@@ -22,6 +21,14 @@ export async function showBundled(view: View, id: string, { asks = false } = {})
   await showHosted(view, await hostedRun(id), asks);
 }
 
+/** Steps a first visit to its question, which stops the further keys. */
+export async function stepToQuestion({ page }: View): Promise<void> {
+  await page.locator('.visit').waitFor();
+  const steps = Number(await page.getByRole('slider').getAttribute('max'));
+  for (let step = 0; step < steps; step++) await page.keyboard.press('ArrowRight');
+  await page.getByRole('group', { name: 'Prediction' }).waitFor();
+}
+
 /** Shows a comparison of which only one side runs, with the problems of the other side. */
 export async function showOnlySide(view: View, left: SideText, right: SideText): Promise<void> {
   const { run, problems } = await comparedScenarios(left, right);
@@ -31,7 +38,7 @@ export async function showOnlySide(view: View, left: SideText, right: SideText):
   await view.page.evaluate((each) => window.fakeHost.send({ type: 'problems', problems: each }), problems);
 }
 
-async function showHosted({ page }: View, hosted: HostedRun, asks: boolean): Promise<void> {
+export async function showHosted({ page }: View, hosted: HostedRun, asks: boolean): Promise<void> {
   const json = JSON.stringify(hosted);
   const before = await page.evaluate(() =>
     Math.max(
@@ -87,7 +94,7 @@ export async function showPair({ page }: View, left: SideText, right: SideText):
   }, before);
 }
 
-async function hostedRun(id: string): Promise<HostedRun> {
+export async function hostedRun(id: string): Promise<HostedRun> {
   const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
   const scenario = readScenario(text, files).scenario!;
   const { trace, info, notes, verdicts } = (await runLive(
@@ -96,7 +103,6 @@ async function hostedRun(id: string): Promise<HostedRun> {
     NEVER,
     () => {},
   ))!.run;
-  const prediction = PREDICTIONS.get(id);
   const gallery = bundledGallery();
   const related = sectionsAbout(gallery, { id, model: trace.header.model, covers: [] });
   const pages = [...notes, ...related].flatMap(({ see }) => see?.split('#')[0] ?? []);
@@ -109,7 +115,7 @@ async function hostedRun(id: string): Promise<HostedRun> {
     verdicts,
     sentence: sentenceOf(trace),
     panels: panelsOf(trace),
-    prediction: prediction && pose(prediction, trace),
+    prediction: poseForVisit(id, trace),
     related,
     pages: Object.fromEntries([...new Set(pages)].map((page) => [page, readPage(page, readNote(page))])),
     next: { title: nextScenario(gallery, id)?.title },

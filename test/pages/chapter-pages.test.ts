@@ -114,6 +114,8 @@ function readPage(page: Page): Promise<{ isWhole: boolean; found: string[] }> {
       for (let choice = 1; choice <= choices; choice++) {
         goTo(asked);
         press(String(choice));
+        check(Number(slider.value) === Number(asked) + 1, 'the answer does not advance one step');
+        while (all('.p-choice').length > 0) press('ArrowRight');
         check(isInside('.p-answer', '.p-side'), `the feedback on choice ${choice} is cut off`);
       }
     }

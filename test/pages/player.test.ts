@@ -115,11 +115,14 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   expect(await press(page, 'Escape')).toBe('#contents');
 });
 
-test('a choice leads to the step that shows its answer', async () => {
+test('a choice advances one step, and its feedback waits for the deciding step', async () => {
   const page = await open(PROJECTOR, '#end-2/1');
   const choice = page.getByRole('button', { name: 'Now, with 2 of 5 votes' });
   for (let step = 1; step < 10 && !(await choice.isVisible()); step++) await press(page, 'ArrowRight');
-  await press(page, '2');
+  const asked = Number(await page.getByRole('slider', { name: 'Step' }).inputValue());
+  expect(await press(page, '2')).toBe(`#end-2/${asked + 1}`);
+  const pending = page.getByText('Your prediction:');
+  while (await pending.isVisible()) await press(page, 'ArrowRight');
   expect(await page.getByRole('group', { name: 'Answer' }).isVisible()).toBe(true);
   expect(await page.getByRole('region', { name: 'Diagram' }).textContent()).toContain('3 of 5');
 });

@@ -150,7 +150,7 @@ export function createStoryPair(options: SideOptions & { readonly store: Store }
     if (state.phase !== 'loaded' || store.pairedSteps === state.stepping) return;
     state.stepping.followMerged();
     store.setPairedSteps(state.stepping);
-    // The position of the step has changed, and the host shows it in the status bar.
+    // The position of the step has changed, and the host must receive it.
     store.setView({});
   }
 

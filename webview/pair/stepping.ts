@@ -1,5 +1,5 @@
 /**
- * Steps two stories together. The merged run follows the current step, so that the side area, the status bar and the
+ * Steps two stories together. The merged run follows the current step, so that the side area, the host and the
  * view state need no second mechanism. If the merged run or one story moves by itself, the pair follows it.
  */
 import { SIDES, mapPair } from '../../src/base/pair';

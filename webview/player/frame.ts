@@ -63,7 +63,7 @@ function addedSwitch(player: Player): TemplateResult | typeof nothing {
 
 /** The second half of a title states the outcome, so it waits for the page's questions. */
 function titleTemplate(player: Player, page: Page): TemplateResult {
-  const question = player.openQuestionOf(page);
+  const question = player.openQuestionOf(page) ?? (page === player.page ? player.undecided : undefined);
   const [topic, rest] = (question?.title ?? page.title).split(/: (.*)/);
   const isHeld = question !== undefined && question.title === undefined;
   return html`<b>${topic}</b> ${rest === undefined ? nothing : html`<span>${isHeld ? 'what will happen?' : rest}</span>`}`;

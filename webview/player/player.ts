@@ -121,6 +121,18 @@ export class Player {
     return open?.run.questions.find((question) => open.stepOfAnswer(question) === step);
   }
 
+  /** The question that the current step has passed, and whose answer a later step shows. */
+  get undecided(): Question | undefined {
+    const { open, step } = this;
+    return open?.run.questions.find((each) => open.stepOfQuestion(each) < step && step < open.stepOfAnswer(each));
+  }
+
+  /** The reader's choice for the undecided question. */
+  get pendingChoice(): Choice | undefined {
+    const { undecided } = this;
+    return undecided?.choices[this.answers.get(undecided) ?? SKIPPED];
+  }
+
   /** Returns undefined if this deck has no such page. */
   indexOf(name: string): number | undefined {
     if (!this.deck.isChapter) return undefined;
@@ -194,7 +206,7 @@ export class Player {
     const { question } = this;
     if (question?.choices[choice] === undefined) return;
     this.answers.set(question, choice);
-    this.goTo(this.open!.stepOfAnswer(question));
+    this.goTo(this.open!.stepOfQuestion(question) + 1);
   }
 
   askAgain(pageIndex: number, question: Question): void {

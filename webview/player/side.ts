@@ -7,7 +7,6 @@ import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Html, Note, Page, Question, TimelineSteps } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/open-run';
 import { attemptTemplate, isViolation, messageOffers, remedyOffers } from './offers';
-import { SKIPPED } from './player';
 import type { Dialog, Player } from './player';
 
 type View = TemplateResult | typeof nothing;
@@ -16,7 +15,7 @@ type View = TemplateResult | typeof nothing;
 const FIGURE_MARGIN_PX = 7;
 
 export function runSide(player: Player, page: Page, open: OpenRun): TemplateResult {
-  const { step, question, answered, whatIf } = player;
+  const { step, question, answered, pendingChoice, whatIf } = player;
   const { run, steps } = open;
   const isPending = !whatIf && player.openQuestionOf(page) !== undefined;
   const isLast = step === player.count - 1;
@@ -29,6 +28,7 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   return html`<aside class="p-side ${question ? 'p-asking' : ''} ${isClosing ? 'p-closing' : ''}" tabindex="0" aria-label="Step details">
     <div class="p-words p-step">
       ${answered && answerTemplate(player, answered)}
+      ${pendingChoice && html`<div class="p-note p-choice"><b>Your prediction:</b> ${unsafeHTML(pendingChoice.html)}</div>`}
       ${hasIntroduction ? summaryTemplate(page.introduction) : nothing}
       ${stepText(player, open)}
       <div class="p-offers">${hasOffers ? outcomeOffers(player, page, open) : nothing}</div>
@@ -38,7 +38,6 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
     ${figuresTemplate(player, open, isPending)}
     <div class="p-words">
       ${isClosing ? nothing : summary}
-      ${jumpedNotes(player, open).map((note) => html`<div class="p-note p-earlier">${unsafeHTML(note.html)}</div>`)}
       ${step === 0 || isLast ? omissionsTemplate([open.lanesRemark, ...(whatIf ? [] : page.omissions)]) : nothing}
     </div>
     <div class="p-offers">
@@ -59,14 +58,6 @@ function stepText({ step, marked, question }: Player, open: OpenRun): TemplateRe
   const hasCaption = texts.length === 0 && question === undefined && step < open.steps.length;
   return html`<div role="status" aria-label="Caption" ?hidden=${!hasCaption && texts.length + cards.length === 0}>
     ${hasCaption ? caption : nothing}${[...texts, ...cards].map(noteTemplate)}</div>`;
-}
-
-/** A choice jumps to its answer, so the notes of the steps between them are shown there. */
-function jumpedNotes({ step, answered, answers }: Player, { run, stepOfNote, stepOfQuestion }: OpenRun): Note[] {
-  if (answered === undefined || answers.get(answered) === SKIPPED) return [];
-  return run.notes
-    .filter((note) => stepOfNote(note) > stepOfQuestion(answered) && stepOfNote(note) < step)
-    .sort((a, b) => stepOfNote(a) - stepOfNote(b));
 }
 
 function outcomeOffers(player: Player, page: Page, open: OpenRun): TemplateResult {

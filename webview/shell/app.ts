@@ -43,7 +43,7 @@ export function startApp(root: HTMLElement, start: PageStart): void {
     lanes: laneActions,
     change: changeLine.requestEdit,
     addNote: () => requestNoteAction(services, { what: 'addNote' }),
-    answer: side.predicting.choose,
+    answer: side.visit.choose,
     openNext: side.next.open,
     toggleGhost: changeLine.toggleGhost,
     dismissChange: changeLine.dismiss,
@@ -90,14 +90,14 @@ function reportSteps({ store, transport }: Services): void {
 function handleMessage(services: Services, components: Components, undo: PageUndo, message: HostMessage): void {
   const { store, skew } = services;
   const { side, changeLine, runs, exporter } = components;
-  // A link to a hidden event asks for the answer.
-  if (message.type === 'goTo' && store.run?.seenBy?.knows(message.event) === false) side.predicting.skip();
+  // A link to a hidden event ends a first visit, also one that has not started yet.
+  if (message.type === 'goTo' && store.run?.seenBy?.knows(message.event) !== true) side.visit.end();
   if (message.type === 'command') runCommand(services, components, message);
   else if (message.type === 'side') components.pair.receive(message.side, message.message);
   else if (message.type === 'checkOperations') side.details.checkOperations(message.specification);
   else if (message.type === 'showPage') side.showPage(message.see);
   else if (message.type === 'passages') side.setPassages(message.quoted);
-  else if (message.type === 'predict') side.predicting.start();
+  else if (message.type === 'predict') side.visit.start();
   else if (message.type === 'nextChanged') side.next.reload();
   else if (message.type === 'writeNote') side.writeNote(message.offer);
   else if (message.type === 'rasterise') exporter.handleRasterRequest(message.ask);

@@ -18,13 +18,13 @@ export function createHeading(store: Store): Part & { readonly element: HTMLElem
       if (run.explanation !== undefined) return void render(explanationTitle(run.explanation, store), element);
       // A what-if can contradict any title but that of the model or of its remedy. Its bar names the change.
       const { isWhatIf, hasRemedyTitle, modelTitle } = run.info;
-      const title = (isWhatIf && !hasRemedyTitle ? modelTitle : undefined) ?? (run.prediction ?? run.info).title;
+      const title = (isWhatIf && !hasRemedyTitle ? modelTitle : undefined) ?? (run.visit?.prediction ?? run.info).title;
       render(html`<h1 title=${title}>${truncatedLine(title || 'Untitled run', 300)}</h1>`, element);
     },
   };
 }
 
 /** The title can reveal the outcome, in a perspective and while a prediction loads. */
-function isHidden({ seenBy, prediction }: Run): boolean {
-  return seenBy !== undefined && prediction === undefined;
+function isHidden({ seenBy, visit }: Run): boolean {
+  return seenBy !== undefined && visit?.prediction === undefined;
 }

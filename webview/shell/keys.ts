@@ -220,6 +220,6 @@ function focusContextOf(event: KeyboardEvent): 'diagram' | 'button' | 'text' | '
 /** Stepping still works after a click on a tab, a link or a note. Fields and trees keep their own keys. */
 function focusContextInSide(inner: EventTarget | undefined): 'button' | 'text' | 'elsewhere' {
   if (!(inner instanceof HTMLElement)) return 'elsewhere';
-  if (inner.matches('button:not([role]), .side-tabs button, a[href]')) return 'button';
+  if (inner.matches('button:not([role]), .side-tabs button, a[href], summary')) return 'button';
   return inner.matches('[role=tabpanel], [role=region], [role=group]') ? 'text' : 'elsewhere';
 }

@@ -1,4 +1,5 @@
-/** Playback: steps forward at a fixed rate until the end of the trace, or until it is stopped. */
+/** Playback: steps forward until the end of the trace, or until it is stopped. */
+import { currentText } from '../features/notes/step-text';
 import { isLastStep } from '../store/steps/step-position';
 import type { Store } from '../store/store';
 
@@ -8,8 +9,10 @@ export interface Player {
   onChange(listener: () => void): void;
 }
 
-/** Steps per second, until the settings arrive. */
+/** Steps per second in a run without captions. */
 const DEFAULT_SPEED = 2;
+/** The time to find the new mark, and to read a caption at about 180 words per minute. */
+const READING_MS = { perStep: 600, perChar: 55, max: 15_000 };
 
 export function createPlayer(store: Store): Player {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -36,7 +39,7 @@ export function createPlayer(store: Store): Player {
 
   function schedule(): void {
     clearTimeout(timer);
-    timer = setTimeout(advance, 1000 / (store.view.settings?.playSpeed ?? DEFAULT_SPEED));
+    timer = setTimeout(advance, stepDurationMs(store));
   }
 
   function advance(): void {
@@ -59,4 +62,14 @@ export function createPlayer(store: Store): Player {
   function notifyListeners(): void {
     for (const listener of listeners) listener();
   }
+}
+
+function stepDurationMs(store: Store): number {
+  const { run, view } = store;
+  const speed = view.settings?.playSpeed;
+  const hasCaptions = run !== undefined && store.showsStory && (view.sideOpen || store.pairedSteps !== undefined);
+  if (speed !== undefined || !hasCaptions) return 1000 / (speed ?? DEFAULT_SPEED);
+  const text = currentText(store, run);
+  const { length } = typeof text === 'string' ? text : text.map((note) => note.text).join(' ');
+  return Math.min(READING_MS.max, READING_MS.perStep + length * READING_MS.perChar);
 }

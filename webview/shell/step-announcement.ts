@@ -5,7 +5,7 @@ import { foldLabel } from '../../src/diagram/content/fold-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
 import type { Block, Inline, PinnedNote } from '../../src/rpc/messages';
 import { votesAndVerdict } from '../features/checks/spoken-verdict';
-import { notesOfStep } from '../features/notes/pinned-notes';
+import { deferredNotes, notesOfStep } from '../features/notes/pinned-notes';
 import { currentCaption, omittedSentences, stepSentence } from '../store/steps/step-caption';
 import type { Run, Store } from '../store/store';
 
@@ -13,7 +13,9 @@ const MAX_NOTE_CHARS = 500;
 
 export function stepAnnouncement(store: Store, run: Run, { hasPosition }: { readonly hasPosition: boolean }): string {
   const opening = hasPosition ? stepSentence(store, run) : currentCaption(store, run);
-  const notes = notesOfStep(store, run).flatMap((note) => (note.text ? spokenNote(note) : []));
+  const notes = [...deferredNotes(store, run), ...notesOfStep(store, run)].flatMap((note) =>
+    note.text ? spokenNote(note) : [],
+  );
   // The parts that follow start with a full stop.
   const sentences = [opening, ...omittedSentences(store, run), ...notes].join(' ').replace(/\.$/, '');
   return `${sentences}${currentFold(store, run)}${votesAndVerdict(store, run)}${currentSpan(store, run)}`;

@@ -5,6 +5,7 @@ import { stepCounter } from '../../src/base/step-counter';
 import { isFirstStep, isLastStep, stepPosition } from '../store/steps/step-position';
 import type { Move } from '../store/steps/step';
 import type { Store } from '../store/store';
+import { isAtQuestion } from '../store/visit';
 import { icon } from '../ui/icon';
 import { createOverview } from './overview';
 import type { Part } from '../ui/part';
@@ -31,10 +32,8 @@ export function createToolbar(services: Services, tools: HTMLElement): Part & { 
     const { run, step } = store;
     const count = run?.columns.length ?? 0;
     const { steps } = store.visible;
-    // The slider ends at an open question.
-    const end = run?.seenBy?.reader === true ? run.seenBy.event : undefined;
     const rows = store.pairedSteps?.count ?? steps?.all.length ?? count;
-    const last = Math.max(0, end === undefined ? rows - 1 : (steps?.rowAt(end) ?? end));
+    const last = Math.max(0, rows - 1);
     const value = store.pairedSteps?.current ?? (steps === undefined ? step : Math.max(0, steps.rowAt(step)));
     const atStart = isFirstStep(store);
     const atEnd = isLastStep(store);
@@ -62,7 +61,7 @@ export function createToolbar(services: Services, tools: HTMLElement): Part & { 
             ?disabled=${count < 2}
             aria-label="Current step"
             aria-valuetext=${run === undefined || count === 0 ? 'nothing' : positionText(store, run)}
-            @input=${(event: Event) => slideTo(Number((event.target as HTMLInputElement).value))}
+            @input=${(event: Event) => onSlide(event.target as HTMLInputElement)}
           />
           ${overview.element}
         </div>
@@ -72,6 +71,12 @@ export function createToolbar(services: Services, tools: HTMLElement): Part & { 
         ${tools}${viewMenu(services)}
       </div>
     `;
+  }
+
+  function onSlide(slider: HTMLInputElement): void {
+    slideTo(Number(slider.value));
+    // The thumb must not pass an open question.
+    if (isAtQuestion(store)) slider.value = String(store.visible.steps?.rowAt(store.step) ?? store.step);
   }
 
   /** A story has a position per row. Otherwise a change of one comes from an arrow key, so go to the next visible event. */

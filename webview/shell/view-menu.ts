@@ -35,13 +35,10 @@ function actions(services: Services): (TemplateResult | typeof nothing)[] {
   const { run } = store;
   const isSingleRun = run !== undefined && run.info.comparison === undefined;
   const isScenario = isSingleRun && run.info.kind === 'scenario';
-  const isAsking = run?.seenBy?.reader === true;
   const openParameters = (): void => sideTabs.open('details', 'settings');
   return [
     menuItem({ icon: 'lightbulb', name: 'Why did this happen?', key: 'W', run: () => why.open() }),
-    isScenario
-      ? menuItem({ icon: 'symbol-parameter', name: 'Parameters', key: 'P', disabled: isAsking, run: openParameters })
-      : nothing,
+    isScenario ? menuItem({ icon: 'symbol-parameter', name: 'Parameters', key: 'P', run: openParameters }) : nothing,
     isScenario ? hostItem(services, 'searchFailures', 'Search for failures…', 'bug') : nothing,
     isSingleRun ? hostItem(services, 'compareWith', 'Compare with…', 'diff') : nothing,
     hostItem(services, 'share', 'Share…', 'export'),

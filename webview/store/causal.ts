@@ -8,7 +8,7 @@ import { emptyKnowledge, ownEventAt, startKnowledge } from '../../src/trace/caus
 import type { Knowledge } from '../../src/trace/causality/knowledge';
 import { afterFrame } from './after-frame';
 import { columnsOfOneRun, comparisonSideOf } from './one-run';
-import type { Run, Viewpoint, Store } from './store';
+import type { Run, Store, Viewpoint, Visit } from './store';
 
 /** `dim`: unrelated to the current event. `fog`: unknown to the perspective's node. */
 type Emphasis = '' | 'dim' | 'fog';
@@ -24,10 +24,6 @@ export interface Causal {
   readonly why: ReadonlySet<number> | undefined;
   emphasis(event: number): Emphasis;
   setWhy(why: ReadonlySet<number> | undefined): void;
-  /** Hides the events from `from` on, for a quiz question. Undefined reveals them. */
-  hideFrom(from: number | undefined): void;
-  /** The first event hidden by `hideFrom`. */
-  readonly hiddenFrom: number | undefined;
   onChange(listener: () => void): void;
 }
 
@@ -50,7 +46,6 @@ export function createCausal(store: Store): Causal {
   let knowledgeWalk: ScanJob<Knowledge> | undefined;
   let knowledgeKey = '';
   let why: ReadonlySet<number> | undefined;
-  let hiddenFrom: number | undefined;
   let debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
   for (const topic of ['run', 'step', 'view', 'grew', 'progress'] as const) store.on(topic, update);
@@ -80,18 +75,6 @@ export function createCausal(store: Store): Causal {
       if (store.run !== undefined) store.run.showsCauses = next !== undefined;
       notifyListeners();
     },
-    get hiddenFrom() {
-      return hiddenFrom;
-    },
-    hideFrom(from) {
-      if (from === hiddenFrom) return;
-      hiddenFrom = from;
-      knowledge = knowledgeWalk = undefined;
-      knowledgeKey = '';
-      update();
-      store.setQuestionFrom(hiddenFrom);
-      notifyListeners();
-    },
     onChange: (listener) => void listeners.push(listener),
   };
 
@@ -101,7 +84,6 @@ export function createCausal(store: Store): Causal {
       currentRun = run;
       cones = coneWalk = knowledge = knowledgeWalk = why = undefined;
       coneKey = knowledgeKey = '';
-      hiddenFrom = undefined;
     }
     if (run === undefined || store.step >= run.columns.length) return;
     updateKnowledge(run);
@@ -110,11 +92,7 @@ export function createCausal(store: Store): Causal {
 
   function updateKnowledge(run: Run): void {
     const { nodes } = run.columns;
-    if (hiddenFrom !== undefined) {
-      knowledge ??= knowledgeBefore(hiddenFrom);
-      run.seenBy = { ...perspectiveOf('You'), event: knowledge.event, reader: true };
-      return;
-    }
+    if (run.visit !== undefined) return hideFuture(run, run.visit);
     const node = store.view.seeAs === '' ? -1 : run.columns.nodeIndex(store.view.seeAs);
     if (node < 0) {
       run.seenBy = undefined;
@@ -139,9 +117,16 @@ export function createCausal(store: Store): Causal {
     notifyListeners();
   }
 
-  /** The reader knows the whole past, so the fog starts at the same step on every lane. */
-  function knowledgeBefore(from: number): Knowledge {
-    return { node: -1, event: from - 1, knows: (event) => event < from, last: () => from - 1 };
+  /** The reader knows the whole past, so the future starts at the same step on every lane. */
+  function hideFuture(run: Run, { limit = Infinity }: Visit): void {
+    const last = Math.min(store.endOf(store.step), limit);
+    const key = `reader ${last}`;
+    if (key === knowledgeKey) return;
+    knowledgeKey = key;
+    knowledgeWalk = undefined;
+    knowledge = { node: -1, event: last, knows: (event) => event <= last, last: () => last };
+    run.seenBy = { ...perspectiveOf('You'), reader: true };
+    notifyListeners();
   }
 
   /** Exposes the knowledge on the run, because label functions receive the run and not this store. */

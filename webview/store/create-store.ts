@@ -103,7 +103,7 @@ export function createStore(options: StoreOptions): Store {
       if (whole !== undefined) explainFrom(state, hidden, current, whole.root);
       hidden.showAll();
     },
-    setQuestionFrom: hidden.setQuestionFrom,
+    setVisit: hidden.setVisit,
     announce,
     refuse(reason) {
       refused = true;
@@ -121,6 +121,7 @@ export function createStore(options: StoreOptions): Store {
       notify('annotations');
     },
     move(move) {
+      if (move === 'last' || move === 'nextViolation') state.run?.visit?.end();
       if (pairedSteps?.move(move) !== true) current.move(move);
     },
     moveByEvent: current.moveByEvent,

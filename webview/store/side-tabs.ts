@@ -29,7 +29,7 @@ export function createSideTabs(store: Store): SideTabs {
     },
     get shown() {
       const { run, view } = store;
-      const isHidden = run === undefined || run.seenBy?.reader === true || !view.sideOpen;
+      const isHidden = run === undefined || run.visit !== undefined || !view.sideOpen;
       return isHidden || (isNarrow && !view.tabOpen) ? undefined : selected();
     },
     get isNarrow() {
@@ -42,6 +42,11 @@ export function createSideTabs(store: Store): SideTabs {
       if (selected() === 'why') store.setView({});
     },
     open(tab, next = store.view.pane) {
+      const visit = store.run?.visit;
+      // A first visit has no tabs, but it shows the note form.
+      if (visit !== undefined && tab === 'notes' && store.view.draft !== undefined)
+        return store.setView({ sideOpen: true });
+      visit?.end();
       const { sideTab, pane, tabOpen } = store.view;
       if (tab !== selected() || next !== pane || (isNarrow && !tabOpen)) previous = { sideTab, pane, tabOpen };
       store.setView({ sideOpen: true, sideTab: tab, pane: next, tabOpen: isNarrow || tabOpen });

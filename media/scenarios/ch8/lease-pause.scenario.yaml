@@ -35,5 +35,5 @@ notes:
     see: ch8/process-pauses#leases
     text: node-1 resumes and sends its write. It doesn’t know that its lease has expired.
   - at: { kind: violation }
-    see: ch8/process-pauses#fencing-tokens
+    see: ch8/process-pauses#leases
     text: The former leader has overwritten the value of node-2. That write is lost, and no error is reported.

@@ -30,5 +30,5 @@ notes:
     see: ch8/unreliable-networks#unknown-outcome
     text: The request times out. alice can’t know whether she was charged, so she retries.
   - at: { kind: violation }
-    see: ch8/unreliable-networks#idempotency-keys
+    see: ch8/unreliable-networks#lost-reply
     text: The shop treats the retry as a new order. alice placed one order and is charged twice.

@@ -1,12 +1,16 @@
 /** The predictions of all scenarios on the chapters' paths, and of those that have left a path. */
+import type { PosedPrediction } from '../../rpc/prediction';
+import type { Trace } from '../../trace/trace';
 import type { GalleryScenario } from '../gallery';
 import { isPredictionOpen } from '../progress';
 import type { Progress } from '../progress';
 import { CONSENSUS } from './consensus';
 import { FAULTS } from './faults';
 import { FOUNDATIONS } from './foundations';
+import { INTRODUCTIONS } from './introductions';
 import { OFF_PATH } from './off-path';
 import { PARTITIONING } from './partitioning';
+import { pose } from './prediction';
 import type { Prediction } from './prediction';
 import { REPLICATION } from './replication';
 import { TRANSACTIONS } from './transactions';
@@ -22,6 +26,13 @@ export const PREDICTIONS: ReadonlyMap<string, Prediction> = new Map(
     ...OFF_PATH,
   }),
 );
+
+/** Returns the question and the introduction for a first visit of a scenario's run. */
+export function poseForVisit(scenario: string, trace: Trace): PosedPrediction | undefined {
+  const prediction = PREDICTIONS.get(scenario);
+  const posed = prediction && pose(prediction, trace);
+  return posed && { ...posed, introduction: INTRODUCTIONS[scenario] };
+}
 
 /** Returns the prediction of a scenario, unless the user already knows its answer. */
 export function openPrediction(progress: Progress, scenario: string): Prediction | undefined {

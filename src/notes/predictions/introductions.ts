@@ -1,5 +1,5 @@
 /**
- * The text of the first step in the player, for each scenario on a chapter's path. It names the nodes and their roles.
+ * The text of the first step of a first visit, for each scenario on a chapter's path. It names the nodes and their roles.
  * It states no event, because the picture shows none yet, and it does not answer the scenario's question.
  */
 

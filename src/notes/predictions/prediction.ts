@@ -10,7 +10,7 @@ import type { Trace } from '../../trace/trace';
 export interface Prediction extends PredictionText {
   /** The last event that is shown with the question. */
   readonly lastShown: EventRule;
-  /** The later event that decides the question. The answer leads to it. */
+  /** The later event that decides the question. Its step shows the feedback. */
   readonly deciding: EventRule;
   /** Words that occur in the right choice, in no other, and in the deciding event's description or time. */
   readonly fact: string;

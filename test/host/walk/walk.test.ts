@@ -343,10 +343,13 @@ test('the notebook has the written and annotated runs in the book’s order, and
   ]);
 });
 
-test('an answer ticks its scenario before the last step', async () => {
+test('an answer does not count as stepping through its scenario', async () => {
   const reader = await readerAfter('bundled', 'step');
   await reader.act({}, () => reader.page!.send({ type: 'predicted', how: 'wrong' }));
-  expect(JSON.parse(reader.window.state.get('faultline.progress')!)).toMatchObject({ stepped: ['reply-lost'] });
+  expect(JSON.parse(reader.window.state.get('faultline.progress')!)).toMatchObject({
+    stepped: [],
+    answered: { 'predict/reply-lost': 'wrong' },
+  });
 });
 
 test('a what-if survives while its tab is reopened with the text editor', async () => {

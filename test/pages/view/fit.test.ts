@@ -83,7 +83,7 @@ test('the stories on the paths fit a laptop with their question open and closed,
   for (const id of ids) {
     await showBundled(view, id, { asks: true });
     await sendTable(id);
-    const skip = view.page.getByRole('group', { name: 'Prediction' }).getByText('Skip');
+    const skip = view.page.getByRole('button', { name: 'Show the whole run' });
     await skip.waitFor();
     measured.push(await measure(id));
     await skip.dispatchEvent('click');
@@ -146,7 +146,7 @@ test.each([false, true])('a scenario is drawn once by a slow host (question: %s)
   });
   await showBundled(view, 'last-write-loses', { asks });
   // The chapter page or the question is requested no earlier than the labels.
-  await view.page.locator(asks ? 'fl-prediction-card' : 'fl-chapter-page').waitFor();
+  await view.page.locator(asks ? '.visit' : 'fl-chapter-page').waitFor();
   await changedFrames();
   expect(await pictures.evaluate((seen) => seen.size)).toBe(1);
 });

@@ -102,7 +102,7 @@ test('receives the chapter note with the run, and reports it as shown only when 
   await openWithoutRun(924, '&prefetch');
   await showBundled(view, 'reply-lost', { asks: true });
   expect(await shownPages()).toEqual([]);
-  await view.page.getByRole('button', { name: 'Skip' }).click();
+  await view.page.getByRole('button', { name: 'Show the whole run' }).click();
   await view.page.locator('fl-chapter-page p').first().waitFor();
   expect(await shownPages()).toEqual(['ch8/unreliable-networks']);
   expect(await view.page.evaluate(() => [...window.fakeHost.requested])).not.toContain('notePage');
@@ -136,10 +136,10 @@ test.each(KEY_SEQUENCES.map((keys) => ({ keys })))(
 
 test('an early key neither answers a question nor steps past it', async () => {
   await openWithoutRun();
-  for (const key of ['1', 'End']) await view.page.keyboard.press(key);
+  for (const key of ['1', ...Array<string>(8).fill('ArrowRight')]) await view.page.keyboard.press(key);
   await showBundled(view, 'reply-lost', { asks: true });
   await settle();
-  expect(await view.page.getByRole('group', { name: 'Prediction' }).count()).toBe(1);
+  await expect.poll(() => view.page.getByRole('group', { name: 'Prediction' }).count()).toBe(1);
   expect(await view.page.locator('#app').innerText()).not.toMatch(/twice|violat/i);
 });
 

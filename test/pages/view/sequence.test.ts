@@ -1,6 +1,7 @@
 // @module-tag slow
 /** The sequence diagram as a view of the story: its steps, its sentence, the mouse, the keys and a question. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { stepToQuestion } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 
@@ -39,14 +40,15 @@ test('ends at an open question, and has the rest after the answer', async () => 
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
   const { page } = view;
   const card = page.getByRole('group', { name: 'Prediction' });
-  await card.waitFor();
+  await stepToQuestion(view);
   await view.show('Sequence diagram');
   const question = (await pictureText())!;
   expect(question).toContain('(lost)');
   expect(await page.locator('svg .rect, .sentence-bar:visible').count()).toBe(0);
   await card.getByRole('button', { name: 'only repeats its reply' }).click();
   await expect.poll(async () => (await pictureText())!.length).toBeGreaterThan(question.length);
-  expect(await page.locator('svg .rect, .sentence-bar:visible').count()).toBe(2);
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect.poll(() => page.locator('svg .rect, .sentence-bar:visible').count()).toBe(2);
 });
 
 test('draws a long trace in windows around the step', async () => {

@@ -109,8 +109,8 @@ test('the section depends on the step, not on the way to it', async () => {
   const steps = await view.page.evaluate(measureAfter, ['Home', 'End', 'ArrowLeft', 'ArrowLeft', 'Home']);
   expect(steps.map(({ section }) => section)).toEqual([
     'Lost reply',
-    'Idempotency keys',
-    'Idempotency keys',
+    'Lost reply',
+    'Lost reply',
     'Unknown outcome',
     'Lost reply',
   ]);

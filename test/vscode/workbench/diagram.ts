@@ -44,3 +44,14 @@ export async function addNote(view: Frame, markdown: string): Promise<void> {
   await editor.fill(markdown);
   await editor.press('ControlOrMeta+Enter');
 }
+
+/** Clicks *Next* in a first visit until its question appears. */
+export async function clickToQuestion(view: Frame): Promise<void> {
+  const side = view.locator('.visit');
+  const text = (): Promise<string[]> => side.locator('.words').allInnerTexts();
+  await side.waitFor();
+  for (let shown = await text(); shown.length > 0; shown = await text()) {
+    await view.getByRole('button', { name: 'Next', exact: true }).click();
+    await expect.poll(text).not.toEqual(shown);
+  }
+}

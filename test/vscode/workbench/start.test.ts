@@ -13,7 +13,7 @@ import { openBrowser } from '../../browser';
 import { createSandbox } from '../../scripts/sandbox';
 import { clickShape } from '../../shapes';
 import { activeTab, chooseMenuItem } from './controls';
-import { REPLY_LOST, addNote, changeBanner, currentRow, eventCount } from './diagram';
+import { REPLY_LOST, addNote, changeBanner, clickToQuestion, currentRow, eventCount } from './diagram';
 import { visibleWebview } from './webviews';
 
 const FOLDER = 'книжный клуб';
@@ -127,20 +127,14 @@ function openChapters(page: Page): Promise<void> {
 }
 
 async function followFirstSteps(page: Page): Promise<void> {
-  const view = await visibleWebview(page, 'fl-prediction-card');
-  await activeTab(page, 'Predict first').waitFor();
+  const view = await visibleWebview(page, '.visit');
+  await activeTab(page, 'Lost reply').waitFor();
   await page.getByRole('treeitem', { name: 'Lost reply, unread', selected: true }).waitFor();
+  await clickToQuestion(view);
   await view.getByRole('button', { name: 'The shop charges alice' }).click();
-  await activeTab(page, 'reply-lost.scenario.yaml').waitFor();
-
-  await page.keyboard.press('Home');
-  await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(() => currentRow(view)).toMatch(/^Step 2 of /);
-  await page.keyboard.press('End');
+  await view.getByRole('button', { name: 'Next', exact: true }).click();
   await view.getByRole('button', { name: /^Next: / }).waitFor();
 
-  await page.keyboard.press('v');
   await view.getByRole('button', { name: 'Why, and what prevents it' }).click();
   await view.getByRole('button', { name: 'Try an idempotency key' }).click();
   await expect.poll(() => changeBanner(view)).toContain('No violation now');

@@ -18,7 +18,7 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
     render() {
       const { run } = store;
       const sentence = run && shownSentence(run);
-      element.hidden = sentence === undefined;
+      element.hidden = sentence === undefined || isInWhatIfBar(run, sentence.text);
       if (run === undefined || sentence === undefined) {
         shown = undefined;
         element.ariaLabel = null;
@@ -35,4 +35,8 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
       element.ariaLabel = `${LOOK_NAMES[look]}: ${text}`;
     },
   };
+}
+
+function isInWhatIfBar(run: Run | undefined, text: string): boolean {
+  return run?.info.isWhatIf === true && run.previous?.ghost.outcome?.text.includes(text) === true;
 }

@@ -86,7 +86,7 @@ export function createCausalActions(store: Store, why: Why): CausalActions {
   function toggleSeeAs(node?: string): void {
     const { run, step } = store;
     if (run === undefined) return;
-    if (run.seenBy?.reader === true) return store.refuse('Answer or skip the question first');
+    run.visit?.end();
     const currentNode = run.columns.nodes[run.columns.node[step] ?? -1]?.id ?? '';
     const requested = node ?? (store.view.seeAs === '' ? currentNode : '');
     const seeAs = requested === store.view.seeAs ? '' : requested;

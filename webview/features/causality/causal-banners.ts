@@ -13,7 +13,7 @@ export function perspectiveBanner(store: Store, causal: Causal): TemplateResult 
   const { run, view } = store;
   const { knowledge } = causal;
   if (run?.seenBy === undefined || knowledge === undefined) return nothing;
-  // A quiz question shows its own notice that events are hidden, and how to reveal them.
+  // A first visit has its own button that reveals the hidden events.
   if (run.seenBy.reader) return nothing;
   const name = truncatedLine(view.seeAs, 60);
   return html`<div class="banner seen-as">

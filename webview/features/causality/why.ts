@@ -118,8 +118,8 @@ export function createWhy(store: Store, causal: Causal, tabs: SideTabs, transpor
 
   function open(): void {
     if (run === undefined || store.step >= run.columns.length) return;
+    run.visit?.end();
     const { seenBy } = run;
-    if (seenBy?.reader) return store.refuse('Answer or skip the question first');
     if (seenBy?.knows(store.step) === false) return store.refuse(`${seenBy.name} cannot know of this event`);
     subject = violationHere() ?? store.step;
     isAsked = shouldAnnounce = true;

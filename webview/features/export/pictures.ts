@@ -43,7 +43,7 @@ export function createImageExporter(
 ): ImageExporter {
   return {
     exportView(use) {
-      if (store.run?.seenBy?.reader === true) return store.refuse('Answer or skip the question first');
+      store.run?.visit?.end();
       const stories = store.pairedSteps?.stores;
       const scene = stories === undefined ? sceneOf(store, onScreen(), knows) : sceneOfPair(store, stories);
       if (scene === undefined) return;

@@ -97,7 +97,7 @@ export function createFigures(
       if (source === undefined) void loadStep(run, step);
       // An older response must not replace these figures while the next step is loading.
       else if (source === sample) latest = undefined;
-      const isObserver = run.seenBy === undefined;
+      const { isObserver } = viewerOf(run);
       if (isObserver && document.visibilityState === 'visible') spreads.advance(run);
       // The last response is the fallback in a burst of steps, unless it is for another perspective.
       const figures =
@@ -187,6 +187,8 @@ function mayHaveFigures({ info, columns }: Run): boolean {
   );
 }
 
-function viewerOf({ seenBy, columns }: Run): Viewer {
+function viewerOf({ seenBy, columns, visit }: Run): Viewer {
+  // What only an observer knows could answer an open question.
+  if (visit !== undefined) return { isObserver: visit.limit === undefined };
   return seenBy === undefined ? { isObserver: true } : { isObserver: false, node: columns.nodeIndex(seenBy.name) };
 }

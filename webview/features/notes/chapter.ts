@@ -20,17 +20,23 @@ export interface Chapter {
   /** The sections that discuss the run. The first is that of its model. */
   readonly related: readonly SectionAbout[];
   template(run: Run): TemplateResult | typeof nothing;
+  /** Renders the section for a first visit. It is folded, because it can describe the rest of the run. */
+  folded(run: Run): TemplateResult | typeof nothing;
 }
 
 export function createChapter(store: Store, transport: Transport, glossary: Glossary, onChange: () => void): Chapter {
   /** Each requested page, or the reason why it failed to load. Undefined while it is loading. */
   const pages = new Map<string, NotePage | string | undefined>();
   let linked: string | undefined;
+  let isUnfolded = false;
   let shownPage: string | undefined;
   let related: readonly SectionAbout[] | undefined;
   let relatedRun: Run | undefined;
   store.preload(preload);
-  store.on('step', () => (linked = undefined));
+  store.on('step', () => {
+    linked = undefined;
+    isUnfolded = false;
+  });
   store.on('run', () => {
     const { run } = store;
     if (run !== undefined && run !== relatedRun) void loadRelated(run);
@@ -49,18 +55,39 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
     get related() {
       return related ?? [];
     },
-    template(run) {
-      const see = sectionOf(run);
-      if (see === undefined)
-        return related === undefined ? nothing : html`<p class="empty">No chapter note is about this protocol.</p>`;
-      const [name = '', anchor = ''] = see.split('#');
-      if (!pages.has(name)) void loadPage(name);
-      const page = pages.get(name);
-      if (page === undefined) return nothing;
-      if (typeof page === 'string') return html`<p class="empty" role="alert">${page}</p>`;
-      if (name !== shownPage) transport.send({ type: 'pageShown', page: name });
-      shownPage = name;
-      return html`<fl-chapter-page
+    template,
+    folded(run) {
+      // The section of a later note could reveal the outcome.
+      const see = sectionAt(
+        run.notes.filter(({ event }) => run.seenBy?.knows(event) !== false),
+        store.endOf(store.step),
+      );
+      if (see === undefined) return nothing;
+      const title = related?.find((section) => section.see === see)?.title;
+      const toggle = (click: Event): void => {
+        click.preventDefault();
+        isUnfolded = !isUnfolded;
+        onChange();
+      };
+      return html`<details class="chapter-note" ?open=${isUnfolded}>
+        <summary @click=${toggle}>${title === undefined ? 'Chapter note' : `Chapter note: ${title}`}</summary>
+        ${isUnfolded ? template(run) : nothing}
+      </details>`;
+    },
+  };
+
+  function template(run: Run): TemplateResult | typeof nothing {
+    const see = sectionOf(run);
+    if (see === undefined)
+      return related === undefined ? nothing : html`<p class="empty">No chapter note is about this protocol.</p>`;
+    const [name = '', anchor = ''] = see.split('#');
+    if (!pages.has(name)) void loadPage(name);
+    const page = pages.get(name);
+    if (page === undefined) return nothing;
+    if (typeof page === 'string') return html`<p class="empty" role="alert">${page}</p>`;
+    if (name !== shownPage) transport.send({ type: 'pageShown', page: name });
+    shownPage = name;
+    return html`<fl-chapter-page
         .page=${page}
         .anchor=${page.moved !== undefined && Object.hasOwn(page.moved, anchor) ? page.moved[anchor] : anchor}
         .terms=${glossary.terms}
@@ -68,8 +95,7 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
         .events=${eventsOfStep(store)}
         @answer-question=${({ detail }: CustomEvent<PanelEvents['answer-question']>) => transport.send({ type: 'answered', ...detail })}
       ></fl-chapter-page>`;
-    },
-  };
+  }
 
   function sectionOf({ notes }: Run): string | undefined {
     return linked ?? sectionAt(notes, Math.max(...eventsOfStep(store))) ?? related?.[0]?.see;

@@ -11,7 +11,8 @@ export interface NextScenario {
   reload(): void;
   /** Opens the next scenario, or says why it cannot. */
   open(): void;
-  template(): TemplateResult | typeof nothing;
+  /** `isPrimary` is true at the end of a first visit. */
+  template(isPrimary: boolean): TemplateResult | typeof nothing;
 }
 
 export function createNextScenario(store: Store, transport: Transport, onChange: () => void): NextScenario {
@@ -33,8 +34,7 @@ export function createNextScenario(store: Store, transport: Transport, onChange:
   store.on('run', () => store.run && void load(store.run));
   const isOffered = (): boolean => (offers.title ?? offers.puzzle) !== undefined;
   const open = (): void => {
-    if (store.run?.seenBy?.reader === true) store.refuse('Answer or skip the question first');
-    else if (offers.title === undefined) store.refuse('There is no next scenario');
+    if (offers.title === undefined) store.refuse('There is no next scenario');
     else transport.send({ type: 'openNext' });
   };
 
@@ -47,16 +47,16 @@ export function createNextScenario(store: Store, transport: Transport, onChange:
       if (store.run) void load(store.run);
     },
     open,
-    template() {
+    template(isPrimary) {
       if (!isOffered()) return nothing;
       const { title, puzzle } = offers;
       const solve = (): void => transport.send({ type: 'openLink', href: puzzle!.href, base: puzzle!.base });
       // A title starts with its term, and the rest can reveal the outcome.
-      return html`<nav class="next" aria-label="Next">
+      return html`<nav class="next ${isPrimary ? 'concludes' : ''}" aria-label="Next">
         ${
           title === undefined
             ? nothing
-            : html`<button class="link" title="${title} (J)" aria-keyshortcuts="J" @click=${open}><span>Next: ${title.split(': ')[0]}</span>${icon('chevron-right')}</button>`
+            : html`<button class=${isPrimary ? 'primary' : 'link'} title="${title} (J)" aria-keyshortcuts="J" @click=${open}><span>Next: ${title.split(': ')[0]}</span>${icon('chevron-right')}</button>`
         }
         ${puzzle === undefined ? nothing : html`<button class="link puzzle" title="Solve the puzzle: ${puzzle.title}" @click=${solve}>Puzzle</button>`}
       </nav>`;

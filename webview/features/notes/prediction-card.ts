@@ -1,27 +1,21 @@
-/** <fl-prediction-card>: the open question of a prediction, with its choices. Properties: `prediction`, `actions`. */
+/** <fl-prediction-card>: the open question of a prediction, with its choices. Properties: `prediction`, `choose`. */
 import { LitElement, css, html } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { PosedPrediction } from '../../../src/rpc/prediction';
 import { panelStyles } from '../../ui/panel-styles';
 
-interface PredictionActions {
-  choose(choice: number): void;
-  skip(): void;
-}
-
 class PredictionCard extends LitElement {
-  static override properties = { prediction: { attribute: false }, actions: { attribute: false } };
+  static override properties = { prediction: { attribute: false }, choose: { attribute: false } };
   declare prediction: PosedPrediction;
-  declare actions: PredictionActions;
+  declare choose: (choice: number) => void;
 
   protected override render(): TemplateResult {
-    const { prediction, actions } = this;
+    const { prediction, choose } = this;
     return html`<div role="group" aria-label="Prediction">
-      <p class="head"><strong>Predict first</strong><button class="link" @click=${actions.skip}>Skip</button></p>
       <p class="ask">${prediction.ask}</p>
       <ol role="list">${prediction.choices.map(
         ({ text }, k) =>
-          html`<li><button class="choice" aria-keyshortcuts=${k + 1} @click=${() => actions.choose(k)}><kbd aria-hidden="true">${k + 1}</kbd><span>${text}</span></button></li>`,
+          html`<li><button class="choice" aria-keyshortcuts=${k + 1} @click=${() => choose(k)}><kbd aria-hidden="true">${k + 1}</kbd><span>${text}</span></button></li>`,
       )}</ol>
     </div>`;
   }
@@ -30,29 +24,15 @@ class PredictionCard extends LitElement {
     panelStyles,
     css`
       :host {
-        flex: 1;
-        min-height: 0;
         padding: 4px 12px 10px;
-        overflow-y: auto;
         line-height: 1.4;
       }
       ol {
         list-style: none;
       }
-      .head {
-        display: flex;
-        align-items: center;
-        justify-content: space-between;
-      }
-      .link {
-        min-height: 24px;
-        color: var(--vscode-textLink-foreground);
-        text-decoration: underline;
-        text-underline-offset: 2px;
-      }
       .ask {
         margin-bottom: 8px;
-        font-size: 1.08em;
+        font-size: 1.23em;
       }
       kbd {
         flex: none;

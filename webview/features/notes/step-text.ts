@@ -5,12 +5,15 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import { truncatedLine } from '../../../src/base/text';
+import { shownSentence } from '../../../src/diagram/content/sentence';
 import type { PinnedNote } from '../../../src/rpc/messages';
-import { captionOf, currentCaption } from '../../store/steps/step-caption';
+import { KIND } from '../../../src/trace/trace';
+import { captionOf, currentCaption, knownEvents } from '../../store/steps/step-caption';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
 import type { Why } from '../causality/why';
-import { noteText, notesAt, notesOfStep } from './pinned-notes';
+import type { FirstVisit } from './first-visit';
+import { deferredNotes, noteText, notesAt, notesOfStep } from './pinned-notes';
 
 export interface StepText {
   readonly element: HTMLElement;
@@ -31,7 +34,7 @@ const UNMEASURED_LINES = 3;
 const LAID_OUT_TEXTS = 24;
 const CHARS_PER_PARAGRAPH = 40;
 
-export function createStepText(store: Store, why: Why): StepText {
+export function createStepText(store: Store, why: Why, visit: FirstVisit): StepText {
   const element = document.createElement('section');
   element.className = 'step-text';
   const words = document.createElement('div');
@@ -56,29 +59,25 @@ export function createStepText(store: Store, why: Why): StepText {
     },
     render(run, widthPx, areaHeightPx) {
       if (scrolledAt !== undefined && scrolledAt !== store.step) [words.scrollTop, scrolledAt] = [0, undefined];
-      const notes = notesOfStep(store, run).filter(isScenarioNote);
-      const caption = (): string => (store.step < run.columns.length ? currentCaption(store, run) : '');
-      render(textTemplate(notes.length > 0 ? notes : caption()), words);
+      render(textTemplate(currentText(store, run), element), words);
       render(actionsTemplate(run), actions);
       reserveHeight(run, widthPx, areaHeightPx);
     },
   };
 
-  function textTemplate(text: Text): TemplateResult {
-    return typeof text === 'string'
-      ? html`<p dir="auto">${truncatedLine(text, MAX_CAPTION_CHARS)}</p>`
-      : html`${text.map((note) => html`<div role="note" dir="auto">${bylineTemplate(note)}${noteText(note, element)}</div>`)}`;
-  }
-
   function actionsTemplate({ info, columns }: Run): TemplateResult {
-    const offersWhy = why.violation !== undefined && !why.explainsStep;
+    // The end of a first visit offers to explain the whole run.
+    const violation = why.violation ?? (visit.isAtEnd ? why.firstViolation : undefined);
+    const offersWhy = (violation !== undefined || visit.isAtEnd) && !why.explainsStep;
     const askWhy = (): void => {
       words.focus();
+      if (why.violation === undefined && violation !== undefined) store.goTo(violation);
       why.open();
     };
-    const label = info.kind === 'scenario' ? 'Why, and what prevents it' : 'Why it happened';
+    const hasRemedies = info.kind === 'scenario' && violation !== undefined;
+    const label = hasRemedies ? 'Why, and what prevents it' : 'Why it happened';
     const canAddNote = columns.length > 0 && info.comparison === undefined;
-    return html`${offersWhy ? html`<button class="primary" title="${label} (W)" @click=${askWhy}>${label}</button>` : nothing}
+    return html`${offersWhy ? html`<button class=${visit.isAtEnd ? 'secondary' : 'primary'} title="${label} (W)" @click=${askWhy}>${label}</button>` : nothing}
       ${
         canAddNote
           ? html`<button class="add-note" aria-label="Add a note" title="Add a note to this step (A)"
@@ -100,7 +99,7 @@ export function createStepText(store: Store, why: Why): StepText {
     probe.className = 'words probe';
     probe.style.maxHeight = 'none';
     probe.style.minHeight = `${hasCaptions ? 1 : UNMEASURED_LINES}lh`;
-    render(html`${texts.map((text) => html`<div>${textTemplate(text)}</div>`)}`, probe);
+    render(html`${texts.map((text) => html`<div>${textTemplate(text, element)}</div>`)}`, probe);
     element.append(probe);
     wordsPx = Math.max(minPx, Math.ceil(probe.getBoundingClientRect().height));
     probe.remove();
@@ -128,6 +127,30 @@ export function createStepText(store: Store, why: Why): StepText {
     const own = notes.filter(isScenarioNote);
     return own.map(({ event }) => notesAt(own, steps?.all[steps.rowAt(event)]?.events ?? [event]));
   }
+}
+
+export function currentText(store: Store, run: Run): Text {
+  const notes = notesOfStep(store, run).filter(isScenarioNote);
+  if (notes.length > 0) return notes;
+  if (store.step >= run.columns.length) return '';
+  const caption = currentCaption(store, run);
+  if (caption !== shownSentence(run)?.text) return caption;
+  // The sentence is already on screen, so the caption describes the other events of its step.
+  const others = knownEvents(store, run).filter((event) => run.columns.kind[event] !== KIND.violation);
+  return others.length > 0 ? captionOf(run, others) : caption;
+}
+
+/** Renders the text of a step of a first visit. `source` is the element that emits the event of a link. */
+export function visitText(store: Store, run: Run, source: HTMLElement): TemplateResult {
+  const deferred = deferredNotes(store, run).filter(isScenarioNote);
+  return html`${deferred.length === 0 ? nothing : html`<div class="deferred">${textTemplate(deferred, source)}</div>`}
+    ${textTemplate(currentText(store, run), source)}`;
+}
+
+function textTemplate(text: Text, source: HTMLElement): TemplateResult {
+  return typeof text === 'string'
+    ? html`<p dir="auto">${truncatedLine(text, MAX_CAPTION_CHARS)}</p>`
+    : html`${text.map((note) => html`<div role="note" dir="auto">${bylineTemplate(note)}${noteText(note, source)}</div>`)}`;
 }
 
 /** A note under `notes:` can have an author too. */

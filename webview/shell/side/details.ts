@@ -142,6 +142,7 @@ export function createDetails(
     },
     shows: (section) => shown.includes(section),
     toggle(section) {
+      store.run?.visit?.end();
       const reason = store.run && unavailableReason(section, store.run);
       if (reason !== undefined) store.refuse(reason);
       else if (store.view.pane === section && sideTabs.shown === 'details') sideTabs.leave();
@@ -207,7 +208,6 @@ function isAvailable(section: Section): (run: Run) => boolean {
 
 /** Returns the reason why a section that has a command is unavailable for this run, or undefined if it is available. */
 function unavailableReason(section: Section, { columns, info, seenBy }: Run): string | undefined {
-  if (seenBy?.reader === true) return 'This is hidden until you answer or skip the question';
   if (section === 'settings' || section === 'seeds')
     return info.kind === 'scenario' && info.comparison === undefined
       ? undefined

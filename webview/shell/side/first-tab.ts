@@ -11,9 +11,10 @@ import { createClusterView } from '../../features/cluster/cluster-view';
 import { createExplanationView } from '../../features/explain/explanation-view';
 import type { ExplanationView } from '../../features/explain/explanation-view';
 import { createChapter } from '../../features/notes/chapter';
+import type { FirstVisit } from '../../features/notes/first-visit';
 import '../../features/notes/note-card';
-import { notesOfStep } from '../../features/notes/pinned-notes';
-import type { Predicting } from '../../features/notes/predicting';
+import { deferredNotes, notesOfStep } from '../../features/notes/pinned-notes';
+import { answerTemplate } from '../../features/notes/prediction-text';
 import '../../features/notes/study-passages';
 import { hasFindings } from '../../store/side-tabs';
 import { isFirstStep } from '../../store/steps/step-position';
@@ -25,6 +26,8 @@ import type { Services } from '../services';
 export interface FirstTab {
   /** `linksToFigures` is true if the figures are in *Details*. */
   render(run: Run, linksToFigures: boolean): void;
+  /** Renders the parts of the tab that a first visit shows. */
+  duringVisit(run: Run): TemplateResult;
   showPage(see: string): void;
   setPassages(quoted: QuotedPassages): void;
   /** The chapter sections that discuss the run. */
@@ -41,7 +44,7 @@ const CHECKED_LESSONS_LINK = { href: '../../docs/protocols.md#checked-on-real-sy
 export function createFirstTab(
   { store, transport, glossary, sideTabs }: Services,
   panel: HTMLElement,
-  predicting: Predicting,
+  visit: FirstVisit,
   onChange: () => void,
 ): FirstTab {
   const chapter = createChapter(store, transport, glossary, onChange);
@@ -55,14 +58,15 @@ export function createFirstTab(
     render(run, linksToFigures) {
       const [first, ...rest] = chapter.isLinked
         ? [backButton(run)]
-        : [predicting.feedback(), summary(run, linksToFigures), ownNotes(run)];
+        : [feedback(run), summary(run, linksToFigures), ownNotes(run)];
       const isChapter = run.info.kind === 'scenario' || chapter.isLinked;
-      render(html`${first}${passages(run)}${rest}${isChapter ? chapter.template(run) : findings(run)}`, panel);
+      render(html`${first}${passages(run)}${rest}${isChapter ? chapterNote(run) : findings(run)}`, panel);
       const hasLead = [first, ...rest].some((each) => each !== nothing);
       const key = `${isChapter ? chapter.sectionOf(run) : ''} ${hasLead ? store.step : ''}`;
       if (key !== topKey) panel.scrollTop = 0;
       topKey = key;
     },
+    duringVisit: (run) => html`${ownNotes(run)}${passages(run)}${chapter.folded(run)}`,
     showPage: chapter.show,
     setPassages(received) {
       quoted = received;
@@ -73,6 +77,15 @@ export function createFirstTab(
     },
     setTimeComparison: explanationView.setComparison,
   };
+
+  /** A section often covers the remedy too, which would answer the question of the next scenario. */
+  function chapterNote(run: Run): Template {
+    return visit.isAtEnd && !chapter.isLinked ? chapter.folded(run) : chapter.template(run);
+  }
+
+  function feedback({ seenBy }: Run): Template {
+    return seenBy === undefined ? answerTemplate(store, visit.answer) : nothing;
+  }
 
   function backButton({ info }: Run): TemplateResult {
     const label = info.kind === 'trace' ? 'Back to the findings' : 'Back to the section of this step';
@@ -85,22 +98,21 @@ export function createFirstTab(
 
   /** A passage can reveal the outcome, so an open question and a node's perspective hide it. */
   function passages({ seenBy }: Run): Template {
-    if (quoted === undefined || quoted.total === 0 || seenBy !== undefined || chapter.isLinked) return nothing;
+    const isHidden = seenBy?.reader === true ? visit.answer === undefined : seenBy !== undefined;
+    if (quoted === undefined || quoted.total === 0 || isHidden || chapter.isLinked) return nothing;
     return html`<fl-study-passages .quoted=${quoted}></fl-study-passages>`;
   }
 
   /** The summary can reveal the outcome, so a node's perspective omits it. */
   function summary({ info, seenBy }: Run, linksToFigures: boolean): Template {
-    if (
-      seenBy !== undefined ||
-      !isFirstStep(store) ||
-      (info.about ?? info.bookFigure ?? info.sameOutcome ?? info.compare) === undefined
-    )
-      return nothing;
+    if (seenBy !== undefined || !(isFirstStep(store) || visit.isAtEnd)) return nothing;
+    // At the end of a first visit, `about` would repeat the sentence.
+    const about = visit.isAtEnd ? undefined : info.about;
+    if ((about ?? info.bookFigure ?? info.sameOutcome ?? info.compare) === undefined) return nothing;
     const link = (section: Section, label: string): TemplateResult =>
       html`<button class="link" @click=${() => sideTabs.open('details', section)}>${label}</button>`;
     return html`<div class="summary">
-      ${info.about === undefined ? nothing : html`<p>${truncatedLine(info.about, MAX_SUMMARY_CHARS)}</p>`}
+      ${about === undefined ? nothing : html`<p>${truncatedLine(about, MAX_SUMMARY_CHARS)}</p>`}
       ${references(info)}
       ${info.compare === undefined ? nothing : link('perspective', `Compare what ${truncatedLine(info.compare.node, 40)} sees in each run`)}
       ${linksToFigures ? link('figures', 'Show the data') : nothing}
@@ -114,11 +126,15 @@ export function createFirstTab(
     const lines = html`${bookFigure === undefined ? nothing : html`<p class="quiet">${bookFigure}</p>`}
       ${sameOutcome === undefined ? nothing : html`<p class="quiet">${sameOutcome} <button class="link" @click=${openChecks}>How it was checked</button></p>`}`;
     const hasPassage = quoted !== undefined && quoted.total > 0;
-    return hasPassage ? html`<details><summary class="quiet">References</summary>${lines}</details>` : lines;
+    return hasPassage || visit.isAtEnd
+      ? html`<details><summary class="quiet">References</summary>${lines}</details>`
+      : lines;
   }
 
   function ownNotes(run: Run): Template {
-    const notes = notesOfStep(store, run).filter(({ isInNotesFile }) => isInNotesFile);
+    const notes = [...deferredNotes(store, run), ...notesOfStep(store, run)].filter(
+      ({ isInNotesFile }) => isInNotesFile,
+    );
     if (notes.length === 0) return nothing;
     return html`${notes.map((note) => html`<fl-note-card .note=${note} .named=${nameNote(run.notes, run.notes.indexOf(note))}></fl-note-card>`)}`;
   }

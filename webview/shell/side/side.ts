@@ -8,16 +8,16 @@ import type { NoteOffer } from '../../../src/rpc/note-draft';
 import { whySection } from '../../features/causality/why-section';
 import type { ExplanationView } from '../../features/explain/explanation-view';
 import { createFigures } from '../../features/figures/figures';
+import { createFirstVisit } from '../../features/notes/first-visit';
+import type { FirstVisit } from '../../features/notes/first-visit';
 import { createNextScenario } from '../../features/notes/next-scenario';
 import type { NextScenario } from '../../features/notes/next-scenario';
 import { createNoteEditorController } from '../../features/notes/note-writing';
 import '../../features/notes/notes-panel';
-import { createPredicting } from '../../features/notes/predicting';
-import type { Predicting } from '../../features/notes/predicting';
-import { createStepText } from '../../features/notes/step-text';
+import { createStepText, visitText } from '../../features/notes/step-text';
 import { createVariantList } from '../../features/notes/variant-list';
 import { eventsOfStep } from '../../store/steps/step-position';
-import type { Run } from '../../store/store';
+import type { Run, Visit } from '../../store/store';
 import { SIDE_TABS } from '../../store/view-state';
 import type { SideTab } from '../../store/view-state';
 import { setHidden } from '../../ui/part';
@@ -28,11 +28,12 @@ import type { Details } from './details';
 import { createFirstTab } from './first-tab';
 import type { FirstTab } from './first-tab';
 import { createTabPanel, tabBar } from './tab-bar';
+import { visitPanel } from './visit-panel';
 
 export interface SideArea extends Part {
   readonly element: HTMLElement;
   readonly details: Details;
-  readonly predicting: Predicting;
+  readonly visit: FirstVisit;
   readonly next: NextScenario;
   /** Switches between the first tab and *Details*. */
   toggleNotes(): void;
@@ -54,17 +55,16 @@ const PADDING_PX = 12;
 
 /** `requestRender` requests a throttled call of `render`. */
 export function createSideArea(services: Services, requestRender: () => void): SideArea {
-  const { store, transport, frames, sideTabs, causal, why, player } = services;
+  const { store, transport, frames, sideTabs, why } = services;
   const element = document.createElement('aside');
   element.className = 'side';
   element.setAttribute('aria-label', 'Step and notes');
   const panels = Object.fromEntries(SIDE_TABS.map((tab) => [tab, createTabPanel(tab)])) as Record<SideTab, HTMLElement>;
-  const stepText = createStepText(store, why);
+  const visit = createFirstVisit(store, transport);
+  const stepText = createStepText(store, why, visit);
   const figures = createFigures(store, transport, requestRender, () => frames.nextFrame(draw));
-  const play = (): void => (player.playing ? undefined : player.toggle());
-  const predicting = createPredicting(store, transport, causal, sideTabs, play, requestRender);
   const editor = createNoteEditorController(store, transport, requestRender, sideTabs);
-  const firstTab = createFirstTab(services, panels.chapter, predicting, requestRender);
+  const firstTab = createFirstTab(services, panels.chapter, visit, requestRender);
   // Lit does not notice that another template has taken a node, so the figures are moved between these two directly.
   const figureHosts = { top: document.createElement('div'), details: document.createElement('div') };
   figureHosts.top.className = 'top-figures';
@@ -87,7 +87,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
     element,
     render: draw,
     details,
-    predicting,
+    visit,
     next,
     toggleNotes() {
       if (sideTabs.shown !== 'chapter') sideTabs.open('chapter');
@@ -107,8 +107,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
     const { run, view } = store;
     if (!view.sideOpen || widthPx === 0) return;
     if (run === undefined) return void render(nothing, element);
-    // The figures and every tab can reveal the answer.
-    if (run.seenBy?.reader === true) return void render(predicting.question(), element);
+    if (run.visit !== undefined) return drawVisit(run, run.visit);
 
     render(template(run), element);
     stepText.render(run, widthPx, heightPx);
@@ -136,8 +135,22 @@ export function createSideArea(services: Services, requestRender: () => void): S
     figures.render(run, !hasFigures || isOnTop || (shown === 'details' && details.shows('figures')));
   }
 
+  function drawVisit(run: Run, { prediction }: Visit): void {
+    if (prediction === undefined) return void render(nothing, element);
+    const parts = {
+      text: visitText(store, run, element),
+      noteEditor: editor.template(),
+      figures: figureHosts.top,
+      reading: firstTab.duringVisit(run),
+    } as const;
+    render(visitPanel(store, visit, prediction, parts), element);
+    if (figures.element.parentNode !== figureHosts.top) figureHosts.top.append(figures.element);
+    setHidden(figureHosts.top, figures.reserve(run, widthPx - 2 * PADDING_PX) === 0);
+    figures.render(run, true);
+  }
+
   function template(run: Run): TemplateResult {
-    return html`${stepText.element}${figureHosts.top}${tabBar(store, sideTabs, run, panels)}${Object.values(panels)}${next.template()}`;
+    return html`${stepText.element}${figureHosts.top}${tabBar(store, sideTabs, run, panels)}${Object.values(panels)}${next.template(visit.isAtEnd)}`;
   }
 
   function notesTab(run: Run): TemplateResult {
@@ -156,7 +169,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
     const hasOwn = store.run?.notes.some(
       ({ event, isInNotesFile }) => isInNotesFile === true && events.includes(event),
     );
-    if (hasOwn === true && sideTabs.shown !== 'notes') sideTabs.open('chapter');
+    if (hasOwn === true && store.run?.visit === undefined && sideTabs.shown !== 'notes') sideTabs.open('chapter');
     else store.setView({ sideOpen: true });
   }
 

@@ -143,9 +143,9 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
   }
 
   /** Replaces an event that a question hides with the last visible event before the question. */
-  function beforeQuestion({ seenBy }: Run, event: number): number {
-    if (seenBy?.reader !== true || event <= seenBy.event) return event;
-    return Math.min(seenBy.event, nearestVisible(visible.rows, seenBy.event));
+  function beforeQuestion({ visit }: Run, event: number): number {
+    const limit = visit?.limit ?? Infinity;
+    return event <= limit ? event : Math.min(limit, nearestVisible(visible.rows, limit));
   }
 
   function clearSelection(): void {

@@ -1,4 +1,4 @@
-/** The position of the current step, which the toolbar, the slider, the status bar and the note editor all show. */
+/** The position of the current step, which the toolbar, the slider and the note editor all show. */
 import { markOf } from '../../../src/diagram/structure/moments';
 import { rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import type { StepPosition } from '../../../src/base/step-counter';
@@ -10,8 +10,9 @@ export function stepPosition(store: Store, event = store.step): StepPosition {
   const { run } = store;
   const storyPosition = store.rowInStory(event);
   const { row, rows } = storyPosition ?? { row: event + 1, rows: run?.columns.length ?? 0 };
-  // Hide the length of the story in a perspective, because it would reveal how much is still to come.
-  return storyPosition !== undefined && run?.seenBy !== undefined ? { row } : { row, rows };
+  // Hide the length of the story in a node's perspective, because it would reveal how much is still to come.
+  const isPerspective = run?.seenBy !== undefined && run.seenBy.reader !== true;
+  return storyPosition !== undefined && isPerspective ? { row } : { row, rows };
 }
 
 /** Returns the visible events of a row, by default the current one, except those that a question hides. */
@@ -29,7 +30,7 @@ export function isFirstStep({ visible: { rows, moments }, step, pairedSteps }: S
 /** Under a question, the last step is the one before the hidden events. */
 export function isLastStep({ run, visible: { rows, moments }, step, endOf, pairedSteps }: Store): boolean {
   if (pairedSteps !== undefined) return pairedSteps.current >= pairedSteps.count - 1;
-  if (run?.seenBy?.reader === true && endOf(step) >= run.seenBy.event) return true;
+  if (endOf(step) >= (run?.visit?.limit ?? Infinity)) return true;
   return moments === undefined
     ? rowsBefore(rows, step + 1) >= rowCount(rows, run?.columns.length ?? 0)
     : moments.rowAt(step) >= moments.all.length - 1;

@@ -24,7 +24,7 @@ export interface VisibilityController extends Pick<
   | 'setHidden'
   | 'toggleFold'
   | 'showAll'
-  | 'setQuestionFrom'
+  | 'setVisit'
 > {
   readonly visible: Visible;
   /** Resets the filter and the folds for a new run. */
@@ -60,7 +60,6 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
   /** The story, if it is shown, and its open gap. */
   let story: Story | undefined;
   let gap: Gap | undefined;
-  let questionFrom: number | undefined;
 
   return {
     visible,
@@ -108,12 +107,14 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
       state.notify('view');
       state.announce('All events are shown');
     },
-    setQuestionFrom(event) {
-      questionFrom = event;
+    setVisit(visit) {
+      if (state.run === undefined) return;
+      state.run.visit = visit;
       recompute();
+      state.notify('view');
     },
     startRun() {
-      filter = questionFrom = undefined;
+      filter = undefined;
       unfolded = new Set();
       revealing = -1;
       rebuildStory();
@@ -168,7 +169,8 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
     const { moments } = visible;
     const end = moments === undefined ? endOfRow(run, story, event) : (moments.all[moments.rowAt(event)]?.to ?? 0) - 1;
     // A question may hide the rest of the row.
-    return Math.max(event, run.seenBy?.reader === true ? Math.min(end, run.seenBy.event) : end);
+    const limit = run.visit?.limit ?? Infinity;
+    return Math.max(event, event <= limit ? Math.min(end, limit) : end);
   }
 
   function rebuildStory(): void {
@@ -193,7 +195,7 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
       ...(filter === undefined ? { story, gap } : {}),
       lanes: view.hiddenLanes,
       order: view.laneOrder,
-      storyLanes: focus?.lanes ?? (hasStoryLanes ? storyLanes(run, view, gap, questionFrom) : ALL_LANES),
+      storyLanes: focus?.lanes ?? (hasStoryLanes ? storyLanes(run, view, gap) : ALL_LANES),
       folds,
       unfolded,
     };

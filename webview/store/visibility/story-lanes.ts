@@ -9,9 +9,10 @@ import type { StoryLanes } from './visible';
 /** The parts of the view state on which the lanes depend. */
 export const LANE_INPUTS = ['hiddenLanes', 'laneOrder', 'expandedLanes', 'pins', 'skew', 'cones', 'clocks'] as const;
 
-/** `hiddenFrom` is the first event that an open question hides. */
-export function storyLanes(run: Run, view: ViewState, gap: Gap | undefined, hiddenFrom?: number): StoryLanes {
-  const { likeness = [], columns, ghost } = run;
+export function storyLanes(run: Run, view: ViewState, gap: Gap | undefined): StoryLanes {
+  const { likeness = [], columns, ghost, visit } = run;
+  // The lanes must not reveal the answer to an open question.
+  const hiddenFrom = visit?.limit === undefined ? undefined : visit.limit + 1;
   // One node cannot know what the others do, and cones and clocks differ between equal nodes.
   if (likeness.length === 0 || view.seeAs !== '' || view.cones || !['recorded', 'none'].includes(view.clocks))
     return ALL_LANES;

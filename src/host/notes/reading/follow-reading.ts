@@ -1,5 +1,6 @@
 /** Records reading progress from the views, and registers the command that resets it. */
 import { Disposable, commands, window } from 'vscode';
+import { isAsked, isVisitUnfinished } from '../../../notes/progress';
 import { scenarioIdOf } from '../../bundled-files';
 import type { Host } from '../../host';
 import type { View } from '../../view/views';
@@ -8,8 +9,8 @@ import type { View } from '../../view/views';
 const ENOUGH_STEPS = 8;
 
 /**
- * Marks a bundled scenario as opened when it is shown, and as stepped through when its last step is reached. A jump to
- * the end alone does not count. An answered prediction counts too (predictions.ts).
+ * Marks a bundled scenario as opened when it is shown, and as stepped through when the user steps to its end. A jump
+ * to the end does not count.
  */
 export function trackReadingProgress({ progress, views }: Host): Disposable {
   const visited = new WeakMap<View, Set<number>>();
@@ -19,10 +20,14 @@ export function trackReadingProgress({ progress, views }: Host): Disposable {
     progress.opened(id);
     const { run } = view.feed;
     if (view.step === undefined || run === undefined || view.step.run !== run.number) return;
-    const { row, rows } = view.step.story ?? { row: view.step.event + 1, rows: run.trace.length };
+    const { row, rows = Infinity } = view.step.story ?? { row: view.step.event + 1, rows: run.trace.length };
     const steps = visited.get(view) ?? new Set();
     visited.set(view, steps.add(row));
-    if (row === rows && steps.size >= Math.min(ENOUGH_STEPS, rows / 2)) progress.stepped(id);
+    const hasSteppedToEnd = row === rows && (rows === 1 || steps.has(rows - 1));
+    // A first visit can continue after a reload, which loses the count of its earlier steps.
+    const hasEnoughSteps = steps.size >= Math.min(ENOUGH_STEPS, rows / 2) || isVisitUnfinished(progress.now, id);
+    // A question can hide the rest of the last step.
+    if (hasSteppedToEnd && hasEnoughSteps && !isAsked(progress.now, id)) progress.stepped(id);
   });
   return Disposable.from(
     { dispose: () => subscription.dispose() },

@@ -9,8 +9,7 @@ import { readPage } from '../../../notes/pages';
 import { nextScenario, scenariosOfChapter } from '../../../notes/paths';
 import type { ListedScenario, ListedSummary } from '../../../notes/paths';
 import { puzzleOfScenario } from '../../../puzzles/catalogue';
-import { openPrediction, titleOnPath } from '../../../notes/predictions/all';
-import { pose } from '../../../notes/predictions/prediction';
+import { poseForVisit, titleOnPath } from '../../../notes/predictions/all';
 import { sectionsAbout, pageWithProgress } from '../../../notes/shown';
 import { PUZZLES } from '../../../puzzles/catalogue';
 import type { NotePage, Requests, SectionAbout } from '../../../rpc/messages';
@@ -83,13 +82,12 @@ export async function openNextScenario(host: Host, view: View, changes: Changes 
   if (wasActive && host.views.all.has(view) && changes?.hasWhatIf(view) !== true) view.panel.dispose();
 }
 
-/** Returns the open prediction of a view. Its choices don't apply to a run with another seed or to a variant. */
+/** Returns the prediction of a view. Its choices don't apply to a run with another seed or to a variant. */
 export async function predictionOf(host: Host, uri: Uri, run: LiveRun): Promise<Requests['prediction']['result']> {
   const id = scenarioIdOf(uri);
   const scenario = (await host.gallery()).scenarios.find((each) => each.id === id);
   if (scenario?.title !== run.info.title || run.info.tried !== undefined || run.info.isFailingRun) return undefined;
-  const prediction = openPrediction(host.progress.now, scenario.id);
-  return prediction && pose(prediction, run.trace);
+  return poseForVisit(scenario.id, run.trace);
 }
 
 async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | ListedSummary | undefined> {

@@ -5,7 +5,7 @@ import type { Frame, Locator } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { clickShape } from '../../../shapes';
 import { activeTab, chooseMenuItem, quickPickItem } from '../controls';
-import { LOSS, REPLY_LOST, changeBanner, currentRow, eventCount } from '../diagram';
+import { LOSS, REPLY_LOST, changeBanner, clickToQuestion, currentRow, eventCount } from '../diagram';
 import { scrollToRow } from '../rows';
 import type { Workbench } from '../workbench';
 
@@ -20,7 +20,7 @@ export async function browseGallery(workbench: Workbench): Promise<void> {
   );
   await openGalleryWithKeyboard(workbench);
   await followLinkInChapterNote(workbench);
-  await predictFirst(workbench);
+  await leaveFirstVisit(workbench);
   await editBundledScenario(workbench);
   await trackReadingProgress(workbench);
   await searchNotes(workbench);
@@ -53,14 +53,15 @@ async function followLinkInChapterNote(workbench: Workbench): Promise<void> {
   await activeTab(workbench.page, 'request-lost.scenario.yaml').waitFor();
 }
 
-async function predictFirst(workbench: Workbench): Promise<void> {
+async function leaveFirstVisit(workbench: Workbench): Promise<void> {
   await workbench.execute('workbench.action.closeAllEditors');
   await (await galleryRow(workbench, /^Lost reply/)).click();
-  const view = await workbench.webview('fl-prediction-card');
-  await activeTab(workbench.page, 'Predict first').waitFor();
+  const view = await workbench.webview('.visit');
+  await activeTab(workbench.page, 'Lost reply').waitFor();
+  await clickToQuestion(view);
   await workbench.screenshot('predict');
-  await view.getByRole('button', { name: 'Skip' }).click();
-  await activeTab(workbench.page, 'reply-lost.scenario.yaml').waitFor();
+  await view.getByRole('button', { name: 'Show the whole run' }).click();
+  await view.getByRole('tablist').waitFor();
 }
 
 async function openReplyLost(workbench: Workbench): Promise<Frame> {
@@ -119,23 +120,20 @@ async function trackReadingProgress(workbench: Workbench): Promise<void> {
   const view = await openReplyLost(workbench);
   const chapter = await galleryRow(workbench, '8. Distributed Systems');
   await view.locator('.view').press('Home');
-  for (let step = 2; step <= 5; step++) {
+  for (let step = 2; step <= 8; step++) {
     await view.locator('.view').press('ArrowRight');
     await expect.poll(() => currentRow(view)).toMatch(`Step ${step} of `);
   }
-  await view.locator('.view').press('End');
   await expect.poll(() => chapter.innerText()).toContain('1/13');
   const next = view.getByRole('button', { name: /^Next: / });
   await next.waitFor();
   await workbench.screenshot('next-scenario');
   await next.click();
-  const remedy = await workbench.webview('fl-prediction-card');
+  const remedy = await workbench.webview('.visit');
+  await clickToQuestion(remedy);
   await remedy.getByRole('button', { name: 'only repeats its reply' }).click();
-  await remedy
-    .getByText(/^Right\. /)
-    .first()
-    .waitFor();
-  await activeTab(workbench.page, 'reply-lost-with-key.scenario.yaml').waitFor();
+  await remedy.locator('.feedback').getByText('only repeats its reply').waitFor();
+  await activeTab(workbench.page, 'Idempotency key').waitFor();
   await expect.poll(() => workbench.page.locator('.tabs-container .tab').count()).toBe(1);
   await workbench.page.locator('.part.sidebar .monaco-list-row.selected', { hasText: 'Idempoten' }).waitFor();
   await readSummary(workbench);

@@ -44,7 +44,6 @@ async function stepWithKeys(workbench: Workbench, view: Frame): Promise<void> {
     await page.keyboard.press(key);
     await expectEvent(view, event, events);
   }
-  await statusBarItem(page, 'Step 4 of 8 · 35 ms').waitFor();
   await expect.poll(() => view.locator('.step-text').innerText()).toContain('but its reply is lost');
   await expect.poll(() => view.locator('fl-chapter-page article').innerText()).toContain('Lost reply');
   await workbench.screenshot('lost-reply');

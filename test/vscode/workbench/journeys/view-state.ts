@@ -1,7 +1,7 @@
 /** The state of a view outlives its webview. All kinds of views share one reload, which is slow. */
 import type { Frame } from 'playwright-core';
 import { expect } from 'vitest';
-import { activeTab, quickInput, quickPickItem, statusBarItem } from '../controls';
+import { activeTab, quickInput, quickPickItem } from '../controls';
 import { LOSS, REPLY_LOST, currentEvent, currentRow, expectEvent } from '../diagram';
 import type { Workbench } from '../workbench';
 
@@ -48,14 +48,14 @@ async function expectRestored(workbench: Workbench): Promise<Frame> {
   return view;
 }
 
-/** Another file has its own state, and the status bar controls the active view. */
+/** Another file has its own state, and a command applies to the active view. */
 async function stepInOtherTab(workbench: Workbench, hidden: Frame): Promise<void> {
   const { page } = workbench;
   await workbench.openFile(await workbench.copyScenario('ch8/request-lost', 'state'));
   await expect.poll(() => hidden.isDetached()).toBe(true);
   const view = await workbench.webview(LOSS);
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
-  await statusBarItem(page, /^Step 1 of /).click();
+  await workbench.command('Faultline: Go to Step or Time');
   const input = page.locator('.quick-input-widget input[placeholder="4"]');
   await input.fill('#3');
   await input.press('Enter');

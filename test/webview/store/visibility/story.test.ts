@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Likeness } from '../../../../src/diagram/structure/equal-nodes';
 import type { DocumentInfo, HostMessage } from '../../../../src/rpc/messages';
-import { createCausal } from '../../../../webview/store/causal';
 import { createStore } from '../../../../webview/store/create-store';
 import type { Store } from '../../../../webview/store/store';
 import { DEFAULT_VIEW } from '../../../../webview/store/view-state';
@@ -85,12 +84,11 @@ describe('story view', () => {
   test('separates and omits lanes only for the events that a question shows', async () => {
     const likeness: Likeness[] = [{ like: 0 }, { like: 0, until: 3 }, { like: 0, until: 3, isIdle: true }];
     const store = await openStore({}, {}, OMITTED, false, likeness);
-    const causal = createCausal(store);
     store.setView({ sideOpen: false });
     expect(store.visible.storyLanes.owners).toEqual([0, 1, -1]);
-    causal.hideFrom(3);
+    store.setVisit({ limit: 2, end() {} });
     expect(store.visible.lanes?.nodesAt(0)).toEqual([0, 1, 2]);
-    causal.hideFrom(undefined);
+    store.setVisit(undefined);
     expect(store.visible.lanes?.count).toBe(2);
   });
 

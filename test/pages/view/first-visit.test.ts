@@ -1,6 +1,6 @@
-/** A prediction question on the diagram: later events stay hidden until the user answers. */
+/** A first visit: the reader steps from step 1 with the future hidden, and answers a question on the way. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { showBundled } from '../bundled-run';
+import { showBundled, stepToQuestion } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 
@@ -17,61 +17,79 @@ const predicted = (): Promise<unknown[]> =>
 const position = (): Promise<string> => view.page.locator('.where .index').innerText();
 const title = (): Promise<string> => view.page.locator('h1').innerText();
 
-test('stops at the question, hides the result, and leads to the deciding step', async () => {
+const button = (name: string) => view.page.getByRole('button', { name, exact: true });
+
+async function openVisit(): Promise<void> {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
+  await button('Next').waitFor();
+}
+
+test('starts at step 1, asks on the way, and shows the whole run at the last step', async () => {
+  await openVisit();
   const { page } = view;
-  const card = page.getByRole('group', { name: 'Prediction' });
-  await card.waitFor();
   await expect.poll(title).toBe('Lost reply: alice retries a payment');
-  await expect.poll(position).toMatch(/^Step \d+$/);
-  const atQuestion = await position();
-  await page.locator('.view').press('Home');
-  await expect.poll(position).toBe('Step 1');
-  await page.locator('.view').press('End');
-  await expect.poll(position).toBe(atQuestion);
+  expect(await position()).toBe('Step 1 of 8');
+  expect(await page.locator('.side').innerText()).toContain('alice is a client of the shop');
+  expect(await view.axe()).toEqual([]);
+  await page.keyboard.press('2');
+  await stepToQuestion(view);
+  await page.getByRole('slider').fill('7');
+  expect([await position(), await page.getByRole('slider').inputValue()]).toEqual(['Step 6 of 8', '5']);
   expect(await page.locator('#app').innerText()).not.toMatch(/twice|violat|as expected/i);
-  expect(await page.locator('[role=tab], fl-chapter-page, .figures').count()).toBe(0);
-  expect(await card.innerText()).not.toContain('doesn’t check the ledger');
+  expect(await page.locator('[role=tab], fl-chapter-page, .figures:visible').count()).toBe(0);
   await view.screenshot('predict');
   expect(await view.axe()).toEqual([]);
 
-  await card.getByRole('button', { name: 'only repeats its reply' }).click();
+  await page.getByRole('button', { name: 'only repeats its reply' }).click();
   const feedback = page.getByRole('group', { name: 'Answer' });
   await expect.poll(() => feedback.innerText()).toMatch(/^Not quite\. The shop doesn’t check the ledger\.[^]*2 times/);
-  await expect.poll(() => view.announced()).toMatch(/^Not quite\.[^]*Step \d+ of/);
-  await expect.poll(() => page.locator('.step-text').innerText()).toMatch(/charged 2 times|twice/);
+  await expect.poll(() => view.announced()).toMatch(/^Not quite\.[^]*Step 7 of/);
+  // The diagram has the focus.
+  await page.keyboard.press('ArrowRight');
   await expect.poll(title).toBe('Lost reply: the retry charges twice');
+  await feedback.waitFor({ state: 'detached' });
   expect(await predicted()).toEqual([{ type: 'predicted', how: 'wrong' }]);
   expect(await view.axe()).toEqual([]);
-  // The diagram has the focus, and the next step ends the feedback.
-  await page.keyboard.press('Home');
-  await feedback.waitFor({ state: 'detached' });
+  await button('Why, and what prevents it').click();
+  await expect.poll(position).toBe('Step 7 of 8');
 });
 
-test('replays the run after an answer, and asks the question again on request', { tags: 'slow' }, async () => {
-  view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
+test('continues at its step after a reload, and restarts when it is asked again', { tags: 'slow' }, async () => {
+  await openVisit();
   const { page } = view;
-  const choice = page.getByRole('button', { name: 'only repeats its reply' });
-  await choice.click();
+  await button('Next').click();
+  await expect.poll(position).toBe('Step 2 of 8');
+  await page.reload();
+  await button('Next').waitFor();
+  expect(await position()).toBe('Step 2 of 8');
+  await stepToQuestion(view);
+  await page.keyboard.press('1');
+  await expect.poll(position).toBe('Step 7 of 8');
+  // The host does not ask an answered question.
+  await page.goto(page.url().replace('&predict', ''));
+  await page.getByText('Not quite.', { exact: true }).waitFor();
+  expect([await position(), await button('Next').count()]).toEqual(['Step 7 of 8', 1]);
   await page.evaluate(() => window.fakeHost.send({ type: 'predict' }));
-  await choice.click();
-  await page.getByRole('button', { name: 'Replay from the start' }).click();
-  await expect.poll(position).toMatch(/^Step [123] of/);
-  await expect.poll(position).toMatch(/^Step 4 of/);
-  expect(await predicted()).toEqual(['wrong', 'wrong'].map((how) => ({ type: 'predicted', how })));
+  await expect.poll(position).toBe('Step 1 of 8');
 });
 
-test('reveals the run after Skip, or after a link to a hidden event', async () => {
-  view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
+test('ends on request, on a key that needs the whole run, and on a link to a later step', async () => {
+  await openVisit();
   const { page } = view;
-  const skip = page.getByRole('button', { name: 'Skip' });
-  await skip.click();
-  await expect.poll(position).toMatch(/^Step \d+ of \d+$/);
-  await page.evaluate(() => window.fakeHost.send({ type: 'predict' }));
-  await skip.waitFor();
-  await page.evaluate(() => window.fakeHost.send({ type: 'goTo', event: window.fakeHost.lengthOf('reply-lost') - 1 }));
-  await expect.poll(position).toMatch(/^Step (\d+) of \1$/);
-  expect(await predicted()).toEqual(Array(2).fill({ type: 'predicted', how: 'seen' }));
+  const exits = [
+    () => button('Show the whole run').click(),
+    ...['End', 'w', 'p', 'v'].map((key) => () => page.locator('.view').press(key)),
+    () =>
+      page.evaluate(() => window.fakeHost.send({ type: 'goTo', event: window.fakeHost.lengthOf('reply-lost') - 1 })),
+  ];
+  for (const exit of exits) {
+    await page.evaluate(() => window.fakeHost.send({ type: 'predict' }));
+    await button('Next').waitFor();
+    await exit();
+    await page.getByRole('tablist').waitFor();
+  }
+  await expect.poll(position).toBe('Step 8 of 8');
+  expect(await predicted()).toEqual(exits.map(() => ({ type: 'predicted', how: 'seen' })));
 });
 
 test('hides a passage until the answer, and keeps the chapter note in view below it', { tags: 'slow' }, async () => {
@@ -79,7 +97,7 @@ test('hides a passage until the answer, and keeps the chapter note in view below
   view = await stage.open({ scene: 'none', first: true, query: '&story', width: 922, height: 594 });
   const { page } = view;
   await showBundled(view, 'lease-pause', { asks: true });
-  await page.getByRole('button', { name: 'Skip' }).waitFor();
+  await button('Show the whole run').waitFor();
   const text = 'The <b>paused</b> leader overwrites a newer value. '.repeat(10);
   const blocks = [{ kind: 'paragraph', inline: [{ kind: 'text', text }] }] as const;
   const passages = [
@@ -88,10 +106,13 @@ test('hides a passage until the answer, and keeps the chapter note in view below
   await page.evaluate((quoted) => window.fakeHost.send({ type: 'passages', quoted }), { passages, total: 1 });
   const passage = page.getByRole('region', { name: 'From your study notes' });
   await page.locator('.view').press('Home');
-  await expect.poll(position).toBe('Step 1');
+  await expect.poll(position).toMatch(/^Step 1 of/);
   expect(await passage.count()).toBe(0);
 
-  await page.getByRole('button', { name: 'Skip' }).click();
+  await stepToQuestion(view);
+  await page.keyboard.press('1');
+  await passage.waitFor();
+  await page.keyboard.press('End');
   await page.locator('.view').press('Home');
   await expect.poll(() => passage.innerText()).toContain('The <b>paused</b> leader');
   expect(await passage.locator('.source').getAttribute('title')).toContain('club/notes.md');
@@ -125,7 +146,7 @@ test('tells a screen reader no answer, and takes the answer and Next from keys',
     page.evaluate(() => window.fakeHost.received.filter(({ type }) => type === 'openNext').length);
   await showBundled(view, 'leader-fails', { asks: true });
   const choices = page.locator('fl-prediction-card .choice span');
-  await choices.first().waitFor();
+  await stepToQuestion(view);
   const choiceTexts = await choices.allInnerTexts();
   await expect.poll(() => view.announced()).toContain(`2: ${choiceTexts[1]}`);
   await view.screenshot('predict-keys');
@@ -135,10 +156,10 @@ test('tells a screen reader no answer, and takes the answer and Next from keys',
     expect(unseen).not.toMatch(/truncat|Note:|Verdict|write is lost|loses an/);
   }
 
-  for (const key of ['j', '9']) await page.locator('.view').press(key);
+  await page.locator('.view').press('9');
   expect([await nextRequests(), await predicted()]).toEqual([0, []]);
-  await page.getByRole('button', { name: 'Skip' }).press('2');
-  await page.getByRole('group', { name: 'Answer' }).waitFor();
+  await button('Show the whole run').press('2');
+  await page.locator('.feedback').waitFor();
   for (const key of ['1', 'j']) await page.keyboard.press(key);
   await expect.poll(nextRequests).toBe(1);
   expect(await predicted()).toHaveLength(1);

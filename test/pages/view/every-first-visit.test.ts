@@ -1,0 +1,94 @@
+// @module-tag slow
+/** Steps through the first visit of every scenario that has a question, with only *Next* and one answer. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { PREDICTIONS } from '../../../src/notes/predictions/all';
+import { hostedRun, showHosted } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage, View } from '../harness';
+
+interface Screen {
+  readonly step: number;
+  readonly event: number;
+  readonly text: string;
+  readonly pageText: string;
+  readonly primaryButtons: readonly string[];
+  readonly isQuestion: boolean;
+  readonly hasFeedback: boolean;
+  readonly outcomeSigns: number;
+}
+
+let stage: Stage;
+let view: View;
+beforeAll(async () => {
+  stage = await sharedStage();
+  view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
+});
+afterAll(async () => {
+  await view?.close();
+  await stage?.close();
+});
+
+/** Runs in the page, because a round trip for each step would be slow. */
+async function readVisit(): Promise<Screen[]> {
+  const all = (selector: string): HTMLElement[] =>
+    [...document.querySelectorAll<HTMLElement>(selector)].filter((element) => element.checkVisibility());
+  const screens: Screen[] = [];
+  while (screens.length < 100) {
+    // A change of the view renders the side area in the next frame, without the throttle for a burst of steps.
+    window.fakeHost.send({ type: 'command', command: 'showDiagram' });
+    await new Promise((resolve) => addEventListener('message', resolve, { once: true }));
+    await new Promise(requestAnimationFrame);
+    const card = all('fl-prediction-card')[0]?.shadowRoot;
+    const position = all('.where .index')[0]!;
+    screens.push({
+      step: Number(/\d+/.exec(position.textContent)![0]),
+      event: Number(position.dataset['event']),
+      text: (card?.querySelector('.ask') ?? all('.words')[0])?.textContent.trim() ?? '',
+      pageText: all('.heading, .split')
+        .map(({ innerText }) => innerText)
+        .join('\n'),
+      primaryButtons: all('.primary').map(({ textContent }) => textContent.trim()),
+      isQuestion: Boolean(card),
+      hasFeedback: all('[aria-label=Answer]').length > 0,
+      outcomeSigns: all('.sentence-bar, .decisive, .panels, [role=tab]').length,
+    });
+    if (all('.visit').length === 0) break;
+    (card?.querySelector('button') ?? all('.primary')[0]!).click();
+  }
+  return screens;
+}
+
+test.each([...PREDICTIONS.keys()])('%s', async (id) => {
+  const run = await hostedRun(id);
+  const { deciding, title } = run.prediction!;
+  await showHosted(view, { ...run, next: { title: 'Sequel' } }, false);
+  await view.page.evaluate(() => window.fakeHost.send({ type: 'predict' }));
+  await view.page.locator('.visit').waitFor();
+  const screens = await view.page.evaluate(readVisit);
+
+  expect(screens.map(({ step }) => step)).toEqual(screens.map((_, k) => k + 1));
+  expect(screens.filter(({ text }) => text === '')).toEqual([]);
+  expect(screens.filter(({ isQuestion }) => isQuestion)).toHaveLength(1);
+  expect(screens.filter(({ hasFeedback }) => hasFeedback)).toHaveLength(1);
+  const outcomes = [run.sentence!.text, run.info.about, run.info.title].filter((text) => text !== title);
+  for (const [k, screen] of screens.slice(0, -1).entries()) {
+    const nextEvent = screens[k + 1]!.event;
+    const laterNotes = run.notes.filter(({ event }) => event >= nextEvent).map(({ text }) => text);
+    expect({
+      step: screen.step,
+      revealed: [...outcomes, ...laterNotes].filter((text) => text !== undefined && screen.pageText.includes(text)),
+      hasEarlyFeedback: screen.hasFeedback && deciding >= nextEvent,
+      outcomeSigns: screen.outcomeSigns,
+      primaryButtons: screen.primaryButtons,
+    }).toEqual({
+      step: screen.step,
+      revealed: [],
+      hasEarlyFeedback: false,
+      outcomeSigns: 0,
+      primaryButtons: screen.isQuestion ? [] : ['Next'],
+    });
+  }
+  const last = screens.at(-1)!;
+  expect(last.primaryButtons).toEqual(['Next: Sequel']);
+  expect(last.pageText.split(run.sentence!.text)).toHaveLength(2);
+});

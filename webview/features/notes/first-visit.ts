@@ -1,0 +1,156 @@
+/**
+ * Controller of a first visit. The reader steps from step 1 with the future hidden, and answers the scenario's question
+ * on the way. The visit ends at the last step, or when the reader requests the whole run.
+ */
+import type { PosedPrediction } from '../../../src/rpc/prediction';
+import { isLastStep } from '../../store/steps/step-position';
+import { UNANSWERED, isAtQuestion, stepsToFeedback } from '../../store/visit';
+import type { Answer } from '../../store/visit';
+import type { Run, Store } from '../../store/store';
+import type { Transport } from '../../store/transport';
+import { focusDiagram } from '../../ui/focus-diagram';
+import { spokenAnswer, spokenQuestion } from './prediction-text';
+
+export interface FirstVisit {
+  /** Starts a visit of the current run, or else of the next one that arrives. A saved, unanswered visit continues. */
+  start(): void;
+  /** Answers with a zero-based choice. Does nothing if no question is on screen, or if it has no such choice. */
+  choose(choice: number): void;
+  /** Shows the whole run. Does nothing without a visit. */
+  end(): void;
+  /** The reader's answer. It outlasts the visit, because its feedback can be at the last step. */
+  readonly answer: Answer | undefined;
+  /** True at the last step of a run whose visit has ended. */
+  readonly isAtEnd: boolean;
+}
+
+export function createFirstVisit(store: Store, transport: Transport): FirstVisit {
+  const savedChoice = (): number => store.view.visitChoice ?? UNANSWERED;
+  // The host restarts only an unanswered visit after a reload.
+  let isWanted = savedChoice() !== UNANSWERED;
+  /** The run that is or was visited. */
+  let subject: Run | undefined;
+  let isRequested = false;
+  let answer: Answer | undefined;
+  /** A question that has arrived before its run is shown. */
+  const preloaded = new WeakMap<Run, PosedPrediction>();
+  store.preload(async (run) => {
+    const posed = isWanted && (await transport.request('prediction', { run: run.number }).catch(() => undefined));
+    if (posed) preloaded.set(run, posed);
+  });
+  for (const topic of ['run', 'progress'] as const) store.on(topic, update);
+  store.on('step', onStep);
+
+  return {
+    start() {
+      if (savedChoice() !== UNANSWERED) store.setView({ visitChoice: undefined });
+      isWanted = true;
+      update();
+    },
+    choose,
+    end,
+    get answer() {
+      return answer;
+    },
+    get isAtEnd() {
+      return subject !== undefined && subject.visit === undefined && isLastStep(store);
+    },
+  };
+
+  function update(): void {
+    const { run } = store;
+    if (subject !== undefined && run !== subject) {
+      // A question that is still loading applies to the new run. Otherwise the user has changed the run.
+      if (isLoading(subject)) isWanted = true;
+      else end();
+      subject = answer = undefined;
+    }
+    if (run === undefined) return;
+    if (isWanted) {
+      isWanted = isRequested = false;
+      subject = run;
+      answer = undefined;
+      // The host can locate the question only in a finished run, so everything is hidden until then.
+      store.setVisit({ limit: 0, end });
+    }
+    if (!isLoading(run) || isRequested || !run.complete) return;
+    isRequested = true;
+    const posed = preloaded.get(run);
+    if (preloaded.delete(run)) return begin(run, posed);
+    transport.request('prediction', { run: run.number }).then(
+      (response) => subject === run && isLoading(run) && begin(run, response),
+      () => {
+        // The run was replaced. The next one sends a new request.
+      },
+    );
+  }
+
+  function begin(run: Run, prediction: PosedPrediction | undefined): void {
+    if (prediction === undefined || run.info.isWhatIf === true) return end();
+    const isResumed = store.view.visitChoice !== undefined;
+    const chosen = savedChoice();
+    answer = prediction.choices[chosen] && { prediction, chosen };
+    store.setView({
+      visitChoice: answer?.chosen ?? UNANSWERED,
+      // A node's perspective also hides events, and the two effects would be indistinguishable.
+      seeAs: '',
+      sideOpen: true,
+      sideTab: undefined,
+      tab: store.view.tab === 'sequence' ? 'sequence' : 'diagram',
+    });
+    store.setVisit({ prediction, limit: answer === undefined ? prediction.lastShown : undefined, end });
+    if (isResumed) store.goNear(store.step);
+    else store.move('first');
+    if (!isResumed && prediction.introduction !== undefined) announce(prediction.introduction);
+    onStep();
+  }
+
+  function onStep(): void {
+    const visit = store.run?.visit;
+    if (visit?.prediction === undefined) return;
+    if (isAtQuestion(store)) announce(spokenQuestion(visit.prediction));
+    if (answer === undefined) return;
+    if (stepsToFeedback(store, answer.prediction) === 0) announce(spokenAnswer(answer));
+    if (isLastStep(store)) finish();
+  }
+
+  function choose(chosen: number): void {
+    const prediction = store.run?.visit?.prediction;
+    const choice = prediction?.choices[chosen];
+    if (prediction === undefined || choice === undefined || !isAtQuestion(store)) return;
+    answer = { prediction, chosen };
+    transport.send({ type: 'predicted', how: choice.right === true ? 'right' : 'wrong' });
+    store.setView({ visitChoice: chosen });
+    store.setVisit({ prediction, limit: undefined, end });
+    focusDiagram();
+    store.move('forward');
+    // A question in the last row has no step after it.
+    if (isLastStep(store)) finish();
+  }
+
+  /** Feedback at the last step is in the first tab, which a narrow view or a setting can have closed. */
+  function finish(): void {
+    if (answer !== undefined && stepsToFeedback(store, answer.prediction) === 0)
+      store.setView({ sideTab: 'chapter', tabOpen: true });
+    end();
+  }
+
+  function end(): void {
+    if (!isWanted && subject?.visit === undefined) return;
+    isWanted = false;
+    if (savedChoice() === UNANSWERED) transport.send({ type: 'predicted', how: 'seen' });
+    if (document.activeElement?.closest('.visit-buttons')) focusDiagram();
+    store.setVisit(undefined);
+    const hasDraft = store.view.draft !== undefined;
+    store.setView({ visitChoice: undefined, ...(hasDraft && { sideTab: 'notes', tabOpen: true }) });
+  }
+
+  /** The announcer adds a full stop, and then the step. */
+  function announce(text: string): void {
+    store.announce(text.replace(/\.$/, ''));
+  }
+}
+
+function isLoading({ visit }: Run): boolean {
+  return visit !== undefined && visit.prediction === undefined;
+}

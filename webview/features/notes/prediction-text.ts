@@ -1,0 +1,32 @@
+/** The reader's answer and its feedback, for the side area and for screen readers. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { feedbackOn } from '../../../src/rpc/prediction';
+import type { PosedPrediction } from '../../../src/rpc/prediction';
+import type { Store } from '../../store/store';
+import { stepsSinceQuestion, stepsToFeedback } from '../../store/visit';
+import type { Answer } from '../../store/visit';
+
+/** Renders the reader's choice between the question and the deciding step, and the feedback at that step. */
+export function answerTemplate(store: Store, answer: Answer | undefined): TemplateResult | typeof nothing {
+  if (answer === undefined) return nothing;
+  const { prediction, chosen } = answer;
+  const remaining = stepsToFeedback(store, prediction);
+  if (remaining < 0 || stepsSinceQuestion(store, prediction) < 0) return nothing;
+  if (remaining > 0)
+    return html`<div class="feedback"><p><strong>Your prediction:</strong> ${prediction.choices[chosen]?.text}</p></div>`;
+  return html`<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(
+    ({ isRight, lead, text }) => html`<p class=${isRight ? 'right' : ''}><strong>${lead}</strong> ${text}</p>`,
+  )}</div>`;
+}
+
+export function spokenQuestion({ setup, ask, choices }: PosedPrediction): string {
+  const numbered = choices.map(({ text }, k) => `${k + 1}: ${text}`);
+  return `Predict: ${setup} ${ask} ${numbered.join(' ')} Press a number to answer.`;
+}
+
+export function spokenAnswer({ prediction, chosen }: Answer): string {
+  return feedbackOn(prediction, chosen)
+    .map(({ lead, text }) => `${lead} ${text}`)
+    .join(' ');
+}

@@ -1,0 +1,61 @@
+/** The side area during a first visit: the text of the step or the question, and one row of buttons. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { PosedPrediction } from '../../../src/rpc/prediction';
+import type { FirstVisit } from '../../features/notes/first-visit';
+import '../../features/notes/prediction-card';
+import { answerTemplate } from '../../features/notes/prediction-text';
+import { isFirstStep } from '../../store/steps/step-position';
+import type { Store } from '../../store/store';
+import { isAtQuestion } from '../../store/visit';
+import { emit } from '../../ui/emit';
+import { focusDiagram } from '../../ui/focus-diagram';
+import { icon } from '../../ui/icon';
+
+type Template = TemplateResult | typeof nothing;
+
+/** The parts that the visit shares with the usual side area. */
+interface VisitParts {
+  readonly text: Template;
+  readonly noteEditor: Template;
+  readonly figures: HTMLElement;
+  readonly reading: Template;
+}
+
+export function visitPanel(
+  store: Store,
+  visit: FirstVisit,
+  prediction: PosedPrediction,
+  { text, noteEditor, figures, reading }: VisitParts,
+): TemplateResult {
+  const isAsking = isAtQuestion(store);
+  const isWriting = store.view.draft !== undefined;
+  const introduction = isFirstStep(store) ? prediction.introduction : undefined;
+  const content = isAsking
+    ? html`<p class="setup">${prediction.setup}</p>
+      <fl-prediction-card .prediction=${prediction} .choose=${visit.choose}></fl-prediction-card>`
+    : html`${introduction === undefined ? nothing : html`<p class="setup">${introduction}</p>`}
+      <div class="step-text"><div class="words" role="group" aria-label="Text of the step">${text}</div></div>
+      ${answerTemplate(store, visit.answer)}`;
+  const isStep = !isAsking && !isWriting;
+  return html`<div class="visit" role="region" aria-label="Step" tabindex="0">
+      ${isWriting ? nothing : content}${noteEditor}
+      <div ?hidden=${!isStep}>${figures}</div>
+      ${isStep ? reading : nothing}
+    </div>
+    <div class="next visit-buttons">
+      <button class="link" @click=${visit.end}><span>Show the whole run</span></button>
+      ${isStep ? stepButtons(store) : nothing}
+    </div>`;
+}
+
+function stepButtons(store: Store): TemplateResult {
+  const addNote = ({ currentTarget }: Event): void =>
+    emit(currentTarget as HTMLElement, 'write-note', { what: 'addNote' });
+  const next = (): void => {
+    store.move('forward');
+    if (isAtQuestion(store)) focusDiagram();
+  };
+  return html`<button class="add-note" aria-label="Add a note" title="Add a note to this step (A)" @click=${addNote}>+ Note</button>
+    <button class="primary" title="Next step (→)" aria-keyshortcuts="ArrowRight" @click=${next}>Next${icon('chevron-right')}</button>`;
+}
