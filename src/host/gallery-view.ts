@@ -40,7 +40,13 @@ export function registerGalleryView(host: Host): Disposable {
     if (!tree.visible || id === undefined || id === selectedId) return;
     selectedId = id;
     const item = rowOf(await loadRoots(), id, host.progress.now.chapter);
-    if (item && !tree.selection.includes(item)) await tree.reveal(item);
+    if (item === undefined || tree.selection.includes(item)) return;
+    try {
+      await tree.reveal(item);
+    } finally {
+      // A concurrent refresh of the tree can cancel the reveal. The view's next change then repeats it.
+      if (selectedId === id && !tree.selection.includes(item)) selectedId = undefined;
+    }
   };
   const followActiveView = (): void => void selectActiveScenario().catch(host.onError);
   return Disposable.from(
