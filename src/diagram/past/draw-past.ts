@@ -1,5 +1,6 @@
 /** Draws a recorded window up to an event. The future is blank except for the lanes and the messages in flight. */
 import { nodesIn } from '../content/text-frame';
+import { drawLanes } from '../draw/lanes';
 import type { Frame, Label } from '../frame/frame';
 import { PART, eventOfKey, partOfKey } from '../frame/keys';
 import { drawLabels } from '../labels/draw-labels';
@@ -36,6 +37,7 @@ export function drawPast(recording: Recording, target: TargetLayers, past: Past)
     const shape = pastShape(frame, present, past.showsOutcome ? recorded : withoutOutcome(recorded));
     shape?.draw(target[shape.layer], shape);
   }
+  drawLanes(frame);
   const stripTexts = drawStrips({ ...frame, obstacles: [] });
   coverFuture(frame, present, past.bottom);
   const markLabels = pastMarkLabels(recording, present, past);
@@ -74,10 +76,9 @@ function withoutOutcome(shape: Shape): Shape | undefined {
   return { ...shape, className: shape.className.replace(' unplaced', '') };
 }
 
-/** Returns the part of a shape that has happened. The strips are drawn separately. */
+/** Returns the part of a shape that has happened. The lanes and strips are drawn separately. */
 function pastShape(frame: Frame, { last, rowY }: Present, shape: Shape | undefined): Shape | undefined {
-  if (shape === undefined || shape.className.includes('strip-') || shape.className.startsWith('strip '))
-    return undefined;
+  if (shape === undefined || shape.layer === 'lanes' || shape.className.includes('strip-block')) return undefined;
   const { layer, key, className, d, x, y } = shape;
   const maxY = rowY + SAME_ROW_PX + 1;
   if (className.includes('lease-end')) {
@@ -85,7 +86,7 @@ function pastShape(frame: Frame, { last, rowY }: Present, shape: Shape | undefin
     const expiries = d.split(/(?=M)/).filter((line) => y + Number.parseFloat(line.split(' ')[1]!) <= maxY);
     return expiries.length === 0 ? undefined : { ...shape, d: expiries.join('') };
   }
-  const hasEvent = key >= 0 && layer !== 'times' && layer !== 'lanes' && !(frame.crowded && layer === 'bars');
+  const hasEvent = key >= 0 && layer !== 'times' && !(frame.crowded && layer === 'bars');
   if (hasEvent ? eventOfKey(key) <= last : y <= maxY) return shape;
   // The events of a mark share one dot, which has the key of any of them.
   const isShared =

@@ -28,7 +28,7 @@ interface Flight {
 
 /** An arrow in flight stops before its end, where it would look delivered. */
 const MAX_REACH = 0.85;
-const MIN_LENGTH_PX = 30;
+const MIN_LENGTH_PX = 40;
 const HEAD_PX = 8;
 /** An arrow is not extended to a label that starts further than this in the future. The label moves to its tip. */
 const MAX_AHEAD_PX = 40;
@@ -53,6 +53,10 @@ export function drawInFlight(recording: Recording, frame: Frame, present: Presen
     if (ends[0]! <= present.last) placed.push(...lines);
     else if (nearest !== undefined && isNear) {
       nearest.reach = Math.max(nearest.reach, ...points.map((point) => fractionAt(nearest.line, point)));
+      extendTo(
+        tipOf(nearest).y,
+        ends.flatMap((end) => flights.get(end) ?? []),
+      );
       placed.push(...lines.map(([each, box]) => [withoutFate(frame, each, nearest), box] as const));
     } else if (flight !== undefined) unplaced.push([withoutFate(frame, label, flight), flight]);
   }
@@ -74,7 +78,7 @@ function flightsOf({ frame, shapes }: Recording, { last, futureY }: Present): Re
     const x2 = whole.self ? whole.x1 + SELF_PX : whole.x2;
     const line = { ...whole, x2, y1: whole.y1 - frame.base, y2: whole.y2 - frame.base };
     const [dx, dy] = [line.x2 - line.x1, line.y2 - line.y1];
-    flights.set(end, { line, reach: Math.max((futureY - line.y1) / dy, MIN_LENGTH_PX / Math.hypot(dx, dy)) });
+    flights.set(end, { line, reach: Math.max(fractionAtY(line, futureY), MIN_LENGTH_PX / Math.hypot(dx, dy)) });
   }
   return flights;
 }
@@ -90,6 +94,15 @@ function endsOf({ label, subject }: LabelRequest<Label>, corners: readonly Point
   return [...subject.arrows, ...(subject.fallbacks ?? [])]
     .sort((a, b) => distance(a) - distance(b))
     .map(({ send, end }) => (end < 0 ? send : end));
+}
+
+/** The arrows of a broadcast end at one height, although only one of them has the label. */
+function extendTo(y: number, flights: readonly Flight[]): void {
+  for (const flight of flights) flight.reach = Math.max(flight.reach, fractionAtY(flight.line, y));
+}
+
+function fractionAtY({ y1, y2 }: MessageLine, y: number): number {
+  return y2 > y1 ? (y - y1) / (y2 - y1) : 1;
 }
 
 function drawFlight(frame: Frame, flight: Flight): void {

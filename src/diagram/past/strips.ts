@@ -40,7 +40,11 @@ export function pastStrips({ frame, stripTexts }: Recording, present: Present): 
       const next = hidden.find(({ from, x }) => from === segment.to && x === segment.x);
       return { ...segment, to: next?.to ?? segment.to };
     });
-    return { ...lane, segments };
+    // The marks of the row lie on the edge of a hidden segment, so a neutral strip replaces it.
+    const placeholders = hidden
+      .filter(({ from }) => belowRowPx(from) < SAME_ROW_PX && segments.every(({ to }) => to <= from))
+      .map(({ event, from, to, x, widthPx }) => ({ event, from, to, x, widthPx, className: 'strip safe neutral' }));
+    return { ...lane, segments: [...segments, ...placeholders] };
   }
 }
 
