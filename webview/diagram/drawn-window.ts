@@ -25,12 +25,16 @@ import type { Elements } from './elements';
 import type { LaneSizer } from './viewport/lane-widths';
 import type { Ruler } from '../ui/measure';
 import { createStoryFit } from './viewport/story-fit';
+import type { StoryRows } from './viewport/story-fit';
 import { drawRangeOf, wholeRangeOf } from './viewport/reach';
 import type { ViewAxis } from './viewport/scale';
 
 export interface DrawnWindow {
   /** Updates the drawing for the current viewport. */
   draw(): void;
+  storyRows(): StoryRows | undefined;
+  /** Redraws a short story with other row positions, which last until its next layout. */
+  setRowYs(ys: readonly number[]): void;
   /** Marks of the events in this range that the last edit removed. */
   readonly removedSpots: readonly RemovedSpot[];
 }
@@ -77,6 +81,7 @@ export interface DrawnWindowOptions {
   readonly overlays: Overlays;
   /** Called for changes that do not otherwise trigger a render: clocks and fonts. */
   render(): void;
+  onStoryLayout(): void;
 }
 
 export function createDrawnWindow({
@@ -92,6 +97,7 @@ export function createDrawnWindow({
   state,
   overlays,
   render,
+  onStoryLayout,
 }: DrawnWindowOptions): DrawnWindow {
   const { view, surface, hint, fontProbe } = elements;
   const storyFit = createStoryFit(store, camera, laneSizer, state);
@@ -159,6 +165,12 @@ export function createDrawnWindow({
 
   return {
     draw,
+    storyRows: () => storyFit.rows,
+    setRowYs(ys) {
+      storyFit.setRowYs(ys);
+      state.dirty = true;
+      draw();
+    },
     get removedSpots() {
       return removedSpots;
     },
@@ -177,7 +189,10 @@ export function createDrawnWindow({
     if (run !== store.run) return;
     const whole = isShortStory(state.axis, state.lanes);
     if (!whole) storyFit.invalidate();
-    else if (storyFit.update(state.axis, contentOf(run))) state.dirty = true;
+    else if (storyFit.update(state.axis, contentOf(run))) {
+      state.dirty = true;
+      onStoryLayout();
+    }
     const { axis, lanes } = state;
     const { along, alongPx, across, widthPx, heightPx, totalPx, rightward } = camera;
     const geometryKey = `${widthPx} ${heightPx} ${rightward} ${lanes.lanePx} ${lanes.gutterPx} ${axis.spacing} ${axis.usPerPx} ${axis.rowPx}`;

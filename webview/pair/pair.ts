@@ -10,6 +10,8 @@ import type { Store } from '../store/store';
 import { prefersStory } from '../store/visibility/story';
 import { icon } from '../ui/icon';
 import type { Part } from '../ui/part';
+import type { StoryRows } from '../diagram/viewport/story-fit';
+import { alignRows } from './align-rows';
 import { shareViewOptions } from './shared-view';
 import { createStepping } from './stepping';
 import type { Stepping } from './stepping';
@@ -37,6 +39,8 @@ interface Loaded {
   readonly stepping: Stepping;
   /** False until the stories are placed for the current width and view. */
   isArranged: boolean;
+  /** The layouts whose rows were aligned last. */
+  aligned?: Pair<StoryRows>;
 }
 
 /** A narrower story has too little space for its labels, even with two lanes. */
@@ -78,6 +82,7 @@ export function createStoryPair(options: SideOptions & { readonly store: Store }
       const { sides, stepping } = loaded;
       for (const side of SIDES) sides[side].render(stepping.pair.sides[side], stepping.captionOf(side));
       if (!loaded.isArranged) frames.defer(arrange);
+      else align(loaded);
     },
   };
 
@@ -164,6 +169,19 @@ export function createStoryPair(options: SideOptions & { readonly store: Store }
     loaded.isArranged = true;
     const isTooNarrow = element.clientWidth / 2 < Math.max(MIN_SIDE_PX, left + SCROLL_BAR_PX, right + SCROLL_BAR_PX);
     element.classList.toggle('stacked', isTooNarrow || store.view.timeDirection === 'right');
+    align(loaded);
+  }
+
+  /** Aligns the shared rows of two short stories that stand side by side. */
+  function align(loaded: Loaded): void {
+    const { sides, stepping, aligned } = loaded;
+    const [left, right] = mapPair(sides, ({ diagram }) => diagram.storyRows());
+    if (left === undefined || right === undefined || element.classList.contains('stacked')) return;
+    const showsSteps = SIDES.every((side) => sides[side].store.visible.moments === stepping.moments[side]);
+    if (!showsSteps || (aligned?.[0] === left && aligned[1] === right)) return;
+    loaded.aligned = [left, right];
+    const ys = alignRows(loaded.aligned, stepping.sharedRows);
+    for (const side of SIDES) sides[side].diagram.setRowYs(ys[side]);
   }
 
   function tools(): TemplateResult | typeof nothing {

@@ -19,6 +19,8 @@ export interface Stepping extends PairedSteps<Store> {
   readonly pair: StoryPair;
   /** The steps of each story that were matched. */
   readonly moments: Pair<Moments>;
+  /** The rows that advance together. */
+  readonly sharedRows: readonly Pair<number>[];
   /** Says how the stories relate, if they have no difference to go to or differ only in time. */
   readonly remark: string;
   firstDifferenceOf(side: SideIndex): FirstDifference | undefined;
@@ -48,6 +50,9 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
     moments,
     stores,
     differences,
+    sharedRows: paired.flatMap(({ steps: [left, right] }) =>
+      left === undefined || right === undefined ? [] : [[left, right] as const],
+    ),
     count: paired.length,
     remark: remarkOf(
       pair.isRelated,

@@ -2,7 +2,7 @@
 import { MAX_PAIRED_EVENTS } from '../../src/rpc/story-pair';
 import type { PairedRun } from '../../src/rpc/story-pair';
 import { createDiagram } from '../diagram/diagram';
-import type { Diagram, ScenarioEditClient } from '../diagram/diagram';
+import type { ScenarioEditClient, SpaceTimeDiagram } from '../diagram/diagram';
 import { div } from '../diagram/elements';
 import { createSentenceBar } from '../diagram/overlays/sentence-bar';
 import { createCausal } from '../store/causal';
@@ -35,7 +35,7 @@ export interface SideCaption {
 export interface StorySide {
   readonly element: HTMLElement;
   readonly store: Store;
-  readonly diagram: Diagram;
+  readonly diagram: SpaceTimeDiagram;
   readonly sentence: HTMLElement;
   /** Whether this run has arrived, with its story and its details. */
   has(run: number): boolean;
@@ -76,6 +76,7 @@ export function createStorySide(
     changes: NO_EDITS,
     glossary,
     frames,
+    onStoryLayout: requestRender,
   });
   const sentence = createSentenceBar(store);
   const title = document.createElement('h2');

@@ -40,6 +40,20 @@ async function press(key: string): Promise<void> {
   await view.nextFrames();
 }
 
+test('a step of both stories is at the same height', async () => {
+  await openPair('reply-lost', 'reply-lost-with-key');
+  const rows = view.page.locator('.story-pair .gutter .time:visible', { hasText: /^100\sms$/ });
+  const tops = (): Promise<number[]> => rows.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  const overflowPx = (): Promise<number[]> =>
+    view.page
+      .locator('.story-pair .view')
+      .evaluateAll((all) => all.map((each) => each.scrollHeight - each.clientHeight));
+  await view.nextFrames();
+  await expect.poll(overflowPx).toEqual([0, 0]);
+  await expect.poll(() => tops().then(([left, right]) => left! - right!)).toBeCloseTo(0, 0);
+  await view.screenshot('pair-aligned');
+});
+
 test('one slider steps both stories, and D goes to each difference', async () => {
   await openPair('reply-lost', 'reply-lost-with-key');
   const { page } = view;

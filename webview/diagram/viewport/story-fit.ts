@@ -1,7 +1,8 @@
 /** Lays out the strips of a short story and fits its rows, once for each change of the story, the lanes or the loaded details. */
-import { nearestEvent, yOf } from '../../../src/diagram/layout/axis';
+import { heightOf, nearestEvent, yOf } from '../../../src/diagram/layout/axis';
 import { fitStory } from '../../../src/diagram/fit';
 import type { FitOptions } from '../../../src/diagram/fit';
+import { rowYs, withRowYs } from '../../../src/diagram/placement/row-space';
 import { withStrips } from '../../../src/diagram/strips/layout';
 import type { Store } from '../../store/store';
 import { DEFAULT_VIEW } from '../../store/view-state';
@@ -11,7 +12,19 @@ import type { LaneSizer } from './lane-widths';
 import { MARGIN_PX } from './scale';
 import type { ViewAxis } from './scale';
 
+/** The positions of the rows of a short story, as `rowYs` returns them. */
+export interface StoryRows {
+  readonly ys: readonly number[];
+  /** The max last position at which the story does not scroll. */
+  readonly maxY: number;
+  tightestYs(): readonly number[];
+}
+
 export interface StoryFit {
+  /** The rows of the latest layout. Undefined if there is no short story. */
+  readonly rows: StoryRows | undefined;
+  /** Overrides the positions of `rows` until the next layout. */
+  setRowYs(ys: readonly number[]): void;
   /** Updates `state.axis` if its inputs have changed. Returns true if it has laid the story out again. */
   update(axis: ViewAxis, options: Omit<FitOptions, 'axis'>): boolean;
   invalidate(): void;
@@ -20,24 +33,43 @@ export interface StoryFit {
 export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSizer, state: DiagramState): StoryFit {
   let fitted: ViewAxis | undefined;
   let fittedKey = '';
+  let rows: StoryRows | undefined;
   const invalidate = (): void => void (fitted = undefined);
   for (const topic of ['grew', 'details', 'annotations'] as const) store.on(topic, invalidate);
 
   return {
     invalidate,
+    get rows() {
+      return fitted === state.axis ? rows : undefined;
+    },
+    setRowYs(ys) {
+      if (fitted !== undefined) apply(fitted, withRowYs(fitted, ys).offsets);
+    },
     update(axis, options) {
       const maxPx = store.view.rowPx === DEFAULT_VIEW.rowPx ? camera.alongPx : Infinity;
       const key = `${maxPx} ${options.lanes.lanePx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
       if (axis === fitted && key === fittedKey) return false;
       const unfitted = { ...axis, offsets: undefined };
       state.lanes = withStrips({ ...options, axis: unfitted });
-      const { offsets } = fitStory({ ...options, lanes: state.lanes, axis: unfitted }, maxPx);
-      [state.axis, fittedKey] = [(fitted = { ...axis, offsets }), key];
-      laneSizer.fit(fitted);
-      keepPosition(axis, fitted);
+      const story = { ...options, lanes: state.lanes, axis: unfitted };
+      const spaced = fitStory(story, maxPx);
+      const ys = rowYs(spaced);
+      rows = {
+        ys,
+        maxY: Math.floor(ys.at(-1)! + maxPx - heightOf(spaced)),
+        tightestYs: () => rowYs(fitStory(story, 0)),
+      };
+      fittedKey = key;
+      apply(axis, spaced.offsets);
       return true;
     },
   };
+
+  function apply(axis: ViewAxis, offsets: ViewAxis['offsets']): void {
+    state.axis = fitted = { ...axis, offsets };
+    laneSizer.fit(fitted);
+    keepPosition(axis, fitted);
+  }
 
   /** Keeps the current event where it is on screen, or else the first row in view. */
   function keepPosition(before: ViewAxis, after: ViewAxis): void {
