@@ -47,7 +47,14 @@ const SHOTS = [
   { name: 'comparison', theme: LIGHT, size: LAPTOP, file: 'ch8/lease-pause', play: showComparison },
   { name: 'votes', theme: LIGHT, size: LAPTOP, file: 'ch8/raft-election', play: showOutcome },
   { name: 'sequence', theme: LIGHT, size: { width: 1280, height: 900 }, file: 'ch8/raft-election', play: showSequence },
-  { name: 'signs', theme: LIGHT, size: LAPTOP, file: 'ch8/reply-lost', play: showLegend, only: '.legend .picture' },
+  {
+    name: 'signs',
+    theme: LIGHT,
+    size: LAPTOP,
+    file: 'ch8/reply-lost',
+    play: showLegend,
+    only: '.legend details .picture',
+  },
   { name: 'own-services', theme: LIGHT, size: LAPTOP, starter: 'consumer', play: showCounterexample },
   { name: 'topic-hover', theme: LIGHT, size: { width: 1000, height: 560 }, notes: NOTES, play: showHover },
   { name: 'passage', theme: LIGHT, size: LAPTOP, file: 'ch5/own-write-vanishes', notes: PROSE, play: showPassage },
@@ -220,6 +227,7 @@ async function showSequence(view, frame) {
 
 async function showLegend(view, frame) {
   await view.page().keyboard.press('?');
+  await view.getByText('All signs and keys').click();
   await frame();
 }
 

@@ -15,51 +15,73 @@ export interface LegendSign {
   readonly description: string;
   readonly shapes: readonly LegendShape[];
 }
+interface StorySign extends LegendSign {
+  /** Matches the class attribute of the sign's shapes in a diagram. */
+  readonly classes: RegExp;
+}
 
 const shape = (className: string, d: string, x = 0, y = 0): LegendShape => ({ className, d, x, y });
 const block = (className: string): LegendShape => shape(className, roundedRect(36, 28), -18, -14);
 const box = (className: string, x: number): LegendShape => shape(className, roundedRect(16, 14), x, -7);
 
-export const SIGNS: readonly LegendSign[] = [
+export const SIGNS: readonly StorySign[] = [
   {
     name: 'event',
+    classes: /^mark dot/,
     description: 'one dot, with words if needed',
     shapes: [shape('lane', 'M0 -14V14'), shape('mark dot', DOT)],
   },
   {
     name: 'message',
+    classes: /^message/,
     description: 'in the colour of its client',
     shapes: [shape('message client-0', 'M-26 -5L24 5'), shape('arrow client-0', arrowHead(5, 1, 9), 26, 5.4)],
   },
   {
     name: 'lost message',
+    classes: /^mark lose/,
     description: 'the word gives the reason',
     shapes: [shape('message lost', 'M-26 -5L14 3'), shape('mark lose', CROSS, 14, 3)],
   },
   {
     name: 'state',
+    classes: /^strip /,
     description: 'in the colour of its writer',
     shapes: [shape('strip safe neutral', 'M-18 -14h36v10h-36z'), shape('strip safe client-0', 'M-18 -3h36v17h-36z')],
   },
   {
     name: 'entry',
+    classes: /^figure-box/,
     description: 'hollow until safe; red if lost',
     shapes: [box('figure-box safe client-0', -28), box('figure-box pending client-0', -8), box('figure-box lost', 12)],
   },
-  { name: 'role or lease', description: 'for as long as the node has it', shapes: [block('strip-block role')] },
+  {
+    name: 'role or lease',
+    classes: /^strip-block (?:role|conflict)/,
+    description: 'for as long as the node has it',
+    shapes: [block('strip-block role')],
+  },
   {
     name: 'waiting',
+    classes: /^strip-block waits/,
     description: 'paused, in doubt, or a timeout',
     shapes: [block('strip-block waits'), shape('hatch strip-block waits', hatching(36, 28, 7), -18, -14)],
   },
-  { name: 'down', description: 'from the crash to the restart', shapes: [block('strip-block down')] },
+  {
+    name: 'down',
+    classes: /^strip-block down/,
+    description: 'from the crash to the restart',
+    shapes: [block('strip-block down')],
+  },
   {
     name: 'partition',
+    classes: /^(?:wall|bracket)/,
     description: 'a wall, or a bracket across lanes',
     shapes: [shape('lane', 'M-22 -14V14M22 -14V14'), shape('wall', 'M0 -14V14')],
   },
   {
     name: 'votes',
+    classes: /^tick /,
     description: 'granted, missing, refused',
     shapes: [
       shape('tick granted', TICK_SHAPES.granted, -20),
@@ -69,16 +91,18 @@ export const SIGNS: readonly LegendSign[] = [
     ],
   },
   {
-    name: 'card',
-    description: 'a clock reading or a comparison',
+    name: 'clock or check',
+    classes: /^(?:chip|strip-card)/,
+    description: 'a reading, or why a node rejects',
     shapes: [
       shape('chip recorded', roundedRect(26, 16), -28, -8),
       shape('strip-card rejects', roundedRect(26, 16), 2, -8),
     ],
   },
   {
-    name: 'sentence',
-    description: 'its event: a failure or a remedy',
+    name: 'outcome',
+    classes: /^decisive/,
+    description: 'red for a failure, green for a remedy',
     shapes: [
       shape('decisive failure', RING, -15),
       shape('mark dot', DOT, -15),
@@ -88,8 +112,24 @@ export const SIGNS: readonly LegendSign[] = [
   },
 ];
 
+/** Returns the signs of a diagram whose shapes have these class attributes. */
+export function signsIn(drawn: readonly string[]): readonly LegendSign[] {
+  return SIGNS.filter(({ classes }) => drawn.some((each) => classes.test(each)));
+}
+
 /** Keyboard shortcuts and their descriptions. Key names are separated by two spaces. */
-export const LEGEND_KEYS: readonly (readonly [keys: string, description: string])[] = [
+export type LegendKeys = readonly (readonly [keys: string, description: string])[];
+
+export const MAIN_KEYS: LegendKeys = [
+  ['→', 'Next step'],
+  ['←', 'Previous step'],
+  ['End', 'Last step, with the whole run'],
+  ['A', 'Add a note'],
+  ['W', 'Why did this happen?'],
+  ['I', 'Sequence diagram'],
+];
+
+export const LEGEND_KEYS: LegendKeys = [
   ['←  →  ↑  ↓', 'Step; with Shift, every event'],
   ['Home  End', 'First or last event'],
   ['Page Up  Page Down', 'One screen'],

@@ -1,5 +1,5 @@
 /** The legend of a chapter: how to read a diagram, and the signs that the chapter's diagrams use. */
-import { SIGNS } from '../diagram/legend-glyphs';
+import { signsIn } from '../diagram/legend-glyphs';
 import type { LegendSign } from '../diagram/legend-glyphs';
 import { htmlText } from '../notes/html-text';
 import type { Html } from './deck';
@@ -22,21 +22,17 @@ const TEXTS: { readonly [sign: string]: readonly [name: string, description: str
   down: ['Crash', 'The node is down until the dashed block ends.'],
   partition: ['Network partition', 'It blocks the messages that would cross it.'],
   votes: ['Votes or responses', 'Each is granted, missing or refused.'],
-  card: ['Card', 'It shows a clock reading or a comparison.'],
-  sentence: ['Outcome', 'A red ring marks the failure, and a green ring the remedy.'],
+  'clock or check': ['Clock or check', 'It shows a clock reading or a comparison.'],
+  outcome: ['Outcome', 'A red ring marks the failure, and a green ring the remedy.'],
   point: ['Linearization point', 'An operation takes effect here. The points are numbered in order.'],
 };
 
 /** `pictures` is the markup of all diagrams. */
 export function legendHtml(pictures: Html): Html {
-  const drawn = [...new Set(pictures.match(/(?<=<g class=")[^"]+/g))].map((names) => names.split(' '));
-  const isDrawn = ({ className }: LegendSign['shapes'][number]): boolean => {
-    const names = className.split(' ').filter((name) => !/^(?:client-\d|neutral)$/.test(name));
-    return className !== 'lane' && drawn.some((each) => names.every((name) => each.includes(name)));
-  };
-  const signs = SIGNS.filter(({ shapes }) => shapes.some(isDrawn)).map(({ name, shapes }) => itemHtml(name, shapes));
+  const drawn = [...new Set(pictures.match(/(?<=<g class=")[^"]+/g))];
+  const signs = signsIn(drawn).map(({ name, shapes }) => itemHtml(name, shapes));
   const number = '<text class="operation-number" y="3.5" text-anchor="middle">1</text>';
-  const points = isDrawn(POINT) ? [itemHtml('point', [BAR, POINT], number)] : [];
+  const points = drawn.includes(POINT.className) ? [itemHtml('point', [BAR, POINT], number)] : [];
   return `${paragraphHtml(LANES)}<ul class="p-signs">${[...signs, ...points].join('')}</ul>`;
 }
 

@@ -1,10 +1,11 @@
 /**
- * The legend: the twelve signs, those that the current view adds, and the keys. It is a native modal dialog, so the
- * browser traps the focus, closes it on Escape and restores the focus.
+ * The legend: the signs that the diagram has drawn and the main keys, with the others folded. It is a native modal
+ * dialog, so the browser traps the focus, closes it on Escape and restores the focus.
  */
 import { html, nothing, render, svg } from 'lit';
 import type { TemplateResult } from 'lit';
-import { LEGEND_KEYS, SIGNS } from '../../src/diagram/legend-glyphs';
+import { LEGEND_KEYS, MAIN_KEYS, SIGNS, signsIn } from '../../src/diagram/legend-glyphs';
+import type { LegendKeys, LegendSign } from '../../src/diagram/legend-glyphs';
 import { LEGEND_VIEWS } from '../diagram/overlays/legend-views';
 import type { LegendView } from '../diagram/overlays/legend-views';
 import type { Store } from '../store/store';
@@ -41,24 +42,47 @@ export function createLegend(store: Store): Legend {
   };
 
   function template(): TemplateResult {
-    const views = LEGEND_VIEWS.filter(({ isInUse }) => isInUse(store));
+    const drawn = drawnClasses();
+    // While the future is hidden, a sign that is not drawn yet would reveal a later step.
+    const isRevealed = ({ shapes }: LegendView): boolean =>
+      store.run?.seenBy?.reader !== true || drawn.includes(shapes.at(-1)?.className ?? '');
+    const views = LEGEND_VIEWS.filter((view) => view.isInUse(store) && isRevealed(view));
     return html`<div class="sheet">
       <header>
         <h2 id="legend-title" tabindex="-1">Legend</h2>
         <vscode-button appearance="icon" aria-label="Close the legend" title="Close (Escape)" @click=${() => element.close()}>${icon('close')}</vscode-button>
       </header>
       <div class="content" tabindex="0" role="region" aria-labelledby="legend-title">
-        <ul class="picture">
-          ${SIGNS.map((sign) => item(sign, html`<b>${sign.name}</b> ${sign.description}`))}
-        </ul>
-        ${views.length === 0 ? nothing : html`<h3>In this view</h3><ul class="picture">${views.map((view) => item(view, view.description))}</ul>`}
+        <ul class="picture">${signsIn(drawn).map(signItem)}${views.map((view) => item(view, view.description))}</ul>
         <h3>Keys</h3>
-        <dl>
-          ${LEGEND_KEYS.map(([keys, words]) => html`<div><dt>${keys.split('  ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${words}</dd></div>`)}
-        </dl>
+        ${keyList(MAIN_KEYS)}
+        <details>
+          <summary>All signs and keys</summary>
+          <ul class="picture">${SIGNS.map(signItem)}</ul>
+          <h3>All keys</h3>
+          ${keyList(LEGEND_KEYS)}
+        </details>
       </div>
     </div>`;
   }
+}
+
+/** Returns the class attributes of the shapes in the visible diagrams. */
+function drawnClasses(): string[] {
+  return [...document.querySelectorAll('.diagram')]
+    .filter((diagram) => diagram.clientWidth > 0)
+    .flatMap((diagram) => [...diagram.querySelectorAll('.picture path')])
+    .map(({ classList }) => classList.value);
+}
+
+function keyList(list: LegendKeys): TemplateResult {
+  return html`<dl>
+    ${list.map(([keys, words]) => html`<div><dt>${keys.split('  ').map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${words}</dd></div>`)}
+  </dl>`;
+}
+
+function signItem(sign: LegendSign): TemplateResult {
+  return item(sign, html`<b>${sign.name}</b> ${sign.description}`);
 }
 
 function item({ name, shapes, letter }: Omit<LegendView, 'isInUse'>, text: TemplateResult | string): TemplateResult {

@@ -2,13 +2,16 @@
 /** The legend, and exporting pictures from the view under its content security policy. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sharedStage } from '../harness';
-import type { Stage } from '../harness';
+import type { Stage, View } from '../harness';
 
 let stage: Stage;
 beforeAll(async () => {
   stage = await sharedStage();
 });
 afterAll(() => stage?.close());
+
+const signsOf = ({ page }: View): Promise<(string | undefined)[]> =>
+  page.locator('.legend li:visible').evaluateAll((items) => items.map((item) => item.dataset['sign']));
 
 test('shows the signs of this view in the legend, and restores the focus on close', async () => {
   const view = await stage.open({ scene: 'everything', theme: 'high-contrast', width: 400 });
@@ -17,8 +20,10 @@ test('shows the signs of this view in the legend, and restores the focus on clos
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Legend' });
   await dialog.waitFor();
-  const listed = await page.locator('.legend li').evaluateAll((items) => items.map((item) => item.dataset['sign']));
-  expect(listed.slice(11)).toEqual(['sentence', 'operation', 'timer', 'note']);
+  const listed = await signsOf(view);
+  expect(listed.slice(-3)).toEqual(['operation', 'timer', 'note']);
+  await page.getByText('All signs and keys').click();
+  expect(await page.locator('.legend details li:visible').count()).toBe(12);
   // All glyphs differ in more than colour. Some are letters.
   const appearances = await page.locator('.legend li').evaluateAll((items) =>
     items.map((item) =>
@@ -31,7 +36,7 @@ test('shows the signs of this view in the legend, and restores the focus on clos
         .join(' '),
     ),
   );
-  expect(new Set(appearances).size).toBe(appearances.length);
+  expect(new Set(appearances).size).toBe(new Set(await signsOf(view)).size);
   await view.screenshot('legend-high-contrast-400');
   expect(await view.axe()).toEqual([]);
   await page.keyboard.press('Escape');
@@ -47,9 +52,22 @@ test('the legend of a story fits a laptop without scrolling', async () => {
   const view = await stage.open({ scene: 'reply-lost', query: '&story', width: 924, height: 595 });
   await view.show('Story');
   await view.page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'legend' }));
-  await expect.poll(() => view.page.locator('.legend li').count()).toBe(12);
+  await expect.poll(() => signsOf(view)).toEqual(['event', 'message', 'lost message', 'waiting', 'outcome']);
+  expect(await view.page.locator('.legend kbd:visible').count()).toBe(6);
+  expect(await view.page.locator('.legend').textContent()).not.toMatch(/card|sentence/);
+  await view.screenshot('legend');
   const content = view.page.locator('.legend .content');
   expect(await content.evaluate((each) => each.scrollHeight - each.clientHeight)).toBe(0);
+  await view.close();
+});
+
+test('the legend of a first visit has no sign of a later step', async () => {
+  const view = await stage.open({ scene: 'reply-lost', first: true, query: '&predict&story' });
+  await view.page.locator('.future-lane').waitFor({ state: 'attached' });
+  await view.page.locator('.view').press('Home');
+  await view.nextFrames();
+  await view.page.keyboard.press('?');
+  await expect.poll(() => signsOf(view)).toEqual(['event', 'message']);
   await view.close();
 });
 
