@@ -13,7 +13,7 @@ expect:
   - event: { kind: return, node: alice, result: [pasta, sushi], count: 1 }
 verdict:
   at: { kind: return, node: alice, result: [pasta, sushi] }
-  text: The version vectors show that the writes are concurrent, so both values are kept as siblings.
+  text: The two writes are concurrent, so both values are kept as siblings.
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/quorums#concurrent-writes

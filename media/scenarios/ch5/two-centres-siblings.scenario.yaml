@@ -11,7 +11,7 @@ expect:
   - event: { kind: return, name: get, result: [[milk], [eggs]], count: 1 }
 verdict:
   at: { kind: return, name: get, result: [[milk], [eggs]] }
-  text: The version vectors show that the writes are concurrent, so both carts are kept and no write is lost.
+  text: The two writes are concurrent, so both carts are kept and no write is lost.
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch5/several-leaders#write-conflicts

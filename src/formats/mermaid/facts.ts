@@ -146,9 +146,7 @@ function labelOf(frame: TextFrame, event: number, arrowTexts: ReadonlyMap<number
   const arrowsAtMark = (): string[] => markAt(frame, event).flatMap((each) => arrowTexts.get(each) ?? []);
   const label = markLabel(frame, event, arrowsAtMark, MAX_TEXT_CHARS);
   if (label === undefined) return '';
-  const text = `${signOf(scene, event)} ${label.text}`.trim();
-  // Without its own glyph, the step of a clock would look like a reading.
-  return isUnnamedClockStep(scene, event) ? `${text} (step)` : text;
+  return `${signOf(scene, event)} ${label.text}`.trim();
 }
 
 /** A message is an arrow, and a partition is a note across all lanes. */
@@ -165,11 +163,6 @@ function isShownByHead(scene: Scene, event: number): boolean {
 function signOf(scene: Scene, event: number): string {
   const isFailure = scene.columns.kind[event] === KIND.violation && !recovers(scene, event);
   return isFailure ? '✗' : originGlyphOf(scene, event);
-}
-
-function isUnnamedClockStep({ columns, details }: Scene, event: number): boolean {
-  if (columns.kind[event] !== KIND['clock-set'] || details.description(event)) return false;
-  return 'to' in (details.get(event) ?? {});
 }
 
 /** Adds the row of ticks of an event to its label. A story has only the last row of a round. */

@@ -145,7 +145,7 @@ function clockSet(detail: Fields): string {
   const from = detail?.['from'];
   const to = detail?.['to'];
   if (typeof from === 'number' && typeof to === 'number')
-    return `clock ${to < from ? '−' : '+'}${formatMoment(Math.abs(to - from))}`;
+    return `clock jumps ${to < from ? 'back' : 'ahead'} ${formatMoment(Math.abs(to - from))}`;
   return typeof detail?.['drift'] === 'number' ? driftText(detail['drift']) : 'clock changed';
 }
 
