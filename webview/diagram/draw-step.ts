@@ -1,6 +1,7 @@
 /** Draws what changes with each step: the dimmed future, the now line, the current event and its related events. */
 import { drawFocus, veilFutureMarks } from '../../src/diagram/draw/focus';
 import { futureFrom, nowLineGaps } from '../../src/diagram/draw/now-line';
+import { drawCallout } from '../../src/diagram/draw/callout';
 import { drawMarked } from '../../src/diagram/draw/marked';
 import { drawCurrentOrigin } from '../../src/diagram/draw/origins';
 import { drawSkew } from '../../src/diagram/draw/skew';
@@ -19,6 +20,7 @@ import type { Run, Store } from '../store/store';
 import type { Camera } from './viewport/camera';
 import type { DiagramState } from './diagram-state';
 import type { Edges } from './overlays/edges';
+import { calloutOfStep } from './overlays/step-callout';
 import type { DiagramSurface } from './surface/picture';
 import type { ViewAxis } from './viewport/scale';
 import { highlightedEvent } from '../../src/diagram/content/ring-event';
@@ -72,6 +74,7 @@ export function createStepDrawing({
       const y = yOf(axis, step) - camera.along;
       drawFocus(surface.focus, context, highlightedEvent(context, step));
       drawMarked(surface.focus, context, store.marked);
+      if (drawn !== undefined && !crowded && y >= 0 && y <= camera.alongPx) drawNote(run, drawn);
       // A node's perspective does not include the clocks of other nodes.
       if (run.seenBy === undefined)
         drawSkew(surface.focus, context, step, ruler, skew.current(), camera.alongPx - y - edges.endStripPx);
@@ -89,6 +92,14 @@ export function createStepDrawing({
     surface.patches.end();
     surface.focus.end();
     surface.nowTime.end();
+  }
+
+  function drawNote(run: Run, frame: Frame): void {
+    const callout = calloutOfStep(store, run);
+    if (callout === undefined) return;
+    const top = camera.along - frame.base;
+    const bottom = top + camera.alongPx - edges.endStripPx;
+    drawCallout(surface.focus, frame, callout, { left: frame.left, right: frame.right, top, bottom });
   }
 
   /** Draws the time of the current event in the gutter, with a tip that points at the event. */

@@ -3,11 +3,12 @@ import { bylineOf } from '../../src/base/byline';
 import { truncatedLine } from '../../src/base/text';
 import { foldLabel } from '../../src/diagram/content/fold-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
-import type { Block, Inline, PinnedNote } from '../../src/rpc/messages';
+import type { PinnedNote } from '../../src/rpc/messages';
 import { votesAndVerdict } from '../features/checks/spoken-verdict';
 import { deferredNotes, notesOfStep } from '../features/notes/pinned-notes';
 import { currentCaption, omittedSentences, stepSentence } from '../store/steps/step-caption';
 import type { Run, Store } from '../store/store';
+import { blocksText, withFullStop } from '../ui/blocks-text';
 
 const MAX_NOTE_CHARS = 500;
 
@@ -24,47 +25,8 @@ export function stepAnnouncement(store: Store, run: Run, { hasPosition }: { read
 function spokenNote(note: PinnedNote): string {
   const { author, blocks, text = '' } = note;
   const lead = author ? `Note by ${author}` : (bylineOf(note) ?? 'Note');
-  const spoken = truncatedLine(blocks === undefined ? text : spokenBlocks(blocks), MAX_NOTE_CHARS);
+  const spoken = truncatedLine(blocks === undefined ? text : blocksText(blocks), MAX_NOTE_CHARS);
   return `${lead}: ${withFullStop(spoken)}`;
-}
-
-/** A full stop makes a screen reader pause, so that a list item or a note does not run into the next one. */
-function withFullStop(text: string): string {
-  return text === '' || /[.!?…:;,][”"»)]?$/.test(text) ? text : `${text}.`;
-}
-
-function spokenBlocks(blocks: readonly Block[]): string {
-  return blocks.map((block) => withFullStop(spokenBlock(block).trim())).join(' ');
-}
-
-function spokenBlock(block: Block): string {
-  switch (block.kind) {
-    case 'heading':
-    case 'paragraph':
-      return spokenInline(block.inline);
-    case 'code':
-      return block.text;
-    case 'list':
-      return spokenBlocks(block.items.flat());
-    case 'quote':
-      return spokenBlocks(block.blocks);
-    case 'table':
-      return [block.head, ...block.rows].map((row) => withFullStop(row.map(spokenInline).join(', '))).join(' ');
-    case 'question':
-      // The answer is collapsed on the screen.
-      return spokenBlocks(block.ask);
-    case 'rule':
-      return '';
-  }
-}
-
-function spokenInline(inline: readonly Inline[]): string {
-  return inline.map(spokenPart).join('');
-}
-
-function spokenPart(part: Inline): string {
-  if (part.kind === 'break') return ' ';
-  return 'inline' in part ? spokenInline(part.inline) : part.text;
 }
 
 function currentFold(store: Store, run: Run): string {

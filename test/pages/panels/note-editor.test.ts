@@ -27,14 +27,14 @@ async function openEditor(): Promise<void> {
 test('writes, previews and pins a note with the keyboard', async () => {
   await openEditor();
   await view.page.keyboard.type('A **bold** <img src=x onerror=alert(1)> word');
-  await view.page.getByRole('tab', { name: 'Preview' }).click();
+  expect(await editor().locator('textarea:visible, input:visible, select:visible').count()).toBe(2);
+  await editor().getByText('More options').press('Enter');
   await expect.poll(() => view.page.locator('#preview strong').innerText()).toBe('bold');
   expect(await view.page.locator('#preview img').count()).toBe(0);
   expect(await view.axe()).toEqual([]);
-  await view.page.keyboard.press('ArrowLeft');
   await view.page.getByLabel('Pinned to').selectOption('lane');
   await editor().locator('.pin select').nth(1).selectOption('shop');
-  await view.page.getByLabel('Author').fill('Anna');
+  await view.page.getByLabel('Your name').fill('Anna');
   await view.screenshot('note-editor-dark');
   await field().press('ControlOrMeta+Enter');
   await expect.poll(() => editor().count()).toBe(0);

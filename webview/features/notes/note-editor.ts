@@ -1,5 +1,5 @@
 /**
- * <fl-note-editor>: the form for a note on the diagram: its target, its Markdown text and a preview.
+ * <fl-note-editor>: the form for a note on the diagram: one text box. Its target, author and preview are folded.
  *
  * Properties:
  * - `draft`: the note being edited
@@ -43,7 +43,7 @@ export class NoteEditor extends LitElement {
     saving: { type: Boolean },
     keeps: { type: Boolean },
     current: { type: Number },
-    previewing: { state: true },
+    unfolded: { state: true },
   };
   declare draft: EditedNote;
   declare lanes: readonly string[];
@@ -54,7 +54,9 @@ export class NoteEditor extends LitElement {
   declare saving: boolean;
   declare keeps: boolean;
   declare current: number;
-  declare previewing: boolean;
+  declare unfolded: boolean;
+  /** True if the draft had no author. The field then stays in place while the user fills it. */
+  #asksName = false;
 
   constructor() {
     super();
@@ -67,12 +69,11 @@ export class NoteEditor extends LitElement {
     this.saving = false;
     this.keeps = false;
     this.current = 0;
-    this.previewing = false;
+    this.unfolded = false;
   }
 
   /** Focuses the text area, with the caret at the end. */
   async focusText(): Promise<void> {
-    this.previewing = false;
     await this.updateComplete;
     const field = this.renderRoot.querySelector('textarea');
     field?.focus({ preventScroll: true });
@@ -80,11 +81,17 @@ export class NoteEditor extends LitElement {
     this.scrollIntoView({ block: 'end' });
   }
 
+  protected override willUpdate(): void {
+    if (this.hasUpdated) return;
+    const { author, editing, on } = this.draft;
+    this.#asksName = author === '' && !editing;
+    // The user still has to choose the last step or the lane.
+    this.unfolded = on === 'stretch' || on === 'lane';
+  }
+
   protected override updated(changed: PropertyValues<this>): void {
-    // The draft arrives a frame after a keystroke, so it can still change after the preview was opened.
-    const isStale =
-      changed.has('previewing') || (changed.has('draft') && changed.get('draft')?.text !== this.draft.text);
-    if (this.previewing && isStale) emit(this, 'preview-note', { text: this.draft.text });
+    const isStale = changed.has('unfolded') || (changed.has('draft') && changed.get('draft')?.text !== this.draft.text);
+    if (this.unfolded && isStale) emit(this, 'preview-note', { text: this.draft.text });
     // Any write to the field ends the browser's undo step, so write only text that was changed elsewhere.
     const field = this.renderRoot.querySelector('textarea');
     if (changed.has('draft') && field && field.value !== this.draft.text) field.value = this.draft.text;
@@ -93,22 +100,20 @@ export class NoteEditor extends LitElement {
   protected override render(): TemplateResult {
     const { draft } = this;
     return html`<form aria-label=${draft.editing ? 'Edit a note' : 'Write a note'} @submit=${this.#onSubmit} @keydown=${this.#onKey}>
-      ${this.#targetFields()}
-      <div class="tabs" role="tablist" aria-label="Text and preview" @keydown=${this.#onTabKey}>${this.#tab('Write', false)}${this.#tab('Preview', true)}</div>
-      <div id="write" role="tabpanel" aria-labelledby="tab-write" ?hidden=${this.previewing}>
-        <textarea
-          rows="3"
-          aria-label="Text of the note, in Markdown"
-          aria-describedby="help"
-          placeholder="Write a note. You can use Markdown."
-          @input=${this.#onInput}
-        ></textarea>
-      </div>
-      <div id="preview" role="tabpanel" aria-labelledby="tab-preview" tabindex="0" ?hidden=${!this.previewing}>${this.previewing ? this.#preview() : nothing}</div>
-      <div class="signed">
-        <label>Author <input type="text" maxlength="60" autocomplete="off" placeholder="Your name (optional)"
-          .value=${draft.author} @change=${(event: Event) => this.#change({ author: (event.target as HTMLInputElement).value })} /></label>
-      </div>
+      <textarea
+        rows="3"
+        aria-label="Text of the note, in Markdown"
+        aria-describedby="help"
+        placeholder="Write a note. You can use Markdown."
+        @input=${this.#onInput}
+      ></textarea>
+      ${this.#asksName ? this.#authorField() : nothing}
+      <details ?open=${this.unfolded} @toggle=${(event: Event) => (this.unfolded = (event.target as HTMLDetailsElement).open)}>
+        <summary>More options</summary>
+        ${this.#targetFields()}
+        ${this.#asksName ? nothing : this.#authorField()}
+        <div id="preview" role="group" aria-label="Preview" tabindex="0">${this.unfolded ? this.#preview() : nothing}</div>
+      </details>
       <p class="problem" role="alert">${this.warning ? html`${glyph('warning')}<span>${this.warning}</span>` : nothing}</p>
       <div class="buttons">
         <button class="action main" type="submit" ?disabled=${this.saving || draft.text.trim() === ''}>${this.keeps ? 'Keep and Save' : 'Save'}</button>
@@ -148,11 +153,11 @@ export class NoteEditor extends LitElement {
     </div>`;
   }
 
-  #tab(label: string, previewing: boolean): TemplateResult {
-    const name = previewing ? 'preview' : 'write';
-    const selected = this.previewing === previewing;
-    return html`<button type="button" role="tab" id="tab-${name}" aria-controls=${name} aria-selected=${String(selected)}
-      tabindex=${selected ? 0 : -1} @click=${() => (this.previewing = previewing)}>${label}</button>`;
+  #authorField(): TemplateResult {
+    return html`<div class="signed">
+      <label>${this.draft.editing ? 'Author' : 'Your name'} <input type="text" maxlength="60" autocomplete="off" placeholder="Optional"
+        .value=${this.draft.author} @change=${(event: Event) => this.#change({ author: (event.target as HTMLInputElement).value })} /></label>
+    </div>`;
   }
 
   #preview(): TemplateResult {
@@ -170,15 +175,6 @@ export class NoteEditor extends LitElement {
     this.#change({ text: value });
     // The field grows, and the buttons would cover its last line.
     if (selectionEnd === value.length) this.scrollIntoView({ block: 'end' });
-  };
-
-  readonly #onTabKey = (event: KeyboardEvent): void => {
-    if (!['ArrowLeft', 'ArrowRight', 'Home', 'End'].includes(event.key)) return;
-    event.preventDefault();
-    this.previewing = event.key === 'End' || (event.key !== 'Home' && !this.previewing);
-    void this.updateComplete.then(() =>
-      this.renderRoot.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus(),
-    );
   };
 
   readonly #onSubmit = (event: Event): void => {
@@ -217,9 +213,6 @@ export class NoteEditor extends LitElement {
       flex-direction: column;
       gap: 6px;
       padding: 8px 12px 0;
-    }
-    [hidden] {
-      display: none;
     }
     label {
       display: inline-flex;
@@ -277,25 +270,12 @@ export class NoteEditor extends LitElement {
       color: var(--vscode-input-placeholderForeground, var(--vscode-descriptionForeground));
       opacity: 1;
     }
-    [role='tablist'] {
-      display: flex;
-      gap: 4px;
-      border-bottom: 1px solid var(--line);
+    summary {
+      line-height: 24px;
+      cursor: pointer;
     }
-    [role='tab'] {
-      min-height: 24px;
-      padding: 0 10px;
-      border-bottom: 2px solid transparent;
-      border-radius: 0;
-      color: var(--vscode-panelTitle-inactiveForeground, var(--vscode-foreground));
-    }
-    [role='tab'][aria-selected='true'] {
-      color: var(--vscode-panelTitle-activeForeground, var(--vscode-foreground));
-      border-bottom-color: var(--vscode-panelTitle-activeBorder, var(--vscode-focusBorder));
-      font-weight: 600;
-    }
-    [role='tabpanel'] {
-      min-width: 0;
+    details > div {
+      margin-top: 6px;
     }
     #preview {
       max-height: 40vh;

@@ -1,5 +1,6 @@
 /** Collects the scenarios that a page of notes links to, in order of appearance. */
 import type { Block, Inline, NotePage } from '../../../src/rpc/messages';
+import { inlineText } from '../../ui/blocks-text';
 
 export interface ScenarioLink {
   /** The link target as written, relative to the page. */
@@ -32,11 +33,4 @@ export function linkedScenarios(page: NotePage): ScenarioLink[] {
 
 function isScenarioLink(href: string): boolean {
   return /\.scenario\.yaml(#|$)/.test(href) && !href.includes('/puzzles/');
-}
-
-/** Converts inline content to plain text. */
-function inlineText(list: readonly Inline[]): string {
-  return list
-    .map((inline) => ('text' in inline ? inline.text : 'inline' in inline ? inlineText(inline.inline) : ' '))
-    .join('');
 }

@@ -68,7 +68,7 @@ export function createNoteEditorController(
         .lanes=${run.columns.nodes.map(({ id }) => id)}
         .words=${[describeEvent(edited.event), describeEvent(edited.until)]}
         .current=${store.step}
-        .blocks=${preview?.text === draft.text ? preview.blocks : undefined}
+        .blocks=${preview?.blocks}
         .file=${(draft.author === target?.author && target.file) || ''}
         .warning=${isSlow ? STILL_SAVING : problem && `Not saved: ${problem}.`}
         .saving=${saving}

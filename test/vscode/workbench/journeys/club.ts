@@ -62,7 +62,9 @@ export async function shareNotes(workbench: Workbench): Promise<void> {
 async function writeNote(workbench: Workbench, view: Frame, author: string, text: string): Promise<void> {
   await view.locator('.diagram .view').press('a');
   await view.getByRole('textbox', { name: 'Text of the note, in Markdown' }).fill(text);
-  const name = view.getByRole('textbox', { name: 'Author' });
+  const name = view.getByRole('textbox', { name: 'Your name' });
+  // A known name is folded.
+  if (!(await name.isVisible())) await view.locator('fl-note-editor summary').click();
   await name.fill(author);
   await workbench.screenshot('club-form');
   await name.press('ControlOrMeta+Enter');

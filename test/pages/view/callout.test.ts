@@ -1,0 +1,49 @@
+// @module-tag slow
+/** A reader's note in the diagram. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { showBundled } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage } from '../harness';
+
+let stage: Stage;
+beforeAll(async () => {
+  stage = await sharedStage();
+});
+afterAll(() => stage?.close());
+
+/** Returns the classes of the texts and shapes that the browser paints inside the callout. */
+function covered(callout: Element): string[] {
+  const box = callout.getBoundingClientRect();
+  const found = new Set<string>();
+  for (let x = box.left; x <= box.right; x += 4)
+    for (let y = box.top; y <= box.bottom; y += 2)
+      for (const element of document.elementsFromPoint(x, y)) {
+        if (element.matches('.future-cover')) break;
+        if (element.matches('.picture :is(text, path):not([class^=callout], .lane, .future-lane)'))
+          found.add(element.classList.value);
+      }
+  return [...found];
+}
+
+test.each([
+  ['reply-lost', true],
+  ['reply-lost', false],
+  ['lease-pause', false],
+  ['quorum-too-small', false],
+])('a note in %s is shown at its step, and covers nothing (first visit: %s)', async (id, asks) => {
+  const view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
+  const { page } = view;
+  await showBundled(view, id, { asks });
+  if (asks) await page.locator('.future-lane').waitFor({ state: 'attached' });
+  for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'a']) await page.locator('.view').press(key);
+  await page.getByRole('textbox', { name: 'Text of the note' }).fill('Which node **stores** the key?');
+  await view.screenshot(`form-${id}-${asks}`);
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  const text = async (): Promise<string> => (await page.locator('.callout-text:visible').allTextContents()).join(' ');
+  await expect.poll(text).toBe('Which node stores the key?');
+  await view.screenshot(`callout-${id}-${asks}`);
+  expect(await page.locator('.callout').evaluate(covered)).toEqual([]);
+  await page.locator('.view').press('ArrowLeft');
+  await expect.poll(text).toBe('');
+  await view.close();
+});
