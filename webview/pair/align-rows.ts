@@ -10,14 +10,15 @@ type RowYs = Pair<readonly number[]>;
 export function alignRows(stories: Pair<StoryRows>, shared: readonly Pair<number>[]): RowYs {
   const fitted = mapPair(stories, ({ ys }) => ys);
   const tightest = mapPair(stories, (story) => story.tightestYs());
-  const maxY = Math.min(...stories.map((story) => story.maxY));
-  if (endOf(fitted) > maxY + 1) return aligned(fitted, shared);
+  // A story that already scrolls has no limit.
+  const maxYs = mapPair(stories, ({ ys, maxY }) => (ys.at(-1)! > maxY + 1 ? Infinity : Math.max(maxY, ys.at(-1)!)));
+  const excessPx = (rows: RowYs): number => Math.max(...SIDES.map((side) => rows[side].at(-1)! - maxYs[side]));
   for (let count = shared.length; count > 0; count--) {
     const wide = aligned(fitted, shared.slice(0, count));
-    if (endOf(wide) <= maxY) return wide;
+    if (excessPx(wide) <= 0) return wide;
     const tight = aligned(tightest, shared.slice(0, count));
-    if (endOf(tight) > maxY) continue;
-    const ease = (maxY - endOf(tight)) / (endOf(wide) - endOf(tight));
+    if (excessPx(tight) > 0) continue;
+    const ease = excessPx(tight) / (excessPx(tight) - excessPx(wide));
     return mapPair(tight, (ys, side) => ys.map((y, row) => y + (wide[side][row]! - y) * ease));
   }
   return fitted;
@@ -30,8 +31,4 @@ function aligned(rows: RowYs, shared: readonly Pair<number>[]): RowYs {
     for (const side of SIDES) moveRows(ys[side], pair[side], y - ys[side][pair[side]]!);
   }
   return ys;
-}
-
-function endOf([left, right]: RowYs): number {
-  return Math.max(left.at(-1)!, right.at(-1)!);
 }
