@@ -5,7 +5,7 @@ import { foldLabel } from '../../src/diagram/content/fold-labels';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
 import type { PinnedNote } from '../../src/rpc/messages';
 import { votesAndVerdict } from '../features/checks/spoken-verdict';
-import { deferredNotes, notesOfStep } from '../features/notes/pinned-notes';
+import { deferredNotes, notesOfStep } from '../store/steps/step-notes';
 import { currentCaption, omittedSentences, stepSentence } from '../store/steps/step-caption';
 import type { Run, Store } from '../store/store';
 import { blocksText, withFullStop } from '../ui/blocks-text';

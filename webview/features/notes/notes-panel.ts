@@ -19,7 +19,8 @@ import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import './note-card';
-import { describeNoteTarget, notesAt } from './pinned-notes';
+import { notesAt } from '../../store/steps/step-notes';
+import { describeNoteTarget } from './pinned-notes';
 
 /** The number of cards that a list shows at first, and adds on request. */
 const PAGE_SIZE = 50;

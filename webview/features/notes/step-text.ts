@@ -13,7 +13,8 @@ import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
 import type { Why } from '../causality/why';
 import type { FirstVisit } from './first-visit';
-import { deferredNotes, noteText, notesAt, notesOfStep } from './pinned-notes';
+import { deferredNotes, notesAt, notesOfStep } from '../../store/steps/step-notes';
+import { noteText } from './pinned-notes';
 
 export interface StepText {
   readonly element: HTMLElement;

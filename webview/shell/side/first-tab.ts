@@ -13,7 +13,7 @@ import type { ExplanationView } from '../../features/explain/explanation-view';
 import { createChapter } from '../../features/notes/chapter';
 import type { FirstVisit } from '../../features/notes/first-visit';
 import '../../features/notes/note-card';
-import { deferredNotes, notesOfStep } from '../../features/notes/pinned-notes';
+import { deferredNotes, notesOfStep } from '../../store/steps/step-notes';
 import { answerTemplate } from '../../features/notes/prediction-text';
 import '../../features/notes/study-passages';
 import { hasFindings } from '../../store/side-tabs';

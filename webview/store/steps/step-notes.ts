@@ -1,7 +1,9 @@
 /** Finds the notes of a step. */
 import type { PinnedNote } from '../../../src/rpc/messages';
 import type { Run, Store } from '../store';
+import { eventOfQuestion, isAtQuestion, stepsSinceQuestion } from '../visit';
 import { knownEvents } from './step-caption';
+import { eventsOfStep } from './step-position';
 
 /** Returns the notes that are pinned to one of the events, or to a range that contains one. */
 export function notesAt(notes: readonly PinnedNote[], events: readonly number[]): PinnedNote[] {
@@ -10,8 +12,17 @@ export function notesAt(notes: readonly PinnedNote[], events: readonly number[])
   );
 }
 
-/** An open question hides all notes, because a note on an earlier event can state the answer. */
+/** An open question hides the notes of its step, because they can state the answer. */
 export function notesOfStep(store: Store, run: Run): PinnedNote[] {
-  if (run.notes.length === 0) return [];
+  if (run.notes.length === 0 || isAtQuestion(store)) return [];
   return notesAt(run.notes, knownEvents(store, run));
+}
+
+/** Returns the notes that the question of a first visit has hidden, at the step after that question. */
+export function deferredNotes(store: Store, run: Run): PinnedNote[] {
+  const prediction = run.visit?.prediction;
+  if (prediction === undefined || stepsSinceQuestion(store, prediction) !== 1) return [];
+  const current = notesOfStep(store, run);
+  const hidden = notesAt(run.notes, eventsOfStep(store, eventOfQuestion(store, prediction)));
+  return hidden.filter((note) => !current.includes(note));
 }
