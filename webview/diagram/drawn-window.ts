@@ -211,8 +211,7 @@ export function createDrawnWindow({
       drawnKey = key;
     } else {
       if (!flushed && (conesStale || along < committed.top || along + alongPx > committed.bottom)) flush(Infinity);
-      if (past === undefined && conesStale) redrawCones(surface, drawn!, state.crowded, causal);
-      if (past !== undefined && past.last !== store.endOf(store.step)) state.drawn = drawUntilStep(past);
+      updateForStep(drawn!);
       if (whole && state.drawn!.left !== across + lanes.gutterPx) shiftAcross(state.drawn!);
     }
     conesStale = false;
@@ -224,6 +223,13 @@ export function createDrawnWindow({
     if (needsRedraw) frames.defer(overlays.minimap);
     else overlays.minimap();
     view.dataset['run'] = String(run.number);
+  }
+
+  /** Updates the parts of the drawn range that depend on the step, without a new layout. */
+  function updateForStep(drawn: Frame): void {
+    if (past === undefined) {
+      if (conesStale) redrawCones(surface, drawn, state.crowded, causal);
+    } else if (past.last !== store.endOf(store.step)) state.drawn = drawUntilStep(past);
   }
 
   /** Moves a short story across the lanes without a redraw. */
