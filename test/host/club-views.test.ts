@@ -169,6 +169,22 @@ test('the summary has the notes of its chapter as text, also if git ignores them
   expect(activeTab(window).input.uri.path).toContain('quorum-not-linearizable');
 });
 
+test('a first visit is finished by a step to the end, and not by its answer or a jump', async () => {
+  const window = openWindow({});
+  const firstRow = async (): Promise<Row> => (await rowsOf(window, 'gallery', '8.', 'Unreliable networks'))[0]!;
+  const labelAfter = async (...steps: number[]): Promise<string> => {
+    const page = pageOf(window);
+    for (const row of steps)
+      await settled(window, page.send({ type: 'stepped', run: page.run, step: row, story: { row, rows: 8 } }));
+    return (await firstRow()).accessibilityInformation!.label;
+  };
+  await click(window, await firstRow());
+  await settled(window, pageOf(window).send({ type: 'predicted', how: 'right' }));
+  expect(await labelAfter(2, 3, 4, 5, 6, 8)).not.toContain('finished');
+  await settled(window, window.reload());
+  expect(await labelAfter(7, 8)).toBe('Lost reply, finished');
+});
+
 test('a chapter marks its missed questions, and asks only those again', async () => {
   const window = openWindow({});
   const chapter = (): Promise<Row[]> => rowsOf(window, 'gallery', '8.', 'Unreliable networks');
