@@ -29,7 +29,10 @@ export async function liveRun(id: string): Promise<LiveRun> {
 }
 
 /** Opens a run in a view's store, with the host's real responses. */
-export async function open(run: LiveRun, { show, notes, length = run.trace.length, hiddenFrom }: Shown): Promise<Store> {
+export async function open(
+  run: LiveRun,
+  { show, notes, length = run.trace.length, hiddenFrom }: Shown,
+): Promise<Store> {
   const story = await storyOf(run);
   const pending: Promise<unknown>[] = [];
   const tracked = <T>(response: Promise<T>): Promise<T> => (pending.push(response), response);
@@ -57,4 +60,3 @@ export async function open(run: LiveRun, { show, notes, length = run.trace.lengt
   await settle();
   return store;
 }
-
