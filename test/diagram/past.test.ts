@@ -46,7 +46,7 @@ test.each([...CHAPTERS.keys()].flatMap((chapter) => pathOf(bundledGallery(), cha
   async ({ path }) => {
     const run = (await buildDeck({ files: [path] }, memoryEnvironment(), false)).deck.pages[0]!.run!;
     const { trace, steps } = openRun(run, WIDTH_PX);
-    const options = { events: run.events, folds: run.folds, story: true, pagePx: WIDTH_PX, screen: true };
+    const options = { events: run.events, folds: run.folds, story: true, pagePx: WIDTH_PX, screen: true } as const;
     const recording = recordWindow(runToEnd(layOutPage(trace, options)).window);
     const { axis, base, labelRequests } = recording.frame;
     for (const [step, { last, events }] of steps.slice(0, -1).entries()) {

@@ -70,11 +70,11 @@ test.each(IDS)('%s in an export, the preview and the player', async (id) => {
       { ...story, events: Array.from(story.events!) },
       stage,
     );
-    const { under, over } = draw(steps.length - 1);
+    const content = draw(steps.length - 1);
     const figures = runToEnd(layOutFigures(trace, scene, {}, steps.at(-1)!.last, side));
     return [
       svgOf(widthPx, HEADS_PX, heads([])),
-      svgOf(widthPx, heightPx, under + over),
+      svgOf(widthPx, heightPx, content),
       svgOf(side, figures.heightPx, figures.draw(0)),
     ];
   });
