@@ -21,6 +21,8 @@ export interface Bounds {
   readonly isDeep?: true;
   /** The deep search may change the seed and the operation times. */
   readonly varies?: true;
+  /** The exhaustive search repeats its schedules for each start order of the operations. */
+  readonly variesStarts?: true;
   /** Omits the deep search, and tries the faults in the order of their times. */
   readonly isSystematic?: true;
   /** The only restart time after a power cut. By default, every distinct time is tried. */

@@ -25,9 +25,10 @@ export function boundsOf(
   const clients = new Set(world.workload.map(({ client }) => client));
   return {
     ...((faults ?? explore?.faults) === undefined && { isDeep: true, varies: true }),
+    ...(explore?.startTimes === 'any' && { variesStarts: true }),
     faults: faults ?? explore?.faults ?? 2,
     only: only ?? explore?.only ?? defaultKinds(scenario),
-    nodes: explore?.nodes ?? names,
+    nodes: explore?.nodes === undefined || explore.nodes === 'all' ? names : explore.nodes,
     clients: explore?.nodes === undefined ? [...clients] : [],
     servers: names.filter((id) => !clients.has(id)),
     untilUs: explore?.until ?? Infinity,

@@ -9,7 +9,12 @@ export type ExploredFaultKind = (typeof EXPLORED_FAULT_KINDS)[number];
 export interface Exploration {
   readonly faults?: number;
   readonly only?: readonly ExploredFaultKind[];
-  readonly nodes?: readonly string[];
+  /** Unlike the default, `all` also crashes the clients. */
+  readonly nodes?: readonly string[] | 'all';
   /** No fault starts at or after this time, in microseconds. */
   readonly until?: number;
+  /** Whether operations may start at other times than the workload says. By default, only the deep search moves them. */
+  readonly startTimes?: 'any' | 'fixed';
+  /** Whether the search also tries a longer run if the code has a late timer or deadline. */
+  readonly extendRun?: boolean;
 }

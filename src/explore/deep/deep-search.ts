@@ -95,7 +95,7 @@ export function* searchDeeply(
     maxFaults: bounds.isDeep === true ? MAX_FAULTS : bounds.faults + SPARE_FAULTS,
     healingShare: endGoals === 0 ? 0 : endGoals === goals.length ? 1 : 0.5,
     // The scenario's own faults are timed to its operations, such as a failover that an operator starts after a crash.
-    movesOperations: varies && scenario.world.faults.length === 0,
+    movesOperations: varies && scenario.world.faults.length === 0 && scenario.explore?.startTimes !== 'fixed',
   };
   for (const fault of openings) {
     const run = SteeredRun.start(scenario, { faults: [fault], variation: {} });
