@@ -4,8 +4,9 @@ model: ./consumer.ts
 until: 2s
 explore: # After each edit, a search tries these faults on every rule.
   faults: 1
-  only: [crash, delay]
-  nodes: [consumer] # These can crash.
-  until: 300ms # No fault starts later.
+  only: [crash, lose, delay, duplicate]
+  nodes: all # Clients can crash too.
+  startTimes: any # Operations start in every order.
+  extendRun: true # The search goes past "until" for a late timer.
 notes:
-  - see: ch7/files-and-crashes#idempotent-recovery
+  - see: ch8/unreliable-networks#offset-commits

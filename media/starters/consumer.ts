@@ -1,10 +1,9 @@
 // Consumer: a crash between its work and its offset commit skips
 // or repeats a message. The parameters below are the remedies.
-//
-// Assumes that the consumer can crash and restart, and that a
-// request can be delayed, but not lost. There is one partition,
-// and each message has a unique ID.
-// See: faultline notes ch7/files-and-crashes#idempotent-recovery
+// Assumes that nodes crash, and that a request can be lost, delayed
+// or duplicated. There is one partition, one consumer and no
+// rebalance, and each message has a unique ID.
+// See: faultline notes ch8/unreliable-networks#offset-commits
 import { Node, parameters, type Rules } from './faultline';
 
 const params = parameters({ commitLast: false, deduplicate: false });
@@ -15,19 +14,21 @@ export class Broker extends Node {
   static durable = ['offset']; // A crash resets other fields.
   offset = 0;
   fetch() { return { offset: this.offset, id: LOG[this.offset] }; }
-  commit(offset: number) { this.offset = offset; }
+  commit(next: number) { this.offset = Math.max(this.offset, next); }
 }
 
 export class Consumer extends Node {
-  // The loop starts with the service, and after each crash.
-  async run() {
+  async run() { // It starts with the service, and after each crash.
     const broker = this.one(Broker);
     for (;;) {
-      const { offset, id } = await broker.fetch();
-      if (id === undefined) return; // The end of the log.
-      if (!params.commitLast) await broker.commit(offset + 1);
-      await this.one(Database).insert(id);
-      if (params.commitLast) await broker.commit(offset + 1);
+      try {
+        const { offset, id } = await this.within(100, broker.fetch());
+        if (id === undefined) return; // The end of the log.
+        const commit = () => this.within(100, broker.commit(offset + 1));
+        if (!params.commitLast) await commit();
+        await this.within(100, this.one(Database).insert(id));
+        if (params.commitLast) await commit();
+      } catch {} // After a timeout, the loop fetches again.
     }
   }
 }
@@ -50,7 +51,6 @@ export const always: Rules = {
     return !twice || `${twice} is processed twice`;
   },
 };
-
 export const atEnd: Rules = {
   'processed-at-least-once': (world) => {
     const { rows } = world.one(Database);

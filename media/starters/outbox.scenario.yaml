@@ -7,8 +7,9 @@ network: { latency: 5ms }
 until: 2s
 explore: # After each edit, a search tries these faults on every rule.
   faults: 1
-  only: [crash, lose, delay]
-  nodes: [orders, database, shipping] # These can crash.
-  until: 300ms # No fault starts later.
+  only: [crash, lose, delay, duplicate]
+  nodes: all # Clients can crash too.
+  startTimes: any # Operations start in every order.
+  extendRun: true # The search goes past "until" for a late timer.
 notes:
   - see: ch7/atomic-commit#transactional-outbox

@@ -1,10 +1,9 @@
 // Outbox: a crash between storing an order and publishing its
 // event loses the event. The parameters below are the remedies.
-// Assumes that nodes crash and restart, and that a message can be
-// lost or delayed. Publishing is a message; there is no broker.
+// Assumes that nodes crash, and that a message can be lost, delayed
+// or duplicated. Publishing is a message; there is no broker.
 // See: faultline notes ch7/atomic-commit#transactional-outbox
 import { Client, Node, parameters, type Rules } from './faultline';
-
 const params = parameters({ outbox: false, deduplicate: false });
 
 export class Orders extends Client {
@@ -19,6 +18,7 @@ export class Database extends Node {
   orders: string[] = [];
   outbox: string[] = [];
   insert(id: string) { // One transaction, because it has no await.
+    if (this.orders.includes(id)) return; // The primary key.
     this.orders.push(id);
     if (params.outbox) this.outbox.push(id);
   }

@@ -7,6 +7,8 @@ until: 2s
 explore: # After each edit, a search tries these faults on every rule.
   faults: 1
   only: [lose, delay, duplicate, crash]
-  until: 300ms # No fault starts later.
+  nodes: all # Clients can crash too.
+  startTimes: any # Operations start in every order.
+  extendRun: true # The search goes past "until" for a late timer.
 notes:
   - see: ch8/unreliable-networks#idempotency-keys

@@ -1,9 +1,8 @@
 // Webhook: a provider retries a notification, and the shop
 // credits the payment twice. The parameter below is the remedy.
-//
-// Assumes that messages can be lost, delayed or duplicated, and
-// that the shop and the ledger can crash and restart. A retry
-// has the same event ID, and the ledger keeps every ID.
+// Assumes that messages can be lost, delayed or duplicated, so
+// events arrive in any order, and that every node can crash. A
+// retry has the same event ID, and the ledger keeps every ID.
 // See: faultline notes ch8/unreliable-networks#idempotency-keys
 import { Client, Node, parameters, type Rules } from './faultline';
 
@@ -11,13 +10,13 @@ const params = parameters({ deduplicate: false });
 
 // A client's methods are the operations in the scenario file.
 export class Provider extends Client {
+  events: string[] = []; // A crash ends their retries.
   async notify({ event = 'evt-1' }) {
+    this.events.push(event);
     for (;;) {
       try {
         return await this.within(100, this.one(Shop).paid(event));
-      } catch {
-        // The request timed out, so the loop retries it.
-      }
+      } catch {} // After a timeout, the loop retries the request.
     }
   }
 }
@@ -53,7 +52,7 @@ export const always: Rules = {
 export const atEnd: Rules = {
   'credited-at-least-once': (world) => {
     const { credits } = world.one(Ledger);
-    const events = world.operations.map(({ args }) => args.event);
+    const { events } = world.one(Provider);
     const lost = events.find((id) => !credits.includes(id));
     return !lost || `${lost} is never credited`;
   },

@@ -23,6 +23,13 @@ export interface Bounds {
   readonly varies?: true;
   /** The exhaustive search repeats its schedules for each start order of the operations. */
   readonly variesStarts?: true;
+  /** The exhaustive search repeats its schedules in a longer run if the code has late timers. */
+  readonly extendsRun?: true;
+  /** The model is user code, and that code uses its clock. */
+  readonly isUserCode?: true;
+  readonly readsClock?: true;
+  /** A single fault also gets ends between two steps. Otherwise, these are left to random schedules. */
+  readonly refinesEnds?: true;
   /** Omits the deep search, and tries the faults in the order of their times. */
   readonly isSystematic?: true;
   /** The only restart time after a power cut. By default, every distinct time is tried. */
@@ -35,12 +42,12 @@ export interface FaultCandidate {
   readonly after: number;
   /** The earliest time at which the fault can have an effect. */
   readonly fromUs: number;
-  /** The only lane that can observe the end of the fault, or -1 for all lanes. */
-  readonly lane: number;
   /** The run without an end is needed only to derive end times; it is not checked against the goals. */
   readonly endsOnly?: true;
   /** For a fault with an end: the time until which its run equals the run without the end. */
   readonly endUs?: number;
+  /** For a fault with an end: the time from which its duration counts, and its last end before the next step. */
+  readonly range?: { readonly fromUs: number; readonly lastEndUs: number };
   /** For a power cut: the previous crash event of the node, or -1. */
   readonly previousCrash?: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Enumerates the faults that can be added to a schedule. All times between two consecutive steps are equivalent, so
- * only one of them is tried. The end times of a fault are taken from the run in which it never ends, because both runs
+ * Enumerates the faults that can be added to a schedule. A fault starts and ends right after a step;
+ * later-ends.ts adds ends between steps. The end times of a fault are taken from the run in which it never ends, because both runs
  * are identical up to that time.
  */
 import { KIND } from '../kernel/event';
@@ -10,11 +10,9 @@ import type { Scenario } from '../scenario/scenario';
 import { nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import type { Bounds, FaultCandidate } from './candidate';
+import { deadlinesOf, repetitionsOf, STEP_KINDS } from './moments';
 import { powerCutCandidates } from './power-cuts';
 import type { PartitionFault, SearchFault } from './search-fault';
-
-/** Event kinds at which a node takes a step, and so can observe a change in timing. */
-const STEP_KINDS: ReadonlySet<number> = new Set([KIND.deliver, KIND.timer, KIND.invoke]);
 
 export function boundsOf(
   scenario: Scenario,
@@ -23,8 +21,14 @@ export function boundsOf(
   const { world, explore } = scenario;
   const names = world.nodes.map(({ id }) => id);
   const clients = new Set(world.workload.map(({ client }) => client));
+  const isDeep = (faults ?? explore?.faults) === undefined;
+  const code = world.model.sources?.files;
   return {
-    ...((faults ?? explore?.faults) === undefined && { isDeep: true, varies: true }),
+    ...(isDeep && { isDeep: true, varies: true }),
+    ...(code !== undefined && { isUserCode: true }),
+    ...(code !== undefined && !isDeep && { refinesEnds: true }),
+    ...(code?.some(({ text }) => /\bclock\(/.test(text)) === true && { readsClock: true }),
+    ...(code !== undefined && explore?.extendRun === true && { extendsRun: true }),
     ...(explore?.startTimes === 'any' && { variesStarts: true }),
     faults: faults ?? explore?.faults ?? 2,
     only: only ?? explore?.only ?? defaultKinds(scenario),
@@ -53,6 +57,8 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
   const allowedKinds = new Set<string>(only);
   const targetNodes = new Set(nodes);
   const visited = new Set<string>();
+  const repetitions = bounds.isUserCode === true ? repetitionsOf(trace) : undefined;
+  const isEligible = (event: number): boolean => event >= from && repetitions?.[event] !== 1;
   for (let i = 0; i < trace.length && trace.t[i]! + 1 < bounds.untilUs; i++) {
     if (trace.kind[i] === KIND.send) {
       const { to, type } = trace.detail(i) as EventDetails['send'];
@@ -62,11 +68,17 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
       const nth = (sendCounts.get(key) ?? 0) + 1;
       sendCounts.set(key, nth);
       const end = trace.partner[i]!;
-      if (i >= from && end >= 0 && trace.kind[end] === KIND.deliver)
+      if (isEligible(i) && end >= 0 && trace.kind[end] === KIND.deliver)
         messageFaults({ type, from: sender, to, nth }, i, end);
-    } else if (i >= from && STEP_KINDS.has(trace.kind[i]!) && targetNodes.has(nodeOf(trace, i)))
+    } else if (isEligible(i) && STEP_KINDS.has(trace.kind[i]!) && targetNodes.has(nodeOf(trace, i)))
       laneFaults(nodeOf(trace, i), i);
   }
+  // User code starts in `run()`, which is not a step, and a service can be down when its first request arrives.
+  if (bounds.isUserCode === true && trace.t[from] === 0 && bounds.untilUs > 1)
+    for (const node of names) if (targetNodes.has(node)) laneFaults(node, from);
+  // A scenario that lists crashes first is about them, so they give the expected counterexample soonest.
+  if (bounds.refinesEnds === true && only[0] === 'crash')
+    candidates.sort((a, b) => Number(b.fault.kind === 'crash') - Number(a.fault.kind === 'crash'));
   return allowedKinds.has('power-cut') ? [...powerCutCandidates(trace, from, bounds), ...candidates] : candidates;
 
   function messageFaults(
@@ -75,15 +87,13 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
     deliver: number,
   ): void {
     const fromUs = trace.t[deliver]!;
-    const lane = trace.node[deliver]!;
-    const common = { after: send, fromUs, lane };
+    const common = { after: send, fromUs };
     if (allowedKinds.has('lose')) candidates.push({ ...common, fault: { kind: 'lose', ...rule } });
     else if (allowedKinds.has('delay'))
       candidates.push({ ...common, fault: { kind: 'lose', ...rule }, endsOnly: true });
     // A duplicate that never arrives gives the current run again, so only variants with an arrival time are added.
     if (allowedKinds.has('duplicate'))
-      for (const afterUs of candidateDurations(trace, fromUs, lane, untilUs, bounds))
-        candidates.push({ ...common, fromUs: -1, fault: { kind: 'duplicate', ...rule, afterUs } });
+      candidates.push(...endedVariants(trace, { ...common, fault: { kind: 'duplicate', ...rule } }, untilUs, bounds));
   }
 
   function laneFaults(node: string, step: number): void {
@@ -92,10 +102,15 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
     if (atUs >= untilUs || visited.has(key)) return;
     visited.add(key);
     const isClient = clients.includes(node);
-    const common = { after: step, fromUs: atUs, lane: -1 };
+    const common = { after: step, fromUs: atUs };
     // A client that is paused or partitioned forever is equivalent to a crashed client.
     const singleNode = isClient ? { ...common, endsOnly: true as const } : common;
-    if (allowedKinds.has('crash') && !isClient) candidates.push({ ...common, fault: { kind: 'crash', node, atUs } });
+    if (allowedKinds.has('crash') && !isClient) {
+      candidates.push({ ...common, fault: { kind: 'crash', node, atUs } });
+      // This crash falls between the effects of the step and its messages.
+      if (bounds.isUserCode === true && sendsAt(trace, node, step))
+        candidates.push({ ...common, fault: { kind: 'crash', node, atUs, loseSentUs: 1 } });
+    }
     if (allowedKinds.has('pause'))
       candidates.push({ ...singleNode, fault: { kind: 'pause', node, atUs, forUs: untilUs - atUs } });
     if (!allowedKinds.has('partition')) return;
@@ -114,6 +129,13 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
   }
 }
 
+/** Whether a node sends a message at the time of event `step`. */
+function sendsAt(trace: Trace, node: string, step: number): boolean {
+  for (let i = step; i < trace.length && trace.t[i] === trace.t[step]; i++)
+    if (trace.kind[i] === KIND.send && nodeOf(trace, i) === node) return true;
+  return false;
+}
+
 /** Returns a permanent partition between two groups. */
 export function partitionBetween(group: readonly string[], rest: readonly string[], atUs: number): PartitionFault {
   return { kind: 'partition', atUs, cut: { groups: [group, rest] } };
@@ -122,37 +144,58 @@ export function partitionBetween(group: readonly string[], rest: readonly string
 /** Returns the variants of a fault that have an end time. `trace` is the run in which the fault never ends. */
 export function endedVariants(
   trace: Trace,
-  { fault, after, fromUs, lane }: FaultCandidate,
+  { fault, after, fromUs }: FaultCandidate,
   untilUs: number,
   bounds: Bounds,
 ): FaultCandidate[] {
   if (fromUs < 0 || (fault.kind === 'lose' && !bounds.only.includes('delay'))) return [];
-  return candidateDurations(trace, fromUs, lane, untilUs, bounds).flatMap((end) => {
-    const ended = withEnd(fault, end);
-    return ended === undefined ? [] : [{ fault: ended, after, fromUs: -1, lane, endUs: fromUs + end }];
+  const ends = [...endsOf(trace, fault, fromUs, untilUs, bounds)].filter(([us]) => us > fromUs && us < untilUs);
+  ends.sort(([a], [b]) => a - b);
+  return ends.flatMap(([endUs, isTried], i) => {
+    const ended = isTried ? withEnd(fault, endUs - fromUs) : undefined;
+    const lastEndUs = (ends[i + 1]?.[0] ?? Math.floor(untilUs * LAST_END_SHARE)) - 2;
+    return ended === undefined ? [] : [{ fault: ended, after, fromUs: -1, endUs, range: { fromUs, lastEndUs } }];
   });
 }
 
+/** The consequences of an end need some time before the run is over. */
+const LAST_END_SHARE = 0.95;
+
 /**
- * Returns one duration for each step that a fault can outlast. After `Bounds.untilUs`, a retry loop would add hundreds
- * of similar durations, so only the longest one that ends in the first half of the run is kept.
+ * Returns an end after each step and deadline that a fault can outlast, and whether to try it. An idle loop would add
+ * hundreds of similar ends, so its repetitions are skipped in user code, and after `Bounds.untilUs`.
  */
-function candidateDurations(trace: Trace, fromUs: number, lane: number, untilUs: number, bounds: Bounds): number[] {
-  const ends = new Set<number>([1]);
-  let longest = 1;
+function endsOf(
+  trace: Trace,
+  fault: SearchFault,
+  fromUs: number,
+  untilUs: number,
+  bounds: Bounds,
+): Map<number, boolean> {
+  const ends = new Map([[fromUs + 1, true]]);
   for (let i = 0; i < trace.length; i++) {
     const t = trace.t[i]!;
-    if (t < fromUs || t + 1 >= untilUs || !STEP_KINDS.has(trace.kind[i]!) || (lane >= 0 && trace.node[i] !== lane))
+    if (t < fromUs || !(STEP_KINDS.has(trace.kind[i]!) || (fault.kind === 'crash' && isLostAtReceiver(trace, i))))
       continue;
-    if (t < bounds.untilUs) ends.add(t + 1 - fromUs);
-    else if (t < untilUs / 2) longest = t + 1 - fromUs;
+    const isSkipped = (bounds.isUserCode === true || t >= bounds.untilUs) && repetitionsOf(trace)[i] === 1;
+    if (ends.get(t + 1) !== true) ends.set(t + 1, !isSkipped);
   }
-  return [...ends.add(longest)];
+  if (bounds.readsClock === true) for (const { dueUs } of deadlinesOf(trace)) ends.set(dueUs + 1, true);
+  // The longest fault for which `faultEndsBy` lets a rule about the end of the run be checked.
+  const isMessageFault = fault.kind === 'lose' || fault.kind === 'duplicate';
+  return ends.set(Math.floor(untilUs / 2) + (isMessageFault ? fromUs : 0), true);
 }
 
-function withEnd(fault: SearchFault, durationUs: number): SearchFault | undefined {
+function isLostAtReceiver(trace: Trace, event: number): boolean {
+  return trace.kind[event] === KIND.lose && (trace.detail(event) as EventDetails['lose']).reason === 'receiver-down';
+}
+
+export function withEnd(fault: SearchFault, durationUs: number): SearchFault | undefined {
   switch (fault.kind) {
+    case 'duplicate':
+      return { ...fault, afterUs: durationUs };
     case 'lose':
+    case 'delay':
       return { ...fault, kind: 'delay', byUs: durationUs };
     case 'crash':
       return 'atUs' in fault ? { ...fault, restartUs: fault.atUs + durationUs } : undefined;

@@ -40,8 +40,9 @@ export function counterexampleText(
   goal: Goal,
   extend?: ExtendPaths,
 ): string | undefined {
-  const { seed = source.scenario.world.seed } = shrunk.variation ?? {};
+  const { seed = source.scenario.world.seed, untilUs } = shrunk.variation ?? {};
   let simplifications: Simplifications = seed === source.scenario.world.seed ? {} : { seed: String(seed) };
+  if (untilUs !== undefined) simplifications = { ...simplifications, until: durationLiteral(untilUs) };
   let best = buildFile(source, shrunk, goal, simplifications, extend);
   // Without a node, user code can fail for another reason.
   if (best === undefined || shrunk.error !== undefined) return best?.text;
@@ -84,7 +85,7 @@ export interface ExtendPaths {
 }
 
 /** Top-level keys with simplified values: a constant latency, and no idle clients. */
-type Simplifications = { readonly [key in 'network' | 'seed' | 'nodes']?: string };
+type Simplifications = { readonly [key in 'network' | 'seed' | 'nodes' | 'until']?: string };
 
 function nodesText({ scenario: { world } }: SourceScenario, needed: Scenario['world']['nodes']): string {
   const roles = [...new Set(world.nodes.map(({ role }) => role))];
@@ -199,10 +200,13 @@ function keepsWholeWorkload({ scenario }: SourceScenario, { operations, moved = 
 function operationSource(source: SourceScenario, index: number, atUs: number | undefined): string {
   const text = itemSource(source, source.scenario.workloadSpans[index]!);
   if (atUs === undefined) return text;
-  // A moved operation has a time after 0, so it has the key `at`. The indentation is that of its further lines.
+  // The indentation is that of the item's further lines.
   const indented = `    ${text}`;
   const span = entryAt(readYaml(indented, { error: () => {} }).root, 'at')?.value.span;
-  if (span === undefined) return text;
+  if (span === undefined) {
+    const at = `at: ${durationLiteral(atUs)}`;
+    return text.startsWith('{') ? `{ ${at},${text.slice(1)}` : `${at}\n${indented}`;
+  }
   return `${indented.slice(0, span.start)}${durationLiteral(atUs)}${indented.slice(span.end)}`.trimStart();
 }
 

@@ -37,6 +37,7 @@ function faultLine(fault: FaultSpec): string {
       fields.push(['node', fault.node]);
       if ('atUs' in fault) fields.push(['at', time(fault.atUs)], ['restart', time(fault.restartUs)]);
       else fields.push(['after', ruleText(fault.event)], ['restart', time(fault.restartAfterUs)]);
+      fields.push(['loseSent', time(fault.loseSentUs)]);
       break;
     case 'disk': {
       const { node, atUs, keep = [] } = fault;

@@ -1,16 +1,20 @@
 /** A task of the exhaustive search: it tries the schedules that extend one schedule by one fault. */
 import type { Scenario } from '../scenario/scenario';
+import type { Trace } from '../trace/trace';
 import type { Bounds, FaultCandidate } from './candidate';
-import { endedVariants, faultCandidates } from './choices';
+import { endedVariants, faultCandidates, withEnd } from './choices';
 import { createCoverage } from './coverage';
+import { laterEnds } from './later-ends';
 import { diskVariants } from './power-cuts';
 import type { SearchFault } from './search-fault';
 import { trialFailed } from './try-run';
 import type { Prefix, TrialResult, Trials } from './try-run';
+import type { Variation } from './variation';
 
 /** Tries the schedules that extend `faults` by one fault after event `after` of their run. */
 export interface GroupTask {
   readonly kind: 'group';
+  readonly variation: Variation;
   readonly faults: readonly SearchFault[];
   readonly after: number;
   /** A large group is split into `parts` tasks; this is the index of one. */
@@ -30,13 +34,14 @@ export interface TaskCoverage {
   readonly featureEnds: readonly number[];
 }
 
-/** Yields after each schedule. */
+/** Yields after each schedule. `onOpenEnded` receives the runs in which the added fault never ends. */
 export function* searchGroup(
   scenario: Scenario,
   trials: Trials,
   bounds: Bounds,
   { faults, after, part, parts }: GroupTask,
   recorder: CoverageRecorder | undefined,
+  onOpenEnded: (trace: Trace) => void,
 ): Generator<void, TrialResult | undefined, void> {
   const { untilUs } = scenario.world;
   const { trace } = trials.replay(faults);
@@ -61,6 +66,8 @@ export function* searchGroup(
     yield;
     if (trialFailed(openEnded)) return openEnded;
     if (candidate.endsOnly !== true) recorder?.add(openEnded, candidate);
+    if (candidate.range !== undefined) return yield* tryLaterEnds(candidate, openEnded, base, startUs);
+    onOpenEnded(openEnded.trace);
     // The variants of a loss are delays, so they share the run in which the message stays in flight.
     const open: SearchFault = fault.kind === 'lose' ? { ...fault, kind: 'delay', byUs: untilUs + 1 } : fault;
     let prefix: Prefix | undefined;
@@ -70,6 +77,24 @@ export function* searchGroup(
       yield;
       if (trialFailed(ended)) return ended;
       recorder?.add(ended, variant);
+      const failure = yield* tryLaterEnds(variant, ended, prefix, variant.endUs!);
+      if (failure !== undefined) return failure;
+    }
+    return undefined;
+  }
+
+  function* tryLaterEnds(
+    { fault, endUs, range }: FaultCandidate,
+    first: TrialResult,
+    prefix: Prefix,
+    sharedUs: number,
+  ): Generator<void, TrialResult | undefined, void> {
+    if (bounds.refinesEnds !== true || faults.length > 0) return undefined;
+    const { fromUs, lastEndUs } = range!;
+    const tryEnd = (us: number): TrialResult => prefix.run([withEnd(fault, us - fromUs)!], sharedUs);
+    for (const trial of laterEnds({ us: endUs!, trace: first.trace }, lastEndUs, bounds.readsClock === true, tryEnd)) {
+      yield;
+      if (trialFailed(trial)) return trial;
     }
     return undefined;
   }

@@ -1,6 +1,7 @@
 /**
  * Divides the exhaustive search into tasks, and merges their results. All schedules with one fault come first, then all
- * with two, and so on. Within a level, schedules with more new features are extended first.
+ * with two, and so on. Within a level, schedules with more new features are extended first. The first level has one
+ * group for each start order and run length, and grows as its tasks find more of them.
  */
 import { createRowSet } from '../check/row-set';
 import type { RowSet } from '../check/row-set';
@@ -10,9 +11,11 @@ import type { GroupTask, TaskCoverage } from './group-search';
 import { Random } from './random';
 import type { SearchFault } from './search-fault';
 import type { Survey, TaskResult } from './task';
+import type { Variation } from './variation';
 
 /** A schedule that the next level extends by one fault. */
 interface Group {
+  readonly variation: Variation;
   readonly parent?: Group;
   readonly fault?: SearchFault;
   readonly after: number;
@@ -32,10 +35,13 @@ export class Levels {
   completeSchedules = 0;
   /** The memory limit was reached, so the search cannot continue. */
   isFull = false;
+  /** The length of the longest run, if the search has extended the scenario's. */
+  extendedUs: number | undefined;
+  private readonly startOrders = new Set<string>();
   private schedules = 1;
   private readonly fingerprints = createRowSet(FINGERPRINT_WORDS);
   private readonly features = createRowSet(FEATURE_WORDS);
-  private groups: readonly Group[] = [{ after: 0, newFeatures: 0 }];
+  private groups: Group[] = [{ variation: {}, after: 0, newFeatures: 0 }];
   private nextGroups: Group[] = [];
   /** The parts of each group, in the order of their tasks. */
   private parts: readonly number[];
@@ -69,6 +75,7 @@ export class Levels {
     if (group === undefined || this.isFull || this.isDone) return undefined;
     return {
       kind: 'group',
+      variation: group.variation,
       faults: faultsOf(group),
       after: group.after,
       part: parts[this.issued++ % parts.length]!,
@@ -78,13 +85,32 @@ export class Levels {
   }
 
   /** Results must arrive in the order of their tasks. */
-  merge({ schedules, seen }: TaskResult): void {
+  merge(result: TaskResult): void {
+    const { schedules, seen } = result;
     if (this.isFull) return;
     this.schedules += schedules;
-    if (seen !== undefined) this.mergeCoverage(seen, this.groups[Math.floor(this.merged / this.parts.length)]!);
+    const group = this.groups[Math.floor(this.merged / this.parts.length)]!;
+    if (seen !== undefined) this.mergeCoverage(seen, group);
+    this.addVariations(result, group);
     this.merged++;
-    this.isFull = this.fingerprints.size > this.maxStoredSchedules;
+    this.isFull = this.fingerprints.size + this.startOrders.size > this.maxStoredSchedules;
     if (this.share === 1) this.startNextLevel();
+  }
+
+  private addVariations({ starts, neededUs = 0 }: TaskResult, group: Group): void {
+    const add = (variation: Variation): void => void this.groups.push({ variation, after: 0, newFeatures: 0 });
+    if (neededUs > (this.extendedUs ?? 0)) {
+      this.extendedUs = neededUs;
+      this.startOrders.clear();
+      add({ untilUs: neededUs });
+    }
+    // The longest run finds the start orders of the shorter runs again.
+    if (starts === undefined || group.variation.untilUs !== this.extendedUs) return;
+    this.startOrders.add(starts.own);
+    for (const [key, variation] of starts.others) {
+      if (!this.startOrders.has(key)) add(variation);
+      this.startOrders.add(key);
+    }
   }
 
   private startNextLevel(): void {
@@ -107,8 +133,10 @@ export class Levels {
       let newFeatures = 0;
       for (; feature < featureEnds[i]!; feature++)
         if (addRow(this.features, features, feature, FEATURE_WORDS)) newFeatures++;
+      // A longer run allows longer faults, even if it has the same events.
+      fingerprints[i * FINGERPRINT_WORDS]! ^= parent.variation.untilUs ?? 0;
       if (addRow(this.fingerprints, fingerprints, i, FINGERPRINT_WORDS) && fault !== undefined)
-        this.nextGroups.push({ parent, fault, after, newFeatures });
+        this.nextGroups.push({ variation: parent.variation, parent, fault, after, newFeatures });
     });
   }
 }

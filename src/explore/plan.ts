@@ -40,6 +40,10 @@ export interface Progress {
   readonly complete: number;
   /** The memory limit was reached, so the rest of the search is random. */
   readonly isFull: boolean;
+  /** The length of the longest run, if the search has extended the scenario's. */
+  readonly extendedUs?: number | undefined;
+  /** A run has stopped at one of the scenario's `limits`, so the search cannot be complete. */
+  readonly isTruncated?: boolean;
 }
 
 export interface NumberedTask {
@@ -74,6 +78,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   let merged = 0;
   let schedules = 0;
   let randomSchedules = 0;
+  let isTruncated = false;
   let found: SearchFailure | undefined;
   const isDone = (): boolean => found !== undefined || merged === created;
 
@@ -91,8 +96,8 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
       return isDone();
     },
     get progress() {
-      const { faults = 1, share = 0, complete = 0, isFull = false } = mix?.levels ?? {};
-      return { faults, share, complete, isFull, schedules, randomSchedules };
+      const { faults = 1, share = 0, complete = 0, isFull = false, extendedUs } = mix?.levels ?? {};
+      return { faults, share, complete, isFull, extendedUs, isTruncated, schedules, randomSchedules };
     },
     get found() {
       return found;
@@ -102,6 +107,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   function merge(task: Task, result: TaskResult): void {
     schedules += result.schedules;
     if (task.kind === 'deep') randomSchedules += result.schedules;
+    else isTruncated ||= result.isTruncated === true;
     if (result.broken !== undefined) {
       const { goal, ...failure } = result.broken;
       found = {

@@ -35,7 +35,6 @@ export function powerCutCandidates(trace: Trace, from: number, bounds: Bounds): 
         // The `disk` fault adds a note before the trigger, so the crash is event i + 2 of the new run.
         after: i + 2,
         fromUs: restartAfterUs === undefined ? trace.t[i]! : -1,
-        lane: -1,
         previousCrash,
       });
     }

@@ -68,7 +68,10 @@ export async function search(
 /** A search is complete once its exhaustive part is. The random part has no end that would prove anything. */
 function resultOf({ found, progress }: Omit<SearchResult, 'ending'>, bounds: Bounds): SearchResult {
   return {
-    ending: found !== undefined || progress.complete === bounds.faults ? 'complete' : 'stopped',
+    ending:
+      found !== undefined || (progress.complete === bounds.faults && progress.isTruncated !== true)
+        ? 'complete'
+        : 'stopped',
     found,
     progress,
   };

@@ -14,6 +14,7 @@ import { Random } from './random';
 import { tryRun, withoutLines } from './try-run';
 import type { TrialResult } from './try-run';
 import type { SearchFault } from './search-fault';
+import { keepsIntervals } from './start-orders';
 import { withVariation } from './variation';
 import type { Variation } from './variation';
 
@@ -21,7 +22,7 @@ export interface ShrinkResult {
   readonly faults: readonly SearchFault[];
   /** Indices of the required workload operations, in file order. */
   readonly operations: readonly number[];
-  /** Set if the failure needs another seed or other operation times. `moved` lists these operations. */
+  /** Set if the failure needs another seed, a longer run or other operation times. `moved` lists these operations. */
   readonly variation?: Variation;
   readonly moved?: readonly WorkloadItem[];
   readonly runs: number;
@@ -75,7 +76,7 @@ export function startShrinking(
       const { faults, operations } = best;
       const { workload } = withVariation(original, best.variation).world;
       const moved = operations.flatMap((i) => (best.variation.timesUs?.[i] === undefined ? [] : [workload[i]!]));
-      const isNeeded = moved.length > 0 || best.variation.seed !== undefined;
+      const isNeeded = moved.length > 0 || best.variation.seed !== undefined || best.variation.untilUs !== undefined;
       return {
         faults,
         operations,
@@ -114,6 +115,8 @@ export function startShrinking(
       yield* attempt({ variation: { ...best.variation, timesUs } });
     }
     if (best.variation.seed !== undefined) yield* attempt({ variation: { timesUs: best.variation.timesUs } });
+    const { untilUs, ...shorter } = best.variation;
+    if (untilUs !== undefined) yield* attempt({ variation: shorter });
   }
 
   function* findNeighbor(): Generator<void, boolean, void> {
@@ -137,7 +140,7 @@ export function startShrinking(
     for (let i = 0; i < best.faults.length; i++)
       for (const field of TIME_FIELDS) {
         const us = (best.faults[i] as { readonly [field: string]: unknown })[field];
-        if (typeof us === 'number') yield* round(us, (value) => tryReplace(i, { ...best.faults[i]!, [field]: value }));
+        if (typeof us === 'number') yield* round(us, (value) => tryReplace(i, withTime(best.faults[i]!, field, value)));
       }
     for (const [item, us] of Object.entries(best.variation.timesUs ?? {}))
       yield* round(us, (value) =>
@@ -158,6 +161,8 @@ export function startShrinking(
   /** Keeps the change if the goal is still violated. */
   function* attempt(change: Partial<Candidate>): Generator<void, boolean, void> {
     const candidate = { ...best, ...change };
+    const isOrdered = (each: Candidate): boolean => keepsIntervals(original.world.workload, each.variation);
+    if (bounds?.variesStarts === true && isOrdered(best) && !isOrdered(candidate)) return false;
     const scenario = goal.property.kind === 'error' ? original : withoutLines(original);
     const { world } = withVariation(scenario, candidate.variation);
     const workload = candidate.operations.map((at) => world.workload[at]!);
@@ -190,6 +195,13 @@ function* round(us: number, attempt: (us: number) => Generator<void, boolean, vo
       if (yield* attempt(value)) return;
     }
   }
+}
+
+/** A crash that moves still loses the messages of the same step. */
+function withTime(fault: SearchFault, field: (typeof TIME_FIELDS)[number], us: number): SearchFault {
+  if (field === 'atUs' && fault.kind === 'crash' && 'atUs' in fault && fault.loseSentUs !== undefined)
+    return { ...fault, atUs: us, loseSentUs: Math.max(1, fault.loseSentUs + us - fault.atUs) };
+  return { ...fault, [field]: us };
 }
 
 const TIME_FIELDS = ['atUs', 'restartUs', 'untilUs', 'forUs', 'byUs', 'afterUs', 'restartAfterUs'] as const;

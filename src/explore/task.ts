@@ -8,9 +8,12 @@ import type { DeepTask, RunProfile } from './deep/deep-search';
 import type { Goal } from './goal';
 import { createCoverageRecorder, searchGroup } from './group-search';
 import type { GroupTask, TaskCoverage } from './group-search';
+import { lengthForActivity, lengthForWaits } from './run-length';
 import type { SearchFault } from './search-fault';
+import { orderKey, otherStarts } from './start-orders';
 import { createTrials, trialFailed, withoutLines } from './try-run';
 import type { TrialResult } from './try-run';
+import { isVaried, withVariation } from './variation';
 import type { Variation } from './variation';
 
 /** The survey is the first task. It runs the scenario without added faults. */
@@ -23,6 +26,11 @@ export interface TaskResult {
   readonly survey?: Survey;
   readonly seen?: TaskCoverage;
   readonly observations?: Observations;
+  /** The start order of the task's run and those next to it, by their `orderKey`. */
+  readonly starts?: { readonly own: string; readonly others: ReadonlyMap<string, Variation> };
+  /** The length of the run that the timers of the code need. */
+  readonly neededUs?: number;
+  readonly isTruncated?: true;
 }
 
 export interface Survey {
@@ -54,8 +62,9 @@ export interface TaskJob {
 const SURVEY_SAMPLE = 50;
 
 export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bounds, task: Task): TaskJob {
-  const scenario = withoutLines(original);
-  const trials = createTrials(original, goals);
+  const varied = task.kind === 'group' ? withVariation(original, task.variation) : original;
+  const scenario = withoutLines(varied);
+  const trials = createTrials(varied, goals);
   const work = perform();
   let outcome: Omit<TaskResult, 'schedules'> = {};
   return {
@@ -72,7 +81,7 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       return trials.count;
     },
     get result() {
-      return { schedules: trials.count, ...outcome };
+      return { schedules: trials.count, ...(trials.isTruncated && { isTruncated: true as const }), ...outcome };
     },
   };
 
@@ -86,9 +95,42 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       const trial = yield* searchDeeply(scenario, goals, bounds, task, trials, observations);
       return trial === undefined ? { observations } : failureOf(trial);
     }
-    const recorder = task.isLast ? undefined : createCoverageRecorder();
-    const trial = yield* searchGroup(scenario, trials, bounds, task, recorder);
-    return trial === undefined ? { ...(recorder && { seen: recorder.seen }) } : failureOf(trial);
+    return yield* performGroup(task);
+  }
+
+  function* performGroup(group: GroupTask): Generator<void, typeof outcome, void> {
+    const { faults, variation, part, isLast } = group;
+    const failed = (trial: TrialResult): typeof outcome =>
+      failureOf({ ...(isVaried(variation) && { variation }), ...trial });
+    // Only the scenario's own timing extends the run under faults, because exponential backoff has no longest timer.
+    const measuresFaults = bounds.extendsRun === true && faults.length === 0 && !isVaried(variation);
+    let neededUs = 0;
+    let starts: TaskResult['starts'];
+    if (faults.length === 0 && part === 0 && (bounds.extendsRun === true || bounds.variesStarts === true)) {
+      const own = trials.run([]);
+      if (trialFailed(own)) return failed(own);
+      if (bounds.extendsRun === true) neededUs = lengthForWaits(own.trace);
+      if (measuresFaults) neededUs = Math.max(neededUs, lengthForActivity(scenario, own.trace));
+      const keyOf = ({ trace }: TrialResult): string => orderKey(trace, scenario.world.untilUs, bounds);
+      const others = new Map<string, Variation>();
+      for (const trial of bounds.variesStarts === true ? otherStarts(original, variation, trials, bounds) : []) {
+        yield;
+        if (trialFailed(trial)) return failed(trial);
+        const key = keyOf(trial);
+        if (!others.has(key)) others.set(key, trial.variation!);
+      }
+      starts = { own: keyOf(own), others };
+    }
+    const recorder = isLast ? undefined : createCoverageRecorder();
+    const trial = yield* searchGroup(scenario, trials, bounds, group, recorder, (trace) => {
+      if (measuresFaults) neededUs = Math.max(neededUs, lengthForWaits(trace));
+    });
+    if (trial !== undefined) return failed(trial);
+    return {
+      ...(recorder && { seen: recorder.seen }),
+      ...(starts && { starts }),
+      ...(neededUs > scenario.world.untilUs && { neededUs }),
+    };
   }
 
   function failureOf({ faults, variation, broken, defect }: TrialResult): typeof outcome {

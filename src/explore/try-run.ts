@@ -29,6 +29,7 @@ export interface TrialResult {
   readonly defect?: string;
   /** The error in user-written code, if `NO_ERROR` is violated. */
   readonly error?: CodeProblem;
+  readonly isTruncated?: true;
 }
 
 /** Runs trials of one scenario and counts them. */
@@ -41,6 +42,8 @@ export interface Trials {
   /** Calls `finish`, which advances a run, and checks that run with its final schedule. It need not have ended. */
   follow(finish: () => void, run: FollowedRun): TrialResult;
   readonly count: number;
+  /** Whether a checked run has stopped at a limit of the scenario, so that its rest is unknown. */
+  readonly isTruncated: boolean;
 }
 
 export interface Prefix {
@@ -72,14 +75,17 @@ export function createTrials(original: Scenario, goals: readonly Goal[]): Trials
   const header = headerOf(scenario);
   let options: WorldOptions = {};
   let count = 0;
+  let isTruncated = false;
   const run = (faults: readonly SearchFault[], checked: readonly Goal[], start?: World): TrialResult => {
     const trial = finishRun(scenario, faults, checked, header, (spec) => start ?? createWorld(spec, options));
     options = { events: trial.trace.length + SPARE_EVENTS };
+    isTruncated ||= checked.length > 0 && trial.isTruncated === true;
     return trial;
   };
   const safetyGoals = goals.filter(({ needsEnd }) => !needsEnd);
   // A goal about the end can rely on the times of operations, such as a last read after all faults.
-  const goalsFor = ({ timesUs }: Variation = {}): readonly Goal[] => (timesUs === undefined ? goals : safetyGoals);
+  const goalsFor = ({ timesUs }: Variation = {}): readonly Goal[] =>
+    timesUs === undefined || original.explore?.startTimes === 'any' ? goals : safetyGoals;
   /** A run that has been forked or amended proves no failure, so a failure is repeated from the start. */
   const confirmed = (trial: TrialResult, variation?: Variation): TrialResult => {
     if (!trialFailed(trial)) return trial;
@@ -123,6 +129,9 @@ export function createTrials(original: Scenario, goals: readonly Goal[]): Trials
         checkGoals(varied, schedule.faults, checked, world, traceOf(header, world.log)),
         schedule.variation,
       );
+    },
+    get isTruncated() {
+      return isTruncated;
     },
     get count() {
       return count;
@@ -179,7 +188,7 @@ function checkGoals(
     if (event < 0 || startsTooLate(scenario, faults, trace) || holdsInLongerRun(world, goal)) continue;
     return { faults, trace, broken: { goal, event } };
   }
-  return { faults, trace };
+  return world.over?.reason === 'limit' ? { faults, trace, isTruncated: true } : { faults, trace };
 }
 
 export function withFaults(scenario: Scenario, faults: readonly SearchFault[]): Scenario {

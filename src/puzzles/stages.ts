@@ -61,7 +61,7 @@ export function loadStage({ puzzle, originals, files, model, answer }: Submissio
     text,
     files: stageFiles,
     scenario,
-    bounds: { ...boundsOf(scenario), isSystematic: true, restartAfterUs: RESTART_AFTER_US },
+    bounds: { ...boundsOf(scenario), isSystematic: true, refinesEnds: undefined, restartAfterUs: RESTART_AFTER_US },
     goals: puzzle.permanentFaults ? goals.map((goal) => ({ ...goal, needsEnd: false })) : goals,
     randomGoals: goals,
     faultFreeGoals: events.filter(({ count }) => count !== 0).map(goalOf),

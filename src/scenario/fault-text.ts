@@ -36,8 +36,9 @@ export function faultText(fault: FaultSpec, { withoutStart, message }: FaultWord
       return `${message ?? messageRuleText(fault)} is duplicated${later}`;
     }
     case 'crash': {
+      const unsent = (fault.loseSentUs ?? 0) > 0 ? ', before its last messages leave' : '';
       if ('atUs' in fault)
-        return `${node} crashes${start}${restartText(fault.restartUs && fault.restartUs - fault.atUs)}`;
+        return `${node} crashes${start}${unsent}${restartText(fault.restartUs && fault.restartUs - fault.atUs)}`;
       const trigger = withoutStart === true ? '' : ` ${fault.on} ${eventRuleText(fault.event)}`;
       return `${node} crashes${trigger}${restartText(fault.restartAfterUs)}`;
     }

@@ -60,6 +60,12 @@ export const STARTERS: readonly Starter[] = [
       deduplication, at-least-once delivery, at-most-once delivery, exactly-once, duplicate message, message queue,
       lost message, RabbitMQ, SQS, дедупликация, дубли сообщений, очередь сообщений`),
   },
+  {
+    id: 'cache-aside',
+    summary: 'A reader races with a writer, and fills the cache with a stale value.',
+    terms: termsOf(`cache-aside, look-aside cache, кэш-асайд`),
+    related: termsOf(`cache invalidation, stale cache, stale set, Redis, Memcached, инвалидация кэша, устаревший кэш`),
+  },
 ];
 
 export function findStarter(id: unknown): Starter | undefined {

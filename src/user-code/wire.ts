@@ -14,8 +14,7 @@ export type Tagged =
   | readonly ['node', string, string]
   | readonly ['undefined'];
 
-/** The key of the id that pairs a response with its request, in the body of both. */
-export const REQUEST_ID = '#';
+export { REQUEST_ID } from '../kernel/api/user-code';
 /** The id includes the incarnation, so that a response from before a crash matches no later request. */
 export function requestId(incarnation: number, wait: number): number | string {
   return incarnation === 1 ? wait : `${incarnation}.${wait}`;

@@ -54,7 +54,7 @@ const allowed = [
   /^docs\/[\w-]+\.md$/,
   /^media\/notes\/glossary\.md$/,
   /^media\/puzzles\/[\w-]+\/[\w.-]+\.(ts|scenario\.yaml)$/,
-  /^media\/starters\/\w+\.(ts|scenario\.yaml)$/,
+  /^media\/starters\/[\w-]+\.(ts|scenario\.yaml)$/,
   /^media\/preview\/[\w-]+\.css$/,
   /^media\/walkthrough\/[\w-]+\.(md|svg|png)$/,
   /^media\/icons\/[\w-]+\.(svg|png)$/,

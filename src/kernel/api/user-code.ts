@@ -46,3 +46,6 @@ export interface UserCodeContext<M = unknown> extends Context {
   /** Reports a likely mistake, once per line. It is not in the trace. */
   warn(warning: CodeProblem): void;
 }
+
+/** The key of the id that pairs a response with its request, in the body of both. */
+export const REQUEST_ID = '#';

@@ -1,0 +1,15 @@
+faultline: 1
+title: "Cache-aside: the cache must not stay stale"
+model: ./cache-aside.ts
+workload:
+  - { at: 0ms, client: reader, op: read }
+  - { at: 100ms, client: writer, op: write, args: { price: 12 } }
+until: 2s
+explore: # After each edit, a search tries these faults on every rule.
+  faults: 1
+  only: [lose, delay, duplicate, crash]
+  nodes: all # Clients can crash too.
+  startTimes: any # Operations start in every order.
+  extendRun: true # The search goes past "until" for a late timer.
+notes:
+  - see: ch5/caches-in-two-regions#leases

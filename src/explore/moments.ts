@@ -1,0 +1,135 @@
+/** Finds the times in a run at which the start or the end of a fault can make a difference. */
+import type { Plain } from '../base/plain';
+import { REQUEST_ID } from '../kernel/api/user-code';
+import { KIND } from '../kernel/event';
+import type { EventDetails, Trace } from '../trace/trace';
+
+/** Event kinds at which a node takes a step, and so can observe a change in timing. */
+export const STEP_KINDS: ReadonlySet<number> = new Set([KIND.deliver, KIND.timer, KIND.invoke]);
+/** Event kinds whose order a rule can observe, even across nodes. */
+export const OBSERVABLE_KINDS: ReadonlySet<number> = new Set([KIND.state, KIND.invoke, KIND.return, KIND.disk]);
+
+/** The iterations at the start of an idle loop that do not count as repetitions. */
+const FIRST_ITERATIONS = 2;
+/** A larger distance from a clock reading suggests that a number is not a time. */
+const MAX_DEADLINE_US = 7 * 24 * 3_600_000_000;
+
+interface Deadline {
+  /** The event that stores or sends the deadline. */
+  readonly event: number;
+  readonly dueUs: number;
+}
+
+/** Returns the numbers that user code stores or sends after it has read its clock, if they can be future readings. */
+export function deadlinesOf(trace: Trace): Deadline[] {
+  const deadlines = new Map<number, Deadline>();
+  const clockOffsetsUs = new Map<number, number>();
+  for (let event = 0; event < trace.length; event++) {
+    const [kind, lane, nowUs] = [trace.kind[event], trace.node[event]!, trace.t[event]!];
+    if (kind === KIND.clock)
+      clockOffsetsUs.set(lane, Number((trace.detail(event) as EventDetails['clock']).reading) - nowUs);
+    const offsetUs = clockOffsetsUs.get(lane);
+    if (offsetUs === undefined) continue;
+    for (const ms of numbersIn(payloadOf(trace, event))) {
+      const dueUs = Math.round(ms * 1000 - offsetUs);
+      const isFuture = dueUs > nowUs && dueUs - nowUs <= MAX_DEADLINE_US;
+      if (isFuture && !deadlines.has(dueUs)) deadlines.set(dueUs, { event, dueUs });
+    }
+  }
+  return [...deadlines.values()];
+}
+
+/** Returns the due time of each timer, even if the run cancels it or ends before it. */
+export function timersOf(trace: Trace): Deadline[] {
+  const timers: Deadline[] = [];
+  for (let event = 0; event < trace.length; event++)
+    if (trace.kind[event] === KIND['timer-set'])
+      timers.push({ event, dueUs: (trace.detail(event) as EventDetails['timer-set']).due });
+  return timers;
+}
+
+function numbersIn(value: Plain | undefined): number[] {
+  if (typeof value === 'number') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(numbersIn) : [];
+}
+
+/** Returns the data that an event stores, sends or returns, without the ID of a request. */
+export function payloadOf(trace: Trace, event: number): Plain | undefined {
+  const kind = trace.kind[event];
+  if (kind === KIND.state) return (trace.detail(event) as EventDetails['state']).set;
+  if (kind === KIND.return) return (trace.detail(event) as EventDetails['return']).result;
+  if (kind !== KIND.send) return undefined;
+  const { [REQUEST_ID]: _, ...body } = (trace.detail(event) as EventDetails['send']).body;
+  return body;
+}
+
+/** Identifies an event across runs, without its time and its data. */
+export function eventKey(trace: Trace, event: number): string {
+  return `${trace.node[event]} ${trace.kind[event]} ${trace.labels[trace.label[event]!]}`;
+}
+
+const repetitionCache = new WeakMap<Trace, Uint8Array>();
+
+/**
+ * Marks the events of an idle loop in a finished run: retries or polls that send the same messages while no node changes
+ * its state. The first iterations are not marked, nor is the last one before anything else happens.
+ */
+export function repetitionsOf(trace: Trace): Uint8Array {
+  const cached = repetitionCache.get(trace);
+  if (cached !== undefined) return cached;
+  const marks = new Uint8Array(trace.length);
+  const known = new Set<string>();
+  const loop = new Map<string, { readonly count: number; readonly last: number }>();
+  for (let event = 0; event < trace.length; event++) {
+    const kind = trace.kind[event]!;
+    const key = eventKey(trace, event) + (kind === KIND.send ? JSON.stringify(payloadOf(trace, event)) : '');
+    if (OBSERVABLE_KINDS.has(kind) || (kind === KIND.send && !known.has(key))) {
+      for (const { last } of loop.values()) marks[last] = 0;
+      loop.clear();
+      known.add(key);
+    }
+    const count = (loop.get(key)?.count ?? 0) + 1;
+    loop.set(key, { count, last: event });
+    if (count > FIRST_ITERATIONS && hasTimerLoop(event)) marks[event] = 1;
+  }
+  repetitionCache.set(trace, marks);
+  return marks;
+
+  /** Equal messages of a broadcast are no loop, so a repetition must go back to a repeated timer. */
+  function hasTimerLoop(event: number): boolean {
+    return trace.kind[event] === KIND.timer || marks[trace.cause[event]!] === 1;
+  }
+}
+
+/** Pseudo-lanes for events whose order matters across nodes. */
+const [RULES, CLOCKS] = [-1, -2];
+
+/**
+ * Returns the smallest delay of some events, and of all that they cause, that changes the order of the run: one of them
+ * passes another step or timer of its node, a deadline, or an event that a rule observes. Infinity if there is none.
+ */
+export function delayToNextOrder(trace: Trace, isDelayed: (event: number) => boolean): number {
+  const repetitions = repetitionsOf(trace);
+  const delayed = new Uint8Array(trace.length);
+  const points: { readonly lane: number; readonly us: number; readonly event: number }[] = [];
+  for (let event = 0; event < trace.length; event++) {
+    if (isDelayed(event) || delayed[trace.cause[event]!] === 1) delayed[event] = 1;
+    const [kind, us] = [trace.kind[event]!, trace.t[event]!];
+    if (STEP_KINDS.has(kind)) points.push({ lane: trace.node[event]!, us, event });
+    if (OBSERVABLE_KINDS.has(kind)) points.push({ lane: RULES, us, event });
+    if (kind === KIND.clock && delayed[event] === 1) points.push({ lane: CLOCKS, us, event });
+  }
+  for (const { event, dueUs } of timersOf(trace))
+    if (delayed[event] === 0) points.push({ lane: trace.node[event]!, us: dueUs, event });
+  for (const { event, dueUs } of deadlinesOf(trace))
+    if (delayed[event] === 0) points.push({ lane: CLOCKS, us: dueUs, event });
+  points.sort((a, b) => a.us - b.us || delayed[b.event]! - delayed[a.event]!);
+  const lastDelayedUs = new Map<number, number>();
+  let smallestUs = Infinity;
+  for (const { lane, us, event } of points) {
+    if (repetitions[event] === 1) continue;
+    if (delayed[event] === 1) lastDelayedUs.set(lane, us);
+    else smallestUs = Math.min(smallestUs, us + 1 - (lastDelayedUs.get(lane) ?? -Infinity));
+  }
+  return smallestUs;
+}
