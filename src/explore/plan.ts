@@ -11,6 +11,7 @@ import type { DeepTask } from './deep/deep-search';
 import { NO_ERROR } from './goal';
 import type { Goal } from './goal';
 import { Levels, SCHEDULES_PER_TASK } from './levels';
+import type { LimitWarning } from './limit-warnings';
 import { Random } from './random';
 import type { SearchFault } from './search-fault';
 import type { Survey, Task, TaskResult } from './task';
@@ -44,6 +45,9 @@ export interface Progress {
   readonly extendedUs?: number | undefined;
   /** A run has stopped at one of the scenario's `limits`, so the search cannot be complete. */
   readonly isTruncated?: boolean;
+  /** Whether the limits allow any fault, and the activity that lies outside them. */
+  readonly hasCandidates: boolean;
+  readonly warnings: readonly LimitWarning[];
 }
 
 export interface NumberedTask {
@@ -79,6 +83,8 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   let schedules = 0;
   let randomSchedules = 0;
   let isTruncated = false;
+  let hasCandidates = false;
+  let warnings: readonly LimitWarning[] = [];
   let found: SearchFailure | undefined;
   const isDone = (): boolean => found !== undefined || merged === created;
 
@@ -97,7 +103,18 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
     },
     get progress() {
       const { faults = 1, share = 0, complete = 0, isFull = false, extendedUs } = mix?.levels ?? {};
-      return { faults, share, complete, isFull, extendedUs, isTruncated, schedules, randomSchedules };
+      return {
+        faults,
+        share,
+        complete,
+        isFull,
+        extendedUs,
+        isTruncated,
+        schedules,
+        randomSchedules,
+        hasCandidates: hasCandidates || extendedUs !== undefined,
+        warnings: warnings.filter(({ neededUs = Infinity }) => neededUs >= (extendedUs ?? 0)),
+      };
     },
     get found() {
       return found;
@@ -105,6 +122,8 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   };
 
   function merge(task: Task, result: TaskResult): void {
+    hasCandidates ||= (result.survey?.candidates ?? 0) > 0;
+    warnings = result.warnings ?? warnings;
     schedules += result.schedules;
     if (task.kind === 'deep') randomSchedules += result.schedules;
     else isTruncated ||= result.isTruncated === true;

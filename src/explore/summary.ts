@@ -2,11 +2,11 @@
 import { countText, grouped } from '../base/count';
 import { formatTime } from '../base/time';
 import { searchFaultText } from './describe-fault';
-import { isErrorGoal } from './goal';
 import type { Goal } from './goal';
 import type { SearchFailure, Progress } from './plan';
 import type { InterleavingJob } from './interleavings';
 import type { ShrinkResult } from './shrink';
+import type { Variation } from './variation';
 
 export type SearchEnding = 'complete' | 'stopped';
 
@@ -15,7 +15,7 @@ export function searchProgressText(progress: Progress): string {
 }
 
 /** The id of a linearizability goal names its data type, such as `register`. */
-function goalName({ id, property }: Goal): string {
+export function goalName({ id, property }: Goal): string {
   return property.kind === 'order' ? 'linearizability' : property.kind === 'error' ? 'the code' : id;
 }
 
@@ -23,16 +23,11 @@ export function violationText(goal: Goal): string {
   return `${goalName(goal)} is ${goal.property.kind === 'order' ? 'violated' : 'broken'}`;
 }
 
-export function nothingFoundText(goals: readonly Goal[], progress: Progress, ending: SearchEnding): string {
-  const { schedules, randomSchedules, complete, isFull } = progress;
-  if (ending === 'stopped') {
-    const memory = isFull ? ' The exhaustive search reached its memory limit.' : '';
-    return `Unfinished: stopped after ${countText(schedules, 'schedule')}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
-  }
-  const goalNames = goals.length > 1 ? `any of ${goals.map(goalName).join(', ')}` : goalName(goals[0]!);
-  const random = randomSchedules === 0 ? '' : ` Nor did ${countText(randomSchedules, 'random schedule')}.`;
-  const noRule = goals.every(isErrorGoal) ? 'The code exports no rule in “always” or “atEnd”. ' : '';
-  return `${noRule}No schedule with up to ${countText(complete, 'fault')} breaks ${goalNames} (${grouped(schedules - randomSchedules)} tried; moments between the same two steps count once).${random}`;
+export function unfinishedText(progress: Progress): string {
+  if (progress.isTruncated === true)
+    return 'Unfinished: a run stopped at one of the scenario’s `limits`, so a failure is still possible.';
+  const memory = progress.isFull ? ' The exhaustive search reached its memory limit.' : '';
+  return `Unfinished: stopped after ${countText(progress.schedules, 'schedule')}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
 }
 
 /** `Tried all single faults, about 2 % of the pairs and 500 random schedules`. */
@@ -55,7 +50,8 @@ export function shrinkingText({ goal, faults }: SearchFailure): string {
 export function searchFailureText({ goal, defect, complete, schedules }: SearchFailure, shrunk: ShrinkResult): string {
   if (defect !== undefined) return `This is a bug in the model, not in the protocol: ${defect}`;
   const count = shrunk.faults.length;
-  const timing = shrunk.variation === undefined ? '' : `, with ${variationText(shrunk)}`;
+  const timing =
+    shrunk.variation === undefined ? '' : `, with ${variationText(shrunk.variation, (shrunk.moved ?? []).length > 0)}`;
   if (shrunk.error !== undefined) {
     const { location, message } = shrunk.error;
     const faults = count === 0 ? 'without any further fault' : `with ${countText(count, 'fault')}`;
@@ -69,15 +65,20 @@ export function searchFailureText({ goal, defect, complete, schedules }: SearchF
   return `${violationText(goal!)} by ${countText(count, 'fault')}${timing}.${fewer}`;
 }
 
-function variationText({ variation, moved = [] }: ShrinkResult): string {
-  if (moved.length === 0) return 'another seed';
-  return variation?.seed === undefined ? 'other operation times' : 'another seed and other operation times';
+export function variationText({ seed, untilUs, timesUs }: Variation, hasMoved = timesUs !== undefined): string {
+  const changes = [
+    ...(seed === undefined ? [] : ['another seed']),
+    ...(hasMoved || (seed ?? untilUs) === undefined ? ['other operation times'] : []),
+    ...(untilUs === undefined ? [] : ['a longer run']),
+  ];
+  return changes.join(' and ');
 }
 
 /** Describes each difference between the failing run and the scenario. Empty if the scenario's own run fails. */
 export function faultSentences({ faults, variation, moved = [] }: ShrinkResult): string[] {
   return [
     ...(variation?.seed === undefined ? [] : [`the seed is ${variation.seed}`]),
+    ...(variation?.untilUs === undefined ? [] : [`the run lasts ${formatTime(variation.untilUs)}`]),
     ...moved.map(({ atUs, client, op }) => `${client} calls ${op} at ${formatTime(atUs)}`),
     ...faults.map(searchFaultText),
   ];

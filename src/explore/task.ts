@@ -9,6 +9,8 @@ import type { Goal } from './goal';
 import { createCoverageRecorder, searchGroup } from './group-search';
 import type { GroupTask, TaskCoverage } from './group-search';
 import { lengthForActivity, lengthForWaits } from './run-length';
+import { limitWarnings } from './limit-warnings';
+import type { LimitWarning } from './limit-warnings';
 import type { SearchFault } from './search-fault';
 import { orderKey, otherStarts } from './start-orders';
 import { createTrials, trialFailed, withoutLines } from './try-run';
@@ -24,6 +26,7 @@ export interface TaskResult {
   readonly schedules: number;
   readonly broken?: Counterexample;
   readonly survey?: Survey;
+  readonly warnings?: readonly LimitWarning[];
   readonly seen?: TaskCoverage;
   readonly observations?: Observations;
   /** The start order of the task's run and those next to it, by their `orderKey`. */
@@ -88,7 +91,9 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
   function* perform(): Generator<void, typeof outcome, void> {
     if (task.kind === 'survey') {
       const trial = trials.run([]);
-      return trialFailed(trial) ? failureOf(trial) : { survey: surveyOf(trial) };
+      return trialFailed(trial)
+        ? failureOf(trial)
+        : { survey: surveyOf(trial), warnings: limitWarnings(scenario, goals, bounds, trial.trace) };
     }
     if (task.kind === 'deep') {
       const observations: Observations = { walks: 0, features: new Map(), shapes: [], witnesses: new Map() };

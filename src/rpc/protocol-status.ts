@@ -17,12 +17,15 @@ export interface BlockedStatus {
 
 export interface VerdictStatus {
   /**
-   * A complete search without a failure is `passed`, or `no-rule` if it could find only errors. For a puzzle it is
+   * A complete search without a failure is `passed`, or `warning` if its limits omit activity. For a puzzle it is
    * `solved`, or `modified` if that was edited.
    */
-  readonly state: 'checking' | 'stopped' | 'failed' | 'passed' | 'no-rule' | 'solved' | 'modified';
-  /** One line that states what was tried. */
+  readonly state: 'checking' | 'stopped' | 'failed' | 'passed' | 'warning' | 'solved' | 'modified';
   readonly text: string;
+  /** What the search has tried and omitted, and after a failure the verdicts of the other rules. */
+  readonly details?: string;
+  /** The label of the button that widens the search. */
+  readonly offer?: string | undefined;
 }
 
 export interface PuzzleStatus {
@@ -49,6 +52,7 @@ export type ProtocolAction =
   | 'showOwnRun'
   | 'openTableRun'
   | 'saveFailingRun'
+  | 'widenSearch'
   | 'stop'
   | 'restart'
   | 'nextHint'

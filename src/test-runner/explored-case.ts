@@ -3,11 +3,13 @@ import { boundsOf } from '../explore/choices';
 import { counterexampleText } from '../explore/counterexample';
 import type { SourceScenario } from '../explore/counterexample';
 import { goalsOf } from '../explore/goal';
+import { searchOtherRules } from '../explore/other-rules';
 import type { SearchFailure } from '../explore/plan';
 import { search, shrink } from '../explore/search';
 import type { SearchDriver } from '../explore/search';
 import type { ShrinkResult } from '../explore/shrink';
-import { faultSentences, searchFailureText, nothingFoundText } from '../explore/summary';
+import { faultSentences, searchFailureText } from '../explore/summary';
+import { searchVerdict, verdictLines } from '../explore/verdict';
 import type { TestCase } from './test-scenario';
 
 export const EXPLORE_TIMEOUT_SECONDS = 10;
@@ -25,8 +27,9 @@ const minimizeHere: Minimize = async (source, found, driver) => {
   return { shrunk, file: found.goal && counterexampleText(source, shrunk, found.goal) };
 };
 
+/** `fileText` gives a warning its line number, if `text` has overrides that the file lacks. */
 export async function exploredCase(
-  origin: Omit<SourceScenario, 'withoutFaults'>,
+  origin: Omit<SourceScenario, 'withoutFaults'> & { readonly fileText?: string },
   driver: SearchDriver,
   minimize = minimizeHere,
 ): Promise<TestCase & { readonly message: string }> {
@@ -35,21 +38,29 @@ export async function exploredCase(
   if (withoutFaults) return { text, outcome: 'skipped', message: 'The scenario already shows a failure.' };
   if (goals.length === 0)
     return { text, outcome: 'skipped', message: 'The scenario has no expectation that can fail.' };
-  const { ending, found, progress } = await search(scenario, goals, boundsOf(scenario), driver);
-  if (found === undefined)
-    return {
-      text,
-      outcome: ending === 'complete' ? 'passed' : 'skipped',
-      ...(ending === 'stopped' && { isUnfinished: true }),
-      message: nothingFoundText(goals, progress, ending),
-    };
+  const bounds = boundsOf(scenario);
+  const { found, ...result } = await search(scenario, goals, bounds, driver);
+  const searched = { scenario, text: origin.fileText ?? origin.text };
+  if (found === undefined) {
+    const verdict = searchVerdict(searched, goals, bounds, result);
+    const message = verdictLines(verdict).join('\n');
+    return verdict.state === 'stopped'
+      ? { text, outcome: 'skipped', isUnfinished: true, message }
+      : { text, outcome: 'passed', search: verdict.state, message };
+  }
+  const others = await searchOtherRules(searched, goals, found, driver);
   const { shrunk, file } = await minimize({ ...origin, withoutFaults }, found, driver);
   return {
     text,
     outcome: 'failed',
     message: [
       searchFailureText(found, shrunk),
-      ...(file === undefined ? faultSentences(shrunk) : ['This scenario shows it:', file.trimEnd()]),
+      ...(file === undefined ? faultSentences(shrunk) : []),
+      ...others.summary,
+      ...others.details,
+      ...(file === undefined
+        ? []
+        : [`This scenario shows ${others.summary.length > 0 ? 'the first failure' : 'it'}:`, file.trimEnd()]),
     ].join('\n'),
   };
 }

@@ -29,12 +29,12 @@ function planLine(count: number): string {
 }
 
 function caseLines(
-  { text, outcome, message, place: location, event, seed, past }: ReportedCase,
+  { text, outcome, message, place: location, event, seed, past, search }: ReportedCase,
   number: number,
 ): string[] {
   const head = `${outcome === 'failed' ? 'not ok' : 'ok'} ${number} - ${escapeTap(text)}`;
   if (outcome === 'skipped') return [`${head} # SKIP ${oneLine(message ?? '')}`];
-  if (outcome === 'passed') return [head];
+  if (outcome === 'passed') return search === undefined ? [head] : [head, ...yaml({ message })];
   const [, file, line] = /^(.*):(\d+)$/.exec(location)!;
   return [
     head,

@@ -26,6 +26,8 @@ export interface TestCase {
   readonly at?: Span;
   /** The case is skipped because its search reached the time limit. */
   readonly isUnfinished?: true;
+  /** The verdict of a complete search without a failure. `message` then says what was tried. */
+  readonly search?: 'passed' | 'warning';
   readonly outcome: 'passed' | 'failed' | 'skipped';
   /** The reason that the case failed or was skipped. */
   readonly message?: string;

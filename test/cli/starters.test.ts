@@ -41,14 +41,14 @@ describe('a starter', { tags: 'slow' }, () => {
     const scenario = file(`my-${id}/only.scenario.yaml`, `${read(scenarioOf(id))}expect: [{ holds: ${rule} }]\n`);
     const options = ['--faults', '2', '--require-complete', ...enabled([...params, remedy])];
     const { status, out } = await faultline('explore', scenario, ...options);
-    expect([status, out]).toEqual([0, expect.stringContaining(`No schedule with up to 2 faults breaks ${rule}`)]);
+    expect([status, out]).toEqual([0, expect.stringMatching(`^${rule} holds in .* with up to 2 faults`)]);
   });
 
   it.each(IDS)('%s keeps both rules under two faults with all its remedies', async (id) => {
     const remedies = FAILURES.flatMap(([starter, , , , remedy]) => (starter === id ? [remedy] : []));
     const options = ['--faults', '2', '--require-complete', ...enabled(remedies)];
     const { status, out } = await faultline('explore', scenarioOf(id), ...options);
-    expect([status, out]).toEqual([0, expect.stringMatching(/^No schedule .*at-most-once, .*at-least-once/)]);
+    expect([status, out]).toEqual([0, expect.stringMatching(/^\S+ (?:holds|and \S+ hold) in .* with up to 2 faults/)]);
   });
 
   it('outbox warns that removing the outbox loses the event again', async () => {

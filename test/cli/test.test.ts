@@ -49,6 +49,18 @@ test('--explore reports a counterexample as a failure and prints its scenario', 
   expect(out).toContain('\n          - lose: { type: Reply, from: shop, to: alice, nth: 1 }\n');
 });
 
+test('a search that omits activity warns with the line to change, and exits with 0', async () => {
+  const text = `${charge('holds: charged-at-most-once')}explore: { faults: 1, only: [lose], until: 1ms }`;
+  const [name, line] = [file('limited.scenario.yaml', text), text.split('\n').length];
+  const tested = await faultline('test', name, '--explore');
+  expect([tested.status, tested.out]).toEqual([0, expect.stringMatching(`^WARN .*\\n +Warning: .*line ${line}`)]);
+  const explored = await faultline('explore', name, '--json', '--seed=2');
+  expect([explored.status, JSON.parse(explored.out)]).toMatchObject([
+    0,
+    { verdict: 'passed', tried: ['lost messages'], warnings: [{ key: 'explore.until', line }] },
+  ]);
+});
+
 test.each([
   ['transfer-record-only', '--orders'],
   ['cache-remote-marker', '--only=crash'],

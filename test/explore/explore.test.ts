@@ -15,7 +15,7 @@ import type { TaskResult } from '../../src/explore/task';
 import { search as searchToEnd, shrink } from '../../src/explore/search';
 import { serveSearch } from '../../src/explore/threads';
 import type { Thread } from '../../src/explore/threads';
-import { nothingFoundText, searchProgressText } from '../../src/explore/summary';
+import { searchProgressText, unfinishedText } from '../../src/explore/summary';
 import { tryRun, withFaults } from '../../src/explore/try-run';
 import type { FaultSpec } from '../../src/kernel/api/spec';
 import { MODELS } from '../../src/models/registry';
@@ -355,13 +355,9 @@ describe('search bounds and progress', () => {
     `faultline: 1\ntitle: One charge\nmodel: request-reply\nparams: { idempotencyKey: true }\nworkload: [ { at: 0ms, client: alice, op: charge } ]\nuntil: 1s\nexpect: [ ${expectation} ]\n`;
 
   test('describes how much was searched', () => {
-    const { exploring, goals } = explore(searchOf(charge('holds: charged-at-most-once'), 1), 1_000);
-    expect(nothingFoundText(goals, exploring.progress, 'complete')).toMatch(
-      /^No schedule with up to 1 fault breaks charged-at-most-once \(\d+ tried; /,
-    );
     const stopped = searchOf(charge('holds: charged-at-most-once'));
     stopped.exploring.advance(5);
-    expect(nothingFoundText(goals, stopped.exploring.progress, 'stopped')).toBe(
+    expect(unfinishedText(stopped.exploring.progress)).toBe(
       'Unfinished: stopped after 5 schedules, so a failure is still possible. Tried less than 1 % of the single faults.',
     );
   });
@@ -371,7 +367,7 @@ describe('search bounds and progress', () => {
     const exploring = startExploring(scenario, goals, boundsOf(scenario), 10);
     expect(exploring.advance(2_000)).toBe(false);
     expect(searchProgressText(exploring.progress)).toMatch(/ [\d,]+ random schedules/);
-    expect(nothingFoundText(goals, exploring.progress, 'stopped')).toContain('reached its memory limit');
+    expect(unfinishedText(exploring.progress)).toContain('reached its memory limit');
   });
 
   test('does not crash clients unless the scenario lists them', () => {

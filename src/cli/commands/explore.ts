@@ -6,7 +6,9 @@ import type { Goal } from '../../explore/goal';
 import { search, shrink } from '../../explore/search';
 import { faultLines } from '../../explore/describe-fault';
 import { MAX_THREADS, threadsFor } from '../../explore/thread-start';
-import { faultSentences, searchFailureText, nothingFoundText, shrinkingText } from '../../explore/summary';
+import { faultSentences, searchFailureText, shrinkingText } from '../../explore/summary';
+import { searchOtherRules } from '../../explore/other-rules';
+import { searchVerdict, verdictLines } from '../../explore/verdict';
 import { EXPLORED_FAULT_KINDS } from '../../scenario/explore-options';
 import type { ExploredFaultKind } from '../../scenario/explore-options';
 import { nearest } from '../../base/suggest';
@@ -86,7 +88,7 @@ export const explore: Command = {
       return exploreOrders(source, args.value('promise'), request.seconds, args, io, (id) =>
         writeDelays(source, id, request, args, io),
       );
-    return exploreFaults(source, request, args, io);
+    return exploreFaults(source, file.text, request, args, io);
   },
 };
 
@@ -153,8 +155,10 @@ function parseRequest(
   };
 }
 
+/** `fileText` lacks the values of `--set` and `--seed`, so its line numbers are those of the file. */
 async function exploreFaults(
   source: NamedScenario,
+  fileText: string,
   { goals, withoutFaults, seconds, workers, ...limits }: ExploreRequest,
   args: Args,
   io: Io,
@@ -162,7 +166,9 @@ async function exploreFaults(
   const { scenario: original } = source;
   const scenario = withoutFaults ? removeFaults(original) : original;
   const driver = searchDriver(io, seconds, workers);
-  const { ending, found, progress } = await search(scenario, goals, boundsOf(scenario, limits), driver);
+  const bounds = boundsOf(scenario, limits);
+  const searched = { scenario, text: fileText };
+  const { ending, found, progress } = await search(scenario, goals, bounds, driver);
   const { schedules, randomSchedules, complete } = progress;
   const json = args.has('json');
   const report = {
@@ -175,8 +181,11 @@ async function exploreFaults(
     ...(ending === 'stopped' && { unfinished: { faults: progress.faults, share: progress.share } }),
   };
   if (found === undefined) {
-    const message = nothingFoundText(goals, progress, ending);
-    await io.out(json ? `${JSON.stringify({ ...report, found: null }, null, 1)}\n` : formatLines([message]));
+    const verdict = searchVerdict(searched, goals, bounds, { progress, ending });
+    const { tried, notTried, warnings } = verdict;
+    const rules = goals.map(({ id }) => ({ id, verdict: report.verdict }));
+    const result = { ...report, found: null, rules, tried, notTried, warnings };
+    await io.out(json ? `${JSON.stringify(result, null, 1)}\n` : formatLines(verdictLines(verdict)));
     return ending === 'stopped' && args.has('require-complete') ? EXIT.unfinished : EXIT.ok;
   }
   if (found.goal !== undefined && found.faults.length > 1) printDiagnostic(io, shrinkingText(found));
@@ -198,12 +207,15 @@ async function exploreFaults(
     ...(error && { error: { message: error.message, file: error.location.file, line: error.location.line } }),
     faults: faultLines(shrunk.faults),
     ...(shrunk.variation?.seed !== undefined && { seed: shrunk.variation.seed }),
+    ...(shrunk.variation?.untilUs !== undefined && { untilUs: shrunk.variation.untilUs }),
     ...(shrunk.moved?.length && { moved: shrunk.moved.map(({ client, op, atUs }) => ({ client, op, atUs })) }),
     written: written ?? null,
   };
   const faults = faultSentences(shrunk).map((line) => `  ${line}`);
-  if (json) await io.out(`${JSON.stringify({ ...report, found: failure }, null, 1)}\n`);
-  else await io.out(formatLines([message, ...faults, ...writtenLines(written, isBugInOwnCode, args)]));
+  if (!json) await io.out(formatLines([message, ...faults, ...writtenLines(written, isBugInOwnCode, args)]));
+  const { rules, summary, details } = await searchOtherRules(searched, goals, found, driver);
+  if (json) await io.out(`${JSON.stringify({ ...report, found: failure, rules }, null, 1)}\n`);
+  else if (summary.length > 0) await io.out(formatLines(['', ...summary, ...details]));
   return statusAfterWrite(io, output, found.defect === undefined ? EXIT.notHeld : EXIT.defect);
 }
 

@@ -97,7 +97,7 @@ async function testFile(name: string, runs: number, args: Args, io: Io): Promise
   if (args.has('explore') && scenario.explore !== undefined) {
     const draft = draftWithOverrides(source, collector);
     if (draft === undefined) return fail(errors.at(-1)!);
-    cases.push(await exploredCase(draft, searchDriver(io, EXPLORE_TIMEOUT_SECONDS)));
+    cases.push(await exploredCase({ ...draft, fileText: text }, searchDriver(io, EXPLORE_TIMEOUT_SECONDS)));
   }
   const pathOf = (included: string): string => pathFromWorkingDirectory(source, included);
   return testedFile(displayPath, pathOf, text, scenario, cases, (performance.now() - startMs) / 1000);
@@ -138,19 +138,28 @@ function formatFileResult(tested: TestedFile): string {
     `      ${test.text} (${test.place})`,
     ...failureLines(test).map((line) => `        ${line}`),
   ]);
-  const unfinished = cases.flatMap(({ isUnfinished, message }) => (isUnfinished ? [`      ${message}`] : []));
-  const status = failed.length > 0 ? 'FAIL ' : unfinished.length > 0 ? 'SKIP ' : 'ok   ';
-  return formatLines([`${status} ${file}: ${title}`, ...lines, ...unfinished]);
+  const verdicts = cases
+    .flatMap(({ isUnfinished, search, message = '' }) => (isUnfinished || search ? message.split('\n') : []))
+    .map((line) => `      ${line}`);
+  return formatLines([`${statusOf(tested).padEnd(5)} ${file}: ${title}`, ...lines, ...verdicts]);
+}
+
+function statusOf(tested: TestedFile): string {
+  if (isFailed(tested)) return 'FAIL';
+  if (tested.cases.some(({ isUnfinished }) => isUnfinished)) return 'SKIP';
+  return tested.cases.some(({ search }) => search === 'warning') ? 'WARN' : 'ok';
 }
 
 function summary(tested: readonly TestedFile[]): string {
   const cases = tested.flatMap((each) => each.cases);
   const count = (wanted: string): number => cases.filter(({ outcome }) => outcome === wanted).length;
   const invalidFiles = tested.filter(({ errors }) => errors.length > 0).length;
+  const warned = cases.filter(({ search }) => search === 'warning').length;
   const parts = [
     `${count('passed')} met`,
     `${count('failed')} not met`,
     ...(count('skipped') > 0 ? [`${count('skipped')} need more runs`] : []),
+    ...(warned > 0 ? [`${warned} with a warning`] : []),
     ...(invalidFiles > 0 ? [`${countText(invalidFiles, 'file')} cannot be run`] : []),
   ];
   return formatLines([

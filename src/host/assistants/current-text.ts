@@ -28,8 +28,13 @@ export async function currentText(
   const { run } = view.feed;
   const body =
     run?.over === true ? await explanationOf(view, run, step, cancellation) : 'The diagram has no finished run yet.';
-  const text = [command, sourceLine(view), '', body].join('\n');
+  const text = [command, sourceLine(view), ...searchLines(view), '', body].join('\n');
   return text.length > MAX_CHARS ? `${text.slice(0, MAX_CHARS)}\n… The rest is omitted.` : text;
+}
+
+function searchLines({ feed: { verdict } }: View): string[] {
+  if (verdict === undefined) return [];
+  return [`Search for failures (${verdict.state}): ${verdict.text}`, ...(verdict.details ? [verdict.details] : [])];
 }
 
 function sourceLine({ uri, feed: { run } }: View): string {

@@ -1,12 +1,19 @@
 /** The background check of a scenario with `explore`: a search for faults that break it. Independent of VS Code. */
 import { countText } from '../../base/count';
 import { boundsOf } from '../../explore/choices';
-import { findViolation, goalsOf, isErrorGoal } from '../../explore/goal';
+import { findViolation, goalsOf } from '../../explore/goal';
+import type { LimitEdit } from '../../explore/limit-warnings';
+import { searchOtherRules } from '../../explore/other-rules';
 import type { Progress, SearchFailure } from '../../explore/plan';
 import { search } from '../../explore/search';
 import type { SearchDriver } from '../../explore/search';
-import { faultSentences, nothingFoundText, searchFailureText, shrinkingText } from '../../explore/summary';
+import { faultSentences, searchFailureText, shrinkingText } from '../../explore/summary';
+import { searchVerdict } from '../../explore/verdict';
 import { MODELS } from '../../models/registry';
+import type { Refusal } from '../../scenario/edit/change';
+import { openDraft } from '../../scenario/edit/draft';
+import { applyToDraft } from '../../scenario/edit/edit-scenario';
+import type { Edited } from '../../scenario/edit/edit-scenario';
 import type { Files } from '../../scenario/parse/extend';
 import { parseScenario } from '../../scenario/parse/parse';
 import type { Scenario } from '../../scenario/scenario';
@@ -41,12 +48,26 @@ export function searchCheck(
       () => cancellation.isCancellationRequested || performance.now() > deadlineMs,
       ({ schedules }) => onProgress(`No failure so far (${countText(schedules, 'schedule')})`),
     );
-    const { found, progress, ending } = await search(scenario, goals, boundsOf(scenario, {}), driver);
-    if (found?.goal !== undefined) onProgress(shrinkingText(found));
-    if (found !== undefined) return describeFailure(source, found, cancellation);
-    const completed = goals.every(isErrorGoal) ? 'no-rule' : 'passed';
-    return { state: ending === 'complete' ? completed : 'stopped', text: nothingFoundText(goals, progress, ending) };
+    const bounds = boundsOf(scenario);
+    const { found, ...result } = await search(scenario, goals, bounds, driver);
+    if (found === undefined) {
+      const { state, summary, details, edit } = searchVerdict(source, goals, bounds, result);
+      return { state, text: summary.join(' '), details: details.join(' '), offer: edit?.label, edit };
+    }
+    if (found.goal !== undefined) onProgress(shrinkingText(found));
+    const checkOthers = async (): Promise<string> => {
+      const { summary, details } = await searchOtherRules(source, goals, found, { ...driver, onProgress: () => {} });
+      return [...summary, ...details].join(' ');
+    };
+    return { ...(await describeFailure(source, found, cancellation)), ...(goals.length > 1 && { checkOthers }) };
   };
+}
+
+/** Converts the edit that a verdict offers to an edit of the scenario's text. */
+export function editLimit(text: string, files: Files | undefined, { path, value }: LimitEdit): Edited | Refusal {
+  const opened = openDraft(text, MODELS, files);
+  if (!opened.ok) return opened;
+  return applyToDraft(opened.draft, value === undefined ? { do: 'remove', path } : { do: 'set', path, value });
 }
 
 async function describeFailure(
@@ -65,7 +86,9 @@ async function describeFailure(
   const run = scenario && (await simulate(scenario, cancellation));
   if (text === undefined || scenario === undefined || run === undefined) return result;
   const { trace, world } = run;
-  const failure = { scenario, text, faults };
+  const { model: _, ...setup } = source.scenario.world;
+  const foundBy = { setup, explore: source.scenario.explore! };
+  const failure = { scenario: { ...scenario, foundBy }, text, faults };
   const event = findViolation(goal, trace);
   if (world.over!.error !== undefined) return { ...result, failure: { ...failure, event } };
   const { detail } = trace.kind[event] === KIND.violation ? (trace.detail(event) as EventDetails['violation']) : {};

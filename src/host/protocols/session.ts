@@ -22,6 +22,7 @@ import { startLiveVerdict } from '../scenario/open/live-verdict';
 import { lineOfEvent } from '../view/run-code';
 import type { CodeError } from '../view/run-code';
 import { searchCheck } from './search-check';
+import { widenSearch } from './widen-search';
 import { blockedReason } from '../code/trust';
 
 export interface ProtocolSession extends Disposable {
@@ -92,6 +93,7 @@ export function startSession(
       isUpdateQueued = false;
       if (isDisposed) return;
       const status = statusOf();
+      feed.verdict = status.verdict;
       for (const view of views()) view.send({ type: 'protocolStatus', status });
       markLine();
       reportFailingRunError();
@@ -122,6 +124,7 @@ export function startSession(
     // The verdict is about the code as it is written, so it would contradict a remedy that is tried on the failing run.
     if (pinned?.info.isWhatIf && puzzle === undefined && error === undefined) return {};
     const event = run?.code?.error ? run.trace.length - 1 : pinned === failing?.run ? failing?.event : undefined;
+    const isOtherRun = verdict?.state === 'failed' && failing !== undefined && pinned === undefined;
     return {
       error: error && {
         file: baseName(error.file),
@@ -129,7 +132,8 @@ export function startSession(
         message: error.message,
         phase: error.phase,
       },
-      verdict,
+      // The bar below describes the displayed run, which may have no violation.
+      verdict: isOtherRun ? { ...verdict, text: `Another run fails: ${verdict.text}` } : verdict,
       failingRun: failing && (pinned ? 'shown' : 'hidden'),
       puzzle: puzzle && { hints: puzzle.hints.slice(0, showsHints ? openedHints : 0), hintCount: puzzle.hints.length },
       focus: run && event !== undefined ? { run: run.number, event } : undefined,
@@ -185,6 +189,8 @@ export function startSession(
         const text = liveVerdict.failing?.run.code?.scenarioText;
         return text === undefined ? undefined : saveFailingRun(host, view, text, liveVerdict.failing!.event);
       }
+      case 'widenSearch':
+        return liveVerdict.edit && widenSearch(uri, open.files, liveVerdict.edit);
       case 'stop':
         return liveVerdict.stop();
       case 'restart':

@@ -27,7 +27,7 @@ export async function exploreTests(
         continue;
       }
       const endMs = performance.now() + EXPLORE_TIMEOUT_SECONDS * 1_000;
-      const { outcome, message } = await exploredCase(
+      const { outcome, message, search } = await exploredCase(
         { ...read, models: MODELS },
         searchDriver(() => token.isCancellationRequested || performance.now() > endMs),
         async (source, found) => {
@@ -36,6 +36,8 @@ export async function exploreTests(
         },
       );
       if (outcome === 'failed') run.failed(item, new TestMessage(message));
+      // The Test Explorer has no state for a warning.
+      else if (search === 'warning') run.skipped(item);
       else run[outcome](item);
       appendTestOutput(run, `${item.label}: ${message}`, item);
     }

@@ -10,14 +10,9 @@ import { findViolation, removeFaults, goalsOf, goalForInvariant } from '../../ex
 import type { Goal, Goals } from '../../explore/goal';
 import { search } from '../../explore/search';
 import type { ShrinkResult } from '../../explore/shrink';
-import {
-  faultSentences,
-  searchFailureText,
-  nothingFoundText,
-  searchProgressText,
-  shrinkingText,
-} from '../../explore/summary';
-import type { SearchEnding } from '../../explore/summary';
+import { faultSentences, searchFailureText, searchProgressText, shrinkingText } from '../../explore/summary';
+import { searchVerdict, verdictLines } from '../../explore/verdict';
+import type { SearchVerdict } from '../../explore/verdict';
 import { MODELS } from '../../models/registry';
 import { runName } from '../../notes/user/run-name';
 import type { Files } from '../../scenario/parse/extend';
@@ -122,7 +117,8 @@ async function runSearch(
       return { ...result, small: await shrinkFailure(scenario, result.found, token) };
     },
   );
-  if (outcome.found === undefined) return offerMore(host, input, outcome.progress, outcome.ending, faults);
+  if (outcome.found === undefined)
+    return offerMore(host, input, outcome.progress, searchVerdict(input, goals, bounds, outcome), faults);
   return openFound(host, input, outcome.found, outcome.small);
 }
 
@@ -130,14 +126,14 @@ async function offerMore(
   host: Host,
   input: SearchInput,
   progress: Progress,
-  ending: SearchEnding,
+  verdict: SearchVerdict,
   faults: number | undefined,
 ): Promise<Uri | undefined> {
   const more = 'Look Further';
-  const message = nothingFoundText(input.goals, progress, ending);
+  const message = verdictLines(verdict).join(' ');
   const unlimited = 'Search Without a Time Limit';
-  const actions = ending === 'stopped' ? [unlimited] : progress.complete < 5 ? [more] : [];
-  const answer = await (ending === 'stopped'
+  const actions = verdict.state === 'stopped' ? [unlimited] : progress.complete < 5 ? [more] : [];
+  const answer = await (verdict.state !== 'passed'
     ? window.showWarningMessage(message, ...actions)
     : window.showInformationMessage(message, ...actions));
   if (answer === unlimited) return runSearch(host, input, faults, Infinity);

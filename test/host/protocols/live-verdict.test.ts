@@ -11,7 +11,7 @@ describe('live verdict', () => {
   test('states what was tried on the example of New Protocol, and shows its own run', { tags: 'slow' }, async () => {
     const { open, feed, live } = await openProtocol();
     expect(live.verdict?.state).toBe('passed');
-    expect(live.verdict?.text).toMatch(new RegExp(`^No schedule with up to 1 fault breaks ${RULE} \\(\\d+ tried`));
+    expect(live.verdict?.text).toMatch(new RegExp(`^${RULE} holds in [\\d,]+ schedules with up to 1 fault`));
     expect(feed.run).toBe(open.run);
     expect(open.run).toMatchObject({ verdicts: [{ ok: true }], code: { warnings: [] } });
   });
@@ -47,14 +47,21 @@ describe('live verdict', () => {
     expect([run.notes, whatIf.notes]).toEqual([[{ event: -1, see }], [{ event: -1, see }]]);
   });
 
-  test('shows the own run after an edit of the scenario, until the code changes', { tags: 'slow' }, async () => {
-    const { open, feed, live, edit } = await openProtocol(UNSAFE_CODE);
-    await edit(SCENARIO, EXAMPLE.scenario.replace('at: 100ms', 'at: 150ms'));
-    expect(live.verdict?.state).toBe('failed');
-    expect(feed.run).toBe(open.run);
-    await edit(CODE, `${UNSAFE_CODE}\n`);
-    expect(feed.run).toBe(live.failing!.run);
-  });
+  test(
+    'shows the failing run after an edit of the scenario, and the own run for a what-if',
+    { tags: 'slow' },
+    async () => {
+      const { open, feed, live, edit } = await openProtocol(UNSAFE_CODE);
+      await edit(SCENARIO, EXAMPLE.scenario.replace('at: 100ms', 'at: 150ms'));
+      expect(live.verdict?.state).toBe('failed');
+      expect(feed.run).toBe(live.failing!.run);
+      const step = { base: open.text, text: open.text.replace('150ms', '160ms'), patch: [], name: 'Move' };
+      open.setWhatIf([step as never]);
+      await open.settled();
+      await live.settled();
+      expect([live.verdict?.state, feed.run]).toEqual(['failed', open.run]);
+    },
+  );
 
   test('shows the own run for a cell of the table, until the code changes', { tags: 'slow' }, async () => {
     const { open, feed, live, edit } = await openProtocol(UNSAFE_CODE);
@@ -152,7 +159,10 @@ describe('the scenario beside the code', { tags: 'slow' }, () => {
   test('gets no all-clear if the code exports its rules under another name', async () => {
     const scenario = EXAMPLE.scenario.replace(/^expect:[^]*/m, '');
     const { live } = await openProtocol(UNSAFE_CODE.replace('const atEnd', 'const rules'), scenario);
-    expect(live.verdict).toEqual({ state: 'no-rule', text: expect.stringMatching(/^The code exports no rule in /) });
+    expect(live.verdict).toMatchObject({
+      state: 'warning',
+      text: expect.stringMatching(/^Warning: the code exports no rule in /),
+    });
   });
 
   test.each([

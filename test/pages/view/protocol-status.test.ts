@@ -68,3 +68,11 @@ test('names the line of an error in the code, and the reason why code may not ru
   expect(await actionOf(view, 'Manage Workspace Trust')).toBe('unblock');
   await view.close();
 });
+
+test('shows a warning with the limits of the search, and offers its edit', async () => {
+  const view = await stage.open({ width: 420, height: 800 });
+  const details = 'Not tried: crashes of checkout.';
+  await show(view, { verdict: { state: 'warning', text: 'Warning.', details, offer: 'Remove the Limit' } });
+  await expect.poll(() => view.page.locator('.verdict.warning .scope').innerText()).toBe(details);
+  expect(await actionOf(view, 'Remove the Limit')).toBe('widenSearch');
+});

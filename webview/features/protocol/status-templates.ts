@@ -13,7 +13,7 @@ const VERDICT_ICONS: { readonly [State in VerdictStatus['state']]: string } = {
   stopped: 'question',
   failed: 'error',
   passed: 'pass',
-  'no-rule': 'warning',
+  warning: 'warning',
   solved: 'pass-filled',
   modified: 'warning',
 };
@@ -34,9 +34,11 @@ export function statusTemplate(status: ProtocolStatus, hasRun: boolean, send: Se
     </div>`;
   }
   const hintButton = puzzle?.hints.length === 0 ? textButton('Hint', 'nextHint', send) : nothing;
+  const details = error === undefined ? verdict?.details : undefined;
   const content = error === undefined ? verdictContent(verdict, send) : errorContent(error, hasRun, send);
   return html`<div class="banner ${error === undefined ? `verdict ${verdict?.state ?? ''}` : 'stale code-error'}">
     ${content}<span class="buttons">${failingRunButtons(status, send)}${hintButton}</span>
+    ${details ? html`<span class="scope" title=${details}><bdi>${withInlineCode(details)}</bdi></span>` : nothing}
   </div>`;
 }
 
@@ -55,14 +57,16 @@ function errorContent(
 
 function verdictContent(verdict: VerdictStatus | undefined, send: Send): Template {
   if (verdict === undefined) return html`<span class="text"></span>`;
-  const { state, text } = verdict;
+  const { state, text, offer } = verdict;
   const button =
     state === 'checking'
       ? iconButton('Stop the search', 'debug-stop', 'stop', send)
       : state === 'stopped'
         ? iconButton('Search without a time limit', 'debug-restart', 'restart', send)
         : nothing;
-  return html`${icon(VERDICT_ICONS[state])}<span class="text" title=${text}><bdi>${text}</bdi></span>${button}`;
+  const offerButton =
+    offer === undefined ? nothing : textButton(offer, 'widenSearch', send, 'Edit the scenario and search again');
+  return html`${icon(VERDICT_ICONS[state])}<span class="text" title=${text}><bdi>${withInlineCode(text)}</bdi></span>${offerButton}${button}`;
 }
 
 function failingRunButtons({ failingRun, error }: ProtocolStatus, send: Send): Template {

@@ -2,6 +2,7 @@
  * Checks a user-written protocol in the background after every edit, and shows the smallest failing run in place of the
  * scenario's own. Independent of VS Code.
  */
+import type { LimitEdit } from '../../../explore/limit-warnings';
 import type { VerdictStatus } from '../../../rpc/protocol-status';
 import type { Scenario } from '../../../scenario/scenario';
 import type { OpenScenario } from './open-scenario';
@@ -23,6 +24,9 @@ interface Failure {
 
 export interface CheckResult extends VerdictStatus {
   readonly failure?: Failure | undefined;
+  readonly edit?: LimitEdit | undefined;
+  /** Resolves to the verdicts of the other rules. It is called once the failure is shown. */
+  readonly checkOthers?: () => Promise<string>;
 }
 
 export interface CheckControl {
@@ -43,6 +47,8 @@ export interface LiveVerdictOptions {
 
 export interface LiveVerdict {
   readonly verdict: VerdictStatus | undefined;
+  /** The edit that the verdict offers. */
+  readonly edit: LimitEdit | undefined;
   readonly failing: { readonly run: LiveRun; readonly event: number; readonly rule: string | undefined } | undefined;
   /** Selects the failing run or the scenario's own. The choice applies to later edits of the code too. */
   showFailingRun(shouldShow: boolean): void;
@@ -64,16 +70,15 @@ const STARTING: VerdictStatus = { state: 'checking', text: 'Checking…' };
 export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, options: LiveVerdictOptions): LiveVerdict {
   const { checkOf, onChange, onError } = options;
   let verdict: VerdictStatus | undefined;
+  let offeredEdit: LimitEdit | undefined;
   let failing: LiveVerdict['failing'];
   let job: { isCancellationRequested: boolean } | undefined;
   let pending: Promise<void> = Promise.resolve();
   let holdTimer: ReturnType<typeof setTimeout> | undefined;
   let checkedText: string | undefined;
   let prefersOwnRun = false;
-  /** An edit of the scenario, such as a what-if, asks for the scenario's own run. */
-  let wasScenarioEdited = false;
-  /** Whether a change of the code has made the scenario invalid. The edits that repair it belong to that change. */
-  let needsRepair = false;
+  /** A what-if or a cell of the table asks for the scenario's own run. */
+  let isOwnRunRequested = false;
 
   const subscription = open.changed((change) => {
     if (change === 'problems') start(true);
@@ -84,16 +89,19 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     get verdict() {
       return verdict;
     },
+    get edit() {
+      return offeredEdit;
+    },
     get failing() {
       return failing;
     },
     showFailingRun(shouldShow) {
       prefersOwnRun = !shouldShow;
-      wasScenarioEdited = false;
+      isOwnRunRequested = false;
       display();
     },
     showOwnRunOnce() {
-      wasScenarioEdited = true;
+      isOwnRunRequested = true;
       display();
     },
     stop() {
@@ -117,8 +125,8 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   function start(hasTimeLimit: boolean): void {
     cancel();
     const scenario = open.parsed?.scenario;
-    wasScenarioEdited = checkedText !== undefined && open.text !== checkedText && !needsRepair;
-    needsRepair = open.parsed !== undefined && scenario === undefined && !wasScenarioEdited;
+    isOwnRunRequested = checkedText !== undefined && open.text !== checkedText && open.whatIf.length > 0;
+    offeredEdit = undefined;
     checkedText = open.parsed && open.text;
     const check = scenario && checkOf(scenario);
     verdict = check && STARTING;
@@ -134,7 +142,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     if (!isCurrent()) return;
     // An error in the scenario's own run needs no search.
     if (check === undefined || open.run?.code?.error !== undefined) return finish(undefined, undefined);
-    holdTimer = setTimeout(dropFailingRun, wasScenarioEdited ? 0 : HOLD_MS);
+    holdTimer = setTimeout(dropFailingRun, isOwnRunRequested ? 0 : HOLD_MS);
     let reportedMs = performance.now();
     const onProgress = (text: string): void => {
       if (!isCurrent() || performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
@@ -142,16 +150,29 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
       verdict = { state: 'checking', text };
       onChange();
     };
-    const { state, text, failure } = await check({ cancellation, hasTimeLimit, onProgress });
+    const { failure, edit, checkOthers, ...status } = await check({ cancellation, hasTimeLimit, onProgress });
     const found =
       isCurrent() && failure
         ? { run: await runFailure(failure, open.parsed?.scenario?.notes), event: failure.event, rule: failure.rule }
         : undefined;
-    if (isCurrent()) finish({ state, text }, found);
+    if (!isCurrent()) return;
+    offeredEdit = edit;
+    if (checkOthers === undefined) return finish(status, found);
+    show({ ...status, details: 'Checking the other rules…' }, found);
+    const details = await checkOthers();
+    if (!isCurrent()) return;
+    // The user may have tried a remedy on the failing run by now, so the displayed run stays.
+    verdict = { ...status, details };
+    onChange();
   }
 
   function finish(result: VerdictStatus | undefined, found: LiveVerdict['failing']): void {
     cancel();
+    show(result, found);
+  }
+
+  function show(result: VerdictStatus | undefined, found: LiveVerdict['failing']): void {
+    clearTimeout(holdTimer);
     verdict = result;
     failing = found;
     display();
@@ -168,7 +189,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   }
 
   function display(): void {
-    feed.pin(prefersOwnRun || wasScenarioEdited ? undefined : failing?.run);
+    feed.pin(prefersOwnRun || isOwnRunRequested ? undefined : failing?.run);
     open.setBrokenRule(failing?.rule);
     onChange();
   }

@@ -1,0 +1,102 @@
+import { describe, expect, test } from 'vitest';
+import { boundsOf } from '../../src/explore/choices';
+import { goalsOf } from '../../src/explore/goal';
+import { search } from '../../src/explore/search';
+import { searchVerdict } from '../../src/explore/verdict';
+import { editLimit } from '../../src/host/protocols/search-check';
+import { SCENARIO, openProtocol } from '../host/protocols/open-protocol';
+
+const code = (buy = '', rules = 'always: Rules = { safe: () => true }', charge = ''): string => `
+  import { Client, Node, type Rules } from './faultline';
+  export class Shop extends Node { count = 0; held = 0; async charge() { this.count++; ${charge} } }
+  export class User extends Client { async buy() { ${buy}; await this.one(Shop).charge(); } }
+  export const ${rules};`;
+const scenario = (limits = '', more = ''): string => `faultline: 1
+title: Shop
+model: ./p.ts
+workload: [{ at: 0ms, client: user, op: buy }${more}]
+until: 2s
+explore:
+  faults: 1
+  only: [lose, duplicate, crash]
+${limits}`;
+const AT_END = 'atEnd: Rules = { safe: () => true }';
+
+async function acceptOffer({ open, live, edit }: Awaited<ReturnType<typeof openProtocol>>): Promise<void> {
+  const result = editLimit(open.text, open.files, live.edit!);
+  if (!result.ok) throw new Error(result.message);
+  await edit(SCENARIO, result.draft.text);
+}
+
+describe('the verdict of a search', { tags: 'slow' }, () => {
+  test('lists what was tried and what was not', async () => {
+    expect((await openProtocol(code(), scenario('  until: 300ms'))).live.verdict).toEqual({
+      state: 'passed',
+      text: expect.stringMatching(/^safe holds in \d+ schedules with up to 1 fault\.$/),
+      details:
+        'Tried: lost and duplicated messages; crashes of shop. Not tried: delayed messages; crashes of user; pauses; partitions; faults that start after 300 ms; a run longer than 2 s; 2 or more faults; clock faults.',
+    });
+  });
+
+  test.each([
+    ['a late message', code('await this.sleep(500)'), '  until: 300ms', /user sends “charge” at 500 ms.*\(line 9\)/],
+    ['a long sleep', code('await this.sleep(5); await this.sleep(3000)'), '', /“sleep” timer.*`until: 18s` \(line 5\)/],
+    [
+      'a cancelled timeout',
+      code('await this.within(5000, this.sleep(1))'),
+      '',
+      /“timeout” timer of user is due at 5 s/,
+    ],
+    ['a deadline', code('', undefined, 'this.held = (await this.clock()) + 9000'), '', /deadline “held” of shop/],
+    ['the second half of the run', code('await this.sleep(1200)', AT_END), '', /only for faults that end by 1 s/],
+  ])('warns of %s, until its edit is applied', async (_, source, limits, warning) => {
+    const opened = await openProtocol(source, scenario(limits).replaceAll('\n', '\r\n'));
+    expect(opened.live.verdict).toMatchObject({ state: 'warning', text: expect.stringMatching(warning) });
+    await acceptOffer(opened);
+    expect(opened.live.verdict?.state).toBe('passed');
+  });
+
+  test.each([
+    [
+      'periodic work',
+      code('for (;;) await this.sleep(300)', AT_END).replace('for (;;)', 'await this.one(Shop).charge(); for (;;)'),
+    ],
+    ['an amount that follows a clock reading', code('', undefined, 'await this.clock(); this.held = 9000')],
+  ])('does not warn of %s', async (_, source) => {
+    expect((await openProtocol(source, scenario())).live.verdict?.state).toBe('passed');
+  });
+
+  test('offers to vary fixed start times', async () => {
+    const opened = await openProtocol(code(), scenario('', ', { at: 100ms, client: user, op: buy }'));
+    expect(opened.live.verdict).toMatchObject({
+      offer: 'Vary Start Times',
+      details: expect.stringContaining('were fixed'),
+    });
+    await acceptOffer(opened);
+    expect(opened.live.verdict?.details).toMatch(/other start times\. Not tried/);
+  });
+
+  test('covers every rule after a failure', async () => {
+    const rules =
+      'atEnd: Rules = { once: (w) => w.one(Shop).count < 2, done: (w) => w.one(Shop).count > 0, safe: () => true }';
+    const { text, details } = (await openProtocol(code('', rules), scenario())).live.verdict!;
+    for (const part of ['once is broken', 'done is broken', 'safe holds in'])
+      expect(`${text} ${details}`).toContain(part);
+  });
+
+  test('is not green above a run that violates another rule', async () => {
+    const rules = 'always: Rules = { safe: () => true, free: (w) => w.one(Shop).count === 0 }';
+    const { live } = await openProtocol(code('', rules), scenario('expect: [{ holds: safe }]'));
+    expect(live.verdict).toMatchObject({ state: 'warning', text: expect.stringContaining('violates free') });
+  });
+
+  test('claims nothing for a search that was stopped', async () => {
+    const parsed = (await openProtocol(code(), scenario())).open.parsed!.scenario!;
+    const [{ goals }, bounds] = [goalsOf(parsed), boundsOf(parsed)];
+    let nowMs = 0;
+    const driver = { nowMs: () => (nowMs += 100), sleep: async () => {}, isStopped: () => true, onProgress() {} };
+    const result = await search(parsed, goals, bounds, driver);
+    const verdict = searchVerdict({ scenario: parsed, text: '' }, goals, bounds, result);
+    expect(verdict).toMatchObject({ state: 'stopped', tried: [], summary: [expect.stringMatching(/^Unfinished/)] });
+  });
+});
