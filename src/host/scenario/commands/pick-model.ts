@@ -35,12 +35,20 @@ export function modelChoices<T extends QuickPickItem = never>(
   return {
     all: [...leading.map(({ item }) => item), ...byChapter(gallery)],
     search(query) {
-      const found = searchScenarios(query).flatMap((each) =>
+      const matches = searchScenarios(query).flatMap((each) =>
         'label' in each ? [each] : (choiceById.get(each.model) ?? []),
       );
+      const found = [...withLabelPrefix<T | ModelChoice>([...leading, ...entries], query), ...matches];
       return found.length > 0 ? [...new Set(found)] : [{ label: noScenarioText(query), alwaysShow: true }];
     },
   };
+}
+
+/** The search ignores common words such as “my”, so it misses the start of a label. One word is a topic instead. */
+function withLabelPrefix<T extends QuickPickItem>(entries: readonly SearchEntry<T>[], query: string): T[] {
+  const prefix = query.trimStart().toLowerCase();
+  if (!prefix.includes(' ')) return [];
+  return entries.map(({ item }) => item).filter(({ label }) => label.toLowerCase().startsWith(prefix));
 }
 
 function byChapter(gallery: Gallery): ModelChoice[] {
