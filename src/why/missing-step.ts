@@ -5,6 +5,7 @@ import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, skeletonOf } from '../trace/labels/template';
 import { startsWithVerb } from '../trace/labels/wording';
 import type { Trace } from '../trace/trace';
+import { violationEvents } from './property';
 
 export interface MissingStep {
   readonly node: string;
@@ -26,7 +27,14 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
     const predicate = predicateOf(withoutFault, next.event);
     // A counter also stops short if an earlier step is missing, and this step then has the earlier value.
     const isElsewhere = actual.some(({ event }) => event >= run.ownEvents || predicateOf(trace, event) === predicate);
-    return predicate === undefined || isElsewhere ? [] : { node, predicate, event: next.event };
+    if (predicate === undefined || isElsewhere) return [];
+    // In a run with a violation, the value may be the wrong one, whose absence would read like a fix.
+    const omitsValue = actual.length === 0 && violationEvents(withoutFault).length > 0;
+    return {
+      node,
+      predicate: omitsValue ? predicate.replace(/^(\S+) “[^”]*”$/, '$1 anything') : predicate,
+      event: next.event,
+    };
   });
   const [last] = missing.sort((a, b) => b.event - a.event);
   return last && { node: last.node, predicate: last.predicate };

@@ -145,6 +145,15 @@ function keepsResult({ scenario: { verdict }, trace }: Lab, other: Trace): boole
   return deepEqual(resultIn(trace), resultIn(other));
 }
 
+/** Whether the operation of a verdict takes at most half as long in another run. Its latency may be the failure. */
+function halvesResponseTime({ scenario: { verdict }, trace }: Lab, other: Trace): boolean {
+  const responseUs = (each: Trace): number => {
+    const event = find(each, verdict!.at!);
+    return event < 0 ? Infinity : each.t[event]! - each.t[each.partner[event]!]!;
+  };
+  return responseUs(other) <= responseUs(trace) / 2;
+}
+
 /**
  * States the conditions of the protocol, and of the remedies that the scenario has selected. The model's defaults are no
  * remedies, so their conditions are stated only if nothing else explains the violation.
@@ -185,7 +194,8 @@ export function* findCorrections(lab: Lab): Generator<void, readonly DesignChang
     const params = changedParams(world, settings);
     const changed = withParams(world, params);
     const trial = yield* lab.run(changed);
-    if (trial === undefined || trial.violated.size > 0 || keepsResult(lab, trial.trace)) continue;
+    if (trial === undefined || trial.violated.size > 0) continue;
+    if (keepsResult(lab, trial.trace) && !halvesResponseTime(lab, trial.trace)) continue;
     const run = { scenario: { ...lab.scenario, world: changed }, trace: trial.trace };
     if (!isWritten && (yield* unfinishedWork(run)) !== undefined) continue;
     const lead = leadOf(name);

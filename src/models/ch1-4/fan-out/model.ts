@@ -5,6 +5,7 @@
  * (a second copy, sent when the response is late) reduces them.
  */
 import type { Invariant, Model, Monitor, WorldView } from '../../../kernel/api/model';
+import { occurs } from '../../parts/evidence';
 import { checkOnReturn } from '../../parts/returns';
 import { backend, client, frontend } from './processes';
 import { params } from './state';
@@ -154,6 +155,20 @@ export const model: Model = {
       { timer: 'slow part', say: 'finishes its slow request' },
     ],
   },
+  designChoices: [
+    {
+      name: 'hedged requests',
+      params: { hedgeAfter: 40_000 },
+      protects: [],
+      correctsResult: ({ params: { hedgeAfter } }) => hedgeAfter === 0,
+      hasActed: occurs('timer', 'hedge'),
+      effect: 'If a response is late, the frontend sends the request to a second backend, and uses the first response.',
+      condition: 'The page is still slow if both backends are slow.',
+      cost: 'The backends get more requests.',
+      see: 'ch1-4/response-time#hedged-requests',
+      scenario: 'ch1-4/fan-out-tail-hedged',
+    },
+  ],
   invariants: [everyPartOnce, asSlowAsTheSlowest],
   stats(view) {
     const slowUs = (view.params as Params).slow;

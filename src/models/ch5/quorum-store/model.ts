@@ -19,6 +19,17 @@ const key = { type: 'text', default: 'dinner', maxChars: 40, summary: 'The key.'
 const majorityOf = ({ params: { n } }: Setup): number => Math.floor(Number(n) / 2) + 1;
 const hasVersions = ({ params: { versions } }: Setup): boolean => versions !== 'none';
 
+function quorumSizeRemark({ params: values, nodes }: Setup): string | undefined {
+  const available = nodes.filter(({ role }) => role === 'replica').length;
+  const replicas = Math.min(Number(values['n']), available);
+  // With a sloppy quorum, fallback replicas can respond in addition.
+  const maxResponses = values['sloppy'] === true ? available : replicas;
+  const tooLarge = ['w', 'r'].filter((name) => Number(values[name]) > maxResponses);
+  if (tooLarge.length === 0) return undefined;
+  const quorums = tooLarge.map((name) => `${name} = ${Number(values[name])}`).join(' or ');
+  return `A key has only ${replicas} ${replicas === 1 ? 'replica' : 'replicas'}, so no request reaches the quorum ${quorums}.`;
+}
+
 export const model: Model = {
   id: 'quorum-store',
   title: 'Leaderless store with quorums',
@@ -116,6 +127,7 @@ export const model: Model = {
   },
   objects: ['kv'],
   show,
+  setupRemark: quorumSizeRemark,
   designChoices: [
     {
       name: 'overlapping quorums',

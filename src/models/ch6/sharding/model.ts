@@ -116,6 +116,17 @@ export const model: Model = {
       scenario: 'ch6/shard-hash-sequential',
     },
     {
+      name: 'key-range partitioning',
+      params: { by: 'range' },
+      protects: [],
+      correctsResult: ({ workload }) => workload.some(({ op }) => op === 'scan'),
+      hasActed: delivered('Scan'),
+      effect: 'Adjacent keys are in the same range, so a scan queries only the shards of its range.',
+      cost: 'Sequential writes go to one shard, which becomes a hot spot.',
+      see: 'ch6/sharding#range-scans',
+      scenario: 'ch6/shard-range-scan',
+    },
+    {
       name: 'salting the key',
       params: { salt: 4 },
       opposite: { params: { salt: 0 } },
