@@ -1,9 +1,9 @@
 /**
  * The chain of causes of an event in a few sentences, one for each mark of the story.
  *
- * If there are too many, the needed faults come first, then the evidence of a violation, then timeouts and other
- * faults, then the last writes of its data, and then the marks nearest to the event. A mark that only receives a message adds nothing to the mark that
- * sent it.
+ * If there are too many, the needed faults come first, then the deciding steps of a race, the evidence of a violation,
+ * timeouts and other faults, the last writes of its data, and the marks nearest to the event. A mark that only receives
+ * a message adds nothing to the mark that sent it.
  */
 import { addTo } from '../base/collections';
 import type { Cause, Chain, WhySentence } from '../rpc/why';
@@ -16,6 +16,7 @@ import { KIND, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import { causalPast } from './causal-past';
 import type { CausalPast } from './causal-past';
+import { decidingSteps } from './deciding-steps';
 
 export interface ChainOptions {
   /** Whether an event is part of the story. */
@@ -39,7 +40,16 @@ const MAX_HANDLER_EVENTS = 100;
 /** A longer path between two sentences is not highlighted. */
 const MAX_PATH_LINKS = 12;
 
-const PRIORITY = { target: 400, evidence: 300, timeout: 200, fault: 200, write: 150, action: 100, message: 0 } as const;
+const PRIORITY = {
+  target: 400,
+  deciding: 375,
+  evidence: 300,
+  timeout: 200,
+  fault: 200,
+  write: 150,
+  action: 100,
+  message: 0,
+} as const;
 const FAULT_KINDS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND.partition]);
 const OWN_MARK: ReadonlySet<number> = new Set([...FAULT_KINDS, KIND.restart, KIND.resume, KIND.heal, KIND.violation]);
 
@@ -54,7 +64,8 @@ export function chainOf(trace: Trace, event: number, options: ChainOptions): Cha
   const source = captionSourceOf(trace);
   const isViolation = trace.kind[event] === KIND.violation;
   const evidence = isViolation ? [...operations, ...evidenceOf(trace, event, unneeded)] : operations;
-  const targets = isViolation ? evidence : [event, ...operations];
+  const deciding = isViolation && !onlyKnown ? decidingSteps(trace, event, evidence, causes) : [];
+  const targets = isViolation ? [...evidence, ...deciding.map((step) => step.event)] : [event, ...operations];
   const past = onlyKnown
     ? causalPast(trace, targets, 'causes')
     : causalPast(trace, targets, 'faults', isViolation ? event : undefined);
@@ -73,6 +84,8 @@ export function chainOf(trace: Trace, event: number, options: ChainOptions): Cha
   for (const each of [...past.events.keys()].sort((a, b) => a - b)) addTo(marks, handlerOf(trace, each), each);
   const candidates = [...marks].flatMap(([handler, inPast]): Candidate[] => {
     if (proven.some((each) => each.event === handler && OWN_MARK.has(trace.kind[handler]!))) return [];
+    const step = deciding.find((each) => each.event === handler);
+    if (step !== undefined) return [{ ...step, priority: PRIORITY.deciding, last: inPast.at(-1)! }];
     const isTarget = inPast.includes(event);
     const isEvidence = inPast.some((each) => evidence.includes(each));
     const missed = past.missed.get(handler);

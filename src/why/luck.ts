@@ -8,6 +8,7 @@ import { boundsOf } from '../explore/choices';
 import { startExploring } from '../explore/explore';
 import type { Goal } from '../explore/goal';
 import type { SearchFault } from '../explore/search-fault';
+import type { Variation } from '../explore/variation';
 import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
 import type { ExploredFaultKind } from '../scenario/explore-options';
 import type { Scenario } from '../scenario/scenario';
@@ -15,6 +16,7 @@ import type { Scenario } from '../scenario/scenario';
 /** The faults with which a goal is violated. Without a goal, the model failed with an error. */
 export interface Failure {
   readonly faults: readonly SearchFault[];
+  readonly variation?: Variation;
   readonly goal?: Goal | undefined;
 }
 
@@ -36,7 +38,7 @@ export function* checkLuck(
   for (const [k, fault] of replaced.entries()) {
     const faults = world.faults.filter((each) => each !== fault && !isDiskOf(each, fault));
     const rest = { ...scenario, world: { ...world, faults } };
-    const bounds = boundsOf(rest, { faults: 1, only });
+    const { variesStarts: _, extendsRun: __, ...bounds } = boundsOf(rest, { faults: 1, only });
     // A search crashes no client by default, but a client that crashes in this run can also crash at another time.
     const clients = bounds.clients.filter((client) => fault?.kind !== 'crash' || fault.node !== client);
     const job = startExploring(rest, goals, { ...bounds, clients, isSystematic: true });

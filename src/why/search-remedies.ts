@@ -1,17 +1,20 @@
-/** Finds the remedies of a user's protocol, which declares none: each parameter value is a candidate for a short search. */
+/** Finds the remedies of a user's protocol, which declares none: each parameter value is a candidate for a search. */
 import type { PlainObject } from '../base/plain';
 import { boundsOf } from '../explore/choices';
 import { searchFaultText } from '../explore/describe-fault';
 import { goalForInvariant } from '../explore/goal';
 import type { Goal } from '../explore/goal';
+import { variationText } from '../explore/summary';
 import type { DesignChange, Remedies } from '../rpc/why';
 import { listText } from '../trace/labels/wording';
+import { isDuration } from './duration-parameters';
 import { verdictOf } from './experiment';
 import type { Lab, Trial } from './experiment';
-import { checkLuck } from './luck';
 import type { Failure } from './luck';
 import { otherValues, settingsText, withParams } from './parameters';
 import type { Violation } from './property';
+import { checkRemedy, checkWithOwnFaults } from './remedy-check';
+import type { Coverage } from './remedy-check';
 import { undoneWork } from './work-done';
 
 /** The number of events that the searches of all remedies may simulate. A run also costs `EVENTS_PER_RUN`. */
@@ -20,13 +23,25 @@ const EVENTS_PER_RUN = 100;
 /** The min length of a search, unless it is exhaustive. */
 export const MIN_SCHEDULES = 20;
 
-const NO_PROOF = 'A short search with other faults did not find this violation again. That is no proof.';
+const COVERAGE_TEXTS: { readonly [C in Coverage]: string } = {
+  complete: 'holds in the scenario’s whole search.',
+  limited: 'holds in the scenario’s whole search, but some activity lies outside its limits.',
+  unfinished: 'holds in this run. The scenario’s search is unfinished, so a failure is still possible.',
+  short: 'holds in a short search with the kinds of fault of this run. That is no proof.',
+};
+
+interface Checked {
+  readonly coverage: Coverage;
+  /** The other invariants that the search violates only with the changed parameters. */
+  readonly broken: ReadonlyMap<string, Failure>;
+}
 
 export function* searchRemedies(lab: Lab, violation: Violation): Generator<void, Remedies> {
   const { world } = lab.scenario;
   const { goal } = violation;
   if (goal === undefined) return { changes: [], remarks: [] };
   const avoiding: { readonly key: string; readonly params: PlainObject; readonly trial: Trial }[] = [];
+  const rejections = new Map<string, string>();
   for (const [name, spec] of Object.entries(world.model.params))
     for (const value of otherValues(spec, world.params[name]!)) {
       const params = { [name]: value };
@@ -35,6 +50,10 @@ export function* searchRemedies(lab: Lab, violation: Violation): Generator<void,
       if (trial === undefined || verdictOf(trial, violation) !== 'holds') continue;
       // A protocol that does nothing violates no invariant.
       if ((yield* undoneWork({ scenario, trace: trial.trace }, lab)) !== undefined) continue;
+      if (typeof value === 'number' && isDuration(name, value / Number(world.params[name]), lab.trace, trial.trace)) {
+        rejections.set(name, `Another value of ${name} avoids the violation in this run, but only changes the timing.`);
+        break;
+      }
       // Values with the same key are alternatives: one value of a numeric parameter is enough.
       const key = typeof value === 'number' ? name : settingsText(world, params);
       avoiding.push({ key, params, trial });
@@ -47,37 +66,53 @@ export function* searchRemedies(lab: Lab, violation: Violation): Generator<void,
     if (found.get(key)?.violates.length === 0) continue;
     const share = SEARCH_EVENTS / avoiding.length / (trial.trace.length + EVENTS_PER_RUN) / lab.cost;
     const maxSchedules = Math.max(MIN_SCHEDULES, share);
-    let broken = yield* search(lab, params, trial, [goal], maxSchedules, fragile);
-    if (broken === undefined) continue;
+    const setting = settingsText(world, params);
+    const checked = yield* search(lab, params, trial, [goal], maxSchedules, fragile);
+    if (!('coverage' in checked)) {
+      const failure = checked.goal === goal ? 'the violation recurs' : 'the code fails';
+      if (!rejections.has(key))
+        rejections.set(key, `With ${setting}, this run passes, but ${failure} ${conditionText(checked)}.`);
+      continue;
+    }
+    let { broken } = checked;
     // A client's crash can reveal what a value costs. It rules out no value, because it defeats most rules of progress.
-    if (broken.size === 0 && clientLab !== undefined)
-      broken = (yield* search(clientLab, params, trial, [], maxSchedules, fragileToClients)) ?? broken;
+    if (broken.size === 0 && clientLab !== undefined) {
+      const withCrashes = yield* search(clientLab, params, trial, [], maxSchedules, fragileToClients);
+      if ('broken' in withCrashes) broken = withCrashes.broken;
+    }
+    const further = yield* checkWithOwnFaults(lab.scenario, params, goal, maxSchedules);
     const inThisRun = [...trial.violated.keys()].filter((id) => !lab.violated.has(id));
     const violates = [...inThisRun, ...broken.keys()];
     const text = [
-      `${violation.id} then holds.`,
+      holdsText(violation, checked.coverage, further),
       ...(inThisRun.length === 0 ? [] : [`But this run violates ${listText(inThisRun)}.`]),
       ...[...broken].map(([id, failure]) => `But ${id} is violated ${conditionText(failure)}.`),
     ].join(' ');
-    const setting = settingsText(world, params);
     if (!found.has(key) || violates.length === 0)
       found.set(key, { lead: `${setting}.`, text, action: `Try ${setting}`, params, violates });
   }
   const changes = [...found.values()].sort((a, b) => a.violates.length - b.violates.length);
-  return { changes, remarks: changes.length === 0 ? [] : [NO_PROOF] };
+  return { changes, remarks: [...rejections].flatMap(([key, text]) => (found.has(key) ? [] : text)) };
+}
+
+/** `further` is the result of the search that adds faults to those of this run. */
+function holdsText({ id }: Violation, coverage: Coverage, further: Failure | Coverage | undefined): string {
+  if (typeof further !== 'object')
+    return `With this change, ${id} ${COVERAGE_TEXTS[coverage === 'complete' ? (further ?? coverage) : coverage]}`;
+  return `With this change, ${id} holds in this run. But if the faults of this run stay, the search fails ${conditionText(further)}.`;
 }
 
 /** Returns a lab whose searches crash only clients. Undefined if the run has no crash, or `explore` names the nodes. */
 function withClientCrashes(lab: Lab): Lab | undefined {
-  const { scenario } = lab;
-  const { clients } = boundsOf(scenario);
+  const { foundBy, ...scenario } = lab.scenario;
+  const { clients } = boundsOf(foundBy ? { ...scenario, explore: foundBy.explore } : scenario);
   if (clients.length === 0 || !scenario.world.faults.some(({ kind }) => kind === 'crash')) return undefined;
-  return { ...lab, scenario: { ...scenario, explore: { ...scenario.explore, nodes: clients } } };
+  return { ...lab, scenario: { ...scenario, explore: { faults: 1, only: ['crash'], nodes: clients } } };
 }
 
 /**
- * Searches with these parameters, and resolves to undefined if one of `goals` is violated. Otherwise, resolves to the
- * other invariants that the search violates only with these parameters. `fragile` caches the search without them.
+ * Searches with these parameters, and resolves to the failure if one of `goals` is violated.
+ * `fragile` caches the search without them.
  */
 function* search(
   { scenario, violated }: Lab,
@@ -86,24 +121,25 @@ function* search(
   goals: readonly Goal[],
   maxSchedules: number,
   fragile: Map<string, boolean>,
-): Generator<void, ReadonlyMap<string, Failure> | undefined> {
-  const changed = { ...scenario, world: withParams(scenario.world, params) };
+): Generator<void, Checked | Failure> {
   const broken = new Map<string, Failure>();
   for (;;) {
     const others = scenario.world.model.invariants
       .filter(({ id }) => !violated.has(id) && !trial.violated.has(id) && !broken.has(id) && fragile.get(id) !== true)
       .map(({ id }) => goalForInvariant(scenario, id)!);
-    if (goals.length + others.length === 0) return broken;
-    const failure = yield* checkLuck(changed, [...goals, ...others], maxSchedules);
-    if (failure === undefined) return broken;
+    if (goals.length + others.length === 0) return { coverage: 'short', broken };
+    const failure = yield* checkRemedy(scenario, params, [...goals, ...others], maxSchedules);
+    if (typeof failure === 'string') return { coverage: failure, broken };
     const other = others.find((each) => each === failure.goal);
-    if (other === undefined) return undefined;
+    if (other === undefined) return failure;
     if (!fragile.has(other.id))
-      fragile.set(other.id, (yield* checkLuck(scenario, [other], maxSchedules)) !== undefined);
+      fragile.set(other.id, typeof (yield* checkRemedy(scenario, {}, [other], maxSchedules)) !== 'string');
     if (fragile.get(other.id) === false) broken.set(other.id, failure);
   }
 }
 
-function conditionText({ faults }: Failure): string {
-  return faults.length === 0 ? 'with one fault fewer' : `with another fault: ${faults.map(searchFaultText).join('; ')}`;
+function conditionText({ faults, variation }: Failure): string {
+  if (faults.length === 0) return variation === undefined ? 'with fewer faults' : `with ${variationText(variation)}`;
+  const timing = variation === undefined ? '' : `${variationText(variation)} and `;
+  return `with ${timing}${faults.length === 1 ? 'another fault' : 'other faults'}: ${faults.map(searchFaultText).join('; ')}`;
 }

@@ -374,7 +374,7 @@ describe('a protocol of the user', () => {
     const charged = 'export const atEnd: Rules = { charged: (world) => world.one(Shop).charges >= 1 };';
     const { report, text } = explain(scenarioOf(`${code}\n${charged}`, keys));
     expect(report.violation && report.remedies.changes.map(({ violates }) => violates)).toEqual([[], ['charged']]);
-    expect(text).toContain('- tries: 1. once then holds. But charged is violated with another fault: ');
+    expect(text).toMatch(/- tries: 1\. With this change, once holds .* But charged is violated with another fault: /);
   });
 
   it('is not run again after a variant has exceeded a limit', () => {
@@ -395,4 +395,86 @@ describe('a protocol of the user', () => {
     expect(text).toContain('Without this fault: no violation');
     expect(text).not.toMatch(/dedupe|\btries/);
   });
+});
+
+describe('a race in the code of the user', { tags: 'slow' }, () => {
+  const seats = (hold: string, expiry: string): string => `${IMPORTS}
+    const params = parameters({ hold: 200, checksHolder: false, remembers: false });
+    export class Buyer extends Client {
+      static names = ['alice', 'bob'];
+      async buy() { if (await this.one(Seats).hold()) await this.one(Seats).confirm(); }
+    }
+    export class Seats extends Node {
+      static durable = ['holder', 'heldUntil', 'tickets'];
+      holder = ''; heldUntil = 0; tickets = 0; sold = false;
+      expiry = this.timer('hold expires', () => { this.holder = ''; });
+      async hold() {
+        if (${hold} || this.tickets > 0) return false;
+        this.holder = this.caller!;
+        ${expiry};
+        return true;
+      }
+      confirm() {
+        if ((params.checksHolder && this.holder !== this.caller) || (params.remembers && this.sold)) return;
+        this.sold = true;
+        this.tickets++;
+      }
+    }
+    export const always: Rules = { once: (world) => world.one(Seats).tickets < 2 };`;
+  const withTimer = seats('this.holder', 'this.expiry.reset(params.hold)');
+  const withClock = seats(
+    '(await this.clock()) < this.heldUntil',
+    'this.heldUntil = (await this.clock()) + params.hold',
+  );
+  const keys = (type = 'confirm'): string =>
+    `workload: [{ at: 0ms, client: alice, op: buy }, { at: 250ms, client: bob, op: buy }]
+faults: [{ delay: { type: ${type}, nth: 1, by: 300ms } }]
+expect: [{ violated: once }]
+`;
+
+  it.each([
+    ['timer', withTimer, 'seats sets “holder” to “” when its “hold expires” timer fires'],
+    ['deadline', withClock, 'seats receives “hold” from bob, but the deadline “heldUntil” expired at 210 ms'],
+  ])('is explained by the %s, and a longer one is no remedy', (_, code, expiry) => {
+    const { report, text } = explain(scenarioOf(code, keys()));
+    expect(text).toContain(expiry);
+    expect(text).toContain('seats receives “confirm” from bob, which overtakes the delayed “confirm”');
+    expect(report.violation && report.remedies.changes.map(({ lead }) => lead)).toEqual([
+      'checksHolder: true.',
+      'remembers: true.',
+    ]);
+    expect(text).toContain('Another value of hold avoids the violation in this run, but only changes the timing.');
+  });
+
+  it('has no remedy that another kind of fault of its search defeats', () => {
+    const { report, text } = explain(
+      scenarioOf(withTimer, `${keys()}explore: { faults: 1, only: [delay, duplicate] }`),
+    );
+    expect(report.violation && report.remedies.changes.map(({ lead }) => lead)).toEqual(['remembers: true.']);
+    expect(text).toMatch(/With checksHolder: true, this run passes, but the violation recurs .* duplicated/);
+  });
+
+  it('is explained by the stale read', () => {
+    const code = `${IMPORTS}
+      export class Buyer extends Client {
+        static names = ['alice', 'bob'];
+        async buy() { await this.one(Db).set((await this.one(Db).get()) + 1); }
+      }
+      export class Db extends Node {
+        count = 0; writes = 0;
+        get() { return this.count; }
+        set(count: number) { this.count = count; this.writes++; }
+      }
+      export const always: Rules = { once: (world) => world.one(Db).count === world.one(Db).writes };`;
+    expect(explain(scenarioOf(code, keys('getReply'))).text).toMatch(
+      /“get → 0” .* to alice becomes stale, because set\(1\) from bob .* “count”/,
+    );
+  });
+});
+
+it.each([
+  ['fan-out-tail', 'ch1-4/fan-out-tail-hedged'],
+  ['shard-hash-scan', 'ch6/shard-range-scan'],
+])('%s offers the remedy for its latency', (id, scenario) => {
+  expect(explain(bundled(id)).report).toMatchObject({ safeguards: [{ scenario, isRemedy: true }] });
 });

@@ -268,7 +268,9 @@ function stateWords(change: EventDetails['state'] | undefined, isInitial: boolea
   if (change?.role)
     return verb(template`${isInitial ? template`starts as` : template`becomes`} ${change.role}`, RANK.decision);
   const fields = Object.entries(change?.set ?? {}).slice(0, MAX_FIELDS);
-  const settings = fields.map(([field, value]) => `“${fieldLabel(field)}” to ${proseValue(value, field)}`);
+  const settings = fields.map(
+    ([field, value]) => `“${fieldLabel(field)}” to ${value === '' ? '“”' : proseValue(value, field)}`,
+  );
   return verb(
     fields.length === 0 ? template`updates its state` : template`sets ${listTemplate(settings)}`,
     RANK.mechanics,

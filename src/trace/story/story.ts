@@ -30,6 +30,7 @@ import { sentenceOf, panelsOf } from '../lesson';
 import { omittedBySpanStory } from './spans';
 import { createStoryMessages } from './messages';
 import type { StoryMessages } from './messages';
+import { isNamedTimer } from './named-timers';
 import { createRepeats } from './repeats';
 import type { Repeats } from './repeats';
 import { createStoryRules } from './rules';
@@ -164,6 +165,7 @@ function createClassifier(
     messages.add(i, story === false);
     if (isFirstStopped(i)) show(i);
     if (kind === KIND.state && repeats?.isRepeatedFlag(i) === true) return;
+    if (kind === KIND.state && story === true && isNamedTimer(trace, triggerOf(trace, i))) show(triggerOf(trace, i));
     if (isDrawnChange && trace.kind[triggerOf(trace, i)] === KIND.deliver) show(triggerOf(trace, i));
     if ((story ?? isShownByDefault(i)) && !isInitialState(trace, i)) showWithRequest(i);
   }

@@ -1,0 +1,165 @@
+/**
+ * Finds the steps that decide a race in a user's code: an expiry, an overtaking message and a stale read. They act
+ * through a node's state, so a chain of messages does not explain them. A bundled model has notes and captions for this.
+ */
+import { addTo } from '../base/collections';
+import { deepEqual } from '../base/plain';
+import type { Plain, PlainObject } from '../base/plain';
+import { formatMoment } from '../base/time';
+import { numbersIn, readingUs, storedDeadlines } from '../explore/stored-deadlines';
+import type { Cause } from '../rpc/why';
+import { whyChain } from '../trace/causality/why';
+import { captionSourceOf, mainClause, messageCaption } from '../trace/labels/caption';
+import type { CaptionSource } from '../trace/labels/caption';
+import { stateValueAt } from '../trace/labels/phrases';
+import { nodeText } from '../trace/labels/wording';
+import { isOwnCode } from '../trace/story/named-timers';
+import { KIND, labelOf, nodeOf, triggerOf } from '../trace/trace';
+import type { EventDetails, Trace } from '../trace/trace';
+import { RESPONSE_SUFFIX } from '../user-code/wire';
+
+export interface DecidingStep {
+  /** The delivery or the timer that starts the step. */
+  readonly event: number;
+  readonly text: string;
+}
+
+interface Run {
+  readonly trace: Trace;
+  readonly source: CaptionSource;
+  readonly violation: number;
+  /** The state changes before the violation, by the event that starts their step. */
+  readonly writes: ReadonlyMap<number, readonly number[]>;
+  /** The chain of causes of each piece of evidence, latest evidence first. */
+  readonly chains: readonly (readonly number[])[];
+}
+
+const MAX_EVENTS = 20_000;
+const MAX_LINKS = 200;
+
+export function decidingSteps(
+  trace: Trace,
+  violation: number,
+  evidence: readonly number[],
+  causes: readonly Cause[],
+): DecidingStep[] {
+  if (!isOwnCode(trace) || trace.length > MAX_EVENTS) return [];
+  const writes = new Map<number, number[]>();
+  for (let i = 0; i < violation; i++) if (trace.kind[i] === KIND.state) addTo(writes, triggerOf(trace, i), i);
+  const chains = evidence
+    .toSorted((a, b) => b - a)
+    .map((each) => whyChain(trace, each, { guess: false, maxSteps: MAX_LINKS }).steps.map(({ event }) => event));
+  const run: Run = { trace, source: captionSourceOf(trace), violation, writes, chains };
+  const faultEvent = causes.find(({ event }) => event >= 0)?.event ?? 0;
+  const expiries = [...firedTimers(run), ...passedDeadlines(run)].sort((a, b) => a.event - b.event);
+  const expiry = expiries.find(({ event }) => event > faultEvent) ?? expiries.at(-1);
+  const delays = causes.filter(({ kind, event }) => kind === 'delay' && trace.kind[event] === KIND.send);
+  const steps = [expiry, staleRead(run), ...delays.map(({ event }) => overtakingMessage(run, event))];
+  return steps.filter((step) => step !== undefined);
+}
+
+/** Returns the timers that overwrite what a request has stored, on a node that the evidence depends on. */
+function firedTimers(run: Run): DecidingStep[] {
+  const { trace, source, writes, chains } = run;
+  const requested = new Set<string>();
+  const involved = new Set(chains.flat().map((event) => trace.node[event]!));
+  return [...writes].flatMap(([event, changes]) => {
+    const node = trace.node[event]!;
+    const fields = fieldsSetBy(run, event).map((field) => `${node} ${field}`);
+    if (trace.kind[event] === KIND.deliver) for (const field of fields) requested.add(field);
+    // A timeout has its own sentence, which names the missing response.
+    if (trace.kind[event] !== KIND.timer || ['timeout', 'disk'].includes(labelOf(trace, event))) return [];
+    if (!involved.has(node) || !fields.some((field) => requested.has(field))) return [];
+    return { event, text: `${mainClause(source, changes)} when its “${labelOf(trace, event)}” timer fires` };
+  });
+}
+
+/** Returns, for each stored deadline, the first step that reads a later time while the deadline is still stored. */
+function passedDeadlines({ trace, source, violation }: Run): DecidingStep[] {
+  return storedDeadlines(trace).flatMap(({ event: stored, field, valueMs }) => {
+    for (let i = stored; i < violation; i++) {
+      if (trace.kind[i] !== KIND.clock || trace.node[i] !== trace.node[stored]) continue;
+      const lateUs = readingUs(trace, i) - Math.round(valueMs * 1_000);
+      if (lateUs < 0) continue;
+      if (!numbersIn(stateValueAt(trace, i, field)).some(({ number }) => number === valueMs)) break;
+      const event = triggerOf(trace, i);
+      const step =
+        trace.kind[event] === KIND.deliver
+          ? mainClause(source, [event])
+          : `${nodeText(nodeOf(trace, i))} reads its clock`;
+      return { event, text: `${step}, but the deadline “${field}” expired at ${formatMoment(trace.t[i]! - lateUs)}` };
+    }
+    return [];
+  });
+}
+
+/** Returns a later message that the receiver of a delayed request handles first. */
+function overtakingMessage(run: Run, delayed: number): DecidingStep | undefined {
+  const { trace, source, violation, writes, chains } = run;
+  const { kind, node, partner } = trace;
+  const arrival = partner[delayed]!;
+  if (kind[arrival] !== KIND.deliver) return undefined;
+  const earlier: number[] = [];
+  for (let i = delayed; i < Math.min(arrival, violation); i++)
+    if (kind[i] === KIND.deliver && node[i] === node[arrival] && partner[i]! > delayed && !isResponse(trace, i))
+      earlier.push(i);
+  // The order at a node matters only if one of the messages changes its state, or the evidence follows from the other.
+  const event =
+    earlier.findLast((each) => writes.has(each)) ??
+    earlier.findLast((each) => writes.has(arrival) || (arrival > violation && chains.flat().includes(each)));
+  if (event === undefined) return undefined;
+  return {
+    event,
+    text: `${mainClause(source, [event])}, which overtakes the delayed “${labelOf(trace, delayed)}”`,
+  };
+}
+
+/** Returns the last read on a chain whose node another chain changes before the reader acts on the result. */
+function staleRead(run: Run): DecidingStep | undefined {
+  const { trace, source, writes, chains } = run;
+  for (const chain of chains)
+    for (const response of chain.toReversed()) {
+      if (trace.kind[response] !== KIND.send || !isResponse(trace, response)) continue;
+      const event = triggerOf(trace, response);
+      const { body } = trace.detail(response) as EventDetails['send'];
+      if (trace.kind[event] !== KIND.deliver || isResponse(trace, event)) continue;
+      for (const write of writes.keys()) {
+        if (write <= event || write > chain.at(-1)! || chain.includes(write)) continue;
+        if (trace.node[write] !== trace.node[event] || trace.kind[write] !== KIND.deliver) continue;
+        const field = outdatedField(run, event, body['result'], write);
+        if (field === undefined) continue;
+        const stale = `${messageCaption(source, write)} then changes “${field}”`;
+        return { event, text: `the result ${messageCaption(source, response)} becomes stale, because ${stale}` };
+      }
+    }
+  return undefined;
+}
+
+/** Returns a field that holds the result of a read, directly or as an entry, until the step `write` replaces it. */
+function outdatedField(run: Run, read: number, result: Plain | undefined, write: number): string | undefined {
+  const { trace, writes } = run;
+  if (result === undefined) return undefined;
+  return fieldsSetBy(run, write).find(
+    (field) =>
+      !fieldsSetBy(run, read).includes(field) &&
+      replaces(stateValueAt(trace, read, field), stateValueAt(trace, writes.get(write)!.at(-1)!, field), result),
+  );
+}
+
+function replaces(before: Plain | undefined, after: Plain | undefined, value: Plain): boolean {
+  if (deepEqual(before ?? null, after ?? null)) return false;
+  // A lookup of a missing entry returns null, false or 0.
+  if (before === undefined) return !value;
+  if (deepEqual(before, value)) return true;
+  if (typeof before !== 'object' || typeof after !== 'object' || before === null || after === null) return false;
+  const [old, current] = [before as PlainObject, after as PlainObject];
+  return Object.keys({ ...old, ...current }).some((key) => replaces(old[key], current[key], value));
+}
+
+function fieldsSetBy({ trace, writes }: Run, step: number): string[] {
+  return (writes.get(step) ?? []).flatMap((event) => Object.keys((trace.detail(event) as EventDetails['state']).set));
+}
+
+function isResponse(trace: Trace, message: number): boolean {
+  return labelOf(trace, message).endsWith(RESPONSE_SUFFIX);
+}

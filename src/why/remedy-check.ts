@@ -1,0 +1,72 @@
+/** The search that a parameter value of a user's code must pass to count as a remedy. */
+import type { PlainObject } from '../base/plain';
+import { boundsOf } from '../explore/choices';
+import { startExploring } from '../explore/explore';
+import { goalsOf, removeFaults } from '../explore/goal';
+import type { Goal } from '../explore/goal';
+import type { Scenario } from '../scenario/scenario';
+import { checkLuck } from './luck';
+import type { Failure } from './luck';
+import { withParams } from './parameters';
+
+/** `limited` is a complete search with a warning. `short` is the search of a scenario without `explore`. */
+export type Coverage = 'complete' | 'limited' | 'unfinished' | 'short';
+
+/** The search of a scenario gets this many times the schedules of a short search. */
+const WHOLE_SEARCH_FACTOR = 100;
+
+function hasSearch({ explore, foundBy }: Scenario): boolean {
+  return (foundBy ?? explore) !== undefined;
+}
+
+/** Resolves to a failure with these parameters, or else to the extent of the search. */
+export function* checkRemedy(
+  scenario: Scenario,
+  params: PlainObject,
+  goals: readonly Goal[],
+  maxSchedules: number,
+): Generator<void, Failure | Coverage> {
+  const changed = { ...scenario, world: withParams(scenario.world, params) };
+  if (!hasSearch(scenario)) return (yield* checkLuck(changed, goals, maxSchedules)) ?? 'short';
+  const searched = searchedScenario(changed);
+  // A search with fewer faults than this run has could not find its violation with any parameters.
+  const isBeyondSearch = scenario.foundBy === undefined && scenario.world.faults.length > boundsOf(searched).faults;
+  const nearby = isBeyondSearch ? yield* checkLuck(changed, goals, maxSchedules) : undefined;
+  return nearby ?? (yield* wholeSearch(searched, goals, maxSchedules));
+}
+
+/** Searches a scenario whose own search keeps the faults of its file, such as a regression test. */
+export function* checkWithOwnFaults(
+  scenario: Scenario,
+  params: PlainObject,
+  goal: Goal,
+  maxSchedules: number,
+): Generator<void, Failure | Coverage | undefined> {
+  const { explore, foundBy, world } = scenario;
+  const keepsFaults = world.faults.length > 0 && !goalsOf(scenario).withoutFaults;
+  if (explore === undefined || foundBy !== undefined || !keepsFaults) return undefined;
+  return yield* wholeSearch({ ...scenario, world: withParams(world, params) }, [goal], maxSchedules);
+}
+
+function searchedScenario(scenario: Scenario): Scenario {
+  const {
+    foundBy,
+    world: { model, params },
+  } = scenario;
+  if (foundBy === undefined) return removeFaults(scenario);
+  return { ...scenario, explore: foundBy.explore, world: { ...foundBy.setup, model, params } };
+}
+
+function* wholeSearch(
+  scenario: Scenario,
+  goals: readonly Goal[],
+  maxSchedules: number,
+): Generator<void, Failure | Coverage> {
+  const bounds = boundsOf(scenario);
+  const job = startExploring(scenario, goals, bounds);
+  while (!job.advance(1) && job.progress.schedules < maxSchedules * WHOLE_SEARCH_FACTOR) yield;
+  if (job.found !== undefined) return job.found;
+  const { complete, warnings, hasCandidates, isTruncated } = job.progress;
+  if (complete < bounds.faults || isTruncated === true) return 'unfinished';
+  return hasCandidates && warnings.every(({ rule }) => rule !== undefined) ? 'complete' : 'limited';
+}
