@@ -5,6 +5,7 @@ import { search } from '../../src/explore/search';
 import { searchVerdict } from '../../src/explore/verdict';
 import { editLimit } from '../../src/host/protocols/search-check';
 import { SCENARIO, openProtocol } from '../host/protocols/open-protocol';
+import { scenarioOf } from '../user-code/protocols';
 
 const code = (buy = '', rules = 'always: Rules = { safe: () => true }', charge = ''): string => `
   import { Client, Node, type Rules } from './faultline';
@@ -91,7 +92,7 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
   });
 
   test('claims nothing for a search that was stopped', async () => {
-    const parsed = (await openProtocol(code(), scenario())).open.parsed!.scenario!;
+    const parsed = scenarioOf(code(), 'workload: [{ at: 0ms, client: user, op: buy }]');
     const [{ goals }, bounds] = [goalsOf(parsed), boundsOf(parsed)];
     let nowMs = 0;
     const driver = { nowMs: () => (nowMs += 100), sleep: async () => {}, isStopped: () => true, onProgress() {} };
