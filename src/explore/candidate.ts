@@ -32,6 +32,8 @@ export interface Bounds {
   readonly refinesEnds?: true;
   /** Omits the deep search, and tries the faults in the order of their times. */
   readonly isSystematic?: true;
+  /** A fault that ends does so by this time. By default, it can end at any time. */
+  readonly maxEndUs?: number;
   /** The only restart time after a power cut. By default, every distinct time is tried. */
   readonly restartAfterUs?: number;
 }

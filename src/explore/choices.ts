@@ -149,10 +149,15 @@ export function endedVariants(
   bounds: Bounds,
 ): FaultCandidate[] {
   if (fromUs < 0 || (fault.kind === 'lose' && !bounds.only.includes('delay'))) return [];
-  const ends = [...endsOf(trace, fault, fromUs, untilUs, bounds)].filter(([us]) => us > fromUs && us < untilUs);
+  const { maxEndUs = untilUs - 1 } = bounds;
+  const ends = [...endsOf(trace, fault, fromUs, untilUs, bounds)].filter(([us]) => us > fromUs && us <= maxEndUs);
   ends.sort(([a], [b]) => a - b);
   return ends.flatMap(([endUs, isTried], i) => {
-    const ended = isTried ? withEnd(fault, endUs - fromUs) : undefined;
+    // With `explore.until`, the operations in the second half of the run show progress, so a late message excuses them.
+    const isLate =
+      bounds.untilUs < untilUs && endUs >= untilUs / 2 && (fault.kind === 'lose' || fault.kind === 'duplicate');
+    const timed = isLate ? { ...fault, arrivalUs: fromUs } : fault;
+    const ended = isTried ? withEnd(timed, endUs - fromUs) : undefined;
     const lastEndUs = (ends[i + 1]?.[0] ?? Math.floor(untilUs * LAST_END_SHARE)) - 2;
     return ended === undefined ? [] : [{ fault: ended, after, fromUs: -1, endUs, range: { fromUs, lastEndUs } }];
   });
@@ -182,8 +187,8 @@ function endsOf(
   }
   if (bounds.readsClock === true) for (const { dueUs } of deadlinesOf(trace)) ends.set(dueUs + 1, true);
   // The longest fault for which `faultEndsBy` lets a rule about the end of the run be checked.
-  const isMessageFault = fault.kind === 'lose' || fault.kind === 'duplicate';
-  return ends.set(Math.floor(untilUs / 2) + (isMessageFault ? fromUs : 0), true);
+  const countsFromArrival = bounds.untilUs >= untilUs && (fault.kind === 'lose' || fault.kind === 'duplicate');
+  return ends.set(Math.floor(untilUs / 2) + (countsFromArrival ? fromUs : 0), true);
 }
 
 function isLostAtReceiver(trace: Trace, event: number): boolean {

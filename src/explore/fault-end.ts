@@ -4,7 +4,7 @@
  */
 import type { SearchFault } from './search-fault';
 
-/** `arrivalUs` is the time from which a delay or a duplicate counts. Only the deep search knows it. */
+/** `arrivalUs` is the time from which a delay or a duplicate counts. Without it, only the duration counts. */
 export function faultEndsBy(fault: SearchFault & { readonly arrivalUs?: number }, us: number): boolean {
   const { arrivalUs = 0 } = fault;
   switch (fault.kind) {

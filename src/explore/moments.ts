@@ -3,6 +3,7 @@ import type { Plain } from '../base/plain';
 import { REQUEST_ID } from '../kernel/api/user-code';
 import { KIND } from '../kernel/event';
 import type { EventDetails, Trace } from '../trace/trace';
+import { storedDeadlines } from './stored-deadlines';
 
 /** Event kinds at which a node takes a step, and so can observe a change in timing. */
 export const STEP_KINDS: ReadonlySet<number> = new Set([KIND.deliver, KIND.timer, KIND.invoke]);
@@ -11,32 +12,15 @@ export const OBSERVABLE_KINDS: ReadonlySet<number> = new Set([KIND.state, KIND.i
 
 /** The iterations at the start of an idle loop that do not count as repetitions. */
 const FIRST_ITERATIONS = 2;
-/** A larger distance from a clock reading suggests that a number is not a time. */
-const MAX_DEADLINE_US = 7 * 24 * 3_600_000_000;
 
 interface Deadline {
-  /** The event that stores or sends the deadline. */
+  /** The event that stores the deadline or sets the timer. */
   readonly event: number;
   readonly dueUs: number;
 }
 
-/** Returns the numbers that user code stores or sends after it has read its clock, if they can be future readings. */
 export function deadlinesOf(trace: Trace): Deadline[] {
-  const deadlines = new Map<number, Deadline>();
-  const clockOffsetsUs = new Map<number, number>();
-  for (let event = 0; event < trace.length; event++) {
-    const [kind, lane, nowUs] = [trace.kind[event], trace.node[event]!, trace.t[event]!];
-    if (kind === KIND.clock)
-      clockOffsetsUs.set(lane, Number((trace.detail(event) as EventDetails['clock']).reading) - nowUs);
-    const offsetUs = clockOffsetsUs.get(lane);
-    if (offsetUs === undefined) continue;
-    for (const ms of numbersIn(payloadOf(trace, event))) {
-      const dueUs = Math.round(ms * 1000 - offsetUs);
-      const isFuture = dueUs > nowUs && dueUs - nowUs <= MAX_DEADLINE_US;
-      if (isFuture && !deadlines.has(dueUs)) deadlines.set(dueUs, { event, dueUs });
-    }
-  }
-  return [...deadlines.values()];
+  return storedDeadlines(trace).map(({ event, durationUs }) => ({ event, dueUs: trace.t[event]! + durationUs }));
 }
 
 /** Returns the due time of each timer, even if the run cancels it or ends before it. */
@@ -46,11 +30,6 @@ export function timersOf(trace: Trace): Deadline[] {
     if (trace.kind[event] === KIND['timer-set'])
       timers.push({ event, dueUs: (trace.detail(event) as EventDetails['timer-set']).due });
   return timers;
-}
-
-function numbersIn(value: Plain | undefined): number[] {
-  if (typeof value === 'number') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(numbersIn) : [];
 }
 
 /** Returns the data that an event stores, sends or returns, without the ID of a request. */

@@ -61,7 +61,14 @@ export function loadStage({ puzzle, originals, files, model, answer }: Submissio
     text,
     files: stageFiles,
     scenario,
-    bounds: { ...boundsOf(scenario), isSystematic: true, refinesEnds: undefined, restartAfterUs: RESTART_AFTER_US },
+    bounds: {
+      ...boundsOf(scenario),
+      isSystematic: true,
+      refinesEnds: undefined,
+      restartAfterUs: RESTART_AFTER_US,
+      // The rules of these puzzles assume that the second half of the run is left for the recovery.
+      ...(scenario.explore?.until !== undefined && { maxEndUs: scenario.world.untilUs / 2 }),
+    },
     goals: puzzle.permanentFaults ? goals.map((goal) => ({ ...goal, needsEnd: false })) : goals,
     randomGoals: goals,
     faultFreeGoals: events.filter(({ count }) => count !== 0).map(goalOf),
