@@ -34,6 +34,8 @@ interface Checked {
   readonly coverage: Coverage;
   /** The other invariants that the search violates only with the changed parameters. */
   readonly broken: ReadonlyMap<string, Failure>;
+  /** Those that it violates with and without them. */
+  readonly remaining: readonly string[];
 }
 
 export function* searchRemedies(lab: Lab, violation: Violation): Generator<void, Remedies> {
@@ -87,6 +89,7 @@ export function* searchRemedies(lab: Lab, violation: Violation): Generator<void,
       holdsText(violation, checked.coverage, further),
       ...(inThisRun.length === 0 ? [] : [`But this run violates ${listText(inThisRun)}.`]),
       ...[...broken].map(([id, failure]) => `But ${id} is violated ${conditionText(failure)}.`),
+      ...checked.remaining.map((id) => `The search still breaks ${id}.`),
     ].join(' ');
     if (!found.has(key) || violates.length === 0)
       found.set(key, { lead: `${setting}.`, text, action: `Try ${setting}`, params, violates });
@@ -123,18 +126,20 @@ function* search(
   fragile: Map<string, boolean>,
 ): Generator<void, Checked | Failure> {
   const broken = new Map<string, Failure>();
+  const remaining: string[] = [];
   for (;;) {
     const others = scenario.world.model.invariants
-      .filter(({ id }) => !violated.has(id) && !trial.violated.has(id) && !broken.has(id) && fragile.get(id) !== true)
+      .filter(({ id }) => !violated.has(id) && !trial.violated.has(id) && !broken.has(id) && !remaining.includes(id))
       .map(({ id }) => goalForInvariant(scenario, id)!);
-    if (goals.length + others.length === 0) return { coverage: 'short', broken };
+    if (goals.length + others.length === 0) return { coverage: 'short', broken, remaining };
     const failure = yield* checkRemedy(scenario, params, [...goals, ...others], maxSchedules);
-    if (typeof failure === 'string') return { coverage: failure, broken };
+    if (typeof failure === 'string') return { coverage: failure, broken, remaining };
     const other = others.find((each) => each === failure.goal);
     if (other === undefined) return failure;
     if (!fragile.has(other.id))
       fragile.set(other.id, typeof (yield* checkRemedy(scenario, {}, [other], maxSchedules)) !== 'string');
     if (fragile.get(other.id) === false) broken.set(other.id, failure);
+    else remaining.push(other.id);
   }
 }
 
