@@ -58,8 +58,8 @@ export const NO_COUNTER_EXPERIMENT: CounterExperiment = { faultEnds: [] };
 /** Max number of faults that are removed in turn. */
 const MAX_REMOVED = 8;
 /** The number of events that the search for a recurrence may simulate, and its max number of runs. */
-const SEARCH_EVENTS = 10_000;
-const MAX_SCHEDULES = 60;
+const SEARCH_EVENTS = 25_000;
+const MAX_SCHEDULES = 150;
 
 /** A quick check, which saves most outcomes a job. */
 export function needsCounterExperiment(

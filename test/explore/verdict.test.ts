@@ -35,7 +35,7 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
       state: 'passed',
       text: expect.stringMatching(/^safe holds in \d+ schedules with up to 1 fault\.$/),
       details:
-        'Tried: lost and duplicated messages; crashes of shop. Not tried: delayed messages; crashes of user; pauses; partitions; faults that start after 300 ms; a run longer than 2 s; 2 or more faults; clock faults.',
+        'Tried: lost and duplicated messages; crashes of shop.\nNot tried: delayed messages; crashes of user; pauses; partitions; faults that start after 300 ms; a run longer than 2 s; 2 or more faults; clock faults.',
     });
   });
 
@@ -74,7 +74,7 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
       details: expect.stringContaining('were fixed'),
     });
     await acceptOffer(opened);
-    expect(opened.live.verdict?.details).toMatch(/other start times\. Not tried/);
+    expect(opened.live.verdict?.details).toMatch(/other start times\.\nNot tried/);
   });
 
   test('covers every rule after a failure', async () => {

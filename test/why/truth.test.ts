@@ -288,3 +288,9 @@ describe('the chain of a changed run', () => {
     expect(chain).not.toContain('alice crashes');
   });
 });
+
+test('a wrong value that is never written does not read like a fix', async () => {
+  const original = await openBundled('two-channels-race');
+  const event = find(original.run.trace, { kind: 'send', type: 'Enqueue' });
+  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toContain('no longer publishes anything');
+});

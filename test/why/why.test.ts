@@ -478,3 +478,9 @@ it.each([
 ])('%s offers the remedy for its latency', (id, scenario) => {
   expect(explain(bundled(id)).report).toMatchObject({ safeguards: [{ scenario, isRemedy: true }] });
 });
+
+it('names a quorum that exceeds the number of replicas', () => {
+  const scenario = bundled('quorum-overlaps');
+  const textWith = (w: number): string => explain({ ...scenario, world: withParams(scenario.world, { w }) }).text;
+  expect([3, 4].map((w) => textWith(w).includes('A key has only 3 replicas'))).toEqual([false, true]);
+});

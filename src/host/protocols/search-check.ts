@@ -52,7 +52,7 @@ export function searchCheck(
     const { found, ...result } = await search(scenario, goals, bounds, driver);
     if (found === undefined) {
       const { state, summary, details, edit } = searchVerdict(source, goals, bounds, result);
-      return { state, text: summary.join(' '), details: details.join(' '), offer: edit?.label, edit };
+      return { state, text: summary.join(' '), details: details.join('\n'), offer: edit?.label, edit };
     }
     if (found.goal !== undefined) onProgress(shrinkingText(found));
     const checkOthers = async (): Promise<string> => {
