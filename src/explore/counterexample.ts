@@ -203,10 +203,7 @@ function operationSource(source: SourceScenario, index: number, atUs: number | u
   // The indentation is that of the item's further lines.
   const indented = `    ${text}`;
   const span = entryAt(readYaml(indented, { error: () => {} }).root, 'at')?.value.span;
-  if (span === undefined) {
-    const at = `at: ${durationLiteral(atUs)}`;
-    return text.startsWith('{') ? `{ ${at},${text.slice(1)}` : `${at}\n${indented}`;
-  }
+  if (span === undefined) return text;
   return `${indented.slice(0, span.start)}${durationLiteral(atUs)}${indented.slice(span.end)}`.trimStart();
 }
 

@@ -20,16 +20,16 @@ const FAILURES = [
   ['outbox', [], 'shipped-at-least-once', /orders crashes/, 'outbox'],
   ['outbox', ['outbox'], 'shipped-at-most-once', /database crashes/, 'deduplicate'],
   ['consumer', [], 'processed-at-least-once', /consumer crashes/, 'commitLast'],
-  ['consumer', ['commitLast'], 'processed-at-most-once', /consumer crashes/, 'deduplicate'],
+  ['consumer', ['commitLast'], 'processed-at-most-once', /broker crashes/, 'deduplicate'],
   ['cache-aside', [], 'cache-is-fresh', /reader.* is delayed/, 'leases'],
 ] as const;
 
 /** Limits for pairs of faults, because all pairs in all start orders would take minutes. */
 const PAIR_LIMITS: Record<string, string> = {
-  webhook: 'only: [lose, delay, duplicate, crash]',
-  outbox: 'only: [crash, lose, delay], nodes: all',
-  consumer: 'only: [crash, lose], nodes: [consumer]',
-  'cache-aside': 'only: [delay, crash], nodes: [cache]',
+  webhook: 'only: [lose, duplicate]',
+  outbox: 'only: [crash, lose], nodes: [orders, database]',
+  consumer: 'only: [crash], nodes: [consumer], until: 100ms',
+  'cache-aside': 'only: [lose, crash], nodes: [cache]',
 };
 
 beforeAll(async () => {

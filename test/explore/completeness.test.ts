@@ -95,7 +95,7 @@ describe('a session that fails at a certain age', () => {
       async use() { const age = this.since && (await this.clock()) - this.since; this.status = ${use}; }
     }
     export const always = { valid: (world) => world.one(Server).status !== 'bad' || 'the session is invalid' };`;
-  const KEYS = 'workload: [{ client: alice, op: login }, { client: bob, op: browse }]\nuntil: 2s\n';
+  const KEYS = 'workload: [{ at: 0ms, client: alice, op: login }, { at: 0ms, client: bob, op: browse }]\nuntil: 2s\n';
 
   it('is found in a window of 3 ms between two deadlines that the code does not store', () => {
     const code = codeOf("age < 333 ? 'valid' : age < 336 ? 'bad' : 'expired'");

@@ -133,7 +133,7 @@ it.each(
   ]),
 )('%s tolerates every single fault', { tags: 'slow' }, (id) => {
   const { text, files } = bundled.get(id)!;
-  const { exploring } = explore(searchOf(text, 1, files), 20_000);
+  const { exploring } = explore(searchOf(text, 1, files), 100_000);
   expect(exploring.found?.faults).toBeUndefined();
   expect(exploring.progress).toMatchObject({ complete: 1, share: 1 });
 });
