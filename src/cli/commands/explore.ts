@@ -4,6 +4,7 @@ import { boundsOf } from '../../explore/choices';
 import { removeFaults, goalsOf, goalForInvariant } from '../../explore/goal';
 import type { Goal } from '../../explore/goal';
 import { search, shrink } from '../../explore/search';
+import type { ShrinkResult } from '../../explore/shrink';
 import { faultLines } from '../../explore/describe-fault';
 import { MAX_THREADS, threadsFor } from '../../explore/thread-start';
 import { faultSentences, searchFailureText, shrinkingText } from '../../explore/summary';
@@ -206,9 +207,7 @@ async function exploreFaults(
     ...(found.defect === undefined ? {} : { defect: found.defect }),
     ...(error && { error: { message: error.message, file: error.location.file, line: error.location.line } }),
     faults: faultLines(shrunk.faults),
-    ...(shrunk.variation?.seed !== undefined && { seed: shrunk.variation.seed }),
-    ...(shrunk.variation?.untilUs !== undefined && { untilUs: shrunk.variation.untilUs }),
-    ...(shrunk.moved?.length && { moved: shrunk.moved.map(({ client, op, atUs }) => ({ client, op, atUs })) }),
+    ...variationFields(shrunk),
     written: written ?? null,
   };
   const faults = faultSentences(shrunk).map((line) => `  ${line}`);
@@ -217,6 +216,14 @@ async function exploreFaults(
   if (json) await io.out(`${JSON.stringify({ ...report, found: failure, rules }, null, 1)}\n`);
   else if (summary.length > 0) await io.out(formatLines(['', ...summary, ...details]));
   return statusAfterWrite(io, output, found.defect === undefined ? EXIT.notHeld : EXIT.defect);
+}
+
+function variationFields({ variation, moved }: ShrinkResult): object {
+  return {
+    ...(variation?.seed !== undefined && { seed: variation.seed }),
+    ...(variation?.untilUs !== undefined && { untilUs: variation.untilUs }),
+    ...(moved?.length && { moved: moved.map(({ client, op, atUs }) => ({ client, op, atUs })) }),
+  };
 }
 
 function writtenLines(written: string | undefined, isBugInOwnCode: boolean, args: Args): readonly string[] {
