@@ -114,7 +114,11 @@ describe('a session that fails at a certain age', () => {
   });
 
   it('is unfinished if a run stops at its limit of events', async () => {
-    const scenario = scenarioOf(codeOf("'valid'"), `${KEYS}limits: { events: 10 }\nexplore: { faults: 1 }`);
+    const poller = 'export class Poller extends Node { async run() { for (;;) await this.sleep(1); } }';
+    const scenario = scenarioOf(
+      `${codeOf("'valid'")}\n${poller}`,
+      `${KEYS}limits: { events: 100 }\nexplore: { faults: 1, only: [lose] }`,
+    );
     expect((await search(scenario, goalsOf(scenario).goals, boundsOf(scenario), DRIVER)).ending).toBe('stopped');
   });
 });

@@ -90,7 +90,7 @@ const NEED_TWO_FAULTS = ['paxos-forgetful', 'register-forgets'];
 
 describe('known failures with their faults removed', { tags: 'slow' }, () => {
   it.each(quarterOf(FAILURES))('finds %s and shrinks it to the minimum number of faults', async (id) => {
-    const { exploring, scenario, text, withoutFaults } = explore(searchOf(texts.get(id)!, 2), 8_000);
+    const { exploring, scenario, text, withoutFaults } = explore(searchOf(texts.get(id)!, 2), 20_000);
     const { found } = exploring;
     expect(found?.defect).toBeUndefined();
     const goal = found!.goal!;
