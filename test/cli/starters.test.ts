@@ -28,7 +28,7 @@ const FAILURES = [
 const PAIR_LIMITS: Record<string, string> = {
   webhook: 'only: [lose, duplicate]',
   outbox: 'only: [crash, lose], nodes: [orders, database]',
-  consumer: 'only: [crash], nodes: [consumer], until: 100ms',
+  consumer: 'only: [crash], nodes: [consumer]',
   'cache-aside': 'only: [lose, crash], nodes: [cache]',
 };
 
