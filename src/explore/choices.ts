@@ -76,9 +76,6 @@ export function faultCandidates(trace: Trace, from: number, untilUs: number, bou
   // User code starts in `run()`, which is not a step, and a service can be down when its first request arrives.
   if (bounds.isUserCode === true && trace.t[from] === 0 && bounds.untilUs > 1)
     for (const node of names) if (targetNodes.has(node)) laneFaults(node, from);
-  // A scenario that lists crashes first is about them, so they give the expected counterexample soonest.
-  if (bounds.refinesEnds === true && only[0] === 'crash')
-    candidates.sort((a, b) => Number(b.fault.kind === 'crash') - Number(a.fault.kind === 'crash'));
   return allowedKinds.has('power-cut') ? [...powerCutCandidates(trace, from, bounds), ...candidates] : candidates;
 
   function messageFaults(

@@ -51,6 +51,14 @@ export function* searchGroup(
     Math.floor((candidates.length * part) / parts),
     Math.floor((candidates.length * (part + 1)) / parts),
   );
+  // A scenario that lists crashes first is about them, and an immediate restart gives the shortest counterexample.
+  const startsWithCrashes = bounds.refinesEnds === true && bounds.only[0] === 'crash' && faults.length === 0;
+  for (const { fault } of startsWithCrashes && part === 0 ? candidates : []) {
+    if (fault.kind !== 'crash' || fault.loseSentUs !== undefined) continue;
+    const trial = trials.run([withEnd(fault, 1)!]);
+    yield;
+    if (trialFailed(trial)) return trial;
+  }
   for (const each of ownCandidates) {
     for (const candidate of diskVariants(scenario, faults, each, bounds)) {
       const failure = yield* tryCandidate(candidate);

@@ -20,7 +20,7 @@ const FAILURES = [
   ['outbox', [], 'shipped-at-least-once', /orders crashes/, 'outbox'],
   ['outbox', ['outbox'], 'shipped-at-most-once', /database crashes/, 'deduplicate'],
   ['consumer', [], 'processed-at-least-once', /consumer crashes/, 'commitLast'],
-  ['consumer', ['commitLast'], 'processed-at-most-once', /broker crashes/, 'deduplicate'],
+  ['consumer', ['commitLast'], 'processed-at-most-once', /consumer crashes/, 'deduplicate'],
   ['cache-aside', [], 'cache-is-fresh', /reader.* is delayed/, 'leases'],
 ] as const;
 
