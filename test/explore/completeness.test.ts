@@ -48,7 +48,7 @@ const FLOWS: readonly (readonly [name: string, fault: object, limits?: string])[
   ['key-after-effect', DELAY],
 ];
 
-describe.each(quarterOf(FLOWS))('%s', (name, fault, limits) => {
+describe.for(quarterOf(FLOWS))('%s', ([name, fault, limits]) => {
   it('is broken by one fault', () => {
     expect(searchSingleFaults(flowOf(name, false, limits)).found?.faults).toMatchObject([fault]);
   });
