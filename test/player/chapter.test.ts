@@ -41,7 +41,8 @@ test.each([
   ['later-reader-sees-less', 'Reading only from the leader'],
   ['lamport-name-claims', 'Total order broadcast'],
   ['fan-out-tail', 'Hedged requests'],
-  ['shard-hash-scan', undefined],
+  ['shard-hash-scan', 'Key-range partitioning'],
+  ['commit-in-doubt', undefined],
   ['lease-pause-fenced', undefined],
 ])('the remedy of %s is %s', async (id, title) => {
   const { remedy } = await pageOf(id);
