@@ -15,6 +15,12 @@ import { menuFaults, openBundled, pathScenarios, tryWhatIf } from './what-if-tri
 const eventsOf = (trace: Trace, kind: number): number[] =>
   [...trace.kind.subarray(0, trace.length).keys()].filter((event) => trace.kind[event] === kind);
 
+const ANY_VALUE = /anything$/;
+
+function isStepOf(claim: string, caption: string): boolean {
+  return ANY_VALUE.test(claim) ? caption.startsWith(claim.replace(ANY_VALUE, '')) : caption === claim;
+}
+
 function runWith(scenario: Scenario, faults: readonly FaultSpec[], untilUs = scenario.world.untilUs): Trace {
   return runScenario({ ...scenario, expect: [], world: { ...scenario.world, faults, untilUs } }).trace;
 }
@@ -25,7 +31,7 @@ test.each(quarterOf(pathScenarios(), (id) => id === 'two-channels-linearizable')
   async (id) => {
     const original = await openBundled(id);
     const stepsIn = (trace: Trace, claim: string): number =>
-      eventsOf(trace, KIND.state).filter((event) => eventCaption(trace, event).toLowerCase() === claim).length;
+      eventsOf(trace, KIND.state).filter((event) => isStepOf(claim, eventCaption(trace, event).toLowerCase())).length;
     const losses = (await menuFaults(original)).filter((each) => each.do === 'lose');
     const claims: string[] = [];
     for (const gesture of sampleOf(losses, IS_FULL ? 8 : 3)) {
@@ -35,7 +41,8 @@ test.each(quarterOf(pathScenarios(), (id) => id === 'two-channels-linearizable')
       const claim = `${step[1]} ${step[2]}`.toLowerCase();
       const { scenario } = trial.draft;
       const longer = runWith(scenario, scenario.world.faults, 5 * scenario.world.untilUs + 15_000_000);
-      if (stepsIn(longer, claim) >= stepsIn(original.run.trace, claim)) claims.push(`${trial.words}: ${trial.text}`);
+      const [before, after] = [stepsIn(original.run.trace, claim), stepsIn(longer, claim)];
+      if (after >= before || (ANY_VALUE.test(claim) && after > 0)) claims.push(`${trial.words}: ${trial.text}`);
     }
     expect(claims).toEqual([]);
   },
