@@ -8,7 +8,7 @@ import type { FigureBlock } from '../formats/svg/figures';
 import { layOutPanelsBlock } from '../formats/svg/panels';
 import { layOutSteps } from '../formats/svg/steps';
 import type { SteppedPicture, StepsLayout } from '../formats/svg/steps';
-import { feedbackStep } from '../rpc/prediction';
+import { feedbackStep } from '../trace/feedback-step';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import type { Lesson } from '../trace/lesson';
 import { kindOfFlags } from '../trace/sentence';

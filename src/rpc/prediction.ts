@@ -18,11 +18,6 @@ export interface PosedPrediction extends PredictionText {
   readonly introduction?: string | undefined;
 }
 
-/** Returns the step that shows the feedback on an answer: the deciding step, but not that of the question. */
-export function feedbackStep(questionStep: number, decidingStep: number, lastStep: number): number {
-  return Math.min(lastStep, Math.max(questionStep + 1, decidingStep));
-}
-
 /** One paragraph of the feedback on an answer. `lead` is its start, in bold. */
 export interface Feedback {
   readonly isRight: boolean;

@@ -19,8 +19,7 @@ export { REQUEST_ID } from '../kernel/api/user-code';
 export function requestId(incarnation: number, wait: number): number | string {
   return incarnation === 1 ? wait : `${incarnation}.${wait}`;
 }
-/** The type of a response is the type of its request with this suffix. */
-export const RESPONSE_SUFFIX = 'Reply';
+export { RESPONSE_SUFFIX } from '../base/response-type';
 
 export const OUT_OF_MEMORY = 'out of memory: a protocol can use at most 128 MB';
 export const ENDLESS = 'this code does not come to an end';

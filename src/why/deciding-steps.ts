@@ -16,7 +16,7 @@ import { nodeText } from '../trace/labels/wording';
 import { isOwnCode } from '../trace/story/named-timers';
 import { KIND, labelOf, nodeOf, triggerOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
-import { RESPONSE_SUFFIX } from '../user-code/wire';
+import { RESPONSE_SUFFIX } from '../base/response-type';
 
 export interface DecidingStep {
   /** The delivery or the timer that starts the step. */

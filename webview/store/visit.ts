@@ -1,6 +1,6 @@
 /** Locates the current step relative to the question of a first visit. */
 import { nearestVisible } from '../../src/diagram/structure/rows';
-import { feedbackStep } from '../../src/rpc/prediction';
+import { feedbackStep } from '../../src/trace/feedback-step';
 import type { PosedPrediction } from '../../src/rpc/prediction';
 import { isLastStep, stepPosition } from './steps/step-position';
 import type { Store } from './store';
