@@ -1,5 +1,6 @@
 /** Starts the first visit of a scenario that is opened from a chapter's path, and records its answer. */
 import type { Uri } from 'vscode';
+import { shortNameOf } from '../../../notes/contents';
 import { isAsked, isVisitUnfinished } from '../../../notes/progress';
 import type { Answered } from '../../../rpc/messages';
 import type { Host } from '../../host';
@@ -21,19 +22,13 @@ export function resumePrediction(host: Host, view: View): void {
   const id = scenarioIdOf(view.uri);
   if (id === undefined) return;
   if (isAsked(host.progress.now, id)) view.send({ type: 'predict' });
-  if (isVisitUnfinished(host.progress.now, id)) void nameTab(host, view, id);
+  // The tab gets the name of the scenario's row, because a file name such as `own-write-vanishes` reveals the answer.
+  if (isVisitUnfinished(host.progress.now, id)) view.panel.title = shortNameOf(id) ?? view.panel.title;
 }
 
 export function recordPrediction({ progress }: Host, uri: Uri, how: Answered): void {
   const id = scenarioIdOf(uri);
   if (id !== undefined) progress.predicted(id, how);
-}
-
-/** The tab gets the scenario's term, because a file name such as `own-write-vanishes` reveals the answer. */
-async function nameTab({ views }: Host, view: View, scenario: string): Promise<void> {
-  const { PREDICTIONS } = await import('../../../notes/predictions/all');
-  const term = PREDICTIONS.get(scenario)?.title.split(': ')[0];
-  if (term !== undefined && views.all.has(view)) view.panel.title = term;
 }
 
 function viewsOf({ all }: Host['views'], scenario: string): View[] {
