@@ -11,7 +11,7 @@ import { searchFaultText } from './describe-fault';
 import { goalName, variationText, violationText } from './summary';
 import { searchVerdict } from './verdict';
 
-export interface RuleVerdict {
+interface RuleVerdict {
   readonly id: string;
   readonly verdict: 'failed' | 'passed' | 'unfinished';
 }
