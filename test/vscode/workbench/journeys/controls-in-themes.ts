@@ -28,7 +28,7 @@ export async function controlsInThemes(workbench: Workbench): Promise<void> {
   await checkThemes(workbench, view, TO_DARK, 'what-if', [
     'Undo',
     'Keep as a Variant',
-    'Preview',
+    'More options',
     'Text of the note, in Markdown',
   ]);
   await noteText.fill('');
