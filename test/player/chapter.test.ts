@@ -52,7 +52,7 @@ test.each([
 test('a page keeps its failure if its remedy cannot be run', async () => {
   const environment = memoryEnvironment();
   const loadRun = (path: string) =>
-    path.includes('hedged') ? Promise.reject(new PageError('broken')) : environment.loadRun(path);
-  const { run, remedy } = await pageOf('fan-out-tail', { ...environment, loadRun });
+    path.includes('lamport-name-claims') ? environment.loadRun(path) : Promise.reject(new PageError('broken'));
+  const { run, remedy } = await pageOf('lamport-name-claims', { ...environment, loadRun });
   expect([run!.decisive!.isFailure, remedy]).toEqual([true, undefined]);
 });
