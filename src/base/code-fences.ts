@@ -14,7 +14,7 @@ export interface FencedBlock {
   readonly unclosedFence?: string;
 }
 
-export interface FenceOptions {
+interface FenceOptions {
   /** Whether the document can have HTML blocks, which contain no fences. The default is true. */
   readonly html?: boolean;
 }
@@ -108,9 +108,9 @@ export function fencedBlocks(lines: readonly string[], { html = true }: FenceOpt
 }
 
 /** Returns 1 for each line of a fenced block, including its fences, and 0 for the other lines. */
-export function fencedLineFlags(lines: readonly string[], options?: FenceOptions): Uint8Array {
+export function fencedLineFlags(lines: readonly string[]): Uint8Array {
   const flags = new Uint8Array(lines.length);
-  for (const { first, last } of fencedBlocks(lines, options)) flags.fill(1, first, last + 1);
+  for (const { first, last } of fencedBlocks(lines)) flags.fill(1, first, last + 1);
   return flags;
 }
 

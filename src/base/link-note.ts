@@ -22,6 +22,6 @@ export function isLinkNote({ text = '' }: Note): boolean {
  * Whether the user wrote a note. A bundled note links to its chapter with `see`, which the note form never writes, so
  * that tells them apart in a copy of a bundled scenario too.
  */
-export function isOwnNote(note: Note, isBundled: boolean): boolean {
-  return note.isInNotesFile === true || (!isBundled && note.see === undefined && !isLinkNote(note));
+export function isOwnNote(note: Note): boolean {
+  return note.isInNotesFile === true || (note.see === undefined && !isLinkNote(note));
 }

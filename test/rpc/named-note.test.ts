@@ -32,13 +32,12 @@ test('finds a note after it has moved and never matches a different note', () =>
 const LINK_NOTE = linkNoteText('[Reply lost](reply-lost.scenario.yaml)');
 
 test.each([
-  ['a note in a notes file', { text: 'Mine.', isInNotesFile: true }, true, true],
-  ['a note in a notes file with a chapter link', { text: 'Mine.', see: 'ch8', isInNotesFile: true }, false, true],
-  ['a note in the user’s scenario', { text: 'Mine.' }, false, true],
-  ['a note in a bundled scenario', { text: 'Bundled.' }, true, false],
-  ['a bundled note in a copy', { text: 'Bundled.', see: 'ch8' }, false, false],
-  ['the link from a variant to its original', { text: LINK_NOTE }, false, false],
-  ['a link note that the user has extended', { text: `${LINK_NOTE} Compare step 3.` }, false, true],
-] as const)('isOwnNote: %s', (_, given, isBundled, isOwn) => {
-  expect(isOwnNote(given, isBundled)).toBe(isOwn);
+  ['a note in a notes file', { text: 'Mine.', isInNotesFile: true }, true],
+  ['a note in a notes file with a chapter link', { text: 'Mine.', see: 'ch8', isInNotesFile: true }, true],
+  ['a note in the user’s scenario', { text: 'Mine.' }, true],
+  ['a bundled note in a copy', { text: 'Bundled.', see: 'ch8' }, false],
+  ['the link from a variant to its original', { text: LINK_NOTE }, false],
+  ['a link note that the user has extended', { text: `${LINK_NOTE} Compare step 3.` }, true],
+] as const)('isOwnNote: %s', (_, given, isOwn) => {
+  expect(isOwnNote(given)).toBe(isOwn);
 });

@@ -2,12 +2,12 @@
 
 /**
  * Moves the figures of a scrolling `column` below its chapter note if they would push the note out of view.
- * `coveredPx` is the height of a sticky footer. The order changes no height, so a second call has the same result.
+ * The order changes no height, so a second call has the same result.
  */
-export function orderFigureAndNote(column: HTMLElement, coveredPx = 0): void {
+export function orderFigureAndNote(column: HTMLElement): void {
   const group = column.querySelector('.figure-and-note');
   if (group === null) return;
   const bottomPx = group.getBoundingClientRect().bottom + column.scrollTop;
-  const limitPx = column.getBoundingClientRect().bottom - coveredPx;
+  const limitPx = column.getBoundingClientRect().bottom;
   group.classList.toggle('note-first', Math.round(bottomPx - limitPx) > 0);
 }

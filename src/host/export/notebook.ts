@@ -135,7 +135,7 @@ async function runsInFolder(
 /** The texts are not compared, because a copy may be from a version with other titles and notes. */
 async function isUntouchedCopy(uri: Uri, { scenarios }: Gallery): Promise<boolean> {
   const scenario = await scenarioOf(uri);
-  if (scenario?.notes.some((note) => isOwnNote(note, false))) return false;
+  if (scenario?.notes.some(isOwnNote)) return false;
   const isBuiltIn = scenario !== undefined && scenario.world.model.sources === undefined;
   if (!isBuiltIn) return PUZZLES.some((puzzle) => puzzle.scenarios.includes(nameOf(uri)));
   const names = [runName(uri.path), runName(uri.path).replace(/-\d+$/, '')];

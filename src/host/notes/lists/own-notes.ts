@@ -83,6 +83,6 @@ async function inlineNotes(
     text: note.text ?? '',
     author: note.author,
     date: note.date,
-    isOwn: isOwnNote(note, false),
+    isOwn: isOwnNote(note),
   }));
 }
