@@ -163,8 +163,8 @@ export interface DocumentInfo {
   readonly lesson?: ShownLesson;
   /** Set if the run uses a different seed than the scenario text. */
   readonly tried?: { readonly seed: number; readonly written: number };
-  /** Set if the scenario has `compare`: the node whose perspective is compared, and the number of other runs. */
-  readonly compare?: { readonly node: string; readonly others: number };
+  /** Set if the scenario has `compare`: the node whose perspective is compared. */
+  readonly compare?: { readonly node: string };
   /** The model's invariants. Those with `atEnd` are checked only at the end of the run. */
   readonly invariants?: readonly { readonly id: string; readonly summary: string; readonly atEnd: boolean }[];
   /** The specification against which the scenario expects the operations to be linearizable, or not. */

@@ -36,7 +36,7 @@ export type Control =
   | { readonly kind: 'duration' | 'integer' | 'number'; readonly range: string }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'choice'; readonly choices: readonly { readonly value: string; readonly label: string }[] }
-  | { readonly kind: 'text'; readonly maxChars: number };
+  | { readonly kind: 'text' };
 
 export interface TextOnlySetting {
   /** Display text, e.g. `alice → shop: latency 40ms`. */

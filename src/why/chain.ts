@@ -244,7 +244,7 @@ function pathTo(trace: Trace, { event, last }: Candidate, past: CausalPast, chos
   for (let at = last; at >= 0 && steps.length <= MAX_PATH_LINKS; at = past.events.get(at)?.before ?? -1) {
     steps.unshift({ event: at, link: past.events.get(at)?.link ?? 'first' });
     const handler = handlerOf(trace, at);
-    if (handler !== own && others.has(handler)) return { to: event, steps, truncated: false };
+    if (handler !== own && others.has(handler)) return { to: event, steps };
   }
-  return { to: event, steps: [], truncated: true };
+  return { to: event, steps: [] };
 }

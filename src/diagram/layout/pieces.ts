@@ -15,9 +15,8 @@ export interface TrackSegment {
   readonly k: number;
   readonly y1: number;
   readonly y2: number;
-  /** Whether the segment starts and ends inside the window, rather than being clipped. */
+  /** Whether the segment starts inside the window, rather than being clipped. */
   readonly begins: boolean;
-  readonly ends: boolean;
 }
 /** Changes closer than this are merged; the last one wins. */
 const MIN_PX = 2;
@@ -25,15 +24,9 @@ const MIN_PX = 2;
 /** Returns the segments in [top, bottom] that have a value, from top to bottom. */
 export function trackSegments(axis: Axis, changes: Changes, top: number, bottom: number): TrackSegment[] {
   const segments: TrackSegment[] = [];
-  forEachVisibleChange(axis, changes, top, bottom, MIN_PX, (k, y1, y2, hasNext) => {
+  forEachVisibleChange(axis, changes, top, bottom, MIN_PX, (k, y1, y2) => {
     if (changes.value(k) > -Infinity)
-      segments.push({
-        k,
-        y1: Math.max(y1, top),
-        y2: Math.min(y2, bottom),
-        begins: y1 >= top,
-        ends: hasNext && y2 <= bottom,
-      });
+      segments.push({ k, y1: Math.max(y1, top), y2: Math.min(y2, bottom), begins: y1 >= top });
   });
   return segments;
 }
@@ -45,7 +38,7 @@ export function forEachVisibleChange(
   top: number,
   bottom: number,
   minPx = MIN_PX,
-  visit: (k: number, y1: number, y2: number, hasNext: boolean) => void,
+  visit: (k: number, y1: number, y2: number) => void,
 ): void {
   const end = heightOf(axis) - axis.marginPx + 14;
   const yOfChange = (k: number): number => yOf(axis, list.event(k));
@@ -58,7 +51,7 @@ export function forEachVisibleChange(
     const last = Math.max(k, after - 1);
     const hasNext = last + 1 < list.length;
     const y2 = hasNext ? yOfChange(last + 1) : end;
-    if (y2 >= top) visit(last, y1, y2, hasNext);
+    if (y2 >= top) visit(last, y1, y2);
     k = last + 1;
   }
 }

@@ -92,7 +92,7 @@ export function openComparison(left: Side, right: Side, onError: (error: unknown
         bundled: false,
         comparison: { ...infoOf(comparison, left.name, right.name), ...(pair && { stories: pair.info }) },
         ...(specification === undefined ? {} : { specification }),
-        ...(trace.header.nodes.length > 0 ? { compare: { node: divergingNode(comparison), others: 1 } } : {}),
+        ...(trace.header.nodes.length > 0 ? { compare: { node: divergingNode(comparison) } } : {}),
       },
       trace,
     );

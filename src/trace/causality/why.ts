@@ -23,8 +23,6 @@ export interface WhyChain {
   readonly to: number;
   /** The steps in chronological order. The last one is `to`. */
   readonly steps: readonly WhyStep[];
-  /** True if the chain was truncated at the step limit. */
-  readonly truncated: boolean;
 }
 
 export interface WhyOptions {
@@ -47,8 +45,7 @@ export function whyChain(
   for (;;) {
     const [predecessor, link] = reasonOf(columns, current, guess);
     steps.push({ event: current, link: predecessor < 0 ? 'first' : link });
-    if (predecessor < 0) return { to, steps: steps.reverse(), truncated: false };
-    if (steps.length >= maxSteps) return { to, steps: steps.reverse(), truncated: true };
+    if (predecessor < 0 || steps.length >= maxSteps) return { to, steps: steps.reverse() };
     current = predecessor;
   }
 }

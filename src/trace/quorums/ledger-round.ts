@@ -42,7 +42,6 @@ export interface LedgerMember {
 }
 
 export interface EarlierQuorum {
-  readonly place: number;
   readonly round: string;
   readonly counter: string;
   readonly candidate: string;

@@ -72,7 +72,6 @@ function memberNames({ role, ballot, counted }: Tally, roles: NodeRoles): string
 function compareQuorums(tally: Tally, previous: Tally, trace: Trace, roles: NodeRoles): EarlierQuorum {
   const [voters, previousVoters] = [quorumVoters(tally), quorumVoters(previous)];
   return {
-    place: previous.index,
     round: roundLabel(previous, trace, roles),
     counter: previous.counter,
     candidate: previous.candidate,

@@ -66,17 +66,17 @@ describe('bands', () => {
   it('span from one change to the next, and the last one to the end of the lane', () => {
     const a = roleChanges(0);
     const segments = trackSegments(axis, a, 0, heightOf(axis));
-    expect(segments.map(({ k, begins, ends }) => [a.text(k), a.text(k, 1), begins, ends])).toEqual([
-      ['follower', '1', true, true],
-      ['candidate', '2', true, true],
-      ['leader', '2', true, false],
+    expect(segments.map(({ k, begins }) => [a.text(k), a.text(k, 1), begins])).toEqual([
+      ['follower', '1', true],
+      ['candidate', '2', true],
+      ['leader', '2', true],
     ]);
     expect(segments.map(({ y1 }) => y1)).toEqual([0, 3, 5].map((event) => yOf(axis, event)));
     expect(segments.slice(1).map(({ y1 }) => y1)).toEqual(segments.slice(0, -1).map(({ y2 }) => y2));
   });
   it('are clipped at the viewport edge', () => {
     const [segment] = trackSegments(axis, roleChanges(1), yOf(axis, 2), yOf(axis, 3));
-    expect(segment).toMatchObject({ k: 0, y1: yOf(axis, 2), y2: yOf(axis, 3), begins: false, ends: false });
+    expect(segment).toMatchObject({ k: 0, y1: yOf(axis, 2), y2: yOf(axis, 3), begins: false });
     expect(trackSegments(axis, roleChanges(7), 0, 500)).toEqual([]);
   });
   it('look up the last change at or before an event', () => {

@@ -9,10 +9,9 @@ import { createCausality, rootCauses } from './reference';
 describe('why', () => {
   it('returns the chain of causes from the root to the event', () => {
     const trace = traceOfSteps(LOST_REPLY);
-    const { steps, truncated: cut } = whyChain(trace, 16);
+    const { steps } = whyChain(trace, 16);
     expect(steps.map(({ event }) => event)).toEqual([2, 4, 9, 10, 11, 14, 15, 16]);
     expect(steps.map(({ link }) => link)).toEqual(['first', ...Array<string>(7).fill('cause')]);
-    expect(cut).toBe(false);
   });
 
   it('includes all recorded causes and only events in the causal past', () => {
@@ -77,6 +76,5 @@ describe('why', () => {
     expect(whyChains(trace, 13, []).map(({ to }) => to)).toEqual([13]);
     const short = whyChain(trace, 16, { maxSteps: 3 });
     expect(short.steps.map(({ event }) => event)).toEqual([14, 15, 16]);
-    expect(short.truncated).toBe(true);
   });
 });

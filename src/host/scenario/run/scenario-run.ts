@@ -164,7 +164,7 @@ function infoOf(scenario: Scenario, header: TraceHeader, writability: Writabilit
     ...(lesson && { lesson }),
     invariants: world.model.invariants.map(({ id, summary, when }) => ({ id, summary, atEnd: when === 'end' })),
     ...(specification === undefined ? {} : { specification }),
-    ...(compare ? { compare: { node: compare.node, others: compare.with.length } } : {}),
+    ...(compare ? { compare: { node: compare.node } } : {}),
   };
 }
 

@@ -235,7 +235,7 @@ function controlOf(shape: ShapeData): Control {
         choices: shape.choices.map((choice) => ({ value: String(choice), label: String(choice) })),
       };
     case 'text':
-      return { kind: 'text', maxChars: shape.maxChars };
+      return { kind: 'text' };
     default:
       return { kind: 'boolean' };
   }
