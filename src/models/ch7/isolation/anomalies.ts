@@ -8,24 +8,29 @@ import type { Database, Read, Transaction, Version } from './records';
 
 export const ANOMALIES = {
   'dirty-write': {
-    summary: 'Two transactions that write the same rows write them in the same order (G0).',
+    summary: 'Two transactions that write the same rows write them in the same order. The anomaly’s code is G0.',
     find: dirtyWrite,
   },
   'dirty-read': {
-    summary: 'No read returns an uncommitted write, or misses a row because of one (G1).',
+    summary: 'No read returns an uncommitted write, or misses a row because of one. The anomaly’s code is G1.',
     find: dirtyRead,
   },
   'read-skew': {
-    summary: 'No transaction reads one row from before another transaction and a second row from after it (G-single).',
+    summary:
+      'No transaction reads one row from before another transaction and a second row from after it. The anomaly’s code is G-single.',
     find: readSkew,
   },
   'lost-update': {
-    summary: 'No transaction overwrites a change that was committed after it read the row (P4).',
+    summary: 'No transaction overwrites a change that was committed after it read the row. The anomaly’s code is P4.',
     find: lostUpdate,
   },
-  phantom: { summary: 'A repeated search in one transaction returns no new rows (PMP).', find: phantom },
+  phantom: {
+    summary: 'A repeated search in one transaction returns no new rows. The anomaly’s code is PMP.',
+    find: phantom,
+  },
   'write-skew': {
-    summary: 'No two committed transactions each miss a write of the other that affects their reads (G2).',
+    summary:
+      'Two transactions do not both commit if each reads the old version of data that the other changes. The anomaly’s code is G2.',
     find: writeSkew,
   },
 } as const;
