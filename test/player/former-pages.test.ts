@@ -20,8 +20,9 @@ test.each(Object.entries(releasedPaths))('%s has each released page', async (cha
 });
 
 test('a former page leads to the lesson that followed it, or to the end of the chapter', async () => {
-  const { former } = await pagesOf('ch5');
-  const next = former.map(({ page, before }) => [page.id, before]);
+  const chapters = await Promise.all(['ch5', 'ch6'].map(pagesOf));
+  const next = chapters.flatMap(({ former }) => former.map(({ page, before }) => [page.id, before]));
   expect(next).toContainEqual(['quorum-too-small', 'quorum-majority']);
-  expect(next).toContainEqual(['quorum-overlaps', undefined]);
+  expect(next).toContainEqual(['quorum-overlaps', 'read-repair']);
+  expect(next).toContainEqual(['stale-map', undefined]);
 });
