@@ -43,7 +43,12 @@ test('opens at the first finding, and selects spans from the findings, the time 
   await page.getByRole('button', { name: /^16 others/ }).click();
   await expect.poll(() => page.locator('.time li').count()).toBe(19);
 
-  await page.getByRole('button', { name: 'Timeouts: unknown outcome', exact: true }).click();
+  const chapterLink = page.getByRole('button', { name: 'Timeouts: unknown outcome', exact: true });
+  const clippedPx = await chapterLink.evaluate(
+    ({ offsetHeight, parentElement }: HTMLElement) => offsetHeight - parentElement!.clientHeight,
+  );
+  expect(clippedPx).toBeLessThanOrEqual(0);
+  await chapterLink.click();
   expect(await lastSent(view)).toEqual({ type: 'openLink', href: '#unknown-outcome', base: 'ch8/unreliable-networks' });
   await page.getByRole('button', { name: 'Copy as Markdown' }).click();
   expect(await lastSent(view)).toEqual({ type: 'copyExplanation' });

@@ -124,7 +124,7 @@ export function createClusterView(
       <button class="select" aria-pressed=${String(isSelected)} @click=${() => select(finding)}>
         ${icon(ICONS[kind])}<span><strong>${unbroken(headline)}</strong> ${isExpanded ? unbroken(detail) : nothing}</span>
       </button>
-      <p class="lesson">
+      <p class="finding-links">
         <span class="amount">${isLong ? when : when.replace(/^\d+-\d+-\d+ /, '')}</span>
         ${
           isExpanded

@@ -39,7 +39,7 @@ export function findingsSection(
       <button class="select" aria-pressed=${String(isSelected)} @click=${() => store.selectSpans(findingSelection(explanation, index))}>
         ${icon(kind.icon)}<span>${oneLine(before)}<bdi class="subject">${subject}</bdi>${withWholeDurations(printable(after))}${strongWarning}</span>
       </button>
-      <p class="lesson">
+      <p class="finding-links">
         ${isSelected && sourceLink !== undefined ? html`${sourceLink} ·` : nothing}
         <button class="link" title="Read the chapter note" @click=${open(`#${anchor}`)}>${title}</button> ·
         <button class="link" title="Open a simulation of this case" aria-label="Scenario: ${title}" @click=${open(scenario)}>Scenario</button>
