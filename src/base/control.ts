@@ -45,7 +45,12 @@ function positionText(control: Control, position: number): string {
   const { label, texts, values } = control;
   const separator = /\d$/.test(label) || texts[position] === values[position] ? ': ' : ' ';
   const name = switchValueName(control, position);
-  return `${label}${separator}${texts[position]}${name === undefined ? '' : ` (${name})`}`;
+  const isRedundant = name === undefined || lettersOf(label).includes(lettersOf(name));
+  return `${label}${separator}${texts[position]}${isRedundant ? '' : ` (${name})`}`;
+}
+
+function lettersOf(text: string): string {
+  return text.toLowerCase().replace(/[\s-]/g, '');
 }
 
 /** Returns the value that a switch selects, unless it is a boolean. */

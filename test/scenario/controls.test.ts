@@ -133,6 +133,13 @@ test('separates a value from a label that ends in a number', () => {
   expect(texts).toEqual(['Key on', 'Key of shop-2: on']);
 });
 
+test('names the value of a switch, unless its label has that value', () => {
+  const [control] = draftOf(textWith(KEY)).scenario.controls!;
+  const level = { ...control!, values: ['none', 'read-committed'] };
+  const texts = ['Isolation', 'Read committed'].map((label) => movedText([{ ...level, label }], [1]));
+  expect(texts).toEqual(['Isolation on (read-committed)', 'Read committed on']);
+});
+
 test('omits the scenario’s value from a track that has no position for it', () => {
   const [control] = draftOf(textWith(KEY)).scenario.controls!;
   expect(trackText({ ...control!, own: -1 }, ['violation', 'violation'])).toBe('Violation: off and on.');
@@ -185,6 +192,17 @@ describe('in the editor', () => {
     ]);
     await controls.set({ key, control: 1, positions: [0, 0] });
     expect(scenario.whatIf).toEqual([]);
+  });
+
+  test('a position at which a search finds a violation is red, although its replay has none', async () => {
+    const { scenario, shown, controls, key } = await open(textWith(KEY));
+    const target = { key, control: 0, positions: [1] };
+    await controls.set(target);
+    expect(await controls.track(target)).toEqual(['violation', 'protected']);
+    shown.steps = () => scenario.whatIf.map((step) => ({ ...step, isSearchFailure: true }));
+    const searched = (await controls.state())!;
+    expect(searched.key).not.toBe(key);
+    expect(await controls.track({ ...target, key: searched.key })).toEqual(['violation', 'violation']);
   });
 
   test.for(['before', 'during'])(

@@ -164,6 +164,9 @@ describe('a replay that passes', { tags: 'slow' }, () => {
     await switchOn('waitFirst');
     expect(live.verdict?.state).toBe('failed');
     expect(feed.run!.scenario!.world.params['waitFirst']).toBe(true);
+    expect(editedFailures.get(feed.run!)!.steps).toMatchObject([
+      { isSearchFailure: true, words: expect.stringMatching(/, with the faults of a new search$/) },
+    ]);
     expect(feed.run!.trace.kind[live.failing!.event]).toBe(KIND.violation);
 
     feed.pin(editedFailures.get(feed.run!)!.previous);

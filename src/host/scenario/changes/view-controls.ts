@@ -42,6 +42,8 @@ export interface ViewControls {
 interface Session extends ControlBase {
   readonly key: number;
   readonly runs: ControlRuns;
+  /** The positions at which a search has found a violation, joined by commas. Their replay may have none. */
+  readonly refuted: ReadonlySet<string>;
   readonly cancellation: { isCancellationRequested: boolean };
 }
 
@@ -64,7 +66,11 @@ export function createViewControls(scenario: OpenScenario, whatIf: ShownWhatIf):
     state,
     previewedRun,
     release: endSession,
-    track: ({ key, control, positions }) => sessionOf(key).runs.track(control, positions),
+    async track({ key, control, positions }) {
+      const { runs, refuted } = sessionOf(key);
+      const replayed = await runs.track(control, positions);
+      return replayed?.map((result, k) => (refuted.has(positions.with(control, k).join()) ? 'violation' : result));
+    },
     previews: previewBatch,
     async outcome(number) {
       const run = previewedRun(number);
@@ -90,7 +96,15 @@ export function createViewControls(scenario: OpenScenario, whatIf: ShownWhatIf):
     const shown = last?.isControl ? draftOf(last.text) : current.draft;
     const positions = current.controls.map((control) => (shown ? positionIn(shown, control) : -1));
     if (positions.includes(-1)) return undefined;
-    return { key: current.key, positions, controls: current.controls.map(withWrittenMark) };
+    if (last?.isControl && last.isSearchFailure) markRefuted(current, positions);
+    return { key: session!.key, positions, controls: current.controls.map(withWrittenMark) };
+  }
+
+  /** A new key makes the view load its tracks again. */
+  function markRefuted(current: Session, positions: readonly number[]): void {
+    if (current.refuted.has(positions.join())) return;
+    previous = { key: current.key, controls: current.controls };
+    session = { ...current, key: ++lastKey, refuted: new Set(current.refuted).add(positions.join()) };
   }
 
   async function previewBatch<T>(
@@ -155,7 +169,13 @@ export function createViewControls(scenario: OpenScenario, whatIf: ShownWhatIf):
     if (draft === undefined) return undefined;
     const controls = failingText === undefined ? (draft.scenario.controls ?? []) : parameterControls(written, draft);
     const [base, cancellation] = [{ draft, controls, steps, original }, { isCancellationRequested: false }];
-    session = { ...base, key: ++lastKey, runs: createControlRuns(base, cancellation), cancellation };
+    session = {
+      ...base,
+      key: ++lastKey,
+      runs: createControlRuns(base, cancellation),
+      refuted: new Set(),
+      cancellation,
+    };
     return session;
   }
 

@@ -30,11 +30,17 @@ export async function runInPlaceOf(
   const step = { ...replayed.at(-1)!, text: failure.text };
   // The failure lacks the user's own changes of the schedule, so it is then a further step.
   const edited = isReplay(replay)
-    ? { steps: replayed.with(-1, step), previous, original }
+    ? { steps: replayed.with(-1, withSearchedFaults(step)), previous, original }
     : { steps: [...replayed, searchStep(step)], previous: replay, original };
   const run = await runEditedFailure(failure, edited.steps, original);
   editedFailures.set(run, edited);
   return run;
+}
+
+/** The outcome compares two runs with different faults, so the words must not name only the parameters. */
+function withSearchedFaults(step: WhatIfStep): WhatIfStep {
+  if (step.isSearchFailure) return step;
+  return { ...step, words: `${step.words}, with the faults of a new search`, isSearchFailure: true };
 }
 
 function searchStep({ text, base }: WhatIfStep): WhatIfStep {

@@ -10,6 +10,8 @@ export interface WhatIfStep {
   readonly untilUs?: number;
   /** Set if a control made this step. Its words include the control steps directly before it. */
   readonly isControl?: true;
+  /** Set if `text` is a failure that a search has found with the parameters of this step. */
+  readonly isSearchFailure?: true;
   /** The whole scenario after this step. */
   readonly text: string;
   /** The text of the document from which `text` is derived. */
