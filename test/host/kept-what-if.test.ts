@@ -217,6 +217,17 @@ test('a kept fault that avoids the violation is not shown as a remedy', async ()
   expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({ kind: 'neutral' });
 });
 
+test('a kept run that ends before its recovery shows the sentence of its file', { tags: 'slow' }, async () => {
+  const seeds = [
+    { what: 'move-operation', a: 0, b: 0, c: 665_000 },
+    { what: 'pause', a: 76_877, b: 312_500, c: 687_500 },
+  ] as const;
+  const plans = seeds.map((seed): Plan => gestureOf.bind(undefined, seed));
+  const { scenario } = await keep(await openBundled('commit-all-yes'), plans);
+  expect(scenario.verdict!.text).toMatch(/^The run ends before a receives the commit decision/);
+  expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({ text: scenario.verdict!.text, kind: 'neutral' });
+});
+
 test('a variant omits its sentence after a change to the setup of its original', async () => {
   const original = await openBundled('reply-lost');
   const { name, text } = await keep(original, [param('retries', 0)], true);

@@ -12,10 +12,13 @@ import { openDraft } from '../../../scenario/edit/draft';
 import type { Draft } from '../../../scenario/edit/draft';
 import { scenarioText } from '../../../scenario/edit/variant';
 import { withoutStatements } from '../../../scenario/edit/what-if';
+import { sentenceAfter } from '../../../scenario/run/recovery';
 import type { Scenario } from '../../../scenario/scenario';
 import { MAX_VERDICT_CHARS } from '../../../scenario/schema/limits';
 import type { ScenarioValue } from '../../../scenario/schema/scenario';
 import { quickHash } from '../../../trace/hash';
+import { recoveriesOf } from '../../../trace/lesson';
+import type { Sentence } from '../../../trace/lesson';
 import type { Trace } from '../../../trace/trace';
 import { addedChoices, appliesToChange } from '../../../why/parameters';
 import { NEVER } from '../../slices';
@@ -23,6 +26,7 @@ import type { Cancellation } from '../../slices';
 import type { LiveRun } from '../../view/feed';
 import { outcomeSentence } from '../run/outcome-sentence';
 import { outcomeWithTrace } from '../run/outcomes';
+import type { OutcomeWithTrace } from '../run/outcomes';
 import { runLive } from '../run/scenario-run';
 import { describeAllChanges } from './describe-change';
 import { keptExpectations, withRuleFirst } from './kept-expectations';
@@ -122,12 +126,19 @@ async function verdictOf(
 ): Promise<Pick<ScenarioValue, 'verdict'>> {
   const found = await outcomeWithTrace(run, original, cancellation);
   if (found === undefined || run.trace.length === 0) return {};
-  const { event, text: fullText, kind, result } = outcomeSentence(found);
+  const { event, text: fullText, kind, result } = keptSentence(found);
   const text = truncateText(fullText, MAX_VERDICT_CHARS);
   const at = ruleFor(run.trace, event) as VerdictValue['at'];
   if (kind === 'failure') return { verdict: { text, at, remedy: false } };
   if (kind === 'neutral') return { verdict: { text, at, neutral: true } };
   return { verdict: result === undefined ? { text, at } : { text, at, result } };
+}
+
+/** A file shows the recovery from an unexpected violation instead of its verdict, so the verdict has the same words. */
+function keptSentence(found: OutcomeWithTrace): Sentence {
+  const sentence = outcomeSentence(found);
+  const onlyRecovers = sentence.kind !== 'failure' && recoveriesOf(found.trace).length > 0;
+  return (onlyRecovers ? sentenceAfter(recoveriesOf(found.trace), found.trace) : undefined) ?? sentence;
 }
 
 async function versionOf(draft: Draft, cancellation: Cancellation): Promise<Version | undefined> {
