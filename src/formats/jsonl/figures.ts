@@ -146,6 +146,7 @@ const CHECKS: { readonly [K in Figure['is']]: Check } = {
       of: text,
       limit: either(number, text),
       limitWord: text,
+      sum: number,
     },
     ['title'],
     ['value', 'operations'],

@@ -167,6 +167,8 @@ export interface BarsFigure extends FigureBase {
   /** A line to compare with: a number, a path in the node's state, or `mean` for the mean of the non-zero bars. */
   readonly limit?: number | string;
   readonly limitWord?: string;
+  /** The sum of the bars while nothing is in transit. At other times, `mean` draws no line. */
+  readonly sum?: number;
 }
 
 /** The distribution of a statistic over many seeds, with the current run marked. Only scenarios have it. */

@@ -126,8 +126,9 @@ export function createBarsReader(trace: Trace, figure: BarsFigure, emit: Emit): 
       const amounts = (measured.length > 0 ? measured.flatMap(barsOf) : bars).flatMap((bar) =>
         bar.value > 0 ? [bar.value] : [],
       );
-      const mean = amounts.reduce((sum, amount) => sum + amount, 0) / amounts.length;
-      if (amounts.length > 0) bars = bars.map((bar) => ({ ...bar, limit: mean }));
+      const sum = amounts.reduce((total, amount) => total + amount, 0);
+      const isComplete = amounts.length > 0 && sum === (figure.sum ?? sum);
+      if (isComplete) bars = bars.map((bar) => ({ ...bar, limit: sum / amounts.length }));
     }
     const last = bars.flatMap((bar) => bar.limit ?? []).at(-1);
     const word = figure.limitWord ?? (limit === 'mean' ? 'mean' : 'limit');

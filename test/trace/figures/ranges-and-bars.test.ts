@@ -69,6 +69,14 @@ describe('bars', () => {
     expect(large(trace, 1, { isObserver: false, node: 1 })).toEqual(['n2: 1,000 keys']);
   });
 
+  it('have no mean while a part of their sum is in transit', () => {
+    const figure = { is: 'bars', title: 'Keys', value: 'keys', unit: 'keys', limit: 'mean', sum: 4000 } as const;
+    const sent = [sets(1, 'n1', { keys: 4000 }), sets(2, 'n1', { keys: 2000 })];
+    expect(large(withFigure(figure, sent))).toEqual(['n1: 2,000 keys']);
+    const arrived = withFigure(figure, [...sent, sets(3, 'n2', { keys: 2000 })]);
+    expect(large(arrived)).toContain('The line is the mean: 2,000 keys');
+  });
+
   it('appear when their message arrives or their operation returns', () => {
     const trace = withFigure(
       { is: 'bars', title: 'Times', sends: 'Part', value: 'tookUs', unit: 'us', operations: true },

@@ -19,6 +19,7 @@ export function show(params: Params, nodes: readonly string[]): Show {
         unit: 'keys',
         limit: 'mean',
         limitWord: 'even share',
+        sum: params.keys,
       },
     ],
     says: [
