@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { shortNameOf } from '../../src/notes/course/contents';
 import { passageOf } from '../../src/notes/search/passages';
 import { createScenarioSearch } from '../../src/notes/search/scenarios';
 import { bundledGallery, root } from '../bundled';
@@ -9,6 +10,12 @@ import { bundledGallery, root } from '../bundled';
 const gallery = bundledGallery();
 const search = createScenarioSearch(gallery);
 const idsFor = (query: string): string[] => search(query).map(({ id }) => id);
+
+test('the name of a lesson finds that lesson first', () => {
+  const lessons = gallery.scenarios.flatMap(({ id }) => (shortNameOf(id) === undefined ? [] : id));
+  expect(lessons).toContain('raft-election');
+  expect(lessons.map((id) => idsFor(shortNameOf(id)!)[0])).toEqual(lessons);
+});
 
 test.each([
   ['read-after-write', /^own-write-vanishes/],

@@ -1,5 +1,6 @@
 /** Merges the scenarios that a query finds by their names with those that it finds in the full text. */
 import { CHAPTERS } from '../course/chapters';
+import { shortNameOf } from '../course/contents';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { pathOf } from '../course/paths';
 import { SUCCESSORS, createSuccessorOrder, currentIdOf } from '../course/successors';
@@ -14,7 +15,7 @@ const MAX_RANKED = 15;
 
 type Ranking<T> = (query: string, hits: readonly SearchHit<GalleryScenario | T>[]) => (GalleryScenario | T)[];
 
-/** The hits that the query names come first, in their order. `T` is an entry that is not bundled. */
+/** A lesson with the query as its name comes first, and then the other named hits. `T` is an entry that is not bundled. */
 export function createRanking<T>(gallery: Gallery): Ranking<T> {
   const onPath = new Set([...CHAPTERS.keys()].flatMap((chapter) => pathOf(gallery, chapter).map(({ id }) => id)));
   const successorsFirst = createSuccessorOrder(gallery.scenarios);
@@ -35,7 +36,10 @@ export function createRanking<T>(gallery: Gallery): Ranking<T> {
       .slice(0, MAX_RANKED)
       .map(([item]) => item);
     const requested = replaced.filter((scenario) => isIdOrTitle(query, scenario));
-    return [...new Set([...requested, ...successorsFirst([...named, ...best, ...hits.map(({ item }) => item)])])];
+    const lessons = gallery.scenarios.filter(({ id }) => shortNameOf(id)?.toLowerCase() === query.trim().toLowerCase());
+    return [
+      ...new Set([...requested, ...successorsFirst([...lessons, ...named, ...best, ...hits.map(({ item }) => item)])]),
+    ];
   };
 }
 
