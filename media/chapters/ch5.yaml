@@ -243,7 +243,7 @@ scenarios:
   split-brain-stonith:
     name: STONITH
     replaces: split-brain-fenced
-    introduction: "*Fencing* stops an old leader without its cooperation. One method is *STONITH*, “shoot the other node in the head”: a remote power switch turns the machine off. The partition and the bookings are the same as before, but the monitor can now reach such a switch, “power”."
+    introduction: "*Fencing* stops an old leader without its cooperation. One method is *STONITH*, “shoot the other node in the head”: a remote power switch turns the machine off. A partition will separate db-1 from the monitor, which can still reach such a switch, “power”."
     question:
       title: "STONITH: the monitor fences the old leader"
       setup: The timeout has expired, and the monitor asks the switch to power db-1 off. Suppose that the switch does not respond.
@@ -465,7 +465,7 @@ scenarios:
   quorum-majority:
     name: Overlapping quorums
     replaces: quorum-overlaps
-    introduction: Two quorums *overlap* if they share a replica. The network and the requests are the same as before, but now w = r = 2 of n = 3 replicas. What does the overlap cost?
+    introduction: Two quorums *overlap* if they share a replica. As in “Small quorums”, alice writes and then bob reads. But now w = r = 2 of n = 3 replicas. What does the overlap cost?
     question:
       title: "Overlapping quorums: each waits for two"
       setup: bob’s first response is “no value” again. But now r = 2, so he needs a second response.

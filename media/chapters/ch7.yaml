@@ -204,7 +204,7 @@ scenarios:
 
   photos-same-names:
     name: Idempotent recovery
-    introduction: An operation is *idempotent* if repeating it has no further effect. The service now names each copy after its original, so a second attempt can find the first copy. The power will fail before the deletion, as before.
+    introduction: An operation is *idempotent* if repeating it has no further effect. The service now names each copy after its original, so a second attempt can find the first copy. The power will fail before the original is deleted.
     question:
       title: "Idempotent recovery: the copy already exists"
       setup: The service has renamed the copy, and then crashed. After the restart, it finds both files. It doesn’t know where or why it had stopped.

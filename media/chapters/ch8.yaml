@@ -38,7 +38,7 @@ scenarios:
 
   reply-lost-with-key:
     name: Idempotency key
-    introduction: An *idempotency key* is a unique ID that a client sends with every attempt of one operation. alice pays again, now with the key “alice-1”. Her reply will be lost, as before.
+    introduction: An *idempotency key* is a unique ID that a client sends with every attempt of one operation. alice pays again, now with the key “alice-1”. As in “Lost reply”, her first reply will be lost.
     question:
       title: "Idempotency key: alice retries a payment"
       setup: alice retries with the same key. Suppose that a shop stores the key and its reply first, and charges in a second transaction.
@@ -221,7 +221,7 @@ scenarios:
       lastShown: { kind: clock-set }
       deciding: { kind: return, nth: 2 }
     rule: A time-of-day clock can jump, even backward. Measure durations with a *monotonic clock*, which only moves forward.
-    practice: use it for timeouts too (`time.monotonic()` in Python).
+    practice: use a monotonic clock for timeouts (`time.monotonic()` in Python).
     cost: You can’t compare its readings between machines.
     try: Move the jump outside the queries. Then use the switch.
     keyPoints:
@@ -306,7 +306,7 @@ scenarios:
   clock-interval-wait:
     name: Commit wait
     replaces: commit-wait
-    introduction: With *commit wait*, a shard acknowledges a write only when its timestamp is certainly in the past. The clocks are the same as before, and bob again writes after alice’s acknowledgement.
+    introduction: With *commit wait*, a shard acknowledges a write only when its timestamp is certainly in the past. As in “Clock uncertainty”, the clocks differ, and bob writes after alice’s acknowledgement.
     question:
       title: "Commit wait: two shards, two writes"
       setup: bob starts his write. Suppose that both clocks are exact, but report an uncertainty of ±100 ms instead of ±4 ms.
@@ -352,7 +352,7 @@ scenarios:
   lease-expires-fenced:
     name: Fencing token
     replaces: lease-pause-fenced
-    introduction: "A node can act as the leader after it has been replaced. A *fencing token* lets the storage detect that: it is a number that increases with each new holder of the lease. node-1 will be paused as before."
+    introduction: "A node can act as the leader after it has been replaced. A *fencing token* lets the storage detect that: it is a number that increases with each new holder of the lease. node-1 will be paused until its lease has expired."
     question:
       title: "Fencing token: the former leader resumes"
       setup: node-1 resumes, and sends “a” with token 1.

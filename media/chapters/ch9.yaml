@@ -118,7 +118,7 @@ scenarios:
 
   quorum-linearizable:
     name: Linearizable quorum
-    introduction: With a *write-back*, a read has two phases. It finds the newest value, and then stores that value on a write quorum before it returns. alice’s write is slow again, and bob reads twice, as before.
+    introduction: With a *write-back*, a read has two phases. It finds the newest value, and then stores that value on a write quorum before it returns. alice’s write is slow, and bob reads twice.
     question:
       title: "Linearizable quorum: the same two reads"
       setup: bob’s second request to replica-1 is lost. Now consider other uses of this store.
@@ -172,7 +172,7 @@ scenarios:
     introduction: "A *Lamport timestamp* is a node’s event counter, with the node’s name to break ties. It gives a *total order*: of any two events, one comes first. In this chat, users post claims for a username, and the lowest timestamp wins. Does that keep names unique?"
     question:
       title: "Lamport timestamps: two claims of one name"
-      setup: alice’s claim reaches bob. Before she uses the name, she must know that no claim has a lower timestamp.
+      setup: alice has sent her claim. Before she uses the name, she must know that no claim has a lower timestamp.
       ask: In general, how many of the other two nodes must confirm that?
       choices:
         - text: "None: timestamps are unique."

@@ -144,5 +144,5 @@ function listRemark(heading: string, suspects: readonly Suspect[], { t }: Trace)
   if (suspects.length > MAX_LISTED) texts.push(`and ${suspects.length - MAX_LISTED} more`);
   return texts.length === 0
     ? []
-    : [`${heading} ${texts.length === 1 ? 'this' : 'any one of these'}: ${texts.join('; ')}.`];
+    : [`${heading} ${texts.length === 1 ? 'the following' : 'any one of these'}: ${texts.join('; ')}.`];
 }

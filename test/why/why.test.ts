@@ -220,14 +220,14 @@ describe('causes', () => {
       shop(`${RETRY}\nfaults: [{ lose: { type: Reply, nth: 1 } }, { pause: { node: shop, at: 60ms, for: 5ms } }]`),
     );
     expect(text.match(/Without this fault/g)).toHaveLength(1);
-    expect(text).toContain('also occurs without this: the shop is paused for 5 ms (at 60 ms).');
+    expect(text).toContain('also occurs without the following: the shop is paused for 5 ms (at 60 ms).');
   });
 
   it('names a pair if each of two faults suffices', () => {
     const faults = '{ lose: { type: Reply, nth: 1 } }, { delay: { type: Reply, nth: 1, by: 1s } }';
     const { text } = explain(shop(`${RETRY}\nfaults: [${faults}, { pause: { node: shop, at: 60ms, for: 5ms } }]`));
     expect(text.match(/Without this fault and the other one: no violation/g)).toHaveLength(2);
-    expect(text).toContain('also occurs without this: the shop is paused');
+    expect(text).toContain('also occurs without the following: the shop is paused');
   });
 
   it('says that no fault is needed only after a run without any', () => {

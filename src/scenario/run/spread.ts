@@ -102,7 +102,7 @@ export function startSpread(scenario: Scenario, figure: SpreadFigure): SpreadJob
     return {
       is: 'spread',
       title: figure.title,
-      caption: figure.caption === undefined ? total : `${figure.caption}, ${total}`,
+      caption: figure.caption === undefined ? total : `${total}; ${figure.caption}`,
       words: wordsOf(figure),
       bins: ranges.map(({ min, max }) => ({ min: text(min), max: text(max) })),
       lines: variants.map(({ label, choices }, line) => {
