@@ -44,8 +44,6 @@ export type OwnPage = 'contents' | 'legend' | 'summary';
 
 type AddedFilter = 'all' | 'main' | 'none';
 
-type Choice = Question['choices'][number];
-
 export type Dialog =
   | { readonly is: 'section'; readonly see: string }
   | { readonly is: 'overview' | 'puzzle' | 'legend' };
@@ -204,12 +202,6 @@ export class Player {
   get undecided(): Question | undefined {
     const { open, step } = this;
     return open?.run.questions.find((each) => open.stepOfQuestion(each) < step && step < open.stepOfAnswer(each));
-  }
-
-  /** The reader's choice for the undecided question. */
-  get pendingChoice(): Choice | undefined {
-    const { undecided } = this;
-    return undecided?.choices[this.choiceOf(undecided)];
   }
 
   /** Returns undefined if this deck has no such page. */

@@ -21,7 +21,21 @@ export function questionTemplate(player: Player, { setup, ask, choices }: Questi
 export function answerTemplate(player: Player, question: Question): TemplateResult {
   const choices = question.choices.map((choice) => ({ ...choice, text: choice.html }));
   const feedback = feedbackOn({ choices }, player.choiceOf(question));
-  return html`<div class="p-answer" role="group" aria-label="Answer">${feedback.map(feedbackTemplate)}</div>`;
+  return html`${askedTemplate(question)}
+    <div class="p-answer" role="group" aria-label="Answer">${feedback.map(feedbackTemplate)}</div>`;
+}
+
+/** Renders the reader's choice at the steps between the question and its answer. */
+export function pendingChoiceTemplate(player: Player, question: Question): TemplateResult | typeof nothing {
+  const choice = question.choices[player.choiceOf(question)];
+  if (choice === undefined) return nothing;
+  return html`${askedTemplate(question)}
+    <div class="p-note p-choice"><b>Your prediction:</b> ${unsafeHTML(choice.html)}</div>`;
+}
+
+/** Without its question, an answer reads as a statement about the run. */
+function askedTemplate({ ask }: Question): TemplateResult {
+  return html`<div class="p-asked">${unsafeHTML(ask)}</div>`;
 }
 
 function feedbackTemplate({ isRight, lead, guess, text }: Feedback): TemplateResult {

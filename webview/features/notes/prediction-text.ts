@@ -12,11 +12,11 @@ export function answerTemplate(store: Store, answer: Answer | undefined): Templa
   const { prediction, chosen } = answer;
   const remaining = stepsToFeedback(store, prediction);
   if (remaining < 0 || stepsSinceQuestion(store, prediction) < 0) return nothing;
-  // A reader who has not just answered needs the question.
-  const question = chosen === UNANSWERED ? html`<p class="asked">${prediction.ask}</p>` : nothing;
+  // Without its question, an answer reads as a statement about the run.
+  const question = html`<p class="asked">${prediction.ask}</p>`;
   if (remaining > 0 && chosen === UNANSWERED) return stepsSinceQuestion(store, prediction) === 0 ? question : nothing;
   if (remaining > 0)
-    return html`<div class="feedback"><p><strong>Your prediction:</strong> ${prediction.choices[chosen]?.text}</p></div>`;
+    return html`${question}<div class="feedback"><p><strong>Your prediction:</strong> ${prediction.choices[chosen]?.text}</p></div>`;
   return html`${question}<div class="feedback" role="group" aria-label="Answer">${feedbackOn(prediction, chosen).map(
     ({ isRight, lead, guess, text }) =>
       html`<p class=${isRight ? 'right' : ''}><strong>${lead}</strong> ${guess === undefined ? nothing : html`<em>${guess}</em> `}${text}</p>`,
