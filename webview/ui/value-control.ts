@@ -39,11 +39,14 @@ export function controlTemplate(view: ControlView): TemplateResult {
   </div>`;
 }
 
-/** Names the patterns that the tracks use. */
+/** Names the patterns that the tracks use. Stripes have one sample for each colour in which they occur. */
 export function legendTemplate(tracks: readonly (ControlTrack | undefined)[]): TemplateResult {
   const used = new Set(tracks.flat().flatMap((result) => result?.split(' ')));
   const entries = Object.entries(RESULT_TEXTS).filter(([result]) => used.has(result));
-  return html`<p class="control-legend" aria-hidden="true">${entries.map(([result, text]) => html`<span><i data-result=${result}></i>${text}</span>`)}</p>`;
+  const striped = [...new Set(tracks.flat())].filter((result) => result?.endsWith(' harm'));
+  const samplesOf = (result: string): TemplateResult[] =>
+    (result === 'harm' ? striped : [result]).map((sample) => html`<i data-result=${sample}></i>`);
+  return html`<p class="control-legend" aria-hidden="true">${entries.map(([result, text]) => html`<span>${samplesOf(result)}${text}</span>`)}</p>`;
 }
 
 function trackTemplate({ control: { values, own }, track }: ControlView): TemplateResult {
