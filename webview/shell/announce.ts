@@ -42,7 +42,7 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
     announce(store.notice);
     recordTopic('notice');
     // The pending step announcement would overwrite the notice, so prefix the notice to it.
-    if (timer !== undefined) prefix = `${store.notice}. `;
+    if (timer !== undefined) prefix = noticePrefix();
   });
   return { element };
 
@@ -50,11 +50,15 @@ export function createAnnouncer(store: Store): { readonly element: HTMLElement }
     render(html`${text}`, element);
   }
 
+  function noticePrefix(): string {
+    return /[.?!]$/.test(store.notice) ? `${store.notice} ` : `${store.notice}. `;
+  }
+
   function recordTopic(topic: 'step' | 'notice'): void {
     // A timer would be too late, because the browser handles the next key before it.
     if (firedTopics.size === 0) queueMicrotask(() => (firedTopics = new Set()));
     firedTopics.add(topic);
-    prefix = firedTopics.size === 2 ? `${store.notice}. ` : '';
+    prefix = firedTopics.size === 2 ? noticePrefix() : '';
   }
 
   function announceStep(): void {
