@@ -32,7 +32,6 @@ export function createSplit(
   sash.setAttribute('aria-valuemin', String(MIN_SHARE * 100));
   sash.setAttribute('aria-valuemax', String(MAX_SHARE * 100));
   element.append(main, sash, side);
-  const shareField = (): 'lowerShare' | 'sideShare' => (tabs.isNarrow ? 'lowerShare' : 'sideShare');
   let renderedKey = '';
 
   new ResizeObserver(() => {
@@ -70,6 +69,14 @@ export function createSplit(
   sash.addEventListener('dblclick', () => resize(DEFAULT_VIEW[shareField()]));
 
   return { element, render };
+
+  /** A first visit keeps one height for all its steps, which must fit the question. */
+  function shareField(): 'sideShare' | 'lowerShare' | 'lessonShare' {
+    if (!tabs.isNarrow) return 'sideShare';
+    const { run, view } = store;
+    const needsSpace = run?.visit !== undefined || view.draft !== undefined || tabs.selected !== 'chapter';
+    return isLesson(run) && !needsSpace ? 'lessonShare' : 'lowerShare';
+  }
 
   function resize(share: number): void {
     store.setView({ [shareField()]: Math.min(MAX_SHARE, Math.max(MIN_SHARE, share)) });

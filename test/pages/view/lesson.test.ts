@@ -101,6 +101,8 @@ test.for(LESSON_IDS)('%s stops at its written texts, and its ending fits', { tag
       'feedback within two stops',
     )
     .toHaveLength(1);
+  const feedback = screens.find(({ hasFeedback }) => hasFeedback);
+  expect.soft(feedback?.text, 'the question above its feedback').toContain(question!.ask);
   expect.soft(await markedSteps()).toEqual(screens.map(({ step }) => step));
 
   await expect.poll(() => view.page.locator('.value-control[aria-busy=false]').count()).toBe(run.controls?.length ?? 0);
@@ -208,6 +210,26 @@ test('the ending offers its remedy once, and its folds have the content of the t
   await view.press('Home');
   await button('Next').click();
   await page.locator('fl-notes-panel').waitFor({ state: 'hidden' });
+});
+
+test('a passage does not push the folds of an ending out of view', { tags: 'slow' }, async () => {
+  await openEnding('reply-lost');
+  const blocks = [{ kind: 'paragraph', inline: [{ kind: 'text', text: 'The reply is lost. '.repeat(20) }] }] as const;
+  const passages = [{ file: 'notes.md', path: 'notes.md', document: 'file:///notes.md', line: 3, heading: '', blocks }];
+  await view.page.evaluate((quoted) => window.fakeHost.send({ type: 'passages', quoted }), { passages, total: 1 });
+  await view.page.getByRole('region', { name: 'From your study notes' }).waitFor();
+  await expect.poll(() => view.page.evaluate(overflowPx)).toBe(0);
+});
+
+test('below the diagram, a lesson takes more space only for its form', { tags: 'slow' }, async () => {
+  view = await stage.open({ scene: 'none', first: true, query: '&story', width: 462, height: 595 });
+  await showHosted(view, await hostedRun('reply-lost'), false);
+  const share = async (): Promise<number> => (await view.page.locator('.side').boundingBox())!.height / 595;
+  await button('Next').click();
+  await expect.poll(share).toBeLessThan(0.4);
+  await button('Add a note').click();
+  await expect.poll(share).toBeCloseTo(0.5, 1);
+  expect(await view.page.getByRole('group', { name: 'Text of the step' }).innerText()).toContain('its reply is lost');
 });
 
 test('the experiment on a real system is in Details', { tags: 'slow' }, async () => {

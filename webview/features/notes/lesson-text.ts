@@ -31,7 +31,8 @@ export function lessonText(store: Store, run: Run, visit: FirstVisit, source: HT
   return html`${introduction}${isAtFeedback ? [feedback, words] : [words, feedback]}`;
 }
 
-function wordsTemplate(store: Store, run: Run, source: HTMLElement): Template {
+/** Renders the step's notes, or else its caption. */
+export function wordsTemplate(store: Store, run: Run, source: HTMLElement): Template {
   const deferred = deferredNotes(store, run).filter(isScenarioNote);
   const text = mainText(store, run);
   if (deferred.length === 0 && text.length === 0) return nothing;

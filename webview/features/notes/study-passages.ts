@@ -16,6 +16,8 @@ import { panelStyles } from '../../ui/panel-styles';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 
+const HINT_TOOLTIP = 'To quote another passage, put the cursor into it, and run Faultline: Insert Diagram…';
+
 class StudyPassages extends LitElement {
   static override properties = {
     quoted: { attribute: false },
@@ -67,7 +69,7 @@ class StudyPassages extends LitElement {
     return html`<section aria-label="From your study notes">
       <div class="head">${this.#source(best!, 0)}${this.#othersButton(total - 1)}${this.#foldButton()}${this.#excludeButton(0)}</div>
       ${this.#text(best!, 0, !this.isUnfolded)}
-      ${isGuess ? html`<p class="hint">Wrong passage? Run <em>Insert Diagram…</em> on the right one.</p>` : nothing}
+      ${isGuess ? html`<p class="hint" title=${HINT_TOOLTIP}>Wrong passage? Use <em>Insert Diagram…</em></p>` : nothing}
       ${otherPassages}
       ${this.showsOthers && unlisted > 0 ? html`<p class="other">${countText(unlisted, 'more passage')} not shown</p>` : nothing}
     </section>`;

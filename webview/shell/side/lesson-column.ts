@@ -5,7 +5,7 @@ import type { DesignChange } from '../../../src/rpc/why';
 import { createRemedyFinder, remedyButtons } from '../../features/causality/remedy-offer';
 import type { Controls } from '../../features/controls/controls';
 import type { FirstVisit } from '../../features/notes/first-visit';
-import { lessonText } from '../../features/notes/lesson-text';
+import { lessonText, wordsTemplate } from '../../features/notes/lesson-text';
 import type { NextScenario } from '../../features/notes/next-scenario';
 import { isAtEnding } from '../../store/lesson';
 import type { Run } from '../../store/store';
@@ -81,11 +81,11 @@ export function createLessonColumn(
     return html`<div class="lesson" data-screen=${screen} role="region" aria-label="Step" tabindex="0">
       <div>
         ${hasText ? lessonText(store, run, visit, side) : nothing}${isEnding ? conclusion(run) : nothing}
-        ${noteEditor()}${isStep ? ownNotes : nothing}
+        ${noteEditor()}${isStep ? ownNotes : nothing}${screen === 'form' ? wordsTemplate(store, run, side) : nothing}
       </div>
       <div>${isEnding || screen === 'page' ? chapterNote : nothing}</div>
       <div class="experiments" ?hidden=${!isEnding}>${controls.element}${isEnding ? offers(run) : nothing}</div>
-      <div>${isEnding ? [passages, ownNotes, notedVariants(run)] : nothing}</div>
+      <div class="reader-texts">${isEnding ? [passages, ownNotes, notedVariants(run)] : nothing}</div>
       <div class="figure-and-note" ?hidden=${!hasText}>${figures}${isStep ? chapterNote : nothing}</div>
       <div class="passages">${isStep ? passages : nothing}</div>
       <div class="folds" ?hidden=${!hasFolds}>${lessonFolds(services, run, panels, references)}</div>

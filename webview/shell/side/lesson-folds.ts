@@ -18,7 +18,7 @@ export function lessonFolds(
   const toggle = (tab: SideTab): void => {
     if (tab === sideTabs.shown) store.setView({ sideTab: undefined });
     // The ending explains the whole run. The violation at its step may be only a symptom.
-    else if (tab === 'why') why.open(isAtEnding(store) ? why.mainViolation : undefined);
+    else if (tab === 'why') why.open(isAtEnding(store) ? (why.mainViolation ?? run.sentence?.event) : undefined);
     else sideTabs.open(tab);
   };
   const heading = (tab: SideTab, label: TemplateResult | string): TemplateResult => {
