@@ -16,7 +16,10 @@ export interface SearchChoices<T> {
   search(query: string): readonly T[];
 }
 
-/** Shows a search pick while its choices load. An item without a value, such as a message, cannot be accepted. */
+/**
+ * Shows a search pick while its choices load. Enter during that time accepts the first result of the query. An item
+ * without a value, such as a message, cannot be accepted.
+ */
 export function showSearchPick<T extends QuickPickItem, V>(
   placeholder: string,
   choices: Promise<SearchChoices<T>>,
@@ -25,11 +28,17 @@ export function showSearchPick<T extends QuickPickItem, V>(
   const pick = createSearchPick<T>(placeholder);
   return new Promise((resolve, reject) => {
     let isHidden = false;
-    pick.onDidAccept(() => {
-      const value = pick.activeItems[0] && valueOf(pick.activeItems[0]);
+    /** The query at which the user pressed Enter before the choices had loaded. */
+    let earlyQuery: string | undefined;
+    const accept = (item: T | undefined): void => {
+      const value = item && valueOf(item);
       if (value === undefined) return;
       resolve(value);
       pick.hide();
+    };
+    pick.onDidAccept(() => {
+      if (pick.busy) earlyQuery = pick.value;
+      else accept(pick.activeItems[0]);
     });
     pick.onDidHide(() => {
       isHidden = true;
@@ -44,8 +53,9 @@ export function showSearchPick<T extends QuickPickItem, V>(
         pick.items = pick.value.trim() === '' ? all : search(pick.value);
       };
       pick.onDidChangeValue(list);
-      list();
       pick.busy = false;
+      list();
+      if (earlyQuery === pick.value && earlyQuery.trim() !== '') accept(pick.items[0]);
     }, reject);
   });
 }
