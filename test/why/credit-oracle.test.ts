@@ -16,6 +16,7 @@ import { menuFaults, openBundled, pathScenarios, tryWhatIf } from './what-if-tri
 import type { Opened, Trial } from './what-if-trials';
 
 const TRIALS_PER_REMEDY = scaled(40, 4);
+const RECOVERY_US = 60_000_000;
 
 /** By the words of a mechanism: an event without which they are false. */
 const REQUIRED_EVENTS: { readonly [words: string]: EventRule } = {
@@ -36,17 +37,19 @@ function brokenRules(scenario: Scenario, original: Scenario): string[] {
   return expectations.some(({ ok }) => ok) ? [...invariants, 'linearizable'] : invariants;
 }
 
+/** Returns the rules of the original that the run breaks only without its remedy. */
+function preventedRules(scenario: Scenario, original: Scenario): string[] {
+  const control = { ...scenario, world: { ...scenario.world, params: original.world.params } };
+  const [remaining, withoutRemedy] = [brokenRules(scenario, original), brokenRules(control, original)];
+  return brokenRules(original, original).filter((id) => withoutRemedy.includes(id) && !remaining.includes(id));
+}
+
 function checkCredit(original: Scenario, { draft: { scenario }, run, text, words }: Trial): void {
   const where = `${original.title}, ${words}: ${text}`;
-  const control = { ...scenario, world: { ...scenario.world, params: original.world.params } };
-  const remaining = brokenRules(scenario, original);
-  const prevented = brokenRules(control, original).filter((id) => !remaining.includes(id));
-  expect
-    .soft(
-      brokenRules(original, original).filter((id) => prevented.includes(id)),
-      where,
-    )
-    .not.toEqual([]);
+  const prevented = preventedRules(scenario, original);
+  // A rule about the end of a run can await a retry, so a longer run decides it.
+  const longer = { ...scenario, world: { ...scenario.world, untilUs: scenario.world.untilUs + RECOVERY_US } };
+  expect.soft(prevented.length > 0 ? prevented : preventedRules(longer, original), where).not.toEqual([]);
   expect.soft(text, where).not.toContain('does not trigger');
   for (const [claim, rule] of Object.entries(REQUIRED_EVENTS))
     if (text.includes(claim)) expect.soft(find(run.trace, rule), where).not.toBe(-1);
