@@ -14,8 +14,10 @@ export async function capture(page, { name, size: [width, height], play }) {
   await closeSideBar(page);
   await page.setViewportSize({ width, height });
   const frames = [];
+  let first = 0;
   let clip;
-  await play(page, async (view, { subject = view.locator('body'), seconds } = {}) => {
+  await play(page, async (view, { subject = view.locator('body'), seconds, isFirst = false } = {}) => {
+    if (isFirst) first = frames.length;
     if (seconds === undefined) await page.mouse.move(0, 0);
     await waitForStableDom(view);
     const bounds = await boundsOf(subject);
@@ -25,7 +27,7 @@ export async function capture(page, { name, size: [width, height], play }) {
     frames.push({ png: await page.screenshot({ clip, animations: 'disabled', caret: 'hide' }), seconds });
   });
   const path = join(root, 'media', 'screenshots', `${name}.png`);
-  writeFileSync(path, smallPng(frames, MARGIN_PX));
+  writeFileSync(path, smallPng([...frames.slice(first), ...frames.slice(0, first)], MARGIN_PX));
   return path;
 }
 

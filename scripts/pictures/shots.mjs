@@ -1,10 +1,13 @@
 // The screenshots, and the steps that lead to each.
 import { frameWith, waitForStableDom } from '../vscode/workbench-page.mjs';
-import { LOG_FILE, OUTLINE_FILE, SKEW_FILE, TRACE_FILE } from './vscode.mjs';
+import { recordMotion } from './motion.mjs';
+import { LOG_FILE, OUTLINE_FILE, TRACE_FILE } from './vscode.mjs';
 import { openFile, openScenario, pick, press, runCommand } from './window.mjs';
 
 const LOST_REPLY = 'Lost reply: the retry charges twice';
+const ELECTION = 'Majority quorum: three votes';
 const WHY = 'Why it happened';
+const STOP_SECONDS = 3;
 /** With this line in the centre, the editor shows the consumer's loop. */
 const STARTER_LINE = 35;
 /** The write is lost from 11 ms. A viewer without animation shows the first frame, so that frame has the failure. */
@@ -18,19 +21,21 @@ const SKEW_FRAMES = [
 
 /**
  * `size` is that of the window. `play(page, frame)` calls `frame(view, options)` for each frame. The option `subject`
- * locates the elements to crop to, and `seconds` is the duration of a frame in an animation.
+ * locates the elements to crop to, and `seconds` is the duration of a frame in an animation. An animation starts at the
+ * frame with `isFirst`, because a viewer without animation shows only that frame.
  */
 export const SHOTS = [
-  // At this width, the bar above the diagram has the same height in all frames.
-  { name: 'clock-skew', size: [930, 650], play: dragClockSkew },
+  { name: 'lesson', size: [1280, 720], play: readLesson },
+  { name: 'quorum', size: [1000, 680], play: showQuorum },
+  { name: 'clock-skew', size: [1000, 650], play: dragClockSkew },
   { name: 'question', size: [960, 600], play: showQuestion },
   { name: 'run', size: [900, 600], play: showRun },
   { name: 'why', size: [1400, 900], play: showWhy },
-  { name: 'what-if', size: [960, 612], play: showWhatIf },
+  { name: 'what-if', size: [1000, 690], play: showWhatIf },
   { name: 'sequence', size: [1060, 830], play: showSequence },
   { name: 'signs', size: [1280, 720], play: showLegend },
   { name: 'topic-hover', size: [900, 560], play: showHover },
-  { name: 'passage', size: [1060, 680], play: showPassage },
+  { name: 'passage', size: [1060, 760], play: showPassage },
   { name: 'trace', size: [1280, 740], play: showTrace },
   { name: 'failover', size: [1280, 860], play: showFailover },
   // These shots write files, so they come last.
@@ -41,10 +46,29 @@ export const SHOTS = [
 
 const button = (view, name) => view.getByRole('button', { name }).first();
 
-async function dragClockSkew(page, frame) {
-  await openFile(page, SKEW_FILE);
-  const view = await frameWith(page, '.value-control[aria-busy=false]');
+async function readLesson(page, frame) {
+  await page.locator('.activitybar .action-label[aria-label^="Faultline"]').click();
+  const view = await openScenario(page, LOST_REPLY);
+  await page.getByRole('treeitem', { name: 'Lost reply, unread', selected: true }).waitFor();
+  const subject = page.locator('.monaco-workbench');
+  await frame(view, { subject, seconds: STOP_SECONDS });
+  const presses = [/^Next$/, /^Next$/, /^Next$/, 'The shop looks up each order number', /^Next$/];
+  for (const [index, name] of presses.entries()) {
+    await recordMotion(view, button(view, name), (seconds) => frame(view, { subject, seconds }));
+    await frame(view, { subject, seconds: STOP_SECONDS, isFirst: index === 0 });
+  }
+}
+
+async function showQuorum(page, frame) {
+  const view = await openScenario(page, ELECTION);
   await press(view, 'End');
+  await frame(view);
+}
+
+async function dragClockSkew(page, frame) {
+  const view = await openScenario(page, 'Last write wins: clock skew discards');
+  await press(view, 'End');
+  await view.locator('.value-control[aria-busy=false]').first().waitFor();
   await view.getByRole('slider', { name: 'Clock of node-1 is ahead by' }).hover();
   await page.mouse.down();
   for (const { skewMs, seconds } of SKEW_FRAMES) {
@@ -58,8 +82,10 @@ async function dragClockSkew(page, frame) {
   await button(view, 'Undo').click();
 }
 
-/** Only a first visit has the question, so this is the first shot of its scenario. */
 async function showQuestion(page, frame) {
+  // Only a first visit has the question.
+  await runCommand(page, 'Faultline: Reset Reading Progress…');
+  await page.getByRole('button', { name: 'Reset', exact: true }).click();
   const view = await openScenario(page, LOST_REPLY);
   await view.locator('.lesson').waitFor();
   while (await view.locator('[data-screen=step]').isVisible()) {
@@ -94,7 +120,7 @@ async function showWhatIf(page, frame) {
 }
 
 async function showSequence(page, frame) {
-  const view = await openScenario(page, 'Majority quorum: three votes');
+  const view = await openScenario(page, ELECTION);
   await press(view, 'End', 'i');
   await view.locator('fl-sequence-view .messageText').first().waitFor();
   await frame(view, { subject: view.locator('fl-sequence-view') });

@@ -9,7 +9,6 @@ import { stillSettings } from '../vscode/profile.mjs';
 import { startServer } from '../vscode/server.mjs';
 import { withPage } from './browser.mjs';
 
-export const SKEW_FILE = 'last-write-loses.scenario.yaml';
 export const TRACE_FILE = 'checkout-timeout.otlp.jsonl';
 export const LOG_FILE = 'redis-split-brain.log';
 export const OUTLINE_FILE = 'chapter-7.md';
@@ -34,6 +33,8 @@ const SETTINGS = {
   'workbench.colorTheme': 'Default Light Modern',
   'workbench.editorAssociations': { '*.otlp.jsonl': 'faultline.recording', '*.log': 'faultline.recording' },
   'workbench.quickOpen.closeOnFocusLost': false,
+  // The page's media query decides, so that one shot can enable motion.
+  'workbench.reduceMotion': 'auto',
 };
 
 /** Calls `use` with the page of a new window, and stops VS Code afterwards. */
@@ -60,7 +61,6 @@ function writeWorkspace(folder) {
   mkdirSync(folder, { recursive: true });
   const trace = gunzipSync(readFileSync(join(root, 'test/fixtures/recorded', `${TRACE_FILE}.gz`)));
   writeFileSync(join(folder, TRACE_FILE), trace);
-  copyFileSync(join(root, 'media/scenarios/ch8', SKEW_FILE), join(folder, SKEW_FILE));
   copyFileSync(join(root, 'media/traces/clusters', LOG_FILE), join(folder, LOG_FILE));
   writeFileSync(join(folder, OUTLINE_FILE), OUTLINE);
   writeFileSync(join(folder, 'chapter-5.md'), PROSE);
