@@ -1,4 +1,4 @@
-// Generates the README's picture of a failure beside its remedy.
+// Generates the picture of a failure beside its remedy for docs/diagram.md.
 //   node scripts/pictures/comparison-picture.mjs
 import { join } from 'node:path';
 import { pairPictures } from '../build/site-pair.mjs';
