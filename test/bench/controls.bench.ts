@@ -39,6 +39,9 @@ async function measureScenario(workbench: Workbench, id: string, path: string): 
   await workbench.execute('workbench.action.closeAllEditors');
   await workbench.execute('faultline.openPlace', { uri: path.replace('media', 'faultline:'), place: '' });
   const view = await workbench.webview('.value-control');
+  // A lesson shows its controls only at its ending.
+  await view.locator('.view:visible, .panels.alone:visible').first().focus();
+  await workbench.execute('faultline.last');
   const figures: Figure[] = [{ name: `tracks: ${id}`, value: await tracksMs(view), unit: 'ms' }];
   const reader = await createRunReader(view);
   for (const control of await view.locator('.value-control').all()) {
