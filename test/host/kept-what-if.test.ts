@@ -206,6 +206,12 @@ test.each([
   expect(whatIfContent({ draft, change: 'lost' }, original).name).toMatch(new RegExp(`^${start}-lost-\\w{8}\\.`));
 });
 
+test('a kept isolation level has the section of the anomaly that it prevents', { tags: 'slow' }, async () => {
+  const gesture: Gesture = { do: 'set-param', name: 'level', value: 'read-committed' };
+  const { scenario } = await keep(await openBundled('isolation-dirty-read'), [fixed(gesture)]);
+  expect(scenario.notes[0]!.see).toMatch(/^ch7\/isolation#(dirty-reads|read-committed)$/);
+});
+
 test('a cancelled what-if has no content', async () => {
   const { draft } = await openBundled('reply-lost');
   expect(await keptWhatIf(draft, draft, { isCancellationRequested: true })).toBeUndefined();

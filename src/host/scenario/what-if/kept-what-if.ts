@@ -20,6 +20,7 @@ import { quickHash } from '../../../trace/hash';
 import { recoveriesOf } from '../../../trace/lesson';
 import type { Sentence } from '../../../trace/lesson';
 import type { Trace } from '../../../trace/trace';
+import { ruleOf } from '../../../why/outcome/protection';
 import { addedChoices, appliesToChange } from '../../../why/parameters';
 import { NEVER } from '../../slices';
 import type { Cancellation } from '../../slices';
@@ -62,7 +63,10 @@ export async function keptWhatIf(
   if (cancellation.isCancellationRequested) return undefined;
   const change = describeAllChanges(original, draft);
   const [world, old] = [draft.scenario.world, original.scenario.world];
-  const remedy = addedChoices(world, old).find((choice) => appliesToChange(choice, world, old));
+  const added = addedChoices(world, old).filter((choice) => appliesToChange(choice, world, old));
+  // One value can add several choices, as an isolation level does. The one for the original's rule names the section.
+  const [rule] = ruleOf({ scenario: original.scenario, trace: originalRun.trace }).properties;
+  const remedy = added.find(({ protects }) => protects.includes(rule!)) ?? added[0];
   // A section of the original describes the topic, and so applies to any run without a remedy.
   const see = remedy?.see ?? original.scenario.notes.find((note) => note.see !== undefined)?.see;
   const value: ScenarioValue = {
