@@ -34,8 +34,11 @@ export interface SearchFailure {
 }
 
 export interface Progress {
-  /** Number of faults in the schedules that the exhaustive search is trying, and the share of them that it has tried. */
+  /** Pass 1 samples the single faults, and pass 2 is the exhaustive search. Undefined if the search has no first pass. */
+  readonly pass?: 1 | 2 | undefined;
+  /** Number of faults in the schedules that the exhaustive search is trying. */
   readonly faults: number;
+  /** The finished share of the known tasks with that many faults. It can fall while `faults` is 1. */
   readonly share: number;
   /** The number of all schedules, and of those that the deep search has drawn at random. */
   readonly schedules: number;

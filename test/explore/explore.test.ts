@@ -358,7 +358,7 @@ describe('search bounds and progress', () => {
     const stopped = searchOf(charge('holds: charged-at-most-once'));
     stopped.exploring.advance(5);
     expect(unfinishedText(stopped.exploring.progress)).toBe(
-      'Unfinished: stopped after 5 schedules, so a failure is still possible. Tried less than 1 % of the single faults.',
+      'Unfinished: stopped after 5 schedules, so a failure is still possible. Tried some of the single faults.',
     );
   });
 

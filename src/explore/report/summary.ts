@@ -2,6 +2,7 @@
 import { countText, grouped } from '../../base/count';
 import { detailSuffix } from '../../base/rule-detail';
 import { formatTime } from '../../base/time';
+import { listText } from '../../trace/labels/wording';
 import { searchFaultText } from '../faults/describe-fault';
 import type { Goal } from '../goal';
 import type { SearchFailure, Progress } from '../plan';
@@ -11,8 +12,14 @@ import type { Variation } from '../runs/variation';
 
 export type SearchEnding = 'complete' | 'stopped';
 
+const SAMPLED_FAULTS = 'short, long and permanent faults';
+
 export function searchProgressText(progress: Progress): string {
-  return `${coverageText(progress)}; ${countText(progress.schedules, 'schedule')} so far.`;
+  const count = `${countText(progress.schedules, 'schedule')} so far.`;
+  if (progress.pass === 1) return `Pass 1 of 2: trying ${SAMPLED_FAULTS}; ${count}`;
+  if (progress.pass === undefined) return `${coverageText(progress)}; ${count}`;
+  if (progress.complete > 0) return `No failure with single faults. Pass 2 of 2: combining faults; ${count}`;
+  return `No failure in a sample of ${SAMPLED_FAULTS}. Pass 2 of 2: trying other timings; ${count}`;
 }
 
 /** The id of a linearizability goal names its data type, such as `register`. */
@@ -32,15 +39,17 @@ export function unfinishedText(progress: Progress): string {
 }
 
 /** `Tried all single faults, about 2 % of the pairs and 500 random schedules`. */
-function coverageText({ faults, share, complete, randomSchedules }: Progress): string {
+function coverageText({ pass, faults, share, complete, randomSchedules }: Progress): string {
   const percent = share < 0.01 ? 'less than 1 %' : `about ${Math.min(99, Math.round(100 * share))} %`;
-  const level = faults === 1 ? 'single faults' : faults === 2 ? 'pairs of faults' : `sets of ${faults} faults`;
+  const sets = faults === 2 ? 'pairs of faults' : `sets of ${faults} faults`;
+  // The number of single faults grows during the search, so they have no percentage.
+  const singles = pass === 2 ? `a sample of ${SAMPLED_FAULTS} (pass 1 of 2)` : 'some of the single faults';
   const parts = [
     ...(complete === 0 ? [] : [complete === 1 ? 'all single faults' : `all schedules with up to ${complete} faults`]),
-    ...(faults > complete ? [`${percent} of the ${level}`] : []),
+    ...(faults > complete ? [faults === 1 ? singles : `${percent} of the ${sets}`] : []),
     ...(randomSchedules === 0 ? [] : [countText(randomSchedules, 'random schedule')]),
   ];
-  return `Tried ${parts.join(', ').replace(/, (?!.*, )/, ' and ')}`;
+  return `Tried ${listText(parts, Infinity)}`;
 }
 
 /** Reports a failure before it is shrunk, which can take longer than the search. */
