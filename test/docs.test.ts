@@ -1,8 +1,9 @@
 /** Checks the README and docs/: links resolve, examples run, and every element of the file formats is documented. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { basename, dirname, join, normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { scenarioSchema } from '../src/scenario/schema/json-schema';
+import { MOVED_SECTIONS } from '../src/cli/manual/moved-sections';
 import { EVENT_KINDS } from '../src/kernel/event';
 import { MODELS } from '../src/models/registry';
 import { anchorMaker, headingTitle } from '../src/notes/markdown/anchors';
@@ -27,6 +28,8 @@ function hrefsOf(path: string): string[] {
   return inline.flatMap((token) => String(token.attrGet('href') ?? token.attrGet('src') ?? '') || []);
 }
 
+installProgram();
+
 test.each(pages)('every link in %s resolves', (path) => {
   const broken = hrefsOf(path).filter((href) => {
     if (/^https:/.test(href)) return false;
@@ -37,13 +40,23 @@ test.each(pages)('every link in %s resolves', (path) => {
   expect(broken, 'A link must be an https address, or a relative path to an existing file and heading').toEqual([]);
 });
 
-test('the pages and headings of the released manual still exist', () => {
+describe('the addresses of released manuals', () => {
   const released: Record<string, string[]> = JSON.parse(textOf('test/fixtures/released-manual.json'));
-  const missing = Object.entries(released).flatMap(([page, anchors]) => {
-    const current = anchorsOf(page);
-    return anchors.filter((anchor) => !current.includes(anchor)).map((anchor) => `${page}#${anchor}`);
+  const addressesOf = (page: string, anchors: string[]): string[] => [page, ...anchors.map((id) => `${page}#${id}`)];
+
+  test.each(Object.entries(released))('faultline docs prints each section of %s', async (page, anchors) => {
+    const lost: string[] = [];
+    for (const address of addressesOf(page, anchors)) {
+      const { status, out } = await faultline('docs', address);
+      if (status !== 0 || !out.startsWith('#')) lost.push(address);
+    }
+    expect(lost, 'Map each address to the section that has its subject, in src/cli/manual').toEqual([]);
   });
-  expect(missing, 'Keep the heading of a moved section, with a link to its new place').toEqual([]);
+
+  test('a moved address hides no current section', () => {
+    const current = pages.slice(1).flatMap((path) => addressesOf(basename(path, '.md'), anchorsOf(path)));
+    expect(current.filter((address) => MOVED_SECTIONS.has(address))).toEqual([]);
+  });
 });
 
 test('the README links to every page', () => {
@@ -89,7 +102,6 @@ test('a command that the docs name is in the Command Palette', () => {
 });
 
 describe('a console block has the output of its command', () => {
-  installProgram();
   const examples = pages.flatMap((page) =>
     [...textOf(page).matchAll(/^```console\n(.*)\n([^]*?)^```/gm)].map(
       ([, command, output]) => [page, command!, output!] as const,

@@ -4,6 +4,7 @@ import { bundledPath } from '../bundled';
 import type { Command } from '../command';
 import { EXIT, reportUnknown } from '../io';
 import { namesIn } from '../list-folder';
+import { MOVED_SECTIONS } from '../manual/moved-sections';
 import { printPage } from '../markdown-page';
 import { ALL_OPTION } from '../paged';
 import { readUtf8Sync } from '../read-files';
@@ -27,7 +28,8 @@ export const docs: Command = {
       return EXIT.ok;
     }
     // The pages link to each other by file name, so that form works too.
-    const [page = '', anchor = ''] = args.files[0]!.replace(/\.md(?=#|$)/, '').split('#');
+    const address = args.files[0]!.replace(/\.md(?=#|$)/, '');
+    const [page = '', anchor = ''] = (MOVED_SECTIONS.get(address) ?? address).split('#');
     return pages.includes(page)
       ? printPage(page, textOf(page), anchor, args, io)
       : reportUnknown(io, 'page', page, pages, 'docs');
