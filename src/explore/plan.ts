@@ -1,5 +1,6 @@
 /**
  * Interleaves the tasks of the exhaustive search (levels.ts) and of the deep search (deep/), and merges their results.
+ * For user code, a first pass (first-pass/) precedes both. It shares only the survey with them, so it cannot hide a failure.
  *
  * Results are merged in task order, and each merge creates the task that is a fixed distance ahead. So a task depends
  * only on earlier results, and any number of workers finds the same counterexample.
@@ -99,6 +100,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   let timeoutWarning: LimitWarning | undefined;
   let seeds: SeedSample | undefined;
   let found: SearchFailure | undefined;
+  const initialPass = hasFirstPass(bounds) ? (1 as const) : undefined;
   const isDone = (): boolean => found !== undefined || merged === created;
 
   return {
@@ -115,8 +117,10 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
       return isDone();
     },
     get progress() {
-      const { faults = 1, share = 0, complete = 0, isFull = false, extendedUs } = mix?.levels ?? {};
+      const { faults = 1, share = 0, complete = 0, isFull = false } = mix?.levels ?? {};
+      const extendedUs = mix?.extendedUs;
       return {
+        pass: mix === undefined ? initialPass : mix.pass,
         faults,
         share,
         complete,
@@ -161,7 +165,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
     }
     if (mix === undefined) mix = new TaskMix(bounds, result, maxStoredSchedules);
     else mix.merge(task, result);
-    while (created < merged + Math.min(WINDOW, 2 + merged / 8)) {
+    while (created < merged + mix.window) {
       const next = mix.next();
       if (next === undefined) return;
       waiting.push({ number: created++, task: next });
@@ -184,12 +188,25 @@ const MIN_WALKS = 5_000;
 /** The share of walks that start from the beginning. The others continue a witness. */
 const FRESH_SHARE = 0.4;
 
+/** Without a limit on faults, a larger first pass would delay the deep search too long. */
+const MAX_SAMPLED_FAULTS_BEFORE_WALKS = 300;
+
+function hasFirstPass(bounds: Bounds, sampledFaults = 0): boolean {
+  if (bounds.isUserCode !== true || bounds.isSystematic === true || bounds.faults === 0) return false;
+  if (bounds.isDeep !== true) return true;
+  // The deep search already samples the faults of the scenario's run, but it does not extend that run.
+  return bounds.extendsRun === true && sampledFaults <= MAX_SAMPLED_FAULTS_BEFORE_WALKS;
+}
+
 /** Decides which search gets the next task. */
 class TaskMix {
   readonly levels: Levels;
+  private readonly firstPass: Levels | undefined;
   private readonly survey: Survey;
   private readonly corpus: Corpus;
   private readonly random: Random;
+  /** The merged tasks of the current pass, including the survey. */
+  private merged = 1;
   private deepTasks = 0;
   private walks = 0;
   private readonly groupTasks = { issued: 0, merged: 0, schedules: 0 };
@@ -201,11 +218,30 @@ class TaskMix {
   ) {
     const survey = (this.survey = first.survey!);
     this.levels = new Levels(bounds, first, maxStoredSchedules);
+    if (hasFirstPass(bounds, survey.sampledFaults))
+      this.firstPass = new Levels({ ...bounds, faults: 1 }, first, Infinity, true);
     this.corpus = new Corpus(survey.profile.spanUs);
     this.random = new Random(survey.seed, -1);
   }
 
+  get pass(): Progress['pass'] {
+    if (this.firstPass === undefined) return undefined;
+    return this.firstPass.isDone ? 2 : 1;
+  }
+
+  get window(): number {
+    return Math.min(WINDOW, 2 + this.merged / 8);
+  }
+
+  /** A verdict on all single faults covers only the runs of the exhaustive search. */
+  get extendedUs(): number | undefined {
+    const { extendedUs, complete } = this.levels;
+    const sampledUs = this.firstPass?.extendedUs ?? 0;
+    return complete === 0 && sampledUs > (extendedUs ?? 0) ? sampledUs : extendedUs;
+  }
+
   next(): Task | undefined {
+    if (this.pass === 1) return this.firstPass!.next();
     const { levels, groupTasks } = this;
     const running = groupTasks.issued - groupTasks.merged;
     const perTask = groupTasks.merged > 0 ? groupTasks.schedules / groupTasks.merged : SCHEDULES_PER_TASK;
@@ -218,6 +254,12 @@ class TaskMix {
   }
 
   merge(task: Task, result: TaskResult): void {
+    this.merged++;
+    if (this.pass === 1) {
+      this.firstPass!.merge(result);
+      if (this.firstPass!.isDone) this.merged = 1;
+      return;
+    }
     if (task.kind === 'deep') return this.corpus.add(result.observations!);
     this.levels.merge(result);
     this.groupTasks.merged++;

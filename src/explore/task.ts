@@ -1,5 +1,6 @@
 /** A unit of search work. Tasks are self-contained, so a result does not depend on when or where its task runs. */
 import type { Scenario } from '../scenario/scenario';
+import type { Trace } from '../trace/trace';
 import type { Bounds } from './faults/candidate';
 import { endedVariants, faultCandidates } from './faults/choices';
 import type { Observations } from './deep/corpus';
@@ -7,6 +8,10 @@ import { openingsOf, profileOf, searchDeeply } from './deep/deep-search';
 import type { DeepTask, RunProfile } from './deep/deep-search';
 import { FollowUps } from './exhaustive/follow-ups';
 import type { SeedSample } from './exhaustive/follow-ups';
+import { repeatWithSeeds } from './exhaustive/seed-repeats';
+import type { SeedRepeat } from './exhaustive/seed-repeats';
+import { sampledFaults, sampleGroup } from './first-pass/sampled-faults';
+import { sampledStarts, sampleKey } from './first-pass/sampled-starts';
 import type { Goal } from './goal';
 import { createCoverageRecorder, searchGroup } from './exhaustive/group-search';
 import type { GroupTask, TaskCoverage } from './exhaustive/group-search';
@@ -39,6 +44,7 @@ export interface TaskResult {
   readonly neededUs?: number;
   readonly timeoutWarning?: LimitWarning | undefined;
   readonly seeds?: SeedSample | undefined;
+  readonly repeats?: readonly SeedRepeat[];
   readonly idleStates?: readonly IdleState[] | undefined;
   readonly isTruncated?: true;
   readonly hasMessageFaults?: boolean;
@@ -51,6 +57,8 @@ export interface Survey {
   /** The number of faults that can be added, and an estimate that includes their different ends. */
   readonly candidates: number;
   readonly singleFaults: number;
+  /** The number of faults whose lengths the first pass samples. */
+  readonly sampledFaults: number;
   readonly seen: TaskCoverage;
 }
 
@@ -89,7 +97,9 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
   const varied = task.kind === 'group' ? withVariation(original, task.variation) : original;
   const scenario = withoutLines(varied);
   const idleRuns =
-    task.kind === 'group' && mayEndIdleRuns(scenario, goals, bounds) ? new IdleRuns(task.idleStates) : undefined;
+    task.kind === 'group' && mayEndIdleRuns(scenario, goals, bounds)
+      ? new IdleRuns(task.idleStates, task.isSample)
+      : undefined;
   const trials = createTrials(varied, goals, idleRuns);
   const followUps = new FollowUps(scenario, task.kind === 'group' ? task.variation : {}, trials, bounds);
   const work = perform();
@@ -126,11 +136,13 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       const trial = yield* searchDeeply(scenario, goals, bounds, task, trials, observations);
       return trial === undefined ? { observations, ...lengthResult(false) } : failureOf(trial);
     }
-    return yield* performGroup(task);
+    if (task.repeats === undefined) return yield* performGroup(task);
+    const trial = yield* repeatWithSeeds(task.repeats, task.variation, trials);
+    return trial === undefined ? lengthResult(true) : failureOf(trial);
   }
 
   function* performGroup(group: GroupTask): Generator<void, typeof outcome, void> {
-    const { faults, variation, part, isLast } = group;
+    const { faults, variation, part, isLast, isSample } = group;
     const failed = (trial: TrialResult): typeof outcome =>
       failureOf({ ...(isVaried(variation) && { variation }), ...trial });
     // Only the scenario's own timing extends the run under faults, because exponential backoff has no longest timer.
@@ -145,25 +157,32 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       if (failure !== undefined) return failed(failure);
       if (bounds.extendsRun === true) neededUs = lengthForWaits(own.trace);
       if (measuresFaults) neededUs = Math.max(neededUs, lengthForActivity(scenario, own.trace));
-      const keyOf = ({ trace }: TrialResult): string => orderKey(trace, scenario.world.untilUs, bounds);
+      const keyOf = ({ trace }: TrialResult): string =>
+        isSample ? sampleKey(trace, scenario.world.untilUs) : orderKey(trace, scenario.world.untilUs, bounds);
+      // The first pass moves only one operation at a time.
+      const movesStarts = bounds.variesStarts === true && !(isSample && variation.timesUs !== undefined);
       const others = new Map<string, Variation>();
-      for (const trial of bounds.variesStarts === true ? otherStarts(original, variation, trials, bounds) : []) {
+      for (const trial of movesStarts ? otherStarts(original, variation, trials, bounds) : []) {
         yield;
         if (trialFailed(trial)) return failed(trial);
         const key = keyOf(trial);
         if (!others.has(key)) others.set(key, trial.variation!);
       }
-      starts = { own: keyOf(own), others };
+      starts = { own: keyOf(own), others: isSample ? sampledStarts(others, scenario.world.untilUs) : others };
     }
     // Other seeds get single faults only.
     const recorder = isLast || variation.seed !== undefined ? undefined : createCoverageRecorder();
-    const trial = yield* searchGroup(scenario, trials, bounds, group, recorder, followUps, (trace) => {
+    const onOpenEnded = (trace: Trace): void => {
       if (measuresFaults) neededUs = Math.max(neededUs, lengthForWaits(trace));
-    });
+    };
+    const trial = isSample
+      ? yield* sampleGroup(scenario, trials, bounds, group, followUps, onOpenEnded)
+      : yield* searchGroup(scenario, trials, bounds, group, recorder, followUps, onOpenEnded);
     if (trial !== undefined) return failed(trial);
     return {
       ...(recorder && { seen: recorder.seen }),
       ...(starts && { starts }),
+      ...(!isSample && { repeats: followUps.repeats }),
       ...lengthResult(faults.length === 0, neededUs),
       idleStates: idleRuns?.learned,
     };
@@ -193,6 +212,14 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
     const { length } = candidates;
     const profile = profileOf(scenario);
     const openings = openingsOf(scenario, bounds, profile);
-    return { seed, profile, openings, candidates: length, singleFaults: length + ends, seen: recorder.seen };
+    return {
+      seed,
+      profile,
+      openings,
+      candidates: length,
+      singleFaults: length + ends,
+      sampledFaults: sampledFaults(trial.trace, candidates).length,
+      seen: recorder.seen,
+    };
   }
 }

@@ -46,7 +46,7 @@ const FLOWS: readonly (readonly [name: string, fault: object, limits?: string])[
   ['cache-aside', DELAY],
   ['lock-ttl-200ms', DELAY],
   ['rate-limiter', DELAY],
-  ['key-after-effect', DELAY],
+  ['key-after-effect', { kind: 'duplicate' }],
 ];
 
 describe.for(quarterOf(FLOWS))('%s', ([name, fault, limits]) => {

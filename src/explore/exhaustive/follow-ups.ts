@@ -13,6 +13,7 @@ import { trialFailed, withFaults } from '../runs/try-run';
 import type { TrialResult, Trials } from '../runs/try-run';
 import { isVaried } from '../runs/variation';
 import type { Variation } from '../runs/variation';
+import type { SeedRepeat } from './seed-repeats';
 
 /** The seeds that were tried without faults, and those of them with which the single faults are repeated. */
 export interface SeedSample {
@@ -39,6 +40,8 @@ export class FollowUps {
   /** The warning about the longest timeout that outlasts the run. */
   warning: LimitWarning | undefined;
   seeds: SeedSample | undefined;
+  /** The schedules that later tasks repeat with other seeds. */
+  readonly repeats: SeedRepeat[] = [];
   private readonly examined = new Set<string>();
   private readonly probed = new Set<string>();
   private ownCost: PollingCost | undefined;
@@ -148,17 +151,20 @@ export class FollowUps {
     const share = hasRunningTimer(trace) ? (trace.t[trace.length - 1]! + 1) / untilUs : 1;
     const count = Math.max(min, Math.min(max, Math.floor((share * events) / trace.length)));
     const seeds = Array.from({ length: count }, (_, i) => (i + 1 < ownSeed ? i + 1 : i + 2));
+    if (!isScenario) {
+      if (count > 0) this.repeats.push({ faults, seeds });
+      return undefined;
+    }
     const behaviors = new Set([behaviorOf(trace)]);
     const selected = new Set<number>();
     for (const seed of seeds) {
       const trial = this.trials.run(faults, { ...this.variation, seed });
       yield;
       if (trialFailed(trial)) return trial;
-      if (isScenario && selected.size < SELECTED_SEEDS.max && addNew(behaviors, behaviorOf(trial.trace)))
-        selected.add(seed);
+      if (selected.size < SELECTED_SEEDS.max && addNew(behaviors, behaviorOf(trial.trace))) selected.add(seed);
     }
     for (const seed of seeds) if (selected.size < SELECTED_SEEDS.min) selected.add(seed);
-    if (isScenario) this.seeds = { count: count + 1, selected: this.bounds.varies === true ? [] : [...selected] };
+    this.seeds = { count: count + 1, selected: this.bounds.varies === true ? [] : [...selected] };
     return undefined;
   }
 }

@@ -7,6 +7,7 @@ import { createCoverage } from '../runs/coverage';
 import type { FollowUps } from './follow-ups';
 import type { IdleState } from '../runs/idle-runs';
 import { laterEnds } from './later-ends';
+import type { SeedRepeat } from './seed-repeats';
 import { diskVariants } from '../faults/power-cuts';
 import type { SearchFault } from '../faults/search-fault';
 import { trialFailed } from '../runs/try-run';
@@ -26,6 +27,10 @@ export interface GroupTask {
   readonly isLast: boolean;
   /** The idle states that earlier tasks have found. */
   readonly idleStates: readonly IdleState[];
+  /** The task belongs to the first pass, and tries only a sample of its schedules. */
+  readonly isSample: boolean;
+  /** If set, the task adds no fault, and repeats these schedules instead. */
+  readonly repeats: readonly SeedRepeat[] | undefined;
 }
 
 /** The schedules of a task that can be extended, deduplicated by fingerprint. */
@@ -43,28 +48,19 @@ export function* searchGroup(
   scenario: Scenario,
   trials: Trials,
   bounds: Bounds,
-  { faults, after, part, parts }: GroupTask,
+  task: GroupTask,
   recorder: CoverageRecorder | undefined,
   followUps: FollowUps,
   onOpenEnded: (trace: Trace) => void,
 ): Generator<void, TrialResult | undefined, void> {
+  const { faults, after } = task;
   const { untilUs } = scenario.world;
   const { trace } = trials.replay(faults);
   const base = trials.prefix(faults);
   const candidates = faultCandidates(trace, after, untilUs, bounds);
-  const ownCandidates = candidates.slice(
-    Math.floor((candidates.length * part) / parts),
-    Math.floor((candidates.length * (part + 1)) / parts),
-  );
-  // A scenario that lists crashes first is about them, and an immediate restart gives the shortest counterexample.
-  const startsWithCrashes = bounds.refinesEnds === true && bounds.only[0] === 'crash' && faults.length === 0;
-  for (const { fault } of startsWithCrashes && part === 0 ? candidates : []) {
-    if (fault.kind !== 'crash' || fault.loseSentUs !== undefined) continue;
-    const trial = trials.run([withEnd(fault, 1)!]);
-    yield;
-    if (trialFailed(trial)) return trial;
-  }
-  for (const each of ownCandidates) {
+  const failedRestart = yield* immediateRestarts(candidates, trials, bounds, task);
+  if (failedRestart !== undefined) return failedRestart;
+  for (const each of partOf(candidates, task)) {
     for (const candidate of diskVariants(scenario, faults, each, bounds)) {
       const failure = yield* tryCandidate(candidate);
       if (failure !== undefined) return failure;
@@ -84,39 +80,74 @@ export function* searchGroup(
       const failure = yield* followUps.examine(openEnded, origin);
       if (failure !== undefined) return failure;
     }
-    if (candidate.range !== undefined) return yield* tryLaterEnds(candidate, openEnded, base, startUs);
+    if (candidate.range !== undefined) return yield* refine(candidate, openEnded, base, startUs);
     onOpenEnded(openEnded.trace);
-    // The variants of a loss are delays, so they share the run in which the message stays in flight.
-    const open: SearchFault = fault.kind === 'lose' ? { ...fault, kind: 'delay', byUs: untilUs + 1 } : fault;
     let prefix: Prefix | undefined;
     for (const variant of endedVariants(openEnded.trace, candidate, untilUs, bounds)) {
-      prefix ??= base.branch([...faults, open]);
+      prefix ??= base.branch([...faults, withoutDelivery(fault, untilUs)]);
       const ended = prefix.run([...faults, variant.fault], variant.endUs!);
       yield;
       if (trialFailed(ended)) return ended;
       recorder?.add(ended, variant);
       const failure =
-        (yield* followUps.examine(ended, origin)) ?? (yield* tryLaterEnds(variant, ended, prefix, variant.endUs!));
+        (yield* followUps.examine(ended, origin)) ?? (yield* refine(variant, ended, prefix, variant.endUs!));
       if (failure !== undefined) return failure;
     }
     return undefined;
   }
 
-  function* tryLaterEnds(
-    { fault, endUs, range }: FaultCandidate,
+  function* refine(
+    variant: FaultCandidate,
     first: TrialResult,
     prefix: Prefix,
     sharedUs: number,
   ): Generator<void, TrialResult | undefined, void> {
-    if (bounds.refinesEnds !== true || faults.length > 0) return undefined;
-    const { fromUs, lastEndUs } = range!;
-    const tryEnd = (us: number): TrialResult => prefix.run([withEnd(fault, us - fromUs)!], sharedUs);
-    for (const trial of laterEnds({ us: endUs!, trace: first.trace }, lastEndUs, bounds.readsClock === true, tryEnd)) {
-      yield;
-      if (trialFailed(trial)) return trial;
-    }
-    return undefined;
+    if (faults.length > 0) return undefined;
+    return yield* tryLaterEnds(variant, first, bounds, (fault) => prefix.run([fault], sharedUs));
   }
+}
+
+/** Tries the ends of a single fault between that of the run `first` and the next step. */
+export function* tryLaterEnds(
+  { fault, endUs, range }: FaultCandidate,
+  first: TrialResult,
+  bounds: Bounds,
+  run: (fault: SearchFault) => TrialResult,
+): Generator<void, TrialResult | undefined, void> {
+  if (bounds.refinesEnds !== true) return undefined;
+  const { fromUs, lastEndUs } = range!;
+  const tryEnd = (us: number): TrialResult => run(withEnd(fault, us - fromUs)!);
+  for (const trial of laterEnds({ us: endUs!, trace: first.trace }, lastEndUs, bounds.readsClock === true, tryEnd)) {
+    yield;
+    if (trialFailed(trial)) return trial;
+  }
+  return undefined;
+}
+
+export function partOf<T>(items: readonly T[], { part, parts }: Pick<GroupTask, 'part' | 'parts'>): T[] {
+  return items.slice(Math.floor((items.length * part) / parts), Math.floor((items.length * (part + 1)) / parts));
+}
+
+/** The variants of a loss are delays, so they share the run in which the message stays in flight. */
+export function withoutDelivery(fault: SearchFault, untilUs: number): SearchFault {
+  return fault.kind === 'lose' ? { ...fault, kind: 'delay', byUs: untilUs + 1 } : fault;
+}
+
+/** A scenario that lists crashes first is about them, and an immediate restart gives the shortest counterexample. */
+export function* immediateRestarts(
+  candidates: readonly FaultCandidate[],
+  trials: Trials,
+  bounds: Bounds,
+  { faults, part }: GroupTask,
+): Generator<void, TrialResult | undefined, void> {
+  const startsWithCrashes = bounds.refinesEnds === true && bounds.only[0] === 'crash' && faults.length === 0;
+  for (const { fault } of startsWithCrashes && part === 0 ? candidates : []) {
+    if (fault.kind !== 'crash' || fault.loseSentUs !== undefined) continue;
+    const trial = trials.run([withEnd(fault, 1)!]);
+    yield;
+    if (trialFailed(trial)) return trial;
+  }
+  return undefined;
 }
 
 interface CoverageRecorder {

@@ -1,12 +1,16 @@
 /**
  * Divides the exhaustive search into tasks, and merges their results. All schedules with one fault come first, then all
  * with two, and so on. Within a level, schedules with more new features are extended first. The first level has one
- * group for each start order, run length and seed, and grows as its tasks find more of them.
+ * group for each start order, run length and seed, and grows as its tasks find more of them. The first pass
+ * has its own instance with one level.
  */
 import { createRowSet } from '../../check/row-set';
 import type { RowSet } from '../../check/row-set';
 import type { Bounds } from '../faults/candidate';
 import { FEATURE_WORDS, FINGERPRINT_WORDS } from '../runs/coverage';
+import { addTo } from '../../base/collections';
+import { partOf } from './group-search';
+import type { SeedRepeat } from './seed-repeats';
 import type { GroupTask, TaskCoverage } from './group-search';
 import type { IdleState } from '../runs/idle-runs';
 import { Random } from '../random';
@@ -21,10 +25,13 @@ interface Group {
   readonly fault?: SearchFault;
   readonly after: number;
   readonly newFeatures: number;
+  readonly repeats?: readonly SeedRepeat[];
 }
 
 /** The approximate number of schedules in a task. Threads wait for each other if the tasks differ much in size. */
 export const SCHEDULES_PER_TASK = 100;
+/** The first pass tries a fault as permanent, short and long. */
+const SCHEDULES_PER_SAMPLED_FAULT = 3;
 /** A first level with more tasks runs in random order, so that a stopped search has sampled the whole run. */
 const MAX_ORDERED_TASKS = 16;
 /** Each task gets a copy of the latest idle states. */
@@ -43,6 +50,7 @@ export class Levels {
   private readonly startOrders = new Set<string>();
   /** The seeds whose groups follow all others of the first level, when the length of the run is known. */
   private readonly waitingSeeds: number[];
+  private readonly waitingRepeats = new Map<Variation, SeedRepeat[]>();
   private idleStates: readonly IdleState[] = [];
   private schedules: number;
   private readonly fingerprints = createRowSet(FINGERPRINT_WORDS);
@@ -58,11 +66,13 @@ export class Levels {
     private readonly bounds: Bounds,
     first: TaskResult,
     private readonly maxStoredSchedules: number,
+    private readonly isSample = false,
   ) {
-    const { candidates, singleFaults, seed, seen } = first.survey!;
+    const { candidates, singleFaults, sampledFaults, seed, seen } = first.survey!;
     this.schedules = first.schedules;
-    this.waitingSeeds = [...(first.seeds?.selected ?? [])];
-    const parts = indices(Math.min(candidates, singleFaults / SCHEDULES_PER_TASK));
+    this.waitingSeeds = isSample ? [] : [...(first.seeds?.selected ?? [])];
+    const schedules = isSample ? sampledFaults * SCHEDULES_PER_SAMPLED_FAULT : singleFaults;
+    const parts = indices(Math.min(candidates, schedules / SCHEDULES_PER_TASK));
     const isOrdered = parts.length <= MAX_ORDERED_TASKS || bounds.isSystematic === true;
     this.parts = isOrdered ? parts : new Random(seed).shuffled(parts);
     this.mergeCoverage(seen, this.groups[0]!);
@@ -75,7 +85,8 @@ export class Levels {
 
   /** The finished share of the current level's tasks. */
   get share(): number {
-    return this.merged / ((this.groups.length + this.waitingSeeds.length) * this.parts.length);
+    const groups = this.groups.length + this.waitingRepeats.size + this.waitingSeeds.length;
+    return this.merged / (groups * this.parts.length);
   }
 
   /** Returns undefined if the next task depends on running tasks, or if none is left. */
@@ -83,36 +94,52 @@ export class Levels {
     const { parts } = this;
     const group = this.groups[Math.floor(this.issued / parts.length)];
     if (group === undefined || this.isFull || this.isDone) return undefined;
+    const slice = { part: parts[this.issued++ % parts.length]!, parts: parts.length };
     return {
       kind: 'group',
       variation: group.variation,
       faults: faultsOf(group),
       after: group.after,
-      part: parts[this.issued++ % parts.length]!,
-      parts: parts.length,
+      ...slice,
       isLast: this.faults === this.bounds.faults,
       idleStates: this.idleStates,
+      isSample: this.isSample,
+      repeats: group.repeats && partOf(group.repeats, slice),
     };
   }
 
   /** Results must arrive in the order of their tasks. */
   merge(result: TaskResult): void {
-    const { schedules, seen, idleStates = [] } = result;
+    const { schedules, seen, idleStates = [], repeats = [] } = result;
     if (this.isFull) return;
     this.schedules += schedules;
     const group = this.groups[Math.floor(this.merged / this.parts.length)]!;
     if (seen !== undefined) this.mergeCoverage(seen, group);
     this.addVariations(result, group);
     if (idleStates.length > 0) this.idleStates = [...this.idleStates, ...idleStates].slice(-MAX_IDLE_STATES);
+    for (const repeat of repeats) addTo(this.waitingRepeats, group.variation, repeat);
     this.merged++;
-    if (this.merged === this.groups.length * this.parts.length)
-      for (const seed of this.waitingSeeds.splice(0)) this.addGroup({ seed, untilUs: this.extendedUs });
+    if (this.merged === this.groups.length * this.parts.length) this.addSeedGroups();
     this.isFull = this.fingerprints.size + this.startOrders.size > this.maxStoredSchedules;
     if (this.share === 1) this.startNextLevel();
   }
 
-  private addGroup(variation: Variation): void {
-    this.groups.push({ variation, after: 0, newFeatures: 0 });
+  private addGroup(variation: Variation, repeats?: readonly SeedRepeat[]): void {
+    this.groups.push({ variation, after: 0, newFeatures: 0, ...(repeats && { repeats }) });
+  }
+
+  /** The repeats precede the selected seeds, because a repeat can still extend the run. */
+  private addSeedGroups(): void {
+    if (this.waitingRepeats.size === 0)
+      for (const seed of this.waitingSeeds.splice(0)) this.addGroup({ seed, untilUs: this.extendedUs });
+    for (const [variation, repeats] of this.waitingRepeats) this.addGroup(variation, repeats);
+    this.waitingRepeats.clear();
+  }
+
+  /** A longer run replaces the earlier extensions. In the first pass, it also replaces the start orders of the short run. */
+  private isReplacedByLongerRun({ variation, repeats }: Group): boolean {
+    if (variation.seed !== undefined || repeats !== undefined) return false;
+    return variation.untilUs !== undefined || (this.isSample && variation.timesUs !== undefined);
   }
 
   private addVariations({ starts, neededUs = 0 }: TaskResult, group: Group): void {
@@ -120,11 +147,8 @@ export class Levels {
     if (neededUs > (this.extendedUs ?? 0)) {
       this.extendedUs = neededUs;
       this.startOrders.clear();
-      // The new length replaces the extensions that have not started.
       const started = Math.ceil(this.issued / this.parts.length);
-      this.groups = this.groups.filter(
-        ({ variation }, i) => i < started || variation.untilUs === undefined || variation.seed !== undefined,
-      );
+      this.groups = this.groups.filter((each, i) => i < started || !this.isReplacedByLongerRun(each));
       this.addGroup({ untilUs: neededUs });
       if (seed !== undefined) this.addGroup({ seed, untilUs: neededUs });
     }

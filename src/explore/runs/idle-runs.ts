@@ -39,7 +39,11 @@ export class IdleRuns {
   private readonly pending = new Map<string, Set<string>>();
   private readonly known = new Map<string, IdleState[]>();
 
-  constructor(states: readonly IdleState[]) {
+  /** With `ignoresHistory`, equal fields and timers are enough. That can hide a failure, so it is for the first pass. */
+  constructor(
+    states: readonly IdleState[],
+    readonly ignoresHistory = false,
+  ) {
     for (const state of states) addTo(this.known, state.signature, state);
   }
 
@@ -50,7 +54,7 @@ export class IdleRuns {
     while (step(world)) {
       if (history.update()) state = undefined;
       if (state !== undefined) continue;
-      state = history.idleState(world);
+      state = history.idleState(world, this.ignoresHistory);
       if (state === undefined || !this.isKnown(state)) continue;
       skipToEnd(world);
       return state.signature;
@@ -68,6 +72,7 @@ export class IdleRuns {
   }
 
   private isKnown({ signature, times }: IdleState): boolean {
+    if (this.ignoresHistory) return this.known.has(signature);
     return (this.known.get(signature) ?? []).some((known) => known.times.every((time, i) => time <= times[i]!));
   }
 }
@@ -105,13 +110,13 @@ class RunHistory {
   }
 
   /** Returns undefined unless the world waits only for the timers of its loops. */
-  idleState(world: World): IdleState | undefined {
+  idleState(world: World, ignoresHistory: boolean): IdleState | undefined {
     const { trace, offsetsMs } = this;
     const timers = solePendingTimers(world);
     if (timers === undefined || !timers.every((timer) => this.isLoopTimer(timer, world.nowUs))) return undefined;
     const view = worldView(world) as UserCodeView;
     const lanes = view.nodes.map(({ up, state }): unknown[] => [up, state]);
-    for (const { first, total, sinceChange } of this.groups.values()) {
+    for (const { first, total, sinceChange } of ignoresHistory ? [] : this.groups.values()) {
       if (UNOBSERVED_KINDS.has(trace.kind[first]!) && sinceChange < FIRST_ITERATIONS) continue;
       const count = sinceChange >= FIRST_ITERATIONS ? 'loop' : String(total);
       const content = this.contentOf(first);

@@ -110,7 +110,7 @@ export function createTrials(original: Scenario, goals: readonly Goal[], idleRun
   // A goal about the end can rely on the times of operations, such as a last read after all faults.
   const goalsFor = ({ timesUs }: Variation = {}): readonly Goal[] =>
     timesUs === undefined || original.explore?.startTimes === 'any' ? goals : safetyGoals;
-  /** A run that has been forked or amended proves no failure, so a failure is repeated from the start. */
+  /** A run that has been forked, amended or shortened proves no failure, so a failure is repeated from the start. */
   const confirmed = (trial: TrialResult, variation?: Variation): TrialResult => {
     if (!trialFailed(trial)) return noted(trial);
     const faults = trial.faults.map(({ arrivalUs: _, ...fault }: SearchFault & { arrivalUs?: number }) => fault);
@@ -132,9 +132,10 @@ export function createTrials(original: Scenario, goals: readonly Goal[], idleRun
   return {
     run(faults, variation) {
       count++;
-      return isVaried(variation)
-        ? noted({ ...tryRun(withVariation(scenario, variation), faults, goalsFor(variation)), variation })
-        : run(faults, goals);
+      if (isVaried(variation))
+        return noted({ ...tryRun(withVariation(scenario, variation), faults, goalsFor(variation)), variation });
+      const trial = run(faults, goals);
+      return idle?.ignoresHistory === true ? confirmed(trial) : trial;
     },
     replay: (faults) => run(faults, []),
     prefix: (faults) => prefixAt(createWorld(specOf(faults), options)),
