@@ -9,8 +9,6 @@ import { MODELS } from '../src/models/registry';
 import { anchorMaker, headingTitle } from '../src/notes/markdown/anchors';
 import { parseMarkdown } from '../src/notes/markdown/markdown';
 import { FAULT_KINDS } from '../src/scenario/schema/faults';
-import { parseScenario } from '../src/scenario/parse/parse';
-import { runScenario } from '../src/scenario/run/run';
 import { bundledFiles, root } from './bundled';
 import { faultline, file as writeFile, installProgram } from './cli/program';
 
@@ -26,6 +24,13 @@ function anchorsOf(path: string): string[] {
 function hrefsOf(path: string): string[] {
   const inline = parseMarkdown(textOf(path)).flatMap((token) => token.children ?? []);
   return inline.flatMap((token) => String(token.attrGet('href') ?? token.attrGet('src') ?? '') || []);
+}
+
+/** A code block that a page tells the reader to save, with the name of its file. */
+const SAVED_BLOCK = / as `([^`]+)`:\n\n```\w+\n([^]*?)```/g;
+
+function saveBlocksOf(page: string): void {
+  for (const [, name, content] of textOf(page).matchAll(SAVED_BLOCK)) writeFile(name!, content!);
 }
 
 installProgram();
@@ -112,8 +117,7 @@ describe('a console block has the output of its command', () => {
     const [prompt, program, ...args] = command.split(' ');
     expect([prompt, program]).toEqual(['$', 'faultline']);
     // An input is a block that the page tells the reader to save, or a file of the repository.
-    for (const [, name, content] of textOf(page).matchAll(/ as `([^`]+)`:\n\n```\w+\n([^]*?)```/g))
-      writeFile(name!, content!);
+    saveBlocksOf(page);
     for (const path of args.filter((arg) => /^(media|test)\//.test(arg)))
       writeFile(path, readFileSync(join(root, path)));
     const { out, err } = await faultline(...args);
@@ -121,17 +125,29 @@ describe('a console block has the output of its command', () => {
   });
 });
 
-describe('docs/scenarios.md', () => {
-  const text = textOf('docs/scenarios.md');
-
-  test('starts with an example that meets its expectation', () => {
-    const example = /```yaml\n([^]*?)```/.exec(text)![1]!;
-    const { scenario, problems } = parseScenario(example, MODELS);
-    expect(problems).toEqual([]);
-    expect(runScenario(scenario!).expectations.map(({ ok }) => ok)).toEqual([true]);
+describe('the pages on scenarios', () => {
+  test('each file of the tutorial meets its expectation, after all additions to the first', async () => {
+    const tutorial = textOf('docs/scenarios.md');
+    const additions = [...tutorial.matchAll(/end of the file:\n\n```yaml\n([^]*?)```/g)].map(([, yaml]) => yaml);
+    const names = [...tutorial.matchAll(SAVED_BLOCK)].map(([, name, yaml], i) =>
+      writeFile(name!, i === 0 ? yaml + additions.join('') : yaml!),
+    );
+    expect(additions.length).toBeGreaterThan(1);
+    expect(names.length).toBeGreaterThan(1);
+    for (const name of names)
+      expect(await faultline('run', name)).toMatchObject({ status: 0, err: '', out: expect.stringMatching(/^ +ok /m) });
   });
 
-  test('documents every key, fault and expectation', () => {
+  test('the agenda of docs/player.md exports the scenario of the tutorial without a warning', async () => {
+    for (const page of ['docs/scenarios.md', 'docs/player.md']) saveBlocksOf(page);
+    const { status, out, err } = await faultline('export', 'agenda.md', '--out', 'agenda.html');
+    expect(status).toBe(0);
+    expect(err + out).toContain('Included: 2 files');
+    expect(err).not.toContain('warning');
+  });
+
+  test('the reference documents every key, fault and expectation', () => {
+    const text = textOf('docs/scenario-format.md');
     const { properties } = scenarioSchema(MODELS) as {
       properties: { [key: string]: object };
     };
@@ -140,7 +156,7 @@ describe('docs/scenarios.md', () => {
     const words = [...Object.keys(properties), ...FAULT_KINDS, ...expectations];
     expect(
       words.filter((word) => !new RegExp(`\`${word}\\b`).test(text)),
-      'Describe these words in docs/scenarios.md, in backticks',
+      'Describe these words in docs/scenario-format.md, in backticks',
     ).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ export function generalHelp(commands: readonly Command[]): string {
     ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
     '',
     '`faultline COMMAND --help` lists the options. FILE can also be the id of a bundled scenario, or - for standard input.',
-    '`faultline docs` has the manual: `docs scenarios` for the file format, and `docs own-protocols` to model your own system.',
+    '`faultline docs` has the manual: `docs scenario-format` for the file format, and `docs own-protocols` to model your own system.',
     'Exit status: 0 success, 1 an expectation or a check failed, 2 the input is wrong, 70 Faultline has a bug, 74 the output can’t be written.',
     '',
   ].join('\n');

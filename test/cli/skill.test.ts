@@ -36,9 +36,12 @@ test('every command of the skill works, in its order, and prints at most 8 KB', 
 test('prints a section with its subsections only, and names the rest of a long page', async () => {
   const section = (await faultline('notes', 'ch8/process-pauses#fencing-tokens')).out;
   expect(section.match(/^## .*/gm)).toEqual(['## Fencing tokens']);
-  const [short, all] = [await faultline('docs', 'scenarios.md'), await faultline('docs', 'scenarios', '--all')];
-  expect(all.out).toBe(readFileSync(join(root, 'docs/scenarios.md'), 'utf8'));
-  const part = /name a part:\n {2}(scenarios#\S+)/.exec(short.out)![1]!;
+  const [short, all] = [
+    await faultline('docs', 'scenario-format.md'),
+    await faultline('docs', 'scenario-format', '--all'),
+  ];
+  expect(all.out).toBe(readFileSync(join(root, 'docs/scenario-format.md'), 'utf8'));
+  const part = /name a part:\n {2}(scenario-format#\S+)/.exec(short.out)![1]!;
   expect(all.out).toContain((await faultline('docs', part, '--all')).out);
   expect((await faultline('notes', '--questions', 'ch8')).out).toMatch(/\*\*Answer\.\*\*[^]*--questions ch8\//);
 });
