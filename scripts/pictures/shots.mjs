@@ -196,6 +196,9 @@ async function frameCodeAndRun(view, frame) {
   const page = view.page();
   await runCommand(page, 'Clear All Notifications');
   await frame(view, {
-    subject: [page.locator('.part.editor .tabs-and-actions-container'), view.locator('.sentence-bar')],
+    subject: [
+      page.locator('.part.editor .tabs-and-actions-container'),
+      view.locator('.diagram, .sentence-bar:visible'),
+    ],
   });
 }

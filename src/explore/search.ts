@@ -17,6 +17,8 @@ export interface SearchDriver {
   /** Yields to the event loop for at least `ms`. */
   sleep(ms: number): Promise<void>;
   isStopped(): boolean;
+  /** A paused search keeps its state, and its threads start no further task. */
+  isPaused?(): boolean;
   onProgress(progress: Progress): void;
   /** Memory limit for stored schedules. Beyond it, the search continues at random. */
   readonly megabytes?: number;
@@ -56,9 +58,14 @@ export async function search(
     if (driver.isStopped()) return resultOf(job, bounds);
   }
   const plan = job.releasePlan();
-  const { done, stop } = searchInThreads(plan, startThreads(), scenario, goals, bounds);
+  const { done, stop, setPaused } = searchInThreads(plan, startThreads(), scenario, goals, bounds);
+  // The error of a thread during a pause is thrown after that pause.
+  done.catch(() => {});
   while (!plan.isDone && !driver.isStopped()) {
-    await Promise.race([done, driver.sleep(POLL_INTERVAL_MS)]);
+    const isPaused = driver.isPaused?.() === true;
+    setPaused(isPaused);
+    // A pause can last for days, and each race would stay in memory until `done` settles.
+    await (isPaused ? driver.sleep(POLL_INTERVAL_MS) : Promise.race([done, driver.sleep(POLL_INTERVAL_MS)]));
     driver.onProgress(plan.progress);
   }
   stop();

@@ -18,11 +18,15 @@ export interface BlockedStatus {
 export interface VerdictStatus {
   /**
    * A complete search without a failure is `passed`, or `warning` if its limits omit activity. For a puzzle it is
-   * `solved`, or `modified` if that was edited.
+   * `solved`, or `modified` if that was edited. A search is `paused` at its time limit, and can continue.
    */
-  readonly state: 'checking' | 'stopped' | 'failed' | 'passed' | 'warning' | 'solved' | 'modified';
+  readonly state: 'checking' | 'paused' | 'stopped' | 'failed' | 'passed' | 'warning' | 'solved' | 'modified';
   readonly text: string;
-  /** What the search has tried and omitted, and after a failure the verdicts of the other rules. */
+  /** The progress of a running search. It is separate from `text`, whose line breaks it would change. */
+  readonly count?: string;
+  /** After a failure: the other rules that are broken, and the warnings about those that hold. Never folded. */
+  readonly alerts?: string;
+  /** What the search has tried and omitted, and after a failure the other rules that hold. */
   readonly details?: string;
   /** The label of the button that widens the search. */
   readonly offer?: string | undefined;
@@ -40,6 +44,11 @@ export interface ProtocolStatus {
   readonly verdict?: VerdictStatus | undefined;
   /** Set if the search has found a failing run: whether the view shows it instead of the scenario's own run. */
   readonly failingRun?: 'shown' | 'hidden' | undefined;
+  /** The same for the replay of the last counterexample, which replaces the failing run after a fix. */
+  readonly replay?: 'shown' | 'hidden' | undefined;
+  /** Whether the verdict covers the displayed run, which then needs no verdict of its own. */
+  readonly coversRun?: boolean;
+  readonly canSaveTest?: boolean;
   readonly puzzle?: PuzzleStatus | undefined;
   /** The event to select once the view shows this run: the violation or the error. */
   readonly focus?: { readonly run: number; readonly event: number } | undefined;
@@ -54,6 +63,7 @@ export type ProtocolAction =
   | 'saveFailingRun'
   | 'widenSearch'
   | 'stop'
+  | 'continue'
   | 'restart'
   | 'nextHint'
   | 'closeHints'

@@ -9,7 +9,7 @@ import { isSavedTest, searchedFile } from '../explore/counterexample/recorded-se
 import { search, shrink } from '../explore/search';
 import type { SearchDriver } from '../explore/search';
 import type { ShrinkResult } from '../explore/counterexample/shrink';
-import { faultSentences, searchFailureText } from '../explore/report/summary';
+import { searchFailureText } from '../explore/report/summary';
 import { searchVerdict, verdictLines } from '../explore/report/verdict';
 import type { Scenario } from '../scenario/scenario';
 import type { TestCase } from './test-scenario';
@@ -72,7 +72,6 @@ export async function exploredCase(
     message: [
       ...(isSaved ? [REPLAY_PASSES] : []),
       searchFailureText(found, shrunk),
-      ...(file === undefined ? faultSentences(shrunk) : []),
       ...others.summary,
       ...others.details,
       ...(file === undefined

@@ -59,7 +59,7 @@ test('explore reports an error in user code with its line and schedule, and writ
   const { status, out } = await faultline('explore', 'counter.scenario.yaml', '--out', 'found/f.scenario.yaml');
   expect([status, out]).toEqual([
     1,
-    expect.stringMatching(/^The code fails with 1 fault, at counter.ts:5: TypeError.*\n {2}.*server crashes/),
+    expect.stringMatching(/^The code fails with 1 fault \(.*server crashes.*\), at counter.ts:5: TypeError/),
   ]);
   expect(readFileSync(pathOf('found/f.scenario.yaml'), 'utf8')).toContain('model: ../counter.ts\n');
   expect(await faultline('run', 'found/f.scenario.yaml')).toMatchObject({

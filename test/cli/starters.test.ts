@@ -41,7 +41,7 @@ describe('a starter', { tags: 'slow' }, () => {
     const [id, params, rule, fault, remedy] = row;
     const found = `my-${id}/${rule}.scenario.yaml`;
     const { status, out } = await faultline('explore', scenarioOf(id), ...enabled(params), '--out', found);
-    expect([status, out]).toEqual([1, expect.stringContaining(`${rule} is broken by 1 fault.`)]);
+    expect([status, out]).toEqual([1, expect.stringMatching(`^${rule} is broken by 1 fault \\(.+\\).*: .+`)]);
     expect(out).toMatch(fault);
     expect(/^Try .*/m.exec((await faultline('explain', found)).out)?.[0]).toContain(`--set ${remedy}=true`);
   });

@@ -45,7 +45,7 @@ test(
     expect(search(scenario, 5_000, 3).progress).toMatchObject({ complete: 3 });
     const found = search(scenario, 5_000).found!;
     const shrunk = await shrink(scenario, found, DRIVER);
-    expect(searchFailureText(found, shrunk)).toMatch(/^succeeds is broken by 4 faults\./);
+    expect(searchFailureText(found, shrunk)).toMatch(/^succeeds is broken by 4 faults \((?:[^;]+; ){3}[^;]+\)/);
   },
 );
 
@@ -76,9 +76,7 @@ until: 1s`,
     });
     job.advance(5_000);
     const shrunk = await shrink(scenario, job.found!, DRIVER);
-    expect(searchFailureText(job.found!, shrunk)).toBe(
-      'alone is broken without any fault, with other operation times.',
-    );
+    expect(searchFailureText(job.found!, shrunk)).toMatch(/^alone is broken without any fault if .*bob calls work at /);
     expect(faultSentences(shrunk).at(-1)).toMatch(/^bob calls work at [\d.]+ .s$/);
     expect(counterexampleText(source, shrunk, job.found!.goal!)).toMatch(/client: bob\n {4}at: [\d.]{1,2}ms\n/);
     expect(counterexampleText(source, shrunk, job.found!.goal!)).toMatch(/^about: "(?:alice|bob) calls/m);

@@ -64,7 +64,9 @@ test('a failure at the end of a polling run says how long the search waited', ()
   const found = searchSingleFaults(scenario).found!;
   const job = startMinimizing(scenario, found);
   job.advance(Infinity);
-  expect(searchFailureText(found, job.smallest)).toMatch(/^job-is-done is broken by 1 fault\. The search waited 2 min/);
+  expect(searchFailureText(found, job.smallest)).toMatch(
+    /^job-is-done is broken by 1 fault \(.+\. The search waited 2 min/,
+  );
 });
 
 const AGE = '(await this.clock()) - this.createdAt';

@@ -83,8 +83,13 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
   test.each([
     ['count < 1', '', 'without any fault.'],
     ['count < 2', 'faults: [duplicate: { type: charge }]', 'without any further fault.'],
-    ['count < 2', '', 'by 1 fault.'],
-    ['count < 2 || "two charges"', '', 'by 1 fault: two charges.'],
+    ['count < 2', '', 'by 1 fault (the first charge from user to the shop is duplicated after 20 ms).'],
+    [
+      'count < 2 || "two charges"',
+      '',
+      'by 1 fault (the first charge from user to the shop is duplicated after 20 ms): two charges.',
+    ],
+    ['count < 1 || "It is charged."', '', 'without any fault: It is charged.'],
   ])('states a violation of “%s” with “%s”', async (rule, faults, ending) => {
     const { live } = await openProtocol(
       code('', `always: Rules = { few: (w) => w.one(Shop).${rule} }`),
@@ -114,9 +119,16 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
   test('covers every rule after a failure', async () => {
     const rules =
       'atEnd: Rules = { once: (w) => w.one(Shop).count < 2, done: (w) => w.one(Shop).count > 0, safe: () => true }';
-    const { text, details } = (await openProtocol(code('', rules), scenario())).live.verdict!;
-    for (const part of ['once is broken', 'done is broken', 'safe holds in'])
-      expect(`${text} ${details}`).toContain(part);
+    const { text, alerts, details } = (await openProtocol(code('', rules), scenario())).live.verdict!;
+    for (const part of ['once is broken', 'done is broken']) expect(`${text} ${alerts}`).toContain(part);
+    expect(details).toMatch(/^safe holds in/);
+  });
+
+  test('does not fold the warning about another rule after a failure', async () => {
+    const rules = 'always: Rules = { once: (w) => w.one(Shop).count < 2, safe: () => true }';
+    const { alerts, details } = (await openProtocol(code('', rules), scenario('  until: 5ms'))).live.verdict!;
+    expect(alerts).toMatch(/^Warning: /);
+    expect(details).not.toContain('Warning');
   });
 
   test('is not green above a run that violates another rule', async () => {

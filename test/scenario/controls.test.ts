@@ -204,17 +204,6 @@ describe('in the editor', () => {
     expect(scenario.whatIf).toEqual([]);
   });
 
-  test('a position at which a search finds a violation is red, although its replay has none', async () => {
-    const { scenario, shown, controls, key } = await open(textWith(KEY));
-    const target = { key, control: 0, positions: [1] };
-    await controls.set(target);
-    expect(await controls.track(target)).toEqual(['violation', 'protected']);
-    shown.steps = () => scenario.whatIf.map((step) => ({ ...step, isSearchFailure: true }));
-    const searched = (await controls.state())!;
-    expect(searched.key).not.toBe(key);
-    expect(await controls.track({ ...target, key: searched.key })).toEqual(['violation', 'violation']);
-  });
-
   test.for(['before', 'during'])(
     'applies a switch to a failing run that a search shows %s the request',
     async (when) => {

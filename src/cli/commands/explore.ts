@@ -217,8 +217,7 @@ async function exploreFaults(
     ...variationFields(shrunk),
     written: written ?? null,
   };
-  const faults = faultSentences(shrunk).map((line) => `  ${line}`);
-  if (!json) await io.out(formatLines([message, ...faults, ...writtenLines(written, isBugInOwnCode, args)]));
+  if (!json) await io.out(formatLines([message, ...writtenLines(written, isBugInOwnCode, args)]));
   const { rules, summary, details } = await searchOtherRules(searched, goals, found, driver);
   if (json) await io.out(`${JSON.stringify({ ...report, found: failure, rules }, null, 1)}\n`);
   else if (summary.length > 0) await io.out(formatLines(['', ...summary, ...details]));

@@ -22,7 +22,7 @@ export interface ArrowText {
   readonly isResult: boolean;
 }
 
-export function arrowText(frame: TextFrame, { send, end }: MessageRef): ArrowText {
+export function arrowText(frame: TextFrame, { send, end }: MessageRef, isLate = false): ArrowText {
   if (send < 0) return { name: labelAt(frame, end), suffix: '', isResult: false };
   const { columns, details } = frame.scene;
   const operation = operationOn(frame, send);
@@ -31,7 +31,7 @@ export function arrowText(frame: TextFrame, { send, end }: MessageRef): ArrowTex
   const { show } = frame.scene.info.header;
   const isRelabelled = show?.labels?.some(({ sends }) => sends === labelAt(frame, send)) === true;
   if (show?.labelsOperations === true && !isRelabelled && frame.axis.moments !== undefined && isRecord(body))
-    return { name: ownCallText(labelAt(frame, send), body, show), suffix: '', isResult };
+    return { name: ownCallText(labelAt(frame, send), body, show, isLate), suffix: '', isResult };
   const phrase = details.description(send) || (operation < 0 ? undefined : details.description(operation));
   const tags = tagsOf(frame, send);
   const vector = vectorOn(frame, send);

@@ -1,35 +1,53 @@
-/** The label of a call in a user's protocol: its name and at most one short value. The caption has all arguments. */
+/** The label of a call in a user's protocol: its name, and a small object or one short value. The caption has all arguments. */
 import { isRecord } from '../../base/plain';
 import { RESPONSE_SUFFIX, emptyResultPhrase } from '../../base/response-type';
 import { fieldLabel } from '../../trace/labels/field-labels';
-import { proseValue } from '../../trace/labels/wording';
+import { proseValue, wholeText } from '../../trace/labels/wording';
 import type { Plain, PlainObject, Trace } from '../../trace/trace';
 
 const MAX_VALUE_CHARS = 14;
+const MAX_OBJECT_CHARS = 36;
 const MAX_DEPTH = 2;
 /** Fields that identify a request or a round. Any other value says more. */
 const ID_FIELD = /^(?:#|id|op|seq|term|epoch|view|ballot|round)$|[a-z]Id$/;
 /** Fields whose value needs no name. */
 const PAYLOAD_FIELD = /^(?:value|result|command|data|item)$/;
 
-export function ownCallText(type: string, { '#': id, ...body }: PlainObject, show?: Trace['header']['show']): string {
+/** A response that `isLate` names its call, because its request is not beside it. */
+export function ownCallText(
+  type: string,
+  { '#': id, ...body }: PlainObject,
+  show?: Trace['header']['show'],
+  isLate = false,
+): string {
   // The name of a user's method may also end in the suffix.
   const isResponse =
     type.endsWith(RESPONSE_SUFFIX) &&
     id !== undefined &&
     Object.keys(body).every((field) => field === 'result' || field === 'refused');
   if (!isResponse) {
-    const values = Object.values(body);
-    const value = (values.length === 1 && shortValue(values[0]!)) || pick(body, MAX_DEPTH);
+    const value = argumentsText(body);
     return value === '' ? type : `${type}(${value})`;
   }
-  const { result, refused } = body;
+  const text = responseText(type, body, show);
+  if (!isLate) return text;
+  return `${type.slice(0, -RESPONSE_SUFFIX.length)} ${text === 'ok' ? '→\u00a0ok' : text}`;
+}
+
+function argumentsText(body: PlainObject): string {
+  const values = Object.values(body);
+  if (values.length === 1) return shortValue(values[0]!) || smallObject(values[0]!) || pick(body, MAX_DEPTH);
+  // The other arguments need their names beside the fields of an object.
+  return (values.some(isRecord) && smallObject(body)) || pick(body, MAX_DEPTH);
+}
+
+function responseText(type: string, { result, refused }: PlainObject, show: Trace['header']['show']): string {
   if (refused !== undefined) return shortValue(refused) === '' ? 'refused' : `refused: ${shortValue(refused)}`;
   if (result === undefined && !canReturnValue(type, show)) return 'ok';
   if (result === undefined || result === null) return '→\u00a0nothing';
   // One item of a list would read as the whole result.
   const value = Array.isArray(result) ? '' : shortValue(result) || pick(result, MAX_DEPTH);
-  return `→\u00a0${value || proseValue(result, '', MAX_VALUE_CHARS) || 'empty'}`;
+  return `→\u00a0${smallObject(result) || value || proseValue(result, '', MAX_VALUE_CHARS) || 'empty'}`;
 }
 
 function canReturnValue(responseType: string, show: Trace['header']['show']): boolean {
@@ -57,4 +75,10 @@ function pick(value: Plain, depth: number): string {
 function shortValue(value: Plain): string {
   const text = typeof value === 'object' ? '' : String(value);
   return text.length <= MAX_VALUE_CHARS && !/[\p{Cc}\p{Cf}]/u.test(text) ? text : '';
+}
+
+/** Returns all fields or items of a collection, or '' if they do not fit. */
+function smallObject(value: Plain): string {
+  if (typeof value !== 'object' || value === null) return '';
+  return wholeText(value, '', MAX_OBJECT_CHARS, MAX_DEPTH) ?? '';
 }

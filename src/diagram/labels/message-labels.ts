@@ -154,7 +154,7 @@ export function requestArrowLabels(
   lines.forEach((line, k) => {
     if (line.away !== undefined)
       return requestHiddenPeerLabel(frame, line, line.end >= 0 ? line.end : line.send, classes[k]!);
-    const plain = arrowText(frame, line);
+    const plain = arrowText(frame, line, delayed.has(line.end));
     const remark = liarOf(frame.scene, line.send) || (delayed.has(line.end) ? 'delayed' : '');
     const text = remark === '' ? plain : { ...plain, suffix: `${plain.suffix} (${remark})` };
     // Only the result at the ring is bold. Each has the space for it, so the layout does not depend on the ring.

@@ -6,6 +6,7 @@
 import type { WorkloadItem } from '../../kernel/api/spec';
 import type { CodeProblem } from '../../kernel/api/user-code';
 import type { Scenario } from '../../scenario/scenario';
+import { violationDetail } from '../../trace/labels/violation';
 import type { Trace } from '../../trace/trace';
 import type { Bounds } from '../faults/candidate';
 import type { Goal } from '../goal';
@@ -28,6 +29,8 @@ export interface ShrinkResult {
   readonly runs: number;
   /** The error, if the failure is an error in user-written code. */
   readonly error?: CodeProblem;
+  /** The invariant's description of the violation. */
+  readonly damage?: string;
   /** See `TrialResult.observedUs`. */
   readonly observedUs?: number;
 }
@@ -68,6 +71,7 @@ export function startShrinking(
   let trace: Trace | undefined;
   let runs = 0;
   let error: CodeProblem | undefined;
+  let damage: string | undefined;
   let observedUs: number | undefined;
   const work = shrink();
   return {
@@ -86,6 +90,7 @@ export function startShrinking(
         runs,
         ...(isNeeded && { variation: best.variation, moved }),
         ...(error && { error }),
+        ...(damage !== undefined && { damage }),
         ...(observedUs !== undefined && { observedUs }),
       };
     },
@@ -185,6 +190,7 @@ export function startShrinking(
     yield;
     if (stillFails) [best, error, trace] = [{ ...candidate, faults: trial.faults }, trial.error, trial.trace];
     if (stillFails) observedUs = trial.observedUs;
+    if (stillFails && goal.property.kind === 'invariant') damage = violationDetail(trial.trace, trial.broken!.event);
     return stillFails;
   }
 }

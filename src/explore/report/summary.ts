@@ -15,11 +15,14 @@ export type SearchEnding = 'complete' | 'stopped';
 const SAMPLED_FAULTS = 'short, long and permanent faults';
 
 export function searchProgressText(progress: Progress): string {
-  const count = `${countText(progress.schedules, 'schedule')} so far.`;
-  if (progress.pass === 1) return `Pass 1 of 2: trying ${SAMPLED_FAULTS}; ${count}`;
-  if (progress.pass === undefined) return `${coverageText(progress)}; ${count}`;
-  if (progress.complete > 0) return `No failure with single faults. Pass 2 of 2: combining faults; ${count}`;
-  return `No failure in a sample of ${SAMPLED_FAULTS}. Pass 2 of 2: trying other timings; ${count}`;
+  return `${searchStageText(progress)}; ${countText(progress.schedules, 'schedule')} so far.`;
+}
+
+export function searchStageText(progress: Progress): string {
+  if (progress.pass === 1) return `Pass 1 of 2: trying ${SAMPLED_FAULTS}`;
+  if (progress.pass === undefined) return coverageText(progress);
+  if (progress.complete > 0) return 'No failure with single faults. Pass 2 of 2: combining faults';
+  return `No failure in a sample of ${SAMPLED_FAULTS}. Pass 2 of 2: trying other timings`;
 }
 
 /** The id of a linearizability goal names its data type, such as `register`. */
@@ -62,26 +65,35 @@ export function noFaultText({ hasOwnFaults }: SearchFailure): string {
   return hasOwnFaults ? 'without any further fault' : 'without any fault';
 }
 
-/** `detail` is the rule's description of the violation. */
-export function searchFailureText(found: SearchFailure, shrunk: ShrinkResult, detail = ''): string {
+/** The verdict of a search that has found a failure. It names the rule, the faults and the damage. */
+export function searchFailureText(found: SearchFailure, shrunk: ShrinkResult): string {
   const { goal, defect, complete, schedules } = found;
   if (defect !== undefined) return `This is a bug in the model, not in the protocol: ${defect}`;
   const count = shrunk.faults.length;
-  const timing =
-    shrunk.variation === undefined ? '' : `, with ${variationText(shrunk.variation, (shrunk.moved ?? []).length > 0)}`;
+  const faults = faultListText(shrunk.faults.map(searchFaultText));
+  const conditions = variationSentences(shrunk);
+  const timing = conditions.length === 0 ? '' : ` if ${listText(conditions, Infinity)}`;
   if (shrunk.error !== undefined) {
     const { location, message } = shrunk.error;
-    const faults = count === 0 ? noFaultText(found) : `with ${countText(count, 'fault')}`;
-    return `The code fails ${faults}${timing}, at ${location.file}:${location.line}: ${message}`;
+    const cause = count === 0 ? noFaultText(found) : `with ${faults}`;
+    return `The code fails ${cause}${timing}, at ${location.file}:${location.line}: ${message}`;
   }
-  const suffix = detailSuffix(goal!.id, detail);
-  const observed = observationText(shrunk);
-  if (count === 0) return `${violationText(goal!)} ${noFaultText(found)}${timing}${suffix}.${observed}`;
+  const cause = count === 0 ? noFaultText(found) : `by ${faults}`;
   const fewer =
     complete >= 1 && complete < count && shrunk.variation === undefined
       ? ` No ${complete === 1 ? 'single fault breaks' : `${complete} faults break`} it (${grouped(schedules)} tried).`
       : '';
-  return `${violationText(goal!)} by ${countText(count, 'fault')}${timing}${suffix}.${observed}${fewer}`;
+  return failureSentence(goal!, cause + timing, shrunk.damage) + observationText(shrunk) + fewer;
+}
+
+/** `damage` is the rule's description of the violation, which may have its own full stop. */
+export function failureSentence(goal: Goal, cause: string, damage = ''): string {
+  return `${violationText(goal)} ${cause}${detailSuffix(goal.id, damage.replace(/\.$/, ''))}.`;
+}
+
+/** `2 faults (a1 crashes at 5 ms; a2 crashes at 9 ms)` */
+export function faultListText(faults: readonly string[]): string {
+  return `${countText(faults.length, 'fault')} (${faults.join('; ')})`;
 }
 
 /** Code that keeps running could still do its work later, whatever the rule's own text says. */
@@ -91,22 +103,25 @@ function observationText({ observedUs }: ShrinkResult): string {
   return ` The search waited ${formatTime(observedUs - (observedUs % unitUs))}, and the code was still running.`;
 }
 
-export function variationText({ seed, untilUs, timesUs }: Variation, hasMoved = timesUs !== undefined): string {
+export function variationText({ seed, untilUs, timesUs }: Variation): string {
   const changes = [
     ...(seed === undefined ? [] : ['another seed']),
-    ...(hasMoved || (seed ?? untilUs) === undefined ? ['other operation times'] : []),
+    ...(timesUs !== undefined || (seed ?? untilUs) === undefined ? ['other operation times'] : []),
     ...(untilUs === undefined ? [] : ['a longer run']),
   ];
   return changes.join(' and ');
 }
 
 /** Describes each difference between the failing run and the scenario. Empty if the scenario's own run fails. */
-export function faultSentences({ faults, variation, moved = [] }: ShrinkResult): string[] {
+export function faultSentences(shrunk: ShrinkResult): string[] {
+  return [...variationSentences(shrunk), ...shrunk.faults.map(searchFaultText)];
+}
+
+function variationSentences({ variation, moved = [] }: ShrinkResult): string[] {
   return [
     ...(variation?.seed === undefined ? [] : [`the seed is ${variation.seed}`]),
     ...(variation?.untilUs === undefined ? [] : [`the run lasts ${formatTime(variation.untilUs)}`]),
     ...moved.map(({ atUs, client, op }) => `${client} calls ${op} at ${formatTime(atUs)}`),
-    ...faults.map(searchFaultText),
   ];
 }
 

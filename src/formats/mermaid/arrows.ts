@@ -115,7 +115,7 @@ function isDrawn({ lanes, scene }: TextFrame, { send, end, sender, receiver }: M
 function lineOf(frame: TextFrame, message: Message, isSplit: boolean): MessageLine {
   const { axis, scene } = frame;
   const { event, fold, receiver, send, sender } = message;
-  const name = nameOf(frame, message);
+  const name = nameOf(frame, message, isSplit || message.isDelayed);
   const parts = [originGlyphOf(scene, event), name, hiddenPeerText(message), remarksText(frame, message, isSplit)];
   const line = {
     name,

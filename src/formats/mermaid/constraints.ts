@@ -43,6 +43,8 @@ export interface Entry<S extends Statement = Statement> {
 export interface RunFacts {
   /** The sends that get a row of their own in any case, because a hidden future requires that row. */
   readonly splitSends?: ReadonlySet<number> | undefined;
+  /** Whether each delayed message also appears where it is sent. */
+  readonly splitsDelays?: boolean;
   readonly isClientLane: (lane: number) => boolean;
   /** False if the input does not order this point relative to other lanes. */
   readonly isTimed: (point: Point) => boolean;

@@ -40,7 +40,9 @@ export function contentOf(
   const heads = headsOf(frame);
   if (frame.events.length === 0 || heads.length === 0) return { title: '', heads, statements: [], ring: undefined };
   const derivedStatements = (): readonly Statement[] => {
-    const rows = sortEntries(entriesOf(frame, isStory, clockText), { ...runFactsOf(frame), splitSends });
+    // User code has no notes that say where a delay starts.
+    const splitsDelays = frame.scene.info.header.show?.labelsOperations === true;
+    const rows = sortEntries(entriesOf(frame, isStory, clockText), { ...runFactsOf(frame), splitSends, splitsDelays });
     return withEffectOrder(frame, statementsOf(frame, rows));
   };
   const statements = authoredStatements(frame) ?? derivedStatements();

@@ -21,7 +21,11 @@ export function laneNotes(frame: TextFrame, facts: readonly Fact[]): Entry<Note>
     addTo(groups, `${fact.node} ${fact.at} ${deliveryOf(frame, fact)}`, fact);
   const placed = [...groups.values()].map((group) => ({ group, place: firstPlaceOf(frame, group) }));
   const named: NamedVariables = new Map();
-  return placed.sort((a, b) => byPlace(a.place, b.place)).map(({ group, place }) => noteOf(frame, group, place, named));
+  // The notes of user code alternate between its fields, so each note names its own.
+  const isUserCode = frame.scene.info.header.show?.labelsOperations === true;
+  return placed
+    .sort((a, b) => byPlace(a.place, b.place))
+    .map(({ group, place }) => noteOf(frame, group, place, isUserCode ? new Map() : named));
 }
 
 /** A text that several events of a mark share, such as a clock reading, is true after the last of them. */

@@ -26,10 +26,10 @@ export interface Transit {
 }
 
 /** Returns the label of the story's arrow, with its boxes as text. */
-export function nameOf(frame: TextFrame, message: MessageRef): string {
+export function nameOf(frame: TextFrame, message: MessageRef, isLate = false): string {
   const { scene } = frame;
   const { send } = message;
-  const { name, suffix } = arrowText(frame, message);
+  const { name, suffix } = arrowText(frame, message, isLate);
   if (send < 0) return name;
   if (vectorOn(frame, send) !== undefined) return scene.details.description(send)! + suffix;
   const text = (name || labelOf(scene.columns, send)) + suffix;

@@ -86,7 +86,8 @@ function graphOf(entries: readonly Entry[], facts: RunFacts): Vertex[] {
     vertex.send.drawnBy = vertex;
     vertices.push(vertex.send);
     vertexOf.set(entry.send, vertex.send);
-    if (entry.send.role === 'send' && facts.splitSends?.has(entry.send.place.event)) split(vertex);
+    const showsDelay = facts.splitsDelays === true && entry.point?.isDelayed === true;
+    if (entry.send.role === 'send' && (showsDelay || facts.splitSends?.has(entry.send.place.event))) split(vertex);
   }
   for (const rule of rulesOf(entries, facts)) addEdges(rule, vertexOf);
   return vertices.sort((a, b) => byPlace(a.place, b.place));

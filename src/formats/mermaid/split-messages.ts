@@ -10,6 +10,7 @@ import { arrivalLine } from './arrows';
 import type { Message, MessageLine } from './arrows';
 import { NO_LANE } from './constraints';
 import type { Entry } from './constraints';
+import { nameOf } from './message-label';
 import type { Row } from './order';
 import type { Note, Statement } from './statements';
 
@@ -49,7 +50,7 @@ function sendNote(frame: TextFrame, rows: readonly SendRow[]): Note {
   const sends = rows.map(({ entry }) => entry.statement);
   const split = rows.flatMap(({ entry, part }) => (part === 'send' ? entry.statement : []));
   const broadcasts = new Map<string, Message[]>();
-  for (const { message, name } of sends) addTo(broadcasts, name, message);
+  for (const { message } of sends) addTo(broadcasts, sentName(frame, message), message);
   const { send, sender } = sends[0]!.message;
   return {
     is: 'note',
@@ -59,6 +60,12 @@ function sendNote(frame: TextFrame, rows: readonly SendRow[]): Note {
     events: split.map(({ message }) => message.send),
     paragraphs: [...broadcasts].map(([name, messages]) => broadcastText(frame, name, messages)),
   };
+}
+
+/** A response of user code names its call. The quotes separate its result from the receiver. */
+function sentName(frame: TextFrame, message: Message): string {
+  const name = nameOf(frame, message, true);
+  return name === nameOf(frame, message) ? name : `“${name}”`;
 }
 
 function broadcastText(frame: TextFrame, name: string, messages: readonly Message[]): string {

@@ -34,7 +34,8 @@ export async function currentText(
 
 function searchLines({ feed: { verdict } }: View): string[] {
   if (verdict === undefined) return [];
-  return [`Search for failures (${verdict.state}): ${verdict.text}`, ...(verdict.details ? [verdict.details] : [])];
+  const { state, text, alerts = '', details = '' } = verdict;
+  return [`Search for failures (${state}): ${text}`, alerts, details].filter(Boolean);
 }
 
 function sourceLine({ uri, feed: { run } }: View): string {

@@ -20,3 +20,8 @@ export function searchDriver(
     megabytes: searchMegabytes(),
   };
 }
+
+/** A search that starts without a request from the user takes only one core. */
+export function backgroundDriver(isStopped: SearchDriver['isStopped']): SearchDriver {
+  return { ...searchDriver(isStopped), startThreads: () => [startWorker()] };
+}

@@ -1,33 +1,41 @@
 /** The background check of a scenario with `explore`: a search for faults that break it. Independent of VS Code. */
-import { countText } from '../../base/count';
 import type { PlainObject } from '../../base/plain';
 import { boundsOf } from '../../explore/faults/choices';
 import { findViolation, goalsOf } from '../../explore/goal';
 import type { Goal } from '../../explore/goal';
 import type { LimitEdit } from '../../explore/report/limit-warnings';
 import { searchOtherRules } from '../../explore/report/other-rules';
-import type { Progress, SearchFailure } from '../../explore/plan';
+import type { OtherRules } from '../../explore/report/other-rules';
+import type { SearchFailure } from '../../explore/plan';
 import { searchedFile } from '../../explore/counterexample/recorded-search';
 import { search } from '../../explore/search';
-import type { SearchDriver } from '../../explore/search';
-import { faultSentences, searchFailureText, shrinkingText, violationText } from '../../explore/report/summary';
+import {
+  failureSentence,
+  faultListText,
+  faultSentences,
+  searchFailureText,
+  shrinkingText,
+} from '../../explore/report/summary';
 import { searchVerdict } from '../../explore/report/verdict';
 import { MODELS } from '../../models/registry';
 import type { Refusal } from '../../scenario/edit/change';
 import { openDraft } from '../../scenario/edit/draft';
-import { applyToDraft, editScenario } from '../../scenario/edit/edit-scenario';
+import { applyToDraft } from '../../scenario/edit/edit-scenario';
 import type { Edited } from '../../scenario/edit/edit-scenario';
 import type { Files } from '../../scenario/parse/extend';
 import { searchKeyPath } from '../../scenario/parse/found-by';
 import { parseScenario } from '../../scenario/parse/parse';
 import type { Scenario } from '../../scenario/scenario';
-import { KIND } from '../../trace/trace';
-import type { EventDetails } from '../../trace/trace';
-import { gestureOf } from '../../why/gesture';
+import { faultText } from '../../scenario/fault-text';
+import { violationDetail } from '../../trace/labels/violation';
 import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
 import { simulate } from '../code/simulate';
+import { draftWithParams } from '../scenario/open/counterexample-replay';
+import { hasLiveSearch } from '../scenario/open/live-search';
 import type { Check, CheckResult } from '../scenario/open/live-verdict';
 import type { Cancellation } from '../slices';
+import { reportingDriver, timedDriver } from './timed-driver';
+import type { SearchEnvironment } from './timed-driver';
 
 interface CheckedScenario {
   readonly text: string;
@@ -35,20 +43,12 @@ interface CheckedScenario {
   readonly files: Files;
 }
 
-/** The search starts without a request from the user, so it must not keep the processor busy for long. */
-const TIME_LIMIT_MS = 20_000;
-/** With a switch or a remedy on a failing run, the user asks for a verdict. */
-const REQUESTED_LIMIT_MS = 60_000;
-
 /** Returns undefined unless the scenario has a search and expects no violation itself. */
-export function searchCheck(
-  file: CheckedScenario,
-  createDriver: (isStopped: () => boolean, onProgress: (progress: Progress) => void) => SearchDriver,
-): Check | undefined {
-  if ((file.scenario.explore ?? file.scenario.foundBy) === undefined) return undefined;
-  const { goals, withoutFaults } = goalsOf(file.scenario);
-  if (withoutFaults) return undefined;
-  return async ({ cancellation, hasTimeLimit, params = {}, onProgress }) => {
+export function searchCheck(file: CheckedScenario, environment: SearchEnvironment): Check | undefined {
+  if (!hasLiveSearch(file.scenario)) return undefined;
+  const { goals } = goalsOf(file.scenario);
+  return async (control) => {
+    const { cancellation, params = {}, onProgress } = control;
     const changed = withParameters(file, params);
     const replayed = changed.scenario.foundBy && (await replayFailure(changed.scenario, goals, cancellation));
     if (replayed !== undefined) return replayed;
@@ -56,27 +56,18 @@ export function searchCheck(
     const { scenario } = source;
     // A warning names a line of the file.
     const located = { scenario, text: file.text };
-    const limitMs = changed === file ? TIME_LIMIT_MS : REQUESTED_LIMIT_MS;
-    const deadlineMs = hasTimeLimit ? performance.now() + limitMs : Infinity;
-    const driver = createDriver(
-      () => cancellation.isCancellationRequested || performance.now() > deadlineMs,
-      ({ schedules }) => onProgress(`No failure so far (${countText(schedules, 'schedule')})`),
-    );
     const bounds = boundsOf(scenario);
+    const driver = reportingDriver(environment, control, bounds, (progress) =>
+      searchVerdict(located, goals, bounds, { progress, ending: 'stopped' }),
+    );
     const { found, ...result } = await search(scenario, goals, bounds, driver);
     if (found === undefined) {
       const { state, summary, details, edit } = searchVerdict(located, goals, bounds, result);
       return { state, text: summary.join(' '), details: details.join('\n'), offer: edit?.label, edit };
     }
     if (found.goal !== undefined) onProgress(shrinkingText(found));
-    const checkOthers = async (current: Cancellation): Promise<string> => {
-      const quiet = createDriver(
-        () => current.isCancellationRequested,
-        () => {},
-      );
-      const { summary, details } = await searchOtherRules(located, goals, found, quiet);
-      return [...summary, ...details].join(' ');
-    };
+    const checkOthers: CheckResult['checkOthers'] = async (current) =>
+      describeOthers(await searchOtherRules(located, goals, found, timedDriver(environment, current).driver));
     return {
       ...(await describeFailure(source, found, source === file, cancellation)),
       ...(goals.length > 1 && { checkOthers }),
@@ -84,12 +75,17 @@ export function searchCheck(
   };
 }
 
+/** The last sentence of the summary is about the rules that are not broken, if there are any. */
+function describeOthers({ rules, summary, details }: OtherRules): Pick<CheckResult, 'alerts' | 'details'> {
+  const alerts = rules.every(({ verdict }) => verdict === 'failed') ? summary : summary.slice(0, -1);
+  return { alerts: alerts.join(' '), details: [...summary.slice(alerts.length), ...details].join('\n') };
+}
+
 function withParameters(file: CheckedScenario, params: PlainObject): CheckedScenario {
   if (Object.keys(params).length === 0) return file;
-  const opened = openDraft(file.text, MODELS, file.files);
-  const edited = opened.ok ? editScenario(opened.draft, gestureOf({ params })) : opened;
-  if (!edited.ok) throw new Error(`the parameters cannot be set: ${edited.message}`);
-  return { ...file, text: edited.draft.text, scenario: edited.draft.scenario };
+  const draft = draftWithParams(file.text, params, file.files);
+  if (draft === undefined) throw new Error(`the parameters cannot be set: ${JSON.stringify(params)}`);
+  return { ...file, text: draft.text, scenario: draft.scenario };
 }
 
 /** Resolves to undefined if the schedule of a saved test passes. */
@@ -100,7 +96,11 @@ async function replayFailure(
 ): Promise<CheckResult | undefined> {
   const run = await simulate(scenario, cancellation);
   const broken = run && goals.find((goal) => findViolation(goal, run.trace) >= 0);
-  return broken && { state: 'failed', text: `${violationText(broken)} in the run of this test.` };
+  if (run === undefined || broken === undefined) return undefined;
+  const faults = scenario.world.faults.map((fault) => faultText(fault));
+  const cause = `in the run of this test${faults.length === 0 ? '' : `, by ${faultListText(faults)}`}`;
+  const damage = violationDetail(run.trace, findViolation(broken, run.trace));
+  return { state: 'failed', text: failureSentence(broken, cause, damage) };
 }
 
 /** Converts the edit that a verdict offers to an edit of the scenario's text. */
@@ -131,7 +131,7 @@ async function describeFailure(
   const failure = { scenario, text, faults };
   const event = findViolation(goal, trace);
   if (world.over!.error !== undefined) return { ...result, failure: { ...failure, event } };
-  const { detail } = trace.kind[event] === KIND.violation ? (trace.detail(event) as EventDetails['violation']) : {};
-  const explained = searchFailureText(found, shrunk, detail);
+  // The file can have a simpler network than the search, and so other values.
+  const explained = searchFailureText(found, { ...shrunk, damage: violationDetail(trace, event) ?? '' });
   return { ...result, text: explained, failure: { ...failure, event, rule: goal.id } };
 }

@@ -1,5 +1,5 @@
 /** The editor's state for a scenario whose protocol is user code: its status line, its verdict and its marked line. */
-import { Disposable, commands } from 'vscode';
+import { Disposable, commands, window } from 'vscode';
 import type { Uri } from 'vscode';
 import { baseName } from '../../base/relative-path';
 import type { ProtocolAction, ProtocolStatus } from '../../rpc/protocol-status';
@@ -10,7 +10,8 @@ import { addressOf } from '../documents/extended-files';
 import type { OpenPuzzle } from '../puzzles/open-puzzle';
 import type { OpenScenario } from '../scenario/open/open-scenario';
 import { isSameCode } from '../scenario/run/scenario-run';
-import { searchDriver } from '../code/search-driver';
+import { backgroundDriver } from '../code/search-driver';
+import type { LiveRun } from '../view/feed';
 import type { View } from '../view/views';
 import type { CodeDiagnostics } from '../code/code-diagnostics';
 import { isInCode, isNotTrusted } from '../documents/code-problems';
@@ -22,6 +23,7 @@ import { startLiveVerdict } from '../scenario/open/live-verdict';
 import { lineOfEvent } from '../view/run-code';
 import type { CodeError } from '../view/run-code';
 import { searchCheck } from './search-check';
+import { shownRunStatus } from './shown-run';
 import { widenSearch } from './widen-search';
 import { blockedReason } from '../code/trust';
 
@@ -51,7 +53,7 @@ export function startSession(
       puzzle = files && puzzleOf(text, files);
       if (files?.loadProtocol === undefined) return undefined;
       if (puzzle) return puzzleCheck(host, uri, puzzle, scenario, files);
-      return searchCheck({ text, scenario, files }, searchDriver);
+      return searchCheck({ text, scenario, files }, { createDriver: backgroundDriver, isVisible });
     },
     takesParams: () => puzzle === undefined,
     onChange: queueUpdate,
@@ -85,6 +87,14 @@ export function startSession(
 
   function views(): readonly View[] {
     return [...host.views.all].filter((view) => view.feed === feed);
+  }
+
+  /** Whether the diagram, the scenario's text or a file of its code is on screen. */
+  function isVisible(): boolean {
+    if (views().some(({ panel }) => panel.visible)) return true;
+    const code = open.parsed?.scenario?.world.model.sources?.files ?? [];
+    const addresses = [uri, ...code.map(({ path }) => addressOf(uri, path))].map(String);
+    return window.visibleTextEditors.some(({ document }) => addresses.includes(document.uri.toString()));
   }
 
   function queueUpdate(): void {
@@ -122,7 +132,7 @@ export function startSession(
     const { run, pinned } = feed;
     const { verdict, failing } = liveVerdict;
     const error = currentError();
-    const event = run?.code?.error ? run.trace.length - 1 : pinned === failing?.run ? failing?.event : undefined;
+    const event = run && focusedEvent(run);
     const isShown = puzzle === undefined ? pinned === failing?.run : pinned !== undefined;
     const isOtherRun = verdict?.state === 'failed' && failing !== undefined && !isShown;
     return {
@@ -132,12 +142,19 @@ export function startSession(
         message: error.message,
         phase: error.phase,
       },
-      // The bar below describes the displayed run, which may have no violation.
+      // The displayed run may have no violation.
       verdict: isOtherRun ? { ...verdict, text: `Another run fails: ${verdict.text}` } : verdict,
       failingRun: failing && (isShown ? 'shown' : 'hidden'),
+      ...(puzzle === undefined && shownRunStatus(liveVerdict, feed, open.whatIf)),
       puzzle: puzzle && { hints: puzzle.hints.slice(0, showsHints ? openedHints : 0), hintCount: puzzle.hints.length },
       focus: run && event !== undefined ? { run: run.number, event } : undefined,
     };
+  }
+
+  function focusedEvent(run: LiveRun): number | undefined {
+    const { failing, replay } = liveVerdict;
+    if (run.code?.error !== undefined || run === replay) return run.trace.length - 1;
+    return run === failing?.run ? failing.event : undefined;
   }
 
   function currentError(): (CodeError & { readonly phase: 'load' | 'run' }) | undefined {
@@ -186,13 +203,16 @@ export function startSession(
       case 'openTableRun':
         return liveVerdict.showOwnRunOnce();
       case 'saveFailingRun': {
-        const text = liveVerdict.failing?.run.code?.scenarioText;
-        return text === undefined ? undefined : saveFailingRun(host, view, text, liveVerdict.failing!.event);
+        const run = puzzle === undefined ? feed.pinned : liveVerdict.failing?.run;
+        if (run?.code?.scenarioText === undefined) return;
+        return saveFailingRun(host, view, run.code.scenarioText, focusedEvent(run) ?? run.trace.length - 1);
       }
       case 'widenSearch':
         return liveVerdict.edit && widenSearch(uri, open.files, liveVerdict.edit);
       case 'stop':
         return liveVerdict.stop();
+      case 'continue':
+        return liveVerdict.resume();
       case 'restart':
         return liveVerdict.restart();
       case 'nextHint':

@@ -10,6 +10,7 @@ import { findViolation, removeFaults, goalsOf, goalForInvariant } from '../../ex
 import type { Goal, Goals } from '../../explore/goal';
 import { searchedFile } from '../../explore/counterexample/recorded-search';
 import { search } from '../../explore/search';
+import type { SearchDriver } from '../../explore/search';
 import type { ShrinkResult } from '../../explore/counterexample/shrink';
 import { faultSentences, searchFailureText, searchProgressText, shrinkingText } from '../../explore/report/summary';
 import { searchVerdict, verdictLines } from '../../explore/report/verdict';
@@ -29,10 +30,9 @@ import { currentText, loadExtendedFiles } from '../documents/extended-files';
 import { searchDriver } from '../code/search-driver';
 import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
 import { simulate } from '../code/simulate';
+import { PAUSED_TEXT, createSearchTimer } from '../code/search-timer';
 import { NEVER } from '../slices';
-
-/** A search stops after this time and reports what it has covered. */
-const TIME_LIMIT_MS = 120_000;
+import type { Cancellation } from '../slices';
 
 interface SearchInput {
   readonly uri: Uri;
@@ -110,20 +110,13 @@ async function chooseGoals(scenario: Scenario): Promise<Goals | undefined> {
   return goal && { goals: [goal], withoutFaults: false };
 }
 
-async function runSearch(
-  host: Host,
-  input: SearchInput,
-  faults?: number,
-  limitMs = TIME_LIMIT_MS,
-): Promise<Uri | undefined> {
+async function runSearch(host: Host, input: SearchInput, faults?: number): Promise<Uri | undefined> {
   const { scenario, goals } = input;
-  const deadlineMs = performance.now() + limitMs;
   const bounds = boundsOf(scenario, faults === undefined ? {} : { faults });
   const outcome = await window.withProgress(
     { location: ProgressLocation.Notification, title: 'Looking for a failure', cancellable: true },
     async (progress, token) => {
-      const isOver = (): boolean => token.isCancellationRequested || performance.now() > deadlineMs;
-      const driver = searchDriver(isOver, (now) => progress.report({ message: searchProgressText(now) }));
+      const driver = promptingDriver(token, (message) => progress.report({ message }));
       const result = await search(scenario, goals, bounds, driver);
       if (result.found?.goal === undefined) return { ...result, small: undefined };
       progress.report({ message: shrinkingText(result.found) });
@@ -132,10 +125,26 @@ async function runSearch(
   );
   if (outcome.found !== undefined) return openFound(host, input, outcome.found, outcome.small);
   const verdict = searchVerdict({ scenario, text: input.fileText }, goals, bounds, outcome);
-  // More time cannot complete a search that has tried all schedules, but whose runs stop at the scenario's `limits`.
-  if (verdict.state === 'stopped' && outcome.progress.complete === bounds.faults)
-    return void window.showWarningMessage(verdictLines(verdict).join(' '));
-  return offerMore(host, input, outcome.progress, verdict, faults);
+  if (verdict.state === 'stopped') return void window.showWarningMessage(verdictLines(verdict).join(' '));
+  return offerMore(host, input, outcome.progress, verdict);
+}
+
+/** Returns a driver that pauses at the time limit, and asks whether to continue. */
+function promptingDriver(cancellation: Cancellation, report: (message: string) => void): SearchDriver {
+  const timer = createSearchTimer(() => performance.now());
+  let state: 'running' | 'prompting' | 'declined' = 'running';
+  const prompt = async (): Promise<void> => {
+    state = 'prompting';
+    const answer = await window.showWarningMessage(`${PAUSED_TEXT} A failure is still possible.`, 'Continue', 'Stop');
+    state = answer === 'Continue' ? 'running' : 'declined';
+    if (state === 'running') timer.extend();
+  };
+  const onProgress = (progress: Progress): void => {
+    report(timer.isAtLimit() ? PAUSED_TEXT : searchProgressText(progress));
+    if (timer.isAtLimit() && state === 'running') void prompt();
+  };
+  const isStopped = (): boolean => cancellation.isCancellationRequested || state === 'declined';
+  return { ...searchDriver(isStopped, onProgress), isPaused: timer.isPaused };
 }
 
 async function offerMore(
@@ -143,16 +152,13 @@ async function offerMore(
   input: SearchInput,
   progress: Progress,
   verdict: SearchVerdict,
-  faults: number | undefined,
 ): Promise<Uri | undefined> {
   const more = 'Look Further';
   const message = verdictLines(verdict).join(' ');
-  const unlimited = 'Search Without a Time Limit';
-  const actions = verdict.state === 'stopped' ? [unlimited] : progress.complete < 5 ? [more] : [];
+  const actions = progress.complete < 5 ? [more] : [];
   const answer = await (verdict.state !== 'passed'
     ? window.showWarningMessage(message, ...actions)
     : window.showInformationMessage(message, ...actions));
-  if (answer === unlimited) return runSearch(host, input, faults, Infinity);
   return answer === more ? runSearch(host, input, progress.complete + 1) : undefined;
 }
 
@@ -178,9 +184,8 @@ async function openFound(
     origin: input.uri,
     async text(file) {
       const text = await counterexampleFor(file, input, shrunk, goal);
-      const faults = faultSentences(shrunk).join('; ');
       if (text !== undefined) event = await violationIn(file, text, goal);
-      else void window.showInformationMessage(`${message} It can’t be written as a scenario. The faults: ${faults}.`);
+      else void window.showInformationMessage(`${message} It can’t be written as a scenario.`);
       return text;
     },
     event: () => event,

@@ -34,6 +34,11 @@ export function displayedDetail(trace: Trace, i: number, isTranscript = false): 
   return { ...violation, detail: reworded(violation.detail, stored) };
 }
 
+/** Returns the displayed description of a violation, or undefined for any other event. */
+export function violationDetail(trace: Trace, i: number): string | undefined {
+  return trace.kind[i] === KIND.violation ? (displayedDetail(trace, i) as EventDetails['violation']).detail : undefined;
+}
+
 /** Applies the rewordings in the header of an older trace. Quotations are the user's values, so they stay. */
 function reworded(detail: string, rewordings: { readonly [stored: string]: string }): string {
   // The ^ lets a key match the start of the text.

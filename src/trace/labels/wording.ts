@@ -75,7 +75,7 @@ export function proseValue(value: Plain | undefined, field = '', maxChars = MAX_
 }
 
 /** Returns undefined for a collection that does not fit. The size of an item would read as that of its collection. */
-function wholeText(value: Plain, field: string, maxChars: number, depth: number): string | undefined {
+export function wholeText(value: Plain, field: string, maxChars: number, depth: number): string | undefined {
   if (value === null) return 'nothing';
   if (typeof value !== 'object') return timeOf(field, value) ?? truncatedLine(String(value), maxChars);
   const size = Array.isArray(value) ? value.length : Object.keys(value).length;

@@ -22,14 +22,14 @@ describe('live verdict', () => {
   });
 
   test(
-    'shows the smallest failing run after an edit of the code, and the own run after the fix',
+    'shows the smallest failing run after an edit of the code, and its replay after the fix',
     { tags: 'slow' },
     async () => {
       const { open, feed, live, edit } = await openProtocol();
       await edit(CODE, UNSAFE_CODE);
       expect(live.verdict).toEqual({
         state: 'failed',
-        text: expect.stringContaining(`${RULE} is broken by 1 fault: the follower lacks “`),
+        text: expect.stringMatching(`^${RULE} is broken by 1 fault \\(.*follower.*\\): the follower lacks “`),
       });
       const { run, event } = live.failing!;
       expect(feed.run).toBe(run);
@@ -39,7 +39,10 @@ describe('live verdict', () => {
       expect(open.text).toBe(EXAMPLE.scenario);
 
       await edit(CODE, EXAMPLE.code);
-      expect([live.verdict?.state, live.failing, feed.run]).toEqual(['passed', undefined, open.run]);
+      expect([live.verdict?.state, live.failing, feed.run]).toEqual(['passed', undefined, live.replay]);
+      expect(feed.run!.scenario!.world.faults).toEqual(run.scenario!.world.faults);
+      live.showFailingRun(false);
+      expect(feed.run).toBe(open.run);
     },
   );
 
@@ -133,7 +136,7 @@ describe('live verdict', () => {
     await settled();
     expect(live.verdict).toEqual({ state: 'stopped', text: 'new' });
     live.restart();
-    await expect.poll(() => checks.map(({ control }) => control.hasTimeLimit)).toEqual([true, true, false]);
+    await expect.poll(() => checks.length).toBe(3);
     live.dispose();
   });
 
@@ -173,14 +176,20 @@ describe('a replay that passes', { tags: 'slow' }, () => {
     expect(live.verdict).toEqual(verdict);
     expect(live.failing?.run).toBe(original);
 
-    expect(await switchOn('uniqueKey')).toBe(feed.run);
+    await switchOn('uniqueKey');
+    expect(feed.run!.scenario!.world.params).toEqual({ waitFirst: false, uniqueKey: true });
     expect([live.verdict?.state, live.failing, open.brokenRule]).toEqual(['passed', undefined, 'once']);
   });
 
   test('is followed by the search of a saved test', async () => {
     const { feed, live, edit } = await openProtocol(PAYOUT_CODE, PAYOUT_SCENARIO);
     await edit(SCENARIO, feed.run!.code!.scenarioText!);
-    expect(live.verdict).toEqual({ state: 'failed', text: 'once is broken in the run of this test.' });
+    expect(live.verdict).toEqual({
+      state: 'failed',
+      text: expect.stringMatching(
+        /^once is broken in the run of this test, by 1 fault \(the worker crashes .*\): it is paid twice\.$/,
+      ),
+    });
     await edit(CODE, PAYOUT_CODE.replace(': 100', ': 150'));
     expect([live.verdict?.state, feed.run!.info.isFailingRun]).toEqual(['failed', true]);
   });

@@ -46,7 +46,9 @@ export async function openProtocol(code = EXAMPLE.code, scenario = EXAMPLE.scena
   open.show();
   const feed = displayedFeed(open);
   const live = startLiveVerdict(open, feed, {
-    checkOf: (parsed) => check ?? searchCheck({ text: open.text, scenario: parsed, files: open.files! }, createDriver),
+    checkOf: (parsed) =>
+      check ??
+      searchCheck({ text: open.text, scenario: parsed, files: open.files! }, { createDriver, isVisible: () => true }),
     onChange: () => {},
     onError,
   });
@@ -64,12 +66,12 @@ export async function openProtocol(code = EXAMPLE.code, scenario = EXAMPLE.scena
   return { open, feed, live, change, settled, edit: (path: string, text: string) => change(path, text).then(settled) };
 }
 
-function createDriver(isStopped: SearchDriver['isStopped'], onProgress: SearchDriver['onProgress']): SearchDriver {
+export function createDriver(isStopped: SearchDriver['isStopped']): SearchDriver {
   return {
     nowMs: () => performance.now(),
     sleep: yieldToEventLoop,
     isStopped,
-    onProgress,
+    onProgress: () => {},
     startThreads: () => [fakeWorker()],
     isolatesUserCode: true,
   };

@@ -69,10 +69,35 @@ test('names the line of an error in the code, and the reason why code may not ru
   await view.close();
 });
 
-test('shows a warning with the limits of the search, and offers its edit', async () => {
+test('shows a long warning completely, folds the scope of the search, and offers its edit', async () => {
   const view = await stage.open({ width: 420, height: 800 });
   const details = 'Not tried: crashes of checkout.';
-  await show(view, { verdict: { state: 'warning', text: 'Warning.', details, offer: 'Remove the Limit' } });
-  await expect.poll(() => view.page.locator('.verdict.warning .scope').innerText()).toBe(details);
+  const text = 'Warning: a timer is still pending at the end of the run. '.repeat(7);
+  await show(view, { verdict: { state: 'warning', text, details, offer: 'Remove the Limit' } });
+  const banner = view.page.locator('.verdict.warning');
+  expect(await banner.locator('.text').evaluate((each) => each.scrollHeight <= each.clientHeight)).toBe(true);
+  expect(await banner.innerText()).not.toContain(details);
+  await banner.getByRole('button', { name: 'Search scope', expanded: false }).click();
+  await expect.poll(() => banner.locator('.scope').innerText()).toBe(details);
   expect(await actionOf(view, 'Remove the Limit')).toBe('widenSearch');
+  expect(await view.axe()).toEqual([]);
+  await view.close();
+});
+
+test.each([340, 480, 900])('holds still at %i px while the count grows, and offers to continue', async (width) => {
+  const view = await stage.open({ width, height: 800 });
+  const line = view.page.locator('.protocol-status');
+  const layoutWith = async (count: string): Promise<unknown> => {
+    await show(view, { verdict: { state: 'checking', text: 'Pass 1 of 2…', count }, canSaveTest: true });
+    await line.getByText(count).waitFor();
+    const stop = line.getByRole('button', { name: 'Stop the search' });
+    await stop.waitFor();
+    return [await line.boundingBox(), await stop.boundingBox()];
+  };
+  const first = await layoutWith('9 schedules (limit: 3 min)');
+  expect(await layoutWith('1,234,567 schedules (limit: 3 min)')).toEqual(first);
+  expect(await actionOf(view, 'Save as Test')).toBe('saveFailingRun');
+  await show(view, { verdict: { state: 'paused', text: 'Paused.' } });
+  expect(await actionOf(view, 'Continue')).toBe('continue');
+  await view.close();
 });

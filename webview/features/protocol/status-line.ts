@@ -3,9 +3,11 @@ import { html, render } from 'lit';
 import type { ProtocolAction, ProtocolStatus } from '../../../src/rpc/protocol-status';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
+import { createHeightHold } from '../../ui/hold-height';
 import { setHidden } from '../../ui/part';
 import type { Part } from '../../ui/part';
 import { hintsTemplate, statusTemplate } from './status-templates';
+import type { ScopeFold } from './status-templates';
 
 /** Selects the button for the next hint, which is in the status line until the hints are open. */
 const NEXT_HINT = '[data-action="nextHint"], [data-action="showSolution"]';
@@ -22,6 +24,8 @@ export function createStatusLine(store: Store, transport: Transport, onChange: (
   element.hidden = true;
   let status: ProtocolStatus = {};
   let focusedRun: number | undefined;
+  let scope: ScopeFold = { isOpen: false, toggle: toggleScope };
+  const holdHeight = createHeightHold(element);
   const send = (action: ProtocolAction): void => transport.send({ type: 'protocolAction', action });
   // The status may arrive before or after its run.
   store.on('run', () => queueMicrotask(goToFocus));
@@ -42,13 +46,25 @@ export function createStatusLine(store: Store, transport: Transport, onChange: (
     render() {
       const { blocked, error, verdict, puzzle } = status;
       setHidden(element, (blocked ?? error ?? verdict ?? puzzle) === undefined);
+      holdHeight(puzzle === undefined && (verdict?.state === 'checking' || error?.phase === 'load'));
+      // The layout stays while the user types code that does not load yet.
+      if (error?.phase !== 'load') document.body.classList.toggle('search-covers-run', status.coversRun === true);
+      document.body.classList.toggle('can-save-test', status.canSaveTest === true);
       const hadFocus = element.contains(document.activeElement);
-      render(html`${statusTemplate(status, store.run !== undefined, send)}${hintsTemplate(puzzle, send)}`, element);
+      render(
+        html`${statusTemplate(status, store.run !== undefined, scope, send)}${hintsTemplate(puzzle, send)}`,
+        element,
+      );
       // Opening or closing the hints removes the focused button. The toolkit's buttons are focusable a frame later.
       if (hadFocus && !element.contains(document.activeElement) && document.hasFocus())
         requestAnimationFrame(() => element.querySelector<HTMLElement>(NEXT_HINT)?.focus());
     },
   };
+
+  function toggleScope(): void {
+    scope = { ...scope, isOpen: !scope.isOpen };
+    onChange();
+  }
 
   function goToFocus(): void {
     const { focus } = status;

@@ -8,8 +8,15 @@ import { withInlineCode } from '../../ui/inline-code';
 type Send = (action: ProtocolAction) => void;
 type Template = TemplateResult | typeof nothing;
 
+/** The folded lines about what the search has tried. */
+export interface ScopeFold {
+  readonly isOpen: boolean;
+  toggle(): void;
+}
+
 const VERDICT_ICONS: { readonly [State in VerdictStatus['state']]: string } = {
   checking: 'search',
+  paused: 'debug-pause',
   stopped: 'question',
   failed: 'error',
   passed: 'pass',
@@ -24,7 +31,7 @@ const BLOCKED = {
 } as const;
 
 /** An error replaces the verdict in the same banner, so that the diagram does not move while the user types. */
-export function statusTemplate(status: ProtocolStatus, hasRun: boolean, send: Send): Template {
+export function statusTemplate(status: ProtocolStatus, hasRun: boolean, scope: ScopeFold, send: Send): Template {
   const { blocked, error, verdict, puzzle } = status;
   if (blocked !== undefined) {
     const { text, button } = BLOCKED[blocked.reason];
@@ -34,11 +41,13 @@ export function statusTemplate(status: ProtocolStatus, hasRun: boolean, send: Se
     </div>`;
   }
   const hintButton = puzzle?.hints.length === 0 ? textButton('Hint', 'nextHint', send) : nothing;
-  const details = error === undefined ? verdict?.details : undefined;
-  const content = error === undefined ? verdictContent(verdict, send) : errorContent(error, hasRun, send);
+  const shown = error === undefined ? verdict : undefined;
+  const details = scope.isOpen ? shown?.details : undefined;
+  const content = error === undefined ? verdictContent(verdict) : errorContent(error, hasRun, send);
   return html`<div class="banner ${error === undefined ? `verdict ${verdict?.state ?? ''}` : 'stale code-error'}">
-    ${content}<span class="buttons">${failingRunButtons(status, send)}${hintButton}</span>
-    ${details ? html`<span class="scope" title=${details}><bdi>${withInlineCode(details)}</bdi></span>` : nothing}
+    ${content}<span class="buttons ${puzzle === undefined && shown !== undefined ? 'of-search' : ''}"
+      >${shown && scopeContent(shown, scope)}${shown && searchButton(shown, send)}${runButtons(status, send)}${hintButton}</span>
+    ${details ? html`<span class="scope"><bdi>${withInlineCode(details)}</bdi></span>` : nothing}
   </div>`;
 }
 
@@ -55,29 +64,47 @@ function errorContent(
   >`;
 }
 
-function verdictContent(verdict: VerdictStatus | undefined, send: Send): Template {
+function verdictContent(verdict: VerdictStatus | undefined): Template {
   if (verdict === undefined) return html`<span class="text"></span>`;
-  const { state, text, offer } = verdict;
-  const button =
-    state === 'checking'
-      ? iconButton('Stop the search', 'debug-stop', 'stop', send)
-      : state === 'stopped'
-        ? iconButton('Search without a time limit', 'debug-restart', 'restart', send)
-        : nothing;
-  const offerButton =
-    offer === undefined ? nothing : textButton(offer, 'widenSearch', send, 'Edit the scenario and search again');
-  return html`${icon(VERDICT_ICONS[state])}<span class="text" title=${text}><bdi>${withInlineCode(text)}</bdi></span>${offerButton}${button}`;
+  const { state, text, alerts } = verdict;
+  return html`${icon(VERDICT_ICONS[state])}<span class="text"><bdi>${withInlineCode(text)}</bdi
+    >${alerts ? html`<bdi class="alerts">${withInlineCode(alerts)}</bdi>` : nothing}</span>`;
 }
 
-function failingRunButtons({ failingRun, error }: ProtocolStatus, send: Send): Template {
-  if (failingRun === undefined || error?.phase === 'load') return nothing;
-  const isShown = failingRun === 'shown';
-  return html`${iconButton('Save the failing run as a scenario', 'save-as', 'saveFailingRun', send)}${textButton(
-    isShown ? 'Scenario’s Run' : 'Failing Run',
-    isShown ? 'showOwnRun' : 'showFailingRun',
-    send,
-    isShown ? 'Show the run that the scenario file specifies' : 'Show the smallest failing run',
-  )}`;
+/** Returns the count of a running search, or the button that unfolds the scope of a finished one. */
+function scopeContent({ count, details }: VerdictStatus, { isOpen, toggle }: ScopeFold): Template {
+  if (count !== undefined) return html`<span class="search-count" title=${count}>${count}</span>`;
+  if (!details) return nothing;
+  return html`<button class="scope-toggle" aria-expanded=${isOpen} title="What the search has tried and not tried"
+    @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}Search scope</button>`;
+}
+
+function searchButton({ state, offer }: VerdictStatus, send: Send): Template {
+  if (state === 'checking') return iconButton('Stop the search', 'debug-stop', 'stop', send);
+  if (state === 'paused') return textButton('Continue', 'continue', send, 'Continue the search where it paused');
+  const offerButton =
+    offer === undefined ? nothing : textButton(offer, 'widenSearch', send, 'Edit the scenario and search again');
+  return html`${offerButton}${state === 'stopped' ? iconButton('Search again', 'debug-restart', 'restart', send) : nothing}`;
+}
+
+function runButtons(status: ProtocolStatus, send: Send): Template {
+  return status.error?.phase === 'load' ? nothing : html`${saveButton(status, send)}${otherRunButton(status, send)}`;
+}
+
+/** The failing run of a puzzle expects its failure, so it is no test. */
+function saveButton({ canSaveTest, failingRun, puzzle }: ProtocolStatus, send: Send): Template {
+  if (canSaveTest) return textButton('Save as Test', 'saveFailingRun', send, 'Save this run as a regression test');
+  if (puzzle === undefined || failingRun === undefined) return nothing;
+  return iconButton('Save the failing run as a scenario', 'save-as', 'saveFailingRun', send);
+}
+
+function otherRunButton({ failingRun, replay }: ProtocolStatus, send: Send): Template {
+  if ((failingRun ?? replay) === 'shown')
+    return textButton('Scenario’s Run', 'showOwnRun', send, 'Show the run that the scenario file specifies');
+  if (failingRun !== undefined)
+    return textButton('Failing Run', 'showFailingRun', send, 'Show the smallest failing run');
+  if (replay === undefined) return nothing;
+  return textButton('Last Counterexample', 'showFailingRun', send, 'Replay its faults with the current code');
 }
 
 export function hintsTemplate(puzzle: PuzzleStatus | undefined, send: Send): Template {

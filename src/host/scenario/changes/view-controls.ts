@@ -11,6 +11,7 @@ import { yieldToEventLoop } from '../../slices';
 import { RequestError } from '../../view/channel';
 import type { LiveRun } from '../../view/feed';
 import { messagesOf } from '../../view/pump';
+import { hasLiveSearch } from '../open/live-search';
 import type { OpenScenario } from '../open/open-scenario';
 import { ghostWithOutcome } from '../run/outcomes';
 import { createControlRuns } from '../what-if/control-runs';
@@ -42,8 +43,6 @@ export interface ViewControls {
 interface Session extends ControlBase {
   readonly key: number;
   readonly runs: ControlRuns;
-  /** The positions at which a search has found a violation, joined by commas. Their replay may have none. */
-  readonly refuted: ReadonlySet<string>;
   readonly cancellation: { isCancellationRequested: boolean };
 }
 
@@ -67,9 +66,10 @@ export function createViewControls(scenario: OpenScenario, whatIf: ShownWhatIf):
     previewedRun,
     release: endSession,
     async track({ key, control, positions }) {
-      const { runs, refuted } = sessionOf(key);
-      const replayed = await runs.track(control, positions);
-      return replayed?.map((result, k) => (refuted.has(positions.with(control, k).join()) ? 'violation' : result));
+      const { runs } = sessionOf(key);
+      const written = scenario.written?.scenario;
+      // A track replays one schedule, so it could contradict the verdict of the search.
+      return written !== undefined && hasLiveSearch(written) ? [] : runs.track(control, positions);
     },
     previews: previewBatch,
     async outcome(number) {
@@ -96,15 +96,7 @@ export function createViewControls(scenario: OpenScenario, whatIf: ShownWhatIf):
     const shown = last?.isControl ? draftOf(last.text) : current.draft;
     const positions = current.controls.map((control) => (shown ? positionIn(shown, control) : -1));
     if (positions.includes(-1)) return undefined;
-    if (last?.isControl && last.isSearchFailure) markRefuted(current, positions);
-    return { key: session!.key, positions, controls: current.controls.map(withWrittenMark) };
-  }
-
-  /** A new key makes the view load its tracks again. */
-  function markRefuted(current: Session, positions: readonly number[]): void {
-    if (current.refuted.has(positions.join())) return;
-    previous = { key: current.key, controls: current.controls };
-    session = { ...current, key: ++lastKey, refuted: new Set(current.refuted).add(positions.join()) };
+    return { key: current.key, positions, controls: current.controls.map(withWrittenMark) };
   }
 
   async function previewBatch<T>(
@@ -173,7 +165,6 @@ export function createViewControls(scenario: OpenScenario, whatIf: ShownWhatIf):
       ...base,
       key: ++lastKey,
       runs: createControlRuns(base, cancellation),
-      refuted: new Set(),
       cancellation,
     };
     return session;

@@ -1,12 +1,15 @@
 /**
  * Checks a user-written protocol in the background after every edit, and shows the smallest failing run in place of the
- * scenario's own. A what-if that changes parameters on that run is checked in the same way. Independent of VS Code.
+ * scenario's own. After a fix, it shows a replay of the last counterexample. A what-if that changes parameters on either
+ * run is checked in the same way. Independent of VS Code.
  */
 import type { PlainObject } from '../../../base/plain';
 import type { LimitEdit } from '../../../explore/report/limit-warnings';
 import type { VerdictStatus } from '../../../rpc/protocol-status';
 import type { Scenario } from '../../../scenario/scenario';
 import { asSentence } from '../../../trace/labels/wording';
+import { differsOnlyInParams, firstReplayable } from './counterexample-replay';
+import type { Counterexample } from './counterexample-replay';
 import type { OpenScenario } from './open-scenario';
 import { isReplay, runInPlaceOf, triedParameters } from './tried-parameters';
 import { editedFailures } from '../what-if/edited-failures';
@@ -15,31 +18,27 @@ import type { Cancellation } from '../../slices';
 import type { LiveRun } from '../../view/feed';
 import type { DisplayedFeed } from '../run/displayed-feed';
 
-interface Failure {
-  readonly scenario: Scenario;
-  /** The scenario as the text of a file in the folder of the checked scenario. */
-  readonly text: string;
+interface Failure extends Counterexample {
   /** The event that violates the rule, or the error in the code. */
   readonly event: number;
   readonly rule?: string | undefined;
-  /** One sentence for each injected fault. */
-  readonly faults: readonly string[];
 }
 
 export interface CheckResult extends VerdictStatus {
   readonly failure?: Failure | undefined;
   readonly edit?: LimitEdit | undefined;
   /** Resolves to the verdicts of the other rules. It is called once the failure is shown. */
-  readonly checkOthers?: (cancellation: Cancellation) => Promise<string>;
+  readonly checkOthers?: (cancellation: Cancellation) => Promise<Pick<VerdictStatus, 'alerts' | 'details'>>;
 }
 
 export interface CheckControl {
   /** A cancelled check resolves to `stopped`, with what it has tried. */
   readonly cancellation: Cancellation;
-  readonly hasTimeLimit: boolean;
   /** The values that replace those of the scenario. */
   readonly params?: PlainObject | undefined;
-  onProgress(text: string): void;
+  onProgress(text: string, count?: string): void;
+  /** Reports that the check waits at its time limit, until `resume` is called. */
+  onLimit(status: Omit<VerdictStatus, 'state'>, resume: () => void): void;
 }
 
 export type Check = (control: CheckControl) => Promise<CheckResult>;
@@ -58,12 +57,15 @@ export interface LiveVerdict {
   /** The edit that the verdict offers. */
   readonly edit: LimitEdit | undefined;
   readonly failing: { readonly run: LiveRun; readonly event: number; readonly rule: string | undefined } | undefined;
+  /** The last counterexample with the current code, while the search has found no new one. */
+  readonly replay: LiveRun | undefined;
   /** Selects the failing run or the scenario's own. The choice applies to later edits of the code too. */
   showFailingRun(shouldShow: boolean): void;
   /** Shows the scenario's own run until the code changes. */
   showOwnRunOnce(): void;
   stop(): void;
-  /** Checks again, without a time limit. */
+  /** Continues a check that is paused at its time limit. */
+  resume(): void;
   restart(): void;
   /** Resolves when the current check has ended. */
   settled(): Promise<void>;
@@ -73,6 +75,7 @@ export interface LiveVerdict {
 /** After an edit, the old failing run stays this long, so that the view does not alternate between two runs. */
 const HOLD_MS = 800;
 const PROGRESS_INTERVAL_MS = 250;
+const MAX_COUNTEREXAMPLES = 5;
 const STARTING: VerdictStatus = { state: 'checking', text: 'Checking…' };
 
 export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, options: LiveVerdictOptions): LiveVerdict {
@@ -91,16 +94,21 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   let tried: LiveRun | undefined;
   /** The failing run of the scenario's own parameters. */
   let ownFailing: LiveVerdict['failing'];
+  let replay: LiveRun | undefined;
+  /** The failures that were found in this scenario, the latest first. */
+  let counterexamples: readonly Counterexample[] = [];
+  let searchedText = '';
+  let resume: (() => void) | undefined;
   /** The finished checks of the current text and code, by their parameters. */
   const results = new Map<string, CheckResult>();
 
   const subscription = open.changed((change) => {
-    if (change === 'problems') start(true);
+    if (change === 'problems') start();
   });
   const feedSubscription = feed.changed((change) => {
     if (change === 'run' && options.takesParams?.() !== false) followWhatIf();
   });
-  start(true);
+  start();
 
   return {
     get verdict() {
@@ -111,6 +119,9 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     },
     get failing() {
       return failing;
+    },
+    get replay() {
+      return replay;
     },
     showFailingRun(shouldShow) {
       prefersOwnRun = !shouldShow;
@@ -124,7 +135,8 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     stop() {
       if (job) job.isCancellationRequested = true;
     },
-    restart: () => (tried === undefined ? start(false) : checkParameters(false)),
+    resume: () => resume?.(),
+    restart: () => (tried === undefined ? start() : checkParameters()),
     settled: () => pending,
     dispose() {
       cancel();
@@ -136,14 +148,14 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
 
   function cancel(): void {
     if (job) job.isCancellationRequested = true;
-    job = undefined;
+    [job, resume] = [undefined, undefined];
     clearTimeout(holdTimer);
   }
 
-  function start(hasTimeLimit: boolean): void {
+  function start(): void {
     cancel();
     results.clear();
-    [tried, ownFailing] = [undefined, undefined];
+    [tried, ownFailing, replay] = [undefined, undefined, undefined];
     const scenario = open.parsed?.scenario;
     isOwnRunRequested = checkedText !== undefined && open.text !== checkedText && open.whatIf.length > 0;
     offeredEdit = undefined;
@@ -151,54 +163,72 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     const check = scenario && checkOf(scenario);
     verdict = check && STARTING;
     // If the text has errors, the last good run stays, whichever it is.
-    if (scenario !== undefined) pending = run(check, hasTimeLimit).catch(onCheckError);
+    if (scenario !== undefined) pending = run(check).catch(onCheckError);
     onChange();
   }
 
-  async function run(check: Check | undefined, hasTimeLimit: boolean): Promise<void> {
+  async function run(check: Check | undefined): Promise<void> {
     const cancellation = (job = { isCancellationRequested: false });
-    const isCurrent = (): boolean => job === cancellation;
     await open.settled();
-    if (!isCurrent()) return;
+    if (job !== cancellation) return;
     // An error in the scenario's own run needs no search.
     if (check === undefined || open.run?.code?.error !== undefined) return finish(undefined);
+    if (counterexamples.length > 0 && !differsOnlyInParams(searchedText, open.text, open.files)) counterexamples = [];
+    searchedText = open.text;
+    const { world, notes } = open.parsed!.scenario!;
+    const last = await firstReplayable(counterexamples, world.params, open.files, cancellation);
+    const replayed = last && (await runCounterexample(last, 'Replay of the last counterexample', notes));
+    if (job !== cancellation) return;
+    replay = replayed;
     holdTimer = setTimeout(dropFailingRun, isOwnRunRequested ? 0 : HOLD_MS);
-    const result = await check(controlOf(cancellation, hasTimeLimit));
-    const { failure } = result;
-    const found =
-      isCurrent() && failure ? failingOf(await runFailure(failure, open.parsed?.scenario?.notes), failure) : undefined;
-    if (!isCurrent()) return;
+    await showOwnResult(await check(controlOf(cancellation)), cancellation);
+  }
+
+  async function showOwnResult(result: CheckResult, cancellation: Cancellation): Promise<void> {
+    if (job !== cancellation) return;
+    const found = result.failure && (await runFailure(result.failure, open.parsed?.scenario?.notes));
+    if (job !== cancellation) return;
     clearTimeout(holdTimer);
     ownFailing = found;
+    if (result.state === 'failed') replay = undefined;
     accept(result, found);
-    display();
+    // The user may have changed the replay during the search.
+    if (replay !== undefined && isWhatIfOn(feed.pinned, replay)) onChange();
+    else display();
     await checkOtherRules(result, cancellation);
   }
 
   function followWhatIf(): void {
     const { pinned } = feed;
+    const original = ownFailing?.run ?? replay;
     // The failing run of an older text is about to be replaced.
-    if (ownFailing === undefined) return;
+    if (original === undefined) return;
     if (pinned !== undefined && pinned === failing?.run) return;
-    const isTrial = triedParameters(pinned) !== undefined && editedFailures.get(pinned!)!.original === ownFailing.run;
+    const isTrial = triedParameters(pinned) !== undefined && isWhatIfOn(pinned, original);
     const next = isTrial ? pinned : undefined;
     if (next === tried) return;
     tried = next;
-    checkParameters(true);
+    checkParameters();
   }
 
-  function checkParameters(hasTimeLimit: boolean): void {
+  function checkParameters(): void {
     cancel();
     [verdict, offeredEdit, failing] = [STARTING, undefined, undefined];
-    pending = runWithParameters(tried, hasTimeLimit).catch(onCheckError);
+    pending = runWithParameters().catch(onCheckError);
     onChange();
   }
 
-  async function runWithParameters(whatIf: LiveRun | undefined, hasTimeLimit: boolean): Promise<void> {
+  async function runWithParameters(): Promise<void> {
     const cancellation = (job = { isCancellationRequested: false });
-    const control = { ...controlOf(cancellation, hasTimeLimit), params: triedParameters(whatIf) };
-    const result = results.get(keyOf(whatIf)) ?? (await checkOf(open.parsed!.scenario!)!(control));
+    const cached = results.get(keyOf(tried));
+    if (tried !== undefined && isReplay(tried) && cached?.failure === undefined)
+      await showLatestFaults(tried, cancellation);
     if (job !== cancellation) return;
+    const whatIf = tried;
+    const control = { ...controlOf(cancellation), params: triedParameters(whatIf) };
+    const result = cached ?? (await checkOf(open.parsed!.scenario!)!(control));
+    if (job !== cancellation) return;
+    if (whatIf === undefined && ownFailing === undefined) return showOwnResult(result, cancellation);
     const { failure } = result;
     const found =
       whatIf === undefined ? ownFailing : failure && failingOf(await runInPlaceOf(whatIf, failure), failure);
@@ -209,35 +239,60 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     await checkOtherRules(result, cancellation);
   }
 
+  /** A what-if starts from the first counterexample, which an incomplete fix may already prevent. */
+  async function showLatestFaults(whatIf: LiveRun, cancellation: Cancellation): Promise<void> {
+    const { world } = whatIf.scenario!;
+    const latest = await firstReplayable(counterexamples, world.params, open.files, cancellation);
+    if (latest === undefined || scheduleKey(latest.scenario) === scheduleKey(whatIf.scenario!)) return;
+    const replaced = await runInPlaceOf(whatIf, latest);
+    if (job !== cancellation) return;
+    tried = replaced;
+    feed.pin(replaced);
+  }
+
   function accept(result: CheckResult, found: LiveVerdict['failing']): void {
-    const { failure: _, edit, checkOthers, ...status } = result;
+    const { failure, edit, checkOthers, ...status } = result;
     if (status.state !== 'stopped' && !job!.isCancellationRequested) results.set(keyOf(tried), result);
+    if (failure !== undefined && options.takesParams?.() !== false) {
+      const earlier = counterexamples.filter(({ text }) => text !== failure.text);
+      counterexamples = [failure, ...earlier].slice(0, MAX_COUNTEREXAMPLES);
+    }
     verdict = checkOthers === undefined ? status : { ...status, details: 'Checking the other rules…' };
     [offeredEdit, failing] = [edit, found];
   }
 
   /** The user may have changed the failing run by the end, so the displayed run stays. */
   async function checkOtherRules({ checkOthers, ...result }: CheckResult, cancellation: Cancellation): Promise<void> {
-    const details = await checkOthers?.(cancellation);
-    if (details === undefined || job !== cancellation) return;
-    accept({ ...result, details }, failing);
+    const others = await checkOthers?.(cancellation);
+    if (others === undefined || job !== cancellation) return;
+    accept({ ...result, ...others }, failing);
     onChange();
   }
 
-  function controlOf(cancellation: Cancellation, hasTimeLimit: boolean): CheckControl {
+  function controlOf(cancellation: Cancellation): CheckControl {
     let reportedMs = performance.now();
-    const onProgress = (text: string): void => {
-      if (job !== cancellation || performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
+    const report = (status: VerdictStatus): void => {
+      if (job !== cancellation || JSON.stringify(status) === JSON.stringify(verdict)) return;
       reportedMs = performance.now();
-      verdict = { state: 'checking', text };
+      verdict = status;
       onChange();
     };
-    return { cancellation, hasTimeLimit, onProgress };
+    return {
+      cancellation,
+      onProgress(text, count) {
+        if (performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
+        report({ state: 'checking', text, ...(count !== undefined && { count }) });
+      },
+      onLimit(status, resumeCheck) {
+        if (job === cancellation) resume = resumeCheck;
+        report({ ...status, state: 'paused' });
+      },
+    };
   }
 
   function finish(result: VerdictStatus | undefined): void {
     cancel();
-    [verdict, tried, ownFailing] = [result, undefined, undefined];
+    [verdict, tried, ownFailing, replay] = [result, undefined, undefined, undefined];
     dropFailingRun();
   }
 
@@ -252,7 +307,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   }
 
   function display(): void {
-    feed.pin(prefersOwnRun || isOwnRunRequested ? undefined : failing?.run);
+    feed.pin(prefersOwnRun || isOwnRunRequested ? undefined : (failing?.run ?? replay));
     open.setBrokenRule((ownFailing ?? failing)?.rule);
     onChange();
   }
@@ -262,19 +317,38 @@ function keyOf(whatIf: LiveRun | undefined): string {
   return JSON.stringify(triedParameters(whatIf) ?? {});
 }
 
+function scheduleKey({ world: { faults, workload, seed } }: Scenario): string {
+  return JSON.stringify([faults, workload, seed]);
+}
+
+function isWhatIfOn(run: LiveRun | undefined, original: LiveRun): boolean {
+  return run !== undefined && editedFailures.get(run)?.original === original;
+}
+
 function failingOf(run: LiveRun, { event, rule }: Failure): LiveVerdict['failing'] {
   return { run, event, rule };
 }
 
+async function runFailure(failure: Failure, notes: Scenario['notes'] = []): Promise<LiveVerdict['failing']> {
+  const { scenario, event, rule } = failure;
+  const title = rule === undefined ? 'Smallest failing run' : `Smallest failing run: ${rule}`;
+  const run = await runCounterexample(failure, title, notes);
+  // The scenario of a failure expects the violation, but the view must not report it as a success.
+  const isInvariant = scenario.world.model.invariants.some(({ id }) => id === rule);
+  run.verdicts = rule === undefined ? [] : [{ text: isInvariant ? `holds: ${rule}` : rule, ok: false, event }];
+  return failingOf(run, failure);
+}
+
 /** `notes` are those of the checked scenario. They describe another run, so only their first chapter link is kept. */
-async function runFailure(
-  { scenario, text, event, rule, faults }: Failure,
-  notes: Scenario['notes'] = [],
+async function runCounterexample(
+  { scenario, text, faults }: Counterexample,
+  title: string,
+  notes: Scenario['notes'],
 ): Promise<LiveRun> {
   const injected = faults.length === 0 ? 'No further fault is needed' : faults.join('; ');
   const described: Scenario = {
     ...scenario,
-    title: rule === undefined ? 'Smallest failing run' : `Smallest failing run: ${rule}`,
+    title,
     about: asSentence(injected),
     notes: notes.flatMap(({ see, span }) => (see === undefined ? [] : [{ see, span }])).slice(0, 1),
   };
@@ -282,8 +356,5 @@ async function runFailure(
   const { run } = (await runLive(described, writability, { isCancellationRequested: false }, () => {}))!;
   run.scenario = described;
   run.code = { ...run.code!, scenarioText: text };
-  // The scenario of a failure expects the violation, but the view must not report it as a success.
-  const isInvariant = scenario.world.model.invariants.some(({ id }) => id === rule);
-  run.verdicts = rule === undefined ? [] : [{ text: isInvariant ? `holds: ${rule}` : rule, ok: false, event }];
   return run;
 }

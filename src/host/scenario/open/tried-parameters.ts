@@ -17,7 +17,11 @@ export function triedParameters(run: LiveRun | undefined): PlainObject | undefin
 /** Whether a what-if replays the faults and operations of its failing run. */
 export function isReplay(run: LiveRun): boolean {
   const steps = editedFailures.get(run)?.steps;
-  return steps?.every(({ patch }) => patch.every(({ path }) => path[0] === 'params')) === true;
+  return steps !== undefined && changesOnlyParams(steps);
+}
+
+export function changesOnlyParams(steps: readonly WhatIfStep[]): boolean {
+  return steps.every(({ patch }) => patch.every(({ path }) => path[0] === 'params'));
 }
 
 /** Returns the run of a failure as a replacement for the what-if `replay`, so that its switches and Undo still work. */

@@ -10,7 +10,7 @@ export interface WhatIfStep {
   readonly untilUs?: number;
   /** Set if a control made this step. Its words include the control steps directly before it. */
   readonly isControl?: true;
-  /** Set if `text` is a failure that a search has found with the parameters of this step. */
+  /** Set if `text` has the faults of a later search than the run that this step changes. */
   readonly isSearchFailure?: true;
   /** The whole scenario after this step. */
   readonly text: string;

@@ -111,13 +111,16 @@ export async function switchRemedy(workbench: Workbench): Promise<void> {
   for (const name of ['webhook.ts', 'webhook.scenario.yaml'])
     await workbench.writeFile(`switched/${name}`, readFileSync(join(root, 'media/starters', name), 'utf8'));
   await workbench.openFile('switched/webhook.scenario.yaml');
-  const view = await workbench.webview('body:has(.sentence-bar.failure) .is-switch');
+  const view = await workbench.webview('body:has(.banner.verdict.failed) .is-switch');
+  await view.getByText('Smallest failing run').first().waitFor();
   const remedy = view.getByRole('switch', { name: 'Deduplicate by event ID' });
   await remedy.press('Space');
-  await expect.poll(() => changeBanner(view)).toMatch(/event ID on[^]*No violation in this run/);
+  await expect.poll(() => changeBanner(view)).toMatch(/event ID on/);
   await view.locator('.banner.verdict.passed').waitFor();
+  await view.getByRole('button', { name: 'Save as Test' }).waitFor();
+  await view.getByRole('button', { name: 'Keep as a Variant' }).waitFor({ state: 'hidden' });
+  await view.locator('.sentence-bar').waitFor({ state: 'hidden' });
   await remedy.press('Space');
   await view.locator('.banner.change').waitFor({ state: 'detached' });
-  await view.locator('.sentence-bar.failure').waitFor();
   await view.locator('.banner.verdict.failed').waitFor();
 }
