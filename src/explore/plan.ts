@@ -188,14 +188,14 @@ const MIN_WALKS = 5_000;
 /** The share of walks that start from the beginning. The others continue a witness. */
 const FRESH_SHARE = 0.4;
 
-/** Without a limit on faults, a larger first pass would delay the deep search too long. */
-const MAX_SAMPLED_FAULTS_BEFORE_WALKS = 300;
+/** If faults can be combined, a larger first pass would delay the pairs and the deep search too long. */
+const MAX_SAMPLED_FAULTS = 400;
 
 function hasFirstPass(bounds: Bounds, sampledFaults = 0): boolean {
   if (bounds.isUserCode !== true || bounds.isSystematic === true || bounds.faults === 0) return false;
-  if (bounds.isDeep !== true) return true;
   // The deep search already samples the faults of the scenario's run, but it does not extend that run.
-  return bounds.extendsRun === true && sampledFaults <= MAX_SAMPLED_FAULTS_BEFORE_WALKS;
+  if (bounds.isDeep === true && bounds.extendsRun !== true) return false;
+  return bounds.faults === 1 || sampledFaults <= MAX_SAMPLED_FAULTS;
 }
 
 /** Decides which search gets the next task. */

@@ -11,7 +11,7 @@ import type { SeedSample } from './exhaustive/follow-ups';
 import { repeatWithSeeds } from './exhaustive/seed-repeats';
 import type { SeedRepeat } from './exhaustive/seed-repeats';
 import { sampledFaults, sampleGroup } from './first-pass/sampled-faults';
-import { sampledStarts, sampleKey } from './first-pass/sampled-starts';
+import { nextSampledStartUs, sampledStarts, sampleKey } from './first-pass/sampled-starts';
 import type { Goal } from './goal';
 import { createCoverageRecorder, searchGroup } from './exhaustive/group-search';
 import type { GroupTask, TaskCoverage } from './exhaustive/group-search';
@@ -38,8 +38,7 @@ export interface TaskResult {
   readonly warnings?: readonly LimitWarning[];
   readonly seen?: TaskCoverage;
   readonly observations?: Observations;
-  /** The start order of the task's run and those next to it, by their `orderKey`. */
-  readonly starts?: { readonly own: string; readonly others: ReadonlyMap<string, Variation> };
+  readonly starts?: StartOrders;
   /** The length of the run that the timers of the code need. */
   readonly neededUs?: number;
   readonly timeoutWarning?: LimitWarning | undefined;
@@ -48,6 +47,12 @@ export interface TaskResult {
   readonly idleStates?: readonly IdleState[] | undefined;
   readonly isTruncated?: true;
   readonly hasMessageFaults?: boolean;
+}
+
+/** The start order of the task's run and those next to it, by their `orderKey`. */
+interface StartOrders {
+  readonly own: string;
+  readonly others: ReadonlyMap<string, Variation>;
 }
 
 export interface Survey {
@@ -157,18 +162,9 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       if (failure !== undefined) return failed(failure);
       if (bounds.extendsRun === true) neededUs = lengthForWaits(own.trace);
       if (measuresFaults) neededUs = Math.max(neededUs, lengthForActivity(scenario, own.trace));
-      const keyOf = ({ trace }: TrialResult): string =>
-        isSample ? sampleKey(trace, scenario.world.untilUs) : orderKey(trace, scenario.world.untilUs, bounds);
-      // The first pass moves only one operation at a time.
-      const movesStarts = bounds.variesStarts === true && !(isSample && variation.timesUs !== undefined);
-      const others = new Map<string, Variation>();
-      for (const trial of movesStarts ? otherStarts(original, variation, trials, bounds) : []) {
-        yield;
-        if (trialFailed(trial)) return failed(trial);
-        const key = keyOf(trial);
-        if (!others.has(key)) others.set(key, trial.variation!);
-      }
-      starts = { own: keyOf(own), others: isSample ? sampledStarts(others, scenario.world.untilUs) : others };
+      const moved = yield* tryOtherStarts(group, own);
+      if ('trace' in moved) return failed(moved);
+      starts = moved;
     }
     // Other seeds get single faults only.
     const recorder = isLast || variation.seed !== undefined ? undefined : createCoverageRecorder();
@@ -186,6 +182,27 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       ...lengthResult(faults.length === 0, neededUs),
       idleStates: idleRuns?.learned,
     };
+  }
+
+  /** Returns the start orders next to the run `own`, or a failure with one of them. */
+  function* tryOtherStarts(
+    { variation, isSample }: GroupTask,
+    own: TrialResult,
+  ): Generator<void, StartOrders | TrialResult, void> {
+    const { untilUs } = scenario.world;
+    const keyOf = ({ trace }: TrialResult): string =>
+      isSample ? sampleKey(trace, untilUs) : orderKey(trace, untilUs, bounds);
+    const others = new Map<string, Variation>();
+    // The first pass does not combine the moves of several operations.
+    const isFixed = bounds.variesStarts !== true || (isSample && variation.timesUs !== undefined);
+    const skip = isSample ? nextSampledStartUs : undefined;
+    for (const trial of isFixed ? [] : otherStarts(original, variation, trials, bounds, skip)) {
+      yield;
+      if (trialFailed(trial)) return trial;
+      const key = keyOf(trial);
+      if (!others.has(key)) others.set(key, trial.variation!);
+    }
+    return { own: keyOf(own), others: isSample ? sampledStarts(others, untilUs) : others };
   }
 
   function lengthResult(mayExtend: boolean, timersNeedUs = 0): typeof outcome {

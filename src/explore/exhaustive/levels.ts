@@ -94,6 +94,8 @@ export class Levels {
     const { parts } = this;
     const group = this.groups[Math.floor(this.issued / parts.length)];
     if (group === undefined || this.isFull || this.isDone) return undefined;
+    // The first group measures the length of the run, and the first pass samples no length in between.
+    if (this.isSample && this.issued === parts.length && this.merged < parts.length) return undefined;
     const slice = { part: parts[this.issued++ % parts.length]!, parts: parts.length };
     return {
       kind: 'group',

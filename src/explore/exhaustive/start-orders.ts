@@ -12,12 +12,13 @@ import { deadlinesOf, delayToNextOrder, eventKey, repetitionsOf, STEP_KINDS, tim
 import type { TrialResult, Trials } from '../runs/try-run';
 import type { Variation } from '../runs/variation';
 
-/** Yields a trial without faults for each start time that changes the order of the run. */
+/** Yields a trial without faults for each start time that changes the order of the run. `skip` can omit some. */
 export function* otherStarts(
   original: Scenario,
   current: Variation,
   trials: Trials,
   bounds: Bounds,
+  skip?: (startUs: number, untilUs: number) => number,
 ): Generator<TrialResult, void, void> {
   const { workload } = original.world;
   const untilUs = current.untilUs ?? original.world.untilUs;
@@ -34,7 +35,8 @@ export function* otherStarts(
         for (const each of items.slice(position)) timesUs[each] = startOf(each) + us - startOf(item);
         const trial = trials.run([], { ...current, timesUs });
         yield trial;
-        us = nextStartUs(trial.trace, client, us, expiriesOf(trial.trace, untilUs, bounds));
+        const nextUs = nextStartUs(trial.trace, client, us, expiriesOf(trial.trace, untilUs, bounds));
+        us = Math.max(nextUs, skip?.(us, untilUs) ?? 0);
       }
     }
 }

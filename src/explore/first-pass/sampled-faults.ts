@@ -97,11 +97,10 @@ export function* sampleGroup(
   }
 
   function* sampleEnds(variants: readonly FaultCandidate[], tryEnd: TryEnd): Trying {
-    const ends = upToLongEnd(variants, untilUs, hasRunningTimer(trace));
     const passed = new Map<FaultCandidate, TrialResult>();
-    const ranges = ends.length === 0 ? [] : [ends];
-    while (ranges.length > 0 && passed.size < 2 + MAX_BISECTIONS) {
-      const range = ranges.pop()!;
+    const ranges = initialRanges(variants, untilUs, hasRunningTimer(trace));
+    let bisections = 0;
+    for (let range = ranges.shift(); range !== undefined; range = ranges.shift()) {
       const [short, long] = [range[0]!, range.at(-1)!];
       for (const end of [short, long]) {
         if (passed.has(end)) continue;
@@ -112,9 +111,11 @@ export function* sampleGroup(
         if (failed !== undefined) return failed;
         passed.set(end, trial);
       }
+      if (range.length <= 2 || bisections === MAX_BISECTIONS) continue;
+      if (outcomeOf(passed.get(short)!.trace) === outcomeOf(passed.get(long)!.trace)) continue;
+      bisections++;
       const middle = range.length >> 1;
-      if (range.length > 2 && outcomeOf(passed.get(short)!.trace) !== outcomeOf(passed.get(long)!.trace))
-        ranges.push(range.slice(middle), range.slice(0, middle + 1));
+      ranges.unshift(range.slice(0, middle + 1), range.slice(middle));
     }
     return undefined;
 
@@ -132,10 +133,15 @@ export function* sampleGroup(
   }
 }
 
-/** The long variant of a fault ends in the middle of the run, so that the rules about the end still apply. */
-function upToLongEnd(variants: readonly FaultCandidate[], untilUs: number, polls: boolean): FaultCandidate[] {
-  const ends = variants.filter(({ fault }) => faultEndsBy(fault, untilUs / 2));
+/**
+ * Returns the ends from the short to the long variant of a fault. The long variant ends in the middle of the run, so that
+ * the rules about the end still apply. If the fault can outlast later steps, a second range leads to the last of them.
+ */
+function initialRanges(variants: readonly FaultCandidate[], untilUs: number, polls: boolean): FaultCandidate[][] {
+  const early = variants.filter(({ fault }) => faultEndsBy(fault, untilUs / 2));
+  if (early.length === 0) return variants.length === 0 ? [] : [[...variants]];
+  if (early.length < variants.length) return [early, variants.slice(early.length - 1)];
   // An end after a late step or deadline is long enough, and saves the idle polls until the middle.
-  const hasLateEnd = (ends.at(-2)?.endUs ?? 0) > untilUs / 8;
-  return polls && hasLateEnd ? ends.slice(0, -1) : ends;
+  const hasLateEnd = (early.at(-2)?.endUs ?? 0) > untilUs / 8;
+  return [polls && hasLateEnd ? early.slice(0, -1) : early];
 }

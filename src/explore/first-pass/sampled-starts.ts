@@ -5,6 +5,12 @@ import type { Variation } from '../runs/variation';
 import { outcomeOf } from './outcome';
 
 const MAX_SAMPLED_STARTS = 6;
+const START_GROWTH = 3;
+
+/** Returns the min time of the next start. Each poll gives a new order, so the times grow exponentially up to a late one. */
+export function nextSampledStartUs(startUs: number, untilUs: number): number {
+  return isLate(startUs, untilUs) ? Infinity : Math.min(START_GROWTH * startUs, lateStartUs(untilUs));
+}
 
 /** A coarse `orderKey`. Runs have the same key if they have the same outcome, and the same operations start late. */
 export function sampleKey(trace: Trace, untilUs: number): string {
@@ -23,6 +29,10 @@ export function sampledStarts(starts: ReadonlyMap<string, Variation>, untilUs: n
 }
 
 /** The timeouts of the code fit into the first quarter of a run, so a later start follows them. */
+function lateStartUs(untilUs: number): number {
+  return Math.floor(untilUs / 4) + 1;
+}
+
 function isLate(startUs: number, untilUs: number): boolean {
-  return startUs > untilUs / 4;
+  return startUs >= lateStartUs(untilUs);
 }
