@@ -31,7 +31,6 @@ export interface QuestionText {
 
 /** One paragraph of the feedback on an answer. `lead` is its start, in bold, or ''. */
 export interface Feedback {
-  readonly isRight: boolean;
   readonly lead: string;
   readonly text: string;
 }
@@ -40,10 +39,10 @@ export interface Feedback {
 export function feedbackOn({ choices }: Pick<QuestionText, 'choices'>, chosen: number): Feedback[] {
   const choice = choices[chosen];
   if (choice === undefined) return [];
-  if (choice.right === true) return [{ isRight: true, lead: 'Right.', text: choice.reason }];
+  if (choice.right === true) return [{ lead: 'Right.', text: choice.reason }];
   const reason = choices.find((each) => each.right)?.reason ?? '';
-  const refutation = { isRight: false, lead: 'Not quite.', text: choice.reason };
-  return reason === '' ? [refutation] : [refutation, { isRight: true, lead: '', text: reason }];
+  const refutation = { lead: 'Not quite.', text: choice.reason };
+  return reason === '' ? [refutation] : [refutation, { lead: '', text: reason }];
 }
 
 export function spokenQuestion({ setup, ask, choices }: QuestionText): string {
@@ -55,6 +54,7 @@ export function spokenQuestion({ setup, ask, choices }: QuestionText): string {
 export function spokenFeedback(question: QuestionText, chosen: number): string {
   const [own, correction] = feedbackOn(question, chosen);
   const right = question.choices.find((each) => each.right);
-  const answer = own?.isRight === false && right !== undefined ? `The answer is: ${right.text}` : '';
+  const isWrong = own !== undefined && question.choices[chosen]!.right !== true;
+  const answer = isWrong && right !== undefined ? `The answer is: ${right.text}` : '';
   return [own?.lead, own?.text, answer, correction?.text].filter(Boolean).join(' ');
 }

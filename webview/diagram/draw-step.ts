@@ -92,17 +92,15 @@ export function createStepDrawing({
       };
       const y = (instant?.nowY ?? yOf(axis, step)) - camera.along;
       const highlight = currentHighlight(store, run);
-      if (highlight !== undefined) {
-        highlighted = drawSubject(context, highlight, motion);
-        if (instant === undefined) drawCausalLinks(surface.focus, context, step);
-      }
+      highlighted = drawSubject(context, highlight, motion);
+      if (instant === undefined) drawCausalLinks(surface.focus, context, step);
       drawMarked(surface.focus, context, store.marked);
       if (drawn !== undefined && !crowded) note = drawNote(run, drawn);
       // A node's perspective does not include the clocks of other nodes.
       if (run.seenBy === undefined && instant === undefined)
         drawSkew(surface.focus, context, step, ruler, skew.current(), camera.alongPx - y - edges.endStripPx);
       // An ending is about the whole run, so it has no current time. A comparison needs the time of each side.
-      const hasTime = highlight?.isCause !== true || instant !== undefined || run.info.isPaired === true;
+      const hasTime = highlight.isCause !== true || instant !== undefined || run.info.isPaired === true;
       surface.veil(fades ? futureY - camera.along : Infinity, hasTime ? y : undefined);
       if (fades && axis.spacing !== 'even' && drawn !== undefined && !crowded)
         veilFutureMarks(surface.patches, drawn, end);

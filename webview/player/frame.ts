@@ -110,7 +110,7 @@ function bodyTemplate(player: Player, page: Page): TemplateResult {
   const { timeline } = page;
   if (player.comparedSide !== undefined) return pairTemplate(player);
   if (open !== undefined)
-    return html`<main class="p-run ${player.showsMainPicture ? 'p-has-main' : ''}"><div class="p-diagram">${stageElement('Diagram')}${
+    return html`<main class="p-run"><div class="p-diagram">${stageElement('Diagram')}${
       player.whatIf === undefined && player.stop!.showsResult
         ? sentenceBar(open, player.stop!.highlight.phrase)
         : nothing

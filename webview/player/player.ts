@@ -41,7 +41,7 @@ export interface Change {
   /** Completes “What if …?”. */
   readonly text: string;
   readonly gesture: WhatIfRequest['gesture'];
-  /** What *Why* found for this change. */
+  /** The condition under which the change is a remedy. */
   readonly result?: string;
 }
 
@@ -81,7 +81,7 @@ export class Player {
   readonly answers = new Map<Question, number>();
   deck: Deck;
   readonly #onChange: () => void;
-  /** The layouts, by their run or by the open question for which they were made. */
+  /** The layout of each run for the current screen. */
   #opened = new WeakMap<Run, ScaledRun>();
   /** The controls of the visited pages, by the id of the page. */
   readonly #controls = new Map<string, PageControls>();

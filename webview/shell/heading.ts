@@ -4,6 +4,7 @@ import { truncatedLine } from '../../src/base/text';
 import { explanationTitle } from '../features/explain/title';
 import type { Run, Store } from '../store/store';
 import type { Part } from '../ui/part';
+import { isLoadingQuestion } from '../store/steps/visit';
 
 /** Reserves the height of the title, so that the first run is laid out once. Only a screen reader gets its name. */
 const BLANK_TITLE = html`<h1 aria-label="Diagram">&nbsp;</h1>`;
@@ -26,10 +27,6 @@ export function createHeading(store: Store): Part & { readonly element: HTMLElem
       render(html`<h1 title=${title}>${truncatedLine(title || 'Untitled run', 300)}</h1>`, element);
     },
   };
-}
-
-function isLoadingQuestion({ visit }: Run): boolean {
-  return visit !== undefined && visit.prediction === undefined;
 }
 
 /** The title can reveal the outcome, which a perspective hides. */

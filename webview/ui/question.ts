@@ -40,6 +40,6 @@ function choiceButton({ choices }: QuestionText, index: number, chosen: number, 
   </button>`;
 }
 
-function feedbackParagraph({ isRight, lead, text }: Feedback, view: QuestionView): TemplateResult {
-  return html`<div class=${isRight ? 'right' : 'wrong'}>${lead === '' ? nothing : html`<strong>${lead}</strong> `}${view.content(text)}</div>`;
+function feedbackParagraph({ lead, text }: Feedback, view: QuestionView): TemplateResult {
+  return html`<div>${lead === '' ? nothing : html`<strong>${lead}</strong> `}${view.content(text)}</div>`;
 }

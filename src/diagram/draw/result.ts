@@ -4,7 +4,7 @@ import { isRingAtCause, ringedEvent } from '../content/ring-event';
 import { lookOfSentence, shownSentence } from '../content/sentence';
 import type { LabelBox } from '../layout/labels';
 import { roundedRect } from '../figures/pen';
-import { onScreen } from '../frame/frame';
+import { extentOnScreen, onScreen } from '../frame/frame';
 import type { Frame, Label } from '../frame/frame';
 import { RESULT_SIGNS } from '../frame/glyphs';
 import { FRACTION, PART, keyOf, partOfKey } from '../frame/keys';
@@ -54,11 +54,8 @@ export function drawResult(frame: Frame, ring: RingBounds, obstacles: Obstacles)
   const [left, top] = [shape.x - shape.halfWidth, shape.y - shape.halfHeight];
   draw('ring-plate', roundedRect(2 * shape.halfWidth, 2 * shape.halfHeight, 4), left, top);
   if (sign !== '') draw('ring-sign', sign, left + SIGN_X_PX, shape.y);
-  const [from, to] = [
-    onScreen(frame, left, top),
-    onScreen(frame, shape.x + shape.halfWidth, shape.y + shape.halfHeight),
-  ];
-  frame.obstacles.push({ left: from.x, top: from.y, right: to.x, bottom: to.y });
+  const [right, bottom] = [shape.x + shape.halfWidth, shape.y + shape.halfHeight];
+  frame.obstacles.push(extentOnScreen(frame, { left, top, right, bottom }));
   const textShape = { ...shape, x: shape.x + signPx / 2, halfWidth: block.widthPx / 2, halfHeight: block.heightPx / 2 };
   return boxesOf({ block, shape: textShape, alignment: 'middle' });
 }
@@ -68,8 +65,7 @@ function avoidOtherStrips(frame: Frame, event: number, { all }: Obstacles): void
   const x = laneX(frame.lanes, frame.scene.columns.node[event]!);
   for (const { left, top, right, bottom, isOfStrip, coverable } of frame.obstacles) {
     if (isOfStrip !== true || coverable !== true || (left <= x && x <= right)) continue;
-    const [from, to] = [onScreen(frame, left, top), onScreen(frame, right, bottom)];
-    all.add(shapeOfExtent({ left: from.x, top: from.y, right: to.x, bottom: to.y }), COST.lane);
+    all.add(shapeOfExtent(extentOnScreen(frame, { left, top, right, bottom })), COST.lane);
   }
 }
 

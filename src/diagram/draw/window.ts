@@ -33,7 +33,7 @@ import { drawDurations, drawInstants } from './durations';
 import { drawMeasuredPeriod, drawRings } from './verdicts';
 import { emphasised, isFogged, knownRows, removeUnknown, withMuting } from '../frame/emphasis';
 import { drawVectorClocks } from '../tracks/figures';
-import { onScreen, rightwardBounds } from '../frame/frame';
+import { extentOnScreen, onScreen, rightwardBounds } from '../frame/frame';
 import type { ClockDisplay } from '../content/readings';
 import type { Frame, Label, PrintOptions, Surfaces } from '../frame/frame';
 import { drawGutter } from '../frame/gutter';
@@ -331,11 +331,7 @@ function* markExtents(frame: Frame): Generator<MarkExtent> {
     const wide = halfPx ?? half;
     yield { left: x - wide, right: x + wide, top: y - half, bottom: y + half, badge };
   }
-  for (const { left, right, top, bottom, hasText } of frame.obstacles) {
-    if (hasText !== true) continue;
-    const [from, to] = [onScreen(frame, left, top), onScreen(frame, right, bottom)];
-    yield { left: from.x, right: to.x, top: from.y, bottom: to.y, badge: true };
-  }
+  for (const area of frame.obstacles) if (area.hasText === true) yield { ...extentOnScreen(frame, area), badge: true };
 }
 
 /** Requests the details of the window's events, in separate ranges where many hidden events lie in between. */

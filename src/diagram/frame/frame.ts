@@ -194,6 +194,11 @@ export function onScreen(
   return rightward ? { x: y, y: x } : { x, y };
 }
 
+/** Like `onScreen`, for a rectangle. Both conversions are their own inverse. */
+export function extentOnScreen({ rightward }: Pick<Frame, 'rightward'>, { left, right, top, bottom }: Extent): Extent {
+  return rightward ? { left: top, right: bottom, top: left, bottom: right } : { left, right, top, bottom };
+}
+
 /** Requests a label centred on a glyph, such as a badge number, with priority over all other labels. */
 export function requestFixedLabel(frame: Frame, label: Label, x: number, y: number, widthPx: number): void {
   const at = onScreen(frame, x, y);

@@ -6,18 +6,15 @@ import { isBefore } from '../../trace/clocks/vector';
 import { truncatedLine } from '../../base/text';
 import { grouped } from '../../base/count';
 
+const MAX_ENTRIES = 12;
+
 /** Formats the non-zero entries of a vector clock, the node's own first: `alice 2, bob 1`. */
-export function formatVectorClock(
-  reading: VectorReading,
-  own: number,
-  nameOf: (node: number) => string,
-  maxEntries = 12,
-): string {
+export function formatVectorClock(reading: VectorReading, own: number, nameOf: (node: number) => string): string {
   const entries = [...reading].sort(([a], [b]) => Number(b === own) - Number(a === own) || a - b);
   const parts = entries
-    .slice(0, maxEntries)
+    .slice(0, MAX_ENTRIES)
     .map(([node, count]) => `${truncatedLine(nameOf(node), 24)} ${grouped(count)}`);
-  if (entries.length > maxEntries) parts.push(`and ${grouped(entries.length - maxEntries)} more`);
+  if (entries.length > MAX_ENTRIES) parts.push(`and ${grouped(entries.length - MAX_ENTRIES)} more`);
   return parts.join(', ');
 }
 

@@ -3,7 +3,7 @@
  * on those of the step before.
  */
 import { nodesIn } from '../content/text-frame';
-import { onScreen } from '../frame/frame';
+import { extentOnScreen, onScreen } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { ENVELOPE_SIZE } from '../frame/glyphs';
 import { outlineOf } from '../labels/draw-labels';
@@ -111,8 +111,7 @@ function collide(a: Shape, b: Shape): boolean {
 function obstaclesAround(frame: Frame, texts: readonly LabelBox[]): ShapeIndex {
   const index = createShapeIndex(frame.rightward);
   const add = (left: number, top: number, right: number, bottom: number, cost: number): void => {
-    const [from, to] = [onScreen(frame, left, top), onScreen(frame, right, bottom)];
-    index.add(shapeOfExtent({ left: from.x, top: from.y, right: to.x, bottom: to.y }), cost);
+    index.add(shapeOfExtent(extentOnScreen(frame, { left, top, right, bottom })), cost);
   };
   for (const box of texts) {
     const outline = outlineOf(box);

@@ -1,6 +1,6 @@
 /** Collects what labels must avoid in a frame: arrows, marks, reserved areas and lanes, in screen coordinates. */
 import { nodesIn } from '../content/text-frame';
-import { onScreen } from '../frame/frame';
+import { extentOnScreen, onScreen } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { laneX } from '../layout/lanes';
 import type { Extent } from '../layout/occupied';
@@ -41,8 +41,7 @@ export interface Obstacles {
 export function obstaclesOf(frame: Frame): Obstacles {
   const { base, lanes, rightward } = frame;
   const [all, arrows] = [createShapeIndex(rightward), createShapeIndex(rightward)];
-  const transposed = ({ left, right, top, bottom }: Extent): Extent =>
-    rightward ? { left: top, right: bottom, top: left, bottom: right } : { left, right, top, bottom };
+  const transposed = (extent: Extent): Extent => extentOnScreen(frame, extent);
   const [top, bottom] = [frame.top - base, frame.bottom - base];
 
   for (const stroke of frame.strokes) {

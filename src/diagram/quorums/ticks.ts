@@ -65,13 +65,9 @@ export function hasTick({ ticks }: Pick<Frame, 'ticks'>, x: number, y: number): 
 }
 
 function isShown(frame: Frame, event: number, row: QuorumRow): boolean {
-  if (frame.emphasis(event) === 'fog' || (row.isObserved === true && isViewOfNode(frame))) return false;
+  if (frame.emphasis(event) === 'fog' || (row.isObserved === true && isNodeView(frame.scene.seenBy))) return false;
   if (row.state !== 'open') return true;
   return frame.axis.spacing === 'even' && !isSuperseded(frame, event);
-}
-
-function isViewOfNode({ scene: { seenBy } }: Frame): boolean {
-  return isNodeView(seenBy);
 }
 
 function drawRow(frame: Frame, event: number, row: QuorumRow): void {
@@ -142,7 +138,13 @@ function drawOverlap(frame: Frame, event: number, row: QuorumRow, bottom: number
   const { axis, scene } = frame;
   const { overlap } = row;
   const comparison = overlapText(scene, event, row);
-  if (overlap === undefined || comparison === '' || isViewOfNode(frame) || isHidden(axis.rows, overlap.event)) return;
+  if (
+    overlap === undefined ||
+    comparison === '' ||
+    isNodeView(frame.scene.seenBy) ||
+    isHidden(axis.rows, overlap.event)
+  )
+    return;
   if (overlap.shared.length === 0)
     return requestLabel(frame, event, 'disjoint', comparison, scene.columns.node[event]!, bottom);
   const shared = nodesOf(frame, overlap.shared).filter((each) => isLaneIn(frame, each));

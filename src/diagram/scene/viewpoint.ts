@@ -1,4 +1,4 @@
-/** The three states of a scene: the whole run, a hidden future, or the view of one node. */
+/** Limits a scene to its past, or to the view of one node. A scene without a viewpoint shows the whole run. */
 
 export interface Viewpoint {
   /**
@@ -15,18 +15,12 @@ export interface Viewpoint {
   last(node: number): number;
 }
 
-type SceneState = 'whole-run' | Viewpoint['kind'];
-
-function sceneStateOf(viewpoint: Viewpoint | undefined): SceneState {
-  return viewpoint?.kind ?? 'whole-run';
-}
-
 export function isFutureHidden(viewpoint: Viewpoint | undefined): viewpoint is Viewpoint & { kind: 'hidden-future' } {
-  return sceneStateOf(viewpoint) === 'hidden-future';
+  return viewpoint?.kind === 'hidden-future';
 }
 
 export function isNodeView(viewpoint: Viewpoint | undefined): viewpoint is Viewpoint & { kind: 'node-view' } {
-  return sceneStateOf(viewpoint) === 'node-view';
+  return viewpoint?.kind === 'node-view';
 }
 
 export function hiddenFutureAfter(last: number): Viewpoint {

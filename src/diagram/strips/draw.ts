@@ -2,7 +2,7 @@
 import { hatching } from '../frame/glyphs';
 import { fogFrom, mutedClass } from '../frame/emphasis';
 import { roundedRect } from '../figures/pen';
-import { onScreen } from '../frame/frame';
+import { extentOnScreen, onScreen } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { FRACTION, PART, keyOf } from '../frame/keys';
 import type { PlacedLabels } from '../labels/draw-labels';
@@ -88,14 +88,13 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
     const { content } = text;
     const { event, typeset, acrossPx, alongPx } = content;
     const extent = extentOfText(frame, text);
-    const [from, to] = [onScreen(frame, extent.left, extent.top), onScreen(frame, extent.right, extent.bottom)];
-    const bounds = { left: from.x, right: to.x, top: from.y, bottom: to.y };
+    const bounds = extentOnScreen(frame, extent);
     if (labelled.some((label) => overlap(label, bounds))) continue;
     frame.laneTexts.add(text);
     // A card is above the strips and below its marks.
     if ('at' in content)
       layers.lines.path(nextKey(event), content.className, roundedRect(acrossPx, alongPx), extent.left, extent.top);
-    const [x, middle] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+    const [x, middle] = [(bounds.left + bounds.right) / 2, (bounds.top + bounds.bottom) / 2];
     for (const piece of typeset.pieces) {
       const at = [x + piece.x, middle - typeset.heightPx / 2 + piece.y] as const;
       if ('text' in piece) {
@@ -122,8 +121,8 @@ export function drawStripTexts(frame: Frame, texts: readonly Placed[], labels: P
         tint || fill ? undefined : 'gap',
       );
     }
-    const padPx = Math.max(0, (to.y - from.y) / 2 - 6);
-    const box = { x, y: middle + 4, anchor: 'middle', widthPx: to.x - from.x, padPx } as const;
+    const padPx = Math.max(0, (bounds.bottom - bounds.top) / 2 - 6);
+    const box = { x, y: middle + 4, anchor: 'middle', widthPx: bounds.right - bounds.left, padPx } as const;
     if (frame.printed === undefined) frame.labelBounds.push({ ...bounds, box });
   }
 }

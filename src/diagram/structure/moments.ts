@@ -97,7 +97,7 @@ export function mainEventOf({ kind }: Columns, events: readonly number[], prefer
   const firstPreferred = events.find((event) => preferred.includes(event));
   if (firstPreferred !== undefined) return firstPreferred;
   const rank = (event: number): number =>
-    // The role change or the timeout is the news, rather than the messages around it.
+    // A role change or a timeout has priority over the messages around it.
     isSendOrDelivery(kind[event]!) ? 0 : IMPORTANCE[EVENT_KINDS[kind[event]!]!];
   return events.reduce((best, event) => (rank(event) > rank(best) ? event : best));
 }

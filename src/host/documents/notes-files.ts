@@ -24,15 +24,15 @@ export interface NotesFile extends ParsedNotesFile, Owner {
 /** The index replaces an entry when its file changes. */
 const parsedFiles = new WeakMap<IndexedFile, ParsedNotesFile>();
 
-/**
- * Resolves to the files that a run shows, in the order of their paths. A `quick` lookup reads only the files that are
- * named after the run, so it omits those that the user has renamed.
- */
-export function notesFilesOf(uri: Uri, mode?: 'quick'): Promise<NotesFile[]> {
-  return notesFilesOfAll([uri], mode);
+/** Resolves to the files that a run shows, in the order of their paths. */
+export function notesFilesOf(uri: Uri): Promise<NotesFile[]> {
+  return notesFilesOfAll([uri]);
 }
 
-/** Resolves to the files of equal runs. A note that several of them have is in the `notes` of only one file. */
+/**
+ * Resolves to the files of equal runs. A note that several of them have is in the `notes` of only one file. A `quick`
+ * lookup reads only the files that are named after a run, so it omits those that the user has renamed.
+ */
 export async function notesFilesOfAll(uris: readonly Uri[], mode?: 'quick'): Promise<NotesFile[]> {
   const lists = await mapConcurrently(uris, async (uri) => {
     const run = await notesIndex().respelled(uri);

@@ -1,4 +1,4 @@
-/** The chapters of the workspace's runs, by the rule of player/run-chapter.ts. */
+/** The chapters of the workspace's runs, by the rule of player/workspace/run-chapter.ts. */
 import { workspace } from 'vscode';
 import type { Gallery } from '../../notes/course/gallery';
 import { chapterOfRun } from '../../player/workspace/run-chapter';

@@ -11,7 +11,7 @@ export type LinkTarget =
   | { readonly kind: 'page'; readonly page: string; readonly anchor: string }
   /**
    * `path` is relative to the project root, such as `media/scenarios/ch8/reply-lost.scenario.yaml`. `place` is the raw
-   * location fragment (see own/location.ts), or ''.
+   * location fragment (see user/location.ts), or ''.
    */
   | { readonly kind: 'scenario'; readonly path: string; readonly place: string }
   | { readonly kind: 'log'; readonly path: string; readonly place: string }

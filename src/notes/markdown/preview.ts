@@ -68,7 +68,7 @@ function addFirstDiagram(tokens: Token[], createToken: CreateToken): void {
   tokens.splice(at + 2, 0, Object.assign(createToken('fence', 'code', 0), { info: 'faultline', content, block: true }));
 }
 
-/** Adds a fragment to each link to a puzzle, so that the extension handles the link (own/location-name.ts). */
+/** Adds a fragment to each link to a puzzle, so that the extension handles the link (user/location-name.ts). */
 function markPuzzleLinks(tokens: readonly Token[]): void {
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
     const href = token.type === 'link_open' ? String(token.attrGet('href')) : '';

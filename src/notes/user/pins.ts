@@ -33,10 +33,7 @@ export function pinNotes(
   return { notes, warnings };
 }
 
-/**
- * Pins one note. `event` is -1 if the note is on the whole run or a lane, or if its
- * rule matches nothing.
- */
+/** Pins one note. `event` is -1 if the note is on the whole run or a lane, or if its rule matches nothing. */
 export function pinNote(note: NoteToPin, trace: Trace): PinnedNote {
   const { at, until, lane, see, text, author, date } = note;
   const event = at === undefined ? -1 : find(trace, at);

@@ -12,7 +12,7 @@ import { bundledFallbackOf } from '../../scenario/parse/base-path';
 import { parseDestination } from '../../trace/find/go-to';
 import type { Trace } from '../../trace/trace';
 import type { AddedDiagram } from '../illustration/added-diagrams';
-import { createSlideQuoter } from '../illustration/passage-note';
+import { createSlideQuoter, runPathOf } from '../illustration/passage-note';
 import type { SlideQuoter } from '../illustration/passage-note';
 import { blocksHtml, inlineHtml, leavesHtml } from '../html/blocks-html';
 import type { Targets } from '../html/blocks-html';
@@ -131,7 +131,7 @@ async function addSection(document: Document, section: Section, sectionTitle: st
   const addRun: typeof attemptRun = async (reference, ...texts) => {
     const [failure] = await list.failuresOf(() => attemptRun(reference, ...texts), 'keep');
     if (failure === undefined) return;
-    const own = [...unasked].filter(({ path }) => path === writtenPathOf(reference));
+    const own = [...unasked].filter(({ path }) => path === runPathOf(reference));
     for (const prediction of own) unasked.delete(prediction);
     replaceDiagramWithText(document, reference, own, failure);
   };
@@ -165,13 +165,6 @@ async function addSection(document: Document, section: Section, sectionTitle: st
 
 function documentNote(html: Html, role?: Note['role']): Note[] {
   return html === '' ? [] : [{ event: -1, html, ...(role && { role }) }];
-}
-
-function writtenPathOf(reference: RunReference): string | undefined {
-  if (reference.kind === 'link') return reference.path;
-  if (reference.kind === 'picture') return reference.scenario;
-  const scenario = reference.kind === 'block' ? parseBlock(reference.text).block?.scenario : undefined;
-  return scenario !== undefined && 'path' in scenario ? scenario.path : undefined;
 }
 
 /** Reports a broken reference, and adds its source, caption and predictions to the last page, its placeholder. */

@@ -268,7 +268,7 @@ export function verdictWords({ verdict, spans }: RepeatedOperation): string {
   return VERDICTS[verdict].words(timesText(spans.length));
 }
 
-/** Adds a verdict with a sentence for each repeated operation. They are a warning unless all of them may be idempotent. */
+/** Adds a verdict with a sentence for each repeated operation. It is a warning unless all may be idempotent. */
 function withOperations(phrase: FindingPhrase, operations: readonly RepeatedOperation[]): FindingPhrase {
   if (operations.length === 0) return phrase;
   const sentences = operations.slice(0, MAX_OPERATIONS).map((operation) => operationText(operation, operations));

@@ -23,7 +23,7 @@ export function resultBarOf(run: ObservedRun, baseline: Baseline, judgement: Jud
   return { kind, headline, text: headline, ...(violation && { violation: violation.event }) };
 }
 
-/** Of the violations that explain the colour, one that the original lacks is the news. */
+/** Selects a violation that explains the colour. One that the original run lacks has priority. */
 function mainViolation({ grade, violations }: Judgement, { violated }: Baseline): JudgedViolation | undefined {
   if (grade === 'invalid' || grade === 'inconclusive' || grade === 'protected') return undefined;
   const causes = violations.filter(({ severity }) => severity === (grade === 'violation' ? 'failure' : 'price'));

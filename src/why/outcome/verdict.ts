@@ -48,10 +48,10 @@ function recoveryText({ faultEnd }: JudgedViolation): string | undefined {
 
 function responsesText(outcome: ObservedOutcome, main: JudgedViolation | undefined): string | undefined {
   if (isInHeadline(outcome, main)) return undefined;
-  const news = harmText(outcome) ?? differenceText(outcome) ?? outcome.instead;
+  const difference = harmText(outcome) ?? differenceText(outcome) ?? outcome.instead;
   // An unchanged failure implies unchanged responses.
   const isImplied = main !== undefined && outcome.safety.kind === 'still' && outcome.nodes?.kind === 'same-responses';
-  return news ?? (isImplied ? undefined : effectWithFailure(outcome));
+  return difference ?? (isImplied ? undefined : effectWithFailure(outcome));
 }
 
 function isInHeadline(

@@ -56,7 +56,7 @@ export function effectLines(outcome: ObservedOutcome): string[] {
   return sentencesOf([effectText(outcome), later && safetyText(later)]);
 }
 
-/** The news comes first: a change of the violations, or else the difference for the clients. */
+/** The first clause states a change of the violations, or else the difference for the clients. */
 function clausesOf(outcome: ObservedOutcome): Clauses {
   const { safety } = outcome;
   const verdict = safetyText(safety);

@@ -152,7 +152,7 @@ export function createTimelineView({ store, find, laneActions, timeline: source 
     const previous = followed;
     followed = { step, selection };
     if (previous === undefined || (previous.selection === selection && (selection || previous.step === step))) return;
-    // A step keeps the zoom, so that the picture holds still.
+    // A step keeps the zoom, so that the bars do not move.
     const stepUs = store.recordingSteps?.us;
     const range = stepUs === undefined ? currentRange(timeline) : { start: stepUs, end: stepUs };
     const mayZoom = isCrowded && selection !== undefined && stepUs === undefined;

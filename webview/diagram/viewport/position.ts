@@ -239,7 +239,7 @@ export function createViewportPosition({
     // The result of an ending can be far above its last step.
     const result = isAtEnding(store) ? shownSentence(run) : undefined;
     const resultY = result === undefined ? Infinity : yOf(axis, result.event);
-    // Its cause is above it, so it goes to the lower part of the view.
+    // The result goes to the lower part of the view, because its cause is above it.
     if (resultY - target < height * FOLLOW_START) target = resultY - height * FOLLOW_END;
     target = Math.max(0, Math.min(target, camera.totalPx - height));
     if (Math.abs(target - camera.along) >= 1) {

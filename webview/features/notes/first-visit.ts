@@ -9,6 +9,7 @@ import { currentStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { focusDiagram } from '../../ui/focus-diagram';
+import { isLoadingQuestion } from '../../store/steps/visit';
 
 export interface FirstVisit {
   /** Starts a visit of the current run, or else of the next one that arrives. A saved, unanswered visit continues. */
@@ -56,7 +57,7 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     const { run } = store;
     if (subject !== undefined && run !== subject) {
       // A question that is still loading applies to the new run. Otherwise the user has changed the run.
-      if (isLoading(subject)) isWanted = true;
+      if (isLoadingQuestion(subject)) isWanted = true;
       else end();
       subject = undefined;
     }
@@ -68,11 +69,11 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
       // The host can locate the question only in a finished run, so everything is hidden until then.
       store.setVisit({ limit: 0, end });
     }
-    if (!isLoading(run) || isRequested || !run.complete) return;
+    if (!isLoadingQuestion(run) || isRequested || !run.complete) return;
     isRequested = true;
     if (run.question !== undefined) return begin(run, run.question);
     transport.request('prediction', { run: run.number }).then(
-      (response) => subject === run && isLoading(run) && begin(run, response),
+      (response) => subject === run && isLoadingQuestion(run) && begin(run, response),
       () => {
         // The run was replaced. The next one sends a new request.
       },
@@ -84,9 +85,9 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     run.question = prediction;
     const isResumed = store.view.visitChoice !== undefined;
     const chosen = store.view.visitRevision === prediction.revision ? savedChoice() : NO_CHOICE;
-    run.answer = prediction.choices[chosen] && { prediction, chosen };
+    run.answer = prediction.choices[chosen] === undefined ? undefined : chosen;
     store.setView({
-      visitChoice: run.answer?.chosen ?? NO_CHOICE,
+      visitChoice: run.answer ?? NO_CHOICE,
       visitRevision: prediction.revision,
       // A node's perspective also hides events, and the two effects would be indistinguishable.
       seeAs: '',
@@ -118,7 +119,7 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     const resumes = run === completed && view.seeAs === '' && (view.sideTab ?? 'chapter') === 'chapter';
     move();
     if (!resumes || run?.question === undefined) return;
-    store.setView({ visitChoice: run.answer?.chosen });
+    store.setView({ visitChoice: run.answer });
     store.setVisit({ prediction: run.question, limit: undefined, end });
   }
 
@@ -127,7 +128,7 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     const prediction = run && currentStop(store, run).asked?.question;
     const choice = prediction?.choices[chosen];
     if (run === undefined || prediction === undefined || choice === undefined || run.answer !== undefined) return;
-    run.answer = { prediction, chosen };
+    run.answer = chosen;
     transport.send({ type: 'predicted', how: choice.right === true ? 'right' : 'wrong' });
     store.setView({ stop: questionKey(), visitChoice: run.visit && chosen });
     passQuestion();
@@ -150,8 +151,4 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     store.setVisit(undefined);
     store.setView({ visitChoice: undefined });
   }
-}
-
-function isLoading({ visit }: Run): boolean {
-  return visit !== undefined && visit.prediction === undefined;
 }

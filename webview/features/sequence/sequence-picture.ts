@@ -26,8 +26,7 @@ export interface LineBox {
 /** Moves the lane heads into one group on top, which is translated on scroll to make them sticky. */
 export function preparePicture(svg: SVGSVGElement): void {
   const { y, width } = svg.viewBox.baseVal;
-  const heads = document.createElementNS(SVG_NS, 'g');
-  heads.setAttribute('class', 'heads');
+  const heads = element('g', { class: 'heads' });
   heads.append(stripe(svg, y - 1, y + HEADS_PX), ...svg.querySelectorAll('.actor-top'));
   svg.append(heads);
   heads.before(element('g', { class: 'underlay' }), ...svg.querySelectorAll('.messages, .notes'));
@@ -97,14 +96,10 @@ function stripe(svg: SVGSVGElement, top: number, bottom: number): SVGElement {
 }
 
 /** Returns the mark of a reader's note: right of its line, or left of it at the edge of the picture. */
-export function noteBadge(svg: SVGSVGElement, { left, right, top, bottom }: LineBox): SVGPathElement {
+export function noteBadge(svg: SVGSVGElement, { left, right, top, bottom }: LineBox): SVGElement {
   const { x, width } = svg.viewBox.baseVal;
   const badgeX = right + 2 * BADGE_OFFSET_PX <= x + width ? right + BADGE_OFFSET_PX : left - BADGE_OFFSET_PX;
-  const badge = document.createElementNS(SVG_NS, 'path');
-  badge.setAttribute('class', 'badge');
-  badge.setAttribute('d', BADGE);
-  badge.setAttribute('transform', `translate(${badgeX} ${(top + bottom) / 2})`);
-  return badge;
+  return element('path', { class: 'badge', d: BADGE, transform: `translate(${badgeX} ${(top + bottom) / 2})` });
 }
 
 /** Measures messages and notes in source order, which is from top to bottom. Mermaid groups them by kind. */

@@ -17,7 +17,7 @@ export function footer(
   nextTitle: string | undefined,
 ): TemplateResult | typeof nothing {
   if (store.view.draft !== undefined) return nothing;
-  return html`<nav class="next lesson-footer" aria-label="Next">
+  return html`<nav class="next" aria-label="Next">
     ${addNoteButton()}
     <button class="previous" title="Back (Shift+Enter)" aria-keyshortcuts="Shift+Enter"
       aria-disabled=${stopBeside(store, run, -1) === undefined} @click=${moves.back}>${icon('chevron-left')}<span>Back</span></button>

@@ -37,6 +37,7 @@ import { footer } from './footer';
 import { createLessonColumn } from './lesson-column';
 import { createTabPanel, tabBar } from './tab-bar';
 import { createControls } from '../../features/controls/controls';
+import { isLoadingQuestion } from '../../store/steps/visit';
 
 export interface SideArea extends Part {
   readonly element: HTMLElement;
@@ -159,8 +160,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
   }
 
   function drawColumn(run: Run): void {
-    const awaitsQuestion = run.visit !== undefined && run.visit.prediction === undefined;
-    if (awaitsQuestion) return void render(nothing, element);
+    if (isLoadingQuestion(run)) return void render(nothing, element);
     render(html`${column.template(run)}${footer(store, run, moves, next.title)}`, element);
     // The controls load after the answer, so that they neither delay the opening nor appear late at the ending.
     if (run.visit?.limit === undefined) controls.render();

@@ -10,7 +10,6 @@ export interface States {
   readonly nodes: readonly NodeState[];
   /** The states at the preceding step; undefined at the first. */
   readonly previous: readonly NodeState[] | undefined;
-  readonly byName: ReadonlyMap<string, NodeState>;
   onChange(listener: () => void): void;
 }
 
@@ -29,7 +28,6 @@ export function createStates(
   let previewTimer: ReturnType<typeof setTimeout> | undefined;
   let nodes: readonly NodeState[] = [];
   let previous: readonly NodeState[] | undefined;
-  let byName: ReadonlyMap<string, NodeState> = new Map();
   store.on('run', update);
   store.on('step', update);
 
@@ -39,9 +37,6 @@ export function createStates(
     },
     get previous() {
       return previous;
-    },
-    get byName() {
-      return byName;
     },
     onChange: (listener) => listeners.push(listener),
   };
@@ -96,7 +91,6 @@ export function createStates(
   function publish(currentStates: readonly NodeState[], previousStates: readonly NodeState[] | undefined): void {
     nodes = currentStates;
     previous = previousStates;
-    byName = new Map(currentStates.map((node) => [node.id, node]));
     for (const listener of listeners) listener();
   }
 }

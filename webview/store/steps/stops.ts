@@ -30,6 +30,7 @@ import { hasColumn, isLesson } from './lesson';
 import { eventOfMoment } from './step';
 import { notesOfStep } from './step-notes';
 import { isFirstStep, isLastStep, stepPosition } from './step-position';
+import { isLoadingQuestion } from './visit';
 
 export type EditorStop = Stop<PinnedNote, PosedPrediction>;
 
@@ -145,8 +146,7 @@ function scriptOf(store: Store, run: Run): Script<PinnedNote, PosedPrediction> {
   // `about` can state the outcome.
   const hasAbout = hasColumn(run) && about !== undefined && run.seenBy === undefined;
   const { row, rows = Infinity } = stepPosition(store);
-  const isLoadingQuestion = run.visit !== undefined && run.visit.prediction === undefined;
-  const result = isLoadingQuestion ? undefined : shownSentence(run);
+  const result = isLoadingQuestion(run) ? undefined : shownSentence(run);
   return {
     // A filter can hide the first and the last steps.
     first: isFirstStep(store) ? row - 1 : 0,
@@ -155,7 +155,7 @@ function scriptOf(store: Store, run: Run): Script<PinnedNote, PosedPrediction> {
     // An introduction can describe the original setup.
     hasIntroduction: (isLesson(run) || hasAbout) && isWhatIf !== true,
     hasEnding: isLesson(run) && !isNodeView(run.seenBy),
-    notes: isLoadingQuestion ? [] : scriptNotes(store, run),
+    notes: isLoadingQuestion(run) ? [] : scriptNotes(store, run),
     questions: scriptQuestions(store, run),
     resultStep: result && stepOf(store, result.event),
     result,
@@ -186,7 +186,7 @@ function scriptQuestions(store: Store, run: Run): ScriptQuestion<PosedPrediction
       step: stepOf(store, eventOfQuestion(store, question)),
       decidingStep: question.isAfterResult ? undefined : stepOf(store, question.deciding),
       isOpen: visit?.limit !== undefined,
-      choice: answer?.chosen ?? NO_CHOICE,
+      choice: answer ?? NO_CHOICE,
       highlight: question.highlight,
     },
   ];

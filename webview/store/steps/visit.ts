@@ -1,6 +1,10 @@
 /** The part of a run that the question of a first visit hides. */
 import { questionKey } from '../../../src/trace/stops';
-import type { Store } from '../store';
+import type { Run, Store } from '../store';
+
+export function isLoadingQuestion({ visit }: Run): boolean {
+  return visit !== undefined && visit.prediction === undefined;
+}
 
 /** Returns the last event that can be shown. A prediction keeps its picture after the answer. */
 export function lastShownEvent({ run, view }: Pick<Store, 'run' | 'view'>): number {
