@@ -161,10 +161,10 @@ describe('the pages on scenarios', () => {
   });
 });
 
-test('docs/traces.md documents every event kind', () => {
-  const text = textOf('docs/traces.md');
+test('docs/reference-formats.md documents every event kind', () => {
+  const text = textOf('docs/reference-formats.md');
   expect(
     EVENT_KINDS.filter((kind) => !text.includes(`\`${kind}\``)),
-    'Describe these kinds of event in docs/traces.md, in backticks',
+    'Describe these kinds of event in docs/reference-formats.md, in backticks',
   ).toEqual([]);
 });

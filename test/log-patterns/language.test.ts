@@ -54,6 +54,6 @@ it('documents every key of the schema', () => {
   type Schema = { properties: { [key: string]: { items: Schema } } };
   const { properties } = schemaOf(patternFile, []) as Schema;
   const keys = [...Object.keys(properties), ...Object.keys(properties['rules']!.items.properties)];
-  const docs = readFileSync(join(root, 'docs', 'log-patterns.md'), 'utf8');
+  const docs = readFileSync(join(root, 'docs', 'reference-logs.md'), 'utf8');
   expect(keys.filter((key) => key !== 'rules' && !docs.includes(`\`${key}`))).toEqual([]);
 });
