@@ -101,7 +101,7 @@ export const SIGNS: readonly StorySign[] = [
     ],
   },
   {
-    name: 'outcome',
+    name: 'result',
     classes: /^decisive/,
     description: '✕ for a failure, ✓ for a remedy',
     shapes: [
