@@ -17,7 +17,7 @@ export interface SearchDriver {
   /** Yields to the event loop for at least `ms`. */
   sleep(ms: number): Promise<void>;
   isStopped(): boolean;
-  /** A paused search keeps its state, and its threads start no further task. */
+  /** A paused search keeps its state, and its threads are idle. */
   isPaused?(): boolean;
   onProgress(progress: Progress): void;
   /** Memory limit for stored schedules. Beyond it, the search continues at random. */
@@ -38,6 +38,8 @@ const SLICE_MS = 8;
 /** Time spent on the current thread first. Short searches finish before workers could have started. */
 const SINGLE_THREAD_MS = 700;
 const POLL_INTERVAL_MS = 100;
+/** A task of user code can take many seconds, so a search that can pause runs it in slices. */
+const SLICE_SCHEDULES = 10;
 
 export async function search(
   scenario: Scenario,
@@ -58,7 +60,18 @@ export async function search(
     if (driver.isStopped()) return resultOf(job, bounds);
   }
   const plan = job.releasePlan();
-  const { done, stop, setPaused } = searchInThreads(plan, startThreads(), scenario, goals, bounds);
+  const isSliced = isIsolated && driver.isPaused !== undefined;
+  const sliceSchedules = isSliced ? SLICE_SCHEDULES : Infinity;
+  const { done, stop, setPaused, schedules } = searchInThreads(
+    plan,
+    startThreads(),
+    scenario,
+    goals,
+    bounds,
+    sliceSchedules,
+  );
+  const progress = (): Progress =>
+    isSliced && !plan.isDone ? { ...plan.progress, schedules: schedules() } : plan.progress;
   // The error of a thread during a pause is thrown after that pause.
   done.catch(() => {});
   while (!plan.isDone && !driver.isStopped()) {
@@ -66,10 +79,10 @@ export async function search(
     setPaused(isPaused);
     // A pause can last for days, and each race would stay in memory until `done` settles.
     await (isPaused ? driver.sleep(POLL_INTERVAL_MS) : Promise.race([done, driver.sleep(POLL_INTERVAL_MS)]));
-    driver.onProgress(plan.progress);
+    driver.onProgress(progress());
   }
   stop();
-  return resultOf(plan, bounds);
+  return resultOf({ found: plan.found, progress: progress() }, bounds);
 }
 
 /** A search is complete once its exhaustive part is. The random part has no end that would prove anything. */

@@ -41,15 +41,16 @@ export function unfinishedText(progress: Progress): string {
   return `Unfinished: stopped after ${countText(progress.schedules, 'schedule')}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
 }
 
-/** `Tried all single faults, about 2 % of the pairs and 500 random schedules`. */
-function coverageText({ pass, faults, share, complete, randomSchedules }: Progress): string {
-  const percent = share < 0.01 ? 'less than 1 %' : `about ${Math.min(99, Math.round(100 * share))} %`;
+/**
+ * `Tried all single faults, some of the pairs of faults and 500 random schedules`.
+ * A total grows during the search, so it has no percentage.
+ */
+function coverageText({ pass, faults, complete, randomSchedules }: Progress): string {
   const sets = faults === 2 ? 'pairs of faults' : `sets of ${faults} faults`;
-  // The number of single faults grows during the search, so they have no percentage.
   const singles = pass === 2 ? `a sample of ${SAMPLED_FAULTS} (pass 1 of 2)` : 'some of the single faults';
   const parts = [
     ...(complete === 0 ? [] : [complete === 1 ? 'all single faults' : `all schedules with up to ${complete} faults`]),
-    ...(faults > complete ? [faults === 1 ? singles : `${percent} of the ${sets}`] : []),
+    ...(faults > complete ? [faults === 1 ? singles : `some of the ${sets}`] : []),
     ...(randomSchedules === 0 ? [] : [countText(randomSchedules, 'random schedule')]),
   ];
   return `Tried ${listText(parts, Infinity)}`;

@@ -152,8 +152,8 @@ export function startSession(
   }
 
   function focusedEvent(run: LiveRun): number | undefined {
-    const { failing, replay } = liveVerdict;
-    if (run.code?.error !== undefined || run === replay) return run.trace.length - 1;
+    const { failing } = liveVerdict;
+    if (run.code?.error !== undefined) return run.trace.length - 1;
     return run === failing?.run ? failing.event : undefined;
   }
 
@@ -205,7 +205,7 @@ export function startSession(
       case 'saveFailingRun': {
         const run = puzzle === undefined ? feed.pinned : liveVerdict.failing?.run;
         if (run?.code?.scenarioText === undefined) return;
-        return saveFailingRun(host, view, run.code.scenarioText, focusedEvent(run) ?? run.trace.length - 1);
+        return saveFailingRun(host, view, run.code.scenarioText, focusedEvent(run) ?? view.step?.event ?? 0);
       }
       case 'widenSearch':
         return liveVerdict.edit && widenSearch(uri, open.files, liveVerdict.edit);

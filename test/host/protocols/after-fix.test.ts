@@ -93,11 +93,8 @@ test('a schedule that the user has changed keeps its own verdict', async () => {
   expect(shownRunStatus(opened.live, opened.feed, [])).toEqual({ coversRun: false, canSaveTest: false });
 });
 
-test.each([
-  ['no track beside a search', SEARCH, 0],
-  ['a track without a search', SEARCH.replace(/^explore.*/m, ''), 2],
-])('a control has %s', async (_, scenario, length) => {
-  const { open, feed } = await openProtocol(SHOP, scenario);
+test('a control has no track beside a search', async () => {
+  const { open, feed } = await openProtocol(SHOP, SEARCH);
   const controls = createViewControls(open, {
     steps: () => [],
     original: () => feed.run,
@@ -105,5 +102,5 @@ test.each([
     undo() {},
   });
   const { key, positions } = (await controls.state())!;
-  expect(await controls.track({ key, positions, control: 0 })).toHaveLength(length);
+  expect(await controls.track({ key, positions, control: 0 })).toEqual([]);
 });

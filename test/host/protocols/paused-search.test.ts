@@ -1,6 +1,10 @@
 // @module-tag slow
 /** The background search pauses at its time limit and while it is hidden, and then continues where it was. */
 import { expect, test } from 'vitest';
+import { boundsOf } from '../../../src/explore/faults/choices';
+import { startExploring } from '../../../src/explore/explore';
+import { goalsOf } from '../../../src/explore/goal';
+import { searchInThreads } from '../../../src/explore/threads';
 import type { SearchDriver } from '../../../src/explore/search';
 import { searchCheck } from '../../../src/host/protocols/search-check';
 import { yieldToEventLoop } from '../../../src/host/slices';
@@ -87,4 +91,18 @@ test('is unfinished if it is stopped during a pause', async () => {
   live.stop();
   await settled();
   expect(live.verdict).toMatchObject({ state: 'stopped', text: expect.stringMatching(/^Unfinished/) });
+});
+
+test('counts each schedule once if its tasks run in slices', async () => {
+  const files = await loadFiles({ [SCENARIO]: EXAMPLE.scenario, [CODE]: EXAMPLE.code });
+  const scenario = parseScenario(EXAMPLE.scenario, [], files).scenario!;
+  const [{ goals }, bounds] = [goalsOf(scenario), boundsOf(scenario)];
+  const countsWith = async (sliceSchedules: number) => {
+    const plan = startExploring(scenario, goals, bounds).releasePlan();
+    const { done, schedules } = searchInThreads(plan, [fakeWorker()], scenario, goals, bounds, sliceSchedules);
+    await done;
+    return { merged: plan.progress.schedules, reported: schedules() };
+  };
+  const { merged } = await countsWith(Infinity);
+  expect(await countsWith(3)).toEqual({ merged, reported: merged });
 });
