@@ -29,3 +29,17 @@ export function searchDriver(io: Io, seconds: number, workers = threadsFor(avail
         : undefined,
   };
 }
+
+/** Prints the result of the first pass as soon as it is known, even into a pipe. A short search prints only its verdict. */
+export function withFirstPassReport(driver: SearchDriver, io: Io): SearchDriver {
+  const earliestMs = driver.nowMs() + PROGRESS_INTERVAL_MS;
+  let isReported = false;
+  return {
+    ...driver,
+    onProgress(progress) {
+      if (isReported || progress.pass !== 2 || driver.nowMs() < earliestMs) return driver.onProgress(progress);
+      isReported = true;
+      printDiagnostic(io, searchProgressText(progress));
+    },
+  };
+}

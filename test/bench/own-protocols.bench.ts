@@ -127,12 +127,12 @@ function searchFigures(name: string, own: () => Scenario, bundled: () => Scenari
   ];
 }
 
-/** Two workers poll every second, and a timeout of 30 s extends the runs to 200 s. */
-function queueFigure(): Figure {
-  const scenario = flowOf('jobs', true);
+/** The failure needs a long delay and a late start, while a sweeper polls. */
+function pollerFigure(): Figure {
+  const scenario = flowOf('seats', false);
   let schedules = 0;
   const ms = cpuMs(() => (schedules = searchSingleFaults(scenario).progress.schedules));
-  return { name: 'search of a correct job queue', value: Math.round(ms), unit: 'ms', note: `${schedules} schedules` };
+  return { name: 'first failure beside a poller', value: Math.round(ms), unit: 'ms', note: `${schedules} schedules` };
 }
 
 export function bench(): Promise<Figure[]> {
@@ -143,7 +143,7 @@ export function bench(): Promise<Figure[]> {
     verdictFigure('edit to verdict, correct photos', 'photos', 'solution'),
     verdictFigure('first failure of a naive transfer', 'transfer', 'starter'),
     ...STARTERS.map(({ id }) => starterFigure(id)),
-    queueFigure(),
+    pollerFigure(),
     ...searchFigures(
       'a register',
       () => scenarioAt('samples/own/register'),

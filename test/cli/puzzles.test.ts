@@ -80,7 +80,7 @@ export const always = { 'few-starts': (world) => world.one(Server).starts < 3 };
     'faultline: 1\ntitle: Twice\nmodel: ./twice.ts\nuntil: 1s\nexplore: { faults: 2, only: [crash] }\n',
   );
   const found = await faultline('explore', 'twice.scenario.yaml');
-  expect(found.err).toBe('Found a failure: few-starts is broken by 2 faults. Shrinking it…\n');
+  expect(found.err).toContain('Found a failure: few-starts is broken by 2 faults. Shrinking it…\n');
   expect(found.out).toContain('--as-test');
   expect((await faultline('test', 'twice-few-starts.scenario.yaml')).status).toBe(0);
   await faultline('explore', 'twice.scenario.yaml', '--as-test', '--out', 'regression.scenario.yaml');

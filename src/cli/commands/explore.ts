@@ -26,7 +26,7 @@ import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } from '../read-scenarios';
 import type { NamedScenario } from '../read-scenarios';
-import { searchDriver } from '../search-driver';
+import { searchDriver, withFirstPassReport } from '../search-driver';
 import { scenarioOutError } from '../out-file';
 import { checkNotInput } from '../write-files';
 
@@ -174,7 +174,7 @@ async function exploreFaults(
   const driver = searchDriver(io, seconds, workers);
   const bounds = boundsOf(scenario, limits);
   const searched = { scenario, text: fileText };
-  const { ending, found, progress } = await search(scenario, goals, bounds, driver);
+  const { ending, found, progress } = await search(scenario, goals, bounds, withFirstPassReport(driver, io));
   const { schedules, randomSchedules, complete } = progress;
   const json = args.has('json');
   const report = {
@@ -218,7 +218,9 @@ async function exploreFaults(
     written: written ?? null,
   };
   if (!json) await io.out(formatLines([message, ...writtenLines(written, isBugInOwnCode, args)]));
-  const { rules, summary, details } = await searchOtherRules(searched, goals, found, driver);
+  // Progress such as “No failure” would contradict the failure above it.
+  const silent = { ...driver, onProgress: () => {} };
+  const { rules, summary, details } = await searchOtherRules(searched, goals, found, silent);
   if (json) await io.out(`${JSON.stringify({ ...report, found: failure, rules }, null, 1)}\n`);
   else if (summary.length > 0) await io.out(formatLines(['', ...summary, ...details]));
   return statusAfterWrite(io, output, found.defect === undefined ? EXIT.notHeld : EXIT.defect);
