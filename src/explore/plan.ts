@@ -1,6 +1,6 @@
 /**
  * Interleaves the tasks of the exhaustive search (levels.ts) and of the deep search (deep/), and merges their results.
- * For user code, a first pass (first-pass/) precedes both. It shares only the survey with them, so it cannot hide a failure.
+ * For user code, a first pass (first-pass/) precedes both. It removes none of their schedules, so it hides no failure.
  *
  * Results are merged in task order, and each merge creates the task that is a fixed distance ahead. So a task depends
  * only on earlier results, and any number of workers finds the same counterexample.
@@ -235,8 +235,7 @@ class TaskMix {
 
   /** A verdict on all single faults covers only the runs of the exhaustive search. */
   get extendedUs(): number | undefined {
-    const { extendedUs, complete } = this.levels;
-    const sampledUs = this.firstPass?.extendedUs ?? 0;
+    const { extendedUs, sampledUs, complete } = this.levels;
     return complete === 0 && sampledUs > (extendedUs ?? 0) ? sampledUs : extendedUs;
   }
 
@@ -257,6 +256,7 @@ class TaskMix {
     this.merged++;
     if (this.pass === 1) {
       this.firstPass!.merge(result);
+      this.levels.sampledUs = this.firstPass!.extendedUs ?? 0;
       if (this.firstPass!.isDone) this.merged = 1;
       return;
     }

@@ -47,6 +47,8 @@ export class Levels {
   isFull = false;
   /** The length of the longest run, if the search has extended the scenario's. */
   extendedUs: number | undefined;
+  /** The length of the longest run of the first pass. */
+  sampledUs = 0;
   private readonly startOrders = new Set<string>();
   /** The seeds whose groups follow all others of the first level, when the length of the run is known. */
   private readonly waitingSeeds: number[];
@@ -121,7 +123,7 @@ export class Levels {
     if (idleStates.length > 0) this.idleStates = [...this.idleStates, ...idleStates].slice(-MAX_IDLE_STATES);
     for (const repeat of repeats) addTo(this.waitingRepeats, group.variation, repeat);
     this.merged++;
-    if (this.merged === this.groups.length * this.parts.length) this.addSeedGroups();
+    if (this.merged === this.groups.length * this.parts.length) this.addLastGroups();
     this.isFull = this.fingerprints.size + this.startOrders.size > this.maxStoredSchedules;
     if (this.share === 1) this.startNextLevel();
   }
@@ -130,12 +132,22 @@ export class Levels {
     this.groups.push({ variation, after: 0, newFeatures: 0, ...(repeats && { repeats }) });
   }
 
-  /** The repeats precede the selected seeds, because a repeat can still extend the run. */
-  private addSeedGroups(): void {
+  private addLastGroups(): void {
+    // The first pass has found a timeout that this pass has missed. A smaller difference is only another estimate.
+    if (this.sampledUs > 2 * (this.extendedUs ?? 0)) return this.extendRun(this.sampledUs);
+    // The repeats precede the selected seeds, because a repeat can still extend the run.
     if (this.waitingRepeats.size === 0)
       for (const seed of this.waitingSeeds.splice(0)) this.addGroup({ seed, untilUs: this.extendedUs });
     for (const [variation, repeats] of this.waitingRepeats) this.addGroup(variation, repeats);
     this.waitingRepeats.clear();
+  }
+
+  private extendRun(neededUs: number): void {
+    this.extendedUs = neededUs;
+    this.startOrders.clear();
+    const started = Math.ceil(this.issued / this.parts.length);
+    this.groups = this.groups.filter((each, i) => i < started || !this.isReplacedByLongerRun(each));
+    this.addGroup({ untilUs: neededUs });
   }
 
   /** A longer run replaces the earlier extensions. In the first pass, it also replaces the start orders of the short run. */
@@ -147,11 +159,7 @@ export class Levels {
   private addVariations({ starts, neededUs = 0 }: TaskResult, group: Group): void {
     const { seed } = group.variation;
     if (neededUs > (this.extendedUs ?? 0)) {
-      this.extendedUs = neededUs;
-      this.startOrders.clear();
-      const started = Math.ceil(this.issued / this.parts.length);
-      this.groups = this.groups.filter((each, i) => i < started || !this.isReplacedByLongerRun(each));
-      this.addGroup({ untilUs: neededUs });
+      this.extendRun(neededUs);
       if (seed !== undefined) this.addGroup({ seed, untilUs: neededUs });
     }
     // The longest run finds the start orders of the shorter runs again.

@@ -4,6 +4,7 @@
  */
 import { addTo } from '../../base/collections';
 import type { Scenario } from '../../scenario/scenario';
+import { DEFAULT_UNTIL_US } from '../../scenario/schema/limits';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { FollowUps } from '../exhaustive/follow-ups';
@@ -63,6 +64,8 @@ export function* sampleGroup(
   const base = trials.prefix([]);
   const faults = sampledFaults(trace, faultCandidates(trace, 0, untilUs, bounds));
   const isOwnTiming = !isVaried(task.variation);
+  // The probes of a long run are expensive, and a run that only a poller's interval has extended is still short.
+  const measuresTimeouts = isOwnTiming || (task.variation.timesUs === undefined && untilUs < DEFAULT_UNTIL_US);
   let failure = isOwnTiming ? yield* immediateRestarts(faults.flat(), trials, bounds, task) : undefined;
   for (const variants of partOf(faults, task)) failure ??= yield* sampleFault(variants);
   return failure;
@@ -83,7 +86,7 @@ export function* sampleGroup(
     const permanent = base.run([fault], fault.kind === 'power-cut' ? 0 : trace.t[after]!, endsOnly);
     yield;
     if (trialFailed(permanent)) return permanent;
-    const failed = endsOnly === true ? undefined : yield* examine(permanent);
+    const failed = endsOnly === true ? undefined : yield* examine(permanent, 'permanent');
     if (failed !== undefined) return failed;
     onOpenEnded(permanent.trace);
     const prefix = base.branch([withoutDelivery(fault, untilUs)]);
@@ -91,9 +94,8 @@ export function* sampleGroup(
     return yield* sampleEnds(variants, (variant, earliest) => prefix.run([variant], earliest.endUs!));
   }
 
-  /** Timeouts are measured only with the scenario's own timing, because the probes of a long run are expensive. */
-  function* examine(trial: TrialResult): Trying {
-    return isOwnTiming ? yield* followUps.examine(trial, '') : undefined;
+  function* examine(trial: TrialResult, origin: string): Trying {
+    return measuresTimeouts ? yield* followUps.examine(trial, origin) : undefined;
   }
 
   function* sampleEnds(variants: readonly FaultCandidate[], tryEnd: TryEnd): Trying {
@@ -107,7 +109,7 @@ export function* sampleGroup(
         const trial = tryEnd(end.fault, short);
         yield;
         if (trialFailed(trial)) return (yield* firstFailure(range.slice(0, range.indexOf(end)))) ?? trial;
-        const failed = yield* examine(trial);
+        const failed = yield* examine(trial, end === variants[0] ? 'short' : `long ${end.after}`);
         if (failed !== undefined) return failed;
         passed.set(end, trial);
       }
