@@ -13,10 +13,14 @@ export interface ColumnContent {
   texts(): readonly unknown[];
   /** True while the controls have changed the run, so that they must not move. */
   readonly isWhatIf: boolean;
+  /** Whether the steps quote the reader's study notes, also if this stop does not. */
+  readonly hasPassage?: boolean;
 }
 
 /** The heading and the first lines of a chapter note: in lines, and as a share of the column. */
 const MIN_NOTE = { lines: 6.5, share: 0.31 };
+/** The height of a folded passage with its source. */
+const PASSAGE_LINES = 5.5;
 /** With less room, only the title of a figure would be visible, so the figure follows by scrolling. */
 const MIN_FIGURE_PX = 64;
 const FIGURE_PADDING_PX = 8;
@@ -65,8 +69,9 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const textPx = Math.min(measured.textPx, MAX_TEXT_SHARE * heightPx);
     const linePx = parseFloat(getComputedStyle(column).lineHeight);
     const notePx = Math.max(MIN_NOTE.lines * linePx, MIN_NOTE.share * heightPx);
+    const passagePx = content!.hasPassage === true ? PASSAGE_LINES * linePx : 0;
     const figurePx = part('.column-figure').offsetHeight;
-    const roomPx = Math.min(figurePx, heightPx - textPx - notePx);
+    const roomPx = Math.min(figurePx, heightPx - textPx - passagePx - notePx);
     const figureTop = roomPx < Math.min(figurePx, MIN_FIGURE_PX) ? heightPx : heightPx - roomPx;
     const overlapPx = figurePx === 0 ? 0 : part('.column-sheet').offsetHeight - figureTop;
     setLength('--text-height', textPx);

@@ -2,7 +2,7 @@
 /** Writing a note at the ending of a lesson, and inserting the lesson into the study notes. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { PinnedNote } from '../../../src/rpc/messages';
-import { showHosted } from '../bundled-run';
+import { showBundled, showHosted } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 import { withExperiments } from '../hosted-experiments';
@@ -17,7 +17,7 @@ afterAll(() => stage?.close());
 
 const button = (name: string) => view.page.getByRole('button', { name, exact: true });
 
-async function openEnding(width: number, notes: readonly PinnedNote[] = []): Promise<void> {
+async function openEnding(width: number, notes: readonly PinnedNote[] = [], title = 'Idempotency key'): Promise<void> {
   view = await stage.open({
     scene: 'none',
     first: true,
@@ -27,7 +27,7 @@ async function openEnding(width: number, notes: readonly PinnedNote[] = []): Pro
     height: 595,
   });
   const run = await withExperiments('reply-lost');
-  await showHosted(view, { ...run, notes: [...run.notes, ...notes], next: { title: 'Idempotency key' } }, false);
+  await showHosted(view, { ...run, notes: [...run.notes, ...notes], next: { title } }, false);
   await view.press('End');
   await view.page.locator('.try').waitFor();
 }
@@ -68,14 +68,45 @@ test('the ending offers the insertion, and a private note is marked', async () =
   await view.page.getByText('Anna (private)').first().waitFor();
 });
 
-test('the ending shows the whole name of the next lesson', async () => {
-  await openEnding(924);
-  const label = view.page.getByText('Next: Idempotency key');
+test.each([
+  [924, 'synchronous_commit=local'],
+  [462, 'Unbounded delay with a long timeout'],
+])('at %i px, the ending shows the whole name of the next lesson', async (width, title) => {
+  await openEnding(width, [], title);
+  const label = view.page.getByText(`Next: ${title}`);
   const overflowPx = () =>
     label.evaluate((each) => Math.max(each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight));
   // A font's descent can exceed the line by a pixel.
   await expect.poll(overflowPx).toBeLessThanOrEqual(1);
+  const [text, outline] = [await label.boundingBox(), await button(`Next: ${title}`).boundingBox()];
+  expect(text!.height).toBeLessThanOrEqual(outline!.height);
+  await expect.poll(() => label.evaluate(isUncovered)).toBe(true);
+  await view.screenshot(`next-name-${width}`);
 });
+
+test.each(['reply-lost', 'fan-out-tail-hedged'])(
+  'the figure of %s covers neither a passage nor the chapter note',
+  async (id) => {
+    view = await stage.open({ scene: 'none', first: true, query: '&story', theme: 'light', width: 924, height: 595 });
+    const { page } = view;
+    await showBundled(view, id);
+    await view.press('Home');
+    await button('Next').click();
+    await page.locator('[data-screen=step] .column-figure svg').first().waitFor();
+    const blocks = [{ kind: 'paragraph', inline: [{ kind: 'text', text: 'The reply is lost. '.repeat(20) }] }] as const;
+    const passages = [
+      { file: 'notes.md', path: 'notes.md', document: 'file:///notes.md', line: 3, heading: '', blocks },
+    ];
+    await page.evaluate((quoted) => window.fakeHost.send({ type: 'passages', quoted }), { passages, total: 1 });
+    await expect.poll(() => page.locator('fl-study-passages').evaluate(isUncovered)).toBe(true);
+    const topOf = async (selector: string): Promise<number> => (await page.locator(selector).first().boundingBox())!.y;
+    const threeLinesPx = 60;
+    await expect
+      .poll(async () => (await topOf('.column-figure')) - (await topOf('fl-chapter-page p')))
+      .toBeGreaterThan(threeLinesPx);
+    await view.screenshot(`passage-${id}`);
+  },
+);
 
 test('a note opens at its own stop, if its step has several', async () => {
   const { event } = (await withExperiments('reply-lost')).notes[0]!;

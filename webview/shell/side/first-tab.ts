@@ -38,6 +38,7 @@ export interface FirstTab {
   spanTab(run: Run): TemplateResult;
   showPage(see: string): void;
   setPassages(quoted: QuotedPassages): void;
+  readonly hasPassage: boolean;
   /** The chapter sections that discuss the run. */
   readonly related: readonly SectionAbout[];
   readonly setTimeComparison: ExplanationView['setComparison'];
@@ -90,11 +91,18 @@ export function createFirstTab(
       quoted = received;
       onChange();
     },
+    get hasPassage() {
+      return hasPassage();
+    },
     get related() {
       return chapter.related;
     },
     setTimeComparison: explanationView.setComparison,
   };
+
+  function hasPassage(): boolean {
+    return quoted !== undefined && quoted.total > 0;
+  }
 
   function chapterNote(run: Run, tallFigures: HTMLElement | undefined): Template {
     // A whole section would push the figures out of view.
@@ -137,7 +145,7 @@ export function createFirstTab(
   /** A passage can reveal the outcome, so a node's perspective hides it. */
   function passages({ seenBy }: Run): Template {
     const isHidden = isNodeView(seenBy);
-    if (quoted === undefined || quoted.total === 0 || isHidden || chapter.isLinked) return nothing;
+    if (!hasPassage() || isHidden || chapter.isLinked) return nothing;
     return html`<fl-study-passages .quoted=${quoted}></fl-study-passages>`;
   }
 
@@ -158,8 +166,7 @@ export function createFirstTab(
   function references(info: Run['info']): Template {
     if (!hasReferences(info)) return nothing;
     const lines = referenceLines(info);
-    const hasPassage = quoted !== undefined && quoted.total > 0;
-    return hasPassage ? html`<details><summary class="quiet">References</summary>${lines}</details>` : lines;
+    return hasPassage() ? html`<details><summary class="quiet">References</summary>${lines}</details>` : lines;
   }
 
   function referenceLines({ bookFigure, sameOutcome }: Run['info']): TemplateResult {

@@ -73,9 +73,11 @@ export function createLessonColumn(
           run.details.get(0) === undefined,
           hasOpenFold(store, sideTabs),
           sideTabs.isNarrow,
+          firstTab.hasPassage,
         ],
         texts: () => measuredTexts(run),
         isWhatIf: run.info.isWhatIf === true,
+        hasPassage: firstTab.hasPassage,
       });
     },
   };
@@ -115,7 +117,9 @@ export function createLessonColumn(
         return { text, rest: annotatedStep === store.step ? ownNotes : nothing };
       case 'step': {
         const links = isLesson(run) ? nothing : html`${references}<div class="offers">${next.puzzleLink()}</div>`;
-        return { text: [text, ownNotes], note: chapterNote, rest: [passages, links] };
+        // The passage is first, because its height is the same at each step. Below the diagram, only one of the two fits.
+        const [above, below] = sideTabs.isNarrow ? [nothing, passages] : [passages, nothing];
+        return { text: [text, ownNotes], note: [above, chapterNote], rest: [below, links] };
       }
       case 'ending':
         return {
