@@ -161,7 +161,8 @@ function withSubject(source: CaptionSource, clauses: readonly Clause[], isNoted:
   if (clause.hasSubject) return { ...clause, startsWithName: false, isNoted };
   const { node } = source.columns;
   const names = clauses.toSorted((a, b) => node[a.event]! - node[b.event]!).map(({ event }) => source.nodeName(event));
-  const text = template`${listTemplate(names.map(nodeText))} ${names.length > 1 ? inPlural(clause.text) : clause.text}`;
+  const isPlural = names.length > 1 || isGroup(source, names[0]!);
+  const text = template`${listTemplate(names.map(nodeText))} ${isPlural ? inPlural(clause.text) : clause.text}`;
   return {
     ...clause,
     text,
@@ -169,6 +170,11 @@ function withSubject(source: CaptionSource, clauses: readonly Clause[], isNoted:
     isNoted,
     action: { names, skeleton: skeletonOf(clause.text) },
   };
+}
+
+/** Whether one node of a scenario represents many clients. In a recording, `users` is the name of a service. */
+function isGroup({ header }: CaptionSource, name: string): boolean {
+  return header.model !== undefined && /^(?:users|clients|readers|writers|visitors)$/.test(name);
 }
 
 /** Returns the main clause of one node's events. A second clause joins it if the sentence stays short. */

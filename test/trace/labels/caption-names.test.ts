@@ -6,6 +6,7 @@ import { runScenario } from '../../../src/scenario/run/run';
 import type { Scenario } from '../../../src/scenario/scenario';
 import { captionSourceOf, eventCaption, stepCaption } from '../../../src/trace/labels/caption';
 import { nodeText } from '../../../src/trace/labels/wording';
+import { find } from '../../../src/trace/match';
 import { KIND } from '../../../src/trace/trace';
 import type { EventDetails, Trace } from '../../../src/trace/trace';
 import { stepsOf } from '../../../src/why/steps';
@@ -23,12 +24,13 @@ function awkwardNames({ model, nodes, workload, params }: WorldSpec): Map<string
   const values = workload.flatMap(({ args }) =>
     typeof args['value'] === 'string' && /^[a-z]{3,}$/.test(args['value']) ? args['value'] : [],
   );
-  // A name with an article reads differently, one in a parameter belongs to a script, and a rule may select one.
+  // A plural or a name with an article reads differently. One in a parameter belongs to a script, and a rule may select one.
   const ids = nodes
     .map(({ id }) => id)
     .filter(
       (id) =>
         nodeText(id) === id &&
+        id !== 'users' &&
         !JSON.stringify(params).includes(id) &&
         !JSON.stringify(model.show ?? {})?.includes(`.${id}}`),
     );
@@ -82,6 +84,16 @@ test('renaming nodes and values changes nothing else in the captions', () => {
   });
   expect(differences, 'Word a caption from a template. Never search or edit its finished text').toEqual([]);
   expect(shareOf(compared, Boolean), 'Most scenarios must run the same with other names').toBeGreaterThan(0.6);
+});
+
+test('a node that represents many users takes a plural verb, but a recorded service does not', () => {
+  const scenario = parse(FILES.find(({ path }) => idOf(path) === 'canary-long')!);
+  const trace = run(scenario, scenario.world);
+  const events = [find(trace, { kind: 'deliver', node: 'users' })];
+  const source = captionSourceOf(trace);
+  const { model: _model, ...recorded } = source.header;
+  expect(stepCaption(source, events)).toMatch(/^users receive /);
+  expect(stepCaption({ ...source, header: recorded }, events)).toMatch(/^users receives /);
 });
 
 test('a violation quotes a value as it was written', () => {
