@@ -129,7 +129,6 @@ export const model: Model = {
         title: 'Response times',
         sends: 'PartDone',
         value: 'tookUs',
-        say: '{part}',
         operations: true,
         unit: 'us',
         lane: false,
