@@ -305,3 +305,12 @@ test('a wrong value that is never written does not read like a fix', async () =>
   const event = find(original.run.trace, { kind: 'send', type: 'Enqueue' });
   expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toContain('no longer publishes anything');
 });
+
+test.each([
+  ['canary-short', 'window', 15, 'neutral'],
+  ['chat-lamport-clocks', 'clock', 'vector', 'neutral'],
+  ['reply-lost', 'idempotencyKey', true, 'remedy'],
+])('the ring of %s with %s = %s has the colour of its bar', async (id, name, value, kind) => {
+  const { run, bar } = (await tryWhatIf(await openBundled(id), { do: 'set-param', name, value }))!;
+  expect([sentenceOf(run.trace)?.kind, bar!.kind]).toEqual([kind, kind]);
+});

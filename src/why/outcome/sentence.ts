@@ -35,6 +35,8 @@ export function withVerdictRing(trace: Trace, { kind, text, violation }: ResultB
   const ownKind = own?.kind ?? 'failure';
   if (violation !== undefined)
     return ownKind === kind && event === violation ? trace : withSentence(trace, { event: violation, text, kind });
+  // A what-if can equal a bundled remedy that is only a mitigation, or one side of a trade-off.
+  if (own?.kind === 'remedy' && kind === 'neutral') return withSentence(trace, { ...own, kind });
   const isFalseAlarm = event !== undefined && ownKind === 'failure' && kind !== 'failure';
   return isFalseAlarm ? withRingNear(trace, undefined, { text, kind }) : trace;
 }

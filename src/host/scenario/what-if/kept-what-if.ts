@@ -17,7 +17,7 @@ import type { Scenario } from '../../../scenario/scenario';
 import { MAX_VERDICT_CHARS } from '../../../scenario/schema/limits';
 import type { ScenarioValue } from '../../../scenario/schema/scenario';
 import { quickHash } from '../../../trace/hash';
-import { recoveriesOf } from '../../../trace/lesson';
+import { recoveriesOf, sentenceOf } from '../../../trace/lesson';
 import type { Sentence } from '../../../trace/lesson';
 import type { Trace } from '../../../trace/trace';
 import { ruleOf } from '../../../why/outcome/protection';
@@ -132,12 +132,18 @@ async function verdictOf(
 ): Promise<Pick<ScenarioValue, 'verdict'>> {
   const found = await outcomeWithTrace(run, original, cancellation);
   if (found === undefined || run.trace.length === 0) return {};
-  const { event, text: fullText, kind, result } = keptSentence(found);
+  const { event, text: fullText, kind, result } = keptSentence(withBundledVerdict(found, run.trace));
   const text = truncateText(fullText, MAX_VERDICT_CHARS);
   const at = ruleFor(run.trace, event) as VerdictValue['at'];
   if (kind === 'failure') return { verdict: { text, at, remedy: false } };
   if (kind === 'neutral') return { verdict: { text, at, neutral: true } };
   return { verdict: result === undefined ? { text, at } : { text, at, result } };
+}
+
+/** A file with the run of a bundled remedy gets its title and its verdict, also if the what-if has a gray ring. */
+function withBundledVerdict(found: OutcomeWithTrace, trace: Trace): OutcomeWithTrace {
+  const bundled = sentenceOf(trace);
+  return bundled?.kind === 'remedy' && bundled.text === sentenceOf(found.trace)?.text ? { ...found, trace } : found;
 }
 
 /** A file shows the recovery from an unexpected violation instead of its verdict, so the verdict has the same words. */
