@@ -6,6 +6,7 @@ import { handoutOf } from '../../src/player/html/handout';
 import { markupHtml } from '../../src/player/html/html';
 import { stepOfClosingState } from '../../src/player/run/closing-state';
 import { embedRun } from '../../src/player/run/embed-run';
+import { fitRun } from '../../src/player/run/fit-run';
 import { openRun } from '../../src/player/run/open-run';
 import { stepsOf } from '../../src/why/steps';
 import { memoryEnvironment } from './environment';
@@ -18,6 +19,7 @@ test.each([
   ['own-write-vanishes', /leader hello follower-1 follower-2 $/],
   ['two-channels-race', /file final draft/],
   ['shard-hash-hot-key', /concert concert concert/],
+  ['fan-out-tail-hedged', /maps 10 ms alice: search 90 ms/],
 ])('the closing figures of %s show %s', async (name, state) => {
   const environment = memoryEnvironment();
   const { path } = environment.gallery.scenarios.find(({ id }) => id === name)!;
@@ -25,6 +27,15 @@ test.each([
   const open = openRun(embedRun(trace, stepsOf(trace, [])).run, 600);
   const svg = open.figures(stepOfClosingState(open), 400).draw(0);
   expect(svg.replace(/(?:<title>.*?<\/title>|<[^>]*>|\s)+/g, ' ')).toMatch(state);
+});
+
+test('a story whose ending barely fits still has enlarged steps', { tags: 'slow' }, async () => {
+  const files = ['media/scenarios/ch5/offline-last-write-wins.scenario.yaml'];
+  const { deck } = await buildDeck({ files }, memoryEnvironment());
+  // The stage in a window of 1366 × 680.
+  const { scale, heightPx } = fitRun(deck.pages[0]!.run!, { widthPx: 960, heightPx: 498 }, 1.6);
+  expect(scale).toBeGreaterThan(1.3);
+  expect(heightPx).toBeLessThan(498);
 });
 
 test('a handout has the introduction, the failure, its remedy and the ending', async () => {

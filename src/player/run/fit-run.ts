@@ -49,14 +49,16 @@ export function fitRun(run: Run, size: Size, scale: number): ScaledRun {
   const enlarged = fitAtScale(run, size, scale);
   const hasTooManyRows = enlarged.steps.length * MIN_ROW_PX > size.heightPx;
   if (hasTooManyRows || showsEnding(enlarged, size) || enlarged.scale < MIN_SCALE * SCALE_STEP) return enlarged;
+  const tried = [enlarged];
   for (let smaller = enlarged.scale; smaller > MIN_SCALE;) {
     smaller = Math.max(MIN_SCALE, smaller / SCALE_STEP);
     const wider = fitAtScale(run, size, smaller);
     if (showsEnding(wider, size)) return wider;
+    tried.push(wider);
   }
   const higher = { ...size, heightPx: size.heightPx + SENTENCE_LINE_PX * scale };
-  const widest = fitAtScale(run, higher, MIN_SCALE);
-  return showsEnding(widest, higher) ? widest : enlarged;
+  const largest = tried.find((each) => showsEnding(each, higher)) ?? fitAtScale(run, higher, MIN_SCALE);
+  return showsEnding(largest, higher) ? largest : enlarged;
 }
 
 function showsEnding({ heightPx }: ScaledRun, size: Size): boolean {
