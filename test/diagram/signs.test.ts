@@ -114,6 +114,14 @@ describe('a lesson', () => {
     expect(Math.min(...textOf(step, label).edges.map(([corner]) => distance(line!, corner)))).toBeLessThan(20);
   });
 
+  test.each(['transfer-crash', 'raft-lock-service'])('keeps the result of %s off the strips of other nodes', (id) => {
+    const ending = endingOf(storyOf(id));
+    const [plate] = shapesOf(ending, 'ring-plate');
+    const strips = shapesOf(ending, 'strip');
+    expect(strips.length).toBeGreaterThan(1);
+    expect(strips.filter(({ edges }) => plate!.edges.some((edge) => touches(edges, edge)))).toEqual([]);
+  });
+
   test('has gray envelopes only at the step of its result', () => {
     const story = storyOf('raft-election');
     const steps = stepsOf(story);

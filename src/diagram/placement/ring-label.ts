@@ -46,14 +46,15 @@ export function placeRingLabel(
   let limit = Infinity;
   for (const block of [full, ...narrowerWraps(full, ruler)])
     for (const distancePx of DISTANCES_PX) {
+      const hasLeader = distancePx > DISTANCES_PX[0]!;
       // A high plate fits between two strips only by touching them, so each further line costs more.
-      const baseCost = distancePx + block.breaks ** 2 * BREAK_COST;
+      const baseCost = distancePx + block.breaks ** 2 * BREAK_COST + (hasLeader ? LEADER_COST : 0);
       for (let k = 0; k < DIRECTIONS && baseCost < limit; k++) {
         const angle = (2 * Math.PI * k) / DIRECTIONS;
         const at = (px: number): Point => pointOutside(ring, angle, px);
         const [start, end] = [at(0), at(distancePx)];
-        const hasLeader = distancePx > DISTANCES_PX[0]!;
-        const leaderCost = hasLeader ? LEADER_COST + costOfLeader(at(RING_CORNER_PX), end, obstacles) : 0;
+        const leaderCost = hasLeader ? costOfLeader(at(RING_CORNER_PX), end, obstacles) : 0;
+        if (baseCost + leaderCost >= limit) continue;
         for (const shape of shapesAt(block.widthPx + signPx, block.heightPx, end, angle)) {
           const cost = baseCost + leaderCost + costOfText(shape, obstacles);
           if (cost >= limit) continue;
