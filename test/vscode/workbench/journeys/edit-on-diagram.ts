@@ -80,7 +80,10 @@ async function dragDelivery(workbench: Workbench, view: Frame): Promise<void> {
   await mouse.move(x, y + 80, { steps: 4 });
   await view.locator('.drag-sheet text', { hasText: /later$/ }).waitFor();
   await workbench.screenshot('change-drag');
+  const previousRun = await canvas.getAttribute('data-run');
   await mouse.up();
+  // The banner changes before the run does, while the result bar still has the previous verdict.
+  await expect.poll(() => canvas.getAttribute('data-run')).not.toBe(previousRun);
   await expect.poll(() => changeBanner(view)).toMatch(/; the first Charge from alice to the shop is delayed by \d+/);
   await expect.poll(() => changeBanner(view)).toMatch(/is charged|is inconclusive/);
 }
