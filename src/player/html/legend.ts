@@ -23,7 +23,7 @@ const TEXTS: { readonly [sign: string]: readonly [name: string, description: str
   partition: ['Network partition', 'It blocks the messages that would cross it.'],
   votes: ['Votes or responses', 'Each is granted, missing or refused.'],
   'clock or check': ['Clock or check', 'It shows a clock reading or a comparison.'],
-  outcome: ['Outcome', 'A ring marks the result. Its label has ✕ for a failure, and ✓ for a remedy.'],
+  result: ['Result', 'A ring marks the result. Its label has ✕ for a failure, and ✓ for a remedy.'],
   'in flight': ['Message in flight', 'It has been sent, but not yet delivered.'],
   highlight: ['Highlight', 'It marks what the text of the step is about.'],
   point: ['Linearization point', 'An operation takes effect here. The points are numbered in order.'],
