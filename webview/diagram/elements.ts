@@ -1,4 +1,5 @@
 /** Creates the DOM elements of the diagram: the lane heads, the scrolling viewport with its surface, and a hint. */
+import type { Ruler } from '../../src/diagram/frame/ruler';
 import type { LaneActions } from '../store/view/lane-actions';
 import { createHeads } from './heads/heads';
 import type { Heads } from './heads/heads';
@@ -23,9 +24,9 @@ const ARIA_LABEL = 'Space-time diagram';
 const ARIA_DESCRIPTION = 'Arrow keys step. The question mark key lists all keys.';
 
 /** `onFocus` scrolls the lane of a node into view. */
-export function createElements(lanes: LaneActions, onFocus: (node: number) => void): Elements {
+export function createElements(lanes: LaneActions, ruler: Ruler, onFocus: (node: number) => void): Elements {
   const element = div('diagram');
-  const heads = createHeads(lanes, onFocus);
+  const heads = createHeads(lanes, ruler, onFocus);
   const view = createViewElement(ARIA_LABEL);
   const canvas = div('canvas');
   const surface = createDiagramSurface();

@@ -230,3 +230,24 @@ test('shortens common prefixes of lane names, and keeps the current event visibl
   expect(await view.errors()).toEqual([]);
   await view.close();
 });
+
+test('an icon truncates no name in a wide font', async () => {
+  const nodes = ['alice', 'bob', 'warehouse', 'payments', 'sweeper'].map((id) => ({ id, role: 'service' }));
+  const build = createTraceBuilder({ title: 'Seats', nodes });
+  for (const [k, { id }] of nodes.slice(1).entries()) {
+    const sent = build.add(k * 2000, 0, KIND.send, -1, { msg: k, to: id, type: 'Job', body: {} } as EventDetail);
+    build.add(k * 2000 + 1000, k + 1, KIND.deliver, sent, { msg: k, from: 'alice', type: 'Job' } as EventDetail);
+  }
+  const view = await stage.open({ trace: build.trace, width: 500, height: 600 });
+  await view.page.evaluate(() => document.body.style.setProperty('--vscode-font-family', 'DejaVu Sans, Verdana'));
+  const truncated = (): Promise<unknown> =>
+    view.page
+      .locator('.head .name')
+      .evaluateAll((names) =>
+        names.filter((name) => name.scrollWidth > name.clientWidth).map((name) => name.textContent),
+      );
+  await view.nextFrames();
+  await view.screenshot('wide-names');
+  await expect.poll(truncated, { timeout: 10_000 }).toEqual([]);
+  await view.close();
+});

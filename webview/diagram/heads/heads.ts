@@ -9,6 +9,8 @@ import { STATUS_TEXT, headSubtitle, headTooltip } from '../../../src/diagram/con
 import { ICON_SPACE_PX, iconPlaceOf } from '../../../src/diagram/content/icon-place';
 import type { IconPlace } from '../../../src/diagram/content/icon-place';
 import { ICON_PATHS, ICON_PX } from '../../../src/diagram/content/icons';
+import { NAME_SCALE } from '../../../src/diagram/fit';
+import type { Ruler } from '../../../src/diagram/frame/ruler';
 import { fitsIn, textWidthPx } from '../../../src/diagram/layout/labels';
 import type { Lanes } from '../../../src/diagram/layout/lanes';
 import { laneStartX, laneX, lanesBetween } from '../../../src/diagram/layout/lanes';
@@ -64,7 +66,7 @@ const FOCUS_TIMEOUT_MS = 500;
 const STATUS_ICON = { up: '', paused: 'codicon codicon-debug-pause', crashed: 'codicon codicon-circle-slash' } as const;
 
 /** `onFocus` scrolls the lane of a node into view. */
-export function createHeads(actions: LaneActions, onFocus: (node: number) => void): Heads {
+export function createHeads(actions: LaneActions, ruler: Ruler, onFocus: (node: number) => void): Heads {
   const element = document.createElement('div');
   element.className = 'heads';
   const strip = document.createElement('div');
@@ -200,12 +202,14 @@ export function createHeads(actions: LaneActions, onFocus: (node: number) => voi
     const members = nodesAt(lanes, laneIndex);
     const equal = actions.equalTo(node.id);
     const tooltip = headTooltip(facts, members.length > 1 ? listText(equal) : node.id);
-    const key = `${laneX(lanes, lane)} ${lanes.lanePx} ${rightwardPx} ${run.number} ${members.join()} ${equal.length} ${iconPlace} ${tooltip}`;
+    const key = `${laneX(lanes, lane)} ${lanes.lanePx} ${rightwardPx} ${run.number} ${members.join()} ${equal.length} ${iconPlace} ${ruler.widthPx('m')} ${tooltip}`;
     if (head.renderedKey === key) return;
     head.renderedKey = key;
     const namePx = availablePx - (equal.length > 0 ? TOGGLE_PX : 0) - (iconPlace === 'beside' ? ICON_SPACE_PX : 0);
     const lines = laneNameLines(run.columns, lanes, laneIndex, fitsIn(namePx, TIGHT_NAME_PX));
-    const isTight = lines.length > 1 || textWidthPx(lines[0]!, NAME_PX) > namePx;
+    // The estimate is too small for a wide font.
+    const fullSizePx = Math.max(textWidthPx(lines[0]!, NAME_PX), ruler.widthPx(lines[0]!) * NAME_SCALE);
+    const isTight = lines.length > 1 || fullSizePx > namePx;
     const charPx = clock.isWrong ? CLOCK_CHAR_PX : ROLE_CHAR_PX;
     // The status has an element of its own.
     const shortRole = headSubtitle(
