@@ -10,7 +10,7 @@ import { FollowUps } from './exhaustive/follow-ups';
 import type { SeedSample } from './exhaustive/follow-ups';
 import { repeatWithSeeds } from './exhaustive/seed-repeats';
 import type { SeedRepeat } from './exhaustive/seed-repeats';
-import { sampledFaults, sampleGroup } from './first-pass/sampled-faults';
+import { measuresTimeouts, sampledFaults, sampleGroup } from './first-pass/sampled-faults';
 import { nextSampledStartUs, sampledStarts, sampleKey } from './first-pass/sampled-starts';
 import type { Goal } from './goal';
 import { createCoverageRecorder, searchGroup } from './exhaustive/group-search';
@@ -206,6 +206,8 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
   }
 
   function lengthResult(mayExtend: boolean, timersNeedUs = 0): typeof outcome {
+    // Without the probes, pending work reveals only the remainder of its timeout.
+    if (task.kind === 'group' && task.isSample && !measuresTimeouts(task.variation)) return {};
     if (trials.pending !== undefined) followUps.addPending(trials.pending);
     const neededUs = Math.max(timersNeedUs, followUps.neededUs);
     const extendsRun = mayExtend && bounds.extendsRun === true && neededUs > scenario.world.untilUs;

@@ -22,7 +22,9 @@ function outcomeOf({ trace, broken }: TrialResult): object {
 }
 
 function searchResult(scenario: Scenario, endsIdleRuns: true | undefined): object {
-  const job = startExploring(scenario, goalsOf(scenario).goals, { ...boundsOf(scenario), endsIdleRuns });
+  // A systematic search has no first pass, whose shortened runs may miss a failure.
+  const bounds = { ...boundsOf(scenario), endsIdleRuns, isSystematic: true as const };
+  const job = startExploring(scenario, goalsOf(scenario).goals, bounds);
   job.advance(Infinity);
   return { faults: job.found?.faults, schedules: job.progress.schedules };
 }

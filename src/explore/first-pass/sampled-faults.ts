@@ -19,6 +19,7 @@ import type { SearchFault } from '../faults/search-fault';
 import { trialFailed } from '../runs/try-run';
 import type { TrialResult, Trials } from '../runs/try-run';
 import { isVaried } from '../runs/variation';
+import type { Variation } from '../runs/variation';
 import { outcomeOf } from './outcome';
 
 /** The max number of lengths of one fault between its short and its long variant. */
@@ -50,6 +51,11 @@ function idlePolls({ kind, cause, length }: Trace): (event: number) => boolean {
   return (event) => timers[event] !== undefined && !effective.has(timers[event]);
 }
 
+/** The probes of a long run are expensive, but a run that only a poller's interval has extended is still short. */
+export function measuresTimeouts({ timesUs, untilUs = 0 }: Variation): boolean {
+  return timesUs === undefined && untilUs < DEFAULT_UNTIL_US;
+}
+
 /** Yields after each schedule. `onOpenEnded` receives the runs in which the fault never ends. */
 export function* sampleGroup(
   scenario: Scenario,
@@ -64,8 +70,6 @@ export function* sampleGroup(
   const base = trials.prefix([]);
   const faults = sampledFaults(trace, faultCandidates(trace, 0, untilUs, bounds));
   const isOwnTiming = !isVaried(task.variation);
-  // The probes of a long run are expensive, and a run that only a poller's interval has extended is still short.
-  const measuresTimeouts = isOwnTiming || (task.variation.timesUs === undefined && untilUs < DEFAULT_UNTIL_US);
   let failure = isOwnTiming ? yield* immediateRestarts(faults.flat(), trials, bounds, task) : undefined;
   for (const variants of partOf(faults, task)) failure ??= yield* sampleFault(variants);
   return failure;
@@ -95,7 +99,7 @@ export function* sampleGroup(
   }
 
   function* examine(trial: TrialResult, origin: string): Trying {
-    return measuresTimeouts ? yield* followUps.examine(trial, origin) : undefined;
+    return measuresTimeouts(task.variation) ? yield* followUps.examine(trial, origin) : undefined;
   }
 
   function* sampleEnds(variants: readonly FaultCandidate[], tryEnd: TryEnd): Trying {
