@@ -24,13 +24,12 @@ function awkwardNames({ model, nodes, workload, params }: WorldSpec): Map<string
   const values = workload.flatMap(({ args }) =>
     typeof args['value'] === 'string' && /^[a-z]{3,}$/.test(args['value']) ? args['value'] : [],
   );
-  // A plural or a name with an article reads differently. One in a parameter belongs to a script, and a rule may select one.
+  // A name with an article reads differently, one in a parameter belongs to a script, and a rule may select one.
   const ids = nodes
     .map(({ id }) => id)
     .filter(
       (id) =>
         nodeText(id) === id &&
-        id !== 'users' &&
         !JSON.stringify(params).includes(id) &&
         !JSON.stringify(model.show ?? {})?.includes(`.${id}}`),
     );
