@@ -223,6 +223,8 @@ export interface Scenario {
   readonly explore?: Exploration;
   /** For a counterexample: the search that found it, with the setup before shrinking. */
   readonly foundBy?: { readonly setup: Omit<WorldSpec, 'model'>; readonly explore: Exploration };
+  /** For each fault of a saved test that is skipped: the reason, such as `the code has no node "cache"`. */
+  readonly obsoleteFaults?: readonly string[];
   /** The axes along which the scenario is varied to produce a table of runs. */
   readonly vary?: Vary;
   /** The node whose perspective is compared, and the other scenarios, by file name without `.scenario.yaml`. */

@@ -5,13 +5,14 @@ import type { SourceScenario } from '../explore/counterexample/counterexample';
 import { goalsOf } from '../explore/goal';
 import { searchOtherRules } from '../explore/report/other-rules';
 import type { SearchFailure } from '../explore/plan';
-import { isSavedTest, searchedFile } from '../explore/counterexample/recorded-search';
+import { isSavedTest, obsoleteFaultText, searchedFile } from '../explore/counterexample/recorded-search';
 import { search, shrink } from '../explore/search';
 import type { SearchDriver } from '../explore/search';
 import type { ShrinkResult } from '../explore/counterexample/shrink';
 import { searchFailureText } from '../explore/report/summary';
 import { searchVerdict, verdictLines } from '../explore/report/verdict';
 import type { Scenario } from '../scenario/scenario';
+import type { Trace } from '../trace/trace';
 import type { TestCase } from './test-scenario';
 
 export const EXPLORE_TIMEOUT_SECONDS = 10;
@@ -40,15 +41,23 @@ export function awaitsSearch(scenario: Scenario, replayed: readonly TestCase[]):
   return isSavedTest(scenario) && replayed.every(({ outcome }) => outcome !== 'failed');
 }
 
-/** `fileText` gives a warning its line number, if `text` has overrides that the file lacks. */
+interface TestedScenario extends Omit<SourceScenario, 'withoutFaults'> {
+  /** This text gives a warning its line number, if `text` has overrides that the file lacks. */
+  readonly fileText?: string;
+  /** The own run of a saved test. */
+  readonly replay?: Trace | undefined;
+}
+
 export async function exploredCase(
-  tested: Omit<SourceScenario, 'withoutFaults'> & { readonly fileText?: string },
+  tested: TestedScenario,
   driver: SearchDriver,
   minimize = minimizeHere,
 ): Promise<TestCase & { readonly message: string }> {
   const isSaved = isSavedTest(tested.scenario);
   const text = isSaved ? 'the search in foundBy' : 'no failure is found';
-  const origin = searchedFile(tested);
+  const { replay, ...source } = tested;
+  const obsolete = replay && obsoleteFaultText(tested.scenario, replay);
+  const origin = searchedFile(source);
   const { scenario } = origin;
   const { goals, withoutFaults } = goalsOf(scenario);
   if (withoutFaults) return { text, outcome: 'skipped', message: 'The scenario already shows a failure.' };
@@ -59,7 +68,7 @@ export async function exploredCase(
   const searched = { scenario, text: tested.fileText ?? tested.text };
   if (found === undefined) {
     const verdict = searchVerdict(searched, goals, bounds, result);
-    const message = verdictLines(verdict).join('\n');
+    const message = [...(obsolete === undefined ? [] : [obsolete]), ...verdictLines(verdict)].join('\n');
     return verdict.state === 'stopped'
       ? { text, outcome: 'skipped', isUnfinished: true, message }
       : { text, outcome: 'passed', search: verdict.state, message };
@@ -70,7 +79,7 @@ export async function exploredCase(
     text,
     outcome: 'failed',
     message: [
-      ...(isSaved ? [REPLAY_PASSES] : []),
+      ...(isSaved ? [obsolete ?? REPLAY_PASSES] : []),
       searchFailureText(found, shrunk),
       ...others.summary,
       ...others.details,

@@ -73,3 +73,41 @@ describe('a saved test', { tags: 'slow' }, () => {
     expect(wrong).toMatchObject({ status: 2, out: expect.stringMatching(`:${text.split('\n').length}:.*bnak`) });
   });
 });
+
+describe('a saved test after a refactoring', { tags: 'slow' }, () => {
+  const DUPLICATES = PAYOUT_SCENARIO.replace('[crash], nodes: [worker]', '[duplicate]');
+  const RENAMED = PAYOUT_CODE.replaceAll('pay()', 'transfer()');
+
+  async function refactored(folder: string, code: string): Promise<{ name: string; text: string }> {
+    const name = `${folder}/saved.scenario.yaml`;
+    file(`${folder}/p.ts`, PAYOUT_CODE);
+    await faultline('explore', file(`${folder}/p.scenario.yaml`, DUPLICATES), '--as-test', '--out', name);
+    file(`${folder}/p.ts`, code);
+    return { name, text: readFileSync(pathOf(name), 'utf8') };
+  }
+
+  test.each([
+    ['method', RENAMED, '', 'the code has no message "pay"'],
+    ['node', PAYOUT_CODE.replaceAll('Bank', 'Ledger'), '', 'the code has no node "bank"'],
+    ['role', PAYOUT_CODE.replaceAll('Bank', 'Ledger'), 'nodes: { bank: [bank] }\n', 'the code has no node "bank"'],
+    ['call', RENAMED.replace('paid = 0;', 'paid = 0; pay() {}'), '', 'the run does not send that "pay" message'],
+  ])('says that its fault has lost its %s, and searches', async (folder, code, keys, reason) => {
+    const { name, text } = await refactored(folder, code);
+    file(name, text + keys);
+    const notice = `The saved fault no longer applies, because ${reason}[^]*`;
+    const broken = await faultline('test', name);
+    expect(broken).toMatchObject({ status: 1, out: expect.stringMatching(`${notice}once is broken by 1 fault`) });
+    const fixed = await faultline('test', name, '--set', 'uniqueKey=true');
+    expect(fixed).toMatchObject({ status: 0, out: expect.stringMatching(`^ok[^]*${notice}once holds in`) });
+  });
+
+  test.each([
+    ['without-search', /^foundBy:[^]*/m, ''],
+    ['expecting-violation', 'holds:', 'violated:'],
+    ['with-typo', 'nth:', 'nht:'],
+  ])('is an error in a file %s', async (folder, before, after) => {
+    const { name, text } = await refactored(folder, RENAMED);
+    const tested = await faultline('test', file(name, text.replace(before, after)));
+    expect(tested).toMatchObject({ status: 2, out: expect.stringContaining('unknown message type "pay"') });
+  });
+});

@@ -1,6 +1,7 @@
 /** `faultline test`: runs scenarios as tests, interactively or in continuous integration. */
 import { accessSync, constants, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
+import { runScenario } from '../../scenario/run/run';
 import { MAX_RUNS, MAX_SEED } from '../../scenario/schema/limits';
 import { EXPLORE_TIMEOUT_SECONDS, awaitsSearch, exploredCase, searchSecondsOf } from '../../test-runner/explored-case';
 import { junitOf } from '../../test-runner/junit';
@@ -100,7 +101,8 @@ async function testFile(name: string, runs: number, args: Args, io: Io): Promise
   if (isCounterexample ? awaitsSearch(scenario, cases) : args.has('explore') && scenario.explore !== undefined) {
     const draft = draftWithOverrides(source, collector);
     if (draft === undefined) return fail(errors.at(-1)!);
-    cases.push(await exploredCase({ ...draft, fileText: text }, searchDriver(io, searchSecondsOf(scenario))));
+    const replay = isCounterexample ? runScenario(scenario).trace : undefined;
+    cases.push(await exploredCase({ ...draft, fileText: text, replay }, searchDriver(io, searchSecondsOf(scenario))));
   }
   if (isCounterexample && cases.some(({ isUnfinished }) => isUnfinished))
     io.err(`${displayPath}: note: To finish this search, run \`faultline explore\` on the file with --seconds N.\n`);

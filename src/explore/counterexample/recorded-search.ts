@@ -9,8 +9,10 @@ import { parseScenario } from '../../scenario/parse/parse';
 import { entryLines, flowText, mergedRoot, rootText } from '../../scenario/parse/standalone';
 import { valueAt } from '../../scenario/parse/yaml-tree';
 import type { Tree } from '../../scenario/parse/yaml-tree';
+import { unmatchedFaults } from '../../scenario/run/unmatched';
 import type { Scenario } from '../../scenario/scenario';
 import { MAX_EXPLORED_FAULTS } from '../../scenario/schema/explore';
+import type { Trace } from '../../trace/trace';
 import { boundsOf } from '../faults/choices';
 import { goalsOf } from '../goal';
 
@@ -33,6 +35,19 @@ export interface SearchOrigin extends ScenarioFile {
 /** Whether a scenario is a regression test that has its search. */
 export function isSavedTest(scenario: Scenario): boolean {
   return scenario.foundBy !== undefined && !goalsOf(scenario).withoutFaults;
+}
+
+/** Explains that a change of the code has disabled a fault of a saved test. `replay` is the test's own run. */
+export function obsoleteFaultText(scenario: Scenario, replay: Trace): string | undefined {
+  const { obsoleteFaults = [], world } = scenario;
+  const unmatched = unmatchedFaults(scenario, replay).map(({ fault }) => {
+    const spec = world.faults[fault]!;
+    const type = 'type' in spec ? spec.type : undefined;
+    return type === undefined ? 'it has no effect on the run' : `the run does not send that "${type}" message`;
+  });
+  const [reason] = [...obsoleteFaults, ...unmatched];
+  const subject = obsoleteFaults.length + world.faults.length === 1 ? 'The saved fault' : 'A saved fault';
+  return reason && `${subject} no longer applies, because ${reason}. The test runs the search in foundBy.`;
 }
 
 /** Returns the scenario from which a search starts. For a saved test, that is the one in which the bug was found. */

@@ -7,7 +7,7 @@ import type { LimitEdit } from '../../explore/report/limit-warnings';
 import { searchOtherRules } from '../../explore/report/other-rules';
 import type { OtherRules } from '../../explore/report/other-rules';
 import type { SearchFailure } from '../../explore/plan';
-import { searchedFile } from '../../explore/counterexample/recorded-search';
+import { obsoleteFaultText, searchedFile } from '../../explore/counterexample/recorded-search';
 import { search } from '../../explore/search';
 import {
   failureSentence,
@@ -28,6 +28,7 @@ import { parseScenario } from '../../scenario/parse/parse';
 import type { Scenario } from '../../scenario/scenario';
 import { faultText } from '../../scenario/fault-text';
 import { violationDetail } from '../../trace/labels/violation';
+import type { Trace } from '../../trace/trace';
 import { shrinkFailure, writeCounterexample } from '../code/search-jobs';
 import { simulate } from '../code/simulate';
 import { draftWithParams } from '../scenario/open/counterexample-replay';
@@ -50,8 +51,11 @@ export function searchCheck(file: CheckedScenario, environment: SearchEnvironmen
   return async (control) => {
     const { cancellation, params = {}, onProgress } = control;
     const changed = withParameters(file, params);
-    const replayed = changed.scenario.foundBy && (await replayFailure(changed.scenario, goals, cancellation));
+    const replay = changed.scenario.foundBy && (await simulate(changed.scenario, cancellation))?.trace;
+    const replayed = replay && replayFailure(changed.scenario, goals, replay);
     if (replayed !== undefined) return replayed;
+    const obsolete = replay && obsoleteFaultText(changed.scenario, replay);
+    const notice = obsolete === undefined ? '' : `${obsolete} `;
     const source = searchedFile(changed);
     const { scenario } = source;
     // A warning names a line of the file.
@@ -63,13 +67,15 @@ export function searchCheck(file: CheckedScenario, environment: SearchEnvironmen
     const { found, ...result } = await search(scenario, goals, bounds, driver);
     if (found === undefined) {
       const { state, summary, details, edit } = searchVerdict(located, goals, bounds, result);
-      return { state, text: summary.join(' '), details: details.join('\n'), offer: edit?.label, edit };
+      return { state, text: notice + summary.join(' '), details: details.join('\n'), offer: edit?.label, edit };
     }
     if (found.goal !== undefined) onProgress(shrinkingText(found));
     const checkOthers: CheckResult['checkOthers'] = async (current) =>
       describeOthers(await searchOtherRules(located, goals, found, timedDriver(environment, current).driver));
+    const failed = await describeFailure(source, found, source === file, cancellation);
     return {
-      ...(await describeFailure(source, found, source === file, cancellation)),
+      ...failed,
+      text: notice + failed.text,
       ...(goals.length > 1 && { checkOthers }),
     };
   };
@@ -88,18 +94,13 @@ function withParameters(file: CheckedScenario, params: PlainObject): CheckedScen
   return { ...file, text: draft.text, scenario: draft.scenario };
 }
 
-/** Resolves to undefined if the schedule of a saved test passes. */
-async function replayFailure(
-  scenario: Scenario,
-  goals: readonly Goal[],
-  cancellation: Cancellation,
-): Promise<CheckResult | undefined> {
-  const run = await simulate(scenario, cancellation);
-  const broken = run && goals.find((goal) => findViolation(goal, run.trace) >= 0);
-  if (run === undefined || broken === undefined) return undefined;
+/** Returns undefined if the schedule of a saved test passes. */
+function replayFailure(scenario: Scenario, goals: readonly Goal[], trace: Trace): CheckResult | undefined {
+  const broken = goals.find((goal) => findViolation(goal, trace) >= 0);
+  if (broken === undefined) return undefined;
   const faults = scenario.world.faults.map((fault) => faultText(fault));
   const cause = `in the run of this test${faults.length === 0 ? '' : `, by ${faultListText(faults)}`}`;
-  const damage = violationDetail(run.trace, findViolation(broken, run.trace));
+  const damage = violationDetail(trace, findViolation(broken, trace));
   return { state: 'failed', text: failureSentence(broken, cause, damage) };
 }
 

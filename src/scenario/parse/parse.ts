@@ -6,6 +6,7 @@ import * as describe from '../schema/scenario';
 import { mergeLayers } from './extend';
 import type { Files } from './extend';
 import { searchedTree } from './found-by';
+import { withoutObsoleteFaults, withoutObsoleteRoles } from './obsolete-faults';
 import { ownDefaults } from './own-defaults';
 import { withOwnProtocol } from './protocol';
 import { readShape } from './read-shape';
@@ -52,10 +53,14 @@ export function parseSource(
   const report = createReport(text);
   const { root: ownRoot, brokenAt } = readYaml(text, report);
   const merged = ownRoot && mergeLayers(ownRoot, files, report);
-  const root = merged?.root;
-  const available = withOwnProtocol(root, models, files, report);
+  const available = withOwnProtocol(merged?.root, models, files, report);
   if (available === undefined) return { problems: report.problems() };
-  const scope = root === undefined ? { models } : scopeOf(root, available, report);
+  const written =
+    merged?.root && withoutObsoleteRoles(merged.root, modelOf(valueAt(merged.root, 'model'), available), report);
+  const scope = written === undefined ? { models } : scopeOf(written, available, report);
+  const applicable = written && withoutObsoleteFaults(written, scope, report);
+  const root = applicable?.root;
+  const obsoleteFaults = applicable?.reasons ?? [];
   const start: Span = { start: 0, end: 0 };
   const value =
     root === undefined
@@ -96,7 +101,9 @@ export function parseSource(
     ...ownDefaults(value, resolved.world),
     ...(controls.length > 0 && { controls }),
     ...(foundBy && { foundBy }),
-    ...(about === undefined ? {} : { about }),
+    ...(obsoleteFaults.length > 0 && { obsoleteFaults }),
+    // The description of a saved test lists its faults.
+    ...(about === undefined || obsoleteFaults.length > 0 ? {} : { about }),
     ...(included.length === 0 ? {} : { extended: included }),
   };
   const inheritedControls = inherited.map(({ item }) => item);

@@ -193,6 +193,18 @@ describe('a replay that passes', { tags: 'slow' }, () => {
     await edit(CODE, PAYOUT_CODE.replace(': 100', ': 150'));
     expect([live.verdict?.state, feed.run!.info.isFailingRun]).toEqual(['failed', true]);
   });
+
+  test('is found again if the fault of a saved test no longer applies', async () => {
+    const scenario = PAYOUT_SCENARIO.replace('[crash], nodes: [worker]', '[duplicate]');
+    const { feed, live, edit } = await openProtocol(PAYOUT_CODE, scenario);
+    await edit(SCENARIO, feed.run!.code!.scenarioText!);
+    const renamed = PAYOUT_CODE.replaceAll('pay()', 'transfer()');
+    await edit(CODE, renamed);
+    expect(live.verdict?.text).toMatch(/^The saved fault no longer applies.* once is broken by 1 fault .*transfer/);
+    expect(feed.run!.info.isFailingRun).toBe(true);
+    await edit(CODE, renamed.replace('uniqueKey: false', 'uniqueKey: true'));
+    expect(live.verdict).toMatchObject({ state: 'passed', text: expect.stringMatching(/^The saved fault no longer/) });
+  });
 });
 
 describe('the scenario beside the code', { tags: 'slow' }, () => {
