@@ -98,6 +98,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
   let hasMessageFaults = false;
   let warnings: readonly LimitWarning[] = [];
   let timeoutWarning: LimitWarning | undefined;
+  let limitWarning: LimitWarning | undefined;
   let seeds: SeedSample | undefined;
   let found: SearchFailure | undefined;
   const initialPass = hasFirstPass(bounds) ? (1 as const) : undefined;
@@ -119,6 +120,9 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
     get progress() {
       const { faults = 1, share = 0, complete = 0, isFull = false } = mix?.levels ?? {};
       const extendedUs = mix?.extendedUs;
+      const applies = ({ neededUs = Infinity }: LimitWarning): boolean => neededUs >= (extendedUs ?? 0);
+      // Both probes can measure the same timeout.
+      const probed = [timeoutWarning, limitWarning].find((each) => each !== undefined && applies(each));
       return {
         pass: mix === undefined ? initialPass : mix.pass,
         faults,
@@ -132,9 +136,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
         randomSchedules,
         hasMessageFaults,
         hasCandidates: hasCandidates || extendedUs !== undefined,
-        warnings: warnings
-          .concat(timeoutWarning ?? [])
-          .filter(({ neededUs = Infinity }) => neededUs >= (extendedUs ?? 0)),
+        warnings: warnings.filter(applies).concat(probed ?? []),
       };
     },
     get found() {
@@ -146,6 +148,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
     hasCandidates ||= (result.survey?.candidates ?? 0) > 0;
     hasMessageFaults ||= result.hasMessageFaults === true;
     warnings = result.warnings ?? warnings;
+    limitWarning ??= result.limitWarning;
     seeds ??= result.seeds;
     if ((result.timeoutWarning?.neededUs ?? 0) > (timeoutWarning?.neededUs ?? 0))
       timeoutWarning = result.timeoutWarning;

@@ -18,11 +18,13 @@ import type { GroupTask, TaskCoverage } from './exhaustive/group-search';
 import { hasSteadyNetwork, IdleRuns } from './runs/idle-runs';
 import type { IdleState } from './runs/idle-runs';
 import { lengthForActivity, lengthForWaits } from './runs/run-length';
+import { probeLimits } from './limits/probe-limits';
+import { sparseStarts } from './limits/sparse-starts';
 import { limitWarnings } from './report/limit-warnings';
 import type { LimitWarning } from './report/limit-warnings';
 import type { SearchFault } from './faults/search-fault';
 import { orderKey, otherStarts } from './exhaustive/start-orders';
-import { createTrials, trialFailed, withoutLines } from './runs/try-run';
+import { createTrials, isOwnCode, trialFailed, withoutLines } from './runs/try-run';
 import type { TrialResult } from './runs/try-run';
 import { isVaried, withVariation } from './runs/variation';
 import type { Variation } from './runs/variation';
@@ -42,6 +44,9 @@ export interface TaskResult {
   /** The length of the run that the timers of the code need. */
   readonly neededUs?: number;
   readonly timeoutWarning?: LimitWarning | undefined;
+  /** The length of the run that its counts of attempts and its expiries need. */
+  readonly limitsUs?: number | undefined;
+  readonly limitWarning?: LimitWarning | undefined;
   readonly seeds?: SeedSample | undefined;
   readonly repeats?: readonly SeedRepeat[];
   readonly idleStates?: readonly IdleState[] | undefined;
@@ -57,6 +62,7 @@ interface StartOrders {
 
 export interface Survey {
   readonly seed: number;
+  readonly untilUs: number;
   readonly profile: RunProfile;
   readonly openings: DeepTask['openings'];
   /** The number of faults that can be added, and an estimate that includes their different ends. */
@@ -96,6 +102,11 @@ function mayEndIdleRuns({ world }: Scenario, goals: readonly Goal[], { endsIdleR
   return (
     endsIdleRuns === true && hasSteadyNetwork(world) && goals.every(({ property }) => property.kind !== 'expectation')
   );
+}
+
+/** One task measures the limits in a user's code: the last part of the single faults in the scenario's own run. */
+function probesLimits(scenario: Scenario, { faults, variation, part, parts, isSample }: GroupTask): boolean {
+  return isOwnCode(scenario) && !isSample && faults.length === 0 && !isVaried(variation) && part === parts - 1;
 }
 
 export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bounds, task: Task): TaskJob {
@@ -175,18 +186,22 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       ? yield* sampleGroup(scenario, trials, bounds, group, followUps, onOpenEnded)
       : yield* searchGroup(scenario, trials, bounds, group, recorder, followUps, onOpenEnded);
     if (trial !== undefined) return failed(trial);
+    const limits = probesLimits(scenario, group) ? yield* probeLimits(scenario, goals, bounds) : {};
+    if (limits.failure !== undefined) return failed(limits.failure);
     return {
       ...(recorder && { seen: recorder.seen }),
       ...(starts && { starts }),
       ...(!isSample && { repeats: followUps.repeats }),
       ...lengthResult(faults.length === 0, neededUs),
+      limitsUs: limits.neededUs,
+      limitWarning: limits.warning,
       idleStates: idleRuns?.learned,
     };
   }
 
   /** Returns the start orders next to the run `own`, or a failure with one of them. */
   function* tryOtherStarts(
-    { variation, isSample }: GroupTask,
+    { variation, isSample, denseUs }: GroupTask,
     own: TrialResult,
   ): Generator<void, StartOrders | TrialResult, void> {
     const { untilUs } = scenario.world;
@@ -195,12 +210,13 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
     const others = new Map<string, Variation>();
     // The first pass does not combine the moves of several operations.
     const isFixed = bounds.variesStarts !== true || (isSample && variation.timesUs !== undefined);
+    const isKept = sparseStarts(denseUs, untilUs, bounds);
     const skip = isSample ? nextSampledStartUs : undefined;
     for (const trial of isFixed ? [] : otherStarts(original, variation, trials, bounds, skip)) {
       yield;
       if (trialFailed(trial)) return trial;
       const key = keyOf(trial);
-      if (!others.has(key)) others.set(key, trial.variation!);
+      if (isKept(trial) && !others.has(key)) others.set(key, trial.variation!);
     }
     return { own: keyOf(own), others: isSample ? sampledStarts(others, untilUs) : others };
   }
@@ -233,6 +249,7 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
     const openings = openingsOf(scenario, bounds, profile);
     return {
       seed,
+      untilUs,
       profile,
       openings,
       candidates: length,

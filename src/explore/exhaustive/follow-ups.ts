@@ -8,7 +8,7 @@ import type { PollingCost, ProbedTimeout } from '../runs/clock-probes';
 import { timeoutWarning } from '../report/limit-warnings';
 import type { LimitWarning } from '../report/limit-warnings';
 import { behaviorOf, distinctEvents, hasRunningTimer } from '../faults/moments';
-import { lengthFor } from '../runs/run-length';
+import { lengthFor, MAX_RUN_EVENTS } from '../runs/run-length';
 import { trialFailed, withFaults } from '../runs/try-run';
 import type { TrialResult, Trials } from '../runs/try-run';
 import { isVaried } from '../runs/variation';
@@ -27,8 +27,6 @@ const SEEDS = {
   schedule: { min: 0, max: 15, events: 2_000 },
 };
 const SELECTED_SEEDS = { min: 2, max: 4 };
-/** The max events of a longer run. The cost of a search is linear in idle events, and cubic in busy ones. */
-const MAX_EVENTS = { idle: 10_000, busy: 600, unknownTimeout: 3_000, singleRun: 50_000 };
 /** Runs with the same distinct events of these kinds have the same pending timeouts. */
 const PATH_KINDS: ReadonlySet<number> = new Set([KIND.state, KIND.send, KIND.crash, KIND.restart, KIND.heal]);
 
@@ -92,7 +90,7 @@ export class FollowUps {
     if (this.hasDependence || !dependsOnClock(world, trace)) return;
     this.hasDependence = true;
     const { usPerEvent, isBusy } = this.costOf({ faults, trace }, atUs);
-    const lengthUs = lengthFor(Math.min(DEFAULT_UNTIL_US, usPerEvent * MAX_EVENTS.unknownTimeout), 1);
+    const lengthUs = lengthFor(Math.min(DEFAULT_UNTIL_US, usPerEvent * MAX_RUN_EVENTS.unknownTimeout), 1);
     if (!isBusy && lengthUs >= 2 * world.untilUs) this.neededUs = Math.max(this.neededUs, lengthUs);
   }
 
@@ -123,7 +121,7 @@ export class FollowUps {
   ): TrialResult | undefined {
     if (this.bounds.extendsRun !== true || this.hasTriedLongRun) return undefined;
     const untilUs = lengthFor(this.scenario.world.untilUs + waitUs, 1.2);
-    if (untilUs > usPerEvent * MAX_EVENTS.singleRun) return undefined;
+    if (untilUs > usPerEvent * MAX_RUN_EVENTS.singleRun) return undefined;
     this.hasTriedLongRun = true;
     const trial = this.trials.run(faults, { ...this.variation, untilUs });
     return trialFailed(trial) ? trial : undefined;
@@ -131,7 +129,7 @@ export class FollowUps {
 
   private addTimeout(waitUs: number, cost: PollingCost): void {
     const lengthUs = lengthFor(waitUs);
-    if (lengthUs <= cost.usPerEvent * (cost.isBusy ? MAX_EVENTS.busy : MAX_EVENTS.idle))
+    if (lengthUs <= cost.usPerEvent * (cost.isBusy ? MAX_RUN_EVENTS.busy : MAX_RUN_EVENTS.idle))
       this.neededUs = Math.max(this.neededUs, lengthUs);
     if (waitUs > (this.warning?.neededUs ?? this.scenario.world.untilUs)) this.warning = timeoutWarning(waitUs, cost);
   }

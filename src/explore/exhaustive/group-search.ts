@@ -6,6 +6,7 @@ import { endedVariants, faultCandidates, withEnd } from '../faults/choices';
 import { createCoverage } from '../runs/coverage';
 import type { FollowUps } from './follow-ups';
 import type { IdleState } from '../runs/idle-runs';
+import { sparseEnds } from '../limits/sparse-ends';
 import { laterEnds } from './later-ends';
 import type { SeedRepeat } from './seed-repeats';
 import { diskVariants } from '../faults/power-cuts';
@@ -29,6 +30,8 @@ export interface GroupTask {
   readonly idleStates: readonly IdleState[];
   /** The task belongs to the first pass, and tries only a sample of its schedules. */
   readonly isSample: boolean;
+  /** The length of the run without the extension for a limit in the code. */
+  readonly denseUs: number;
   /** If set, the task adds no fault, and repeats these schedules instead. */
   readonly repeats: readonly SeedRepeat[] | undefined;
 }
@@ -83,7 +86,8 @@ export function* searchGroup(
     if (candidate.range !== undefined) return yield* refine(candidate, openEnded, base, startUs);
     onOpenEnded(openEnded.trace);
     let prefix: Prefix | undefined;
-    for (const variant of endedVariants(openEnded.trace, candidate, untilUs, bounds)) {
+    const variants = endedVariants(openEnded.trace, candidate, untilUs, bounds);
+    for (const variant of sparseEnds(variants, openEnded.trace, task.denseUs)) {
       prefix ??= base.branch([...faults, withoutDelivery(fault, untilUs)]);
       const ended = prefix.run([...faults, variant.fault], variant.endUs!);
       yield;

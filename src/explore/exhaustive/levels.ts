@@ -49,6 +49,7 @@ export class Levels {
   extendedUs: number | undefined;
   /** The length of the longest run of the first pass. */
   sampledUs = 0;
+  private denseUs: number;
   private readonly startOrders = new Set<string>();
   /** The seeds whose groups follow all others of the first level, when the length of the run is known. */
   private readonly waitingSeeds: number[];
@@ -70,7 +71,8 @@ export class Levels {
     private readonly maxStoredSchedules: number,
     private readonly isSample = false,
   ) {
-    const { candidates, singleFaults, sampledFaults, seed, seen } = first.survey!;
+    const { candidates, singleFaults, sampledFaults, seed, seen, untilUs } = first.survey!;
+    this.denseUs = untilUs;
     this.schedules = first.schedules;
     this.waitingSeeds = isSample ? [] : [...(first.seeds?.selected ?? [])];
     const schedules = isSample ? sampledFaults * SCHEDULES_PER_SAMPLED_FAULT : singleFaults;
@@ -108,6 +110,7 @@ export class Levels {
       isLast: this.faults === this.bounds.faults,
       idleStates: this.idleStates,
       isSample: this.isSample,
+      denseUs: Math.max(this.denseUs, this.sampledUs),
       repeats: group.repeats && partOf(group.repeats, slice),
     };
   }
@@ -156,7 +159,9 @@ export class Levels {
     return variation.untilUs !== undefined || (this.isSample && variation.timesUs !== undefined);
   }
 
-  private addVariations({ starts, neededUs = 0 }: TaskResult, group: Group): void {
+  private addVariations({ starts, neededUs: timersUs = 0, limitsUs = 0 }: TaskResult, group: Group): void {
+    this.denseUs = Math.max(this.denseUs, timersUs);
+    const neededUs = Math.max(timersUs, limitsUs);
     const { seed } = group.variation;
     if (neededUs > (this.extendedUs ?? 0)) {
       this.extendRun(neededUs);

@@ -76,11 +76,15 @@ export function distinctEvents(trace: Trace, from = 0): ReadonlyMap<string, numb
   const events = new Map<string, number>();
   for (let event = from; event < trace.length; event++) {
     if (isInFlightAtEnd(trace, event)) continue;
-    const key = eventKey(trace, event) + payloadText(trace, event).replace(/[\d.]+/g, '');
+    const key = keyWithoutNumbers(trace, event);
     if (!events.has(key)) events.set(key, event);
   }
   if (from === 0) distinctCache.set(trace, events);
   return events;
+}
+
+export function keyWithoutNumbers(trace: Trace, event: number): string {
+  return eventKey(trace, event) + payloadText(trace, event).replace(/[\d.]+/g, '');
 }
 
 function isInFlightAtEnd(trace: Trace, event: number): boolean {

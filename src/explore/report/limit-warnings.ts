@@ -1,4 +1,5 @@
 /** Finds the activity of a run that lies outside the limits of its search, and the edit that includes it. */
+import { grouped } from '../../base/count';
 import { formatMoment, formatTime } from '../../base/time';
 import { MAX_UNTIL_US } from '../../kernel/api/spec';
 import type { Scenario } from '../../scenario/scenario';
@@ -8,6 +9,7 @@ import type { EventDetails, Trace } from '../../trace/trace';
 import type { Bounds } from '../faults/candidate';
 import type { PollingCost } from '../runs/clock-probes';
 import type { Goal } from '../goal';
+import type { CodeLimit } from '../limits/code-limit';
 import { storedDeadlines } from '../faults/stored-deadlines';
 
 /** An edit of the scenario that widens its search. Without `value`, it removes the key. */
@@ -54,12 +56,11 @@ export function limitWarnings(
 /** The run that is suggested for a poller's timeout is shorter, because each poll costs time. */
 const POLLING_RUN_FACTOR = 3;
 const MAX_SUGGESTED_EVENTS = 30_000;
-const TIME_UNITS_US = [3_600_000_000, 60_000_000, 1_000_000];
+const TIME_UNITS_US = [86_400_000_000, 3_600_000_000, 60_000_000, 1_000_000];
 
 /** `waitUs` is an estimate of a timeout that is longer than the run. */
 export function timeoutWarning(waitUs: number, { usPerEvent }: PollingCost): LimitWarning {
-  const unitUs = TIME_UNITS_US.find((us) => waitUs >= 2 * us) ?? 100_000;
-  const roundedUs = Math.round(waitUs / unitUs) * unitUs;
+  const roundedUs = roundedDuration(waitUs);
   const text = `the runs end while the code still polls its clock for a timeout of about ${formatTime(roundedUs)}`;
   const advice = 'Use a shorter timeout in the code';
   const value = POLLING_RUN_FACTOR * roundedUs;
@@ -68,6 +69,25 @@ export function timeoutWarning(waitUs: number, { usPerEvent }: PollingCost): Lim
   const path = ['until'];
   const edit = { label: 'Extend the Run', path, value };
   return { text, neededUs: waitUs, path, advice: `${advice}, or set \`until: ${durationLiteral(value)}\``, edit };
+}
+
+/** `untilUs` is the length of a run that reaches the limit, if a search can afford it. */
+export function codeLimitWarning(limit: CodeLimit, untilUs: number | undefined): LimitWarning {
+  const name =
+    limit.kind === 'attempts'
+      ? `a limit of about ${grouped(limit.attempts)} attempts`
+      : `an expiry of about ${formatTime(roundedDuration(limit.ageUs))}`;
+  const warning = { text: `${limit.node} has ${name}, and the runs are too short for it`, neededUs: 2 * limit.dueUs };
+  const advice = limit.kind === 'attempts' ? 'Use fewer attempts in the code' : 'Use a shorter expiry in the code';
+  if (untilUs === undefined) return { ...warning, path: [], advice };
+  const path = ['until'];
+  const edit = { label: 'Extend the Run', path, value: untilUs };
+  return { ...warning, path, advice: `${advice}, or set \`until: ${durationLiteral(untilUs)}\``, edit };
+}
+
+function roundedDuration(durationUs: number): number {
+  const unitUs = TIME_UNITS_US.find((us) => durationUs >= 2 * us) ?? 100_000;
+  return Math.round(durationUs / unitUs) * unitUs;
 }
 
 function faultLimitWarnings(trace: Trace, { untilUs }: Bounds): LimitWarning[] {

@@ -84,13 +84,15 @@ function timeScope(scenario: Scenario, goals: readonly Goal[], bounds: Bounds): 
   const notTried: string[] = [];
   const movesAtRandom = bounds.varies === true && scenario.world.faults.length === 0 && !scenario.explore?.startTimes;
   if (hasFixedStarts(scenario, bounds)) notTried.push(`other start times${movesAtRandom ? ', except at random' : ''}`);
+  const variesStarts = bounds.variesStarts === true && workload.length > 1;
+  if (variesStarts) notTried.push(`other start times after ${formatTime(untilUs / 2)}`);
   if (bounds.untilUs < untilUs) notTried.push(`faults that start after ${formatTime(bounds.untilUs)}`);
   const endGoals = goals.filter(({ needsEnd }) => needsEnd).map(({ id }) => id);
   const lasting = `faults that last beyond ${formatTime(untilUs / 2)}`;
   if (endGoals.length === goals.length) notTried.push(lasting);
   else if (endGoals.length > 0) notTried.push(`${lasting}, for ${listText(endGoals)}`);
   notTried.push(`a run longer than ${formatTime(untilUs)}`);
-  return { tried: bounds.variesStarts && workload.length > 1 ? ['other start times'] : [], notTried };
+  return { tried: variesStarts ? ['other start times'] : [], notTried };
 }
 
 function seedScope(seeds: SeedSample | undefined): SearchScope {

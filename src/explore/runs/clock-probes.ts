@@ -20,7 +20,7 @@ export interface ProbedTimeout {
 }
 
 /** More than a year. */
-const MAX_JUMP_US = 13 * MAX_UNTIL_US;
+export const MAX_JUMP_US = 13 * MAX_UNTIL_US;
 const MAX_PROBE_EVENTS = 3_000;
 const MAX_TIMEOUTS = 4;
 const JUMP_GROWTH = 4;
@@ -102,7 +102,7 @@ export function pollingCost(spec: WorldSpec, trace: Trace, atUs: number): Pollin
   };
 }
 
-function smallestJump(fromUs: number, windowUs: number, isNew: (jumpUs: number) => boolean): number {
+export function smallestJump(fromUs: number, windowUs: number, isNew: (jumpUs: number) => boolean): number {
   let [earlyUs, lateUs] = [fromUs, fromUs];
   do [earlyUs, lateUs] = [lateUs, Math.min(MAX_JUMP_US, JUMP_GROWTH * lateUs + windowUs)];
   while (lateUs < MAX_JUMP_US && !isNew(lateUs));

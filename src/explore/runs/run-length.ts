@@ -8,10 +8,11 @@ import { deadlinesOf, OBSERVABLE_KINDS, timersOf } from '../faults/moments';
 
 /** The activity must fit into the first quarter: faults end in the first half, and the rest is for the recovery. */
 const FACTOR = 4;
+/** The max events of a longer run. The cost of a search is linear in idle events, and cubic in busy ones. */
+export const MAX_RUN_EVENTS = { idle: 10_000, busy: 600, unknownTimeout: 3_000, singleRun: 50_000 };
 
 /** Returns the length for the longest timer or stored deadline of a run. */
-export function lengthForWaits(trace: Trace): number {
-  const waits = [...timersOf(trace), ...deadlinesOf(trace)];
+export function lengthForWaits(trace: Trace, waits = [...timersOf(trace), ...deadlinesOf(trace)]): number {
   return lengthFor(waits.reduce((us, { event, dueUs }) => Math.max(us, dueUs - trace.t[event]!), 0));
 }
 

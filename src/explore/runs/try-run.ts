@@ -256,7 +256,7 @@ function startsTooLate({ explore }: Scenario, faults: readonly SearchFault[], tr
 }
 
 /** The answer to a puzzle does not count, because it must make progress within the puzzle's run. */
-function isOwnCode({ world: { model } }: Scenario): boolean {
+export function isOwnCode({ world: { model } }: Scenario): boolean {
   return model.sources?.entries.length === 1;
 }
 

@@ -1,0 +1,178 @@
+/** Follows the loops of a run beyond its end, and finds the iterations in which they stop or do something new. */
+import { addTo } from '../../base/collections';
+import type { Plain } from '../../base/plain';
+import { MAX_UNTIL_US } from '../../kernel/api/spec';
+import type { WorldSpec } from '../../kernel/api/spec';
+import type { CodeProblem } from '../../kernel/api/user-code';
+import { createWorld, step, worldView } from '../../kernel/world';
+import type { World } from '../../kernel/world';
+import { KIND, labelOf, nodeOf, traceOf } from '../../trace/trace';
+import type { EventDetails, Trace, TraceHeader } from '../../trace/trace';
+import { eventKey, payloadOf, payloadText } from '../faults/moments';
+
+export interface LoopChange {
+  readonly node: string;
+  readonly dueUs: number;
+  readonly attempts: number;
+}
+
+const LOOP_KINDS: ReadonlySet<number> = new Set([KIND.timer, KIND.send, KIND.state, KIND.return, KIND.violation]);
+const INPUT_KINDS: ReadonlySet<number> = new Set([
+  KIND.invoke,
+  KIND.crash,
+  KIND.restart,
+  KIND.pause,
+  KIND.resume,
+  KIND.partition,
+  KIND.heal,
+]);
+const MIN_ITERATIONS = 3;
+/** An event has stopped if it is absent for this multiple of its longest interval, which is more than a backoff adds. */
+export const STOPPED_INTERVALS = 12;
+/** An event that has a new value more often than this generates its values, such as IDs. */
+const MAX_NEW_VALUES = 8;
+const MAX_EVENTS = 40_000;
+const STEPS_PER_SLICE = 100;
+
+export class LoopRun {
+  readonly trace: Trace;
+  private readonly world: World;
+  /** By event: the number of fired timers among its causes. */
+  private readonly depths: number[] = [];
+  private runningTimers: number[] = [];
+  /** The events that follow a timer, by role, kind and label, and then by the shape of each value in their payload. */
+  private readonly events = new Map<string, Map<string, number[]>>();
+
+  constructor(
+    private readonly spec: WorldSpec,
+    header: TraceHeader,
+  ) {
+    this.world = createWorld({ ...spec, untilUs: Math.max(spec.untilUs, MAX_UNTIL_US / 4) });
+    this.trace = traceOf(header, this.world.log);
+  }
+
+  get isOver(): boolean {
+    return this.world.over !== undefined;
+  }
+
+  /** The fields of all nodes, without their numbers. */
+  get stateKey(): string {
+    return worldView(this.world)
+      .nodes.map(({ state }) => [...new Set(shapesOf(state as Plain))])
+      .join();
+  }
+
+  /** Runs until each loop has made this many further attempts. An attempt can have two timers: a timeout and a sleep. */
+  *follow(attempts: number): Generator<void, void, void> {
+    const { world, depths } = this;
+    const reached = this.runningTimers.reduce((max, timer) => Math.max(max, depths[timer]!), 0);
+    const isObserved = (): boolean =>
+      world.nowUs > this.spec.untilUs &&
+      this.runningTimers.length > 0 &&
+      this.runningTimers.every((timer) => depths[timer]! >= reached + 2 * attempts);
+    for (let steps = 1; !isObserved() && world.log.length < MAX_EVENTS && step(world); steps++) {
+      this.readStep();
+      if (steps % STEPS_PER_SLICE === 0) yield;
+    }
+  }
+
+  /** Describes the second half of the run: the events of each role, and whether a payload keeps changing. */
+  currentLoops(): { readonly keys: readonly string[]; readonly isCounting: boolean } {
+    const { trace } = this;
+    const byRole = new Map<string, string[]>();
+    let isCounting = false;
+    for (const [key, shapes] of this.events)
+      for (const [shape, events] of shapes) {
+        const recent = events.filter((event) => 2 * event > trace.length);
+        if (recent.length > 1) addTo(byRole, roleOf(trace, recent[0]!), key + shape);
+        const payloads = new Set(events.slice(-MIN_ITERATIONS).map((event) => payloadText(trace, event)));
+        isCounting ||= recent.length > 1 && payloads.size === MIN_ITERATIONS;
+      }
+    return { keys: [...byRole.values()].map((keys) => keys.sort().join()), isCounting };
+  }
+
+  /** Returns the changes in the order of their times. */
+  changes(): LoopChange[] {
+    const changed = new Set<number>();
+    for (const shapes of this.events.values()) {
+      const firsts = new Set([...shapes.values()].map((events) => events[0]!));
+      const isGenerated = firsts.size > MAX_NEW_VALUES;
+      for (const first of isGenerated ? [] : firsts) changed.add(first);
+      for (const events of isGenerated ? [shapes.get('')!] : shapes.values())
+        if (this.hasStopped(events)) changed.add(events.at(-1)!);
+    }
+    const lastInputUs = this.lastInputUs();
+    return [...changed].sort((a, b) => a - b).flatMap((event) => this.changeAt(event, lastInputUs) ?? []);
+  }
+
+  private readStep(): void {
+    const { trace, depths, world } = this;
+    for (let event = depths.length; event < trace.length; event++) {
+      const kind = trace.kind[event]!;
+      depths.push((depths[trace.cause[event]!] ?? 0) + (kind === KIND.timer ? 1 : 0));
+      if (kind === KIND['timer-set']) this.runningTimers.push(event);
+      if (depths[event] === 0 || !LOOP_KINDS.has(kind)) continue;
+      // Workers can take over each other's jobs, which is no change of a loop.
+      const key = `${roleOf(trace, event)} ${kind} ${labelOf(trace, event)}`;
+      if (!this.events.has(key)) this.events.set(key, new Map());
+      for (const shape of new Set(['', ...shapesOf(payloadOf(trace, event))]))
+        addTo(this.events.get(key)!, shape, event);
+    }
+    // An overdue timer belongs to a node that has crashed or is paused.
+    this.runningTimers = this.runningTimers.filter(
+      (timer) => trace.partner[timer]! < 0 && (trace.detail(timer) as EventDetails['timer-set']).due >= world.nowUs,
+    );
+  }
+
+  private hasStopped(events: readonly number[]): boolean {
+    const { t } = this.trace;
+    if (events.length < MIN_ITERATIONS) return false;
+    if (this.world.over?.error !== undefined) return mayBeThrown(this.world.over.error, this.spec);
+    if (this.isOver && this.runningTimers.length === 0) return true;
+    const intervalUs = events.slice(1).reduce((us, event, i) => Math.max(us, t[event]! - t[events[i]!]!), 0);
+    return t[this.depths.length - 1]! - t[events.at(-1)!]! > STOPPED_INTERVALS * intervalUs;
+  }
+
+  /** Returns the time of the last operation, or start or end of a fault. A change soon after it is a reaction to it. */
+  private lastInputUs(): number {
+    const { kind, t, partner, length } = this.trace;
+    const firstLoss = kind.subarray(0, length).indexOf(KIND.lose);
+    for (let event = length - 1; event >= 0; event--) {
+      const isDelayed = kind[event] === KIND.deliver && t[event]! - t[partner[event]!]! > this.spec.untilUs / 4;
+      const isFirstLoss = event === firstLoss && t[event]! <= this.spec.untilUs;
+      if (INPUT_KINDS.has(kind[event]!) || isDelayed || isFirstLoss) return t[event]!;
+    }
+    return 0;
+  }
+
+  /** The most frequent timer among the causes of an event belongs to its loop. */
+  private changeAt(event: number, lastInputUs: number): LoopChange | undefined {
+    const { trace } = this;
+    const timers = new Map<string, number[]>();
+    for (let cause = event; cause >= 0; cause = trace.cause[cause]!)
+      if (trace.kind[cause] === KIND.timer) addTo(timers, eventKey(trace, cause), cause);
+    const [loop] = [...timers.values()].sort((a, b) => b.length - a.length);
+    if (loop!.filter((timer) => trace.t[timer]! > lastInputUs).length < MIN_ITERATIONS) return undefined;
+    return { node: nodeOf(trace, loop![0]!), dueUs: trace.t[event]!, attempts: loop!.length };
+  }
+}
+
+function roleOf(trace: Trace, event: number): string {
+  return trace.header.nodes[trace.node[event]!]!.role ?? '';
+}
+
+/** Other errors of a very long run come from the sandbox, such as a list that has grown too large. */
+function mayBeThrown({ exhausted }: CodeProblem, { model }: WorldSpec): boolean {
+  return exhausted !== true && model.sources!.files.some(({ text }) => /\bthrow (?!new Refused)/.test(text));
+}
+
+/** Returns each value with its path, without numbers and indices, so that a counter or a growing list stays the same. */
+function shapesOf(value: Plain | undefined, path = ''): string[] {
+  if (typeof value === 'number') return [path];
+  if (typeof value !== 'object' || value === null) return [`${path}=${withoutDigits(String(value))}`];
+  return [path, ...Object.entries(value).flatMap(([key, item]) => shapesOf(item, `${path}.${withoutDigits(key)}`))];
+}
+
+function withoutDigits(text: string): string {
+  return text.replace(/-?\d[\d.]*/g, '');
+}
