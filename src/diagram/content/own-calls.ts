@@ -80,5 +80,12 @@ function shortValue(value: Plain): string {
 /** Returns all fields or items of a collection, or '' if they do not fit. */
 function smallObject(value: Plain): string {
   if (typeof value !== 'object' || value === null) return '';
-  return wholeText(value, '', MAX_OBJECT_CHARS, MAX_DEPTH) ?? '';
+  // Only a small value is copied.
+  const fits = wholeText(value, '', MAX_OBJECT_CHARS, MAX_DEPTH) !== undefined;
+  return fits ? (wholeText(withQuotedEmptyTexts(value), '', MAX_OBJECT_CHARS, MAX_DEPTH) ?? '') : '';
+}
+
+/** A field with an empty text would seem to have no value. */
+function withQuotedEmptyTexts(value: Plain): Plain {
+  return JSON.parse(JSON.stringify(value), (_, each: Plain) => (each === '' ? '“”' : each)) as Plain;
 }

@@ -14,6 +14,7 @@ test.each([
   [{ result: [{ id: 2, user: 'u2' }] }, '→ id 2, user u2'],
   [{ result: { granted: false, reason: 'the log of the candidate is stale' } }, '→ not granted'],
   [{ result: 'error: the disk is full' }, '→ error: the di…'],
+  [{ result: { by: '', value: null } }, '→ by “”, value nothing'],
   [{ result: '' }, '→ empty'],
   [{ result: [] }, '→ empty'],
   [{ result: ['tea', 'milk'] }, '→ tea, milk'],
