@@ -42,7 +42,7 @@ async function startSearch() {
   const opened = await openProtocol(EXAMPLE.code, text, check);
   const polled = async (): Promise<void> => {
     const before = state.polls;
-    while (state.polls < before + 200) await yieldToEventLoop();
+    while (state.polls < before + 200 && opened.live.verdict?.state !== 'passed') await yieldToEventLoop();
   };
   await polled();
   return { ...opened, state, release, polled };
