@@ -121,7 +121,8 @@ describe('a console block has the output of its command', () => {
     for (const path of args.filter((arg) => /^(media|test)\//.test(arg)))
       writeFile(path, readFileSync(join(root, path)));
     const { out, err } = await faultline(...args);
-    expect(err + out).toBe(output);
+    // A search prints its progress only if the machine is slow.
+    expect(err.replace(/^.* so far\.\n/gm, '') + out).toBe(output);
   });
 });
 

@@ -9,12 +9,11 @@ import { fail, root, say } from '../shell.mjs';
 const folder = join(root, '.cache', 'tutorial');
 const target = join(root, 'media', 'screenshots', 'tutorial.svg');
 const tutorial = readFileSync(join(root, 'docs', 'own-protocols.md'), 'utf8');
-const [code, scenario, explore] = [...tutorial.matchAll(/```(?:ts|yaml)\n([^]*?)```/g)].map((match) => match[1]);
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
-writeFileSync(join(folder, 'store.ts'), code);
-writeFileSync(join(folder, 'store.scenario.yaml'), scenario + explore);
+for (const [, name, content] of tutorial.matchAll(/ as `([^`]+)`:\n\n```\w+\n([^]*?)```/g))
+  writeFileSync(join(folder, name), content);
 runCli(1, 'explore', 'store.scenario.yaml', '--out', 'failure.scenario.yaml');
 runCli(0, 'run', 'failure.scenario.yaml', '--story', '--out', target);
 say(`Wrote ${target}`);

@@ -14,7 +14,7 @@ export const newProtocol: Command = {
   summary: 'Model your own services or protocol in TypeScript: an example, its scenario and the API’s types.',
   details: [
     ...STARTERS.map(({ id, summary }) => `${id}: ${summary}`),
-    'Existing files are kept. `faultline docs own-protocols` has the tutorial and the API.',
+    'Existing files are kept. `faultline docs own-protocols` has the tutorial, and `docs reference-api` the API.',
   ],
   options: [
     {
