@@ -30,6 +30,13 @@ export const COUNTS = {
   'local variable': (n: number) => `for (let i = 0; i < ${n}; i++) { ${POLL} }`,
   argument: (n: number) =>
     `const retry = async (left) => left > 0 && (await this.#poll(500) || retry(left - 1)); if (await retry(${n})) return;`,
+  timer: (n: number) => `
+    const wait = (left) => this.timer('poll ' + left, async () => {
+      if ((await this.one(Provider).read()) === 'paid') return;
+      if (left > 1) wait(left - 1);
+      else this.status = FIXED ? await this.one(Provider).cancel() : 'cancelled';
+    }).reset(500);
+    return wait(${n});`,
   'sum of waits': (n: number) => `for (let ms = 0; ms < ${n * 500}; ms += 500) { ${POLL} }`,
   backoff: (n: number) =>
     `for (let i = 0; i < ${n}; i++) if (await this.#poll(Math.min(100 * 2 ** i, 60_000))) return;`,

@@ -8,7 +8,7 @@ import { createWorld, step, worldView } from '../../kernel/world';
 import type { World } from '../../kernel/world';
 import { KIND, labelOf, nodeOf, traceOf } from '../../trace/trace';
 import type { EventDetails, Trace, TraceHeader } from '../../trace/trace';
-import { eventKey, payloadOf, payloadText } from '../faults/moments';
+import { payloadOf, payloadText } from '../faults/moments';
 
 export interface LoopChange {
   readonly node: string;
@@ -113,7 +113,7 @@ export class LoopRun {
       if (kind === KIND['timer-set']) this.runningTimers.push(event);
       if (depths[event] === 0 || !LOOP_KINDS.has(kind)) continue;
       // Workers can take over each other's jobs, which is no change of a loop.
-      const key = `${roleOf(trace, event)} ${kind} ${labelOf(trace, event)}`;
+      const key = `${roleOf(trace, event)} ${kind} ${withoutDigits(labelOf(trace, event))}`;
       if (!this.events.has(key)) this.events.set(key, new Map());
       for (const shape of new Set(['', ...shapesOf(payloadOf(trace, event))]))
         addTo(this.events.get(key)!, shape, event);
@@ -150,7 +150,8 @@ export class LoopRun {
     const { trace } = this;
     const timers = new Map<string, number[]>();
     for (let cause = event; cause >= 0; cause = trace.cause[cause]!)
-      if (trace.kind[cause] === KIND.timer) addTo(timers, eventKey(trace, cause), cause);
+      if (trace.kind[cause] === KIND.timer)
+        addTo(timers, `${trace.node[cause]} ${withoutDigits(labelOf(trace, cause))}`, cause);
     const [loop] = [...timers.values()].sort((a, b) => b.length - a.length);
     if (loop!.filter((timer) => trace.t[timer]! > lastInputUs).length < MIN_ITERATIONS) return undefined;
     return { node: nodeOf(trace, loop![0]!), dueUs: trace.t[event]!, attempts: loop!.length };
