@@ -185,6 +185,27 @@ describe('insertion', { tags: 'slow' }, () => {
   });
 
   test.each([
+    ['It is `2 × 10`.', true],
+    ['```\n2 × 10\n```', true],
+    ['Total:\n\n    2 × 10', true],
+    ['It is $2 × 10$.', true],
+    ['It is 2 × `цена`.', false],
+  ])('Windows-1251 gets no character reference in the code of %j', async (remark, isRejected) => {
+    await openLesson(IGNORING);
+    await addRemark(remark);
+    window.documents.defaultEncoding = 'windows1251';
+    await settled(window.disk.write(uriOf('ddia.txt'), toStored(legacyBytes(NOTES))));
+    const document = await openText('ddia.txt');
+    await run('addStudyNotes', document.uri);
+    await settled(window.execute('vscode.open', REPLY_LOST));
+
+    await run('insertRun');
+    expect(window.alerts).toEqual(isRejected ? [expect.stringContaining('has no “×”. Save the file in UTF-8')] : []);
+    expect(document.text).toEqual(isRejected ? NOTES : expect.stringContaining('2 &#215; `цена`'));
+    expect(namesWith('.svg')).toEqual(isRejected ? [] : [PICTURE]);
+  });
+
+  test.each([
     { name: 'ddia.txt', kind: 'CRLF' },
     { name: 'ddia.txt', kind: 'Windows-1251' },
     { name: 'ddia.md', kind: 'unsaved' },

@@ -34,6 +34,15 @@ export function parseInline(text: string): Token[] {
   return parser.parseInline(text, {})[0]!.children ?? [];
 }
 
+/** Returns the text of the code spans, code blocks and formulas, in which character references are not decoded. */
+export function verbatimTextOf(markdown: string): string {
+  return parseMarkdown(markdown)
+    .flatMap((token) => token.children ?? token)
+    .filter(({ tag }) => tag === 'code')
+    .map(({ content }) => content)
+    .join('\n');
+}
+
 /** Splits HTML into tokens for its tags and its decoded text. */
 export function parseHtml(html: string): Token[] {
   return htmlParser.parseInline(html, {})[0]!.children ?? [];

@@ -2,6 +2,7 @@
 import { EndOfLine, Range, WorkspaceEdit, window, workspace } from 'vscode';
 import type { TextDocument, Uri } from 'vscode';
 import { hasQuote, remarkQuote } from '../../../notes/markdown/inserted-quotes';
+import { verbatimTextOf } from '../../../notes/markdown/markdown';
 import { pictureMarkdown } from '../../../notes/user/inserted-picture';
 import type { ReaderNote } from '../../../notes/user/notes-file';
 import {
@@ -12,7 +13,7 @@ import {
   replacementOf,
 } from '../../../notes/user/picture-edit';
 import type { ImageLink, PictureEdit } from '../../../notes/user/picture-edit';
-import { encodableMarkdown } from '../../documents/encoding-guard';
+import { encodableMarkdown, encodingObstacle } from '../../documents/encoding-guard';
 import { linkedFile } from '../../documents/run-address';
 import { drawStory } from '../../export/story-picture';
 import type { Host } from '../../host';
@@ -52,6 +53,8 @@ export async function insertScenario(host: Host, insertion: Insertion): Promise<
   if (remarks === undefined) return undefined;
   const rules = rule === undefined || hasQuote(present, rule) ? [] : [rule];
   const quotes = [...rules, ...remarks.map(({ author, text }) => remarkQuote(author, text))];
+  const obstacle = await encodingObstacle(document, verbatimTextOf(quotes.join('\n\n')));
+  if (obstacle !== undefined) throw new Error(obstacle);
 
   const path = linked?.path ?? (await newPicturePath(scenario, document.uri));
   const picture = linkedFile(path, document.uri)!;
