@@ -33,6 +33,8 @@ const SHAPES = [
 /** A later shape, and one that truncates the text, must be this much nearer to the mark. */
 const LATER_SHAPE_PX = 15;
 const TRUNCATED_PX = 250;
+/** A box that is farther from its mark along the time axis would appear to belong to another step. */
+const MAX_TIME_GAP_PX = 72;
 const LINE_PX = 14;
 const PAD_PX = 6;
 const CLEAR_PX = 4;
@@ -41,7 +43,7 @@ const GRID_PX = 8;
 const FIRST_KEY = -100;
 
 /**
- * `viewport` is in frame coordinates, relative to `base`. Without free space in it, the note has only its badge.
+ * `viewport` is in frame coordinates, relative to `base`. Without free space nearby, the note has only its badge.
  * Returns true if the whole text is drawn.
  */
 export function drawCallout(layer: Layer, frame: Frame, callout: Callout, viewport: Extent): boolean {
@@ -76,6 +78,7 @@ function place(frame: Frame, { event, text, byline }: Callout, viewport: Extent)
         const box = { left, top, right: left + widthPx, bottom: top + heightPx };
         const dx = Math.max(0, left - mark.x, mark.x - box.right);
         const dy = Math.max(0, top - mark.y, mark.y - box.bottom);
+        if ((frame.rightward ? dx : dy) > MAX_TIME_GAP_PX) continue;
         const cost = penaltyPx + dx + dy;
         if (cost < (best?.cost ?? Infinity) && occupied.isFree(box)) best = { box, lines, cost };
       }

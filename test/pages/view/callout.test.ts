@@ -55,3 +55,22 @@ test.each([
   await expect.poll(text).toBe('');
   await view.close();
 });
+
+test.each([480, 500, 520])('at %i px, a note on the last step is not drawn beside the first step', async (width) => {
+  const view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
+  const { page } = view;
+  await showBundled(view, 'reply-lost', { asks: false });
+  for (const key of ['End', 'a']) await page.locator('.view').press(key);
+  await page.getByRole('textbox', { name: 'Text of the note' }).fill('Our gateway did this in May.');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  const callouts = page.locator('.callout:visible');
+  await expect.poll(() => callouts.count()).toBe(1);
+  const cross = () => page.locator('.picture .mark.lose:visible').evaluate((mark) => mark.getBoundingClientRect().top);
+  const wide = await cross();
+  await page.setViewportSize({ width, height: 595 });
+  await expect.poll(cross).toBeLessThan(wide - 40);
+  const bottom = () =>
+    callouts.evaluateAll((all) => Math.min(...all.map((each) => each.getBoundingClientRect().bottom)));
+  await expect.poll(async () => (await bottom()) - (await cross())).toBeGreaterThan(0);
+  await view.close();
+});
