@@ -84,6 +84,17 @@ test.each([
   await view.screenshot(`next-name-${width}`);
 });
 
+test('at half width, a count of notes leaves the words of the next lesson whole', async () => {
+  const { event } = (await withExperiments('reply-lost')).notes[0]!;
+  const notes = Array.from({ length: 12 }, (_, k) => ({ event, text: `Remark ${k}`, isInNotesFile: true }));
+  await openEnding(462, notes, 'Idempotency');
+  const label = view.page.getByText('Next: Idempotency');
+  const countLines = () => label.evaluate((each) => each.clientHeight / parseFloat(getComputedStyle(each).lineHeight));
+  await expect.poll(countLines).toBeLessThanOrEqual(2);
+  await button('Back').waitFor();
+  await view.screenshot('next-name-with-notes');
+});
+
 test.each(['reply-lost', 'fan-out-tail-hedged'])(
   'the figure of %s covers neither a passage nor the chapter note',
   async (id) => {

@@ -19,7 +19,7 @@ export function footer(
   if (store.view.draft !== undefined) return nothing;
   return html`<nav class="next" aria-label="Next">
     ${addNoteButton()}
-    <button class="previous" title="Back (Shift+Enter)" aria-keyshortcuts="Shift+Enter"
+    <button class="previous" aria-label="Back" title="Back (Shift+Enter)" aria-keyshortcuts="Shift+Enter"
       aria-disabled=${stopBeside(store, run, -1) === undefined} @click=${moves.back}>${icon('chevron-left')}<span>Back</span></button>
     ${nextButton(currentStop(store, run), moves, nextTitle)}
   </nav>`;
