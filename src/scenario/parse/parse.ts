@@ -53,14 +53,10 @@ export function parseSource(
   const report = createReport(text);
   const { root: ownRoot, brokenAt } = readYaml(text, report);
   const merged = ownRoot && mergeLayers(ownRoot, files, report);
-  const available = withOwnProtocol(merged?.root, models, files, report);
+  const written = merged?.root;
+  const available = withOwnProtocol(written, models, files, report);
   if (available === undefined) return { problems: report.problems() };
-  const written =
-    merged?.root && withoutObsoleteRoles(merged.root, modelOf(valueAt(merged.root, 'model'), available), report);
-  const scope = written === undefined ? { models } : scopeOf(written, available, report);
-  const applicable = written && withoutObsoleteFaults(written, scope, report);
-  const root = applicable?.root;
-  const obsoleteFaults = applicable?.reasons ?? [];
+  const { root, scope, obsoleteFaults } = applicableTree(written, available, report);
   const start: Span = { start: 0, end: 0 };
   const value =
     root === undefined
@@ -90,10 +86,8 @@ export function parseSource(
   const foundBy = resolveSearch(root as MapTree, available, report);
   if (report.hasErrors) return { problems: report.problems() };
   const { isTitleStale, otherRunFrom } = merged ?? {};
-  const about =
-    isTitleStale && entryAt(ownRoot, 'about') === undefined
-      ? aboutOf(text, [])
-      : (writtenAbout ?? aboutOf(text, resolved.notes));
+  const isAboutStale = isTitleStale && entryAt(ownRoot, 'about') === undefined;
+  const about = isAboutStale ? aboutOf(text, []) : (writtenAbout ?? aboutOf(text, resolved.notes));
   const scenario = {
     ...resolved,
     notes: withoutStaleHighlights(resolved.notes, otherRunFrom),
@@ -101,13 +95,33 @@ export function parseSource(
     ...ownDefaults(value, resolved.world),
     ...(controls.length > 0 && { controls }),
     ...(foundBy && { foundBy }),
-    ...(obsoleteFaults.length > 0 && { obsoleteFaults }),
-    // The description of a saved test lists its faults.
-    ...(about === undefined || obsoleteFaults.length > 0 ? {} : { about }),
+    ...descriptionOf(about, obsoleteFaults),
     ...(included.length === 0 ? {} : { extended: included }),
   };
   const inheritedControls = inherited.map(({ item }) => item);
   return { source: { scenario, value, root: ownRoot, inheritedControls }, problems: report.problems() };
+}
+
+/** Removes the roles and faults of a saved test that its code no longer has. */
+function applicableTree(
+  written: Tree | undefined,
+  models: readonly Model[],
+  report: Report,
+): { readonly root?: Tree; readonly scope: Scope; readonly obsoleteFaults: readonly string[] } {
+  if (written === undefined) return { scope: { models }, obsoleteFaults: [] };
+  const withKnownRoles = withoutObsoleteRoles(written, modelOf(valueAt(written, 'model'), models), report);
+  const scope = scopeOf(withKnownRoles, models, report);
+  const { root, reasons } = withoutObsoleteFaults(withKnownRoles, scope, report);
+  return { root, scope, obsoleteFaults: reasons };
+}
+
+/** The `about` of a saved test lists its faults, so it is omitted if one of them is obsolete. */
+function descriptionOf(
+  about: string | undefined,
+  obsoleteFaults: readonly string[],
+): Pick<Scenario, 'about' | 'obsoleteFaults'> {
+  if (obsoleteFaults.length > 0) return { obsoleteFaults };
+  return about === undefined ? {} : { about };
 }
 
 /** A base with another model or with errors has no controls to inherit. */
