@@ -8,19 +8,19 @@ import { fail, root, say } from '../shell.mjs';
 import { withPage } from './browser.mjs';
 import { shrinkPng } from './small-png.mjs';
 
-const SCENARIO = 'lease-pause-fenced';
+const SCENARIO = 'lease-expires-fenced';
 const MARGIN_PX = 10;
 const LABELS = [
-  { side: 'left', at: '.head-name', text: 'A node. Its lane runs down from here.' },
+  { side: 'left', at: '.head-icon', text: 'A node. Its lane runs down from here.' },
   { side: 'left', at: '=leader', text: 'A block is a period. This one is a role.' },
-  { side: 'left', at: '=paused', text: 'The process is paused, for 16 s.' },
+  { side: 'left', at: '=paused', text: 'The process is paused.' },
   { side: 'right', at: '=Granted token 2', text: 'A message. Its slope shows that it takes time.' },
   { side: 'right', at: '.strip.safe.client-1', text: 'A strip is the state of a node, in the colour of its writer.' },
-  { side: 'right', at: '=rejected', text: 'A ring marks the event that decides the result.' },
+  { side: 'right', at: '.ring-plate', text: 'The result. A ring marks the event that decides it.' },
   {
     side: 'right',
     at: '.page-bar',
-    text: 'The sentence: green for a remedy, red for a failure.',
+    text: 'The result bar: green for a remedy, red for a failure.',
   },
 ];
 

@@ -6,6 +6,7 @@ import { openFile, openScenario, pick, press, runCommand } from './window.mjs';
 
 const LOST_REPLY = 'Lost reply: the retry charges twice';
 const ELECTION = 'Majority quorum: three votes';
+const NEXT = /^Next$/;
 const WHY = 'Why it happened';
 const STOP_SECONDS = 3;
 /** With this line in the centre, the editor shows the consumer's loop. */
@@ -52,11 +53,14 @@ async function readLesson(page, frame) {
   await page.getByRole('treeitem', { name: 'Lost reply, unread', selected: true }).waitFor();
   const subject = page.locator('.monaco-workbench');
   await frame(view, { subject, seconds: STOP_SECONDS });
-  const presses = [/^Next$/, /^Next$/, /^Next$/, /^Next$/, 'The shop looks up each order number', /^Next$/];
-  for (const [index, name] of presses.entries()) {
+  const advance = async (name, isFirst = false) => {
     await recordMotion(view, button(view, name), (seconds) => frame(view, { subject, seconds }));
-    await frame(view, { subject, seconds: STOP_SECONDS, isFirst: index === 0 });
-  }
+    await frame(view, { subject, seconds: STOP_SECONDS, isFirst });
+  };
+  await advance(NEXT, true);
+  while (await view.locator('[data-screen=step]').isVisible()) await advance(NEXT);
+  await advance('The shop looks up each order number');
+  await advance(NEXT);
 }
 
 async function showQuorum(page, frame) {
@@ -90,7 +94,7 @@ async function showQuestion(page, frame) {
   const view = await openScenario(page, LOST_REPLY);
   await view.locator('.lesson').waitFor();
   while (await view.locator('[data-screen=step]').isVisible()) {
-    await button(view, /^Next$/).click();
+    await button(view, NEXT).click();
     await waitForStableDom(view);
   }
   await frame(view);
