@@ -76,8 +76,14 @@ export function eventRuleText({ kind, type, name, node, nth = 1 }: EventRule): s
 }
 
 function messageRuleText({ type, from, to, nth }: MessageRule): string {
-  const name = `${nth === undefined ? 'every' : `the ${ordinal(nth)}`} ${type ?? 'message'}`;
+  const name = `${nth === undefined ? 'every' : `the ${ordinal(nth)}`} ${messageName(type)}`;
   return filled(route(name, from, to === undefined ? [] : [to]));
+}
+
+/** A method of user code, such as `placed`, is quoted, because it would read as a word of the sentence. */
+function messageName(type: string | undefined): string {
+  if (type === undefined) return 'message';
+  return /^\p{Ll}+$/u.test(type) ? `“${type}”` : type;
 }
 
 function keptText(keep: PowerCut['keep']): string {

@@ -83,11 +83,11 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
   test.each([
     ['count < 1', '', 'without any fault.'],
     ['count < 2', 'faults: [duplicate: { type: charge }]', 'without any further fault.'],
-    ['count < 2', '', 'by 1 fault (the first charge from user to the shop is duplicated after 20 ms).'],
+    ['count < 2', '', 'by 1 fault (the first “charge” from user to the shop is duplicated after 20 ms).'],
     [
       'count < 2 || "two charges"',
       '',
-      'by 1 fault (the first charge from user to the shop is duplicated after 20 ms): two charges.',
+      'by 1 fault (the first “charge” from user to the shop is duplicated after 20 ms): two charges.',
     ],
     ['count < 1 || "It is charged."', '', 'without any fault: It is charged.'],
   ])('states a violation of “%s” with “%s”', async (rule, faults, ending) => {

@@ -6,6 +6,7 @@ test.each<[FaultSpec, string]>([
   [{ kind: 'lose', from: 'shop' }, 'every message from the shop is lost'],
   [{ kind: 'delay', byUs: 5000, type: 'Vote', to: 'b', nth: 22 }, 'the 22nd Vote to b is delayed by 5 ms'],
   [{ kind: 'duplicate', nth: 11 }, 'the 11th message is duplicated'],
+  [{ kind: 'lose', type: 'placed', nth: 1 }, 'the first “placed” is lost'],
   [{ kind: 'crash', node: 'a', atUs: 1000, restartUs: 3000 }, 'a crashes at 1 ms, and restarts 2 ms later'],
   [{ kind: 'crash', node: 'a', atUs: 270_001, restartUs: 270_003 }, 'a crashes at 270 ms, and restarts immediately'],
   [{ kind: 'pause', node: 'a', atUs: 1000, forUs: 500 }, 'a is paused for 500 µs, starting at 1 ms'],
