@@ -86,7 +86,7 @@ test.each([
 
 test('at half width, a count of notes leaves the words of the next lesson whole', async () => {
   const { event } = (await withExperiments('reply-lost')).notes[0]!;
-  const notes = Array.from({ length: 12 }, (_, k) => ({ event, text: `Remark ${k}`, isInNotesFile: true }));
+  const notes = Array.from({ length: 12 }, (_, k) => ({ event, text: `Remark ${k}`, isInNotesFile: true as const }));
   await openEnding(462, notes, 'Idempotency');
   const label = view.page.getByText('Next: Idempotency');
   const countLines = () => label.evaluate((each) => each.clientHeight / parseFloat(getComputedStyle(each).lineHeight));

@@ -7,7 +7,7 @@ const PAY = "async pay({ order = '', amount = 0 }) {";
 
 export const payment: Answers = {
   id: 'payment',
-  starter: /(chargeReply .* is lost|charge .* is duplicated.*), the bank has charged \d+ for orders of \d+/,
+  starter: /(chargeReply .* is lost|“charge” .* is duplicated.*), the bank has charged \d+ for orders of \d+/,
   correct: {
     'a key from the name and a counter': edited(PAY, `count = 0;\n${PAY}\norder = this.name + ++this.count;`),
     'exponential backoff': edited(

@@ -29,10 +29,10 @@ export const shard: Answers = {
   wrong: {
     'does nothing': [of('async move() {}'), /the target does not serve a read/],
     'moves no data': [edited('this.data = data;', ''), LOST],
-    'does not retry': [edited(`this.within(200, ${SEND})`, SEND), /receive from .* is lost, the move never returns/],
+    'does not retry': [edited(`this.within(200, ${SEND})`, SEND), /“receive” from .* is lost, the move never returns/],
     'gives up after three attempts': [
       edited('for (;;)', 'for (let i = 0; i < 3; i++)'),
-      /receive from .* is (lost|delayed.*), (a |the target does not serve)/,
+      /“receive” from .* is (lost|delayed.*), (a |the target does not serve)/,
     ],
     'lets a repeated copy replace newer writes': [edited('if (this.isOwner) return;', ''), LOST],
     'never stops the source': [edited('this.isOwner = false;', ''), /the source serves|does not return it/],
