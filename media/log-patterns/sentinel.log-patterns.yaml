@@ -10,7 +10,7 @@ process: '^\[?(?<id>\d+)(:[MSX] |\] \d\d \w{3} )'
 routine: [PSYNC, sync]
 rules:
   - match: 'Running mode=cluster|Cluster state changed|Failover election won|FAIL message received from'
-    unsupported: These logs are from Redis or Valkey in cluster mode, which the bundled rules do not cover.
+    unsupported: These logs are from Redis or Valkey in cluster mode, which the bundled patterns do not cover.
     examples: ['* Cluster state changed: ok']
 
   # Names. A server logs its port at the start, and its address when a sentinel reconfigures it.

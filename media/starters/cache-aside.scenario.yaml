@@ -4,7 +4,7 @@ workload:
   - { at: 0ms, client: reader, op: read }
   - { at: 100ms, client: writer, op: write, args: { price: 12 } }
 until: 2s
-explore: # After each edit, a search tries these faults on every rule.
+explore: # After each edit, a search tries these faults on every invariant.
   faults: 1
   only: [lose, delay, duplicate, crash]
   nodes: all # Clients can crash too.

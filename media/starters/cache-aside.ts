@@ -2,7 +2,7 @@
 // a writer has invalidated it. The parameter below is the remedy.
 //
 // Assumes that messages can be lost, delayed or duplicated, and
-// that every node can crash. The rule applies once all writes have
+// that every node can crash. The invariant applies once all writes have
 // returned: an unfinished write can still leave a stale entry.
 // See: faultline notes ch5/caches-in-two-regions#leases
 import { Client, Node, parameters, type Rules } from './faultline';
@@ -47,7 +47,7 @@ export class Database extends Node {
   update(price: number) { this.price = price; }
 }
 
-// A rule returns true, or a description of the violation.
+// An invariant returns true, or a description of the violation.
 export const atEnd: Rules = {
   'cache-is-fresh': (world) => {
     const writes = world.operations.filter((op) => op.name === 'write');

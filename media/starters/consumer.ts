@@ -43,7 +43,7 @@ export class Database extends Node {
   }
 }
 
-// A rule returns true, or a description of the violation.
+// An invariant returns true, or a description of the violation.
 export const always: Rules = {
   'processed-at-most-once': (world) => {
     const { rows } = world.one(Database);

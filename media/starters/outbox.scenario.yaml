@@ -4,7 +4,7 @@ workload:
   - { at: 0ms, client: orders, op: place, args: { id: order-1 } }
 network: { latency: 5ms }
 until: 2s
-explore: # After each edit, a search tries these faults on every rule.
+explore: # After each edit, a search tries these faults on every invariant.
   faults: 1
   only: [crash, lose, delay, duplicate]
   nodes: all # Clients can crash too.

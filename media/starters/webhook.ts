@@ -40,7 +40,7 @@ export class Ledger extends Node {
   }
 }
 
-// A rule returns true, or a description of the violation.
+// An invariant returns true, or a description of the violation.
 export const always: Rules = {
   'credited-at-most-once': (world) => {
     const { credits } = world.one(Ledger);

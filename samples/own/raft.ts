@@ -207,7 +207,7 @@ export class User extends Client {
   }
 }
 
-// Three safety properties of figure 3. `world.memory` belongs to one rule, and lasts for one run.
+// Three safety properties of figure 3. `world.memory` belongs to one invariant, and lasts for one run.
 export const always: Rules = {
   'one-leader-per-term': (world) => {
     for (const { name, role, term } of world.all(Server)) {

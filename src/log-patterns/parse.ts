@@ -63,7 +63,7 @@ function checkRules(rules: readonly Tree[], text: string, report: Report): void 
     for (const example of itemsOf(valueAt(rule, 'examples'))) {
       const line = stringOf(example);
       if (match !== undefined && line !== undefined && match.first(line) === undefined)
-        report.warn('example', example.span, 'the rule does not match this example');
+        report.warn('example', example.span, 'the pattern does not match this example');
     }
   }
   for (const template of areGroupsKnown ? rules.flatMap(templatesIn) : []) {

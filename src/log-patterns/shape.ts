@@ -12,7 +12,7 @@ const message = {
   id: optional(template, 'An id that pairs the send with its arrival.'),
 };
 
-const rule = record('a rule', {
+const rule = record('a pattern', {
   match: required(
     expression,
     'A regular expression for the line. Other keys use its named groups as $name. The group “node” names the writer of the line.',
@@ -42,7 +42,7 @@ const rule = record('a rule', {
   note: optional(template, 'A label in the story. @name is the node that the group “name” refers to.'),
   observer: optional(
     boolean,
-    'The rule applies only in a log that names no role, such as that of a router. Members report roles more exactly.',
+    'The pattern applies only in a log that names no role, such as that of a router. Members report roles more exactly.',
   ),
   self: optional(template, 'Another name of this node: an id, an address, or a port as “:7000”.'),
   alias: optional(
@@ -97,18 +97,24 @@ const rule = record('a rule', {
   ),
   each: optional(
     expression,
-    'A second expression. The rule applies to each of its matches, which $index counts from 0.',
+    'A second expression. The pattern applies to each of its matches, which $index counts from 0.',
   ),
-  if: optional(template, 'The rule applies only if each group named here, such as $id, has a value that is not empty.'),
+  if: optional(
+    template,
+    'The pattern applies only if each group named here, such as $id, has a value that is not empty.',
+  ),
   unsupported: optional(
     template,
-    'A sentence that says why the rules do not cover these logs. It replaces all findings.',
+    'A sentence that says why the patterns do not cover these logs. It replaces all findings.',
   ),
-  examples: optional(list(text(4000), 'an example', 0, 20), 'Lines that the rule must match.'),
+  examples: optional(list(text(4000), 'an example', 0, 20), 'Lines that the pattern must match.'),
 });
 
 export const patternFile = record('a pattern file', {
-  rules: required(list(rule, 'a rule', 1, MAX_RULES), 'The rules. Every rule that matches a line applies, in order.'),
+  rules: required(
+    list(rule, 'a pattern', 1, MAX_RULES),
+    'The patterns. Every pattern that matches a line applies, in order.',
+  ),
   title: optional(word, 'The name of the system.'),
   leaderRole: optional(word, 'The role that only one node should have. Default: leader.'),
   termName: optional(word, 'The system’s word for a term, such as epoch. Default: term.'),
@@ -128,5 +134,5 @@ export const patternFile = record('a pattern file', {
   ),
   time: optional(expression, 'An expression with the group “time”, if Faultline does not find the time of a line.'),
   process: optional(expression, 'An expression with the group “id”, if each line begins with the id of its process.'),
-  detect: optional(expression, 'An expression for a typical line. Default: any line that a rule matches.'),
+  detect: optional(expression, 'An expression for a typical line. Default: any line that a pattern matches.'),
 });

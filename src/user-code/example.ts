@@ -31,7 +31,7 @@ export class User extends Client {
   }
 }
 
-// A rule returns true, or a description of the violation.
+// An invariant returns true, or a description of the violation.
 export const atEnd: Rules = {
   'acknowledged-writes-survive': (world) => {
     const { log } = world.one(Follower);

@@ -24,7 +24,7 @@ const paragraphsOf = (page: Page): Promise<string[]> => noteOf(page).locator('p'
 const click = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 
 async function placeOfNote(page: Page, column: string): Promise<string> {
-  const parts = [page.locator(column), noteOf(page), page.locator(column).getByLabel('Figures', { exact: true })];
+  const parts = [page.locator(column), noteOf(page), page.locator(column).getByLabel('Panels', { exact: true })];
   const [area, note, figure] = await Promise.all(parts.map((part) => part.boundingBox()));
   if (note!.y < area!.y || note!.y + note!.height > area!.y + area!.height + 1) return 'out of view';
   return note!.y < figure!.y ? 'above the figure' : 'below the figure';

@@ -202,7 +202,7 @@ test('steps with taps and swipes on a phone, in the dark theme', { tags: 'slow' 
   await expectLegibleSteps(page, 12);
   await page.getByRole('slider', { name: 'Step' }).fill('4');
   expect(await page.getByRole('note').innerText()).toContain('its reply is lost');
-  expect(await page.getByRole('img', { name: 'Figures' }).textContent()).toContain('alice pays 10');
+  expect(await page.getByRole('img', { name: 'Panels' }).textContent()).toContain('alice pays 10');
   expect(await page.evaluate(() => getComputedStyle(document.body).backgroundColor)).toBe('rgb(13, 17, 23)');
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: 'What if this message arrives?' }).press('Enter');

@@ -27,7 +27,7 @@ export function figuresTemplate(player: Player, open: OpenRun): TemplateResult |
   const heightPx = Math.max(block.heightPx, reservedPx) - 2 * MARGIN_PX;
   if (heightPx <= 0) return nothing;
   return html`<div class="p-figures" .style=${`height:${Math.ceil(heightPx * scale)}px`}>
-    <svg class="p-picture" role="img" aria-label="Figures" preserveAspectRatio="xMinYMin"
+    <svg class="p-picture" role="img" aria-label="Panels" preserveAspectRatio="xMinYMin"
       viewBox="0 ${MARGIN_PX} ${widthPx} ${heightPx}">${unsafeSVG(block.draw(0))}</svg></div>`;
 }
 

@@ -29,7 +29,7 @@ const layouts = new WeakMap<Run, { readonly screen: Screen; readonly layout: Sca
 /** The button loses the focus after a click, so that Space continues to step. */
 export function pictureSwitch(player: Player): TemplateResult | typeof nothing {
   if (!player.hasMainPicture) return nothing;
-  const name = player.showsMainPicture ? 'Messages' : 'Figure';
+  const name = player.showsMainPicture ? 'Messages' : 'Panel';
   const toggle = (click: MouseEvent): void => {
     if (click.detail > 0) (click.currentTarget as HTMLElement).blur();
     player.toggleMessages();

@@ -29,7 +29,7 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
     figure: figuresTemplate(player, open),
   });
   return html`<aside class="p-side ${player.isAtEnding ? 'p-closing' : ''}" aria-label="Step details">
-    <div class="column" data-screen=${screen} tabindex="0" role="group" aria-label="Text and figures">${parts}</div>
+    <div class="column" data-screen=${screen} tabindex="0" role="group" aria-label="Text and panels">${parts}</div>
     ${attemptTemplate(player)}${page.lesson === undefined ? controlsTemplate(player, page) : nothing}
   </aside>`;
 }

@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { icon } from './icon';
 
 export function pictureSwitch(showsMain: boolean, toggle: () => void): TemplateResult {
-  const name = showsMain ? 'Messages' : 'Figure';
+  const name = showsMain ? 'Messages' : 'Panel';
   const action = `Show the ${name.toLowerCase()}`;
   return html`<button class="panels-toggle" aria-label=${action} title=${action}
     @click=${toggle}>${icon('arrow-swap')}<span>${name}</span></button>`;

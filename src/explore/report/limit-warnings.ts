@@ -123,7 +123,7 @@ function shortRunWarnings(
   const limit =
     last.atUs >= untilUs
       ? `the run ends at ${formatTime(untilUs)}`
-      : `the rules in “atEnd” are checked only for faults that end by ${formatTime(limitUs)}`;
+      : `the invariants in “atEnd” are checked only for faults that end by ${formatTime(limitUs)}`;
   const warning = {
     text: `${limit}, but ${activityText(last)}`,
     path: ['until'],

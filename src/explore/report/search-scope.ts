@@ -103,5 +103,7 @@ function seedScope(seeds: SeedSample | undefined): SearchScope {
 
 export function uncheckedRules({ world: { model } }: Scenario, goals: readonly Goal[]): string[] {
   if (model.sources === undefined) return [];
-  return model.invariants.filter(({ id }) => goals.every((goal) => goal.id !== id)).map(({ id }) => `the rule ${id}`);
+  return model.invariants
+    .filter(({ id }) => goals.every((goal) => goal.id !== id))
+    .map(({ id }) => `the invariant ${id}`);
 }

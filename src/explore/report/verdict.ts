@@ -56,7 +56,7 @@ export function searchVerdict(
     .filter(({ rule }) => reported.every(({ id }) => id !== rule))
     .map((each) => locate(each, text));
   if (triedNoFault) warnings.unshift({ message: 'no fault was tried, because none is possible within the limits.' });
-  if (goals.every(isErrorGoal)) warnings.unshift({ message: 'the code exports no rule in “always” or “atEnd”.' });
+  if (goals.every(isErrorGoal)) warnings.unshift({ message: 'the code exports no invariant in “always” or “atEnd”.' });
   const warningLines = warnings.map(({ message }) => `Warning: ${message}`);
   const offersStarts = isComplete && hasFixedStarts(scenario, bounds) && bounds.varies !== true;
   const covered = isComplete && !triedNoFault ? scope.tried : [];

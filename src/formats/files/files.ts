@@ -150,7 +150,7 @@ function* selectFiles(
   if (requested === undefined && (LOG_FORMATS.has(format.id) || (reportOnly && format.isGuess === true))) {
     const keepsFormat =
       patterns.length === 0 && !reportOnly && (format.id === 'maelstrom' || (yield* hasMessages(files, format)));
-    if (patterns.length === 0) for (const { file } of userPatterns) note(`No rule of ${file} matches a line.`);
+    if (patterns.length === 0) for (const { file } of userPatterns) note(`No pattern of ${file} matches a line.`);
     if (!keepsFormat) {
       format = registry.byId(CLUSTER_LOG)!;
       files = all.filter((file) => files.includes(file) || !nonEmpty.includes(file));

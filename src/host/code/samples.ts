@@ -11,7 +11,7 @@ export interface Sample {
 }
 
 export const SAMPLES: readonly Sample[] = [
-  { id: 'raft', title: 'Raft', summary: 'Leader election and log replication, with three safety rules.' },
+  { id: 'raft', title: 'Raft', summary: 'Leader election and log replication, with three invariants.' },
 ];
 
 /** Opens the user's copy of a sample, and creates it if necessary. Resolves to its scenario, unless cancelled. */

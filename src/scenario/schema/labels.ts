@@ -12,7 +12,7 @@ const label = record(
     field: optional(text(100), 'A field of the state that changes. The values are the state of its node.'),
     becomes: optional(text(100), 'A new role, such as leader. The values are the state of its node.'),
     event: optional(choice('event kind', EVENT_KINDS), 'Any other kind of event. The values are its fields.'),
-    figure: optional(text(100), 'The title of a figure, such as Logs. The values are the fields of an entry.'),
+    figure: optional(text(100), 'The title of a panel, such as Logs. The values are the fields of an entry.'),
     where: optional(plainObject, 'The values that the event must have.'),
     role: optional(name('role'), 'The role that the node must have.'),
     say: required(text(160), 'The label. Braces insert a value: "owner: {result.0}".'),
@@ -22,7 +22,7 @@ const label = record(
     check(value, { error }) {
       for (const key of ['where', 'role'] as const)
         if (value.figure !== undefined && value[key] !== undefined)
-          error(key, 'exclusive-keys', `the label of a figure applies to all its entries, so it has no "${key}"`);
+          error(key, 'exclusive-keys', `the label of a panel applies to all its entries, so it has no "${key}"`);
     },
   },
 );

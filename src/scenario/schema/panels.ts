@@ -9,8 +9,8 @@ import { MAX_UNTIL_US } from '../../kernel/api/spec';
 const label = text(60);
 
 const frame = record('a frame', {
-  at: optional(eventRule, 'The event after which the figure is drawn. Default: the end of the run.'),
-  figure: optional(integer(1, 8), 'The number of the figure, in the order of the side area. Default: 1.'),
+  at: optional(eventRule, 'The event after which the panel is drawn. Default: the end of the run.'),
+  figure: optional(integer(1, 8), 'The number of the panel, in the order of the side area. Default: 1.'),
   highlight: optional(list(label, 'a text', 1, 8), 'Colours the entries of a list or file that contain such a text.'),
   text: optional(text(200), 'The caption. Default: the description of the event.'),
 });
@@ -65,7 +65,7 @@ export const panels = record(
   '"panels"',
   {
     main: optional(boolean, 'Set to true to show the panels instead of the diagram, step by step.'),
-    frames: optional(list(frame, 'a frame', 1, MAX_FRAMES), 'A figure of the model, at each of these events.'),
+    frames: optional(list(frame, 'a frame', 1, MAX_FRAMES), 'A panel of the protocol, at each of these events.'),
     runs: optional(runs, 'This run beside runs with other faults.'),
     chart: optional(chart, 'Numbers in the state of a node, over time.'),
   },

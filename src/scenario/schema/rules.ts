@@ -40,7 +40,7 @@ const pinnedFields = {
   ...eventFields,
   nth: optional(integer(1, 1_000_000_000), 'Which of the events that match, counted from 1.'),
 };
-export const eventRule = record('an event rule', pinnedFields, { check: checkEventRule });
+export const eventRule = record('an event selector', pinnedFields, { check: checkEventRule });
 export type EventRuleValue = RecordOf<typeof pinnedFields>;
 
 /** The fields that can match each event kind, in addition to `kind`, `node`, `nth` and `count`. */

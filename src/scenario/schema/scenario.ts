@@ -191,7 +191,7 @@ const expectation = record(
   {
     violated: optional(name('invariant'), 'This invariant is violated at some time.'),
     holds: optional(name('invariant'), 'This invariant is never violated.'),
-    event: optional(record('an event rule', counted, { check: checkEventRule }), 'Events like this happen.'),
+    event: optional(record('an event selector', counted, { check: checkEventRule }), 'Events like this happen.'),
     atEnd: optional(atEnd, 'The state of a node at the end of the run.'),
     linearizable: optional(
       specification,
@@ -381,7 +381,7 @@ export const scenario = record(
       'One sentence about the failure or the remedy. Only this run shows it, if it meets the expectations.',
     ),
     labels: display(labels, 'Your own words for messages, events and stored entries. The first match applies.'),
-    panels: display(panels, 'A picture above the diagram: key frames of a figure, runs side by side, or a chart.'),
+    panels: display(panels, 'A picture above the diagram: key frames of a panel, runs side by side, or a chart.'),
     linearization: display(
       boolean,
       'Set to true to number the operations where they take effect, and to mark the one that fits no order.',

@@ -171,7 +171,7 @@ export function clusterReportLines({ summary, leaders, findings, rules }: Cluste
       leaders.map(({ node, text }) => (text === '' ? node : `${node}: ${text}`)),
     ),
     ...section(
-      'Rules',
+      'Patterns',
       rules
         .filter(({ isBundled }) => !isBundled)
         .map(({ file, line, lines }) => `${file}:${line}: ${countText(lines, 'line')}`),

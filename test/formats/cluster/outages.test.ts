@@ -31,7 +31,11 @@ it.each([
   ['etcd-window', ['failover kv1 kv2 1.1', 'stale-leader kv1 kv2 7.8'], /1.1 s after kv1 stalled/],
   ['fresh-config', ['failover 10.4.0.11:6379 10.4.0.12:6379 1.1'], /in epoch 1/],
   ['patroni', ['failover pg-a pg-b 28.0'], /^Failover from pg-a to pg-b, logged by pg-a 28 s after pg-a stepped down/],
-  ['redis-cluster', [], /^These logs are from Redis or Valkey in cluster mode, which the bundled rules do not cover.$/],
+  [
+    'redis-cluster',
+    [],
+    /^These logs are from Redis or Valkey in cluster mode, which the bundled patterns do not cover.$/,
+  ],
   ['zookeeper-3.3', [], /^zk3 was the leader from .* Only leadership was examined.$/],
   ['mongo-elections', ['failover db-1 0.1', 'failover db-1 db-2 0.0'], /\nHandover from db-1 to db-2 in term 8/],
   ['two-restarts', ['no-leader db 0.0', 'no-leader db 0.0'], /^db reported its upstream unreachable. \n/],
@@ -179,7 +183,7 @@ describe('without a finding', () => {
   it('does not deny a failover whose lines no rule matches', () => {
     const reworded = filtered(recording('etcd-json'), (line) => !/leader|election|TCP/.test(line));
     expect(textOf(readLogs(reworded))).toMatch(
-      /^No rule for etcd matched a line that names a leader, so it is unknown/,
+      /^No pattern for etcd matched a line that names a leader, so it is unknown/,
     );
   });
 

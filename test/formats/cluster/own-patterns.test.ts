@@ -83,7 +83,7 @@ it('splits one file by the group that names the writer', () => {
 });
 
 it.each([
-  ['won the election', [], 'Add the group (?<node>…) to the rule at own.log-patterns.yaml:3'],
+  ['won the election', [], 'Add the group (?<node>…) to the pattern at own.log-patterns.yaml:3'],
   ['WRITER won the election', ['failover n1 n3 0.1'], undefined],
 ])('gives the role in “%s” only to the writer of the line', (words, findings, noVerdict) => {
   const rules = String.raw`rules:

@@ -1,5 +1,5 @@
 // @module-tag slow
-/** Tests that a file that no rule matches changes no finding. */
+/** Tests that a file that no pattern matches changes no finding. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -20,11 +20,11 @@ function verdict(logs: Logs): unknown {
   return { findings, leaders, summary };
 }
 
-describe('a file that no rule matches', () => {
+describe('a file that no pattern matches', () => {
   it('is listed as skipped', () => {
     const { findings, reader } = openLogs({ ...servers, 'events.json': events! });
     expect(findings).toEqual(['failover db1 db2 4.3']);
-    expect(reader.missing).toContain('1 file that no rule matches is skipped: events.json.');
+    expect(reader.missing).toContain('1 file that no pattern matches is skipped: events.json.');
   });
 
   it.each(RECORDINGS)('changes no finding of %s', (name) => {

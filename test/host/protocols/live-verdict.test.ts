@@ -227,7 +227,7 @@ describe('the scenario beside the code', { tags: 'slow' }, () => {
     const { live } = await openProtocol(UNSAFE_CODE.replace('const atEnd', 'const rules'), scenario);
     expect(live.verdict).toMatchObject({
       state: 'warning',
-      text: expect.stringMatching(/^Warning: the code exports no rule in /),
+      text: expect.stringMatching(/^Warning: the code exports no invariant in /),
     });
   });
 

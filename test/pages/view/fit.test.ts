@@ -97,7 +97,7 @@ test('the stories on the paths fit a laptop with their question open and closed,
     if (!(await view.page.locator('.panels.main').isVisible())) continue;
     await view.page.getByRole('button', { name: 'Show the messages' }).click();
     measured.push(await measure(id));
-    await view.page.getByRole('button', { name: 'Show the figure' }).click();
+    await view.page.getByRole('button', { name: 'Show the panel' }).click();
   }
   expect(measured.filter(({ heightPx, hasPanels }) => heightPx < MIN_HEIGHT_PX && !hasPanels)).toEqual([]);
   expect(measured.filter(({ sidewaysPx, truncatedNames }) => sidewaysPx > 0 || truncatedNames.length > 0)).toEqual([]);

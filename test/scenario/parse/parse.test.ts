@@ -422,7 +422,7 @@ const cases: readonly (readonly [what: string, lines: readonly string[], problem
     '`nth` where `count` belongs',
     ['expect: [ { event: { kind: crash, nth: 1 } } ]'],
     [
-      '4:35: error: unknown key "nth" in an event rule; valid: kind, node, type, from, to, reason, name, role, status, ignored, value, result, round, voter, for, granted, have, reached, set, count',
+      '4:35: error: unknown key "nth" in an event selector; valid: kind, node, type, from, to, reason, name, role, status, ignored, value, result, round, voter, for, granted, have, reached, set, count',
     ],
   ],
   ['an empty note', ['notes: [ { at: { kind: crash } } ]'], ['4:12: error: a note needs the key "see" or "text"']],

@@ -61,7 +61,7 @@ export function createClusterView(
         ${findings.length === 0 ? html`<p>${unbroken(report.summary)}</p>` : html`<ul>${findings.slice(0, shownFindings).map((finding) => findingItem(finding, isLong))}</ul>`}
         ${limits.moreButton('findings', shownFindings, findings.length)}
       </section>
-      ${rules.length === 0 ? nothing : html`<details class="findings rules" open><summary>Rules</summary><ul>${rules.map(ruleItem)}</ul></details>`}
+      ${rules.length === 0 ? nothing : html`<details class="findings rules" open><summary>Patterns</summary><ul>${rules.map(ruleItem)}</ul></details>`}
       ${
         leaders.length === 0
           ? nothing

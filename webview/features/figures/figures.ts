@@ -67,7 +67,7 @@ export function createFigures(
 ): Figures {
   const element = document.createElement('section');
   element.className = 'figures';
-  element.setAttribute('aria-label', 'Figures');
+  element.setAttribute('aria-label', 'Panels');
   element.tabIndex = 0;
   const spreads = createSpreads(transport, requestRender);
   const ruler = createRuler();

@@ -79,7 +79,7 @@ export function createDetails(
 
   const invariants = (run: Run) => (isWholeRun(run) && run.columns.length > 0 ? invariantsAt(run, store.step) : []);
   const views: { readonly [S in Section]: SectionView } = {
-    figures: { title: 'Figure', isOffered: () => hasFigures, content: () => html`${figures}` },
+    figures: { title: 'Panel', isOffered: () => hasFigures, content: () => html`${figures}` },
     state: {
       title: 'State',
       isOffered: (run) => !hasNoStates(run),

@@ -44,7 +44,7 @@ export function summaryOf(periods: readonly Period[], formatRange: FormatRange, 
 }
 
 function noLeaderText({ run, system }: Facts): string {
-  const rules = system.title === undefined ? 'No rule' : `No rule for ${system.title}`;
+  const rules = system.title === undefined ? 'No pattern' : `No pattern for ${system.title}`;
   const changes = [...run.lanes.values()].flatMap((lane) => lane.changes);
   const roles = [...new Set(changes.flatMap(({ detail }) => (detail['role'] as string | undefined) ?? []))];
   const hasOwnRoles = system.rules.some(({ isBundled, role }) => !isBundled && role !== undefined);
@@ -52,7 +52,7 @@ function noLeaderText({ run, system }: Facts): string {
     `${rules} matched a line that names a ${leaderWord(system)}, so it is unknown whether the cluster had one.`,
     hasOwnRoles &&
       roles.length > 0 &&
-      `The rules found the roles ${listText(roles)}. If one of them leads, set leaderRole to it.`,
+      `The patterns found the roles ${listText(roles)}. If one of them leads, set leaderRole to it.`,
   );
 }
 

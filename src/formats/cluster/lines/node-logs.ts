@@ -94,7 +94,7 @@ function unnamedText(name: string, lines: readonly Line[] = []): string {
   const advice =
     rule === undefined || rule.isBundled
       ? ADVICE
-      : `Add the group (?<${WRITER_GROUP}>…) to the rule at ${rule.file}:${rule.line}, or give each node its own file.`;
+      : `Add the group (?<${WRITER_GROUP}>…) to the pattern at ${rule.file}:${rule.line}, or give each node its own file.`;
   return `Some lines of ${name} do not show which node wrote them. ${advice}`;
 }
 

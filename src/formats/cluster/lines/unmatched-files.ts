@@ -11,7 +11,7 @@ const SAMPLE_LINES = 200;
 const MAX_LISTED_FILES = 5;
 
 /**
- * Omits each file that no rule matches, and lists it in a note. The log of a quiet node has no matched line either, but
+ * Omits each file that no pattern matches, and lists it in a note. The log of a quiet node has no matched line either, but
  * it proves that the node was running. It stays if it has the system's format and is in time order.
  */
 export function withoutUnmatchedFiles(
@@ -57,5 +57,5 @@ function isInTimeOrder({ lines }: Stream): boolean {
 function skippedText(files: readonly StoredFile[]): string {
   const paths = files.slice(0, MAX_LISTED_FILES).map(({ path }) => path ?? 'the text before the first file');
   const list = `${paths.join(', ')}${files.length > MAX_LISTED_FILES ? ', …' : '.'}`;
-  return `${countText(files.length, 'file')} that no rule matches ${files.length === 1 ? 'is' : 'are'} skipped: ${list}`;
+  return `${countText(files.length, 'file')} that no pattern matches ${files.length === 1 ? 'is' : 'are'} skipped: ${list}`;
 }

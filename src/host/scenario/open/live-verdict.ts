@@ -257,7 +257,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
       const earlier = counterexamples.filter(({ text }) => text !== failure.text);
       counterexamples = [failure, ...earlier].slice(0, MAX_COUNTEREXAMPLES);
     }
-    verdict = checkOthers === undefined ? status : { ...status, details: 'Checking the other rules…' };
+    verdict = checkOthers === undefined ? status : { ...status, details: 'Checking the other invariants…' };
     [offeredEdit, failing] = [edit, found];
   }
 
