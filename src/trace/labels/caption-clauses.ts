@@ -160,7 +160,7 @@ function defaultWords(source: CaptionSource, events: readonly number[], kind: Ev
     case 'disk':
       return diskWords(detail(kind));
     case 'state':
-      return stateWords(detail(kind), columns.t[event] === 0 && columns.cause[event]! < 0);
+      return stateWords(detail(kind), source.nodeName(event), columns.t[event] === 0 && columns.cause[event]! < 0);
     case 'vote':
       return voteWords(detail(kind));
     case 'quorum':
@@ -265,9 +265,15 @@ export function clockChangeText(change: EventDetails['clock-set'] | undefined): 
   return `jumps ${jumpUs < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(jumpUs))}`;
 }
 
-function stateWords(change: EventDetails['state'] | undefined, isInitial: boolean): Words {
+/** Omits a role that the name of the node already states, as in `worker` and `worker-2`. */
+function startWords(name: string, role: string): Template {
+  const isNamedByRole = name.replace(/[-_ ]?\d{1,9}$/, '').toLowerCase() === role.toLowerCase();
+  return isNamedByRole ? template`starts` : template`starts as ${role}`;
+}
+
+function stateWords(change: EventDetails['state'] | undefined, name: string, isInitial: boolean): Words {
   if (change?.role)
-    return verb(template`${isInitial ? template`starts as` : template`becomes`} ${change.role}`, RANK.decision);
+    return verb(isInitial ? startWords(name, change.role) : template`becomes ${change.role}`, RANK.decision);
   const fields = Object.entries(change?.set ?? {}).slice(0, MAX_FIELDS);
   const settings = fields.map(
     ([field, value]) => `“${fieldLabel(field)}” to ${value === '' ? '“”' : proseValue(value, field)}`,

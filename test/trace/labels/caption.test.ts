@@ -61,6 +61,14 @@ describe('without phrases for captions', () => {
     { t: 5, node: 's1', kind: 'send', cause: 1, msg: 2, to: 's3', type: 'promise', body: {} },
   ];
 
+  test.each([
+    ['worker', 'worker', 'The worker starts.'],
+    ['worker-2', 'worker', 'worker-2 starts.'],
+    ['worker-2', 'leader', 'worker-2 starts as leader.'],
+  ])('the start of %s as %s does not repeat the name', (node, role, caption) => {
+    expect(captionOf([{ t: 0, node, kind: 'state', role, set: {} }])).toBe(caption);
+  });
+
   test('the arrival stands for its handler', () => {
     const says = [{ sends: 'prepare', say: 'prepare(ballot {ballot})' }];
     expect(captionOf(prepare, 1, { says })).toBe('s1 receives prepare(ballot 2) from s3.');
