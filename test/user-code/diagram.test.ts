@@ -44,6 +44,23 @@ test('the story omits periodic messages that repeat and change nothing but a fla
   expect(syncs.map((i) => trace.t[i])).toEqual([0, 1_100_000]);
 });
 
+test.each([
+  ['immediately', ''],
+  ['after a wait', 'await this.sleep(5); await this.sleep(5);'],
+])('the story has the request of a repeated poll that returns %s', (_, wait) => {
+  const code = `${IMPORTS}
+    export class Jobs extends Node { async next() { ${wait} return 'job'; } }
+    export class Bank extends Node { paid = 0; pay() { this.paid++; } }
+    export class Worker extends Node {
+      async run() { await this.sleep(100); await this.one(Jobs).next(); await this.one(Bank).pay(); }
+    }`;
+  const run = runProtocol(code, 'faults: [{ crash: { node: worker, at: 300ms, restart: 400ms } }]\nuntil: 1s').trace;
+  const types = storyEvents(run)
+    .filter((i) => run.kind[i] === KIND.send)
+    .map((i) => labelOf(run, i));
+  expect(types.filter((type) => type.startsWith('next'))).toEqual(['next', 'nextReply', 'next', 'nextReply']);
+});
+
 test('the lanes name each value, and a role has its term', () => {
   const { texts } = drawStory(trace, [], { timeDirection: 'down', size: { acrossPx: 950, alongPx: 660 } });
   const inLanes = texts.filter(({ classes }) => classes.includes('strip-text') || classes.includes('figure-text'));

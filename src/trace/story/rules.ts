@@ -6,6 +6,8 @@ import { createRoundOutcomes } from '../quorums/round-outcomes';
 import { requestOf } from '../responses';
 import { EXCLUDED, ROUTINE } from './messages';
 import type { StoryMessages } from './messages';
+import { isOwnCode } from './named-timers';
+import { createOwnRequests } from './own-requests';
 import type { StorySelection } from './selection';
 import { createCountedVotes } from './tallies';
 import { triggerOf } from '../trace';
@@ -26,6 +28,7 @@ export function createStoryRules(trace: Trace, messages: StoryMessages, selectio
   const { hidden, show, showWithRequest } = selection;
   const votes = createCountedVotes(trace);
   const outcomes = createRoundOutcomes(trace);
+  const ownRequests = isOwnCode(trace) ? createOwnRequests(trace) : undefined;
   /** 1 for each send whose broadcast has been shown. */
   const broadcast = new Uint8Array(trace.length);
   /** 1 for each send of a broadcast of which a response or a loss is shown. */
@@ -35,6 +38,7 @@ export function createStoryRules(trace: Trace, messages: StoryMessages, selectio
   function add(i: number): void {
     votes.add(i);
     outcomes.add(i);
+    ownRequests?.add(i);
   }
 
   function apply(i: number): void {
@@ -54,6 +58,7 @@ export function createStoryRules(trace: Trace, messages: StoryMessages, selectio
     if (kind === KIND.send) {
       show(trace.partner[i]!);
       showBroadcast(i);
+      show(ownRequests?.requestOf(i) ?? -1);
       const request = requestOf(trace, i);
       if (firstResponse[request] === i) showResponses(trace.partner[request]!);
       if ((flags[i]! & ROUTINE) !== 0) return show(isVoteRequest(request) ? request : -1);
