@@ -38,6 +38,16 @@ it('names diagrams by their headings, and tells equal names apart', () => {
 });
 
 it.each([
+  ['a shorter fence', '````md\n```sh\n# a comment\n```\n````'],
+  ['an unclosed fence', '~~~md\n```\n# a comment\n~~~'],
+])('takes no name from a code block that contains %s', (_, block) => {
+  const text = DESIGN_DOCUMENT.replace('## Borrow a book', `$&\n\n${block}`);
+  expect(text).toContain(block);
+  for (const ending of ['\n', '\r\n'])
+    expect(open(text.replaceAll('\n', ending)).executions).toEqual(['Borrow a book', 'Return a book']);
+});
+
+it.each([
   [['->>', '-->>', '->', '-->', '-)', '--)', '<<->>', '<<-->>'].map((arrow) => `n0${arrow}n1: m`)],
   [['n0->>n1: m', 'n0->>n2: m', 'Note over n0,n2: a', 'Note left of n1: b', 'Note right of n1: c', 'Note over n1: d']],
   [['n0->>n1: m', 'activate n1', `n1-->>n0: ${'many words '.repeat(60)}here`, 'deactivate n1']],

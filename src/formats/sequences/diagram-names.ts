@@ -1,11 +1,11 @@
 /** Names the diagrams of a file, for the list of its executions. */
+import { fencedLineFlags } from '../../base/code-fences';
 import { withoutMarkup } from '../../base/inline-markup';
 import { truncatedLine } from '../../base/text';
 import { labelText } from './sequence';
 import type { SourceLine } from './sequence';
 
 const HEADING = /^ {0,3}#{1,6} (.+)/;
-const FENCE = /^\s*(?:```|~~~)/;
 const TITLE = /^\s*title[ :](.+)/i;
 const MAX_NAME_CHARS = 80;
 
@@ -27,10 +27,10 @@ export function diagramNames(file: readonly SourceLine[], diagrams: readonly (re
 
 /** Returns the last heading at each line, or ''. A comment in a code block is no heading. */
 function headingsAbove(file: readonly SourceLine[]): string[] {
-  let [heading, isInCode] = ['', false];
-  return file.map(({ text }) => {
-    if (FENCE.test(text)) isInCode = !isInCode;
-    const found = isInCode ? undefined : HEADING.exec(text.slice(0, 4 * MAX_NAME_CHARS))?.[1];
+  const fenced = fencedLineFlags(file.map(({ text }) => text));
+  let heading = '';
+  return file.map(({ text }, k) => {
+    const found = fenced[k] === 1 ? undefined : HEADING.exec(text.slice(0, 4 * MAX_NAME_CHARS))?.[1];
     if (found !== undefined) heading = withoutMarkup(found.replace(/ #+\s*$/, '').trim());
     return heading;
   });
