@@ -24,6 +24,13 @@ test.each([
   expect(parts.map((part) => part.includes('<svg'))).toEqual([false, true]);
 });
 
+test('an added diagram separates no inserted diagram from its passage or its remark', async () => {
+  const passage = `After a **lost request**, the client retries. ${'This text needs a page of its own. '.repeat(12)}`;
+  const html = await handout(['# Chapter 8', passage, LINK, '> **My remark:** Only here.'].join('\n\n'));
+  const parts = html.match(/the client retries\. This|Only here|<section data-added|p-sheet-frame/g)!;
+  expect(parts.slice(0, 4)).toEqual(['the client retries. This', 'p-sheet-frame', 'Only here', '<section data-added']);
+});
+
 test('an inserted rule is printed once, and an edited rule or a remark without a card stays', async () => {
   const quote = `> **Rule (Lost reply):** ${lessonTextOf('reply-lost')!.ending.rule}`;
   const html = await handout([LINK, quote, `${quote} Edited.`, '> **My remark:** Only here.'].join('\n\n'));

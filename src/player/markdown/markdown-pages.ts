@@ -24,7 +24,7 @@ import { readMarkdown } from './markdown-source';
 import type { MarkdownSource } from './markdown-source';
 import type { RunReference, Section } from './outline';
 import type { PageList } from '../page-list';
-import { paginate } from './paginate';
+import { belongsToPrevious, paginate } from './paginate';
 import { isRepeatedQuote, quotesShownOn } from './repeated-quotes';
 import type { RunPageOptions } from '../run/run-page';
 import { runWithinBudget } from '../run/what-if';
@@ -139,10 +139,12 @@ async function addSection(document: Document, section: Section, sectionTitle: st
   anchors.push(...section.anchors);
   const slides = paginate(section.content, sectionTitle, targets.pictures);
   const firstRun = slides.find(({ run }) => run !== undefined);
+  let shownEnd = 0;
   for (const [k, slide] of slides.entries()) {
     const { title, run, isContinued } = slide;
     const leaves = slide.leaves.filter((leaf) => !isContinued || !isRepeatedQuote(leaf, shownQuotes));
     if (isContinued && run === undefined && leaves.length === 0) continue;
+    if (!belongsToPrevious({ ...slide, leaves })) await addDiagramsBefore(document, shownEnd);
     const html = leavesHtml(leaves, targets);
     const hasMermaid = leaves.some(({ block }) => block.kind === 'code' && block.language === 'mermaid');
     const omissions = hasMermaid
@@ -154,8 +156,9 @@ async function addSection(document: Document, section: Section, sectionTitle: st
     else await addRun(run, title, html, isHeaded ? title : undefined, document.quote(slide));
     const headings = [...anchors.splice(0), ...slide.anchors];
     list.pages.push({ ...list.pages.pop()!, isNested: k > 0, anchors: headings });
-    await addDiagramsBefore(document, endOf(document, [...slide.anchors, ...leaves.map(({ block }) => block)]));
+    shownEnd = Math.max(shownEnd, endOf(document, [...slide.anchors, ...leaves.map(({ block }) => block)]));
   }
+  await addDiagramsBefore(document, shownEnd);
   for (const { path } of unasked) await addRun({ kind: 'link', path, fragment: '' }, sectionTitle, '');
   for (const [{ question }, isAsked] of wasAsked)
     if (!isAsked) list.warnings.push(`${locationOf(document, question)}: ${NO_STEP}`);

@@ -74,10 +74,19 @@ function neededHeight(content: readonly (Leaf | RunReference)[], heights: readon
   return height <= PAGE_LINES || block.kind === 'heading' ? height : Math.max(heights[at]!, PAGE_LINES / 2);
 }
 
-function fitsBesideRun({ block, path }: Leaf): boolean {
-  // An inserted rule or remark is about the previous run.
-  if (path.some(({ quote }) => quote !== undefined && isInsertedQuote(quote))) return false;
-  return block.kind === 'paragraph' || block.kind === 'heading';
+/** Whether a slide starts with the diagram of the previous text, or with a quote about the previous diagram. */
+export function belongsToPrevious({ isContinued, leaves: [first] }: Slide): boolean {
+  return isContinued && (first === undefined || isAboutPreviousRun(first));
+}
+
+/** Whether a leaf is part of an inserted rule or remark. */
+function isAboutPreviousRun({ path }: Leaf): boolean {
+  return path.some(({ quote }) => quote !== undefined && isInsertedQuote(quote));
+}
+
+function fitsBesideRun(leaf: Leaf): boolean {
+  const { kind } = leaf.block;
+  return !isAboutPreviousRun(leaf) && (kind === 'paragraph' || kind === 'heading');
 }
 
 function heightOf({ block, path }: Leaf, pictures: Pictures): number {
