@@ -18,6 +18,7 @@ import type { Environment } from './environment';
 import { formerPagesOf, publishedFilesOf } from './former-pages';
 import { illustrate } from './illustration/illustrate';
 import { addMarkdown } from './markdown/markdown-pages';
+import { paragraphHtml } from './html/html';
 import { bylinesOf, playerNotes } from './html/note-html';
 import { createPageList, pageNameOf } from './page-list';
 import type { PageList } from './page-list';
@@ -180,7 +181,7 @@ async function addOptional(list: PageList, entry: DeckEntry, build: () => Promis
 
 /** Adds the pages of a file, and returns its title. */
 async function addFile(list: PageList, entry: DeckEntry, added: readonly AddedDiagram[], id?: string): Promise<string> {
-  const { address: file, isAnnotated, isNested, origin } = entry;
+  const { address: file, isAnnotated, isNested, origin, redundantAbout = '' } = entry;
   const ownDiagrams = added.filter(({ address }) => address === file);
   let title = list.environment.nameOf(file);
   await list.attempt(title, async () => {
@@ -194,7 +195,9 @@ async function addFile(list: PageList, entry: DeckEntry, added: readonly AddedDi
   if (isAnnotated) {
     const page = list.pages.pop()!;
     const hasFailed = page.run === undefined && page.timeline === undefined;
-    list.pages.push({ ...(hasFailed ? await withNotesAsText(page, file, list.environment) : page), isNested, origin });
+    const shown = hasFailed ? await withNotesAsText(page, file, list.environment) : page;
+    const html = shown.html === paragraphHtml(redundantAbout) ? '' : shown.html;
+    list.pages.push({ ...shown, html, isNested, origin });
   }
   return title;
 }

@@ -42,13 +42,22 @@ async function exported(input: string) {
   const json = gunzipSync(Buffer.from(packed, 'base64')).toString();
   const { pages } = JSON.parse(json) as Deck;
   const kinds = pages.map(({ run, origin }) => (run === undefined ? 'text' : (origin ?? 'run')));
-  return { kinds, notes: [...new Set(json.match(/(?:ANNA|BORIS)-\d/g))].sort(), out, err };
+  return { pages, kinds, notes: [...new Set(json.match(/(?:ANNA|BORIS)-\d/g))].sort(), out, err };
 }
 
 test('an agenda has the members’ answers after its homework', async () => {
   const { kinds, notes, err } = await exported('ch8/meeting.md');
   expect(kinds).toEqual(['run', 'Variant of homework', 'Variant of homework', 'text']);
   expect([notes, err]).toEqual([ALL_NOTES, '']);
+});
+
+test('a variant states its origin once, and keeps an edited description', async () => {
+  const edited = 'club/ch8/homework-clock-node-1-ahead-10-cbb1b08d.scenario.yaml';
+  file(edited, readFileSync(pathOf(edited), 'utf8').replace('of homework.', 'of homework with a fast clock.'));
+  inClub('add', '-A');
+  const { pages } = await exported('ch8/meeting.md');
+  const descriptions = pages.filter(({ origin }) => origin !== undefined).map(({ html }) => html);
+  expect(descriptions.toSorted()).toEqual(['', '<p>A what-if of homework with a fast clock.</p>']);
 });
 
 test('an agenda omits the ignored answers, and says so', async () => {

@@ -9,3 +9,8 @@ export function runName(path: string): string {
 export function folderOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/') + 1);
 }
+
+/** Returns the `about` that a variant gets when a what-if is kept. */
+export function whatIfAbout(originalPath: string): string {
+  return `A what-if of ${runName(originalPath).normalize()}.`;
+}

@@ -4,7 +4,7 @@ import { memoize } from '../../base/memoize';
 import type { Gallery } from '../../notes/course/gallery';
 import { isOnPath } from '../../notes/course/paths';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
-import { runName } from '../../notes/user/run-name';
+import { runName, whatIfAbout } from '../../notes/user/run-name';
 import type { Variants } from '../../notes/user/variants';
 import { MAX_FILES, omission } from './deck-files';
 import type { DeckFile } from './deck-files';
@@ -17,6 +17,8 @@ export interface DeckEntry extends DeckFile {
   readonly isAnnotated?: boolean;
   /** Set for an annotated variant: the name of its original, or the reason why it has none. */
   readonly origin?: string | undefined;
+  /** The `about` that would only repeat `origin`. */
+  readonly redundantAbout?: string;
   /** The entry follows an original. */
   readonly isNested?: boolean;
 }
@@ -125,7 +127,7 @@ function selectEntries(
   const ordered = inOrder(listed, variants, ownAnnotated, added);
   return ordered.map(({ key, file, isNested }): Keyed => {
     if (!annotated.has(key)) return { key, file };
-    return { key, file: { ...file, isAnnotated: true, isNested, origin: originOf(key, variants) } };
+    return { key, file: { ...file, isAnnotated: true, isNested, ...originOf(key, variants) } };
   });
 }
 
@@ -173,10 +175,11 @@ function inOrder(
   ]);
 }
 
-function originOf(key: string, variants: Variants): string | undefined {
+function originOf(key: string, variants: Variants): Pick<DeckEntry, 'origin' | 'redundantAbout'> {
   const [original, problem] = [variants.originalOf(key), variants.problemOf(key)];
-  if (original !== undefined) return `Variant of ${runName(original)}`;
-  return problem && `Variant: ${problem}`;
+  if (original !== undefined)
+    return { origin: `Variant of ${runName(original)}`, redundantAbout: whatIfAbout(original) };
+  return { origin: problem && `Variant: ${problem}` };
 }
 
 /** The added files get the room that the given files leave. */

@@ -3,7 +3,7 @@ import { linkNoteText } from '../../../base/link-note';
 import { createDigest } from '../../../base/hash';
 import { linkPath, markdownText } from '../../../notes/markdown/markdown-text';
 import { BUNDLED_PREFIX } from '../../../notes/user/notes-title';
-import { runName } from '../../../notes/user/run-name';
+import { runName, whatIfAbout } from '../../../notes/user/run-name';
 import { selfContained } from '../../../scenario/edit/what-if';
 import type { Draft } from '../../../scenario/edit/draft';
 import { applyToDraft } from '../../../scenario/edit/edit-scenario';
@@ -39,7 +39,7 @@ const STOP_WORD = /^(?:the|a|an|is|of|from|to|at|by|for|after|and|which)$/;
 export function whatIfContent({ draft, change }: KeptWhatIf, original: Original): VariantContent {
   const [chapterNote] = draft.value.notes ?? [];
   const note = { ...chapterNote, ...linkNoteOf(original) };
-  const about = `A what-if of ${runName(original.path).normalize()}.`;
+  const about = whatIfAbout(original.path);
   const linked = draftWith(draft, { ...draft.value, about, notes: Object.keys(note).length === 0 ? [] : [note] });
   return contentOf(linked, change, original, ['about', 'verdict']);
 }
