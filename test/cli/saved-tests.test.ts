@@ -74,6 +74,42 @@ describe('a saved test', { tags: 'slow' }, () => {
   });
 });
 
+describe('the other atEnd invariants of a saved test', { tags: 'slow' }, () => {
+  const CODE = `${PAYOUT_CODE}\nexport const atEnd = { paid: (world) => world.one(Bank).paid > 0 };`;
+  const [PAY, FINISH] = ['await this.one(Bank).pay();', 'this.done = true;'];
+
+  async function savedWithFix(folder: string, fixed: string): Promise<string> {
+    const name = `${folder}/saved.scenario.yaml`;
+    file(`${folder}/p.ts`, CODE);
+    await faultline('explore', file(`${folder}/p.scenario.yaml`, PAYOUT_SCENARIO), '--as-test', '--out', name);
+    file(`${folder}/p.ts`, fixed);
+    return name;
+  }
+
+  test('reject a fix that loses the work', async () => {
+    const name = await savedWithFix('lossy', CODE.replace(PAY, `${FINISH} await this.sleep(50); ${PAY}`));
+    expect(await faultline('test', name)).toMatchObject({
+      status: 1,
+      out: expect.stringContaining('paid is broken by 1 fault'),
+    });
+  });
+
+  test('accept a correct fix that recovers only after the end of the saved run', async () => {
+    const name = await savedWithFix('late', CODE.replace(': 100', ': 1900'));
+    const tested = await faultline('test', name, '--set', 'uniqueKey=true');
+    expect(tested).toMatchObject({ status: 0, out: expect.stringContaining('once and paid hold in') });
+    file(name, readFileSync(pathOf(name), 'utf8').replace('- holds: once', '$&\n  - holds: paid'));
+    expect((await faultline('test', name, '--set', 'uniqueKey=true')).status, 'if the replay checks it').toBe(1);
+  });
+
+  test('stay in a test that is saved from the test', async () => {
+    const name = await savedWithFix('again', CODE);
+    await faultline('explore', name, '--as-test', '--out', 'again/second.scenario.yaml');
+    const text = readFileSync(pathOf('again/second.scenario.yaml'), 'utf8');
+    expect(text.match(/holds: \w+|foundBy/g)).toEqual(['holds: once', 'foundBy', 'holds: paid']);
+  });
+});
+
 describe('a saved test after a refactoring', { tags: 'slow' }, () => {
   const DUPLICATES = PAYOUT_SCENARIO.replace('[crash], nodes: [worker]', '[duplicate]');
   const RENAMED = PAYOUT_CODE.replaceAll('pay()', 'transfer()');

@@ -2,6 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { boundsOf } from '../../src/explore/faults/choices';
 import { goalsOf } from '../../src/explore/goal';
 import { search } from '../../src/explore/search';
+import { searchOtherRules } from '../../src/explore/report/other-rules';
 import { searchVerdict } from '../../src/explore/report/verdict';
 import { currentText } from '../../src/host/assistants/current-text';
 import { editLimit } from '../../src/host/protocols/search-check';
@@ -135,6 +136,32 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
     const rules = 'always: Rules = { safe: () => true, free: (w) => w.one(Shop).count === 0 }';
     const { live } = await openProtocol(code('', rules), scenario('expect: [{ holds: safe }]'));
     expect(live.verdict).toMatchObject({ state: 'warning', text: expect.stringContaining('violates free') });
+  });
+
+  test('of a saved test covers the other atEnd invariants', async () => {
+    const rules =
+      'always: Rules = { once: () => true }; export const atEnd: Rules = { done: (w) => w.one(Shop).count > 0 }';
+    const saved = `faultline: 1
+model: ./p.ts
+expect: [{ holds: once }]
+foundBy:
+  explore: { faults: 1, only: [lose] }
+  workload: [{ at: 0ms, client: user, op: buy }]
+  expect: [{ holds: done }]`;
+    const { live } = await openProtocol(code('', rules), saved);
+    expect(live.verdict?.text).toMatch(/^done is broken by 1 fault/);
+  });
+
+  test('says how to check an invariant that has no verdict', async () => {
+    const rules = 'always: Rules = { free: (w) => w.one(Shop).count === 0, safe: () => true }';
+    const parsed = scenarioOf(code('', rules), 'workload: [{ at: 0ms, client: user, op: buy }]');
+    const { goals } = goalsOf(parsed);
+    let nowMs = 0;
+    const driver = { nowMs: () => (nowMs += 100), sleep: async () => {}, isStopped: () => false, onProgress() {} };
+    const { found } = await search(parsed, goals, boundsOf(parsed), driver);
+    const stopped = { ...driver, isStopped: () => true };
+    const { summary } = await searchOtherRules({ scenario: parsed, text: '' }, goals, found!, stopped);
+    expect(summary).toEqual([expect.stringMatching(/without a verdict on safe\. .*--promise safe\.$/)]);
   });
 
   test('claims nothing for a search that was stopped', async () => {

@@ -169,13 +169,13 @@ function changedLines(source: SourceScenario, shrunk: ShrinkResult, goal: Goal, 
       : []),
     // The inherited notes describe a different run.
     ...(isExtension && scenario.notes.length > 0 ? ['notes: []'] : []),
-    ...foundByLines(source, shrunk.faults.length),
+    ...foundByLines(source, goal, shrunk.faults.length),
   ];
 }
 
 /**
  * Returns the expectations that a fixed protocol meets: the goal, and the scenario's other guarantees. Events and the
- * end of the run depend on the operations and faults, which have changed.
+ * end of the run depend on the operations and faults, which have changed. `foundBy` has the other `atEnd` invariants.
  */
 function guaranteesOf(source: SourceScenario, goal: Goal): string[] {
   const { goals, withoutFaults } = goalsOf(source.scenario);

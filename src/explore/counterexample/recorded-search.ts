@@ -15,6 +15,7 @@ import { MAX_EXPLORED_FAULTS } from '../../scenario/schema/explore';
 import type { Trace } from '../../trace/trace';
 import { boundsOf } from '../faults/choices';
 import { goalsOf } from '../goal';
+import type { Goal } from '../goal';
 
 interface ScenarioFile {
   readonly text: string;
@@ -59,16 +60,32 @@ export function searchedFile<File extends ScenarioFile>(file: File): File {
 }
 
 /** Returns the key `foundBy` of a counterexample with this many faults. A puzzle has its judge instead. */
-export function foundByLines(origin: SearchOrigin, faultCount: number): string[] {
+export function foundByLines(origin: SearchOrigin, goal: Goal, faultCount: number): string[] {
   const { text, files, scenario, withoutFaults, asTest } = origin;
   const hasSearch = (scenario.foundBy ?? scenario.explore) !== undefined;
   if (scenario.world.model.sources?.entries.length !== 1 || !(hasSearch || asTest)) return [];
   const root = searchedTree(mergedRoot(text, files)!);
   const omitted = withoutFaults && scenario.foundBy === undefined ? ['explore', 'faults'] : ['explore'];
   const setup = root.entries.filter(({ key }) => SEARCH_KEYS.includes(key) && !omitted.includes(key));
-  const lines = [`explore: ${limitsText(origin, valueAt(root, 'explore'), faultCount)}`, ...setup.flatMap(entryLines)];
+  const lines = [
+    `explore: ${limitsText(origin, valueAt(root, 'explore'), faultCount)}`,
+    ...setup.flatMap(entryLines),
+    ...endInvariantLines(origin, goal),
+  ];
   const comment = asTest ? 'If this run passes, the test repeats this search.' : 'A remedy must pass this search.';
   return [`foundBy: # ${comment}`, ...lines.map((line) => `  ${line}`)];
+}
+
+/**
+ * Returns the other `atEnd` invariants of a test. Correct code can violate them in the saved run, which may lack an
+ * operation or end before the recovery. The search has the whole workload, and waits for the recovery.
+ */
+function endInvariantLines({ scenario, asTest, withoutFaults }: SearchOrigin, broken: Goal): string[] {
+  if (!asTest || withoutFaults) return [];
+  const others = goalsOf(scenario).goals.filter(
+    ({ id, needsEnd, property }) => needsEnd && property.kind === 'invariant' && id !== broken.id,
+  );
+  return others.length === 0 ? [] : ['expect:', ...others.map(({ id }) => `  - holds: ${id}`)];
 }
 
 /** Returns the written limits, widened so that they include the counterexample. */

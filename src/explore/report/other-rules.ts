@@ -54,9 +54,15 @@ export async function searchOtherRules(
       summary.push(failureText(found));
       open = open.filter((goal) => goal !== found.goal);
     }
-  if (open.length > 0 && breaksRule(first))
-    summary.push(`The search stopped without a verdict on ${open.map(goalName).join(', ')}.`);
+  if (open.length > 0 && breaksRule(first)) summary.push(unfinishedText(open));
   return { rules: rulesWith('unfinished'), summary, details: [] };
+}
+
+function unfinishedText(open: readonly Goal[]): string {
+  const stopped = `The search stopped without a verdict on ${open.map(goalName).join(', ')}.`;
+  const invariant = open.find(({ property }) => property.kind === 'invariant');
+  const alternative = invariant === undefined ? '' : `, or run “faultline explore” with --promise ${invariant.id}`;
+  return `${stopped} Fix the failure first${alternative}.`;
 }
 
 /** Returns the bounds of an exhaustive search up to the level at which the first search ended. */

@@ -101,7 +101,7 @@ export function faultListText(faults: readonly string[]): string {
 function observationText({ observedUs }: ShrinkResult): string {
   if (observedUs === undefined) return '';
   const unitUs = observedUs < 1_000_000 ? 1_000 : 1_000_000;
-  return ` The search waited ${formatTime(observedUs - (observedUs % unitUs))}, and the code was still running.`;
+  return ` The search waited ${formatTime(observedUs - (observedUs % unitUs))} of simulated time, and the code was still running.`;
 }
 
 export function variationText({ seed, untilUs, timesUs }: Variation): string {

@@ -2,7 +2,6 @@
 import type { PlainObject } from '../../base/plain';
 import { boundsOf } from '../../explore/faults/choices';
 import { findViolation, goalsOf } from '../../explore/goal';
-import type { Goal } from '../../explore/goal';
 import type { LimitEdit } from '../../explore/report/limit-warnings';
 import { searchOtherRules } from '../../explore/report/other-rules';
 import type { OtherRules } from '../../explore/report/other-rules';
@@ -47,17 +46,17 @@ interface CheckedScenario {
 /** Returns undefined unless the scenario has a search and expects no violation itself. */
 export function searchCheck(file: CheckedScenario, environment: SearchEnvironment): Check | undefined {
   if (!hasLiveSearch(file.scenario)) return undefined;
-  const { goals } = goalsOf(file.scenario);
   return async (control) => {
     const { cancellation, params = {}, onProgress } = control;
     const changed = withParameters(file, params);
     const replay = changed.scenario.foundBy && (await simulate(changed.scenario, cancellation))?.trace;
-    const replayed = replay && replayFailure(changed.scenario, goals, replay);
+    const replayed = replay && replayFailure(changed.scenario, replay);
     if (replayed !== undefined) return replayed;
     const obsolete = replay && obsoleteFaultText(changed.scenario, replay);
     const notice = obsolete === undefined ? '' : `${obsolete} `;
     const source = searchedFile(changed);
     const { scenario } = source;
+    const { goals } = goalsOf(scenario);
     // A warning names a line of the file.
     const located = { scenario, text: file.text };
     const bounds = boundsOf(scenario);
@@ -95,8 +94,8 @@ function withParameters(file: CheckedScenario, params: PlainObject): CheckedScen
 }
 
 /** Returns undefined if the schedule of a saved test passes. */
-function replayFailure(scenario: Scenario, goals: readonly Goal[], trace: Trace): CheckResult | undefined {
-  const broken = goals.find((goal) => findViolation(goal, trace) >= 0);
+function replayFailure(scenario: Scenario, trace: Trace): CheckResult | undefined {
+  const broken = goalsOf(scenario).goals.find((goal) => findViolation(goal, trace) >= 0);
   if (broken === undefined) return undefined;
   const faults = scenario.world.faults.map((fault) => faultText(fault));
   const cause = `in the run of this test${faults.length === 0 ? '' : `, by ${faultListText(faults)}`}`;

@@ -63,9 +63,9 @@ export async function findFailure(host: Host, uri: Uri): Promise<Uri | undefined
     );
     return undefined;
   }
-  const chosen = await chooseGoals(original);
-  if (chosen === undefined) return undefined;
   const searched = searchedFile({ text, files, scenario: original });
+  const chosen = await chooseGoals(searched.scenario);
+  if (chosen === undefined) return undefined;
   const scenario = chosen.withoutFaults ? removeFaults(original) : searched.scenario;
   const isWhatIf = whatIf !== undefined;
   return runSearch(host, {

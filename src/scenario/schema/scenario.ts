@@ -305,6 +305,7 @@ const foundBy = record('"foundBy"', {
   workload: optional(plain, 'The operations of the searched scenario.'),
   faults: optional(plain, 'The faults to which the search adds its own.'),
   until: optional(until, 'The end of the searched scenario. Default: 60s.'),
+  expect: optional(expectations, 'More expectations, which only the search checks.'),
 });
 
 export const scenario = record(
