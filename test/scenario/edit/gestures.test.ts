@@ -232,7 +232,7 @@ function expectOnlyRequestedChange(
   for (const key of Object.keys(old.world) as (keyof Scenario['world'])[]) {
     if (key !== part && key !== 'model') expect(edited.world[key], label).toEqual(old.world[key]);
   }
-  const { expect: expectations, notes, title, covers, compare } = old;
+  const { expect: expectations, title, covers, compare } = old;
   const plain = (items: readonly object[]): unknown =>
     JSON.parse(JSON.stringify(items, (key, value: unknown) => (key === 'span' ? 0 : value)));
   expect({ covers: edited.covers, compare: edited.compare }, label).toEqual({ covers, compare });
@@ -241,14 +241,19 @@ function expectOnlyRequestedChange(
   // A new expectation is appended, and it holds for this run.
   const addedCount = gesture.do.startsWith('expect') ? 1 : 0;
   expect(plain(edited.expect.slice(0, edited.expect.length - addedCount)), label).toEqual(plain(expectations));
-  expect(plain(edited.notes.map(trimmed)), label).toMatchObject(plain(expectedNotes(notes, gesture)) as object);
+  expect(plain(edited.notes.map(trimmed)), label).toMatchObject(plain(expectedNotes(before, gesture)) as object);
   if (addedCount === 1) expect(judge(edited.expect.slice(-1), trace), label).toMatchObject([{ ok: true }]);
   expectRequestedChange(before, after, gesture, trace, label);
 }
 
 /** Returns the expected notes after the gesture. notes.test.ts checks where a new note is pinned. */
-function expectedNotes(notes: Scenario['notes'], gesture: SeededGesture): readonly object[] {
-  const kept: object[] = notes.map(trimmed);
+function expectedNotes({ scenario, text }: Draft, gesture: SeededGesture): readonly object[] {
+  const changesRun = AFFECTED_PART[gesture.do] !== 'model';
+  const kept = scenario.notes.map((note) => {
+    // An inherited highlight describes the original run.
+    const isInherited = note.span.start >= text.length;
+    return trimmed(changesRun && isInherited ? { ...note, highlight: undefined } : note);
+  });
   if (gesture.do === 'change-note') kept[gesture.note] = { ...kept[gesture.note], text: gesture.text };
   if (gesture.do === 'remove-note') kept.splice(gesture.note, 1);
   return kept;
