@@ -133,3 +133,13 @@ test.each(PICTURES)('%s has the styles of the view in both colour schemes', asyn
     expect(await stylesOf(svg)).toEqual(expected);
   }
 });
+
+test('a printed highlight keeps its fill, and gets a translucent outline', async () => {
+  await setBody(page, everything('reply-lost', { step: 5 }));
+  const stylesIn = async (media: 'print' | 'screen', selector: string): Promise<string[]> => {
+    await page.emulateMedia({ media, colorScheme: 'light' });
+    return page.locator(selector).evaluateAll(computedStyles);
+  };
+  expect((await stylesIn('print', '.highlight-edge'))[0]).toContain('168,132,0 0.50');
+  expect(await stylesIn('print', '.highlight')).toEqual(await stylesIn('screen', '.highlight'));
+});

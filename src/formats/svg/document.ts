@@ -17,9 +17,8 @@ interface SvgDocument {
   readonly theme: SvgTheme | undefined;
 }
 
-/** The highlight is an outline in print. */
-const PRINTED_HIGHLIGHT =
-  '@media print {\n.highlight { stroke: #fff }\n.highlight.area { fill: #fff }\n.highlight-edge { stroke: #000 }\n}\n';
+/** The highlight has an outline in print. A dark one would cross the labels. */
+const PRINTED_HIGHLIGHT = '@media print {\n.highlight-edge { stroke: #a88400; stroke-opacity: 0.5 }\n}\n';
 const FONT = `font-family="system-ui, -apple-system, 'Segoe UI', sans-serif" font-size="${FONT_PX}"`;
 /** A start tag without its end. Texts are escaped, so they never match. */
 const START_TAG = /<(\w+) class="([^"]*)"[^/>]*/g;
