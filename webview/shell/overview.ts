@@ -3,13 +3,17 @@
  * a fixed number of bins and binary search, so the cost hardly depends on the length of the trace.
  */
 import { render, svg } from 'lit';
+import { isEventInFocus } from '../../src/trace/span-report/focus';
 import type { Run, Store } from '../store/store';
 import type { PairedSteps } from '../store/steps/paired-steps';
+import type { RecordingSteps } from '../store/steps/recording-steps';
 import { currentStops } from '../store/steps/stops';
 import type { Part } from '../ui/part';
 import { unresolvedViolations } from '../store/run/unresolved-violations';
 
 const BINS = 240;
+/** Max number of faults of a recording whose step is looked up. */
+const MAX_LOOKUPS = 2_000;
 
 export function createOverview(store: Store): Part & { readonly element: SVGElement } {
   const element = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
@@ -26,13 +30,15 @@ export function createOverview(store: Store): Part & { readonly element: SVGElem
       const { run } = store;
       const stops = store.visible.steps && currentStops(store);
       const key = [run?.number, run?.columns.length, run?.columns.faults.length, run?.complete, stops].join(' ');
-      const { pairedSteps, visible } = store;
-      const steps = store.recordingSteps ?? visible.steps;
+      const { pairedSteps, recordingSteps, visible } = store;
+      const steps = recordingSteps ?? visible.steps;
       const source = pairedSteps?.differences ?? steps;
       if (key === renderedKey && source === renderedSteps) return;
       [renderedKey, renderedSteps] = [key, source];
       if (pairedSteps !== undefined) return void render(differenceTicks(pairedSteps), element);
       if (stops !== undefined) return void render(stopTicks(stops), element);
+      if (run !== undefined && recordingSteps !== undefined)
+        return void render(faultTicks(run, recordingSteps), element);
       render(run === undefined || steps !== undefined ? '' : ticks(run), element);
     },
   };
@@ -51,6 +57,18 @@ export function createOverview(store: Store): Part & { readonly element: SVGElem
     }
     return svg`<path class="faults" d=${faults}/><path class="violations" d=${violations}/>`;
   }
+}
+
+/** Marks the steps that contain a fault. In a long recording, a fault also represents those directly after it. */
+function faultTicks({ columns: { faults, length }, explanation }: Run, steps: RecordingSteps): unknown {
+  const stride = faults.length > MAX_LOOKUPS ? Math.ceil(length / MAX_LOOKUPS) : 1;
+  const bins = new Set<number>();
+  for (let k = 0; k < faults.length; k = faults.before(faults.at(k) + stride)) {
+    const event = faults.at(k);
+    if (explanation !== undefined && !isEventInFocus(explanation, event)) continue;
+    bins.add(Math.round((steps.stepOf(event) / Math.max(1, steps.count - 1)) * (BINS - 1)));
+  }
+  return svg`<path class="faults" d=${[...bins].map((bin) => `M${bin} 2h1v4h-1z`).join('')}/>`;
 }
 
 function stopTicks(stops: readonly number[]): unknown {

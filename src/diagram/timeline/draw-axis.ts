@@ -13,15 +13,36 @@ const TICK_PX = 80;
 const MIN_TICK_PX = 56;
 const TOOTH_PX = 9;
 
+interface TimeBadge {
+  readonly us: number;
+  readonly text: string;
+  readonly left: number;
+  readonly right: number;
+}
+
+/** Returns the badge of the current time, or undefined if that time is outside the window. */
+export function timeBadgeOf(frame: TimelineFrame): TimeBadge | undefined {
+  const { step, widthPx } = frame;
+  const us = step === undefined ? frame.currentUs : frame.timeline.columns.t[step];
+  if (us === undefined || us < frame.fromUs || us > frame.toUs) return undefined;
+  const text = step === undefined ? formatDuration(us) : formatTime(us, 'short');
+  const halfPx = frame.ruler.widthPx(text) * 0.55 + 6;
+  const x = Math.max(halfPx, Math.min(widthPx - halfPx, xAt(frame, us)));
+  return { us, text, left: x - halfPx, right: x + halfPx };
+}
+
 export function drawAxis(frame: TimelineFrame): void {
   const { layers, scale, ruler, widthPx, heightPx } = frame;
   drawRect(layers.axis, keyFor(frame), 'plate', { left: -4, right: widthPx + 4, top: -4, bottom: AXIS_PX - 4 });
+  const badge = timeBadgeOf(frame);
   const taken: (readonly [number, number])[] = [];
   const label = (className: string, text: string, x: number): void => {
     const halfPx = ruler.widthPx(text) / 2 + 3;
     const middle = Math.max(halfPx, Math.min(widthPx - halfPx, x));
     if (Math.abs(middle - x) > 12 || taken.some(([from, to]) => middle - halfPx < to && middle + halfPx > from)) return;
     taken.push([middle - halfPx, middle + halfPx]);
+    // A label under the badge keeps its space, so that a step changes no other label.
+    if (badge !== undefined && middle - halfPx < badge.right && middle + halfPx > badge.left) return;
     layers.axis.text(keyFor(frame), className, text, middle, AXIS_PX - 11, 'middle');
   };
   const teeth = Math.ceil(heightPx / (2 * TOOTH_PX));

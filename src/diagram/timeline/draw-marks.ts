@@ -1,11 +1,11 @@
 /** Draws the marks of a timeline: failed calls, logs, pauses, notes, selected inner spans and the current event. */
-import { formatDuration } from '../../base/duration';
 import { formatTime } from '../../base/time';
 import { durationText } from '../../trace/span-report/text';
 import { BADGE } from '../frame/glyphs';
 import { round } from '../layout/round';
 import { failedCallText, failureClass, spanName } from './annotations';
 import { SENDS, barOnLane } from './bars';
+import { timeBadgeOf } from './draw-axis';
 import { addSelectedArea } from './draw-highlight';
 import { around, clampedXAt, drawRect, keyFor, rowAt, xAt } from './frame';
 import type { Point, TimelineFrame } from './frame';
@@ -145,19 +145,17 @@ export function drawNotes(frame: TimelineFrame): void {
 
 /** Draws the current time as a line across the lanes and on the axis, and a single current event as a ring. */
 export function drawCursor(frame: TimelineFrame): void {
-  const { step, marked, layers, heightPx, widthPx } = frame;
+  const { step, marked, layers, heightPx } = frame;
   const mark = marked === undefined ? undefined : pointOf(frame, marked);
   if (mark !== undefined) layers.marks.path(keyFor(frame), 'marked', circle(10), mark.x, mark.y);
   const point = step === undefined ? undefined : pointOf(frame, step);
   if (point !== undefined) layers.marks.path(keyFor(frame), 'span-step', circle(6), point.x, point.y);
-  const us = step === undefined ? frame.currentUs : frame.timeline.columns.t[step];
-  if (us === undefined || us < frame.fromUs || us > frame.toUs) return;
+  const badge = timeBadgeOf(frame);
+  if (badge === undefined) return;
+  const { us, text, left, right } = badge;
   layers.grid.path(keyFor(frame), 'span-cursor', `M0 0v${round(heightPx)}`, xAt(frame, us), 0);
-  const text = step === undefined ? formatDuration(us) : formatTime(us, 'short');
-  const halfPx = frame.ruler.widthPx(text) * 0.55 + 6;
-  const x = Math.max(halfPx, Math.min(widthPx - halfPx, xAt(frame, us)));
-  drawRect(layers.cursor, keyFor(frame), 'span-time', { left: x - halfPx, right: x + halfPx, top: 6, bottom: 24 });
-  layers.cursor.text(keyFor(frame), 'time current', text, x, AXIS_PX - 11, 'middle');
+  drawRect(layers.cursor, keyFor(frame), 'span-time', { left, right, top: 6, bottom: 24 });
+  layers.cursor.text(keyFor(frame), 'time current', text, (left + right) / 2, AXIS_PX - 11, 'middle');
 }
 
 /** Returns the position of an event on its bar. Undefined if its time is outside the window or its lane is hidden. */

@@ -80,3 +80,41 @@ test('each visible row of the tree is one step, and only a click opens its attri
   await expect.poll(counter).toBe('Step 1 of 53');
   await expect.poll(selectedTab).toBe('Span');
 });
+
+test('the slider marks the steps that the key for the next fault visits', async () => {
+  await open('recorded/hotrod.jaeger');
+  await expect.poll(counter).toBe('Step 9 of 10');
+  const markedSteps = async (count: number): Promise<number[]> => {
+    const path = await view.page.locator('.overview .faults').getAttribute('d');
+    return [...path!.matchAll(/M(\d+)/g)].map(([, x]) => 1 + Math.round((Number(x) / 239) * (count - 1)));
+  };
+  await expect.poll(() => markedSteps(10)).toEqual([7]);
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'f', 'Home']) await view.press(key);
+  await expect.poll(counter).toBe('Step 1 of 21');
+  await expect.poll(() => markedSteps(21)).toHaveLength(2);
+  for (const step of await markedSteps(21)) {
+    await view.press('n');
+    await expect.poll(counter).toBe(`Step ${step} of 21`);
+  }
+  await view.screenshot('span-slider');
+});
+
+test('the time badge covers no label of the axis', async () => {
+  await open('recorded/hotrod.jaeger');
+  const coveredLabels = (badge: Element): string[] => {
+    const box = badge.getBoundingClientRect();
+    return [...document.querySelectorAll('.span-tick')].flatMap((label) => {
+      const { left, right } = label.getBoundingClientRect();
+      return label.checkVisibility({ visibilityProperty: true }) && left < box.right && right > box.left
+        ? label.textContent
+        : [];
+    });
+  };
+  await expect.poll(counter).toBe('Step 9 of 10');
+  for (let step = 1; step <= 10; step++) {
+    await view.press(step === 1 ? 'Home' : 'ArrowRight');
+    await expect.poll(counter).toBe(`Step ${step} of 10`);
+    await expect.poll(() => view.page.locator('.span-time:visible').evaluate(coveredLabels)).toEqual([]);
+    await expect.poll(() => view.page.locator('.span-tick:visible').count()).toBeGreaterThan(2);
+  }
+});
