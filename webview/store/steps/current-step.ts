@@ -10,6 +10,7 @@ import type { VisibilityController } from '../visibility/hidden';
 import {
   eventOfMoment,
   findBySignature,
+  isSameAction,
   matchesExactly,
   moveTarget,
   rowMoveTarget,
@@ -151,11 +152,18 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
     }
     const match = selected === undefined ? 0 : findBySignature(run.columns, selected, run.complete);
     if (match < 0) return;
-    const found = Math.max(0, nearestVisible(visible.rows, match));
+    const found = replacementAt(run, Math.max(0, nearestVisible(visible.rows, match)));
     seeking = false;
     if (found === state.step) return;
     state.step = found;
     if (!silent) state.notify('step');
+  }
+
+  /** If the run lacks the selected event, the main event of the step replaces it, because the caption describes that. */
+  function replacementAt(run: Run, near: number): number {
+    const { steps } = visible;
+    if (steps === undefined || selected === undefined || isSameAction(run.columns, near, selected)) return near;
+    return eventOfMoment(run.columns, steps, steps.rowAt(near), notedEvents(run)) ?? near;
   }
 
   function clearSelection(): void {

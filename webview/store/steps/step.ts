@@ -201,10 +201,14 @@ export function runKey({ header, executions }: DocumentInfo): string {
 }
 
 /** Returns true if the event at the signature's index still has the same time, kind, node and label. */
-export function matchesExactly(columns: ViewColumns, { index, t, kind, node, label }: StepSignature): boolean {
+export function matchesExactly(columns: ViewColumns, signature: StepSignature): boolean {
+  const { index, t } = signature;
+  return index < columns.length && columns.t[index] === t && isSameAction(columns, index, signature);
+}
+
+/** Returns true if an event has the kind, node and label of the signature. */
+export function isSameAction(columns: ViewColumns, index: number, { kind, node, label }: StepSignature): boolean {
   return (
-    index < columns.length &&
-    columns.t[index] === t &&
     columns.kind[index] === kind &&
     columns.nodes[columns.node[index]!]?.id === node &&
     columns.labels[columns.label[index]!] === label

@@ -147,3 +147,28 @@ describe('story view', () => {
     expect((await openStore({ show: 'everything' })).showsStory).toBe(false);
   });
 });
+
+test.each([
+  ['a violation that the edit removes', 3, 1],
+  ['a response that the edit keeps', 2, 2],
+])(
+  'after an edit, the step is at its main event only if it lost the selected one: %s',
+  async (_, selected, expected) => {
+    const call: Row[] = [
+      [0, 0, 'send', 'Pay', -1, 1],
+      [5, 1, 'deliver', 'Pay', 0, 0],
+      [5, 1, 'send', 'Ok', 1],
+    ];
+    const store = await openStore({}, {}, new Uint8Array(ROWS.length));
+    const showRun = async (run: number, rows: readonly Row[]): Promise<void> => {
+      store.receive({ type: 'open', run, info: store.run!.info, notes: [], verdicts: [] });
+      for (const chunk of chunksOf(traceOfRows(rows))) store.receive({ type: 'columns', run, chunk });
+      store.receive({ type: 'complete', run, total: rows.length, missing: [] });
+      await expect.poll(() => store.run?.number).toBe(run);
+    };
+    await showRun(2, [...call, [5, 1, 'violation', 'paid-once', 1]]);
+    store.goTo(selected);
+    await showRun(3, call);
+    expect(store.step).toBe(expected);
+  },
+);
