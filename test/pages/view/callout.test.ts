@@ -44,10 +44,14 @@ test.each([
   await view.screenshot(`callout-${id}-${asks}`);
   expect(await page.locator('.callout').evaluate(covered)).toEqual([]);
   const textInCard = page.locator('fl-note-card:visible .written:not(.unseen)');
+  const reference = () =>
+    page.locator('fl-note-card:visible .facts').evaluate((facts) => getComputedStyle(facts, '::before').content);
   if (asks) {
     await expect.poll(() => textInCard.count()).toBe(0);
+    await expect.poll(reference).toContain('shown in the diagram');
     await view.show('Sequence diagram');
     await expect.poll(() => textInCard.count()).toBe(1);
+    await expect.poll(reference).toBe('none');
     await view.show('Story');
     await page.locator('.view').waitFor();
   }

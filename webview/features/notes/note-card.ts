@@ -4,7 +4,7 @@
  * Properties:
  * - `note`
  * - `named`: the reference for editing the note, unless it is read-only
- * - `isInDiagram`: the diagram shows the text, so the card has it only for screen readers
+ * - `isInDiagram`: the diagram shows the text, so the card refers to it, and has it only for screen readers
  * - `target`: the description of the note's target, for a card in a list. Such a card also offers *Delete*.
  *
  * Events: `write-note` {what, note}, `go` {index}, `open-link` {href, base}
@@ -75,6 +75,12 @@ class NoteCard extends LitElement {
       }
       .facts {
         font-size: 0.92em;
+      }
+      /* Screen readers get the text itself, so this reference has no alternative text. */
+      .written.unseen ~ .facts:last-child::before {
+        content: 'Note shown in the diagram' / '';
+        display: block;
+        font-style: italic;
       }
       .own .facts {
         color: inherit;
