@@ -122,6 +122,20 @@ describe('a lesson', () => {
     expect(strips.filter(({ edges }) => plate!.edges.some((edge) => touches(edges, edge)))).toEqual([]);
   });
 
+  // The last strip is the new node, the inserted row and the transaction record.
+  test.each(['rebalance-partitions', 'isolation-phantom', 'transfer-rolled-back'])(
+    'keeps the result of %s off the strips that it does not describe',
+    (id) => {
+      const ending = endingOf(storyOf(id));
+      const [plate] = shapesOf(ending, 'ring-plate');
+      const strips = shapesOf(ending, 'strip');
+      const lastX = Math.max(...strips.map(({ at: [x] }) => x));
+      const others = strips.filter(({ at: [x] }) => x < lastX);
+      expect(others.length).toBeGreaterThan(0);
+      expect(others.filter(({ edges }) => plate!.edges.some((edge) => touches(edges, edge)))).toHaveLength(0);
+    },
+  );
+
   test('has gray envelopes only at the step of its result', () => {
     const story = storyOf('raft-election');
     const steps = stepsOf(story);

@@ -21,7 +21,7 @@ panels:
 verdict:
   at: { kind: deliver, type: Keys, nth: 3 }
   text: Only whole partitions move, and only to the new node, so most keys stay where they are.
-  result: only 25% of the keys move
+  result: 25% of keys move
   background:
     - { kind: send, type: Map }
     - { kind: send, type: Sent }

@@ -18,7 +18,7 @@ expect:
   - violated: no-phantom
 verdict:
   text: bob inserts a row between alice’s two searches, so the same search gives two results.
-  result: same search, new row
+  result: phantom
   highlight:
     phrase: bob inserts a row between alice’s two searches
     events:
