@@ -26,6 +26,8 @@ export interface VerdictStatus {
   readonly count?: string;
   /** After a failure: the other rules that are broken, and the warnings about those that hold. Never folded. */
   readonly alerts?: string;
+  /** After a failure: the names of the other invariants that hold. */
+  readonly holding?: readonly string[];
   /** What the search has tried and omitted, and after a failure the other rules that hold. */
   readonly details?: string;
   /** The label of the button that widens the search. */

@@ -120,9 +120,10 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
   test('covers every rule after a failure', async () => {
     const rules =
       'atEnd: Rules = { once: (w) => w.one(Shop).count < 2, done: (w) => w.one(Shop).count > 0, safe: () => true }';
-    const { text, alerts, details } = (await openProtocol(code('', rules), scenario())).live.verdict!;
+    const { text, alerts, holding, details } = (await openProtocol(code('', rules), scenario())).live.verdict!;
     for (const part of ['once is broken', 'done is broken']) expect(`${text} ${alerts}`).toContain(part);
     expect(details).toMatch(/^safe holds in/);
+    expect(holding).toEqual(['safe']);
   });
 
   test('does not fold the warning about another rule after a failure', async () => {

@@ -2,6 +2,7 @@
 import type { PlainObject } from '../../base/plain';
 import { boundsOf } from '../../explore/faults/choices';
 import { findViolation, goalsOf } from '../../explore/goal';
+import type { Goal } from '../../explore/goal';
 import type { LimitEdit } from '../../explore/report/limit-warnings';
 import { searchOtherRules } from '../../explore/report/other-rules';
 import type { OtherRules } from '../../explore/report/other-rules';
@@ -12,6 +13,7 @@ import {
   failureSentence,
   faultListText,
   faultSentences,
+  goalName,
   searchFailureText,
   shrinkingText,
 } from '../../explore/report/summary';
@@ -70,7 +72,7 @@ export function searchCheck(file: CheckedScenario, environment: SearchEnvironmen
     }
     if (found.goal !== undefined) onProgress(shrinkingText(found));
     const checkOthers: CheckResult['checkOthers'] = async (current) =>
-      describeOthers(await searchOtherRules(located, goals, found, timedDriver(environment, current).driver));
+      describeOthers(await searchOtherRules(located, goals, found, timedDriver(environment, current).driver), goals);
     const failed = await describeFailure(source, found, source === file, cancellation);
     return {
       ...failed,
@@ -81,9 +83,14 @@ export function searchCheck(file: CheckedScenario, environment: SearchEnvironmen
 }
 
 /** The last sentence of the summary is about the rules that are not broken, if there are any. */
-function describeOthers({ rules, summary, details }: OtherRules): Pick<CheckResult, 'alerts' | 'details'> {
+function describeOthers(
+  { rules, summary, details }: OtherRules,
+  goals: readonly Goal[],
+): Pick<CheckResult, 'alerts' | 'holding' | 'details'> {
   const alerts = rules.every(({ verdict }) => verdict === 'failed') ? summary : summary.slice(0, -1);
-  return { alerts: alerts.join(' '), details: [...summary.slice(alerts.length), ...details].join('\n') };
+  const passed = rules.filter(({ verdict }) => verdict === 'passed').map(({ id }) => id);
+  const holding = goals.filter(({ id }) => passed.includes(id)).map(goalName);
+  return { alerts: alerts.join(' '), holding, details: [...summary.slice(alerts.length), ...details].join('\n') };
 }
 
 function withParameters(file: CheckedScenario, params: PlainObject): CheckedScenario {

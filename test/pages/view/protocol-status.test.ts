@@ -101,3 +101,27 @@ test.each([340, 480, 900])('holds still at %i px while the count grows, and offe
   expect(await actionOf(view, 'Continue')).toBe('continue');
   await view.close();
 });
+
+test.each([340, 462, 900])(
+  'names the invariants that hold beside a failure, and holds still at %i px',
+  async (width) => {
+    const view = await stage.open({ width, height: 600 });
+    const line = view.page.locator('.protocol-status');
+    const layoutWith = async (holding: string[], name: string): Promise<unknown> => {
+      await show(view, {
+        verdict: { ...FAILED, holding, details: 'Tried: crashes.' },
+        failingRun: 'shown',
+        canSaveTest: true,
+      });
+      const [toggle, save] = [line.getByRole('button', { name }), line.getByRole('button', { name: 'Save as Test' })];
+      await Promise.all([toggle.waitFor(), save.waitFor()]);
+      await expect.poll(() => toggle.evaluate((each) => each.scrollWidth <= each.clientWidth)).toBe(true);
+      return [await line.boundingBox(), await save.boundingBox()];
+    };
+    const first = await layoutWith([], 'Search scope');
+    expect(await layoutWith(['all-paid'], 'all-paid holds')).toEqual(first);
+    expect(await layoutWith(['every-order-is-shipped', 'no-negative-balance'], 'balance hold')).toEqual(first);
+    await view.screenshot(`holding-${width}`);
+    await view.close();
+  },
+);

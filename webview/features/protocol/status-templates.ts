@@ -72,11 +72,18 @@ function verdictContent(verdict: VerdictStatus | undefined): Template {
 }
 
 /** Returns the count of a running search, or the button that unfolds the scope of a finished one. */
-function scopeContent({ count, details }: VerdictStatus, { isOpen, toggle }: ScopeFold): Template {
+function scopeContent({ count, details, holding = [] }: VerdictStatus, { isOpen, toggle }: ScopeFold): Template {
   if (count !== undefined) return html`<span class="search-count" title=${count}>${count}</span>`;
   if (!details) return nothing;
   return html`<button class="scope-toggle" aria-expanded=${isOpen} title="What the search has tried and not tried"
-    @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}Search scope</button>`;
+    @click=${toggle}>${icon(isOpen ? 'chevron-down' : 'chevron-right')}${scopeLabel(holding)}</button>`;
+}
+
+/** Beside a failure, the scope is that of the invariants that hold. A short row truncates their names, not the verb. */
+function scopeLabel(holding: readonly string[]): Template | string {
+  if (holding.length === 0) return 'Search scope';
+  const names = holding.join(', ');
+  return html`<bdi class="holding" title=${names}>${names}</bdi> ${holding.length === 1 ? 'holds' : 'hold'}`;
 }
 
 function searchButton({ state, offer }: VerdictStatus, send: Send): Template {

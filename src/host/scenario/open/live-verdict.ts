@@ -28,7 +28,7 @@ export interface CheckResult extends VerdictStatus {
   readonly failure?: Failure | undefined;
   readonly edit?: LimitEdit | undefined;
   /** Resolves to the verdicts of the other rules. It is called once the failure is shown. */
-  readonly checkOthers?: (cancellation: Cancellation) => Promise<Pick<VerdictStatus, 'alerts' | 'details'>>;
+  readonly checkOthers?: (cancellation: Cancellation) => Promise<Pick<VerdictStatus, 'alerts' | 'holding' | 'details'>>;
 }
 
 export interface CheckControl {
