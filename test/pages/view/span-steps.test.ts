@@ -26,6 +26,10 @@ const countOf = (selector: string) => () =>
   view.page
     .locator(selector)
     .evaluateAll((paths) => paths.flatMap((path) => path.getAttribute('d')?.match(/M/g) ?? []).length);
+const markedSteps = async (count: number): Promise<number[]> => {
+  const path = await view.page.locator('.overview .faults').getAttribute('d');
+  return [...path!.matchAll(/M(\d+)/g)].map(([, x]) => 1 + Math.round((Number(x) / 239) * (count - 1)));
+};
 
 test('a call is one step, with its request and its response highlighted', async () => {
   await open('explained/claims/message-above');
@@ -84,10 +88,6 @@ test('each visible row of the tree is one step, and only a click opens its attri
 test('the slider marks the steps that the key for the next fault visits', async () => {
   await open('recorded/hotrod.jaeger');
   await expect.poll(counter).toBe('Step 9 of 10');
-  const markedSteps = async (count: number): Promise<number[]> => {
-    const path = await view.page.locator('.overview .faults').getAttribute('d');
-    return [...path!.matchAll(/M(\d+)/g)].map(([, x]) => 1 + Math.round((Number(x) / 239) * (count - 1)));
-  };
   await expect.poll(() => markedSteps(10)).toEqual([7]);
   for (const key of ['ArrowLeft', 'ArrowLeft', 'f', 'Home']) await view.press(key);
   await expect.poll(counter).toBe('Step 1 of 21');
@@ -97,6 +97,28 @@ test('the slider marks the steps that the key for the next fault visits', async 
     await expect.poll(counter).toBe(`Step ${step} of 21`);
   }
   await view.screenshot('span-slider');
+});
+
+test('a timeout and the late end of its server span have separate marks and steps', async () => {
+  const spans = [
+    { service: 'worker', kind: 'SERVER', duration: 400_000 },
+    { service: 'worker', kind: 'CLIENT', duration: 150_000, tags: { error: 'timeout' } },
+    { service: 'bank', kind: 'SERVER', duration: 200_000 },
+  ].map(({ service, ...span }, k) => ({
+    ...span,
+    traceId: 'ab'.repeat(16),
+    id: String(k + 1).repeat(16),
+    parentId: k === 0 ? undefined : String(k).repeat(16),
+    name: 'POST /pay',
+    timestamp: 1.7e15 + k * 5_000,
+    localEndpoint: { serviceName: service },
+  }));
+  view = await stage.open({ spans: JSON.stringify(spans), first: true, width: 924, height: 596 });
+  await expect.poll(() => markedSteps(5)).toEqual([3, 4]);
+  for (const key of ['Home', 'n', 'n']) await view.press(key);
+  await expect.poll(counter).toBe('Step 4 of 5');
+  await expect.poll(caption).toContain('too late');
+  await view.screenshot('span-late');
 });
 
 test('the time badge covers no label of the axis', async () => {

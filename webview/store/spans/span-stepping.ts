@@ -6,6 +6,7 @@ import { treeRowsOf } from '../../../src/trace/span-report/tree-rows';
 import type { TreeRows } from '../../../src/trace/span-report/tree-rows';
 import { rowOfSelection } from '../../../src/trace/span-report/tree-targets';
 import { spanCaption } from '../../../src/trace/story/span-captions';
+import { spanFactsOf } from '../../../src/trace/story/span-facts';
 import { messagesOfStep } from '../../../src/trace/story/span-messages';
 import { operationAt } from '../../../src/trace/story/span-operation';
 import {
@@ -120,7 +121,10 @@ export function createSpanStepping(
     const { spanSelection: selection, step: event } = state;
     if (selection?.step !== undefined) return selection.step;
     const atEvent = stepAtEvent(run, rows, event);
-    return selection === undefined ? atEvent : { ...atEvent, row: Math.max(0, rowOfSelection(rows, selection)) };
+    const row = selection === undefined ? atEvent.row : Math.max(0, rowOfSelection(rows, selection));
+    if (row === atEvent.row) return atEvent;
+    // Another row may have no late end.
+    return { row, phase: atEvent.phase === 'late' ? 'end' : atEvent.phase };
   }
 
   function select(rows: TreeRows, step: SpanStep): void {
@@ -152,5 +156,8 @@ function stepAtEvent({ columns }: Run, rows: TreeRows, event: number): SpanStep 
   const { spans } = rows.explanation;
   const span = spanAtEvent(columns, rows.explanation, event);
   const isEnd = event >= spans.lastEvent[span]! && event > spans.firstEvent[span]!;
-  return { row: Math.max(0, rows.rowOf[span] ?? 0), phase: isEnd ? 'end' : 'start' };
+  const row = Math.max(0, rows.rowOf[span] ?? 0);
+  if (!isEnd) return { row, phase: 'start' };
+  const isLate = spanFactsOf(rows.explanation).get(span)?.late !== undefined && operationAt(rows, row).span === span;
+  return { row, phase: isLate ? 'late' : 'end' };
 }
