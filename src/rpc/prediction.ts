@@ -29,7 +29,7 @@ export interface QuestionText {
   readonly choices: readonly { readonly text: string; readonly right?: boolean; readonly reason: string }[];
 }
 
-/** One paragraph of the feedback on an answer. `lead` is its start, in bold, or ''. */
+/** One paragraph of the feedback on an answer. `lead` is its start, in bold. */
 export interface Feedback {
   readonly lead: string;
   readonly text: string;
@@ -42,7 +42,7 @@ export function feedbackOn({ choices }: Pick<QuestionText, 'choices'>, chosen: n
   if (choice.right === true) return [{ lead: 'Right.', text: choice.reason }];
   const reason = choices.find((each) => each.right)?.reason ?? '';
   const refutation = { lead: 'Not quite.', text: choice.reason };
-  return reason === '' ? [refutation] : [refutation, { lead: '', text: reason }];
+  return reason === '' ? [refutation] : [refutation, { lead: 'Right answer:', text: reason }];
 }
 
 export function spokenQuestion({ setup, ask, choices }: QuestionText): string {

@@ -41,5 +41,5 @@ function choiceButton({ choices }: QuestionText, index: number, chosen: number, 
 }
 
 function feedbackParagraph({ lead, text }: Feedback, view: QuestionView): TemplateResult {
-  return html`<div>${lead === '' ? nothing : html`<strong>${lead}</strong> `}${view.content(text)}</div>`;
+  return html`<div><strong>${lead}</strong> ${view.content(text)}</div>`;
 }

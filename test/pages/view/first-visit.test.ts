@@ -44,7 +44,7 @@ test('starts at step 1, asks on the way, and shows the whole run at the last ste
   const feedback = page.getByRole('group', { name: 'Answer' });
   await expect
     .poll(() => feedback.innerText())
-    .toMatch(/^Not quite\. A lost reply never arrives[^]*Only the shop knows/);
+    .toMatch(/^Not quite\. A lost reply never arrives[^]*Right answer: Only the shop knows/);
   await expect
     .poll(() => page.locator('[aria-live]').innerText())
     .toMatch(/Not quite\..*The answer is: The shop looks up/);
