@@ -26,6 +26,8 @@ const MIN_FIGURE_PX = 64;
 const FIGURE_PADDING_PX = 8;
 /** One very long text moves the note at its own stop, instead of hiding it at all others. */
 const MAX_TEXT_SHARE = 0.6;
+/** If a text needs a larger share of the window, the introduction is smaller, which leaves room for the figure. */
+const LONG_TEXT_SHARE = 0.32;
 
 const layouts = new WeakMap<HTMLElement, (content: ColumnContent) => void>();
 
@@ -39,7 +41,7 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   const part = (selector: string): HTMLElement => column.querySelector(selector)!;
   const setLength = (name: string, px: number): void => column.style.setProperty(name, `${Math.round(px)}px`);
   let content: ColumnContent | undefined;
-  let measured: { readonly widthPx: number; readonly textPx: number } | undefined;
+  let measured: { readonly size: string; readonly textPx: number } | undefined;
   let hadFeedback = false;
   let isScrolled = false;
   // An observer forces no layout at a step, and includes the components that render later.
@@ -65,7 +67,8 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const { offsetWidth: widthPx, clientHeight: heightPx } = column;
     if (widthPx === 0) return;
     setLength('--column-width', widthPx);
-    if (measured?.widthPx !== widthPx) measured = { widthPx, textPx: highestPx(column, content!.texts()) };
+    const size = `${widthPx} ${window.innerHeight}`;
+    if (measured?.size !== size) measured = { size, textPx: fitTexts(column, content!.texts()) };
     const textPx = Math.min(measured.textPx, MAX_TEXT_SHARE * heightPx);
     const linePx = parseFloat(getComputedStyle(column).lineHeight);
     const notePx = Math.max(MIN_NOTE.lines * linePx, MIN_NOTE.share * heightPx);
@@ -96,6 +99,15 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const neededPx = Math.min(offsetTop, offsetTop + offsetHeight - column.clientHeight);
     if (neededPx > column.scrollTop) column.scrollTop = neededPx;
   }
+}
+
+/** Selects the size of the introduction, and returns the height of the highest text. */
+function fitTexts(column: HTMLElement, texts: readonly unknown[]): number {
+  column.classList.remove('long-text');
+  const fullPx = highestPx(column, texts);
+  if (fullPx <= LONG_TEXT_SHARE * window.innerHeight) return fullPx;
+  column.classList.add('long-text');
+  return highestPx(column, texts);
 }
 
 function highestPx(column: HTMLElement, texts: readonly unknown[]): number {

@@ -119,6 +119,29 @@ test.each(['reply-lost', 'fan-out-tail-hedged'])(
   },
 );
 
+async function openSecondStop(id: string, height: number): Promise<void> {
+  view = await stage.open({ scene: 'none', first: true, query: '&story', theme: 'light', width: 924, height });
+  await showBundled(view, id, { asks: true });
+  await button('Next').click();
+  await view.page.locator('[data-screen=step] .column-figure svg').first().waitFor();
+}
+
+test.each(['replication-asynchronous', 'raft-lock-service'])(
+  'the figure of %s does not cover the link to the chapter note',
+  async (id) => {
+    await openSecondStop(id, 595);
+    await expect.poll(() => button('Read the chapter note').evaluate(isUncovered)).toBe(true);
+  },
+);
+
+test('in a low window, a long introduction leaves more room for the chapter note and the figure', async () => {
+  await openSecondStop('reads-go-back', 700);
+  const textPx = async () => (await view.page.locator('.column-text').boundingBox())!.height;
+  const fullPx = await textPx();
+  await view.page.setViewportSize({ width: 924, height: 480 });
+  await expect.poll(textPx).toBeLessThan(fullPx - 10);
+});
+
 test('a note opens at its own stop, if its step has several', async () => {
   const { event } = (await withExperiments('reply-lost')).notes[0]!;
   await openEnding(924, [
