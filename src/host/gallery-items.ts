@@ -94,11 +94,12 @@ export function continueItems(item: Item, progress: Progress): Item[] {
   return scenario === undefined ? [] : [{ is: 'continue', target: pathItem(scenario, item.chapter) }];
 }
 
-/** Returns the row of a scenario in the followed chapter, or else in its own chapter, which comes first. */
+/** Returns the row of a scenario in the followed chapter, or else on a path, or else in its own chapter. */
 export function rowOf(roots: readonly Item[], id: string, followed: string | undefined): Item | undefined {
   const isRow = (item: Item): boolean => item.is === 'scenario' && item.scenario.id === id;
   const ofFollowed = roots.filter((root) => root.is === 'chapter' && root.chapter.id === followed);
-  return findItem(ofFollowed, isRow) ?? findItem(roots, isRow);
+  const isPathRow = (item: Item): boolean => item.is === 'scenario' && item.isOnPath === true && isRow(item);
+  return findItem(ofFollowed, isRow) ?? findItem(roots, isPathRow) ?? findItem(roots, isRow);
 }
 
 export function childrenOf(item: Item): readonly Item[] {

@@ -76,6 +76,7 @@ test.each([
   ['cap-refuse', 'ch6', 'summary'],
   ['cap-refuse', 'ch9', 'causal-during-partition'],
   ['commit-in-doubt', 'ch7', 'commit-coordinator-returns'],
+  ['commit-all-yes', 'ch5', 'commit-in-doubt'],
   ['commit-in-doubt', 'ch9', 'raft-crash-before-commit'],
   ['paxos-duel', 'ch8', 'paxos-duel-backoff'],
   ['raft-lock-service', 'ch9', 'summary'],

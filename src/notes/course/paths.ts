@@ -54,7 +54,7 @@ export interface ListedSummary {
 
 /**
  * Returns the entry after a scenario: the next on its path, which ends with the chapter's summary, or else the next on
- * its page of the notes. The path of another chapter than the scenario's own applies only if it is the `followed` one.
+ * its page of the notes. If several chapters list the scenario, the `followed` one has priority.
  */
 export function nextScenario(
   gallery: Pick<Gallery, 'scenarios' | 'notes'>,
@@ -65,8 +65,9 @@ export function nextScenario(
   const pages = chaptersOf(gallery).flatMap((chapter) =>
     chapter.pages.map(({ scenarios }) => stepsOf(scenarios, chapter.id)),
   );
-  const own = gallery.scenarios.find((each) => each.id === id)?.chapter;
-  for (const chapter of [followed, own])
+  const scenario = gallery.scenarios.find((each) => each.id === id);
+  if (scenario === undefined) return undefined;
+  for (const chapter of [followed, chapterOnPath(scenario)])
     for (const steps of [...paths, ...pages]) {
       const at = steps.findIndex((step) => step.id === id && step.listedIn === chapter);
       if (at >= 0) return steps[at + 1];
