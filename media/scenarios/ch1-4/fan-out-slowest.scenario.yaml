@@ -21,7 +21,7 @@ verdict:
 notes:
   - at: { kind: deliver, type: PartDone, nth: 3 }
     see: ch1-4/response-time#fan-out
-    text: Three of four parts have arrived after 30 ms. The frontend must still wait for the fourth.
+    text: Three of four parts arrive 30 ms after the queries. The frontend must still wait for the fourth.
   - at: { kind: timer, name: slow part }
     see: ch1-4/response-time#fan-out
     text: "The backend `photos` finishes after one second. It is not faulty: every backend is this slow for 1% of its requests."

@@ -23,10 +23,10 @@ expect:
   - violated: fresh-read
   - holds: replicas-converge
 verdict:
-  text: alice waited for replica-1 and bob for replica-3, so he misses her acknowledged write.
+  text: alice waited for replica-1 but bob read replica-3, so he misses her acknowledged write.
   result: bob misses the write
   highlight:
-    phrase: alice waited for replica-1 and bob for replica-3
+    phrase: alice waited for replica-1 but bob read replica-3
     votes:
       - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1] }
       - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-3] }

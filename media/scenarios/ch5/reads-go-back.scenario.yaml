@@ -40,7 +40,7 @@ labels:
 notes:
   - at: { kind: deliver, type: Replicate, to: follower-2 }
     see: ch5/replication-lag#monotonic-reads
-    text: follower-2 has the comment after 15 ms. The copy for follower-1 is still in transit, and takes 200 ms.
+    text: follower-2 has the comment 15 ms after the leader. The copy for follower-1 is still in transit, and takes 200 ms.
     highlight:
       phrase: follower-2 has the comment
       events: [{ kind: deliver, type: Replicate, to: follower-2 }]

@@ -47,7 +47,7 @@ notes:
         - { panel: 2, text: "2" }
   - at: { kind: deliver, type: Keys, nth: 1 }
     see: ch6/rebalancing#hash-mod-n
-    text: The first keys arrive. They also move between the old nodes, not only to the new node-4.
+    text: The first keys arrive. They also move between the old nodes, not only to the new node-4. The bars omit the keys in transit.
     highlight:
       phrase: They also move between the old nodes
       figure:
