@@ -174,7 +174,8 @@ test('announces a question and its answer in a live region that stays in the pag
   const numbered = choices.map((choice, k) => `${k + 1}: ${choice}`).join(' ');
   expect(await announced()).toContain(`make this retry safe? ${numbered} Press a number to answer.`);
   await press(page, '1');
-  const [refutation, reason] = await group('Answer').locator('> div').allInnerTexts();
+  const [refutation, correction] = await group('Answer').locator('> div').allInnerTexts();
+  const reason = correction!.replace(/^Right answer:\s+/, '');
   expect(await announced()).toBe(`${refutation!.replace(/\s+/g, ' ')} The answer is: ${choices[1]} ${reason}`);
   await press(page, 'End');
   expect(await announced()).toMatch(/^In practice, /);
