@@ -4,6 +4,7 @@ import type { Disposable, TestController, TestItem, TestItemCollection } from 'v
 import { isAppleDouble } from '../../base/file-names';
 import type { Problem } from '../../base/problem';
 import { baseName } from '../../base/relative-path';
+import type { Files } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
 import { loadScenarioFiles } from '../code/protocol-files';
 import { onDidChangeTrust } from '../code/trust';
@@ -14,6 +15,8 @@ import { titleOf } from '../workspace-view';
 export interface ParsedTest {
   readonly text: string;
   readonly scenario: Scenario;
+  /** The extended files and the code. A search needs them to parse the scenarios that it derives from the text. */
+  readonly files: Files | undefined;
 }
 
 export interface TestTree extends Disposable {
@@ -147,7 +150,7 @@ export function createTestTree(controller: TestController): TestTree {
         return child;
       }),
     );
-    return { text, scenario };
+    return { text, scenario, files: dependencies?.files };
   }
 
   async function shown(uri: Uri): Promise<void> {
