@@ -61,6 +61,28 @@ test.each([
   expect(types.filter((type) => type.startsWith('next'))).toEqual(['next', 'nextReply', 'next', 'nextReply']);
 });
 
+test('the story has the poll that leads to a deduplicated retry, and omits the later idle polls', () => {
+  const code = `${IMPORTS}
+    export class Jobs extends Node { open = 1; next() { return this.open; } finish() { this.open = 0; } }
+    export class Bank extends Node { paid = 0; pay() { this.paid = 1; } }
+    export class Worker extends Node {
+      async run() {
+        for (;;) {
+          await this.sleep(100);
+          if (!(await this.one(Jobs).next())) continue;
+          await this.one(Bank).pay();
+          await this.one(Jobs).finish();
+        }
+      }
+    }`;
+  const faults = 'faults: [{ crash: { node: worker, at: 118ms, restart: 200ms } }]';
+  const run = runProtocol(code, `network: { latency: 5ms }\n${faults}\nuntil: 2s`).trace;
+  const types = storyEvents(run)
+    .filter((i) => run.kind[i] === KIND.send)
+    .map((i) => labelOf(run, i));
+  expect(types).toEqual(['next', 'pay', 'next', 'pay', 'finish', 'next'].flatMap((call) => [call, `${call}Reply`]));
+});
+
 test('the lanes name each value, and a role has its term', () => {
   const { texts } = drawStory(trace, [], { timeDirection: 'down', size: { acrossPx: 950, alongPx: 660 } });
   const inLanes = texts.filter(({ classes }) => classes.includes('strip-text') || classes.includes('figure-text'));

@@ -59,6 +59,7 @@ export function createStoryRules(trace: Trace, messages: StoryMessages, selectio
       show(trace.partner[i]!);
       showBroadcast(i);
       show(ownRequests?.requestOf(i) ?? -1);
+      show(ownRequests?.awaitedBefore(i) ?? -1);
       const request = requestOf(trace, i);
       if (firstResponse[request] === i) showResponses(trace.partner[request]!);
       if ((flags[i]! & ROUTINE) !== 0) return show(isVoteRequest(request) ? request : -1);

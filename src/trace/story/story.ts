@@ -15,7 +15,8 @@
  *    that only one node got it.
  * 6. A value or a role that a lane draws is shown with the message that brought it.
  * 7. A violation is shown with its trigger, or with an effect of that trigger, unless it is a final check.
- * 8. In a user's code, a response is shown with its request, even if both are routine.
+ * 8. In a user's code, a response is shown with its request, and a message with the response that the code awaited
+ *    before it, even if they are routine.
  *
  * Any other routine message that is lost to a crashed node, a partition or the end of the run is omitted, because each
  * of these is shown anyway.
