@@ -107,7 +107,9 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
 
   /** Takes the ghost of the current run, or keeps the old one for `LINGER_MS`. */
   function syncGhost(): void {
-    const latest = store.run?.previous?.ghost;
+    // An undone what-if stays on screen until the original run arrives. Its ghost would then look like a text edit.
+    const isUndone = store.run?.info.isWhatIf === true && shownWords() === '';
+    const latest = isUndone ? undefined : store.run?.previous?.ghost;
     if (latest !== undefined || ghost === undefined) {
       ghost = latest;
       clearTimeout(lingerTimer);

@@ -69,4 +69,16 @@ test.for([
   expect(await page.locator('.is-switch .control-track').count()).toBe(0);
   expect(await page.locator('h1').textContent()).toBe(hosted.info.lesson!.name);
   expect(await view.axe()).toEqual([]);
+
+  // The return to the original run shows no banner, not even briefly.
+  await page.evaluate((each) => window.fakeHost.send({ type: 'whatIf', state: each }), { ...state, words: '' });
+  await page.locator('.banner.change').waitFor({ state: 'detached' });
+  const banners = await page.getByLabel('Last change').evaluateHandle((line) => {
+    const texts: string[] = [];
+    new MutationObserver(() => texts.push(line.textContent)).observe(line, { childList: true });
+    return texts;
+  });
+  await showHosted(view, hosted, false);
+  await expect.poll(() => page.locator('h1').textContent()).toBe(hosted.info.title);
+  expect(await banners.jsonValue()).toEqual([]);
 });
