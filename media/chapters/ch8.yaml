@@ -29,7 +29,7 @@ scenarios:
     rule: "A timeout doesn’t say whether the request took effect. A retry is safe only if the operation is *idempotent*: repeating it changes nothing."
     practice: give each order an ID, an *idempotency key*, and reuse it in each retry.
     cost: The server must store and check the keys.
-    try: Does any timeout prevent the second charge? Then turn on the key.
+    try: Vary the timeout, then turn on the key. Count the charges.
     keyPoints:
       - response lost, reply lost, acknowledg lost, ответ потер, потер ответ, ответ теря
       - request, $RETRY, network, запрос, сет

@@ -73,6 +73,7 @@ describe.each(written)('%s', (id, lesson) => {
     expect(withoutMarkup(rule + practice + cost).length).toBeLessThanOrEqual(MAX_ENDING_CHARACTERS);
     expect(practice, '`practice` continues the words “In practice,”').toMatch(/^[a-z]/);
     expect(prompt.length).toBeLessThanOrEqual(MAX_TRY_CHARACTERS);
+    expect(prompt, '“Then” after a question reads as “if so”').not.toMatch(/\? Then\b/);
     const { controls = [] } = bundledRun(id).scenario;
     expect(prompt !== '', 'A lesson has `try` exactly if its scenario has controls').toBe(controls.length > 0);
   });
