@@ -55,6 +55,25 @@ export async function readToEnd({ selectors, choice, isBackwards = false }: Read
     const top = all(selector)[0]?.getBoundingClientRect().top ?? Infinity;
     return top < all('.column')[0]!.getBoundingClientRect().bottom - 2 ? Math.round(top) : undefined;
   };
+  const endingFigure = () => {
+    const figure = all('[data-screen=ending] .column-figure:has(text)')[0]?.getBoundingClientRect();
+    if (figure === undefined) return undefined;
+    const bottomOf = (selector: string) =>
+      Math.max(...all(selector).map((each) => each.getBoundingClientRect().bottom));
+    return { gapPx: figure.top - bottomOf('.column-sheet > *'), hiddenPx: figure.bottom - bottomOf('.column') };
+  };
+  const brokenNames = () => {
+    const names: string[] = [];
+    const texts = document.createTreeWalker(document.querySelector(selectors.text)!, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode())
+      for (const { 0: name, index } of texts.currentNode.textContent!.matchAll(/[a-z]+-\d\b/g)) {
+        const range = new Range();
+        range.setStart(texts.currentNode, index);
+        range.setEnd(texts.currentNode, index + name.length);
+        if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) names.push(name);
+      }
+    return names;
+  };
   const screens = [];
   while (screens.length < 50) {
     if (Object.hasOwn(window, 'whenIdle')) await window.whenIdle();
@@ -75,6 +94,8 @@ export async function readToEnd({ selectors, choice, isBackwards = false }: Read
         picture: inDiagram('path, text').concat(all(':is(.panels, .p-main) :is(path, text)')).map(shapeOf).sort(),
         figure: all('.column-figure text').map(({ textContent }) => textContent),
         figureTop: visibleTopOf('.column-figure:has(text)'),
+        endingFigure: endingFigure(),
+        brokenNames: brokenNames(),
         noteTop: visibleTopOf('[data-screen=step] [aria-label="Chapter note"]'),
         choiceTops: all('.choice').map(({ offsetTop }) => offsetTop),
         laneXs: inDiagram('div.head[data-node], .head-name').map((head) => placeOf(head.getBoundingClientRect()).x),

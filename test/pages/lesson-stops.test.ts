@@ -80,6 +80,8 @@ test.for(LESSON_IDS)('%s has the same stops in both views, and its ending fits',
   // Emphasis within a phrase is rendered without its asterisks.
   const phrases = [...run.notes, run.sentence].flatMap((text) => text?.highlight?.phrase?.replaceAll('*', '') ?? []);
   expect.soft(new Set(screens.flatMap((screen) => screen.phrases)), 'highlighted phrases').toEqual(new Set(phrases));
+  const brokenNames = [...screens, ...played].flatMap(({ layout }) => layout.brokenNames);
+  expect.soft(brokenNames, 'names with a line break').toEqual([]);
   expectResultStop(run, screens);
   expectStillPage(screens, 'the editor');
   expectStillPage(played, 'the player');
@@ -129,7 +131,7 @@ test('a selected event is marked beside the cause at an ending, until the next m
   await expect.poll(marked).toEqual(cause);
 });
 
-/** An answer adds only its feedback. The chapter note and the figure have one place each. */
+/** An answer adds only its feedback. The chapter note and the figure have one place each before the ending. */
 function expectStillPage(screens: Screens, viewName: string): void {
   const asked = screens.findIndex(({ isQuestion }) => isQuestion);
   const [before, after] = screens.slice(asked).map(({ step, result, layout: { picture, figure, choiceTops } }) => {
@@ -137,9 +139,19 @@ function expectStillPage(screens: Screens, viewName: string): void {
   });
   expect(before!.picture).not.toEqual([]);
   expect.soft(after, `the answer in ${viewName}`).toEqual(before);
-  const placesOf = (part: 'noteTop' | 'figureTop') => new Set(screens.flatMap(({ layout }) => layout[part] ?? []));
-  expect.soft(placesOf('noteTop').size, `places of the chapter note in ${viewName}`).toBe(1);
-  expect.soft(placesOf('figureTop').size, `places of the figure in ${viewName}`).toBeLessThanOrEqual(1);
+  const noteTops = new Set(screens.flatMap(({ layout }) => layout.noteTop ?? []));
+  const figureTops = new Set(screens.slice(0, -1).flatMap(({ layout }) => layout.figureTop ?? []));
+  expect.soft(noteTops.size, `places of the chapter note in ${viewName}`).toBe(1);
+  expect.soft(figureTops.size, `places of the figure in ${viewName}`).toBeLessThanOrEqual(1);
+  expectFigureAtEnding(screens, [...figureTops][0], viewName);
+}
+
+/** The figure leaves its place only to follow the ending directly. If the steps hide it, it uses the free space. */
+function expectFigureAtEnding(screens: Screens, stepTop: number | undefined, viewName: string): void {
+  const { endingFigure, figureTop } = screens.at(-1)!.layout;
+  if (endingFigure === undefined) return;
+  const isInPlace = stepTop === undefined ? endingFigure.hiddenPx <= 1 : figureTop === stepTop;
+  if (!isInPlace) expect.soft(Math.abs(endingFigure.gapPx), `the gap above the figure in ${viewName}`).toBeLessThan(5);
 }
 
 /** The question keeps its answer. The diagram can have scrolled, so its shapes are compared without their positions. */

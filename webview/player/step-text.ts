@@ -11,6 +11,7 @@ import { KIND } from '../../src/trace/trace';
 import { withInlineMarkup } from '../ui/inline-markup';
 import { ruleTemplate } from '../ui/lesson-ending';
 import { questionTemplate } from '../ui/question';
+import { htmlWithWholeNames, withWholeNames } from '../ui/whole-names';
 import type { Player } from './player';
 
 type View = TemplateResult | typeof nothing;
@@ -44,12 +45,12 @@ function questionPart(player: Player, part: ScriptQuestion<Question>): TemplateR
   const { setup = '', ask, choices } = part.question;
   const question = { setup, ask, choices: choices.map((choice) => ({ ...choice, text: choice.html })) };
   const choose = (choice: number): void => player.choose(choice);
-  return html`${keyed(part.question, questionTemplate(question, part.choice, { content: unsafeHTML, choose }))}`;
+  return html`${keyed(part.question, questionTemplate(question, part.choice, { content: proseTemplate, choose }))}`;
 }
 
 function captionTemplate({ steps, trace, captionBesideResult }: OpenRun, step: number): TemplateResult {
   const isViolation = steps[step]!.events.some((event) => trace.kind[event] === KIND.violation);
-  return html`<p class="p-caption ${isViolation ? 'p-bad' : ''}">${captionBesideResult(step)}</p>`;
+  return html`<p class="p-caption ${isViolation ? 'p-bad' : ''}">${withWholeNames(captionBesideResult(step))}</p>`;
 }
 
 /** `about` states the outcome, so with a question it waits for the ending. */
@@ -67,7 +68,11 @@ export function passageTemplate({ step, whatIf }: Player, { isAdded, lesson, run
 }
 
 export function noteTemplate(note: Note): TemplateResult {
-  return html`<div class="p-note" role="note">${unsafeHTML(note.html)}</div>`;
+  return html`<div class="p-note" role="note">${proseTemplate(note.html)}</div>`;
+}
+
+function proseTemplate(source: string): unknown {
+  return unsafeHTML(htmlWithWholeNames(source));
 }
 
 export function omissionsTemplate(omissions: readonly string[]): View {

@@ -1,6 +1,7 @@
 /**
  * Places the chapter note and the figure of a column, once for each run and size. The note starts below the highest
- * text of the run. The figure is at the foot, or lower if it would hide the first lines of the note.
+ * text of the run. The figure is at the foot, or lower if it would hide the first lines of the note. It follows an
+ * ending that needs its place.
  */
 import { html, render } from 'lit';
 
@@ -15,6 +16,15 @@ export interface ColumnContent {
   readonly isWhatIf: boolean;
   /** Whether the steps quote the reader's study notes, also if this stop does not. */
   readonly hasPassage?: boolean;
+}
+
+/** The figure's place at the ending of the original run. */
+interface EndingPlace {
+  /** Identifies the ending and the size of the column. */
+  readonly key: string;
+  readonly top: number;
+  /** True from the first what-if, whose ending and figure can have other heights. */
+  isHeld: boolean;
 }
 
 /** The heading and the first lines of a chapter note: in lines, and as a share of the column. */
@@ -39,9 +49,11 @@ export function layOutColumn(column: HTMLElement, content: ColumnContent): void 
 
 function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   const part = (selector: string): HTMLElement => column.querySelector(selector)!;
-  const setLength = (name: string, px: number): void => column.style.setProperty(name, `${Math.round(px)}px`);
+  const setLength = (name: string, px: number): void => column.style.setProperty(name, `${px}px`);
   let content: ColumnContent | undefined;
   let measured: { readonly size: string; readonly textPx: number } | undefined;
+  let endingPlace: EndingPlace | undefined;
+  let isEnding = false;
   let hadFeedback = false;
   let isScrolled = false;
   // An observer forces no layout at a step, and includes the components that render later.
@@ -52,10 +64,11 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   return (next) => {
     const previous = content;
     content = next;
-    if (next.inputs.some((input, k) => input !== previous?.inputs[k])) {
-      measured = undefined;
-      place();
-    }
+    const wasEnding = isEnding;
+    isEnding = column.dataset['screen'] === 'ending';
+    const hasNewInputs = next.inputs.some((input, k) => input !== previous?.inputs[k]);
+    if (hasNewInputs) measured = undefined;
+    if (hasNewInputs || isEnding !== wasEnding || next.isWhatIf !== previous?.isWhatIf) place();
     const hasMoved = next.key !== previous?.key;
     if (hasMoved && (isScrolled || hadFeedback)) column.scrollTop = 0;
     const hasFeedback = column.querySelector('.feedback') !== null;
@@ -75,14 +88,34 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const passagePx = content!.hasPassage === true ? PASSAGE_LINES * linePx : 0;
     const figurePx = part('.column-figure').offsetHeight;
     const roomPx = Math.min(figurePx, heightPx - textPx - passagePx - notePx);
-    const figureTop = roomPx < Math.min(figurePx, MIN_FIGURE_PX) ? heightPx : heightPx - roomPx;
-    const overlapPx = figurePx === 0 ? 0 : part('.column-sheet').offsetHeight - figureTop;
-    setLength('--text-height', textPx);
+    const hasRoom = roomPx >= Math.min(figurePx, MIN_FIGURE_PX);
+    // An ending has no chapter note, so it can have room for a figure that the steps leave out of view.
+    const fallbackPx = isEnding ? Math.min(figurePx, heightPx) : 0;
+    const endingKey = isEnding && figurePx > 0 ? `${content!.key} ${size}` : undefined;
+    const heldTop = holdEndingPlace(endingKey);
+    const figureTop = heldTop ?? Math.round(heightPx - (hasRoom ? roomPx : fallbackPx));
+    setLength('--text-height', Math.round(textPx));
     setLength('--figure-top', figureTop);
     setLength('--figure-bottom', heightPx - figureTop - figurePx);
-    setLength('--below-sheet', Math.max(0, heightPx - figureTop - overlapPx));
-    column.classList.toggle('overlaps', overlapPx > FIGURE_PADDING_PX);
+    // A rounded height would move a held figure.
+    const sheetPx = parseFloat(getComputedStyle(part('.column-sheet')).height);
+    const overlaps = figurePx > 0 && sheetPx - figureTop > FIGURE_PADDING_PX;
+    column.classList.toggle('overlaps', overlaps);
     if (!content!.isWhatIf) orderEnding(heightPx);
+    if (endingKey !== undefined && heldTop === undefined) recordEndingPlace(endingKey, overlaps ? sheetPx : figureTop);
+  }
+
+  /** Returns the figure's top if a control has been used at this ending. */
+  function holdEndingPlace(key: string | undefined): number | undefined {
+    if (endingPlace === undefined || endingPlace.key !== key) return undefined;
+    endingPlace.isHeld ||= content!.isWhatIf;
+    return endingPlace.isHeld ? endingPlace.top : undefined;
+  }
+
+  /** An expanded section does not count, because it would leave a gap when it is collapsed. */
+  function recordEndingPlace(key: string, top: number): void {
+    const isExpanded = part('.column-sheet').querySelector('[aria-expanded=true], details[open]') !== null;
+    if (!isExpanded) endingPlace = { key, top, isHeld: false };
   }
 
   /** Puts the controls before the advice if they would be out of view. An expanded chapter note does not count. */

@@ -7,6 +7,7 @@ import type { Run } from '../../store/store';
 import { withInlineMarkup } from '../../ui/inline-markup';
 import { ruleTemplate } from '../../ui/lesson-ending';
 import { questionTemplate } from '../../ui/question';
+import { withWholeNames } from '../../ui/whole-names';
 import { textTemplate } from './step-text';
 
 type Template = TemplateResult | typeof nothing;
@@ -27,7 +28,7 @@ export function lessonText({ info }: Run, texts: readonly Text[], options: Lesso
   const words = texts.filter(isNoteOrCaption);
   return texts.map((text) => {
     if (text.kind === 'question')
-      return questionTemplate(text.question, text.choice, { content: (plain) => plain, choose });
+      return questionTemplate(text.question, text.choice, { content: withWholeNames, choose });
     if (text.kind === 'introduction') return introductionTemplate(info);
     if (text.kind === 'ending') return ruleTemplate(info.lesson!.ending);
     if (text !== words[0]) return nothing;

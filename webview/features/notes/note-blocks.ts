@@ -10,6 +10,8 @@ import { glyph } from '../../ui/glyphs';
 import './note-diagram';
 
 export interface BlockOptions {
+  /** Renders plain text. */
+  readonly text?: (text: string) => unknown;
   /** Called instead of following a link. */
   readonly onLink: (href: string) => void;
   /** The level of the top heading, which comes directly below the title of the view. Default: 1. */
@@ -72,6 +74,7 @@ export function renderInline(list: readonly Inline[], options: BlockOptions): (T
   return list.map((inline) => {
     switch (inline.kind) {
       case 'text':
+        return options.text === undefined ? inline.text : html`${options.text(inline.text)}`;
       case 'image':
         return inline.text;
       case 'code':

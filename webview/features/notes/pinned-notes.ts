@@ -4,6 +4,7 @@ import type { TemplateResult } from 'lit';
 import { truncatedLine } from '../../../src/base/text';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
+import { withWholeNames } from '../../ui/whole-names';
 import { stepLabel } from '../../ui/step-label';
 import { renderBlocks } from './note-blocks';
 
@@ -17,6 +18,9 @@ export function describeNoteTarget({ event, until, lane, was }: PinnedNote): str
 
 /** `source` is the element that emits the event of a link. */
 export function noteText({ blocks, text }: PinnedNote, source: HTMLElement): TemplateResult | TemplateResult[] {
-  if (blocks === undefined) return html`<p>${text}</p>`;
-  return renderBlocks(blocks, { onLink: (href) => emit(source, 'open-link', { href, base: '' }) });
+  if (blocks === undefined) return html`<p>${withWholeNames(text ?? '')}</p>`;
+  return renderBlocks(blocks, {
+    text: withWholeNames,
+    onLink: (href) => emit(source, 'open-link', { href, base: '' }),
+  });
 }

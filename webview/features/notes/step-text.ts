@@ -15,6 +15,7 @@ import type { Why } from '../causality/why';
 import { isScenarioNote, notesAt, notesOfStep } from '../../store/steps/step-notes';
 import { noteText } from './pinned-notes';
 import { unzoomedRect } from '../../ui/css-zoom';
+import { withWholeNames } from '../../ui/whole-names';
 
 export interface StepText {
   readonly element: HTMLElement;
@@ -162,7 +163,7 @@ export function shownCaption(store: Store, run: Run): string {
 /** `source` is the element that emits the event of a link. */
 export function textTemplate(text: Text, source: HTMLElement): TemplateResult {
   return typeof text === 'string'
-    ? html`<p dir="auto">${truncatedLine(text, MAX_CAPTION_CHARS)}</p>`
+    ? html`<p dir="auto">${withWholeNames(truncatedLine(text, MAX_CAPTION_CHARS))}</p>`
     : html`${text.map((note) => html`<div role="note" dir="auto">${bylineTemplate(note)}${noteText(note, source)}</div>`)}`;
 }
 
