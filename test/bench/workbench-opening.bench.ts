@@ -97,7 +97,7 @@ async function measureRun(workbench: Workbench, id: string): Promise<Times> {
   await workbench.execute('workbench.action.closeOtherEditors');
   await skipToEnding(workbench);
   const view = await workbench.webview('.next');
-  const next = await timeToPicture(view.getByRole('button', { name: /^Next: / }));
+  const next = await timeToPicture(view.getByRole('button', { name: /^Next (lesson|scenario)/ }));
   return { openEmpty, open, returnToEmpty, returnToTab, next };
 }
 
@@ -105,7 +105,7 @@ async function skipToEnding(workbench: Workbench): Promise<void> {
   const view = await workbench.webview('.next');
   await view.locator('.view:visible, .panels.alone:visible').first().focus();
   await workbench.execute('faultline.last');
-  await view.getByRole('button', { name: /^Next: / }).waitFor();
+  await view.getByRole('button', { name: /^Next (lesson|scenario)/ }).waitFor();
 }
 
 function figureOf(name: string, runs: readonly Times[], key: keyof Times, baseline?: keyof Times): Figure {

@@ -59,7 +59,7 @@ async function readVisit(): Promise<Screen[]> {
       resultSigns: all('.sentence-bar, .decisive').length,
       outcomeSigns: all('.panels:not(.main), [role=tab], #side-tab-why, .value-control').length,
     });
-    if (all('.primary')[0]?.textContent.includes('Sequel')) break;
+    if (all('.primary')[0]?.getAttribute('title')?.includes('Sequel')) break;
     (choice ?? all('.primary')[0]!).click();
   }
   return screens;
@@ -104,7 +104,7 @@ test.each([...PREDICTIONS.keys()])('%s', async (id) => {
     });
   }
   const last = screens.at(-1)!;
-  expect(last.primaryButtons).toEqual(['Next: Sequel']);
+  expect(last.primaryButtons).toEqual([run.info.lesson === undefined ? 'Next scenario' : 'Next lesson']);
   await expect
     .poll(async () => (await view.page.locator('.split').innerText()).split(run.sentence!.text))
     .toHaveLength(2);

@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Writing a note at the ending of a lesson, and inserting the lesson into the study notes. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import type { PinnedNote } from '../../../src/rpc/messages';
+import type { NextOffers, PinnedNote } from '../../../src/rpc/messages';
 import { showBundled, showHosted } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
@@ -17,7 +17,11 @@ afterAll(() => stage?.close());
 
 const button = (name: string) => view.page.getByRole('button', { name, exact: true });
 
-async function openEnding(width: number, notes: readonly PinnedNote[] = [], title = 'Idempotency key'): Promise<void> {
+async function openEnding(
+  width: number,
+  notes: readonly PinnedNote[] = [],
+  next: NextOffers = { title: 'Idempotency key' },
+): Promise<void> {
   view = await stage.open({
     scene: 'none',
     first: true,
@@ -27,7 +31,7 @@ async function openEnding(width: number, notes: readonly PinnedNote[] = [], titl
     height: 595,
   });
   const run = await withExperiments('reply-lost');
-  await showHosted(view, { ...run, notes: [...run.notes, ...notes], next: { title } }, false);
+  await showHosted(view, { ...run, notes: [...run.notes, ...notes], next }, false);
   await view.press('End');
   await view.page.locator('.try').waitFor();
 }
@@ -68,31 +72,22 @@ test('the ending offers the insertion, and a private note is marked', async () =
   await view.page.getByText('Anna (private)').first().waitFor();
 });
 
-test.each([
-  [924, 'synchronous_commit=local'],
-  [462, 'Unbounded delay with a long timeout'],
-])('at %i px, the ending shows the whole name of the next lesson', async (width, title) => {
-  await openEnding(width, [], title);
-  const label = view.page.getByText(`Next: ${title}`);
-  const overflowPx = () =>
-    label.evaluate((each) => Math.max(each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight));
-  // A font's descent can exceed the line by a pixel.
-  await expect.poll(overflowPx).toBeLessThanOrEqual(1);
-  const [text, outline] = [await label.boundingBox(), await button(`Next: ${title}`).boundingBox()];
-  expect(text!.height).toBeLessThanOrEqual(outline!.height);
+test.each([924, 462])('at %i px, Next lesson has one line, and its tooltip names the lesson', async (width) => {
+  const { event } = (await withExperiments('reply-lost')).notes[0]!;
+  // The count of the notes shortens the row.
+  const notes = Array.from({ length: 12 }, (_, k) => ({ event, text: `Remark ${k}`, isInNotesFile: true as const }));
+  await openEnding(width, notes, { title: 'Unbounded delay with a long timeout' });
+  const label = view.page.getByText('Next lesson');
+  const countLines = () => label.evaluate((each) => each.clientHeight / parseFloat(getComputedStyle(each).lineHeight));
+  await expect.poll(countLines).toBeCloseTo(1, 0);
   await expect.poll(() => label.evaluate(isUncovered)).toBe(true);
-  await view.screenshot(`next-name-${width}`);
+  await expect.poll(() => button('Next lesson').getAttribute('title')).toBe('Unbounded delay with a long timeout (J)');
+  await view.screenshot(`next-lesson-${width}`);
 });
 
-test('at half width, a count of notes leaves the words of the next lesson whole', async () => {
-  const { event } = (await withExperiments('reply-lost')).notes[0]!;
-  const notes = Array.from({ length: 12 }, (_, k) => ({ event, text: `Remark ${k}`, isInNotesFile: true as const }));
-  await openEnding(462, notes, 'Idempotency');
-  const label = view.page.getByText('Next: Idempotency');
-  const countLines = () => label.evaluate((each) => each.clientHeight / parseFloat(getComputedStyle(each).lineHeight));
-  await expect.poll(countLines).toBeLessThanOrEqual(2);
-  await button('Back').waitFor();
-  await view.screenshot('next-name-with-notes');
+test('the last lesson of a chapter leads to the summary', async () => {
+  await openEnding(924, [], { title: 'Summary of chapter 8', isSummary: true });
+  await expect.poll(() => view.page.locator('.next .primary').innerText()).toBe('Summary');
 });
 
 test.each(['reply-lost', 'fan-out-tail-hedged'])(

@@ -22,19 +22,19 @@ const position = (): Promise<string> => view.page.locator('.where .index').inner
 const sent = (type: string): Promise<unknown[]> =>
   view.page.evaluate((wanted) => window.fakeHost.received.filter((message) => message.type === wanted), type);
 
-async function openEditor(): Promise<void> {
+async function openEditor(height = 595): Promise<void> {
   view = await stage.open({
     scene: 'none',
     first: true,
     query: '&story&track-work',
     theme: 'light',
     width: 924,
-    height: 595,
+    height,
   });
 }
 
-async function openEnding(id: string): Promise<void> {
-  await openEditor();
+async function openEnding(id: string, height?: number): Promise<void> {
+  await openEditor(height);
   await showHosted(view, await withExperiments(id), false);
   await view.press('End');
   await button('Compare side by side').waitFor();
@@ -209,6 +209,39 @@ test('a what-if with more steps stays at the ending, and moves no control', { ta
   expect(await view.axe()).toEqual([]);
 });
 
+test.for([595, 520])('at a height of %i px, a what-if does not move the panel', { tags: 'slow' }, async (height) => {
+  await openEnding('reply-lost', height);
+  const { page } = view;
+  await expect.poll(() => page.locator('.value-control[aria-busy=false]').count()).toBe(2);
+  await page.evaluate(() => window.whenIdle());
+  const figureTop = async () => Math.round((await page.locator('.column-figure').boundingBox())!.y);
+  const top = await figureTop();
+  const column = (await page.locator('.column').boundingBox())!;
+  expect(top).toBeLessThan(column.y + column.height);
+  const original = await withExperiments('reply-lost');
+  const remedy = await hostedRun('reply-lost-with-key');
+  const info = { ...original.info, header: remedy.info.header, isWhatIf: true } as const;
+  await showHosted(view, { ...original, ...remedy, info, notes: [] }, false);
+  await button('Compare side by side').waitFor({ state: 'detached' });
+  await page.evaluate(() => window.whenIdle());
+  await expect.poll(figureTop).toBe(top);
+});
+
+test('a user’s scenario names its unmet expectation, except in a what-if', { tags: 'slow' }, async () => {
+  await openEditor();
+  const run = await hostedRun('request-lost');
+  const info = { ...run.info, bundled: false };
+  const verdicts = [
+    { text: 'one Charge is lost', ok: true, event: -1 },
+    { text: 'violated: charged-at-most-once', ok: false, event: -1 },
+  ];
+  const sentences = () => view.page.getByText('This run does not meet').allInnerTexts();
+  await showHosted(view, { ...run, info, verdicts }, false);
+  await expect.poll(sentences).toEqual(['This run does not meet the expectation “violated: charged-at-most-once”.']);
+  await showHosted(view, { ...run, info: { ...info, isWhatIf: true }, verdicts }, false);
+  await expect.poll(sentences).toEqual([]);
+});
+
 test('off the paths, Next moves one step, and leaves the scenario only from the last', async () => {
   await openEditor();
   await showHosted(view, { ...(await hostedRun('request-lost')), next: { title: 'Sequel' } }, false);
@@ -217,7 +250,7 @@ test('off the paths, Next moves one step, and leaves the scenario only from the 
   await view.screenshot('off-path');
   expect(await sent('openNext')).toEqual([]);
   await view.press('End');
-  await button('Next: Sequel').click();
+  await button('Next scenario').click();
   expect(await sent('openNext')).toHaveLength(1);
 });
 

@@ -134,7 +134,7 @@ async function followFirstSteps(page: Page): Promise<void> {
   await clickToQuestion(view);
   await view.getByRole('button', { name: 'The shop looks up each order number' }).click();
   await view.getByRole('button', { name: 'Next', exact: true }).click();
-  await view.getByRole('button', { name: /^Next: / }).waitFor();
+  await view.getByRole('button', { name: 'Next lesson' }).waitFor();
 
   await view.getByRole('button', { name: 'Compare side by side' }).waitFor();
   await view.getByRole('switch', { name: 'Idempotency key' }).click();

@@ -1,9 +1,10 @@
 /** Templates for the expectations section and for its badge, which counts the expectations that are met. */
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { countVerdicts } from './verdict-list';
 import type { Run } from '../../store/store';
 import { icon } from '../../ui/icon';
+import { withInlineCode } from '../../ui/inline-code';
 
 const ICONS = { met: 'pass', unmet: 'error', undecided: 'question' } as const;
 
@@ -21,6 +22,15 @@ export function verdictsBadge({ verdicts }: Run): TemplateResult {
 export function verdictsIcon({ verdicts }: Run): TemplateResult {
   const [{ status }, text] = [countVerdicts(verdicts), verdictsText(verdicts)];
   return html`<span class="count ${status}" role="img" aria-label=${text} title=${text}>${icon(ICONS[status])}</span>`;
+}
+
+/** Names the first unmet expectation. The expectations don't apply to a what-if. */
+export function unmetSentence(run: Run): TemplateResult | typeof nothing {
+  if (!showsVerdicts(run) || run.info.isWhatIf === true) return nothing;
+  const [first, ...others] = run.verdicts.filter(({ ok, undecided }) => !ok && !undecided);
+  if (first === undefined) return nothing;
+  const subject = others.length === 0 ? 'the expectation' : `${others.length + 1} expectations. The first is`;
+  return html`<p class="unmet-expectation">This run does not meet ${subject} “${withInlineCode(first.text)}”.</p>`;
 }
 
 function verdictsText(verdicts: Run['verdicts']): string {

@@ -7,6 +7,7 @@ import type { Transport } from '../../store/host/transport';
 
 export interface NextScenario {
   readonly title: string | undefined;
+  readonly isSummary: boolean;
   reload(): void;
   /** Opens the next scenario, or says why it cannot. */
   open(): void;
@@ -38,6 +39,9 @@ export function createNextScenario(store: Store, transport: Transport, onChange:
   return {
     get title() {
       return offers.title;
+    },
+    get isSummary() {
+      return offers.isSummary === true;
     },
     reload() {
       request = undefined;

@@ -2,7 +2,9 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { END_KEY, NO_CHOICE } from '../../../src/trace/stops';
+import type { NextScenario } from '../../features/notes/next-scenario';
 import type { StopMoves } from '../../features/notes/stop-moves';
+import { isLesson } from '../../store/steps/lesson';
 import { currentStop, stopBeside } from '../../store/steps/stops';
 import type { EditorStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
@@ -10,30 +12,30 @@ import { emit } from '../../ui/emit';
 import { icon } from '../../ui/icon';
 
 /** The buttons are the same elements at all stops, and are never `disabled`, so that they keep the focus. */
-export function footer(
-  store: Store,
-  run: Run,
-  moves: StopMoves,
-  nextTitle: string | undefined,
-): TemplateResult | typeof nothing {
+export function footer(store: Store, run: Run, moves: StopMoves, next: NextScenario): TemplateResult | typeof nothing {
   if (store.view.draft !== undefined) return nothing;
   return html`<nav class="next" aria-label="Next">
     ${addNoteButton()}
     <button class="previous" aria-label="Back" title="Back (Shift+Enter)" aria-keyshortcuts="Shift+Enter"
       aria-disabled=${stopBeside(store, run, -1) === undefined} @click=${moves.back}>${icon('chevron-left')}<span>Back</span></button>
-    ${nextButton(currentStop(store, run), moves, nextTitle)}
+    ${nextButton(run, currentStop(store, run), moves, next)}
   </nav>`;
 }
 
-function nextButton({ key, asked }: EditorStop, moves: StopMoves, nextTitle: string | undefined): TemplateResult {
-  const title = key === END_KEY ? nextTitle : undefined;
+function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next: NextScenario): TemplateResult {
+  const title = key === END_KEY ? next.title : undefined;
   const action = asked?.choice === NO_CHOICE ? 'Skip' : 'Next';
-  // A title starts with its term, and the rest can reveal the outcome.
-  const label = title === undefined ? action : `Next: ${title.split(': ')[0]}`;
+  const label = title === undefined ? action : leavingLabel(run, next);
   const shortcut = title === undefined ? 'Enter' : 'J';
-  const look = title === undefined ? '' : 'titled';
+  const look = title === undefined ? '' : 'leaves';
   return html`<button class="primary ${action === 'Skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
     aria-disabled=${key === END_KEY && title === undefined} @click=${moves.forward}><span>${label}</span>${icon('chevron-right')}</button>`;
+}
+
+/** Most titles are longer than the button, so the title is its tooltip. */
+function leavingLabel(run: Run, { isSummary }: NextScenario): string {
+  if (isSummary) return 'Summary';
+  return isLesson(run) ? 'Next lesson' : 'Next scenario';
 }
 
 function addNoteButton(): TemplateResult {

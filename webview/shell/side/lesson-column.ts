@@ -2,6 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { createRemedyFinder, remedyButtons } from '../../features/causality/remedy-offer';
+import { unmetSentence } from '../../features/checks/verdicts';
 import type { Controls } from '../../features/controls/controls';
 import type { FirstVisit } from '../../features/notes/first-visit';
 import { lessonText } from '../../features/notes/lesson-text';
@@ -119,7 +120,8 @@ export function createLessonColumn(
         const links = isLesson(run) ? nothing : html`${references}<div class="offers">${next.puzzleLink()}</div>`;
         // The passage is first, because its height is the same at each step. Below the diagram, only one of the two fits.
         const [above, below] = sideTabs.isNarrow ? [nothing, passages] : [passages, nothing];
-        return { text: [text, ownNotes], note: [above, chapterNote], rest: [below, links] };
+        const unmet = isLesson(run) ? nothing : unmetSentence(run);
+        return { text: [text, ownNotes], note: [unmet, above, chapterNote], rest: [below, links] };
       }
       case 'ending':
         return {

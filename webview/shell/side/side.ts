@@ -161,7 +161,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
 
   function drawColumn(run: Run): void {
     if (isLoadingQuestion(run)) return void render(nothing, element);
-    render(html`${column.template(run)}${footer(store, run, moves, next.title)}`, element);
+    render(html`${column.template(run)}${footer(store, run, moves, next)}`, element);
     // The controls load after the answer, so that they neither delay the opening nor appear late at the ending.
     if (run.visit?.limit === undefined) controls.render();
     const hasFigures = figures.reserve(run, widthPx - 2 * PADDING_PX) > 0;

@@ -57,6 +57,7 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
   const puzzle = puzzleOfScenario(scenarioIdOf(uri));
   return {
     title: next && (shortNameOf(next.id) ?? titleOnPath(host.progress.now, next)),
+    isSummary: next === undefined || 'path' in next ? undefined : true,
     puzzle: puzzle && {
       title: puzzle.title,
       href: `../../puzzles/${puzzle.id}/${puzzle.scenarios[0]}`,

@@ -139,7 +139,7 @@ async function trackReadingProgress(workbench: Workbench): Promise<void> {
     await expect.poll(() => currentRow(view)).toMatch(`Step ${step} of `);
   }
   await expect.poll(() => chapter.innerText()).toContain(`1/${LESSON_COUNT}`);
-  const next = view.getByRole('button', { name: /^Next: / });
+  const next = view.getByRole('button', { name: 'Next lesson' });
   await next.waitFor();
   await workbench.screenshot('next-scenario');
   await next.click();
