@@ -122,8 +122,8 @@ describe('a lesson', () => {
     expect(strips.filter(({ edges }) => plate!.edges.some((edge) => touches(edges, edge)))).toEqual([]);
   });
 
-  // The last strip is the new node, the inserted row and the transaction record.
-  test.each(['rebalance-partitions', 'isolation-phantom', 'transfer-rolled-back'])(
+  // The last strip is the new node or the inserted row.
+  test.each(['rebalance-partitions', 'isolation-phantom'])(
     'keeps the result of %s off the strips that it does not describe',
     (id) => {
       const ending = endingOf(storyOf(id));

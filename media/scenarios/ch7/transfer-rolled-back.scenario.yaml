@@ -24,7 +24,7 @@ expect:
 verdict:
   at: { kind: state, node: store, name: checking, nth: 2 }
   text: alice’s transaction record is never committed, so her intent has no effect and no money is lost.
-  result: transfer rolled back
+  result: bob rolls back the transfer
   neutral: true
   highlight:
     phrase: alice’s transaction record is never committed
