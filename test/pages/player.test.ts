@@ -236,7 +236,7 @@ test('without scripts, says that the steps need a browser, and folds the outcome
   const page = await open({ ...PHONE, javaScriptEnabled: false });
   const [main, diagrams] = [page.getByRole('main'), page.getByRole('img', { name: 'Space-time diagram' })];
   expect(await main.innerText()).toMatch(/^The steps and what-ifs need a browser[^]*make this retry safe\?/);
-  expect(await main.innerText()).not.toMatch(/charges twice|See answer|Answers/);
+  expect(await main.innerText()).not.toMatch(/charges twice|This is question|Answers/);
   expect(await diagrams.count()).toBe(0);
   for (const fold of await page.getByText('Diagram and notes').all()) await fold.press('Enter');
   expect(await diagrams.count()).toBe(3);

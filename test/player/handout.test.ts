@@ -47,7 +47,7 @@ test('times ascend, and a prediction precedes the diagram', async () => {
   const times = [...html.matchAll(/<b>(\d+)\sms<\/b>/g)].map(([, time]) => Number(time));
   expect(times.length).toBeGreaterThan(2);
   expect(times).toEqual(times.toSorted((a, b) => a - b));
-  expect(html.split('<svg')[0]).toContain('See answer');
+  expect(html.split('<svg')[0]).toContain('This is question');
 });
 
 describe.each(LINE_ENDINGS)('one chapter, with %s', (_name, ending) => {

@@ -28,7 +28,7 @@ const SUMMARY = /<summary>(.*?)<\/summary>/gs;
 const ANSWER_START = '<details><summary>Answer</summary>';
 /** A CSS counter supplies the number, because it depends on the switches for added diagrams. */
 const ANSWER_REFERENCE =
-  '<p class="p-print-only"><small>See answer <span class="p-answer-number"></span> at the end.</small></p>';
+  '<p class="p-print-only"><small>This is question <span class="p-answer-number"></span>. The answers are at the end.</small></p>';
 
 const NOTICE =
   '<p class="p-notice p-screen-only">The steps and what-ifs need a browser with JavaScript. On an iPhone, open a link to this file in Safari.</p>';
