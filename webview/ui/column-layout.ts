@@ -102,7 +102,9 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const overlaps = figurePx > 0 && sheetPx - figureTop > FIGURE_PADDING_PX;
     column.classList.toggle('overlaps', overlaps);
     if (!content!.isWhatIf) orderEnding(heightPx);
-    if (endingKey !== undefined && heldTop === undefined) recordEndingPlace(endingKey, overlaps ? sheetPx : figureTop);
+    if (heldTop !== undefined) return;
+    setLength('--ending-height', isEnding && overlaps ? sheetPx + figurePx : 0);
+    if (endingKey !== undefined) recordEndingPlace(endingKey, overlaps ? sheetPx : figureTop);
   }
 
   /** Returns the figure's top if a control has been used at this ending. */

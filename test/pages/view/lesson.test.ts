@@ -215,9 +215,10 @@ test.for([595, 520])('at a height of %i px, a what-if does not move the panel', 
   await expect.poll(() => page.locator('.value-control[aria-busy=false]').count()).toBe(2);
   await page.evaluate(() => window.whenIdle());
   const figureTop = async () => Math.round((await page.locator('.column-figure').boundingBox())!.y);
-  const top = await figureTop();
   const column = (await page.locator('.column').boundingBox())!;
-  expect(top).toBeLessThan(column.y + column.height);
+  await expect.poll(figureTop).toBeLessThan(column.y + column.height);
+  await page.locator('.column').evaluate((each) => each.scrollTo(0, each.scrollHeight));
+  const top = await figureTop();
   const original = await withExperiments('reply-lost');
   const remedy = await hostedRun('reply-lost-with-key');
   const info = { ...original.info, header: remedy.info.header, isWhatIf: true } as const;
