@@ -41,11 +41,11 @@ function textWithoutViolation(run: ObservedRun, rule: Rule, { grade, violations,
   if (grade === 'violation') return ['The original problem remains', responseText(run)].filter(Boolean).join(', and ');
   if (violations.some(({ severity }) => severity === 'price')) return 'This run has no new failure';
   const result = rule.properties.length === 0 ? responseText(run) : heldText(run, rule);
-  return `In this run, ${result ?? 'no safety invariant is broken'}`;
+  return `In this run, ${result ?? 'no safety guarantee is broken'}`;
 }
 
 function heldText({ scenario: { world }, trace }: ObservedRun, { properties }: Rule): string | undefined {
-  if (trace.lesson?.hasChecked?.(properties) !== true) return 'the invariant could not be checked';
+  if (trace.lesson?.hasChecked?.(properties) !== true) return 'the guarantee could not be checked';
   if (properties[0] === LINEARIZABLE) return 'the history is linearizable';
   return world.model.invariants.find(({ id }) => id === properties[0])?.held;
 }

@@ -42,7 +42,7 @@ function recoveryText({ faultEnd }: JudgedViolation): string | undefined {
   const end = faultEndClause(faultEnd);
   if (!faultEnd.holdsAgain) return `This remains after ${end}`;
   return faultEnd.stillViolated.length > 0
-    ? `This ends when ${end}, but another invariant is broken`
+    ? `This ends when ${end}, but another guarantee is broken`
     : `This ends when ${end}`;
 }
 
