@@ -198,12 +198,20 @@ function handleMessage(world: WorldState, node: NodeState, send: number, arrived
         type: log.typeOf(send),
         body: log.bodyOf(send),
         isDuplicate,
+        isRetransmission: isRetransmission(world, send),
       });
     } catch (error) {
       endHandler(world, node, `onMessage(${log.typeOf(send)})`, error);
     }
   }
   world.current = -1;
+}
+
+function isRetransmission({ log, nodes }: WorldState, send: number): boolean {
+  const timer = nodes[log.node[send]!]!.process.retransmissionTimer;
+  if (timer === undefined) return false;
+  const cause = log.cause[send]!;
+  return log.kind[cause] === KIND.timer && log.labels[log.label[cause]!] === timer;
 }
 
 /** Calls the handler of a completed sync; `synced` is the completion event. */

@@ -25,6 +25,8 @@ export type Message<M extends MessageTypes = MessageTypes, T extends keyof M = k
      * its sequence numbers. Only a model that assumes such a transport may use it. A retry is not a duplicate.
      */
     readonly isDuplicate?: boolean;
+    /** Set if the sender's `retransmissionTimer` has sent this message. */
+    readonly isRetransmission?: boolean;
   };
 }[T & string];
 
@@ -162,6 +164,8 @@ export interface Process<S extends object, P = PlainObject, M extends MessageTyp
   readonly stable?: readonly (keyof S & string)[];
   /** Volatile fields that `init` omits, so that runs that never set them keep their trace hash. */
   readonly optional?: readonly (keyof S & string)[];
+  /** The timer whose messages are flagged as retransmissions. Unlike a field of the body, the flag is not hashed. */
+  readonly retransmissionTimer?: string;
   /**
    * The initial durable files as lists of sectors, in a model with `files: 'posix'`. Without it, the node is shown
    * without a disk.

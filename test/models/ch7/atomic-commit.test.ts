@@ -114,3 +114,30 @@ describe('every node crashes at a random time, across seeds', () => {
     },
   );
 });
+
+describe.each(['presumed-nothing', 'presumed-abort', 'presumed-commit'])('%s: a lost vote', (variant) => {
+  const lose = (type: string, nth: number): FaultSpec => ({ kind: 'lose', type, nth });
+  const messagesUntil = (untilUs: number, faults: FaultSpec[]): unknown => {
+    const world = withParams(bundledWorld('commit-all-yes', model), { variant });
+    const run = runToEnd({ ...world, faults, untilUs });
+    expect(run.violated).toEqual([]);
+    return statsOf(model, run)['commitMessages'];
+  };
+
+  test.each<[string, FaultSpec[]]>([
+    ['alone', []],
+    ['with a lost Abort and a lost inquiry', [lose('Abort', 3), lose('Inquire', 1)]],
+    ['with a lost acknowledgement', [lose('Ack', 1)]],
+    ['with a restart', [{ kind: 'crash', node: 'a', atUs: 300_000, restartUs: 900_000 }]],
+  ])('%s ends the protocol', (_, others) => {
+    const faults = [lose('Yes', 1), ...others];
+    expect(messagesUntil(60_000_000, faults)).toBe(messagesUntil(3_000_000, faults));
+  });
+});
+
+test('an Abort that responds to an inquiry is not acknowledged under presumed abort', () => {
+  const world = withParams(bundledWorld('commit-all-yes', model), { refuse: 'c' });
+  const faults: FaultSpec[] = [{ kind: 'delay', type: 'Abort', nth: 1, byUs: 1_000_000 }];
+  // Three Prepare messages, three votes, two Aborts and the response.
+  expect(statsOf(model, runToEnd({ ...world, faults, untilUs: 3_000_000 }))['commitMessages']).toBe(9);
+});

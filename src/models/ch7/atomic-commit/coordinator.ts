@@ -15,6 +15,7 @@ const MIN_RESEND_INTERVAL_US = 100_000;
 
 export const coordinator: Process<CoordinatorState, Params, Messages> = {
   optional: ['silent'],
+  retransmissionTimer: 'resend',
   init: () => ({ decision: 'none', client: '', id: 0, yes: [], acks: [] }),
   files: () => ({ [LOG]: [] }),
 

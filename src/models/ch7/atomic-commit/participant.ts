@@ -27,14 +27,17 @@ export const participant: Process<ParticipantState, Params, Messages> = {
     inquire(ctx);
   },
 
-  onMessage(ctx, { from, type, body }: Message<Messages, 'Prepare' | 'Commit' | 'Abort' | 'Inquire' | 'Read'>) {
+  onMessage(
+    ctx,
+    { from, type, body, isRetransmission }: Message<Messages, 'Prepare' | 'Commit' | 'Abort' | 'Inquire' | 'Read'>,
+  ) {
     switch (type) {
       case 'Prepare':
         return onPrepare(ctx, from);
       case 'Commit':
         return onDecision(ctx, from, 'committed');
       case 'Abort':
-        return onDecision(ctx, from, 'aborted');
+        return onDecision(ctx, from, 'aborted', isRetransmission);
       case 'Inquire':
         return onInquire(ctx, from);
       case 'Read':
@@ -68,7 +71,7 @@ function onPrepare(ctx: ParticipantContext, coordinator: string): void {
 }
 
 /** Handles Commit or Abort, from the coordinator or from another participant. */
-function onDecision(ctx: ParticipantContext, from: string, decision: Decision): void {
+function onDecision(ctx: ParticipantContext, from: string, decision: Decision, isRetransmission = false): void {
   const { state } = ctx.state;
   if (state === 'aborted' && decision === 'committed') return ctx.ignore('has aborted');
   // The presumed decision is neither forced nor acknowledged.
@@ -81,8 +84,10 @@ function onDecision(ctx: ParticipantContext, from: string, decision: Decision): 
   } else if (state === 'working' && decision === 'aborted') {
     finish(ctx, 'aborted');
   }
-  // The coordinator repeats Abort until it has any response, so a participant without a Yes vote always acknowledges.
-  const needsAck = !isPresumed || !readLog(ctx.disk).includes('prepared');
+  // The coordinator repeats Abort until it has any response. It has none if the vote was not sent, or did not arrive.
+  const hasVotedYes = readLog(ctx.disk).includes('prepared');
+  const isVoteMissing = isRetransmission && state === 'aborted';
+  const needsAck = !isPresumed || !hasVotedYes || isVoteMissing;
   if (needsAck && ctx.nodes('coordinator').includes(from)) ctx.send(from, 'Ack');
 }
 
