@@ -247,6 +247,7 @@ export interface Setup {
   readonly params: PlainObject;
   readonly nodes: readonly Pick<NodeView, 'id' | 'role'>[];
   readonly workload: readonly { readonly client: string; readonly op: string; readonly args: PlainObject }[];
+  readonly faults: readonly { readonly kind: string; readonly node?: string }[];
 }
 
 /** Parameter values. A function computes those that depend on the scenario, such as a majority. */

@@ -219,6 +219,8 @@ export const model: Model = {
       name: 'phoenix servers',
       applies: ({ params }) => params['rebuildEvery'] === 0,
       protects: ['same-request-same-answer', 'no-drift'],
+      isInEffect: ({ params: { rebuildEvery }, workload }) =>
+        rebuildEvery !== 0 && workload.every(({ op }) => op !== 'patch'),
       effect: 'Every server is regularly rebuilt from one recipe, so the standby has the same configuration.',
       condition: 'Each change must be made in the recipe, and takes effect at the next rebuild.',
       cost: 'A rebuild removes manual changes.',

@@ -207,6 +207,7 @@ export const model: Model = {
         nodes.filter(({ role }) => role === 'machine').length > 1 ? { architecture: 'shared-nothing' } : {},
       opposite: { name: 'a shared disk', params: { architecture: 'shared-disk' } },
       protects: ['nobody-waits'],
+      isInEffect: ({ params: { architecture } }) => architecture === 'shared-nothing',
       hasActed: occurs('deliver', /^(Put|Get)$/),
       effect: 'Each machine has its own disk.',
       condition: 'Requests for keys on the same machine still queue.',

@@ -9,6 +9,7 @@
  */
 import type { Invariant, Model, Monitor, NodeView, WorldView } from '../../../kernel/api/model';
 import { delivered } from '../../parts/evidence';
+import { byzantineCount } from '../../parts/setup';
 import { isOnlyCoordinatorDown } from './blocking';
 import { client } from './client';
 import { coordinator } from './coordinator';
@@ -93,6 +94,7 @@ export const model: Model = {
     'The transaction has no ID. A second `transact` after a restart of the coordinator therefore reuses the votes of the first, which real 2PC rules out.',
     'Prepare is sent once: a missing vote aborts the transaction. A lost decision is recovered when the participant inquires.',
     'Real participants abort an unprepared transaction when their connection breaks. Here the coordinator repeats Abort, or `patience` expires.',
+    'In the paper, a presumed abort is never acknowledged. Here a participant whose vote is missing acknowledges it, so that the coordinator stops repeating Abort.',
     'A heuristic abort is written to the log only when the participant restarts.',
     'Recovery does not sync the log. If a process crashes between a write and its sync, a later power failure can lose a record that recovery has used.',
     'The coordinator is a single node, and there is no read-only optimization.',
@@ -309,6 +311,7 @@ export const model: Model = {
     {
       name: 'waiting for the coordinator',
       protects: ['all-agree'],
+      isInEffect: (setup) => byzantineCount(setup) === 0,
       effect: 'A participant that is in doubt never decides on its own.',
       cost: 'Its locks block other transactions until the coordinator restarts.',
       see: 'ch7/atomic-commit#heuristic-decisions',

@@ -141,6 +141,7 @@ export const model: Model = {
     {
       name: 'a total computed from the copies',
       protects: ['birds-counted-once'],
+      isInEffect: ({ params: { runningTotal, names } }) => runningTotal === false && names === 'same',
       effect: 'A photo that is processed twice still counts once.',
       condition: 'The second copy must replace the first.',
       cost: 'The service must read all copies to get the total.',

@@ -14,6 +14,7 @@ import type { PlainObject } from '../../../base/plain';
 import type { Model, Setup } from '../../../kernel/api/model';
 import { PARTIAL_QUORUM_CAPTION } from '../../parts/captions';
 import { delivered, occurs } from '../../parts/evidence';
+import { byzantineCount, nodeCount } from '../../parts/setup';
 import { client } from './client';
 import { invariants } from './invariants';
 import { params } from './register';
@@ -22,6 +23,11 @@ import { lies, replica } from './replica';
 /** Quorums must overlap, and the replica that they share must not forget its value. */
 const hasDurableQuorums = ({ params: { rule, storage } }: Setup): boolean =>
   rule !== 'all-alive' && storage === 'synced';
+
+function hasMaskingQuorums(setup: Setup): boolean {
+  const f = Number(setup.params['f']);
+  return setup.params['rule'] === 'masking' && nodeCount(setup, 'replica') > 4 * f && byzantineCount(setup) <= f;
+}
 
 export const model: Model = {
   id: 'abd-register',
@@ -106,6 +112,7 @@ export const model: Model = {
         nodes.filter(({ role }) => role === 'replica').length > 4 * Number(f) ? { rule: 'masking' } : {},
       opposite: { name: 'a majority quorum', params: { rule: 'majority' } },
       protects: ['no-invented-value'],
+      isInEffect: hasMaskingQuorums,
       hasActed: delivered('Answer'),
       effect: 'A client waits for four of five replicas, and accepts a value only if two of them report it.',
       condition: 'At most one of the five may be Byzantine.',

@@ -6,9 +6,10 @@
  * works with any number. IC1 and IC2 are the interactive consistency conditions of §1. The impossibility for three
  * generals is §2, figures 1 and 2. Figures 3, 4 and 5 are bundled as scenarios.
  */
-import type { Invariant, Model, NodeView, WorldView } from '../../../kernel/api/model';
+import type { Invariant, Model, NodeView, Setup, WorldView } from '../../../kernel/api/model';
 import type { EventLog } from '../../../kernel/log';
 import { delivered, ignored } from '../../parts/evidence';
+import { byzantineCount } from '../../parts/setup';
 import { commander, lieutenant } from './general';
 import type { GeneralState } from './general';
 import { params } from './orders';
@@ -79,6 +80,11 @@ const ic2: Invariant = {
   skipped,
 };
 
+function outvotesTraitors(setup: Setup): boolean {
+  const { algorithm, m } = setup.params as Params;
+  return algorithm === 'oral' && setup.nodes.length > 3 * m && byzantineCount(setup) <= m;
+}
+
 export const model: Model = {
   id: 'byzantine-generals',
   title: 'Byzantine generals',
@@ -136,6 +142,7 @@ export const model: Model = {
     {
       name: 'more than three generals per traitor',
       protects: ['ic1', 'ic2'],
+      isInEffect: outvotesTraitors,
       applies: ({ params: { algorithm } }) => algorithm === 'oral',
       effect: 'With four generals, the loyal lieutenants outvote one traitor.',
       condition: 'Every message must arrive within its round.',

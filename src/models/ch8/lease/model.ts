@@ -141,6 +141,8 @@ export const model: Model = {
     {
       name: 'a token on the first read',
       protects: ['read-stays-valid'],
+      isInEffect: ({ params: { fencing }, workload }) =>
+        fencing === true && workload.every(({ args }) => args['withToken'] !== false),
       effect: 'The storage records the token of the read, so it rejects later writes of former leaders.',
       cost: 'The storage must store the token durably before it responds to the read.',
       see: 'ch8/process-pauses#fencing-tokens',

@@ -8,11 +8,13 @@
  * node's name. Not modelled: checkpoints and garbage collection (§4.3; the last stable checkpoint is always the initial
  * state), state transfer to a lagging replica, and the optimizations of §5.
  */
-import type { Model, Monitor } from '../../../kernel/api/model';
+import type { Model, Monitor, Setup } from '../../../kernel/api/model';
+import { byzantineCount, nodeCount } from '../../parts/setup';
 import { client } from './client';
 import { invariants } from './invariants';
 import { lies } from './faulty';
 import { params } from './protocol';
+import type { Params } from './protocol';
 import { replica } from './replica';
 import type { ReplicaState } from './state';
 
@@ -23,6 +25,13 @@ const newViews: Monitor<{ count: number }> = {
     if (role === 'primary' && timeUs > 0) state.count++;
   },
 };
+
+function quorumsShareCorrectReplica(setup: Setup): boolean {
+  const { f, quorum } = setup.params as Params;
+  const replicas = nodeCount(setup, 'replica');
+  const isSafeSize = quorum === 0 || 2 * quorum - replicas > f;
+  return replicas > 3 * f && isSafeSize && byzantineCount(setup) <= f;
+}
 
 export const model: Model = {
   id: 'pbft',
@@ -121,6 +130,7 @@ export const model: Model = {
     {
       name: '3f + 1 replicas',
       protects: ['agreement', 'one-order'],
+      isInEffect: quorumsShareCorrectReplica,
       effect: 'With quorums of 2f + 1, any two quorums share a correct replica.',
       condition: 'At most f replicas may be Byzantine.',
       cost: 'One Byzantine replica requires four replicas, and two require seven.',
