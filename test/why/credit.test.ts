@@ -91,3 +91,15 @@ test('a fourth general is offered only while the violation needs the traitor', a
   expect(text).toContain('violates ic2');
   expect(text).not.toContain('With four generals');
 });
+
+test('the switch of a remedy says why the remedy works', async () => {
+  const trial = await tryWhatIf(await openBundled('reply-lost'), param('idempotencyKey', true));
+  expect(trial!.bar!.text).toContain('recognizes the idempotency key of the retry, so alice is charged only once.');
+});
+
+test('the atomicity of two-phase commit is not called luck after a lost vote', async () => {
+  const original = await openBundled('commit-all-yes');
+  const trial = await tryWhatIf(original, lose(original, 'Yes', 1));
+  expect(trial!.bar!.text).toMatch(/abort/);
+  expect(trial!.bar!.text).not.toMatch(/may still fail/);
+});
