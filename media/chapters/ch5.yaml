@@ -83,7 +83,7 @@ scenarios:
           reason: A written entry is in the memory of the operating system, so it survives a crash of the process.
       highlight: [{ kind: deliver, type: Progress }]
     rule: A write is sure to survive a power failure only on the nodes that have flushed it to disk.
-    practice: configure a synchronous standby in PostgreSQL, and keep `synchronous_commit = on`. An acknowledged write is then on two disks.
+    practice: configure a synchronous standby in PostgreSQL, and keep `synchronous_commit = on`. An acknowledged write is then on two disks, unless its wait was cancelled.
     cost: Each commit waits for both flushes, and blocks without that standby.
     try: Turn the switch on. How much later is the write acknowledged?
 
@@ -128,7 +128,7 @@ scenarios:
           reason: Each server has every acknowledged write, so one remaining server can be both head and tail.
       highlight: [{ kind: deliver, type: Update }]
     rule: In a chain, the last server (the tail) acknowledges writes and serves reads. So a read sees every acknowledged write.
-    practice: use a short chain where reads must be up to date, and replicate its master too.
+    practice: use a short chain where reads must be up to date, and replicate its master too. Stop a replaced tail, because it can still serve stale reads.
     cost: Each server adds latency, and a slow one delays all writes.
     keyPoints:
       - chain replication, цепн репликац, цепочечн репликац

@@ -329,7 +329,7 @@ scenarios:
       deciding: { kind: quorum, node: s2, reached: true, nth: 2 }
     rule: "Fault-tolerant locks, unique names and total order broadcast all need consensus. A *coordination service* runs it for many applications."
     practice: use etcd or ZooKeeper for locks and leader election, with fencing tokens. Keep other data elsewhere.
-    cost: Without a majority, the service accepts no writes.
+    cost: Without a majority, the service accepts no writes, and etcd’s default reads fail too.
 
   # Scenarios that are on no path.
   two-channels-linearizable:
