@@ -24,19 +24,26 @@ const PROXY_FLAGS: ReadonlyMap<string, string> = new Map([
   ['SI', 'stream idle timeout'],
 ]);
 
-/** Formats without a status field, such as those of Jaeger and Zipkin, have the status as a tag. */
+/**
+ * Formats without a status field, such as those of Jaeger and Zipkin, have the status as a tag. A server error outranks
+ * the status OK, because some libraries set OK for every response.
+ */
 export function hasOkStatus({ failed, isOk, attributes }: Span): boolean {
   if (failed) return false;
   const tag = attributes['otel.status_code'];
-  return isOk === true || (typeof tag === 'string' && OK_TAG.test(tag));
+  const isMarkedOk = isOk === true || (typeof tag === 'string' && OK_TAG.test(tag));
+  return isMarkedOk && !hasServerError(attributes);
 }
 
-/** An explicit status OK is final. OpenTracing instrumentation may record the status of a failure without the tag `error`. */
+/** OpenTracing instrumentation may record the status of a failure without the tag `error`. */
 export function hasFailed(span: Span): boolean {
   const { failed, attributes } = span;
   if (hasOkStatus(span)) return false;
   if (span.kind === 'consumer' && hasJobThrown(span)) return true;
-  if (failed || asText(attributes['error.type']) !== undefined) return true;
+  return failed || asText(attributes['error.type']) !== undefined || hasServerError(attributes);
+}
+
+function hasServerError(attributes: Attributes): boolean {
   const code = httpCode(attributes);
   if (code >= 500 && code < 600) return true;
   const status = rpcStatus(attributes);

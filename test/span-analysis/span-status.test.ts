@@ -1,4 +1,4 @@
-/** An explicit status OK is a success, and a library's rule for failures applies only to that library. */
+/** An explicit status OK is a success unless the server failed. A library's rule for failures applies only to it. */
 import { expect, test } from 'vitest';
 import { otlpSpans } from '../../src/formats/otlp/json';
 import { outcomeOf } from '../../src/spans/outcome';
@@ -40,6 +40,11 @@ test.each<[number | string, Tags, boolean]>([
   [ERROR, { 'otel.status_code': 'OK' }, true],
   [UNSET, { 'celery.state': 'RETRY' }, true],
   [OK, { 'celery.state': 'RETRY' }, false],
+  [OK, { 'http.response.status_code': '500' }, true],
+  [UNSET, { 'http.status_code': '503', 'otel.status_code': 'OK' }, true],
+  [OK, { 'rpc.grpc.status_code': '13' }, true],
+  [OK, { 'rpc.grpc.status_code': '5' }, false],
+  [OK, { 'http.response.status_code': '404', 'error.type': '404' }, false],
   [OK, { 'error.type': 'CacheError' }, false],
 ])('a consumer with an exception, the status %s and %j has failed: %s', (code, tags, expected) => {
   expect(hasFailed(spanWithException(CONSUMER, code, tags))).toBe(expected);
