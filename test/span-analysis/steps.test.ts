@@ -30,6 +30,12 @@ it('tells a failure with its reason and its origin', () =>
     'In library, “GET /shelf” fails after 900 ms with status 500. The failure began in stock GET /shelf.',
   ]));
 
+it('a failure that begins in a call names the call', () =>
+  expect(load('timeout-origin').captionsOf().at(-1)).toContain('began in the call from library to fees POST /charge.'));
+
+it('the step of a consumer says how long its message waited', () =>
+  expect(load('queue-wait').captionsOf().at(-1)).toContain('“reminders process”, 18 s after it was published.'));
+
 it.each([
   ['mongoose-create', '“insert charges”', 'may have written twice'],
   ['prisma-read-add-save', '“UPDATE Account”', 'ran twice'],

@@ -167,10 +167,10 @@ export function hasOnlyStatus({ type, message, status }: SpanError): boolean {
 }
 
 export function findingPhrase(finding: Finding): FindingPhrase {
-  const { service, name, caller = service, callee, spans } = finding;
+  const { service, name, caller = service, spans } = finding;
   const duration = formatDuration(finding.us);
   const times = `${grouped(spans.length)} times`;
-  const target = qualifiedName({ service: callee ?? '', name: shownName(finding) });
+  const target = targetName(finding);
   switch (finding.kind) {
     case 'failure':
       return failurePhrase(finding, target);
@@ -195,6 +195,16 @@ export function findingPhrase(finding: Finding): FindingPhrase {
         after: spans.length > 1 ? ` (${grouped(spans.length)} waits).` : '.',
       };
   }
+}
+
+function targetName(finding: Finding): string {
+  return qualifiedName({ service: finding.callee ?? '', name: shownName(finding) });
+}
+
+/** Names the operation in which a failure began. A call has the name of the callee's operation. */
+export function failureOriginText(finding: FailureFinding): string {
+  const { service, caller } = finding;
+  return caller === service ? `the call from ${service} to ${targetName(finding)}` : qualifiedName(finding);
 }
 
 function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {

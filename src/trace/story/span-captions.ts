@@ -9,8 +9,8 @@ import { spanLabel, targetOf } from '../span-report/operation';
 import type { SpanStep } from '../span-report/selection';
 import {
   durationText,
+  failureOriginText,
   hasOnlyStatus,
-  qualifiedName,
   shortErrorLine,
   verdictWords,
   withoutPackage,
@@ -49,6 +49,8 @@ const MAX_ERROR_CHARS = 110;
 /** The caption of a larger fold only counts its spans. */
 const MAX_SUMMARIZED_ROWS = 2_000;
 const MAX_LISTED_CALLS = 2;
+/** A shorter wait may be the clock skew of two machines. */
+const MIN_QUEUE_WAIT_US = 10_000;
 
 export function spanCaption(columns: Columns, { rows, isFolded }: SpanSteps, step: SpanStep): string {
   const { row } = step;
@@ -113,7 +115,8 @@ function actionText({ kind, service, peer, name }: Subject, count = 1): string {
 
 function operationSentences(columns: Columns, rows: TreeRows, { row, phase }: SpanStep, subject: Subject): string[] {
   const { kind, service, peer, name, facts } = subject;
-  const action = `${actionText(subject)}${attemptText(facts) || memberText(rows, row)}.`;
+  const ordinal = attemptText(facts) || memberText(rows, row);
+  const action = `${actionText(subject)}${ordinal}${queueWaitText(rows.explanation.spans, subject)}.`;
   if (phase === 'start') return [action];
   const late = lateText(subject);
   if (phase === 'late') return [late];
@@ -122,6 +125,17 @@ function operationSentences(columns: Columns, rows: TreeRows, { row, phase }: Sp
   if (phase === 'whole') return [action, `${kind === 'call' ? 'The call' : 'It'} ${outcome}.`, ...remarks, late];
   const ended = kind === 'call' ? `The call ${name} from ${service}${peer && ` to ${peer}`}` : `In ${service}, ${name}`;
   return [`${ended} ${outcome}.`, ...remarks];
+}
+
+/** The time since the end of the sender's span. For a redelivery, it includes the earlier deliveries. */
+function queueWaitText(spans: SpanTable, { kind, spans: [consumer = -1] }: Subject): string {
+  const sender = spans.parent[consumer]!;
+  if (kind !== 'consume' || spans.role[sender] !== SPAN_ROLE.producer) return '';
+  if (!hasTimes(spans, sender) || !hasTimes(spans, consumer)) return '';
+  const skewOf = (span: number): number => spans.skewUs[spans.lane[span]!] ?? 0;
+  const publishedUs = spans.end[sender]! - skewOf(sender);
+  const waitUs = spans.start[consumer]! - skewOf(consumer) - publishedUs;
+  return waitUs < MIN_QUEUE_WAIT_US ? '' : `, ${formatDuration(waitUs)} after it was published`;
 }
 
 function lateText({ service, peer, name, facts: { late } }: Subject): string {
@@ -181,7 +195,7 @@ function reasonText(error: SpanError | undefined): string {
 }
 
 function reportText({ outerError, origin }: SpanFacts): string {
-  if (origin !== undefined) return `The failure began in ${qualifiedName(origin)}.`;
+  if (origin !== undefined) return `The failure began in ${failureOriginText(origin)}.`;
   return outerError === undefined ? '' : `${outerError.reporter} reports${reasonText(outerError.error)}.`;
 }
 
