@@ -9,6 +9,8 @@ const END_PX = 22;
 const BREAK_PX = 22;
 /** Max fraction of the width that breaks take. */
 const MAX_BREAK_SHARE = 0.3;
+/** Max breaks with which a timeline opens. More of them cover the arrows of its calls. */
+const MAX_INITIAL_BREAKS = 3;
 const MAX_PX_PER_US = 50;
 /** A narrower bar is not drawn individually. */
 export const MIN_BAR_PX = 3;
@@ -71,7 +73,7 @@ export function timeScaleOf({ extent }: Timeline, compressed: boolean, windowPx:
 /** Returns whether a timeline opens without its idle time: if more than half of its bars would be too thin to scale. */
 export function opensCompressed(timeline: Timeline, windowPx: number): boolean {
   const { bars, extent } = timeline;
-  if (extent.gaps.length === 0) return false;
+  if (extent.gaps.length === 0 || extent.gaps.length > MAX_INITIAL_BREAKS) return false;
   const minUs = MIN_BAR_PX / timeScaleOf(timeline, false, windowPx, 1).pxPerUs;
   let thin = 0;
   for (let bar = 0; bar < bars.length; bar++) if (bars.end[bar]! - bars.start[bar]! < minUs) thin++;
