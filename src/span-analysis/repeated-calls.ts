@@ -1,6 +1,7 @@
 /** Finds the calls that a span repeats with different keys, and the long waits for a connection pool. */
 import { addTo } from '../base/collections';
 import { SLICE, inRanges } from '../base/job';
+import { textOf } from '../spans/attributes';
 import { SPAN_FLAG } from '../trace/span-report/explanation';
 import { sortSpans } from '../trace/span-report/sort-spans';
 import { renameByKey } from './key-names';
@@ -61,9 +62,15 @@ export function* repeatedCallsOf(graph: SpanGraph, { chains, chainOf }: Retries)
 
 function areManyQueries(graph: SpanGraph, calls: readonly number[]): boolean {
   const first = calls[0]!;
-  return (
-    calls.length >= MANY_QUERIES && isQuery(graph, first) && !SESSION_STATEMENT.test(graph.texts[graph.name[first]!]!)
-  );
+  if (calls.length < MANY_QUERIES || !isQuery(graph, first)) return false;
+  if (SESSION_STATEMENT.test(graph.texts[graph.name[first]!]!)) return false;
+  return hasFlag(graph, first, SPAN_FLAG.query) || haveSameTable(graph, calls);
+}
+
+/** Without a statement, a span may be named after its database, so equal names do not show equal queries. */
+function haveSameTable({ spans }: SpanGraph, calls: readonly number[]): boolean {
+  const tables = new Set(calls.map((call) => textOf(spans[call]!.attributes, 'db.collection.name')));
+  return tables.size === 1 && !tables.has(undefined);
 }
 
 /** Groups the timed calls by scope, service, name and callee, and returns the large groups. */
