@@ -19,6 +19,7 @@ import { effectsOf } from './effects';
 import type { Effects } from './effects';
 import { failuresOf } from './failures';
 import { lateServersOf } from './late-responses';
+import { routeLabel } from './operation-labels';
 import { partialWritesOf } from './partial-writes';
 import { messageIdOf } from './redeliveries';
 import { poolWaitsOf } from './repeated-calls';
@@ -106,9 +107,8 @@ function* failureFindings(graph: SpanGraph, { retries, cause, hasRoot, errorOf }
   const rootName = isRootMissing ? request : 'the root span';
   const hasRootSucceeded = !isRootMissing && hasFlag(graph, root, SPAN_FLAG.succeeded) && hasStatus(graph.spans[root]!);
   const hasResponse = role[root] === SPAN_ROLE.server || role[root] === SPAN_ROLE.client;
-  // Requests with one label have one route, but queries with one label may differ.
-  const operationOf = (span: number): number | string =>
-    hasFlag(graph, span, SPAN_FLAG.query) ? name[span]! : spanLabel(graph, span);
+  // Requests with one label have one route, but queries and RPCs with one label may differ.
+  const operationOf = (span: number): number | string => routeLabel(graph.texts[name[span]!]!) ?? name[span]!;
   for (const { spans, fatal, example, reporter } of yield* failuresOf(graph, retries, cause, hasRoot, errorOf)) {
     const { type, message, detail, status } = errorOf(example);
     // A root without a response, such as a click, says nothing about the work that outlasts it.

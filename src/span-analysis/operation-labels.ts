@@ -1,4 +1,4 @@
-/** The short labels of operations: a verb and its table, or a method and its route. A label is no identity. */
+/** The short labels of operations: a verb and its table, a method and its route, or an RPC method. A label is no identity. */
 import { textOf } from '../spans/attributes';
 import type { Attributes } from '../spans/span';
 import { outlineOf } from './sql-outline';
@@ -28,6 +28,8 @@ const SHAPES: ReadonlyMap<string, RegExp> = new Map(
 /** A second statement, a second query, or a FROM that is an operator of the select list. */
 const AMBIGUOUS = /;| (?:union|intersect|except) | distinct from .* from /i;
 const EMBEDDED_ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?<![a-z\d])[\da-f]{24,}(?![a-z\d])/gi;
+/** `package.Service/Method`, also as the path of an HTTP request. */
+const GRPC_NAME = /^(?:POST )?\/?(?:\w+\.)+[A-Z]\w*\/(\w+)$/;
 
 /** Returns `SELECT job` for a normalized statement, or undefined if its table is unclear. A join has its first table. */
 export function sqlLabel(query: string): string | undefined {
@@ -57,4 +59,12 @@ export function documentLabel(attributes: Attributes): string | undefined {
 export function routeLabel(name: string): string | undefined {
   const label = /^[A-Z]+ \//.test(name) ? name.replace(EMBEDDED_ID, '?') : name;
   return label === name ? undefined : label;
+}
+
+/** Returns the method of an RPC whose name also has its service, because the lane already names the service. */
+export function rpcLabel(name: string, attributes: Attributes): string | undefined {
+  if (name.length > MAX_CHARS) return undefined;
+  // Newer semantic conventions qualify `rpc.method` with its service.
+  const method = textOf(attributes, 'rpc.method')?.split('/').at(-1);
+  return method && name.endsWith(`/${method}`) ? method : GRPC_NAME.exec(name)?.[1];
 }

@@ -13,7 +13,7 @@ import { hasFailed } from '../spans/span-error';
 import { httpName, normalizeQuery, queryOf } from '../spans/span-name';
 import type { Tree } from '../trace/span-report/tree';
 import { withNestedDriverSpans } from './driver-spans';
-import { documentLabel, isDocumentQuery, routeLabel, sqlLabel } from './operation-labels';
+import { documentLabel, isDocumentQuery, routeLabel, rpcLabel, sqlLabel } from './operation-labels';
 
 export interface SpanGraph extends Tree {
   readonly spans: readonly Span[];
@@ -135,6 +135,12 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
     if (id === undefined) textIds.set(text, (id = addText(text, routeLabel(text))));
     return id;
   };
+  const internName = (span: Span): number => {
+    const knownCount = texts.length;
+    const id = intern(httpName(span) ?? span.name);
+    if (id === knownCount) labels[id] ||= rpcLabel(texts[id]!, span.attributes) ?? '';
+    return id;
+  };
   const internQuery = (query: string, { attributes }: Span): number => {
     let id = queryIds.get(query);
     if (id === undefined) {
@@ -169,7 +175,7 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
     if (query !== undefined) {
       name[i] = internQuery(query, span);
       flags[i]! |= SPAN_FLAG.query;
-    } else if (span.kind !== 'client') name[i] = intern(httpName(span) ?? span.name);
+    } else if (span.kind !== 'client') name[i] = internName(span);
     // A wait for a pool sends nothing, so it is no call that could be abandoned.
     if (query === undefined && span.kind !== 'server' && isPoolWait(span))
       flags[i] = (flags[i]! & ~SPAN_FLAG.abandoned) | SPAN_FLAG.poolWait;
@@ -186,9 +192,8 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
       if (role[children[at]!] === SPAN_ROLE.server) server[i] = children[at]!;
     if (server[i]! >= 0) flags[i]! |= SPAN_FLAG.hasServer;
     // The server half of a span with a shared ID may leave the name to the client half.
-    if (server[i]! >= 0 && texts[name[server[i]!]!] === '')
-      name[server[i]!] = intern(httpName(spans[i]!) ?? spans[i]!.name);
-    if (!hasQuery) name[i] = server[i]! >= 0 ? name[server[i]!]! : intern(httpName(spans[i]!) ?? spans[i]!.name);
+    if (server[i]! >= 0 && texts[name[server[i]!]!] === '') name[server[i]!] = internName(spans[i]!);
+    if (!hasQuery) name[i] = server[i]! >= 0 ? name[server[i]!]! : internName(spans[i]!);
   };
   const calleeIdOf = (i: number): number => {
     if (server[i]! >= 0) return service[server[i]!]!;

@@ -1,6 +1,7 @@
 /** A report names operations briefly, quotes the recorded reason, and claims only what the spans show. */
 import { describe, expect, it } from 'vitest';
-import { sqlLabel } from '../../src/span-analysis/operation-labels';
+import { opensCompressed } from '../../src/diagram/timeline/time-scale';
+import { rpcLabel, sqlLabel } from '../../src/span-analysis/operation-labels';
 import { explainedOf } from '../../src/trace/span-report/explained';
 import { treeReportLines } from '../../src/trace/span-report/report';
 import { findingText } from '../../src/trace/span-report/text';
@@ -16,6 +17,7 @@ it.each([
   ['fifty-queries', 'repeated', /^library calls postgresql library SELECT author 50 times/],
   ['long-names', 'failure', /_doc\/title:\? failed 2 times: “ConnectException: no route to host”\.$/],
   ['message-above', 'failure', /^rating POST \/check failed .* library LoanService.lend reported: .*card has expired/],
+  ['ok-with-500', 'failure', /failed with status 500/],
   ['elastic-error', 'failure', /failed: “SocketTimeoutException: Read timed out”/],
   ['one-error-twice', 'failure', /^stock GET \/shelf failed: .*shelf 9 is locked”\. The failure propagated/],
   ['mongoose-create', 'duplicate retry', /^insert charges ran twice, and may have written twice\. payments ran/],
@@ -32,6 +34,7 @@ it.each([
 });
 
 it.each([
+  ['fast-handlers', /^ListSuggestions/m],
   ['long-names', /SELECT job/],
   ['long-names', /: no route to host/],
   ['prisma-read-add-save', /UPDATE Account · ran twice/],
@@ -121,4 +124,34 @@ it.each([
     span('d/e', 40, 90, { ...failed, kind: 'server', service: 'stock', message: 'shelf is locked' }),
   );
   expect(findings.map(({ service }) => service)).toEqual(services);
+});
+
+it.each([
+  ['oteldemo.CartService/GetCart', {}, 'GetCart'],
+  ['POST /shop.v1.Cart/Get', {}, 'Get'],
+  ['Cart/Get', { 'rpc.method': 'Get' }, 'Get'],
+  ['Cart/Get', { 'rpc.method': 'Cart/Get' }, 'Get'],
+  ['S3.GetObject', { 'rpc.method': 'GetObject' }, undefined],
+  ['POST /index.php/orders', {}, undefined],
+])('the span %s with %j has the RPC label %s', (name, attributes, label) =>
+  expect(rpcLabel(name, attributes)).toBe(label),
+);
+
+it('a timeline that needs many breaks opens to scale', () => {
+  const timeline = timelineOf(traceOf('fast-handlers'));
+  expect(timeline.extent.gaps.length).toBeGreaterThan(10);
+  expect(opensCompressed(timeline, 640)).toBe(false);
+});
+
+it('fast queries without a statement are repeated only if they name one table', () => {
+  const findingsWith = (tableOf: (n: number) => string) => {
+    const queries = Array.from({ length: 11 }, (_, n) => {
+      const attributes = { 'db.system': 'mssql', 'db.sql.table': tableOf(n) };
+      return span(`root/q${n}`, 10 * n, 10 * n + 1, { kind: 'client', name: 'Loans', attributes });
+    });
+    return explain(span('root', 0, 400), ...queries).findings;
+  };
+  expect(explanationOf('no-statements').findings).toEqual([]);
+  expect(findingsWith((n) => `table${n}`)).toEqual([]);
+  expect(findingsWith(() => 'loan')).toMatchObject([{ kind: 'repeated' }]);
 });

@@ -139,7 +139,7 @@ it('opens HotROD with its repeated calls folded', () => {
     ' HTTP GET: /customer · 295 ms',
     '  customer GET /customer · 295 ms',
     '   mysql SELECT customer · 291 ms',
-    ' driver /driver.DriverService/FindNearest · 207 ms',
+    ' driver FindNearest · 207 ms',
     '  redis FindDriverIDs · 25 ms',
     '  12 × redis GetDriver, 2 failed, finding inside · 181 ms',
     ' 10 × HTTP GET: /route +20, finding inside · 223 ms',
