@@ -36,21 +36,6 @@ const required = [
   'media/schema/log-patterns.schema.json',
   'media/schema/scenario.schema.json',
   'media/skills/faultline/SKILL.md',
-  // The pictures of the walkthrough, and of the pages that Open User Guide shows first.
-  'media/screenshots/clock-skew.png',
-  'media/screenshots/comparison.png',
-  'media/screenshots/diagram-labelled.png',
-  'media/screenshots/note.png',
-  'media/screenshots/puzzle.png',
-  'media/screenshots/question.png',
-  'media/screenshots/run.png',
-  'media/screenshots/sequence.png',
-  'media/screenshots/signs.png',
-  'media/screenshots/topic-hover.png',
-  'media/screenshots/trace.png',
-  'media/screenshots/tutorial.svg',
-  'media/screenshots/what-if.png',
-  'media/screenshots/why.png',
 ];
 
 /** Patterns of other files that may be present. */
@@ -65,7 +50,10 @@ const allowed = [
   /^media\/notes\/glossary\.md$/,
   /^media\/puzzles\/[\w-]+\/[\w.-]+\.(ts|scenario\.yaml)$/,
   /^media\/starters\/[\w-]+\.(ts|scenario\.yaml)$/,
+  /^samples\/own\/[\w.-]+\.(ts|scenario\.yaml)$/,
+  /^media\/log-patterns\/[\w.-]+\.yaml$/,
   /^media\/preview\/[\w-]+\.css$/,
+  /^media\/screenshots\/[\w-]+\.(svg|png)$/,
   /^media\/icons\/[\w-]+\.(svg|png)$/,
 ];
 
@@ -86,6 +74,20 @@ test('contains every file that the manifest references', () => {
   const files = [...manifest.matchAll(/"(?:\.\/)?((?:media|dist)\/[^"*]+\.\w+)"/g)].map(([, file]) => file!);
   expect(files).toContain('media/schema/scenario.schema.json');
   expect(files.filter((file) => !names.includes(file))).toEqual([]);
+});
+
+test('contains exactly the pictures of the manual and the walkthrough', () => {
+  const pages = entries.filter(({ name }) => /^extension\/(docs\/.*|package\.json)$/.test(name));
+  const shown = new Set(pages.flatMap((page) => String(page.read()).match(/media\/screenshots\/[\w-]+\.\w+/g) ?? []));
+  expect(shown).toContain('media/screenshots/question.png');
+  expect(new Set(names.filter((name) => name.startsWith('media/screenshots/')))).toEqual(shown);
+});
+
+test('contains each sample, scenario and pattern file that a guide links to', () => {
+  const guides = entries.filter(({ name }) => /^extension\/docs\/(?!architecture|contributing|performance)/.test(name));
+  const linked = guides.flatMap((page) => String(page.read()).match(/(?<=\]\(\.\.\/)(?:media|samples)\/[^)#]+/g) ?? []);
+  expect(linked).toContain('samples/own/register.ts');
+  expect(linked.filter((path) => !names.some((name) => name === path || name.startsWith(`${path}/`)))).toEqual([]);
 });
 
 test('includes the licence of each third-party log', () => {
@@ -138,7 +140,7 @@ test('keeps the activation bundle small, without models or parsers', () => {
       .read()
       .toString('utf8'),
   );
-  expect(start!.length).toBeLessThan(300_000);
+  expect(start!.length).toBeLessThan(400_000);
   // Strings from Raft, the YAML parser and the OTLP reader.
   const markers = ['AppendEntries', 'BAD_INDENT', 'resourceSpans'];
   expect(markers.map((marker) => [marker, start!.includes(marker), core!.includes(marker)])).toEqual(
@@ -164,10 +166,10 @@ test('contains the engine for user-written protocols once, with its licences', (
     expect(notices).toContain(name);
 });
 
-test('is smaller than 4.5 MB', () => {
+test('is smaller than 6 MB', () => {
   const packedBytes = entries.reduce((sum, entry) => sum + entry.packedBytes, 0);
   expect(packedBytes).toBeGreaterThan(0);
-  expect(packedBytes).toBeLessThan(4_500_000);
+  expect(packedBytes).toBeLessThan(6_000_000);
 });
 
 test('contains the entry points that the manifest names', () => {

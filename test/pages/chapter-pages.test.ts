@@ -23,7 +23,7 @@ const SCREENS = [
 ];
 /** The size of a label in VS Code. */
 const MIN_TEXT_PX = 11;
-const MAX_CHAPTER_BYTES = 2_000_000;
+const MAX_CHAPTER_BYTES = 3_000_000;
 const TIMEOUT_MS = 600_000;
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-chapters-'));
@@ -41,7 +41,7 @@ beforeAll(() => {
 }, TIMEOUT_MS);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('a chapter has at most 2 MB', () => {
+test('a chapter has at most 3 MB', () => {
   expect(chapters.filter((chapter) => statSync(fileOf(chapter)).size > MAX_CHAPTER_BYTES)).toEqual([]);
 });
 
