@@ -11,6 +11,8 @@ export interface Draft {
   readonly rule: PendingRequest;
   /** The type of the request that ends the write, once it has arrived. The write lasts until its response. */
   endedBy?: string;
+  /** Set while another client's change replaces the value, as in a dirty write. An increment preserves its effect. */
+  replacedBy?: 'write' | 'increment' | undefined;
 }
 
 export interface ClientRequests {
@@ -21,11 +23,11 @@ export interface ClientRequests {
     type: string,
     body: Plain | undefined,
   ): { readonly keys: readonly string[]; readonly ended: ReadonlyMap<string, Draft> };
-  /** Returns the client that wrote a key's new value, if it is known. */
-  onStored(key: string, text: string): number | undefined;
+  /** Returns the client that wrote a key's new value, if it is known. A deleted key has no text. */
+  onStored(key: string, text?: string): number | undefined;
   /** Drops all writes and locks, as in a crash. Returns their keys. */
   clear(): readonly string[];
-  /** Returns the latest confirmed write of a key, by any client or by the given one. */
+  /** Returns the confirmed write that is in effect for a key, or that of the given client. */
   draftOf(key: string, client?: number): Draft | undefined;
   holdersOf(key: string): readonly number[];
 }
@@ -69,16 +71,19 @@ export function createClientRequests(rules: readonly PendingRequest[], locks: Ce
       }
       return { keys, ended };
     },
-    onStored(key, text) {
+    onStored(key, text = DELETED) {
       const candidates = draftsOf(key);
       // A relative write, such as `+1`, shows its result only in the stored value.
-      const relative = candidates.filter(isRelative);
+      const relative = text === DELETED ? [] : candidates.filter(isRelative);
       const draft =
         candidates.find((each) => each.text === text) ??
         relative.find(({ endedBy }) => endedBy !== undefined) ??
         relative.at(-1);
+      const change = draft !== undefined && isRelative(draft) ? 'increment' : 'write';
+      for (const other of candidates.filter(isExecuted)) other.replacedBy ??= change;
       if (draft === undefined) return undefined;
       draft.text = text;
+      draft.replacedBy = undefined;
       if (draft.rule.until === undefined) drafts.get(draft.client)!.delete(key);
       return draft.client;
     },
@@ -90,10 +95,16 @@ export function createClientRequests(rules: readonly PendingRequest[], locks: Ce
     },
     draftOf: (key, client) =>
       draftsOf(key)
-        .filter((draft) => draft.isConfirmed && (client ?? draft.client) === draft.client)
+        .filter((draft) => draft.isConfirmed)
+        .filter((draft) => (client === undefined ? draft.replacedBy === undefined : draft.client === client))
         .at(-1),
     holdersOf: (key) => [...locked].flatMap(([client, keys]) => (keys.includes(key) ? [client] : [])),
   };
+}
+
+/** Whether the node has acknowledged a write whose transaction is still open. */
+function isExecuted({ rule, isConfirmed, endedBy }: Draft): boolean {
+  return rule.from !== undefined && isConfirmed && endedBy === undefined;
 }
 
 function isRelative({ text }: Draft): boolean {

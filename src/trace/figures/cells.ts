@@ -106,7 +106,7 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     for (const [key, value] of column.differ(state)) {
       keys.push(key);
       const replaced = column.stored.get(key)?.box;
-      if (value === undefined) column.stored.delete(key);
+      if (value === undefined) remove(column, key);
       else store(column, key, value, valuesFor(key));
       if (replaced?.text !== column.stored.get(key)?.box.text) column.snapshots.onChange(key, replaced);
     }
@@ -124,6 +124,10 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
       }
     }
     record(event, column, keys);
+  }
+
+  function remove({ stored, requests }: Column, key: string): void {
+    if (stored.delete(key)) requests.onStored(key);
   }
 
   function store({ source, stored, requests }: Column, key: string, value: Plain, values: Values): void {
@@ -220,12 +224,14 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     for (const key of new Set(keys)) {
       const before = history.versionsOf(column.node, key).at(-1);
       const cell = cellOf(event, column, key);
-      if (!history.add(column.node, key, cell)) continue;
+      const draft = ended?.get(key);
+      const hasChanged = history.add(column.node, key, cell);
+      // An overwritten write ends without changing its cell, but the lane shows it as lost.
+      if (!hasChanged && draft?.replacedBy !== 'write') continue;
       const boxes = boxesOf(cell);
       const isNew = before?.stored?.text !== cell.stored?.text || before?.pending?.text !== cell.pending?.text;
       const isUnset = before === undefined && column.source.fields !== undefined && UNSET.has(boxes[0]?.text);
       if (!strips.includes(key) && (isUnset || shown++ >= LANE_KEYS)) continue;
-      const draft = ended?.get(key);
       const undone: Box[] =
         draft?.isConfirmed && !wasApplied(draft, cell.stored?.text) ? [{ text: draftText(draft), look: 'lost' }] : [];
       const [first = plain('removed'), ...rest] = [...afterRestart(event, boxes, before), ...undone];
