@@ -179,7 +179,9 @@ function durationText({ bound, fromUs, toUs }: Duration): string {
 }
 
 function statedDuration(scene: Scene, range: StripRange, period: Period): Duration | undefined {
-  const { kind, to, hasDuration } = period;
+  const { kind, to, untilUs, hasDuration } = period;
+  // An export does not load the tracks after its story, where a lease may still be renewed.
+  if (range.isWhole && untilUs !== undefined && range.positionOfTime(untilUs) > range.last) return undefined;
   // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
   const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
   const duration =

@@ -11,7 +11,7 @@ import type { RowAxis } from '../../structure/row-axis';
 import type { Changes, EmitChange } from '../../../trace/state/track-changes';
 import { fieldOf, maySetFields, textOf } from '../../../trace/state/state-fields';
 import { KIND } from '../../../trace/trace';
-import type { EventDetail, EventDetails, LeaseShow, Plain, Trace } from '../../../trace/trace';
+import type { Columns, EventDetail, EventDetails, LeaseShow, Plain, Trace } from '../../../trace/trace';
 import { formatTime } from '../../../base/time';
 import { isTimed } from '../../scene/scene';
 import type { Scene } from '../../scene/scene';
@@ -160,6 +160,20 @@ function isHeld(value: Plain | undefined): boolean {
   return value !== undefined && value !== null && value !== 0 && value !== '' && value !== false;
 }
 
+/** Returns the time at which the lease of change `k` expires, unless it is renewed or released, or outlasts the run. */
+export function expiryOf(
+  { t, length }: Pick<Columns, 't' | 'length'>,
+  changes: Changes,
+  k: number,
+): number | undefined {
+  const untilUs = changes.value(k);
+  if (untilUs === -Infinity) return undefined;
+  if (k + 1 === changes.length) return untilUs <= t[length - 1]! ? untilUs : undefined;
+  const nextUs = t[changes.event(k + 1)]!;
+  const isRenewedAtExpiry = nextUs === untilUs && changes.value(k + 1, 1) === changes.value(k, 1);
+  return untilUs <= nextUs && !isRenewedAtExpiry ? untilUs : undefined;
+}
+
 /** A lease and its renewals are one period. */
 function periodAt(scene: Scene, _axis: RowAxis, changes: Changes, k: number): Period | undefined {
   if (changes.value(k) === -Infinity) return undefined;
@@ -175,13 +189,13 @@ function periodAt(scene: Scene, _axis: RowAxis, changes: Changes, k: number): Pe
         ]
       : [k, k];
   const [from, next] = [changes.event(first), last + 1 < changes.length ? changes.event(last + 1) : length];
-  const expired = firstWhere(from, length, (event) => t[event]! >= changes.value(last));
-  const runsOut = expired < length && expired <= next;
+  const untilUs = expiryOf(scene.columns, changes, last);
+  const end = untilUs === undefined ? next : firstWhere(from, length, (event) => t[event]! >= untilUs);
   return {
     kind: 'lease',
     from,
-    to: runsOut ? expired : next < length ? next : -1,
-    untilUs: runsOut ? changes.value(last) : undefined,
+    to: end < length ? end : -1,
+    untilUs,
     lines: name !== '' ? [name] : ['lease', ...(text === '' ? [] : [text])],
     hasDuration: true,
     replaces: name === '' ? undefined : from,
