@@ -129,6 +129,19 @@ test('the figure of an ending has the state at the stale read, and its time', { 
   await view.screenshot('lesson-closing-figure');
 });
 
+test(
+  'the figure of a failing run without a written verdict also has the state at the read',
+  { tags: 'slow' },
+  async () => {
+    await openEditor();
+    await showHosted(view, { ...(await hostedRun('own-write-vanishes')), sentence: undefined }, false);
+    await view.press('End');
+    const figures = view.page.locator('.lesson .figures');
+    await figures.getByText(/^At \d/).waitFor();
+    await expect.poll(() => figures.locator('text', { hasText: 'hello' }).count()).toBe(1);
+  },
+);
+
 test('the ending offers one comparison, and its folds have the content of the tabs', { tags: 'slow' }, async () => {
   await openEnding('reply-lost');
   const { page } = view;

@@ -5,6 +5,7 @@
 import { html, nothing, render } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { formatTime } from '../../../src/base/time';
+import { shownSentence } from '../../../src/diagram/content/sentence';
 import { FIGURE_FONT_PX, drawFigure } from '../../../src/diagram/figures/large';
 import { withValueColours } from '../../../src/diagram/figures/value-colours';
 import type { Layer } from '../../../src/diagram/frame/layer';
@@ -166,7 +167,9 @@ export function createFigures(
   }
 
   /** Returns the event of an earlier step, if the ending of a lesson describes the state at that event. */
-  function describedEvent({ info, columns, sentence }: Run): number | undefined {
+  function describedEvent(run: Run): number | undefined {
+    const { info, columns } = run;
+    const sentence = shownSentence(run);
     if (sentence === undefined || !isAtEnding(store)) return undefined;
     const { event } = sentence;
     const isEarlier = store.endOf(event) < store.endOf(store.step);
