@@ -5,7 +5,7 @@
 import { addTo } from '../../base/collections';
 import { isolateRtl } from '../../base/bidi';
 import { sentenceOf } from '../lesson';
-import { KIND, nodeOf } from '../trace';
+import { KIND, nodeOf, triggerOf } from '../trace';
 import type { EventDetails, Trace } from '../trace';
 import { RANK, clauseOf } from './caption-clauses';
 import type { Clause } from './caption-clauses';
@@ -27,8 +27,8 @@ interface Statement extends Clause {
   readonly startsWithName: boolean;
   /** Whether a note is pinned to an event of its node. */
   readonly isNoted: boolean;
-  /** The nodes of the subject, and the words of their predicate. Absent if the clause has its own subject. */
-  readonly action?: { readonly names: readonly string[]; readonly skeleton: string };
+  /** The nodes of the subject, and their predicate. Absent if the clause has its own subject. */
+  readonly action?: { readonly names: readonly string[]; readonly predicate: Template };
 }
 
 /** Max number of events of one step that are considered. */
@@ -84,13 +84,55 @@ export function stepCaption(source: CaptionSource, events: readonly number[]): s
     other !== undefined &&
     ((other.rank === RANK.fault && main.rank < RANK.fault) ||
       (other.rank >= Math.min(main.rank, RANK.call) && countWords(main, other) <= MAX_CAPTION_WORDS));
-  const told = hasSecond ? [main, other].sort((a, b) => a.event - b.event) : [main];
-  return displayed(told.map(statementText).join(' '));
+  if (!hasSecond) return displayed(statementText(main));
+  const [first, second] = main.event < other.event ? [main, other] : [other, main];
+  return displayed(`${statementText(first)} ${secondSentence(source, events, first, second)}`);
+}
+
+/**
+ * If two actors exchange messages, the second sentence reads as the effect of the first. It starts with “Meanwhile” if
+ * its actor handles a message of an earlier step instead.
+ */
+function secondSentence(source: CaptionSource, events: readonly number[], first: Statement, second: Statement): string {
+  const { kind, partner } = source.columns;
+  const trigger = triggerOf(source.columns, second.event);
+  const send = kind[trigger] === KIND.deliver ? partner[trigger]! : -1;
+  const handlesEarlierMessage = send >= 0 && send < events[0]!;
+  if (!handlesEarlierMessage || first.action === undefined || second.action === undefined) return statementText(second);
+  const isFromFirst = first.action.names.includes(source.nodeName(send));
+  if (!isFromFirst && !sendsTo(source, events, first.action.names, second.action.names)) return statementText(second);
+  const text = isFromFirst ? second.text : withRequester(source, second, send);
+  return withFullStop(filled(template`Meanwhile, ${text}`));
+}
+
+function sendsTo(
+  source: CaptionSource,
+  events: readonly number[],
+  from: readonly string[],
+  to: readonly string[],
+): boolean {
+  const { kind, partner } = source.columns;
+  return events
+    .slice(0, MAX_EVENTS)
+    .filter((event) => kind[event] === KIND.send && partner[event]! >= 0)
+    .some((send) => from.includes(source.nodeName(send)) && to.includes(source.nodeName(partner[send]!)));
+}
+
+/** Adds the client whose request `send` a single node handles, unless the statement names that client. */
+function withRequester(source: CaptionSource, { action, event, text }: Statement, send: number): Template {
+  const { kind } = source.columns;
+  const { names, predicate } = action!;
+  const name = source.nodeName(send);
+  const isRequest = kind[triggerOf(source.columns, send)] === KIND.invoke;
+  const isNamed = predicate.values.some((value) => value === name || value === nodeText(name));
+  if (!isRequest || isNamed || names.length > 1 || kind[event] === KIND.deliver) return text;
+  return template`${nodeText(names[0]!)} handles ${nodeText(name)}'s request and ${predicate}`;
 }
 
 function differsOnlyInValues({ columns: { kind, label } }: CaptionSource, a: Statement, b: Statement): boolean {
   const isSameType = kind[a.event] === kind[b.event] && label[a.event] === label[b.event];
-  return isSameType && a.rank >= RANK.meaning && a.action !== undefined && a.action.skeleton === b.action?.skeleton;
+  if (!isSameType || a.rank < RANK.meaning || a.action === undefined || b.action === undefined) return false;
+  return skeletonOf(a.action.predicate) === skeletonOf(b.action.predicate);
 }
 
 /**
@@ -168,7 +210,7 @@ function withSubject(source: CaptionSource, clauses: readonly Clause[], isNoted:
     text,
     startsWithName: nodeText(names[0]!) === names[0],
     isNoted,
-    action: { names, skeleton: skeletonOf(clause.text) },
+    action: { names, predicate: clause.text },
   };
 }
 

@@ -47,6 +47,15 @@ test.each(catalogueSample(FILES, isFlagship).map((file) => ({ file, id: idOf(fil
   },
 );
 
+test.each([
+  [2, "bob writes “rice” to db. Meanwhile, db handles alice's request and stores “tea”."],
+  [6, "alice writes “tea+jam” to db. Meanwhile, db handles bob's request and returns “tea” and “rice”."],
+  [7, 'db keeps “tea+jam” and “rice” as siblings. Meanwhile, bob reads “tea” and “rice”.'],
+  [12, 'alice writes “tea+jam+rice+oil” to db. bob gets the acknowledgement for “tea+rice+figs”.'],
+])('in step %i of the shopping cart, the second sentence does not read as an effect of the first', (step, caption) => {
+  expect(captionsOf(FILES.find(({ path }) => idOf(path) === 'cart-five-writes')!)[step - 1]).toBe(caption);
+});
+
 describe('without phrases for captions', () => {
   /** Returns the caption of the events from `first` on, as one step. */
   function captionOf(steps: readonly Step[], first = 0, show: Show = {}): string {
