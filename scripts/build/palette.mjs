@@ -53,6 +53,8 @@ export const PALETTE = {
     editor: 'var(--vscode-diffEditor-insertedLineBackground, color-mix(in srgb, var(--of-right) 14%, transparent))',
   },
   highlight: { light: '#ffe97a', dark: '#4a3e00' },
+  // A dark fill that keeps its text legible resembles the tint of a strip, so it needs an outline.
+  'highlight-edge': { light: 'none', dark: '#d9b430' },
 };
 
 export const LANE_COLOUR = 'color-mix(in srgb, var(--ink) 42%, transparent)';

@@ -150,6 +150,7 @@ test('keeps messages visible in forced-colours mode', async () => {
 });
 
 test.each([
+  ['dark', 'screen'],
   ['high-contrast', 'screen'],
   ['high-contrast-light', 'screen'],
   ['high-contrast', 'print'],
