@@ -7,6 +7,7 @@ import type { Layer } from '../../src/diagram/frame/layer';
 import type { Scene } from '../../src/diagram/scene/scene';
 import { FIGURE_RULER } from '../../src/formats/svg/figures';
 import { figuresOf } from '../../src/trace/figures/figure-index';
+import { KIND } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { bundledFiles, idOf, isFlagship } from '../bundled';
 import { catalogueSample } from '../sampling';
@@ -32,7 +33,7 @@ test.each(sample.map((file) => [idOf(file.path), file] as const))(
       const hues = inLanes.filter((value) => value.text === text).map((value) => value.hue);
       return hues.length > 0 && !hues.includes(hue);
     };
-    expect(finalValues(trace, drawing.frame.scene).filter(differs)).toEqual([]);
+    expect(figureValues(trace, drawing.frame.scene).filter(differs)).toEqual([]);
   },
 );
 
@@ -41,7 +42,18 @@ test('each entry of a replicated log has the colour of the client that has sent 
   const { scene } = drawStory(trace, noted, WINDOW).frame;
   const [first, second] = ['app-7', 'app-9'].map((name) => clientClass(scene, scene.columns.nodeIndex(name)));
   expect(first).not.toBe(second);
-  expect(finalValues(trace, scene).map(({ hue }) => hue)).toEqual([first, first, second, first, second]);
+  expect(figureValues(trace, scene).map(({ hue }) => hue)).toEqual([first, first, second, first, second]);
+});
+
+test('the diverging entries of one client have different colours', () => {
+  const { trace, noted } = scenarioStory(bundledFiles('/leader-fails.scenario.yaml')[0]!);
+  const drawing = drawStory(trace, noted, WINDOW);
+  const [honey, bread] = ['honey', 'bread'].map(
+    (word) => laneValues(drawing).find(({ text }) => text.includes(word))!.hue,
+  );
+  expect(honey).not.toBe(bread);
+  const inFigure = figureValues(trace, drawing.frame.scene, trace.kind.indexOf(KIND.restart) - 1);
+  expect(inFigure.map(({ hue }) => hue)).toEqual([honey, bread]);
 });
 
 function hueIn(classes: readonly string[]): string | undefined {
@@ -60,8 +72,8 @@ function laneValues({ shapes, texts }: Drawing): Value[] {
   });
 }
 
-/** Draws the lists and the cells at the end of a run, and returns their boxes. */
-function finalValues(trace: Trace, scene: Scene): Value[] {
+/** Draws the lists and the cells after an event, and returns their boxes. */
+function figureValues(trace: Trace, scene: Scene, last = trace.length - 1): Value[] {
   const values: Value[] = [];
   let hue: string | undefined;
   const layer: Layer = {
@@ -74,7 +86,6 @@ function finalValues(trace: Trace, scene: Scene): Value[] {
       hue = undefined;
     },
   };
-  const last = trace.length - 1;
   for (const [k, data] of figuresOf(trace).at(last).entries())
     if (data?.is === 'boxes' || data?.is === 'cells')
       drawFigure(layer, { scene, ruler: FIGURE_RULER }, withValueColours(scene, data, k, last), 2000);

@@ -6,7 +6,7 @@ import { figuresIn } from '../../trace/figures/declared';
 import { KIND } from '../../trace/trace';
 import type { Scene } from '../scene/scene';
 import { hueClass, loadedRequestCount, operationClass } from './colours';
-import { smallFigureAt } from './lane-changes';
+import { listContextAt, smallFigureAt } from './lane-changes';
 import type { SmallFigure } from './lane-changes';
 
 /** A run has a table only if it has at most this many changes and nodes. */
@@ -20,6 +20,11 @@ interface Place {
   readonly event: number;
   readonly node: number;
   readonly key: string;
+}
+
+interface Change extends SmallFigure, Place {
+  /** The position of the last changed entry, if the figure is a log with terms. */
+  readonly position: number | undefined;
 }
 
 interface ColouredValue extends Place {
@@ -61,7 +66,7 @@ export function laneHues(scene: Scene, isWholeStory: boolean): HueOf {
 }
 
 function createTable(scene: Scene): ValueColours {
-  const hueOf = createHues(scene);
+  const hueOf = withDivergence(createHues(scene));
   const byText = new Map<string, ColouredValue[]>();
   const byEvent = new Map<number, string>();
   const changes = changesOfRun(scene);
@@ -70,7 +75,7 @@ function createTable(scene: Scene): ValueColours {
     for (const box of change.boxes) {
       const hue = hueOf(change, box);
       addTo(byText, box.text, { ...change, box, hue });
-      if (box.look === 'safe' || box.look === 'pending') byEvent.set(change.event, hue);
+      if (isStored(box)) byEvent.set(change.event, hue);
     }
   const at: ValueColours['at'] = (place, box) => closestValue(byText.get(box.text) ?? [], place, box)?.hue;
   return {
@@ -80,15 +85,43 @@ function createTable(scene: Scene): ValueColours {
   };
 }
 
-function changesOfRun({ columns, info, tracks }: Scene): (SmallFigure & Place)[] {
+/**
+ * Logs diverge if two terms have different entries at one position. If one client has written both entries, the later
+ * entry gets a colour of no client, so that the logs do not look equal.
+ */
+function withDivergence(writerHueOf: HueOf): (change: Change, box: Box) => string {
+  const hues = new Map<string, string>();
+  const slots = new Map<string, Box[]>();
+  return (change, box) => {
+    const { figure, part, position, boxes } = change;
+    const writerHue = writerHueOf(change, box);
+    const entry = `${figure} ${box.text} ${box.note}`;
+    const isAtPosition = position !== undefined && box === boxes.findLast(isStored);
+    if (isAtPosition && writerHue !== 'neutral' && !hues.has(entry)) {
+      const slot = `${figure} ${part} ${position} ${writerHue}`;
+      const conflicts = (slots.get(slot) ?? []).filter(({ text, note }) => text !== box.text && note !== box.note);
+      hues.set(entry, conflicts.length === 0 ? writerHue : VALUE_HUES[(conflicts.length - 1) % VALUE_HUES.length]!);
+      addTo(slots, slot, box);
+    }
+    return hues.get(entry) ?? writerHue;
+  };
+}
+
+function isStored({ look }: Box): boolean {
+  return look === 'safe' || look === 'pending';
+}
+
+function changesOfRun({ columns, info, tracks }: Scene): Change[] {
   const figures = figuresIn(info.header);
   const all = columns.nodes.flatMap((_, node) => {
     const changes = tracks.of('figures', node);
-    return Array.from({ length: changes.length }, (_each, k) => ({
-      ...smallFigureAt(changes, k),
-      event: changes.event(k),
-      node,
-    }));
+    return Array.from({ length: changes.length }, (_each, k): Change => {
+      const small = smallFigureAt(changes, k);
+      const figure = figures[small.figure];
+      const hasTerms = figure?.is === 'boxes' && figure.colour !== undefined;
+      const position = hasTerms ? listContextAt(changes, k)?.last : undefined;
+      return { ...small, event: changes.event(k), node, position };
+    });
   });
   return all.filter(({ figure }) => figure < figures.length).sort((a, b) => a.event - b.event);
 }
