@@ -103,7 +103,7 @@ test.each(IS_FULL ? lessons : [...MAIN_LESSONS.keys()])('%s shows its messages a
   await view.page.getByRole('button', { name: 'Show the whole run' }).waitFor();
   const screens = [await view.page.evaluate(readAndContinue)];
   while (!screens.at(-1)!.isLast && screens.length < 100) screens.push(await view.page.evaluate(readAndContinue));
-  expect(screens.at(-1)!.buttons).toContain('Next lesson');
+  expect(screens.at(-1)!.buttons).toContain('Next lesson Sequel');
 
   const paragraphs = screens.flatMap(({ chapterNote }) => chapterNote.map(lettersOf));
   const hasChapterNote = paragraphs.some((text) => text.length > 30 && chapterNotes.includes(text));

@@ -104,7 +104,8 @@ test.each([...PREDICTIONS.keys()])('%s', async (id) => {
     });
   }
   const last = screens.at(-1)!;
-  expect(last.primaryButtons).toEqual([run.info.lesson === undefined ? 'Next scenario' : 'Next lesson']);
+  const label = run.info.lesson === undefined ? /^Next scenario \S/ : /^Next lesson \S/;
+  expect(last.primaryButtons).toEqual([expect.stringMatching(label)]);
   await expect
     .poll(async () => (await view.page.locator('.split').innerText()).split(run.sentence!.text))
     .toHaveLength(2);

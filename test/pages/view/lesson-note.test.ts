@@ -72,7 +72,7 @@ test('the ending offers the insertion, and a private note is marked', async () =
   await view.page.getByText('Anna (private)').first().waitFor();
 });
 
-test.each([924, 462])('at %i px, Next lesson has one line, and its tooltip names the lesson', async (width) => {
+test.each([924, 462])('at %i px, Next lesson has one line, above the name of the lesson', async (width) => {
   const { event } = (await withExperiments('reply-lost')).notes[0]!;
   // The count of the notes shortens the row.
   const notes = Array.from({ length: 12 }, (_, k) => ({ event, text: `Remark ${k}`, isInNotesFile: true as const }));
@@ -81,7 +81,9 @@ test.each([924, 462])('at %i px, Next lesson has one line, and its tooltip names
   const countLines = () => label.evaluate((each) => each.clientHeight / parseFloat(getComputedStyle(each).lineHeight));
   await expect.poll(countLines).toBeCloseTo(1, 0);
   await expect.poll(() => label.evaluate(isUncovered)).toBe(true);
-  await expect.poll(() => button('Next lesson').getAttribute('title')).toBe('Unbounded delay with a long timeout (J)');
+  const next = button('Next lesson Unbounded delay with a long timeout');
+  await expect.poll(() => next.getByText('Unbounded delay').evaluate(isUncovered)).toBe(true);
+  await expect.poll(() => next.getAttribute('title')).toBe('Unbounded delay with a long timeout (J)');
   await view.screenshot(`next-lesson-${width}`);
 });
 

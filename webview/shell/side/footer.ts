@@ -27,12 +27,14 @@ function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next
   const action = asked?.choice === NO_CHOICE ? 'Skip' : 'Next';
   const label = title === undefined ? action : leavingLabel(run, next);
   const shortcut = title === undefined ? 'Enter' : 'J';
-  const look = title === undefined ? '' : 'leaves';
+  // A title starts with its term, and the rest can reveal the outcome.
+  const name = next.isSummary ? undefined : title?.split(': ')[0];
+  const suffix = name === undefined ? icon('chevron-right') : html` <small>${name}</small>`;
+  const look = name === undefined ? '' : 'leaves';
   return html`<button class="primary ${action === 'Skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
-    aria-disabled=${key === END_KEY && title === undefined} @click=${moves.forward}><span>${label}</span>${icon('chevron-right')}</button>`;
+    aria-disabled=${key === END_KEY && title === undefined} @click=${moves.forward}><span>${label}</span>${suffix}</button>`;
 }
 
-/** Most titles are longer than the button, so the title is its tooltip. */
 function leavingLabel(run: Run, { isSummary }: NextScenario): string {
   if (isSummary) return 'Summary';
   return isLesson(run) ? 'Next lesson' : 'Next scenario';
