@@ -1,5 +1,6 @@
 /** Checks the envelopes and the result's label of each step against the trace and the drawn outlines. */
 import { describe, expect, test } from 'vitest';
+import { RING_PX } from '../../src/diagram/frame/glyphs';
 import { eventOfKey } from '../../src/diagram/frame/keys';
 import type { Layer } from '../../src/diagram/frame/layer';
 import { drawDimmedFlights } from '../../src/diagram/past/dimmed-flights';
@@ -13,7 +14,7 @@ import { IS_FULL } from '../sampling';
 import { drawSteps, drawStory } from './defects/drawing';
 import type { Drawing, DrawnShape } from './defects/drawing';
 import { distance, intersect, touches } from './defects/geometry';
-import { HALF_WINDOW } from './defects/layouts';
+import { EXPORT, HALF_WINDOW } from './defects/layouts';
 import { scenarioStory } from './defects/stories';
 import type { Story } from './defects/stories';
 
@@ -173,6 +174,22 @@ describe('a lesson', () => {
     const story = storyOf('raft-lock-service');
     const ending = drawStory(story.trace, story.noted, HALF_WINDOW);
     expect(textOf(ending, 'crashed').edges).toEqual(textOf(stepsOf(story).at(-1)!, 'crashed').edges);
+  });
+
+  test('keeps the ring off the text of a final crash', () => {
+    const ending = endingOf(storyOf('commit-in-doubt'));
+    const crashed = [...ending.frame.laneTexts].find(
+      ({ content }) => content.event === textOf(ending, 'crashed').event,
+    )!;
+    expect(crashed.top).toBeGreaterThan(shapesOf(ending, 'decisive')[0]!.at[1] + RING_PX);
+  });
+
+  test.each([HALF_WINDOW, EXPORT])('has the equal texts of simultaneous blocks on one line in $name', (layout) => {
+    const { trace, noted } = storyOf('commit-in-doubt');
+    const tops = drawStory(trace, noted, layout)
+      .texts.filter(({ text }) => text === 'in doubt')
+      .map(topOf);
+    expect(tops).toEqual([tops[0], tops[0], tops[0]]);
   });
 
   test('keeps its result off the blocks of other nodes', () => {

@@ -2,7 +2,7 @@
 import { rejectionOf } from '../content/rejections';
 import type { LaneStrip, Piece, Placed, Segment, Strips } from '../layout/strips';
 import { positionToY } from '../placement/row-positions';
-import { BELOW_ROW_PX } from '../strips/place';
+import { startOffsetPx } from '../strips/place';
 import { LINE_PX } from '../strips/typeset';
 import type { Position } from '../structure/positions';
 import { SAME_ROW_PX } from './present';
@@ -36,7 +36,7 @@ export function pastStrips({ frame, stripTexts }: Recording, present: Present): 
     const startY = frame.whole ? yOf(content.from) : frame.base + present.rowY;
     // Directly below the line of an expiry, the block would seem to start there.
     const topsAboveExpiries = expiryYsAt(text.x).map((y) => y - EXPIRY_PX - content.alongPx);
-    let top = Math.min(startY + BELOW_ROW_PX, ...topsAboveExpiries.filter((y) => y >= startY));
+    let top = Math.min(startY + startOffsetPx(content), ...topsAboveExpiries.filter((y) => y >= startY));
     for (const above of placed.filter(({ node }) => node === text.node))
       if (above.top < top + content.alongPx) top = Math.max(top, above.top + above.content.alongPx + GAP_PX);
     for (const y of expiryYsAt(text.x)) if (y > top - GAP_PX && y < top + content.alongPx) top = y + GAP_PX;

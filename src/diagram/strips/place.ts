@@ -4,7 +4,9 @@
  *
  * In a short story, rows grow until these texts fit. In a window, a text that does not fit is omitted.
  */
+import { addTo } from '../../base/collections';
 import type { Frame, Spot, Stroke } from '../frame/frame';
+import { RING_PX } from '../frame/glyphs';
 import type { Axis } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import type { RowText } from '../placement/clear-marks';
@@ -25,6 +27,11 @@ interface Stop {
   readonly texts: { readonly content: Caption | Card; readonly offsetPx: number }[];
 }
 
+interface LaneText extends Placed {
+  /** For the text of a period: the free ranges of its block that no arrow crosses. */
+  readonly clear?: readonly Range[] | undefined;
+}
+
 interface LaneSpace {
   readonly x: number;
   readonly yOf: (at: Position) => number;
@@ -38,8 +45,7 @@ interface LaneSpace {
   readonly strokes?: readonly Stroke[];
 }
 
-/** The distance of the text of an unfinished block from the start of that block. */
-export const BELOW_ROW_PX = 8;
+const BELOW_ROW_PX = 8;
 const GAP_PX = 2;
 const SIGN_HALF_PX = 8;
 /** A card of a window starts at most this far below its event, because rows do not grow for a stack. */
@@ -49,6 +55,11 @@ const MAX_SLIDE_PX = 48;
 /** The rounding error of a row's position. */
 const TOLERANCE_PX = 0.05;
 
+/** Returns the distance of the text of an unfinished block from its start. A final crash can have the result's ring. */
+export function startOffsetPx({ isFinalCrash }: Caption): number {
+  return isFinalCrash === true ? RING_PX + GAP_PX : BELOW_ROW_PX;
+}
+
 /** Returns the texts of a short story. */
 export function placeStrips(frame: Frame): readonly Placed[] {
   const { axis, lanes, strokes } = frame;
@@ -57,7 +68,7 @@ export function placeStrips(frame: Frame): readonly Placed[] {
     ys[row]! - abovePx - BREAK_HALF_PX,
     ys[row]!,
   ]);
-  return (lanes.strips?.lanes ?? []).flatMap((strip) => {
+  const texts = (lanes.strips?.lanes ?? []).flatMap((strip) => {
     const x = laneX(lanes, strip.node);
     return placeLane(strip, {
       x,
@@ -67,6 +78,42 @@ export function placeStrips(frame: Frame): readonly Placed[] {
       breaks: taken,
     });
   });
+  return withCommonLines(texts);
+}
+
+/** Moves the equal texts of simultaneous blocks to one line, if a range is free in all of them. */
+function withCommonLines(texts: readonly LaneText[]): readonly Placed[] {
+  const groups = new Map<string, LaneText[]>();
+  for (const text of texts) {
+    if (text.clear === undefined || 'at' in text.content) continue;
+    const { from, to, typeset } = text.content;
+    const lines = typeset.pieces.flatMap((piece) => ('text' in piece ? piece.text : []));
+    addTo(groups, JSON.stringify([from, to, lines]), text);
+  }
+  const moved = new Map<Placed, Placed>();
+  for (const group of groups.values()) {
+    const top = group.some((text) => text.top !== group[0]!.top) ? commonTop(group, texts) : undefined;
+    if (top !== undefined) for (const text of group) moved.set(text, { ...text, top, mayBeCrossed: false });
+  }
+  return texts.map((text) => moved.get(text) ?? text);
+}
+
+/** Returns the position nearest to the first text of a group at which all its texts fit. */
+function commonTop(group: readonly LaneText[], all: readonly Placed[]): number | undefined {
+  const { content, top } = group[0]!;
+  const others = all.filter((other) => group.some((text) => text.node === other.node && text !== other));
+  const taken = [
+    ...group.flatMap(({ clear = [] }) => freeRanges(-Infinity, Infinity, clear)),
+    ...others.map((other): Range => [other.top, other.top + other.content.alongPx]),
+  ];
+  return freeRanges(-Infinity, Infinity, taken)
+    .filter((range) => fitsIn(range, content))
+    .map(([from, to]) => (from + to - content.alongPx) / 2)
+    .sort((a, b) => Math.abs(a - top) - Math.abs(b - top))[0];
+}
+
+function fitsIn([from, to]: Range, { alongPx }: Caption | Card): boolean {
+  return to - from >= alongPx + 2 * GAP_PX - 2 * TOLERANCE_PX;
 }
 
 /** Returns the ranges in which arrows cross the column around x. */
@@ -127,9 +174,9 @@ export function textsAtRows(drawn: Frame): RowText[] {
 export function placeLane(
   strip: LaneStrip,
   { x, yOf, signs, taken = [], breaks = [], strokes }: LaneSpace,
-): readonly Placed[] {
+): readonly LaneText[] {
   const arrows = strokes && crossingsOf(strokes, x, strip.widthPx - 2 * GAP_PX);
-  const placed: Placed[] = [];
+  const placed: LaneText[] = [];
   const { node, captions } = strip;
   const stops = stopsOf(strip, [], signs);
   const fixed = [...taken, ...signs.map((at): Range => [yOf(at) - SIGN_HALF_PX, yOf(at) + SIGN_HALF_PX])];
@@ -141,9 +188,9 @@ export function placeLane(
       .filter((other) => shareColumn(other.content, content))
       .map((other): Range => [other.top, other.top + other.content.alongPx]),
   ];
-  const put = (content: Caption | Card, top: number): void => {
+  const put = (content: Caption | Card, top: number, clear?: readonly Range[]): void => {
     const mayBeCrossed = arrows?.some(([from, to]) => to > top && from < top + content.alongPx) ?? true;
-    placed.push({ content, node, x: x + content.x, top, mayBeCrossed });
+    placed.push({ content, node, x: x + content.x, top, mayBeCrossed, clear });
   };
   const texts = stops.flatMap((stop) => stop.texts.map((text) => ({ ...text, y: yOf(stop.at) })));
   for (const { content, offsetPx, y } of texts.sort((a, b) => Number('at' in b.content) - Number('at' in a.content))) {
@@ -159,11 +206,11 @@ export function placeLane(
   }
   for (const content of captions.filter(({ isOfPeriod }) => isOfPeriod)) {
     const freeOf = (more: readonly Range[]): Range[] =>
-      freeRanges(yOf(content.from), yOf(content.to), [...takenFor(content), ...more]).filter(
-        ([from, to]) => to - from >= content.alongPx + 2 * GAP_PX - 2 * TOLERANCE_PX,
+      freeRanges(yOf(content.from), yOf(content.to), [...takenFor(content), ...more]).filter((range) =>
+        fitsIn(range, content),
       );
     const clear = freeOf(arrows ?? []);
-    const startTop = yOf(content.from) + BELOW_ROW_PX;
+    const startTop = yOf(content.from) + startOffsetPx(content);
     const isStartClear = clear.some(
       ([from, to]) => from <= startTop && startTop + content.alongPx + BELOW_ROW_PX <= to,
     );
@@ -177,7 +224,7 @@ export function placeLane(
     if (arrows !== undefined && !hasValues) clear.sort(([a, b], [c, d]) => d - c - (b - a));
     const range = clear[0] ?? freeOf([]).at(-1);
     if (range === undefined) continue;
-    put(content, arrows === undefined ? range[0] + GAP_PX : (range[0] + range[1] - content.alongPx) / 2);
+    put(content, arrows === undefined ? range[0] + GAP_PX : (range[0] + range[1] - content.alongPx) / 2, clear);
   }
   for (const [k, text] of placed.entries()) placed[k] = belowArrows(text);
   return placed;
