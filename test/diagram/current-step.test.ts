@@ -44,7 +44,25 @@ test('highlights each listed event, except those in the hidden future', () => {
   const [first, second, third] = steps.map(({ events }) => events[0]!);
   const svg = draw(1, { events: [second!, first!, third!], current: second! });
   expect(svg).toContain(`data-highlighted="${second} ${first}"`);
-  expect(linesOf(svg, 'highlight spot')).toHaveLength(2);
+  expect(linesOf(svg, 'highlight spot')).toHaveLength(1);
+  expect(linesOf(svg, 'highlight along')).toHaveLength(2);
+});
+
+test.each([
+  ['a crash', KIND.crash, 'highlight area'],
+  ['a delivery', KIND.deliver, 'highlight along'],
+])('%s that is a cause has no spot, because its text or its arrow is highlighted', (_, kind, className) => {
+  const { trace, events, steps, draw } = storyOf('leader-fails');
+  const event = events.find((each) => trace.kind[each] === kind)!;
+  const svg = draw(steps.length - 1, { ...eventHighlight(event), isCause: true });
+  expect(svg).toContain(`class="${className}"`);
+  expect(svg).not.toContain('class="highlight spot"');
+});
+
+test('the isolation level is in the head of the database, and not among the messages', () => {
+  const { steps, draw, heads } = storyOf('isolation-read-skew');
+  expect(headTexts(heads(steps[0]!.last), 'db')).toEqual(['db', 'read committed']);
+  expect(draw(steps.length - 1, eventHighlight(0))).not.toMatch(/class="label[^>]*>read committed</);
 });
 
 test('the heads of a split brain show both leaders with their epochs', () => {
@@ -53,11 +71,14 @@ test('the heads of a split brain show both leaders with their epochs', () => {
   expect(leaders).toContainEqual(['leader · epoch 1', 'leader · epoch 2']);
 });
 
-test('a head shows a crash from its event on', () => {
-  const { trace, events, heads } = storyOf('raft-lock-service');
+test.each([
+  ['raft-lock-service', 'term'],
+  ['leader-fails', 'epoch'],
+])('in %s, a head shows a crash from its event on, with the last role', (id, round) => {
+  const { trace, events, heads } = storyOf(id);
   const crash = events.find((event) => trace.kind[event] === KIND.crash)!;
   const subtitles = [crash - 1, crash].map((last) => headTexts(heads(last), nodeOf(trace, crash))[1]);
-  expect(subtitles).toEqual(['leader · term 1', 'down']);
+  expect(subtitles).toEqual([`leader · ${round} 1`, 'leader · down']);
 });
 
 test('an ending and a still picture omit the roles of all peers if one of them changes', () => {

@@ -19,7 +19,7 @@ import { roundWord } from './roles';
 export interface HeadFacts {
   readonly icon: NodeIcon;
   readonly region: string;
-  /** The role in the protocol, such as `leader`, or else the role that the scenario assigns. */
+  /** The role in the protocol, such as `leader`, or else the node's setting or assigned role. */
   readonly role: string;
   /** Such as `term 3`. */
   readonly round: string;
@@ -60,13 +60,23 @@ export function stillTime({ from, to }: { readonly from: number; readonly to: nu
 }
 
 export function headFacts(scene: Scene, node: number, time: HeadTime): HeadFacts {
+  const state = stateOf(scene, node, time);
+  const kind = kindOf(scene, node);
   return {
-    ...stateOf(scene, node, time),
+    ...state,
+    role: state.role === kind ? (settingOf(scene, node) ?? kind) : state.role,
     icon: iconOf(scene.info.header, scene.columns.nodes[node]!.id),
     region: regionOf(scene.info.header, scene.columns.nodes[node]!.id),
     colour: clientClass(scene, node),
-    kind: kindOf(scene, node),
+    kind,
   };
+}
+
+/** Returns the setting that the model declares for a node's role, such as an isolation level. */
+export function settingOf({ columns, info }: Scene, node: number): string | undefined {
+  const settings = info.header.show?.settings ?? {};
+  const role = columns.nodes[node]?.role ?? '';
+  return Object.hasOwn(settings, role) ? settings[role] : undefined;
 }
 
 /** Returns a node's region, or '' if it has none. */
@@ -95,9 +105,9 @@ function roleAt(scene: Scene, node: number, event: number): Role {
   const changes = tracks.of('role', node);
   const k = changes.at(event);
   if (k < 0) return { role: assigned, round: '' };
-  // A crash ends a phase of the protocol. Any other role stays in the head of the crashed node.
-  const hasPhases = bandShow(info.header, assigned)?.phase !== undefined;
-  const keepsRole = k > 0 && !hasPhases && columns.kind[changes.event(k)] === KIND.crash;
+  // A crash ends a phase of the protocol. A role stays in the head, also if the model stores it in a field.
+  const { phase = 'role' } = bandShow(info.header, assigned) ?? {};
+  const keepsRole = k > 0 && phase === 'role' && columns.kind[changes.event(k)] === KIND.crash;
   const round = changes.text(k, 1);
   return {
     role: changes.text(keepsRole ? k - 1 : k) || fallbackRole(assigned),

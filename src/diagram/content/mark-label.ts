@@ -5,6 +5,7 @@ import { changeAt } from '../../trace/state/track-changes';
 import { KIND, kindOf } from '../../trace/trace';
 import { shownSentence } from './sentence';
 import { fateNames } from './fate';
+import { settingOf } from './head-facts';
 import { detailIn, labelAt } from './text-frame';
 import type { TextFrame } from './text-frame';
 import { isMessageEvent } from '../../trace/kinds';
@@ -40,6 +41,8 @@ export function markLabel(
   const [kind, node, detail] = [kindOf(scene.columns, i), scene.columns.node[i]!, detailIn(frame, i)];
   // A message's phrase is drawn on its line instead.
   const phrase = isMessageEvent(KIND[kind]) ? undefined : scene.details.description(i);
+  // The head of the lane has the setting.
+  if (phrase !== undefined && phrase === settingOf(scene, node)) return undefined;
   if (sendStandingFor(frame, i) >= 0 || (whole && phrase === undefined && isShownByLane(frame, i))) return undefined;
   // Every node has an initial role; only label role changes.
   const shownDetail = detail && kind === 'state' && scene.columns.cause[i]! < 0 ? { ...detail, role: '' } : detail;

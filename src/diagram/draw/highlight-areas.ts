@@ -1,5 +1,6 @@
 /** Finds the outlines of the ticks and the lane texts that a highlight names. Only what is drawn has one. */
 import type { Highlight } from '../../trace/highlight';
+import { KIND } from '../../trace/trace';
 import { roundedRect } from '../figures/pen';
 import type { Frame } from '../frame/frame';
 import { yOf } from '../layout/axis';
@@ -37,6 +38,16 @@ export function valueAreas(frame: AreaFrame, { values = [] }: Highlight): Area[]
       .flatMap((placed) => outlinesOf(frame, placed, text))
       .map((outline) => ({ ...outline, event })),
   );
+}
+
+/** Returns the text of the block that a crash or a pause starts. */
+export function faultArea(frame: AreaFrame, event: number): Area | undefined {
+  const kind = frame.scene.columns.kind[event];
+  if (kind !== KIND.crash && kind !== KIND.pause) return undefined;
+  const text = [...frame.laneTexts].find(
+    ({ content }) => content.event === event && 'isOfPeriod' in content && content.isOfPeriod,
+  );
+  return text && { ...outlinesOf(frame, text, '')[0]!, event };
 }
 
 /** Returns the boxes of the entries that contain `text`, or else the bounds of the whole text if it does. */

@@ -10,7 +10,7 @@ import type { Layer } from '../frame/layer';
 import { pointOf } from '../frame/mark-positions';
 import { lineOf, messagePath } from '../frame/message-path';
 import { round } from '../layout/round';
-import { valueAreas, voteAreas } from './highlight-areas';
+import { faultArea, valueAreas, voteAreas } from './highlight-areas';
 import type { AreaFrame } from './highlight-areas';
 
 type HighlightFrame = OverlayFrame & AreaFrame & Pick<Frame, 'lastShown' | 'strokes'>;
@@ -27,12 +27,23 @@ const OVERSCAN_PX = 60;
 
 /** Returns the events that have a highlight. `layer` must be above the strips and beneath the lines. */
 export function drawHighlight(layer: Layer, frame: HighlightFrame, highlight: StepHighlight): readonly number[] {
-  const areas = [...voteAreas(frame, highlight), ...valueAreas(frame, highlight)].filter(({ event }) =>
+  const named = [...voteAreas(frame, highlight), ...valueAreas(frame, highlight)].filter(({ event }) =>
     isKnown(frame, event),
   );
-  const shown = markedEvents(frame, highlight, areas.length > 0);
-  const spots = shown.map((event): Path => ({ d: SPOT, ...pointOf(frame, event) }));
-  const messages = shown.flatMap((event) => messageEventsOf(frame, event)).flatMap((event) => pathsOf(frame, event));
+  const shown = markedEvents(frame, highlight, named.length > 0);
+  const areas = [...named];
+  const spots: Path[] = [];
+  const messages: Path[] = [];
+  for (const event of shown) {
+    const paths = messageEventsOf(frame, event).flatMap((end) => pathsOf(frame, end));
+    const block = faultArea(frame, event);
+    messages.push(...paths);
+    if (block !== undefined && named.some(({ x, y }) => x === block.x && y === block.y)) continue;
+    // The spot of the current event shows at which end of its message or block the step is.
+    const isCurrent = event === highlight.current && highlight.isCause !== true;
+    if (block !== undefined && !isCurrent) areas.push(block);
+    else if (isCurrent || paths.length === 0) spots.push({ d: SPOT, ...pointOf(frame, event) });
+  }
   messages.push(...approachingPaths(frame, highlight));
   let key = 0;
   const draw = (className: string, paths: readonly Path[]): void => {
