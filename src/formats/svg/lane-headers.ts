@@ -1,5 +1,5 @@
 /** Draws the heads of the lanes: in boxes on an exported page, and in a row on a screen. */
-import { headFacts } from '../../diagram/content/head-facts';
+import { headFacts, settingOf } from '../../diagram/content/head-facts';
 import type { HeadFacts, HeadTime } from '../../diagram/content/head-facts';
 import { headSubtitle, headTooltip } from '../../diagram/content/head-text';
 import { ICON_SPACE_PX, iconPlaceOf } from '../../diagram/content/icon-place';
@@ -52,10 +52,14 @@ export function* drawPageHeads(frame: HeadsFrame, time: HeadTime, edge: number, 
     const facts = headFacts(frame.scene, nodeAt(lanes, index), time);
     const across = laneX(lanes, nodeAt(lanes, index));
     const [x, y] = rightward ? [edge - width / 2 - 6, top + across - HEADS_PX / 2] : [across, edge - HEADS_PX - 4];
+    // A box grows for a long setting, such as an isolation level.
+    const settingPx = textWidthPx(settingOf(frame.scene, nodeAt(lanes, index)) ?? '', FONT_PX);
+    const grownPx = Math.min(Math.ceil(settingPx), lanes.lanePx);
     // An outer lane may stand in its margin.
-    const boxPx = rightward ? width : Math.min(width, 2 * Math.min(x, lanes.widthPx - x) - 2);
+    const boxPx = rightward ? width : Math.min(Math.max(width, grownPx), 2 * Math.min(x, lanes.widthPx - x) - 2);
+    const subtitlePx = Math.min(Math.max(name.namePx, grownPx), boxPx);
     yield `<rect class="page-box" x="${px(x - boxPx / 2)}" y="${px(y)}" width="${px(boxPx)}" height="${HEADS_PX}" rx="5"/>`;
-    yield `${drawContent(frame, index, facts, { ...name, iconPlace, x, top: y, subtitlePx: Math.min(name.namePx, boxPx) })}\n`;
+    yield `${drawContent(frame, index, facts, { ...name, iconPlace, x, top: y, subtitlePx })}\n`;
   }
 }
 
