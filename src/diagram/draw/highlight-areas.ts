@@ -19,7 +19,8 @@ export interface Area {
 
 /** A card is opaque, and may have the ring of the result around it. */
 const CARD_PAD_PX = 3;
-const AROUND_TICK = 'M-12 0a12 12 0 1 0 24 0a12 12 0 1 0 -24 0z';
+/** The outline of a circle would look like the ring of the result, and would cross the text below the tick. */
+const AROUND_TICK = 'M-10 -6.5H10V6.5H-10z';
 
 export function voteAreas(frame: AreaFrame, { votes = [] }: Highlight): Area[] {
   return votes.flatMap(({ event, voters }) => {
