@@ -20,7 +20,7 @@ export function show(params: PlainObject): Show {
         map: 'values',
         say: merge === 'counter' ? '{origin} {value}' : '{value}',
         order: 'version',
-        pending: { map: 'held', key: 'key', say: '{value}' },
+        pending: { map: 'held', key: 'key' },
         words: { safe: 'applied', pending: 'buffered', lost: 'stale' },
       },
     ],
