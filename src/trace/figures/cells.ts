@@ -232,8 +232,7 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
       const isNew = before?.stored?.text !== cell.stored?.text || before?.pending?.text !== cell.pending?.text;
       const isUnset = before === undefined && column.source.fields !== undefined && UNSET.has(boxes[0]?.text);
       if (!strips.includes(key) && (isUnset || shown++ >= LANE_KEYS)) continue;
-      const undone: Box[] =
-        draft?.isConfirmed && !wasApplied(draft, cell.stored?.text) ? [{ text: draftText(draft), look: 'lost' }] : [];
+      const undone = undoneBoxes(draft, cell);
       const [first = plain('removed'), ...rest] = [...afterRestart(event, boxes, before), ...undone];
       const { fields = {}, say } = column.source;
       // A template words the value of an only field itself.
@@ -249,6 +248,11 @@ export function createCellsReader(trace: Trace, figure: CellsFigure, emit: Emit)
     }
     if (shown > LANE_KEYS) emit({ event, part: -1, boxes: [plain(`and ${shown - LANE_KEYS} more`)], isNew: false });
   }
+}
+
+/** Returns the box of a write that has ended without taking effect. */
+function undoneBoxes(draft: Draft | undefined, { stored }: Cell): readonly Box[] {
+  return draft?.isConfirmed && !wasApplied(draft, stored?.text) ? [{ text: draftText(draft), look: 'lost' }] : [];
 }
 
 function draftBox(draft: Draft): Box {
