@@ -63,6 +63,7 @@ function cellWording({ figure, key, boxes }: ValueChange, title: string, committ
   const current = describeBoxes(shown, { words: wordsFor(figure) });
   const value = isCommitHidden ? `${safe.text}, then ${current}` : current;
   if (showsOnlyKeys(figure) && value === key) return { text: `[${key}]`, gist: `${key} ${value}` };
+  if (showsOnlyKeys(figure) && shown[0]?.text === key) return { text: value, gist: `${key} ${value}` };
   return { text: key === '' ? named(title, value) : `${key} = ${value}`, gist: `${key} ${value}` };
 }
 
