@@ -1,4 +1,5 @@
 /** The short labels of operations: a verb and its table, a method and its route, or an RPC method. A label is no identity. */
+import { addTo } from '../base/collections';
 import { textOf } from '../spans/attributes';
 import type { Attributes } from '../spans/span';
 import { outlineOf } from './sql-outline';
@@ -61,10 +62,36 @@ export function routeLabel(name: string): string | undefined {
   return label === name ? undefined : label;
 }
 
-/** Returns the method of an RPC whose name also has its service, because the lane already names the service. */
+/** Returns the method of an RPC whose name also has its service. */
 export function rpcLabel(name: string, attributes: Attributes): string | undefined {
   if (name.length > MAX_CHARS) return undefined;
   // Newer semantic conventions qualify `rpc.method` with its service.
   const method = textOf(attributes, 'rpc.method')?.split('/').at(-1);
   return method && name.endsWith(`/${method}`) ? method : GRPC_NAME.exec(name)?.[1];
+}
+
+export interface Rpc {
+  readonly name: string;
+  readonly method: string;
+  /** Whether a server span has this name, so that a lane names the callee. */
+  hasServer: boolean;
+}
+
+/** Labels each RPC with its method, or with `Service/Method` if services share the method or no server recorded it. */
+export function qualifiedRpcLabels(rpcs: ReadonlyMap<number, Rpc>): Map<number, string> {
+  const byMethod = new Map<string, (Rpc & { id: number })[]>();
+  for (const [id, rpc] of rpcs) addTo(byMethod, rpc.method, { ...rpc, id });
+  const labels = new Map<number, string>();
+  for (const [method, group] of byMethod) {
+    const hasOneService = new Set(group.map(serviceOf)).size === 1;
+    const isUnambiguous = hasOneService && group.some(({ hasServer }) => hasServer);
+    for (const rpc of group) labels.set(rpc.id, isUnambiguous ? method : `${serviceOf(rpc)}/${method}`);
+  }
+  return labels;
+}
+
+/** Returns the service of an RPC without its package. */
+function serviceOf({ name, method }: Rpc): string {
+  const path = name.slice(0, -method.length - 1);
+  return path.split(/[./]/).at(-1)!;
 }

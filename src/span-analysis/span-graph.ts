@@ -13,7 +13,8 @@ import { hasFailed } from '../spans/span-error';
 import { httpName, normalizeQuery, queryOf } from '../spans/span-name';
 import type { Tree } from '../trace/span-report/tree';
 import { withNestedDriverSpans } from './driver-spans';
-import { documentLabel, isDocumentQuery, routeLabel, rpcLabel, sqlLabel } from './operation-labels';
+import { documentLabel, isDocumentQuery, qualifiedRpcLabels, routeLabel, rpcLabel, sqlLabel } from './operation-labels';
+import type { Rpc } from './operation-labels';
 
 export interface SpanGraph extends Tree {
   readonly spans: readonly Span[];
@@ -124,6 +125,7 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
   const textIds = new Map<string, number>();
   const queryIds = new Map<string, number>();
   const documentIds = new Map<string, number>();
+  const rpcs = new Map<number, Rpc>();
   let previous: Process | undefined;
   const offsets = lanes.lanes.map((_, lane) => clockOffset(lane));
   const addText = (text: string, label = ''): number => {
@@ -138,7 +140,9 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
   const internName = (span: Span): number => {
     const knownCount = texts.length;
     const id = intern(httpName(span) ?? span.name);
-    if (id === knownCount) labels[id] ||= rpcLabel(texts[id]!, span.attributes) ?? '';
+    const method = id === knownCount && labels[id] === '' ? rpcLabel(texts[id]!, span.attributes) : undefined;
+    if (method !== undefined) rpcs.set(id, { name: texts[id]!, method, hasServer: false });
+    if (span.kind === 'server' && rpcs.has(id)) rpcs.get(id)!.hasServer = true;
     return id;
   };
   const internQuery = (query: string, { attributes }: Span): number => {
@@ -215,6 +219,7 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
       if (isCall || role[i] === SPAN_ROLE.producer) callee[i] = calleeIdOf(i);
     }
   });
+  for (const [id, label] of qualifiedRpcLabels(rpcs)) labels[id] = label;
   return { server, callee, start, end, role, flags, texts, labels, intern, service, name };
 }
 

@@ -1,6 +1,8 @@
 /** A report names operations briefly, quotes the recorded reason, and claims only what the spans show. */
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../src/base/job';
 import { opensCompressed } from '../../src/diagram/timeline/time-scale';
+import { analyzeSpans } from '../../src/span-analysis/analyze';
 import { rpcLabel, sqlLabel } from '../../src/span-analysis/operation-labels';
 import { explainedOf } from '../../src/trace/span-report/explained';
 import { treeReportLines } from '../../src/trace/span-report/report';
@@ -136,6 +138,22 @@ it.each([
 ])('the span %s with %j has the RPC label %s', (name, attributes, label) =>
   expect(rpcLabel(name, attributes)).toBe(label),
 );
+
+it.each([
+  ['server', 'shop.Users/List', 'Get'],
+  ['server', 'POST /shop.Orders/Get', 'Get'],
+  ['server', 'shop.Users/Get', 'Orders/Get'],
+  ['client', 'shop.Users/List', 'Orders/Get'],
+] as const)('the %s span shop.Orders/Get beside %s has the label %s', (kind, other, label) => {
+  const attributes = { 'rpc.system': 'grpc', 'rpc.grpc.status_code': 13 };
+  const spans = [
+    span('root', 0, 100),
+    span('root/other', 1, 40, { kind, name: other }),
+    span('root/get', 41, 99, { kind, name: 'shop.Orders/Get', attributes }),
+  ];
+  const { findings } = runToEnd(analyzeSpans(spans));
+  expect(findingText(findings[0]!)).toContain(` ${label} failed`);
+});
 
 it('a timeline that needs many breaks opens to scale', () => {
   const timeline = timelineOf(traceOf('fast-handlers'));
