@@ -24,7 +24,10 @@ export function resultText(scene: Scene): string {
 function violationText(scene: Scene, { event, kind }: Sentence): string {
   if (recovers(scene, event)) return 'the run ends here';
   const { columns, info } = scene;
-  const name = columns.labels[columns.label[event]!]!.replace(/(?<=\p{L})[-_](?=\p{L})/gu, ' ');
+  const id = columns.labels[columns.label[event]!]!;
+  const { failures = {} } = info.header.show ?? {};
+  if (Object.hasOwn(failures, id)) return truncatedLine(failures[id]!, MAX_RESULT_CHARS);
+  const name = id.replace(/(?<=\p{L})[-_](?=\p{L})/gu, ' ');
   if (info.header.model !== undefined) return truncatedLine(`violates “${name}”`, MAX_RESULT_CHARS);
   // A recording can name the anomaly instead of the invariant, as in “two leaders”.
   return truncatedLine(`${kind === 'failure' ? 'violation' : 'finding'}: ${name}`, MAX_RESULT_CHARS);

@@ -225,6 +225,10 @@ export interface Invariant {
   readonly summary: string;
   /** What a run without a violation shows, as a clause without jargon: `no order is charged twice`. */
   readonly held?: string;
+  /** The label of the result: `write skew`. It must be true for every violation. Required in a bundled model. */
+  readonly failure?: string;
+  /** The chapter note on the failure, as `chapter/page#heading` or `chapter/page`. Required in a bundled model. */
+  readonly see?: string;
   /** Set if a violation is only unfinished work, such as a replica that is behind. */
   readonly isLiveness?: true;
   /** Checked after every step that changed something, or only when the run is over. */
@@ -302,6 +306,8 @@ export interface Model {
   readonly chapter: string;
   /** The primary source it follows, with section. */
   readonly source: string;
+  /** The overview in the chapter notes, as `chapter/page#heading` or `chapter/page`. Required in a bundled model. */
+  readonly see?: string;
   readonly summary: string;
   /** The files of a user-written protocol. Bundled models have none. */
   readonly sources?: {

@@ -96,6 +96,8 @@ export interface Show {
   readonly request?: { readonly id: string; readonly client?: string };
   /** The ids of the invariants that are checked when the run ends. Derived from the model. */
   readonly finalChecks?: readonly string[];
+  /** The name of each invariant's failure, by its id. Derived from a bundled model. */
+  readonly failures?: { readonly [invariant: string]: string };
   /** Node names in the default order of their lanes. Derived from the scenario's clients, calls and partitions. */
   readonly lanes?: readonly string[];
   /** The nodes whose lanes come first, from `lanes` in the scenario. It takes precedence over the regions. */

@@ -146,6 +146,8 @@ const results: Monitor<{ readonly first: Result[]; finding?: Finding }> = {
 const replicasAgree: Invariant = {
   id: 'replicas-agree',
   summary: 'Replicas that have applied the same log entries have the same row.',
+  failure: 'the replicas diverge',
+  see: 'ch5/leaders-and-followers#replication-log-formats',
   when: 'always',
   check: (view) => view.observe(results).finding,
 };
@@ -155,6 +157,7 @@ export const model: Model = {
   title: 'Statement-based and row-based replication',
   chapter: 'ch5',
   source: 'MySQL 8.4 Reference Manual, Replication Formats; Replication and System Functions',
+  see: 'ch5/leaders-and-followers#replication-log-formats',
   summary:
     'A leader replicates either its statements or the values that they wrote. A nondeterministic statement gives ' +
     'each replica a different result.',

@@ -129,6 +129,8 @@ const externalConsistency: Invariant = {
   id: 'external-consistency',
   summary: 'A write that starts after another write was acknowledged has a later timestamp.',
   held: 'no later write gets a lower timestamp',
+  failure: 'a later write doesn’t get a later timestamp',
+  see: 'ch8/clock-intervals#commit-wait',
   when: 'always',
   check: (view) => view.observe(acknowledgements).finding,
 };
@@ -142,6 +144,7 @@ export const model: Model = {
   title: 'Commit timestamps',
   chapter: 'ch8',
   source: 'Corbett et al., Spanner: Google’s Globally-Distributed Database, OSDI 2012, §3, §4.1.2, §4.2.1',
+  see: 'ch8/clock-intervals',
   summary:
     'Shards assign timestamps from clocks with bounded uncertainty. Commit wait keeps the timestamps in ' +
     'real-time order.',

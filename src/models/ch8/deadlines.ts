@@ -140,6 +140,8 @@ const serverOf = (view: WorldView) => view.byRole('server')[0]!;
 const refusedOnlyIfExpired: Invariant = {
   id: 'refused-only-if-expired',
   summary: 'No request is rejected as expired while its client is still waiting.',
+  failure: 'a request is rejected before its deadline',
+  see: 'ch8/clocks#deadline-propagation',
   when: 'always',
   check(view) {
     const { id, state } = serverOf(view);
@@ -165,6 +167,8 @@ const refusedOnlyIfExpired: Invariant = {
 const noExpiredWork: Invariant = {
   id: 'no-expired-work',
   summary: 'The server starts no request that has been queued for longer than the client’s timeout.',
+  failure: 'the server starts an expired request',
+  see: 'ch8/clocks#deadline-propagation',
   when: 'always',
   check(view) {
     const { id, state } = serverOf(view);
@@ -183,6 +187,7 @@ export const model: Model = {
   title: 'Deadline propagation',
   chapter: 'ch8',
   source: 'POSIX.1-2017, clock_gettime; gRPC over HTTP2 (grpc-timeout); gRPC guide, Deadlines',
+  see: 'ch8/clocks#deadline-propagation',
   summary:
     'Each request carries a deadline. A monotonic clock reading is meaningless on the server, but a duration is not.',
   simplifications: [

@@ -97,6 +97,8 @@ const notNegative: Invariant = {
   id: 'elapsed-not-negative',
   summary: 'No measured duration is negative.',
   held: 'no measured duration is negative',
+  failure: 'a measured duration is negative',
+  see: 'ch8/clocks#measuring-elapsed-time',
   when: 'always',
   check: checkOnReturn((operation, view) => {
     const measurement = measurementOf(operation);
@@ -107,6 +109,8 @@ const notNegative: Invariant = {
 const accurate: Invariant = {
   id: 'elapsed-accurate',
   summary: 'Every measured duration is accurate within the tolerance.',
+  failure: 'a measured duration is wrong',
+  see: 'ch8/clocks#measuring-elapsed-time',
   when: 'always',
   check: checkOnReturn((operation, view) => {
     const measurement = measurementOf(operation);
@@ -122,6 +126,7 @@ export const model: Model = {
   title: 'Measuring elapsed time',
   chapter: 'ch8',
   source: 'POSIX.1-2017, clock_gettime; RFC 5905 (NTP) §11.3; adjtime(3)',
+  see: 'ch8/clocks',
   summary:
     'A client measures round-trip times with its time-of-day or monotonic clock, while NTP steps or slews the clock.',
   simplifications: [

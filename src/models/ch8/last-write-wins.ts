@@ -138,6 +138,8 @@ const laterWriteSurvives: Invariant = {
   id: 'later-write-survives',
   summary: 'No write is discarded in favour of a write that its writer had read.',
   held: 'no write is discarded for an earlier one',
+  failure: 'the later write is discarded',
+  see: 'ch8/ordering-events#last-write-wins',
   when: 'always',
   check(view) {
     for (const node of view.byRole('replica')) {
@@ -185,6 +187,8 @@ const converged: Invariant = {
   id: 'converged',
   summary: 'At the end of the run, all replicas store the same values.',
   isLiveness: true,
+  failure: 'the replicas have not converged',
+  see: 'ch5/replication-lag#eventual-consistency',
   when: 'end',
   check(view) {
     const contents = (node: NodeView) =>
@@ -294,6 +298,7 @@ export const model: Model = {
   source:
     'Johnson and Thomas, Maintenance of Duplicate Databases, RFC 677, 1975; Parker et al., Detection of ' +
     'Mutual Inconsistency in Distributed Systems, IEEE TSE 9(3), 1983, §III',
+  see: 'ch8/ordering-events',
   summary:
     'Replicas accept writes to one counter. Wall-clock timestamps can discard a later write, and version ' +
     'vectors prevent that.',

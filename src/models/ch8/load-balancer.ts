@@ -253,6 +253,8 @@ function onRotationChange(state: History, servers: readonly string[], { event, t
 const deadLeavesRotation: Invariant = {
   id: 'dead-leaves-rotation',
   summary: 'A server that has been down for fall + 1 check intervals is out of the rotation.',
+  failure: 'a crashed server is still in the rotation',
+  see: 'ch8/timeouts#health-checks',
   when: 'always',
   check(view) {
     const { id, up, paused, state } = balancerOf(view);
@@ -281,6 +283,8 @@ const healthyStays: Invariant = {
   id: 'healthy-stays',
   condition: 'A load balancer can’t distinguish a failed server from lost or late health checks.',
   summary: 'A server that has been running all the time is never removed from the rotation.',
+  failure: 'a healthy server is removed',
+  see: 'ch8/timeouts#health-checks',
   when: 'always',
   check(view) {
     const { rotation } = balancerOf(view).state as BalancerState;
@@ -357,6 +361,7 @@ export const model: Model = {
   title: 'Load balancer with health checks',
   chapter: 'ch8',
   source: 'HAProxy Configuration Manual 2.8, §5.2 (check, inter, fall, rise) and §4.2 (balance roundrobin)',
+  see: 'ch8/timeouts#health-checks',
   summary:
     'Health checks remove a failed server from the rotation, and return it when it recovers. Requests ' +
     'sent to it before its removal are lost.',

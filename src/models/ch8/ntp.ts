@@ -127,6 +127,8 @@ const samples: Monitor<{ readonly trueT3Us: Map<number, number>; finding?: Findi
 const offsetAccurate: Invariant = {
   id: 'offset-accurate',
   summary: 'Each computed offset differs from the true offset between the two clocks by at most the tolerance.',
+  failure: 'the computed offset is wrong',
+  see: 'ch8/clocks#ntp-accuracy',
   when: 'always',
   condition: 'The request and the response must take about equally long, and no clock may be stepped in between.',
   check: (view) => view.observe(samples).finding,
@@ -137,6 +139,7 @@ export const model: Model = {
   title: 'Clock synchronization with NTP',
   chapter: 'ch8',
   source: 'Mills, Martin, Burbank and Kasch, RFC 5905: Network Time Protocol Version 4, 2010, §8',
+  see: 'ch8/clocks#ntp-offset-and-delay',
   summary:
     'A client computes its clock offset and the round-trip delay from four clock readings. An asymmetric path makes ' +
     'the offset wrong.',

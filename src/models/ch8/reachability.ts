@@ -93,6 +93,8 @@ function recordContact(ctx: Context<NodeState, Params, Messages>, from: string, 
 const agreeOnLink: Invariant = {
   id: 'agree-on-the-link',
   summary: 'At the end of the run, any two running nodes agree on whether they can reach each other.',
+  failure: 'two nodes disagree about their link',
+  see: 'ch8/partitions-and-delays#asymmetric-partition',
   when: 'end',
   check(view) {
     const up = view.byRole('node').filter((each) => each.up);
@@ -126,6 +128,7 @@ export const model: Model = {
   source:
     'Alquraan, Takruri, Alfatafta and Al-Kiswany, An Analysis of Network-Partitioning Failures in Cloud ' +
     'Systems, OSDI 2018, §2',
+  see: 'ch8/partitions-and-delays',
   summary:
     'Nodes ping each other and track which peers are reachable, under complete, asymmetric and partial ' +
     'network partitions.',

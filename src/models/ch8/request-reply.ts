@@ -174,6 +174,8 @@ const chargedAtMostOnce: Invariant = {
   id: 'charged-at-most-once',
   summary: 'No order is charged more than once, regardless of retries.',
   held: 'no order is charged twice',
+  failure: 'an order is charged more than once',
+  see: 'ch8/unreliable-networks#idempotency-keys',
   when: 'always',
   check(view) {
     const duplicate = byOrder.firstDuplicate(ledgerOf(view));
@@ -212,6 +214,8 @@ const acknowledgements: Monitor<{
 const okMeansCharged: Invariant = {
   id: 'ok-means-charged',
   summary: 'An operation that returned ok has been charged.',
+  failure: 'an acknowledged order is not charged',
+  see: 'ch8/unreliable-networks',
   when: 'always',
   check: (view) => view.observe(acknowledgements).finding,
 };
@@ -219,6 +223,8 @@ const okMeansCharged: Invariant = {
 const ledgerNonNegative: Invariant = {
   id: 'ledger-non-negative',
   summary: 'No account is charged beyond its balance.',
+  failure: 'an account is overdrawn',
+  see: 'ch8/unreliable-networks',
   when: 'always',
   check(view) {
     for (const { id } of view.byRole('client')) {
@@ -238,6 +244,7 @@ export const model: Model = {
   source:
     'Birrell and Nelson, Implementing Remote Procedure Calls, ACM TOCS 2(1), 1984, §3.2; Saltzer, Reed and ' +
     'Clark, End-to-End Arguments in System Design, ACM TOCS 2(4), 1984, §3',
+  see: 'ch8/unreliable-networks',
   summary:
     'A client asks a shop to charge its account, and retries after a timeout. An idempotency key ' +
     'prevents duplicate charges.',

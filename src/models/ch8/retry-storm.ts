@@ -163,6 +163,8 @@ const noRetryStorm: Invariant = {
   summary:
     'No retry makes the queue longer than two requests per operation. After a pause, the queue must also have grown ' +
     'by one request per operation, and by at least two, to count as a storm.',
+  failure: 'retry storm',
+  see: 'ch8/timeouts#retry-storms',
   when: 'always',
   check: (view) => view.observe(load).finding,
 };
@@ -174,6 +176,7 @@ export const model: Model = {
   source:
     'Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021; Brooker, ' +
     'Exponential Backoff And Jitter, AWS Architecture Blog, 2015',
+  see: 'ch8/timeouts#retry-storms',
   summary:
     'Clients abandon a request at its timeout and retry it. After a pause, the retries alone can keep the server ' +
     'overloaded.',

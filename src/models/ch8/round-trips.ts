@@ -91,6 +91,8 @@ const networkSwitch: Process<object, Params, Messages> = {
 const accuracy: Invariant = {
   id: 'given-up-only-if-lost',
   summary: 'No request times out whose response arrives later (accuracy).',
+  failure: 'a response arrives after the timeout',
+  see: 'ch8/partitions-and-delays#unbounded-delays',
   when: 'always',
   check(view) {
     for (const { id, state } of view.byRole('client')) {
@@ -138,6 +140,8 @@ function answeredLate(view: WorldView): ReadonlySet<number> {
 const detectionTime: Invariant = {
   id: 'noticed-within-patience',
   summary: 'A request that gets no response times out within `patience` (a limit on the detection time).',
+  failure: 'a client waits too long for a missing response',
+  see: 'ch8/partitions-and-delays#unbounded-delays',
   when: 'end',
   check(view) {
     const answered = view.observe(responses);
@@ -204,6 +208,7 @@ export const model: Model = {
   source:
     'Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, J. ACM 43(2), 1996, ' +
     '§2; RFC 7567 §2 (tail drop)',
+  see: 'ch8/partitions-and-delays#unbounded-delays',
   summary:
     'Clients send identical requests over a network with queues and unbounded delay. The server responds ' +
     'immediately.',

@@ -98,6 +98,8 @@ const journalOf = (state: unknown): readonly Entry[] => (state as ServerState).j
 const timestampsIncrease: Invariant = {
   id: 'stamps-rise',
   summary: 'The timestamps in a server’s journal never decrease.',
+  failure: 'a timestamp goes backwards',
+  see: 'ch8/clocks#clock-steps',
   when: 'always',
   check(view): Finding | undefined {
     for (const { id, state } of view.byRole('server')) {
@@ -148,6 +150,8 @@ const journalWrites: Monitor<{ last?: { readonly node: string; readonly timeUs: 
 const serversAgree: Invariant = {
   id: 'servers-agree',
   summary: 'Timestamps that two servers assign at the same moment differ by at most the tolerance.',
+  failure: 'the servers’ clocks disagree',
+  see: 'ch8/clocks#leap-smearing',
   when: 'always',
   check(view): Finding | undefined {
     const skewed = simultaneousEntries(view).find(
@@ -179,6 +183,7 @@ export const model: Model = {
   source:
     'ITU-R TF.460-6, annex 1 §2.2; POSIX.1-2017, base definitions §4.16; Mills, The NTP Timescale and Leap ' +
     'Seconds; Google Public NTP, Leap Smear',
+  see: 'ch8/clocks#leap-seconds',
   summary:
     'Servers timestamp orders with the time of day. They handle a leap second by repeating a second, or ' +
     'by smearing it over a day.',

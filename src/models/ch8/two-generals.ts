@@ -91,6 +91,8 @@ const neverAlone: Invariant = {
   id: 'never-alone',
   summary: 'No general attacks alone.',
   held: 'no general attacks alone',
+  failure: 'a general attacks alone',
+  see: 'ch8/two-generals#the-impossibility-proof',
   when: 'end',
   check(view) {
     const alone = generals(view).find((node) => decisionOf(node) === 'attack');
@@ -111,6 +113,7 @@ export const model: Model = {
   chapter: 'ch8',
   source:
     'Akkoyunlu, Ekanadham and Huber, Some Constraints and Tradeoffs in the Design of Network Communications, SOSP 1975; Gray, Notes on Data Base Operating Systems, 1978 (the generals paradox)',
+  see: 'ch8/two-generals',
   summary:
     'Two generals try to agree on an attack over a link that can lose messages. With any number of messages, losing the last one makes a general attack alone.',
   simplifications: [

@@ -273,6 +273,8 @@ const history: Monitor<History> = {
 const inOrder: Invariant = {
   id: 'played-in-order',
   summary: 'Frames are played in the order in which they were spoken, and no frame is played twice.',
+  failure: 'a frame is played out of order',
+  see: 'ch8/tcp-and-udp',
   when: 'always',
   check(view) {
     for (const transport of activeTransports(view)) {
@@ -299,6 +301,8 @@ const nothingLost: Invariant = {
   id: 'nothing-lost',
   summary: 'At the end of the call, every frame has been played.',
   held: 'every frame is played',
+  failure: 'a frame is not played',
+  see: 'ch8/tcp-and-udp#loss-versus-delay',
   when: 'end',
   check(view): Finding | undefined {
     const { spoken } = view.observe(history);
@@ -327,6 +331,8 @@ const steadyDelay: Invariant = {
   id: 'steady-delay',
   summary: 'Every frame has the same delay from speaking to playback.',
   held: 'all played frames have the same delay',
+  failure: 'the playback delay varies',
+  see: 'ch8/tcp-and-udp#loss-versus-delay',
   when: 'end',
   check(view) {
     for (const transport of activeTransports(view)) {
@@ -366,6 +372,7 @@ export const model: Model = {
     'RFC 9293 (TCP) §3.4, §3.10.7.4; RFC 6298 §5; RFC 5681 §3.2; RFC 6582 §3.2; Ramjee, Kurose, Towsley and ' +
     'Schulzrinne, Adaptive Playout Mechanisms for Packetized Audio Applications in Wide-Area Networks, ' +
     'INFOCOM 1994',
+  see: 'ch8/tcp-and-udp',
   summary:
     'Audio frames cross a network with packet loss. TCP loses no frame but adds delay. UDP keeps the ' +
     'delay constant but loses frames.',

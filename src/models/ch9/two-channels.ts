@@ -139,6 +139,8 @@ const jobReadsItsFile: Invariant = {
   id: 'job-reads-its-file',
   summary: 'A job reads the version that was stored before the job was enqueued, or a newer version.',
   held: 'no job reads a stale file',
+  failure: 'a job’s read is stale',
+  see: 'ch9/linearizability#cross-channel-timing-dependencies',
   when: 'always',
   check: (view) => view.observe(jobs).finding,
 };
@@ -150,6 +152,7 @@ export const model: Model = {
   source:
     'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 21(7), 1978, “Anomalous ' +
     'Behavior”; Herlihy and Wing, Linearizability, ACM TOPLAS 12(3), 1990',
+  see: 'ch9/linearizability#cross-channel-timing-dependencies',
   summary:
     'An application stores a file and enqueues a job to publish it. If the job overtakes replication, the worker ' +
     'reads a stale file.',

@@ -113,6 +113,8 @@ export const noStaleRead: Invariant = {
   id: 'no-stale-read',
   summary: 'Safety: a read returns what the last write that ended before it wrote, or something newer.',
   held: 'no read is stale',
+  failure: 'stale read',
+  see: 'ch9/linearizability#the-recency-guarantee',
   when: 'always',
   check: (view) => view.observe(staleReads).finding,
 };

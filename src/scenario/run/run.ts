@@ -148,7 +148,9 @@ export function headerOf(scenario: Scenario): TraceHeader {
   const named = nouns.length === 0 ? hints : { ...hints, nouns: Object.fromEntries(nouns) };
   const finalChecks = model.invariants.filter(({ when }) => when === 'end').map(({ id }) => id);
   const checked = finalChecks.length === 0 ? named : { ...named, finalChecks };
-  const show = { ...checked, ...story, ...laneHintsOf(scenario, hints?.clients) };
+  const failures = model.invariants.flatMap(({ id, failure }) => (failure ? [[id, failure] as const] : []));
+  const worded = failures.length === 0 ? checked : { ...checked, failures: Object.fromEntries(failures) };
+  const show = { ...worded, ...story, ...laneHintsOf(scenario, hints?.clients) };
   return {
     faultline: 1,
     title,

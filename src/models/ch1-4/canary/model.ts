@@ -31,6 +31,8 @@ const noFieldLost: Invariant = {
   id: 'no-field-lost',
   summary: 'A field that was saved stays in its record.',
   held: 'no saved field is lost',
+  failure: 'a saved field is lost',
+  see: 'ch1-4/old-and-new-code#forward-compatibility',
   when: 'always',
   check(view) {
     const [db] = view.byRole('store');
@@ -52,6 +54,8 @@ const fewSeeErrors: Invariant = {
   condition: 'A canary judges a random sample of the requests, so it can miss a bug or detect it late.',
   summary: 'At most 5% of the requests fail during a release.',
   held: 'at most 5% of the requests fail',
+  failure: 'more than 5% of the requests fail',
+  see: 'ch1-4/old-and-new-code#canary-releases',
   when: 'end',
   check({ operations }) {
     const requests = operations.filter(({ name }) => name === 'save' || name === 'visit');
@@ -82,6 +86,7 @@ export const model: Model = {
   chapter: 'ch1-4',
   source:
     'Sato, CanaryRelease, martinfowler.com/bliki/CanaryRelease.html; Kleppmann, Designing Data-Intensive Applications, 2017, chapter 4, Dataflow Through Databases',
+  see: 'ch1-4/old-and-new-code',
   summary:
     'Two versions of a program run concurrently. The old version can drop fields that the new version has written, and a canary tests the new version on a share of the users.',
   simplifications: [

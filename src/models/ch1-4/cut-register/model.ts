@@ -19,6 +19,8 @@ const replicasAgree: Invariant = {
   id: 'replicas-agree-at-end',
   summary: 'In the modes with gossip, all replicas converge to the same value.',
   isLiveness: true,
+  failure: 'the replicas have not converged',
+  see: 'ch5/replication-lag#eventual-consistency',
   when: 'end',
   check(view) {
     if ((view.params as Params).mode === 'refuse') return undefined;
@@ -50,6 +52,7 @@ export const model: Model = {
   chapter: 'ch1-4',
   source:
     'Gilbert and Lynch, Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services, SIGACT News 33(2), 2002, §3; Kleppmann, A Critique of the CAP Theorem, arXiv 1509.05393, 2015',
+  see: 'ch1-4/consistent-or-available',
   summary:
     'A network partition separates the replicas of a register. On the minority side, a request either fails or can return stale data.',
   simplifications: [
@@ -189,7 +192,7 @@ export const model: Model = {
       scenario: 'ch1-4/cap-refuse',
     },
   ],
-  invariants: [noStaleRead, replicasAgree],
+  invariants: [{ ...noStaleRead, see: 'ch1-4/consistent-or-available' }, replicasAgree],
   stats: (view) => ({
     refused: view.operations.filter(({ status }) => status === 'fail' || status === 'unknown').length,
     slowestReadUs: slowestReadUs(view),

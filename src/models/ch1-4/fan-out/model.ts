@@ -14,6 +14,8 @@ import type { FrontendState, Params } from './state';
 const everyPartOnce: Invariant = {
   id: 'every-part-once',
   summary: 'A page contains the part of each backend exactly once.',
+  failure: 'a part of the page is missing or repeated',
+  see: 'ch1-4/response-time#fan-out',
   when: 'always',
   check(view) {
     const [web] = view.byRole('frontend');
@@ -43,6 +45,8 @@ const slowestParts: Monitor<Map<number, number>> = {
 const asSlowAsTheSlowest: Invariant = {
   id: 'as-slow-as-the-slowest',
   summary: 'A request takes at least as long as the slowest part of its page.',
+  failure: 'the page returns before its slowest part',
+  see: 'ch1-4/response-time#fan-out',
   when: 'always',
   check: checkOnReturn(({ id, status, invokedUs, returnedUs, invoke }, view) =>
     status === 'ok' && returnedUs! - invokedUs < view.observe(slowestParts).get(id)!
@@ -73,6 +77,7 @@ export const model: Model = {
   title: 'Fan-out and tail latency',
   chapter: 'ch1-4',
   source: 'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013',
+  see: 'ch1-4/response-time',
   summary:
     'A frontend assembles a page from the responses of many backends. With enough backends, rare slow responses make most pages slow.',
   simplifications: [

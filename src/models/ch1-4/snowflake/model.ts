@@ -17,6 +17,8 @@ const sameResponse: Invariant = {
     'Rebuilds keep the servers identical only if each change is in the recipe, and each server gets every rebuild.',
   summary: 'An upload that one server has accepted is not rejected later.',
   held: 'no server rejects an upload that was accepted before',
+  failure: 'an upload size that worked before is rejected',
+  see: 'ch1-4/snowflake-servers#configuration-drift',
   when: 'always',
   check({ operations }) {
     for (const refused of operations) {
@@ -42,6 +44,8 @@ const sameResponse: Invariant = {
 const noDrift: Invariant = {
   id: 'no-drift',
   summary: 'At the end, every server matches the recipe from which it was built.',
+  failure: 'configuration drift',
+  see: 'ch1-4/snowflake-servers#configuration-drift',
   when: 'end',
   check(view) {
     const drifted = view.byRole('server').find(({ state }) => (state as ServerState).drift.length > 0);
@@ -64,6 +68,7 @@ export const model: Model = {
   chapter: 'ch1-4',
   source:
     'Fowler, SnowflakeServer, martinfowler.com/bliki/SnowflakeServer.html, and PhoenixServer, martinfowler.com/bliki/PhoenixServer.html, 2012',
+  see: 'ch1-4/snowflake-servers',
   summary:
     'An active server and its standby start with the same configuration. A manual change causes configuration drift, which a failover exposes and a rebuild removes.',
   simplifications: [

@@ -10,6 +10,8 @@ const statesOf = (view: WorldView): readonly { readonly id: string; readonly sta
 const sameTimestamp: Invariant = {
   id: 'same-timestamp-everywhere',
   summary: 'No two replicas commit a transaction with different timestamps.',
+  failure: 'a transaction commits with two timestamps',
+  see: 'ch5/accord',
   when: 'end',
   check(view) {
     const firstCommits = new Map<string, { readonly id: string; readonly t: Timestamp }>();
@@ -61,6 +63,8 @@ const executionOrder: Monitor<Map<string, OrderCheck>> = {
 const appliedInOrder: Invariant = {
   id: 'applied-in-order',
   summary: 'Every replica applies conflicting transactions in the order of their timestamps.',
+  failure: 'transactions are applied out of order',
+  see: 'ch5/accord',
   when: 'always',
   check: (view) => [...view.observe(executionOrder).values()].find(({ finding }) => finding !== undefined)?.finding,
 };
@@ -68,6 +72,8 @@ const appliedInOrder: Invariant = {
 const dependenciesComplete: Invariant = {
   id: 'dependencies-complete',
   summary: 'If two conflicting transactions are committed, the later one has the earlier one as a dependency.',
+  failure: 'a transaction lacks a dependency',
+  see: 'ch5/accord',
   when: 'end',
   check(view) {
     for (const { id, state } of statesOf(view)) {

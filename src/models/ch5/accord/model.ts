@@ -22,6 +22,7 @@ export const model: Model = {
   title: 'Accord',
   chapter: 'ch5',
   source: 'Elliott Smith et al., Fast General Purpose Transactions in Apache Cassandra, 2021; Apache Cassandra, CEP-15',
+  see: 'ch5/accord',
   summary:
     'Orders transactions without a leader. The coordinator proposes a timestamp and commits in one round trip ' +
     'if a fast quorum accepts it; otherwise a second round commits a later timestamp.',

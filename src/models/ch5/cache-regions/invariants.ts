@@ -13,6 +13,8 @@ const cacheCatchesUp: Invariant = {
   id: 'cache-catches-up',
   summary: 'At the end, no cache entry is older than the row in the database of its region.',
   isLiveness: true,
+  failure: 'a cache entry is stale',
+  see: 'ch5/caches-in-two-regions',
   when: 'end',
   check(view) {
     for (const [region, { id, state }] of view.byRole('cache').entries()) {
@@ -37,6 +39,8 @@ const readYourWrites: Invariant = {
   id: 'reads-own-write',
   summary: 'Read-after-write: a web server reads its own latest write or a newer one.',
   held: 'no user misses their own write',
+  failure: 'a read misses the client’s own write',
+  see: 'ch5/replication-lag#reading-your-own-writes',
   when: 'always',
   check(view) {
     const stale = findStaleRead(view);
@@ -55,6 +59,8 @@ const oneDatabaseRead: Invariant = {
   id: 'one-database-read',
   condition: 'Without a valid lease on the key, each cache miss queries the database.',
   summary: 'Of the concurrent cache misses for one key, only one queries the database.',
+  failure: 'concurrent cache misses query the database',
+  see: 'ch5/caches-in-two-regions#thundering-herd',
   when: 'always',
   check(view) {
     const selects = new Map<string, { readonly web: string; readonly operation: number }>();

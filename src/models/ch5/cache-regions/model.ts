@@ -24,6 +24,7 @@ export const model: Model = {
   source:
     'Instagram Engineering, Instagration Pt. 2, 2015; Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, ' +
     '§3.2.1, §4.1 and §5',
+  see: 'ch5/caches-in-two-regions',
   summary:
     'Each region has a database and a cache. If an invalidation overtakes replication, a reader refills the ' +
     'cache with a stale value.',

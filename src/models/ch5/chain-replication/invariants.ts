@@ -17,6 +17,8 @@ const skippedWithoutServers = (view: WorldView): string | undefined =>
 const historyIsPrefix: Invariant = {
   id: 'history-is-prefix',
   summary: 'The history of each server is a prefix of the history of its predecessor.',
+  failure: 'a server has an update that its predecessor lacks',
+  see: 'ch5/chain-replication#failover-in-a-chain',
   when: 'always',
   check(view) {
     const chain = chainOf(view);
@@ -38,6 +40,8 @@ const historyIsPrefix: Invariant = {
 const sentFillsTheGap: Invariant = {
   id: 'sent-fills-the-gap',
   summary: 'Each server keeps the updates that its successor lacks, so that it can resend them.',
+  failure: 'a missing update can’t be resent',
+  see: 'ch5/chain-replication#failover-in-a-chain',
   when: 'always',
   check(view) {
     const chain = chainOf(view);
@@ -55,6 +59,8 @@ const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
   summary: 'At the end, every server of the chain has every acknowledged write.',
   held: 'no acknowledged write is lost',
+  failure: 'a server lacks an acknowledged write',
+  see: 'ch5/chain-replication#head-and-tail',
   when: 'end',
   skipped: skippedWithoutServers,
   check(view) {
@@ -77,6 +83,8 @@ const acknowledgedSurvives: Invariant = {
 const doneOnce: Invariant = {
   id: 'done-once',
   summary: 'No server applies a request twice, even if the client retries it.',
+  failure: 'a request is applied twice',
+  see: 'ch5/chain-replication#failover-in-a-chain',
   when: 'end',
   skipped: skippedWithoutServers,
   check(view) {

@@ -23,6 +23,7 @@ export const model: Model = {
   chapter: 'ch5',
   source:
     'van Renesse and Schneider, Chain Replication for Supporting High Throughput and Availability, OSDI 2004, §2 to §5',
+  see: 'ch5/chain-replication',
   summary:
     'Each write passes through a chain of servers, from the head to the tail. The tail acknowledges writes and ' +
     'serves reads.',

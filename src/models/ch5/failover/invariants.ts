@@ -31,6 +31,8 @@ const oneLeader: Invariant = {
     'Without fencing, a replaced leader that is still running, or restarts, accepts writes until it learns of its successor.',
   summary: 'At most one database accepts writes at any time.',
   held: 'there are never two leaders',
+  failure: 'split brain',
+  see: 'ch5/failover#split-brain',
   when: 'always',
   check(view) {
     const leaders = activeLeaders(view);
@@ -47,6 +49,8 @@ const acknowledgedSurvives: Invariant = {
   condition: 'A failover loses each write that the promoted follower has not received.',
   summary: 'Every acknowledged write is in the log of the current leader.',
   held: 'no acknowledged write is lost',
+  failure: 'an acknowledged write is lost',
+  see: 'ch5/failover#leader-failure',
   when: 'always',
   check(view) {
     const [write] = lostWrites(view);
@@ -64,6 +68,8 @@ const acknowledgedSurvives: Invariant = {
 const logsAgree: Invariant = {
   id: 'logs-agree',
   summary: 'At the end, the logs of all running databases match at every position that they share.',
+  failure: 'the logs diverge',
+  see: 'ch5/failover#log-divergence-and-rewind',
   when: 'end',
   condition: 'An old leader repairs its log only after it has learned about the new leader and can reach it.',
   check(view) {
@@ -100,6 +106,8 @@ const generatedKeys: Monitor<{
 const keyUsedOnce: Invariant = {
   id: 'key-used-once',
   summary: 'A generated key is never assigned to two rows.',
+  failure: 'two rows get the same key',
+  see: 'ch5/failover#reused-primary-keys',
   when: 'always',
   check(view) {
     const { duplicate } = view.observe(generatedKeys);

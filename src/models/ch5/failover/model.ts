@@ -27,6 +27,7 @@ export const model: Model = {
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5, Leader failure: Failover; PostgreSQL ' +
     'documentation, Failover (Log-Shipping Standby Servers)',
+  see: 'ch5/failover',
   summary:
     'A monitor promotes a follower when the leader stops responding. Unreplicated writes are lost, and an old ' +
     'leader that is still running causes split brain.',

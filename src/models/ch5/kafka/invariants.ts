@@ -44,6 +44,8 @@ function differsFromLeaderAt(view: WorldView, broker: NodeView, leaderLog: reado
 const committedSurvives: Invariant = {
   id: 'committed-survives',
   summary: 'Every record below the high watermark of a running broker is in the log of the current leader.',
+  failure: 'the leader lacks a committed record',
+  see: 'ch5/kafka#acks-and-the-high-watermark',
   when: 'always',
   check(view) {
     const leader = leaderOf(view);
@@ -93,6 +95,8 @@ const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
   summary: 'Every acknowledged record is in the log of the current leader.',
   held: 'no acknowledged write is lost',
+  failure: 'a write reported as successful is lost',
+  see: 'ch5/kafka#acks-and-the-high-watermark',
   when: 'always',
   check(view) {
     const [record] = lostRecords(view);
@@ -111,6 +115,8 @@ const sameOffsetSameRecord: Invariant = {
   condition: 'A follower repairs its log only after a controller has told it about the new leader.',
   summary: 'At the end, all running brokers have the same record at each offset below their high watermarks.',
   // A restarted broker may diverge until it has truncated its log, so this is checked only at the end.
+  failure: 'the logs diverge',
+  see: 'ch5/kafka#log-truncation-and-leader-epochs',
   when: 'end',
   check(view) {
     const brokers = view.byRole('broker').filter(({ up }) => up);
@@ -142,6 +148,8 @@ const findLostReads = missingOperationFinder<Entry>({
 const consumerSeesCommitted: Invariant = {
   id: 'consumer-sees-committed',
   summary: 'Every record that a consumer has read is in the log of the current leader.',
+  failure: 'the leader lacks a record that was consumed',
+  see: 'ch5/kafka#acks-and-the-high-watermark',
   when: 'always',
   check(view) {
     const leader = leaderOf(view);

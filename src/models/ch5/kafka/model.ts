@@ -39,6 +39,7 @@ export const model: Model = {
   title: 'Kafka’s in-sync replicas',
   chapter: 'ch5',
   source: 'Apache Kafka documentation, Design: Replication and Eligible Leader Replicas; KIP-101, KIP-279, KIP-966',
+  see: 'ch5/kafka',
   summary:
     'Replicates one Kafka partition. A record is committed when all in-sync replicas (ISR) have stored it, and ' +
     'the ISR changes as brokers lag or crash.',

@@ -24,6 +24,8 @@ const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
   summary: 'Every acknowledged write is in the log of the current primary.',
   held: 'no acknowledged write is lost',
+  failure: 'an acknowledged write is lost',
+  see: 'ch5/leaders-and-followers#commit-durability',
   when: 'always',
   check(view) {
     const [write] = lostWrites(view);
@@ -42,6 +44,8 @@ const standbyIsPrefix: Invariant = {
   id: 'standby-is-prefix',
   summary: 'Until a standby is promoted, each standby’s log is a prefix of the primary’s log.',
   held: 'no standby’s log diverges from the primary’s log',
+  failure: 'a standby has an entry that the primary lacks',
+  see: 'ch5/leaders-and-followers#commit-durability',
   when: 'always',
   check(view) {
     const primary = primaryOf(view);
@@ -64,6 +68,8 @@ const visibleAfterOk: Invariant = {
   id: 'visible-after-ok',
   condition: 'A read must go to a server that has confirmed and applied the commit, also after a failover.',
   summary: 'A read that starts after a write was acknowledged returns that write or a later one.',
+  failure: 'stale read',
+  see: 'ch5/replication-lag',
   when: 'end',
   check({ operations }) {
     const writes = operations.filter(({ name }) => name === 'write');

@@ -29,6 +29,7 @@ export const model: Model = {
   source:
     'PostgreSQL documentation, Write Ahead Log (synchronous_commit) and Log-Shipping Standby Servers (streaming ' +
     'and synchronous replication)',
+  see: 'ch5/leaders-and-followers',
   summary:
     'A primary ships its write-ahead log to standbys. The commit level determines which crashes can lose an ' +
     'acknowledged write.',

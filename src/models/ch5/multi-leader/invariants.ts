@@ -22,6 +22,8 @@ const noWriteVanishes: Invariant = {
     'Last write wins discards one of two concurrent writes. A lost or late update can make two writes concurrent.',
   summary: 'No write is discarded in favour of a write whose leader had not applied it.',
   held: 'no concurrent write is discarded',
+  failure: 'a concurrent write is discarded',
+  see: 'ch5/several-leaders#write-conflicts',
   when: 'always',
   check(view) {
     const leader = leaders(view).find(({ state }) => state.lost !== null);
@@ -39,6 +41,8 @@ const causeBeforeEffect: Invariant = {
   id: 'cause-before-effect',
   summary: 'No leader applies a write before that write’s causal dependencies.',
   held: 'no write appears before a write that it depends on',
+  failure: 'a write is applied before its cause',
+  see: 'ch5/several-leaders#consistent-prefix-reads',
   when: 'always',
   check(view) {
     const leader = leaders(view).find(({ state }) => state.tooEarly !== null);
@@ -56,6 +60,8 @@ const leadersConverge: Invariant = {
   id: 'leaders-converge',
   summary: 'At the end, all running leaders have the same values.',
   isLiveness: true,
+  failure: 'the leaders have not converged',
+  see: 'ch5/several-leaders',
   when: 'end',
   condition: 'A write reaches another leader only over a path of the topology whose leaders are up and connected.',
   check(view) {
@@ -89,6 +95,8 @@ const everyWriteCounts: Invariant = {
   condition:
     'Replication is asynchronous, so a write spreads only while its leader, and each leader that forwards it, is up and reachable.',
   summary: 'At the end, a read includes every acknowledged write that no client has replaced or removed.',
+  failure: 'a leader lacks an acknowledged write',
+  see: 'ch5/several-leaders',
   when: 'end',
   check(view) {
     const leader = leaders(view).find(({ up }) => up);

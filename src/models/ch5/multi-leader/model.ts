@@ -27,6 +27,7 @@ export const model: Model = {
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5, Multi-Leader Replication; DeCandia et ' +
     'al., Dynamo, SOSP 2007, §4.4; Shapiro et al., INRIA RR-7506, 2011, §3; Birman, Schiper and Stephenson, ACM ' +
     'TOCS 9(3), 1991',
+  see: 'ch5/several-leaders',
   summary:
     'Each data centre has a leader that acknowledges writes immediately and replicates them asynchronously. ' +
     'Writes can conflict, or arrive before their causes.',

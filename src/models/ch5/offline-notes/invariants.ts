@@ -16,6 +16,8 @@ const noEditLost: Invariant = {
     'At the end, each edit is in its note, is kept as a conflicting version, or was replaced by a user who had ' +
     'seen it.',
   held: 'no edit is lost',
+  failure: 'an edit is lost',
+  see: 'ch5/offline-clients#conflict-detection-and-three-way-merge',
   when: 'end',
   check(view) {
     const { log, notes } = serverOf(view);
@@ -37,6 +39,8 @@ const devicesAgree: Invariant = {
   id: 'devices-agree',
   summary: 'At the end, all devices show the same notes as the server.',
   isLiveness: true,
+  failure: 'a device differs from the server',
+  see: 'ch5/offline-clients',
   when: 'end',
   check(view) {
     const { notes } = serverOf(view);
@@ -64,6 +68,8 @@ const devicesAgree: Invariant = {
 const appliedOnce: Invariant = {
   id: 'edit-applied-once',
   summary: 'A change is applied only once, even if it is retried.',
+  failure: 'an edit is applied twice',
+  see: 'ch5/offline-clients#retries-and-deduplication',
   when: 'end',
   check(view) {
     const duplicate = byChangeId.firstDuplicate(serverOf(view).log);

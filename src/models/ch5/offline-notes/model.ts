@@ -25,6 +25,7 @@ export const model: Model = {
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5, Clients with offline operation; Apache ' +
     'CouchDB documentation, Replication and conflict model',
+  see: 'ch5/offline-clients',
   summary:
     'Devices edit the same notes offline. When they sync again, the server must detect and resolve their ' +
     'conflicting edits.',

@@ -74,6 +74,8 @@ const freshRead: Invariant = {
     'A read is guaranteed to return the latest write only if its quorum includes a replica that still has that write.',
   summary: 'A read returns the latest write that was acknowledged before it started, or a newer one.',
   held: 'no read is stale',
+  failure: 'stale read',
+  see: 'ch5/quorums#read-and-write-quorums',
   when: 'always',
   check(view) {
     const { firstStale } = view.observe(clientHistory);
@@ -90,6 +92,8 @@ const freshRead: Invariant = {
 const answeredInTime: Invariant = {
   id: 'answered-in-time',
   summary: 'No operation takes longer than `deadline`.',
+  failure: 'an operation misses its deadline',
+  see: 'ch5/quorums#slow-replicas-and-tail-latency',
   when: 'always',
   check(view) {
     const { deadline } = view.params as Params;
@@ -109,6 +113,8 @@ const acknowledgedSurvives: Invariant = {
   summary: 'At the end, a running replica has each acknowledged write or a newer version.',
   held: 'no acknowledged write is lost',
   condition: 'A replica that has stored the write must still be running.',
+  failure: 'an acknowledged write is on no running replica',
+  see: 'ch5/quorums#read-and-write-quorums',
   when: 'end',
   check(view) {
     for (const [key, writes] of view.observe(clientHistory).writesByKey) {
@@ -128,6 +134,8 @@ const noWriteVanishes: Invariant = {
   id: 'no-write-vanishes',
   summary: 'At the end, each acknowledged write is still stored, or was replaced by a client that had seen it.',
   held: 'no concurrent write is discarded',
+  failure: 'a write is missing that no client chose to replace',
+  see: 'ch5/quorums#concurrent-writes',
   when: 'end',
   check(view) {
     const lost = [...lostUpdates(view, (key) => survivingSiblings(view, key))];
@@ -155,6 +163,8 @@ const replicasConverge: Invariant = {
   summary: 'At the end, all running home replicas of a key have the same version.',
   held: 'the running replicas converge',
   isLiveness: true,
+  failure: 'the replicas have not converged',
+  see: 'ch5/quorums#read-repair-and-anti-entropy',
   when: 'end',
   check(view) {
     const replicas = runningReplicas(view);

@@ -42,6 +42,7 @@ export const model: Model = {
   source:
     'DeCandia et al., Dynamo: Amazon’s Highly Available Key-value Store, SOSP 2007, §4.4 to §4.7; Bailis et al., ' +
     'Probabilistically Bounded Staleness for Practical Partial Quorums, PVLDB 5(8), 2012',
+  see: 'ch5/quorums',
   summary:
     'Clients send each request to the n replicas of a key, and wait for w write or r read responses. If w + r > ' +
     'n, a read returns the latest acknowledged write.',

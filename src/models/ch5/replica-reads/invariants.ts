@@ -31,6 +31,8 @@ const readYourWrites: Invariant = {
   id: 'reads-own-write',
   summary: 'Read-after-write: a read on any device returns the user’s latest write or a newer one.',
   held: 'no user misses their own write',
+  failure: 'a read misses the user’s own write',
+  see: 'ch5/replication-lag#reading-your-own-writes',
   when: 'always',
   isGuaranteed: ({ readFrom }) => readFrom === 'leader',
   check: sessionCheck('put', (now, before) => ({
@@ -43,6 +45,8 @@ const monotonicReads: Invariant = {
   id: 'reads-move-forward',
   summary: 'Monotonic reads: a user never reads an older value than in an earlier read.',
   held: 'no user reads an older value after a newer one',
+  failure: 'a later read returns an older value',
+  see: 'ch5/replication-lag#monotonic-reads',
   when: 'always',
   isGuaranteed: ({ readFrom }) => readFrom === 'leader',
   check: sessionCheck('get', (now, before) => ({
@@ -56,6 +60,8 @@ const replicasConverge: Invariant = {
   summary: 'At the end, every running follower has all writes.',
   held: 'the running replicas converge',
   isLiveness: true,
+  failure: 'a follower has not caught up',
+  see: 'ch5/replication-lag#eventual-consistency',
   when: 'end',
   check(view) {
     const log = logOf(view);

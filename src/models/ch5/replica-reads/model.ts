@@ -23,6 +23,7 @@ export const model: Model = {
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5, Problems with Replication Lag; Terry et ' +
     'al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994, §3 and §4',
+  see: 'ch5/replication-lag',
   summary:
     'Writes go to the leader, and reads go to lagging followers. Without session guarantees, users miss their ' +
     'own writes or read older states than before.',

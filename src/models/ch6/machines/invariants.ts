@@ -28,6 +28,8 @@ const noQueueing: Invariant = {
   condition: 'A request waits whenever other requests occupy the CPUs or the disk that it needs.',
   summary: 'No request queues for a CPU or a disk.',
   held: 'no request waits for a CPU or a disk',
+  failure: 'a request waits in a queue',
+  see: 'ch6/machines#bottlenecks-and-throughput',
   when: 'always',
   check(view) {
     for (const { id, role, state } of stationsOf(view)) {
@@ -48,6 +50,8 @@ const noQueueing: Invariant = {
 const oneWriter: Invariant = {
   id: 'one-writer-per-block',
   summary: 'No two machines modify the same disk block concurrently.',
+  failure: 'concurrent changes to one block',
+  see: 'ch6/machines#locking-on-a-shared-disk',
   when: 'always',
   check(view) {
     const writers = view.byRole('machine').filter(({ up, state }) => up && (state as MachineState).changes.length > 0);
@@ -62,6 +66,8 @@ const oneWriter: Invariant = {
 const noChangeLost: Invariant = {
   id: 'no-change-lost',
   summary: 'No update is lost: each key ends with the value of its last write.',
+  failure: 'an acknowledged write is lost',
+  see: 'ch6/machines#locking-on-a-shared-disk',
   when: 'end',
   check(view) {
     const stored = storedData(view);
@@ -87,6 +93,8 @@ const everyRequestAnswered: Invariant = {
   condition: 'Without replication, a key is available only while its machine and its disk respond in time.',
   summary: 'Every request gets a response.',
   isLiveness: true,
+  failure: 'a request gets no response',
+  see: 'ch6/machines#single-points-of-failure',
   when: 'end',
   check(view) {
     const lost = view.operations.find(({ status }) => status === 'unknown');

@@ -21,6 +21,7 @@ export const model: Model = {
   title: 'Shared memory, shared disk and shared nothing',
   chapter: 'ch6',
   source: 'Stonebraker, The Case for Shared Nothing, IEEE Database Engineering Bulletin, 1986',
+  see: 'ch6/machines',
   summary:
     'Three architectures under the same workload. They differ in their bottleneck, and in which data is unavailable after a crash.',
   simplifications: [

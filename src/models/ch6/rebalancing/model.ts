@@ -31,6 +31,8 @@ const movesLittle: Invariant = {
   id: 'moves-little',
   summary: 'At most twice as many keys move as an even distribution requires.',
   held: 'at most twice as many keys move as necessary',
+  failure: 'far more keys move than necessary',
+  see: 'ch6/rebalancing',
   when: 'end',
   check(view) {
     const { id, state } = plannerOf(view);
@@ -51,6 +53,8 @@ const movesLittle: Invariant = {
 const evenLoad: Invariant = {
   id: 'even-load',
   summary: 'No node stores more than 1.5 times an even share of the keys.',
+  failure: 'the keys are spread unevenly',
+  see: 'ch6/rebalancing',
   when: 'end',
   check(view) {
     const { nodes } = plannerOf(view).state as PlannerState;
@@ -89,6 +93,7 @@ export const model: Model = {
   chapter: 'ch6',
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6, Rebalancing Partitions; Karger et al., Consistent Hashing and Random Trees, STOC 1997; DeCandia et al., Dynamo, SOSP 2007',
+  see: 'ch6/rebalancing',
   summary:
     'A node is added to a cluster. With hash mod N, most keys move. With fixed partitions or consistent hashing, only the new node’s keys move.',
   simplifications: [

@@ -67,6 +67,8 @@ export const freshQuery: Invariant = {
   summary: 'A query reflects every write that was acknowledged before it started.',
   held: 'no query misses an acknowledged write',
   condition: 'A global index must receive each update before the query.',
+  failure: 'a query returns a stale result',
+  see: 'ch6/secondary-indexes#asynchronous-index-updates',
   when: 'always',
   check: (view) => view.observe(history).finding,
 };

@@ -21,6 +21,7 @@ export const model: Model = {
   chapter: 'ch6',
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6, Partitioning and Secondary Indexes; Riak KV, Secondary Indexes Reference; Amazon DynamoDB Developer Guide, Global Secondary Indexes',
+  see: 'ch6/secondary-indexes',
   summary:
     'A query on local indexes waits for every shard. A query on a global index needs one shard, but can miss an acknowledged write.',
   simplifications: [

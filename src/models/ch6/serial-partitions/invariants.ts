@@ -7,6 +7,8 @@ import type { Params, PartitionState, TransactionArgs } from './state';
 const neverIdle: Invariant = {
   id: 'never-idle',
   summary: 'No partition is blocked while a transaction is in its queue.',
+  failure: 'a blocked partition delays its queue',
+  see: 'ch6/serial-partitions#multi-partition-transactions',
   when: 'always',
   check(view) {
     for (const { id, state } of view.byRole('partition')) {
@@ -30,6 +32,8 @@ const noHalfTransfer: Invariant = {
   id: 'no-half-transfer',
   condition: 'This model assumes that no message is duplicated. A real system uses TCP, which discards duplicates.',
   summary: 'Transfers don’t change the total balance.',
+  failure: 'the total balance is wrong',
+  see: 'ch6/serial-partitions#multi-partition-transactions',
   when: 'end',
   check(view) {
     if (!isQuiescent(view)) return undefined;
@@ -54,6 +58,8 @@ const noHalfTransfer: Invariant = {
 const noDeadlock: Invariant = {
   id: 'no-deadlock',
   summary: 'Every transaction finishes.',
+  failure: 'a transaction has not finished',
+  see: 'ch6/serial-partitions#deadlocks-and-global-ordering',
   when: 'end',
   check(view) {
     const stuck = view.operations.find(({ status }) => status === undefined);
@@ -72,6 +78,8 @@ const serializable: Invariant = {
   id: 'serializable',
   condition: 'Each transaction must run exactly once, and a speculative result must be held back until it is final.',
   summary: 'All results match a serial execution, in the order in which the partitions finished the transactions.',
+  failure: 'the results differ from the serial execution',
+  see: 'ch6/serial-partitions#speculation',
   when: 'end',
   check(view) {
     const accounts: { [account: string]: number } = {};

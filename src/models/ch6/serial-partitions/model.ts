@@ -22,6 +22,7 @@ export const model: Model = {
   chapter: 'ch6',
   source:
     'Stonebraker et al., The End of an Architectural Era, VLDB 2007; Jones, Abadi and Madden, Low Overhead Concurrency Control for Partitioned Main Memory Databases, SIGMOD 2010',
+  see: 'ch6/serial-partitions',
   summary:
     'Each partition runs one transaction at a time, without locks. A multi-partition transaction blocks its partitions until it is decided.',
   simplifications: [

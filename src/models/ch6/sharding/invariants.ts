@@ -9,6 +9,8 @@ const shardsOf = (view: WorldView): readonly { readonly id: string; readonly sta
 const keyInOneShard: Invariant = {
   id: 'key-in-one-shard',
   summary: 'No key is stored on two shards.',
+  failure: 'a key is on two shards',
+  see: 'ch6/sharding',
   when: 'end',
   check(view) {
     const owners = new Map<string, string>();
@@ -27,6 +29,8 @@ const keyInOneShard: Invariant = {
 const scanComplete: Invariant = {
   id: 'scan-complete',
   summary: 'A scan returns every key in its range that was written before the scan started.',
+  failure: 'a scan misses a key',
+  see: 'ch6/sharding#range-scans',
   when: 'end',
   check(view) {
     const writtenUs = new Map(parseRows((view.params as Params).data).map(({ key }) => [key, -1]));
@@ -52,6 +56,8 @@ const noHotShard: Invariant = {
   id: 'no-hot-shard',
   summary: 'Requests never queue at one shard while all other shards are idle.',
   held: 'no shard is a hot spot',
+  failure: 'hot spot',
+  see: 'ch6/sharding#hot-spots',
   when: 'always',
   check(view) {
     const shards = shardsOf(view);

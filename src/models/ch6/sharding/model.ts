@@ -34,6 +34,7 @@ export const model: Model = {
   chapter: 'ch6',
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6, Partitioning of Key-Value Data; Chang et al., Bigtable, OSDI 2006, §5',
+  see: 'ch6/sharding',
   summary:
     'With key-range partitioning, a scan queries few shards, but sequential keys cause a hot spot. Hash partitioning spreads the keys, but a scan queries every shard.',
   simplifications: [

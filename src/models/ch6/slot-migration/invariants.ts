@@ -43,6 +43,8 @@ const nothingLost: Invariant = {
   id: 'nothing-lost',
   summary: 'No acknowledged write is lost.',
   held: 'no acknowledged write is lost',
+  failure: 'an acknowledged write is lost',
+  see: 'ch6/request-routing#slot-migration',
   when: 'end',
   check(view) {
     const actual = storedTotals(view);
@@ -61,6 +63,8 @@ const nothingLost: Invariant = {
 const servedOnce: Invariant = {
   id: 'served-once',
   summary: 'No write is applied twice.',
+  failure: 'a write is applied twice',
+  see: 'ch6/request-routing#deduplication-during-a-migration',
   when: 'end',
   check(view) {
     const actual = storedTotals(view);
@@ -83,6 +87,8 @@ const isMigrating = (view: WorldView): boolean =>
 const keyOnOneNode: Invariant = {
   id: 'key-has-one-home',
   summary: 'After all migrations, each key is on only one node.',
+  failure: 'a key is on two nodes',
+  see: 'ch6/request-routing#stale-partition-maps',
   when: 'end',
   check(view) {
     if (isMigrating(view)) return undefined;

@@ -19,6 +19,7 @@ export const model: Model = {
   title: 'Slot migration and request routing',
   chapter: 'ch6',
   source: 'Redis Cluster specification, Redirection and resharding',
+  see: 'ch6/request-routing',
   summary:
     'A slot migrates to another node while clients use its keys. Redirects route requests to the new owner, and request IDs prevent duplicate writes.',
   simplifications: [

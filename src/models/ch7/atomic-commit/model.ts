@@ -30,6 +30,8 @@ const allAgree: Invariant = {
   id: 'all-agree',
   summary: 'No participant commits while another aborts.',
   held: 'no participant commits while another aborts',
+  failure: 'one participant commits, and another aborts',
+  see: 'ch7/atomic-commit#heuristic-decisions',
   when: 'always',
   check(view) {
     const [committed, aborted] = [firstWithDecision(view, 'committed'), firstWithDecision(view, 'aborted')];
@@ -48,6 +50,8 @@ const noneInDoubt: Invariant = {
   summary: 'At the end of the run, no participant is in doubt or holds a lock for an aborted transaction.',
   held: 'no participant stays in doubt',
   isLiveness: true,
+  failure: 'locks are still held',
+  see: 'ch7/atomic-commit#in-doubt-transactions',
   when: 'end',
   check(view) {
     const inDoubt = participantsIn(view, 'prepared').map(({ id }) => id);
@@ -85,6 +89,7 @@ export const model: Model = {
   chapter: 'ch7',
   source:
     'Gray, “Notes on Data Base Operating Systems”, 1978; Mohan et al., ACM TODS 11(4), 1986; Lampson and Lomet, VLDB 1993; Gray and Lamport, ACM TODS 31(1), 2006, §3',
+  see: 'ch7/atomic-commit',
   summary:
     'A coordinator asks all participants to prepare, and then tells them to commit. A participant that has voted Yes must wait for the decision, even if the coordinator crashes.',
   simplifications: [

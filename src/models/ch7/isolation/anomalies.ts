@@ -9,28 +9,34 @@ import type { Database, Read, Transaction, Version } from './records';
 export const ANOMALIES = {
   'dirty-write': {
     summary: 'Two transactions that write the same rows write them in the same order. The anomaly’s code is G0.',
+    see: 'ch7/isolation#dirty-writes',
     find: dirtyWrite,
   },
   'dirty-read': {
     summary: 'No read returns an uncommitted write, or misses a row because of one. The anomaly’s code is G1.',
+    see: 'ch7/isolation#dirty-reads',
     find: dirtyRead,
   },
   'read-skew': {
     summary:
       'No transaction reads one row from before another transaction and a second row from after it. The anomaly’s code is G-single.',
+    see: 'ch7/isolation#read-skew',
     find: readSkew,
   },
   'lost-update': {
     summary: 'No transaction overwrites a change that was committed after it read the row. The anomaly’s code is P4.',
+    see: 'ch7/isolation#lost-updates',
     find: lostUpdate,
   },
   phantom: {
     summary: 'A repeated search in one transaction returns no new rows. The anomaly’s code is PMP.',
+    see: 'ch7/isolation#phantoms',
     find: phantom,
   },
   'write-skew': {
     summary:
       'Two transactions do not both commit if each reads the old version of data that the other changes. The anomaly’s code is G2.',
+    see: 'ch7/isolation#write-skew',
     find: writeSkew,
   },
 } as const;

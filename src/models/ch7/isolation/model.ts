@@ -36,12 +36,15 @@ function scheduleRemark({ params: values, nodes, workload }: Setup): string | un
   return 'The predefined schedule replaces the rows, and its statements are mixed with the workload in the same sessions. The scenario isolation-table runs each schedule alone.';
 }
 
-const anomalyInvariants = Object.entries(ANOMALIES).map(([id, { summary, find }]): Invariant => {
+const anomalyInvariants = Object.entries(ANOMALIES).map(([id, { summary, see, find }]): Invariant => {
+  const failure = id.replaceAll('-', ' ');
   const findAnomaly = oncePerStatement(find);
   return {
     id: `no-${id}`,
     summary,
-    held: `there is no ${id.replaceAll('-', ' ')}`,
+    held: `there is no ${failure}`,
+    failure,
+    see,
     when: 'always',
     isGuaranteed: id.startsWith('dirty-') ? ({ level }) => level !== 'none' : isSerializable,
     check(view) {
@@ -55,6 +58,8 @@ const serializable: Invariant = {
   id: 'serializable',
   summary:
     'The committed transactions have the same reads and result as in some serial order. If there are too many orders to search, a dependency cycle counts as a violation.',
+  failure: 'not serializable',
+  see: 'ch7/isolation#serializability',
   when: 'end',
   isGuaranteed: isSerializable,
   check(view) {
@@ -92,6 +97,7 @@ export const model: Model = {
   chapter: 'ch7',
   source:
     'Berenson et al., A Critique of ANSI SQL Isolation Levels, SIGMOD 1995, §3 and §4; Kleppmann, Hermitage, github.com/ept/hermitage, CC BY 4.0; Cahill, Röhm and Fekete, Serializable Isolation for Snapshot Databases, SIGMOD 2008, §3',
+  see: 'ch7/isolation',
   summary:
     'Concurrent transactions read and write the same rows. The isolation level determines what they see, which of them waits, and which is aborted.',
   simplifications: [

@@ -36,6 +36,8 @@ function firstDifference(one: readonly number[], other: readonly number[]): read
 const sameOrder: Invariant = {
   id: 'same-order',
   summary: 'Any two transactions run in the same order on all shards.',
+  failure: 'the shards run transactions in different orders',
+  see: 'ch7/distributed-sql#deterministic-transactions',
   when: 'always',
   check(view) {
     const { length } = view.observe(commonPrefix);
@@ -61,6 +63,8 @@ const isPartlyExecuted = (view: WorldView): boolean =>
 const sumIsRight: Invariant = {
   id: 'sum-is-right',
   summary: 'A transfer preserves the total of all accounts, and `double` doubles it.',
+  failure: 'the total balance is wrong',
+  see: 'ch7/distributed-sql#deterministic-transactions',
   when: 'end',
   check(view) {
     const shards = view.byRole('shard');
@@ -84,6 +88,8 @@ const noDeadlock: Invariant = {
   condition:
     'This model resends a lost plan step or read set only when a client retries or a node restarts. A real system resends it until it is acknowledged.',
   summary: 'At the end of the run, no shard is waiting for another shard.',
+  failure: 'a shard is still blocked',
+  see: 'ch7/distributed-sql#deterministic-transactions',
   when: 'end',
   check(view) {
     const shards = view.byRole('shard');

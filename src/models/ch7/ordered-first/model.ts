@@ -23,6 +23,7 @@ export const model: Model = {
   chapter: 'ch7',
   source:
     'Thomson et al., Calvin: Fast Distributed Transactions for Partitioned Database Systems, SIGMOD 2012, §3; YDB documentation, DataShard: distributed transactions',
+  see: 'ch7/distributed-sql#deterministic-transactions',
   summary:
     'Transactions change several shards. If a sequencer fixes their order first, the shards execute them without deadlocks or two-phase commit.',
   simplifications: [

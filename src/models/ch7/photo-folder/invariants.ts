@@ -28,6 +28,8 @@ const noPhotoLost: Invariant = {
   id: 'no-photo-lost',
   summary: 'Whenever the service is idle, the original or a complete copy exists.',
   held: 'the photo is not lost',
+  failure: 'the photo is lost',
+  see: 'ch7/files-and-crashes#directory-sync',
   when: 'always',
   check(view) {
     const counter = counterOf(view);
@@ -44,6 +46,8 @@ const oneCopyEach: Invariant = {
   id: 'one-copy-each',
   summary: 'At the end of the run, at most one copy of the photo exists.',
   held: 'the photo has no second copy',
+  failure: 'the photo is copied more than once',
+  see: 'ch7/files-and-crashes#idempotent-recovery',
   when: 'end',
   check(view) {
     const { all } = copiesOn(counterOf(view));
@@ -56,6 +60,8 @@ const oneCopyEach: Invariant = {
 const copiesAreComplete: Invariant = {
   id: 'copies-are-whole',
   summary: 'Every copy with a final name in `output` is complete.',
+  failure: 'a copy is incomplete',
+  see: 'ch7/files-and-crashes#directory-sync',
   when: 'always',
   check(view) {
     const counter = counterOf(view);
@@ -70,6 +76,8 @@ const copiesAreComplete: Invariant = {
 const birdsCountedOnce: Invariant = {
   id: 'birds-counted-once',
   summary: 'At the end of the run, the running total equals the number of birds on the photo.',
+  failure: 'the total is wrong',
+  see: 'ch7/files-and-crashes#idempotent-recovery',
   when: 'end',
   check(view) {
     const total = runningTotalOf(view);

@@ -16,6 +16,7 @@ export const model: Model = {
   title: 'Photo folder',
   chapter: 'ch7',
   source: 'fsync(2) and rename(2); Helland, “Idempotence Is Not a Medical Condition”, ACM Queue 10(4), 2012',
+  see: 'ch7/files-and-crashes',
   summary:
     'A service copies a photo and deletes the original. After a power failure at any point, exactly one complete copy must exist.',
   simplifications: [

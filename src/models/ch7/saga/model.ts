@@ -30,6 +30,8 @@ const allOrCompensated: Invariant = {
   id: 'all-or-compensated',
   condition: 'A saga finishes only if its coordinator and its services are reachable, or become reachable again.',
   summary: 'At the end of the run, each trip is booked at every service or at none.',
+  failure: 'a trip is only partly booked',
+  see: 'ch7/sagas#compensating-transactions',
   when: 'end',
   check(view) {
     for (const { saga, client } of startedSagas(view)) {
@@ -48,6 +50,8 @@ const allOrCompensated: Invariant = {
 const bookedOnce: Invariant = {
   id: 'booked-once',
   summary: 'No service books the same trip twice.',
+  failure: 'a service books a trip twice',
+  see: 'ch7/sagas#saga-log-and-recovery',
   when: 'always',
   check(view) {
     for (const node of view.byRole('service')) {
@@ -66,6 +70,8 @@ const noNeedlessRefusal: Invariant = {
   id: 'refused-for-good',
   summary:
     'No client is refused because of a booking that is compensated later. Sagas do not guarantee this, because they have no isolation.',
+  failure: 'refused because of a booking that is compensated',
+  see: 'ch7/sagas#lack-of-isolation',
   when: 'always',
   check(view) {
     for (const node of view.byRole('service')) {
@@ -87,6 +93,7 @@ export const model: Model = {
   title: 'Saga',
   chapter: 'ch7',
   source: 'Garcia-Molina and Salem, Sagas, SIGMOD 1987, §2, §4 and §5',
+  see: 'ch7/sagas',
   summary:
     'A trip needs a local transaction in each of three services. If one step fails, the earlier steps are compensated. Other clients can see the intermediate states.',
   simplifications: [

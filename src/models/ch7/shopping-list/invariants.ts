@@ -21,6 +21,8 @@ const saveIsAtomic: Invariant = {
   id: 'list-is-whole',
   summary: 'Whenever the editor is idle, the file contains the complete old list or the complete new list.',
   held: 'the list is not left half-written',
+  failure: 'the list is corrupt',
+  see: 'ch7/files-and-crashes',
   when: 'always',
   check(view) {
     const editor = editorOf(view);
@@ -38,6 +40,8 @@ const saveIsAtomic: Invariant = {
 const saveIsDurable: Invariant = {
   id: 'saved-stays-saved',
   summary: 'After a save is acknowledged, the idle editor never has the old list.',
+  failure: 'an acknowledged save is lost',
+  see: 'ch7/files-and-crashes#fsync',
   when: 'always',
   check(view) {
     const editor = editorOf(view);
@@ -50,6 +54,8 @@ const saveIsDurable: Invariant = {
 const sumIsRight: Invariant = {
   id: 'sum-is-right',
   summary: 'Whenever the editor is idle, the last line is the sum of the other lines.',
+  failure: 'the sum doesn’t match the items',
+  see: 'ch7/files-and-crashes',
   when: 'always',
   check(view) {
     const editor = editorOf(view);

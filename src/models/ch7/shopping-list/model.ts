@@ -20,6 +20,7 @@ export const model: Model = {
   title: 'Shopping list',
   chapter: 'ch7',
   source: '“Atomic Commit In SQLite” (sqlite.org/atomiccommit.html), §2 to §4; fsync(2)',
+  see: 'ch7/files-and-crashes',
   summary:
     'Two lines of a file must change atomically. The power can fail after any write, and any subset of the unsynced writes may reach the disk.',
   simplifications: [

@@ -25,6 +25,8 @@ const wrote = (value: string) => (operation: OperationView) => valueWrittenBy(op
 const readsAreRepeatable: Invariant = {
   id: 'reader-sees-one-state',
   summary: 'Both reads of a read transaction return the same value.',
+  failure: 'non-repeatable read',
+  see: 'ch7/files-and-crashes#sqlite-journal-modes',
   when: 'always',
   check: checkOnReturn(({ client, name, result, invoke }) =>
     name === 'read' && typeof result === 'string' && result.includes(', then ')
@@ -45,6 +47,8 @@ const acknowledgedUpdates: Monitor<{ last?: OperationView }> = {
 const commitsAreDurable: Invariant = {
   id: 'committed-survives',
   summary: 'Whenever the database is idle, it contains the last acknowledged update or a later one.',
+  failure: 'a committed update is lost',
+  see: 'ch7/files-and-crashes#sqlite-durability',
   when: 'always',
   check(view) {
     const { last } = view.observe(acknowledgedUpdates);
@@ -68,6 +72,8 @@ const commitsAreDurable: Invariant = {
 const neverCorrupt: Invariant = {
   id: 'never-corrupt',
   summary: 'Whenever the database is idle, its pages are consistent and contain a value that was written.',
+  failure: 'the database is corrupt',
+  see: 'ch7/files-and-crashes#sqlite-durability',
   when: 'always',
   check(view) {
     const contents = idleContents(view);

@@ -24,6 +24,7 @@ export const model: Model = {
   chapter: 'ch7',
   source:
     '“Atomic Commit In SQLite”, §3 and §4, “Write-Ahead Logging”, and “File Locking And Concurrency”, §3 to §5 (sqlite.org)',
+  see: 'ch7/files-and-crashes#sqlite-journal-modes',
   summary:
     'SQLite allows one writer and many readers. The journal mode determines whether they block each other, and how many syncs a commit needs.',
   simplifications: [

@@ -35,6 +35,8 @@ const sumIsConstant: Invariant = {
   condition: 'Separate reads of two accounts are no snapshot: a transfer can change the balances between them.',
   summary: `Every read of both accounts returns the initial total of ${TOTAL}.`,
   held: 'no read returns a wrong total',
+  failure: 'a read returns a wrong total',
+  see: 'ch7/transfer',
   when: 'always',
   check(view) {
     const [wrong] = wrongTotals(view);
@@ -53,6 +55,8 @@ const allOrNothing: Invariant = {
   condition: 'A transfer can be finished or undone only while the store is up and reachable.',
   summary: 'At the end of the run, each transfer has changed both accounts or neither.',
   held: 'no transfer is left half-applied',
+  failure: 'the stored total is wrong',
+  see: 'ch7/transfer#atomicity',
   when: 'end',
   check(view) {
     const sum = ACCOUNT_NAMES.reduce((total, account) => total + committedBalance(stateOf(view), account), 0);
@@ -70,6 +74,8 @@ const noIntentLeft: Invariant = {
   condition: 'After a timeout or a crash, an intent stays until a later client finds and resolves it.',
   summary: 'At the end of the run, no account has an unresolved intent.',
   isLiveness: true,
+  failure: 'an intent is unresolved',
+  see: 'ch7/transfer#intent-resolution',
   when: 'end',
   check(view) {
     for (const account of ACCOUNT_NAMES) {
@@ -100,6 +106,7 @@ export const model: Model = {
   chapter: 'ch7',
   source:
     'Peng and Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, OSDI 2010, §2.2; Afek et al., Atomic Snapshots of Shared Memory, JACM 40(4), 1993, §3',
+  see: 'ch7/transfer',
   summary:
     'A store changes only one key atomically. A transfer between two keys needs a protocol so that readers never see half of it, and a crash loses no money.',
   simplifications: [

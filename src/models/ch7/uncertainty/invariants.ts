@@ -104,6 +104,8 @@ const noStaleRead: Invariant = {
   id: 'no-stale-read',
   summary: 'A read sees every write that was acknowledged before the read began.',
   held: 'no read is stale',
+  failure: 'stale read',
+  see: 'ch7/distributed-sql#clock-skew-and-stale-reads',
   when: 'always',
   check: checkReads((view, read, values) => {
     // The search below scans all operations, so it runs only for a read that is known to be stale.
@@ -129,6 +131,8 @@ const noStaleRead: Invariant = {
 const readsAreSnapshots: Invariant = {
   id: 'one-moment',
   summary: 'All values that a read returns were current at the same timestamp.',
+  failure: 'a read mixes values from different times',
+  see: 'ch7/distributed-sql#write-intents',
   when: 'always',
   check: checkReads((view, read, values) => {
     let [from, until] = [-1, Infinity];

@@ -28,6 +28,7 @@ export const model: Model = {
   chapter: 'ch7',
   source:
     'Taft et al., CockroachDB: The Resilient Geo-Distributed SQL Database, SIGMOD 2020; github.com/cockroachdb/cockroach, package kvserver/uncertainty; Kulkarni et al., Logical Physical Clocks, OPODIS 2014, §3',
+  see: 'ch7/distributed-sql',
   summary:
     'A read and a write get their timestamps from different clocks. If the timestamps are too close to determine their order, the read restarts.',
   simplifications: [

@@ -28,6 +28,8 @@ type Cluster = {
 const noInventedValue: Invariant = {
   id: 'no-invented-value',
   summary: 'Safety: a read returns the initial value, or a value that a client has started to write.',
+  failure: 'a read returns a value that was never written',
+  see: 'ch8/system-models#node-failure-models',
   when: 'always',
   check: checkOnReturn(({ client, name, status, result, returnedUs, invoke }, view) => {
     if (name !== 'read' || status !== 'ok' || result === null) return undefined;
@@ -53,6 +55,8 @@ const atomic: Invariant = {
   id: 'atomic',
   summary:
     'Safety (linearizability): the operations have a total order that respects real time, in which each read returns the last written value.',
+  failure: 'not linearizable',
+  see: 'ch9/linearizability#linearizability-and-quorums',
   when: 'always',
   check: whenOperationsChange((view) => {
     const clusters = clustersOf(view);
@@ -135,6 +139,8 @@ const operationsFinish: Invariant = {
     'Liveness: every operation returns, unless its client crashes. This is checked at the end, so the run must be long enough.',
   held: 'each operation of a running client returns',
   isLiveness: true,
+  failure: 'an operation has not returned',
+  see: 'ch8/system-models#safety-and-liveness',
   when: 'end',
   check(view) {
     const up = new Set(view.byRole('client').flatMap(({ id, up: isUp }) => (isUp ? [id] : [])));

@@ -29,6 +29,7 @@ export const model: Model = {
   chapter: 'ch8',
   source:
     'Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, JACM 42(1), 1995 (the unbounded emulator); Lynch and Shvartsman, FTCS 1997 (several writers)',
+  see: 'ch8/system-models',
   summary:
     'Clients read and write one replicated value through quorums. Its guarantees depend on the failure model and the timing model.',
   simplifications: [

@@ -35,10 +35,12 @@ const traffic: Monitor<{ pings: number; measurement?: { readonly event: number; 
   },
 };
 
-const accuracyOf = (detector: Detector, name: string): Invariant => ({
+const accuracyOf = (detector: Detector, name: string, see: string): Invariant => ({
   id: `${detector}-accurate`,
   condition: 'No detector can distinguish a crash from lost or late responses.',
   summary: `${name} does not suspect the server while it is running.`,
+  failure: 'false suspicion',
+  see,
   when: 'always',
   check(view) {
     if (!stateOf(view).suspects.includes(detector)) return undefined;
@@ -55,6 +57,8 @@ const accuracyOf = (detector: Detector, name: string): Invariant => ({
 const measuredTruly: Invariant = {
   id: 'measured-truly',
   summary: 'Each measured round-trip time is the time from one copy of a ping to the response to that copy.',
+  failure: 'a round trip is measured incorrectly',
+  see: 'ch8/timeouts#tcp-retransmission-timeout',
   when: 'always',
   check(view) {
     const { log } = view;
@@ -88,6 +92,7 @@ export const model: Model = {
     'RFC 6298, Computing TCP’s Retransmission Timer, 2011; Karn and Partridge, Improving Round-Trip Time ' +
     'Estimates in Reliable Transport Protocols, SIGCOMM 1987; Hayashibara, Défago, Yared and Katayama, The φ ' +
     'Accrual Failure Detector, SRDS 2004, §4',
+  see: 'ch8/timeouts#adaptive-timeouts',
   summary:
     'A monitor pings a server. A fixed timeout, TCP’s retransmission timer and the φ accrual detector ' +
     'evaluate the same responses.',
@@ -187,9 +192,9 @@ export const model: Model = {
     },
   ],
   invariants: [
-    accuracyOf('fixed', 'The fixed timeout'),
-    accuracyOf('tcp', 'TCP’s timer'),
-    accuracyOf('phi', 'The φ detector'),
+    accuracyOf('fixed', 'The fixed timeout', 'ch8/timeouts#adaptive-timeouts'),
+    accuracyOf('tcp', 'TCP’s timer', 'ch8/timeouts#tcp-retransmission-timeout'),
+    accuracyOf('phi', 'The φ detector', 'ch8/timeouts#phi-accrual-failure-detector'),
     measuredTruly,
   ],
   stats(view) {

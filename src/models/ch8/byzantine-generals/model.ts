@@ -44,6 +44,8 @@ const ic1: Invariant = {
   id: 'ic1',
   condition: 'The algorithm tolerates at most m faulty generals. A general that crashes or is late counts as one.',
   summary: 'Agreement: all loyal lieutenants obey the same order.',
+  failure: 'loyal lieutenants obey different orders',
+  see: 'ch8/byzantine-faults#the-byzantine-generals-problem',
   when: 'always',
   check(view) {
     const [first, ...others] = decidedLieutenants(view);
@@ -62,6 +64,8 @@ const ic2: Invariant = {
   condition: 'The algorithm tolerates at most m faulty generals. A general that crashes or is late counts as one.',
   summary: 'Validity: if the commander is loyal, every loyal lieutenant obeys the commander’s order.',
   held: 'no loyal lieutenant disobeys a loyal general',
+  failure: 'a loyal lieutenant disobeys a loyal general',
+  see: 'ch8/byzantine-faults#the-byzantine-generals-problem',
   when: 'always',
   check(view) {
     const general = view.byRole('commander')[0]!;
@@ -84,6 +88,7 @@ export const model: Model = {
   title: 'Byzantine generals',
   chapter: 'ch8',
   source: 'Lamport, Shostak and Pease, The Byzantine Generals Problem, ACM TOPLAS 4(3), 1982, §3 (OM) and §4 (SM)',
+  see: 'ch8/byzantine-faults#the-byzantine-generals-problem',
   summary:
     'A commander sends an order, and all loyal lieutenants must agree despite traitors. With oral messages, m traitors require more than 3m generals. With signatures, any number is enough.',
   simplifications: [

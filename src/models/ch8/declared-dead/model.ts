@@ -69,6 +69,8 @@ const noAnswerAfterDeath: Invariant = {
   condition: 'A primary that does not ask a majority serves requests until it learns that it has been replaced.',
   summary: 'A member that a majority has declared dead serves no request that starts after the declaration.',
   held: 'no node serves a new request after it is declared dead',
+  failure: 'a replaced primary serves a request',
+  see: 'ch8/majority#stale-leader',
   when: 'always',
   check(view) {
     const first = staleReplies(view)[0];
@@ -89,6 +91,7 @@ export const model: Model = {
   title: 'View changes',
   chapter: 'ch8',
   source: 'Liskov and Cowling, Viewstamped Replication Revisited, MIT-CSAIL-TR-2012-021, 2012, §4.2 (view changes)',
+  see: 'ch8/majority',
   summary:
     'A majority replaces a primary that is only partitioned. The old primary keeps serving, unless it ' +
     'needs a majority for each request.',

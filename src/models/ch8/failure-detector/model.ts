@@ -43,6 +43,8 @@ const strongAccuracy: Invariant = {
   condition: 'A failure detector can’t distinguish a crash from lost or late heartbeats.',
   failsDespiteRetry: true,
   summary: 'No node becomes suspected while it is running.',
+  failure: 'false suspicion',
+  see: 'ch8/timeouts#heartbeats-and-false-suspicions',
   when: 'always',
   check(view) {
     for (const id of suspectedIn(view)) {
@@ -66,6 +68,8 @@ const sentOnce: Invariant = {
   condition: 'A job that is not confirmed may have run, so its reassignment can repeat the work.',
   failsDespiteRetry: true,
   summary: 'No customer gets the same e-mail twice.',
+  failure: 'an e-mail is received twice',
+  see: 'ch8/timeouts#heartbeats-and-false-suspicions',
   when: 'always',
   check(view) {
     for (const receiver of view.byRole('customer')) {
@@ -88,6 +92,8 @@ const someNodeLeft: Invariant = {
   condition: 'A failure detector can’t distinguish a crash from lost or late heartbeats.',
   failsDespiteRetry: true,
   summary: 'While any node is running, at least one node is not suspected.',
+  failure: 'every node is suspected',
+  see: 'ch8/timeouts#cascading-failure',
   when: 'always',
   check(view) {
     const nodes = view.byRole('node');
@@ -168,6 +174,7 @@ export const model: Model = {
     'Chen, Toueg and Aguilera, On the Quality of Service of Failure Detectors, IEEE Transactions on ' +
     'Computers 51(5), 2002, §1 and §2; Chandra and Toueg, Unreliable Failure Detectors for Reliable ' +
     'Distributed Systems, JACM 43(2), 1996, §2',
+  see: 'ch8/timeouts',
   summary: 'A dispatcher suspects a node whose heartbeat times out, and reassigns its jobs. The node may only be slow.',
   simplifications: [
     'There is one dispatcher, and it loses its pending jobs in a crash.',

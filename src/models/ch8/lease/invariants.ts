@@ -15,6 +15,8 @@ const noOldWriter: Invariant = {
   id: 'no-old-writer',
   summary: 'After a leader has written, the storage accepts no write from an earlier leader.',
   held: 'no former leader overwrites a newer leader’s value',
+  failure: 'a write under an expired lease is accepted',
+  see: 'ch8/process-pauses#fencing-tokens',
   when: 'always',
   check(view) {
     const store = view.byRole('storage')[0]!;
@@ -57,6 +59,8 @@ const readStaysValid: Invariant = {
   id: 'read-stays-valid',
   summary: 'After a leader has read, the storage accepts no write from an earlier leader.',
   condition: 'The storage must check fencing tokens, and it must see the new token no later than the first read.',
+  failure: 'a write under an expired lease invalidates a read',
+  see: 'ch8/process-pauses#fencing-tokens',
   when: 'always',
   check: (view) => view.observe(writeAfterRead).finding,
 };

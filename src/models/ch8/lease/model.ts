@@ -27,6 +27,7 @@ export const model: Model = {
     'Gray and Cheriton, Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache ' +
     'Consistency, SOSP 1989, §2 and §5; Burrows, The Chubby Lock Service for Loosely-Coupled Distributed ' +
     'Systems, OSDI 2006, §2.4',
+  see: 'ch8/process-pauses#leases',
   summary:
     'Only the lease holder may write. A process pause lets a former holder write too, unless the storage ' +
     'checks fencing tokens.',

@@ -66,6 +66,8 @@ function violation(view: WorldView, node: string, posts: readonly Post[], detail
 const causeFirst: Invariant = {
   id: 'cause-first',
   summary: 'No post is ordered before a post that its writer had read.',
+  failure: 'a post is ordered before its cause',
+  see: 'ch8/logical-clocks#wall-clocks-and-causality',
   when: 'always',
   check(view) {
     for (const node of view.nodes) {
@@ -93,6 +95,8 @@ const orderIsCause: Invariant = {
   condition: 'A timestamp that is not a vector also orders posts that are concurrent.',
   failsDespiteRetry: true,
   summary: 'A post is ordered after another post only if its writer had read that post.',
+  failure: 'concurrent posts appear ordered',
+  see: 'ch8/logical-clocks#vector-clocks',
   when: 'always',
   // Stored variants of `lamport-name-claims` inherit `uniqueName`, and can expect this invariant.
   isOptIn: ({ uniqueName }) => uniqueName !== '',
@@ -118,6 +122,8 @@ const orderIsCause: Invariant = {
 const nearTrueTime: Invariant = {
   id: 'near-true-time',
   summary: 'The physical time in a timestamp is within the clock error bound of the true time.',
+  failure: 'a timestamp exceeds the clock error bound',
+  see: 'ch8/logical-clocks#hybrid-logical-clocks',
   when: 'always',
   check(view) {
     const { tick: unit, bound } = view.params as Params;
@@ -141,6 +147,8 @@ const oneWinner: Invariant = {
     'No kind of timestamp prevents this, because an earlier claim may still be in flight. It needs total order broadcast.',
   failsDespiteRetry: true,
   summary: 'All nodes that show a claim of `uniqueName` show the same claim first.',
+  failure: 'the name has two winners',
+  see: 'ch9/ordering#timestamp-order-and-uniqueness',
   when: 'always',
   skipped: (view) => ((view.params as Params).uniqueName === '' ? '`uniqueName` is not set' : undefined),
   check(view) {
@@ -163,6 +171,8 @@ const realTimeOrder: Invariant = {
   condition: 'A logical clock orders two posts by real time only if a chain of messages connects them.',
   failsDespiteRetry: true,
   summary: 'A post has a higher timestamp than every post that was written before it in real time.',
+  failure: 'a later post doesn’t get a higher timestamp',
+  see: 'ch9/ordering#timestamp-order-and-real-time',
   when: 'always',
   skipped: (view) => ((view.params as Params).realTime ? undefined : '`realTime` is not set'),
   check(view) {

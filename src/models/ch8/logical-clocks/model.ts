@@ -22,6 +22,7 @@ export const model: Model = {
     'Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, CACM 21(7), 1978; Mattern, ' +
     'Virtual Time and Global States of Distributed Systems, 1989; Kulkarni et al., Logical Physical Clocks, ' +
     'OPODIS 2014, §3',
+  see: 'ch8/logical-clocks',
   summary:
     'Each node timestamps its posts with a wall, Lamport, vector or hybrid clock, and displays all posts ' +
     'in timestamp order.',

@@ -35,6 +35,8 @@ const ownershipEvents: Monitor<Map<string, number>> = {
 const oneOwner: Invariant = {
   id: 'one-owner',
   summary: 'No two clients own the same key at the same time.',
+  failure: 'a key has two owners',
+  see: 'ch8/majority#check-then-act',
   when: 'always',
   check(view) {
     for (const [key, [first, second]] of ownersByKey(view)) {
@@ -142,6 +144,7 @@ export const model: Model = {
   source:
     'Rystsov, CASPaxos: Replicated State Machines without logs, arXiv:1802.07000, 2018, §2.2; Herlihy, ' +
     'Wait-Free Synchronization, ACM TOPLAS 13(1), 1991, on why reads and writes alone cannot do it',
+  see: 'ch8/majority',
   summary:
     'Clients compete for a lock or a username. A node decides by check-then-act on its own table, or by ' +
     'compare-and-set through a quorum.',

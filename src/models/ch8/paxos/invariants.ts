@@ -34,6 +34,8 @@ function chosen(view: WorldView): Tally[] {
 const agreement: Invariant = {
   id: 'agreement',
   summary: 'Only a single value is chosen.',
+  failure: 'two values are chosen',
+  see: 'ch8/consensus#stable-storage',
   when: 'always',
   check(view) {
     const [first, ...others] = chosen(view);
@@ -52,6 +54,8 @@ const agreement: Invariant = {
 const validity: Invariant = {
   id: 'validity',
   summary: 'Only a value that has been proposed may be chosen.',
+  failure: 'the chosen value was never proposed',
+  see: 'ch8/consensus#paxos-in-two-phases',
   when: 'always',
   check(view) {
     const proposed = new Set(view.operations.map(({ args: { value } }) => value));
@@ -68,6 +72,8 @@ const validity: Invariant = {
 const learnedWasChosen: Invariant = {
   id: 'learned-was-chosen',
   summary: 'A process never learns that a value has been chosen unless it actually has been.',
+  failure: 'a learned value was not chosen',
+  see: 'ch8/consensus#paxos-in-two-phases',
   when: 'always',
   check(view) {
     const values = new Set(chosen(view).map(({ proposal }) => proposal.value));

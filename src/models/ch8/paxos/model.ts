@@ -37,6 +37,7 @@ export const model: Model = {
   title: 'Single-decree Paxos',
   chapter: 'ch8',
   source: 'Lamport, Paxos Made Simple, ACM SIGACT News 32(4), 2001, §2',
+  see: 'ch8/consensus#paxos-in-two-phases',
   summary:
     'Proposers compete to get one value chosen by a majority of acceptors. A chosen value never changes, but ' +
     'competing proposers can prevent progress.',

@@ -14,6 +14,8 @@ const commitEvents: Monitor<Map<string, number>> = {
 const agreement: Invariant = {
   id: 'agreement',
   summary: 'No two correct replicas commit different requests with the same sequence number.',
+  failure: 'correct replicas commit conflicting requests',
+  see: 'ch8/byzantine-faults#byzantine-quorums',
   when: 'always',
   check(view) {
     const firstCommits = new Map<string, { readonly node: string; readonly digest: string }>();
@@ -43,6 +45,8 @@ function isProperPrefix(prefix: readonly number[], list: readonly number[]): boo
 const oneOrder: Invariant = {
   id: 'one-order',
   summary: 'All results are prefixes of one list, and each result ends with the appended number.',
+  failure: 'the results fit no single order',
+  see: 'ch8/byzantine-faults#byzantine-quorums',
   when: 'always',
   check(view) {
     const results = view.operations.flatMap(({ status, result, args: { value }, invoke }) =>

@@ -29,6 +29,7 @@ export const model: Model = {
   title: 'PBFT',
   chapter: 'ch8',
   source: 'Castro and Liskov, Practical Byzantine Fault Tolerance, OSDI 1999, §4',
+  see: 'ch8/byzantine-faults#pbft',
   summary:
     'Four replicas of a list tolerate one Byzantine replica. The primary assigns sequence numbers, two rounds of votes commit them, and a view change replaces a faulty primary.',
   simplifications: [
