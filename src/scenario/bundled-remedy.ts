@@ -1,9 +1,8 @@
 /**
- * Recognizes the run of a bundled remedy, so that a what-if with the same input gets its title and its sentence.
+ * Recognizes the run of a bundled remedy, so that a what-if with the same input gets its title.
  * `npm run golden` generates remedy-runs.json and partial-remedies.json from the bundled scenarios.
  */
 import type { WorldSpec } from '../kernel/api/spec';
-import type { EventRule } from '../trace/match';
 import partialRemedies from './partial-remedies.json';
 import remedyRuns from './remedy-runs.json';
 import { setupHash } from './same-outcome';
@@ -15,14 +14,8 @@ export interface RemedyName {
 }
 
 export interface BundledRemedy extends RemedyName {
-  /** The verdict, its event and the time of that event. */
-  readonly text: string;
-  readonly at: EventRule;
+  /** The time of the event of its verdict. */
   readonly atUs: number;
-  /** The text at the ring. */
-  readonly result?: string | undefined;
-  /** Set for an option of a trade-off. */
-  readonly isNeutral?: boolean | undefined;
   /** The time of another violation, if the longer run of the failure's scenario has one with this remedy. */
   readonly violatedAtUs?: number;
 }
@@ -31,8 +24,7 @@ export interface BundledRemedy extends RemedyName {
 const REMEDY_RUNS = remedyRuns as { readonly [model: string]: { readonly [key: string]: BundledRemedy } };
 
 /**
- * The runs that fix one violation but have another, by the id of the model and then by `setupHash`. They lend no
- * sentence to a what-if, whose outcome must name the other violation.
+ * The runs that fix one violation but have another, by the id of the model and then by `setupHash`.
  */
 const PARTIAL_REMEDIES: { readonly [model: string]: { readonly [hash: string]: RemedyName } } = partialRemedies;
 

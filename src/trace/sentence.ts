@@ -5,6 +5,8 @@ import type { Highlight } from './highlight';
 export interface Sentence {
   readonly event: number;
   readonly text: string;
+  /** The first sentence of `text`, if the verdict of a what-if has several. */
+  readonly headline?: string;
   /** A failure or a cost is red, and a remedy is green. Anything else is gray, such as a failover in a log. */
   readonly kind: 'failure' | 'remedy' | 'neutral';
   /** The result in a few words, which a story writes at its ring. */

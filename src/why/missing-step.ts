@@ -5,7 +5,7 @@ import { storyFieldsOf } from '../scenario/run/story-writes';
 import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, literal, skeletonOf, template } from '../trace/labels/template';
 import type { Template } from '../trace/labels/template';
-import { startsWithVerb } from '../trace/labels/wording';
+import { nodeText, startsWithVerb } from '../trace/labels/wording';
 import type { Trace } from '../trace/trace';
 import type { Lab } from './experiment';
 import { violationEvents } from './property';
@@ -39,6 +39,10 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
   });
   const [last] = missing.sort((a, b) => b.event - a.event);
   return last && { node: last.node, predicate: last.predicate };
+}
+
+export function missingStepText({ node, predicate }: MissingStep): string {
+  return `${nodeText(node)} never ${predicate}`;
 }
 
 function isRunning({ roles }: Milestones, node: string): boolean {

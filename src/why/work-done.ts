@@ -83,6 +83,12 @@ export function untriggeredFault(run: Run, original: Run): FaultSpec | undefined
   return unmatchedIn(run).find((each) => keys.has(JSON.stringify(each)));
 }
 
+/** Returns the node of that fault, if it is a crash. */
+export function skippedCrash(run: Run, original: Run): string | undefined {
+  const fault = nodesWithTriggeredCrash(run).length === 0 ? undefined : untriggeredFault(run, original);
+  return fault?.kind === 'crash' ? fault.node : undefined;
+}
+
 /** Compares the first crash of each node that has a triggered crash in both scenarios. */
 export function movedCrash(run: Run, original: Run): MovedCrash | undefined {
   const oldNodes = nodesWithTriggeredCrash(original);
@@ -97,6 +103,6 @@ function nodesWithTriggeredCrash({ scenario }: Run): string[] {
   return scenario.world.faults.flatMap((fault) => (fault.kind === 'crash' && !('atUs' in fault) ? [fault.node] : []));
 }
 
-function unmatchedIn({ scenario, trace }: Run): FaultSpec[] {
+export function unmatchedIn({ scenario, trace }: Run): FaultSpec[] {
   return unmatchedFaults(scenario, trace).map(({ fault }) => scenario.world.faults[fault]!);
 }

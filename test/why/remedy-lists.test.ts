@@ -5,12 +5,16 @@ import { runToEnd } from '../../src/base/job';
 import type { DesignChoice } from '../../src/kernel/api/model';
 import type { WorldSpec } from '../../src/kernel/api/spec';
 import { MODELS } from '../../src/models/registry';
-import { remedyKey } from '../../src/scenario/bundled-remedy';
+import { isOnPath } from '../../src/notes/course/paths';
+import { ruleFor } from '../../src/notes/user/event-rule';
+import { bundledRemedyOf, remedyKey } from '../../src/scenario/bundled-remedy';
 import type { BundledRemedy, RemedyName } from '../../src/scenario/bundled-remedy';
+import { violatedIn as violationKey } from '../../src/scenario/bundled-verdict';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import { setupHash } from '../../src/scenario/same-outcome';
 import type { Scenario } from '../../src/scenario/scenario';
+import { sentenceOf } from '../../src/trace/lesson';
 import { find } from '../../src/trace/match';
 import { createLab } from '../../src/why/experiment';
 import { causesKey, neededKinds } from '../../src/why/original-causes';
@@ -50,8 +54,7 @@ test('the list of remedy runs is current', { timeout: 120_000 }, () => {
     if (endsUs.length === 0 || verdict?.at === undefined || verdict.isFailure) continue;
     if (violatedIn(scenario).length > 0) continue;
     const { trace } = runScenario(scenario);
-    const { text, at, result, isNeutral } = verdict;
-    const remedy = { scenario: id, title, text, at, atUs: trace.t[find(trace, at)]!, result, isNeutral };
+    const remedy = { scenario: id, title, atUs: trace.t[find(trace, verdict.at)]! };
     const longer = { ...scenario, expect: [], world: { ...world, untilUs: Math.max(world.untilUs, ...endsUs) } };
     const longerTrace = runScenario(longer).trace;
     const [violation] = violationEvents(longerTrace);
@@ -60,6 +63,31 @@ test('the list of remedy runs is current', { timeout: 120_000 }, () => {
   }
   expect(Object.keys(runs)).toContain('lease');
   expectGenerated('src/scenario/remedy-runs.json', () => asJson(runs));
+});
+
+test('the list of the verdicts that a what-if can borrow is current', { timeout: 120_000 }, () => {
+  // A what-if changes neither the model nor the nodes.
+  const familyOf = ({ world }: Scenario): string => JSON.stringify([world.model.id, world.nodes]);
+  const families = [...BUNDLED.values()].map(familyOf);
+  const rankOf = (id: string): number => (isOnPath(id.split('/')[1]!) ? 0 : 1);
+  const verdicts: { [model: string]: { [key: string]: object } } = {};
+  for (const [, scenario] of [...BUNDLED].sort(([a], [b]) => rankOf(a) - rankOf(b))) {
+    const { world, verdict, panels } = scenario;
+    const isReachable = families.filter((each) => each === familyOf(scenario)).length > 1;
+    // The verdict of a figure of several runs is not about one of them.
+    if (verdict === undefined || !isReachable || (panels?.is === 'runs' && !bundledRemedyOf(world))) continue;
+    const { trace } = runScenario(scenario);
+    const { text, kind, result, event } = sentenceOf(trace)!;
+    const { at = ruleFor(trace, event), highlight } = verdict;
+    const violated = violationKey(trace) || undefined;
+    (verdicts[world.model.id] ??= {})[remedyKey(world)] ??= { text, kind, result, at, highlight, violated };
+  }
+  expect(Object.keys(verdicts)).toContain('lease');
+  const compact = (key: string, value: unknown): unknown =>
+    key === 'span' || (['events', 'votes', 'values', 'figure'].includes(key) && String(value) === '')
+      ? undefined
+      : value;
+  expectGenerated('src/scenario/bundled-verdicts.json', () => `${JSON.stringify(verdicts, compact, 2)}\n`);
 });
 
 test('the list of partial remedy runs is current', { timeout: 120_000 }, () => {

@@ -9,16 +9,14 @@ import { mapPair } from '../../base/pair';
 import type { Pair } from '../../base/pair';
 import { CHANGE } from '../../trace/compare/compare';
 import type { RunComparison } from '../../trace/compare/compare';
-import { sentenceOf, withSentence } from '../../trace/lesson';
-import { KIND } from '../../trace/trace';
+import { sentenceOf } from '../../trace/lesson';
 import type { Trace } from '../../trace/trace';
 import { writtenVerdict } from '../../why/property';
 import { outcomeWithTrace } from '../scenario/run/outcomes';
-import { outcomeSentence } from '../scenario/run/outcome-sentence';
 import type { Cancellation } from '../slices';
 import { newRun } from '../view/feed';
 import type { LiveRun } from '../view/feed';
-import { readStory, storyOf } from '../view/story';
+import { storyOf } from '../view/story';
 
 export interface PreparedPair {
   readonly runs: Pair<LiveRun>;
@@ -67,19 +65,8 @@ function readOnlyCopy(run: LiveRun): LiveRun {
 /** Returns the trace of one side. Without a written verdict, its sentence is a violation, a remedy or its outcome. */
 async function pairedTrace(run: LiveRun, original: LiveRun | undefined, cancellation: Cancellation): Promise<Trace> {
   const { scenario, trace } = run;
-  const kind = sentenceOf(trace)?.kind;
-  const keepsSentence = writtenVerdict(scenario!, trace) !== undefined || kind === 'remedy' || kind === 'neutral';
-  if (keepsSentence || trace.length === 0) return trace;
-  const found = await outcomeWithTrace(run, original, cancellation);
-  if (found === undefined) return trace;
-  const hasViolation = trace.kind.subarray(0, trace.length).includes(KIND.violation);
-  if (hasViolation || sentenceOf(found.trace) !== undefined) return found.trace;
-  const { outcome } = found;
-  const sentence = outcomeSentence(found);
-  // The ring must not add a step to the story.
-  const event = (await readStory(found.trace, [])).lastIndexOf(0, sentence.event);
-  if (event < 0) return found.trace;
-  return withSentence(trace, { ...sentence, event, text: [sentence.text, ...outcome.assumptions].join(' ') });
+  if (writtenVerdict(scenario!, trace) !== undefined) return trace;
+  return (await outcomeWithTrace(run, original, cancellation))?.trace ?? trace;
 }
 
 /** An outcome can refer to the other run only if both have the same protocol and the same operations. */

@@ -15,7 +15,7 @@ import { consequenceUs, extendedTo, gestureUs } from '../../why/outcome/conseque
 import { runOutcome } from '../../why/outcome/outcome';
 import type { ObservedRun } from '../../why/outcome/outcome';
 import { judgeFinished } from '../../why/outcome/position';
-import { withOutcomeSentence, withVerdictRing } from '../../why/outcome/sentence';
+import { withOutcome, withVerdict } from '../../why/outcome/ring';
 import { stateOutcome } from '../../why/outcome/wording';
 import { stepsOf } from '../../why/steps';
 import type { WhatIfRequest, WhatIfResponse } from '../deck';
@@ -53,16 +53,15 @@ export function runWhatIf({
       const { bar } = runToEnd(
         judgeFinished({ scenario: after.scenario, trace: after.trace, longer }, baselineOf(before)),
       );
-      const trace = withVerdictRing(after.trace, bar);
+      const trace = withVerdict(after.trace, bar);
       const { run } = embedRun(trace, stepsOf(trace, []));
       return { run: { ...run, whatIf: { scenario: draft.text, verdict: bar, settings: [] } } };
     }
-    const outcome = runToEnd(runOutcome(createLab(after.scenario, after.trace), before));
-    const trace = withOutcomeSentence(after, before, outcome);
+    const outcome = stateOutcome(runToEnd(runOutcome(createLab(after.scenario, after.trace), before)));
+    const trace = withOutcome(after.trace, outcome);
     const { run, omissions } = embedRun(trace, stepsOf(trace, []));
-    const limit = world.over?.reason === 'limit' ? ['The run stopped at its limit.'] : [];
-    const { assumptions, bar } = stateOutcome(outcome);
-    const remarks = [...assumptions, ...limit, ...omissions];
+    const { assumptions, bar } = outcome;
+    const remarks = [...assumptions, ...omissions];
     return { run: { ...run, whatIf: { scenario: draft.text, verdict: bar!, remarks, settings: [] } } };
   } catch (error) {
     if (error instanceof PageError) return { refusal: error.message };

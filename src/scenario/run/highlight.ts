@@ -11,13 +11,21 @@ interface HighlightWarning {
   readonly message: string;
 }
 
+type Marks = 'events' | 'votes' | 'values' | 'figure';
+/** A highlight without its places in a file. */
+export type HighlightRules = { readonly phrase?: string | undefined } & {
+  readonly [Key in Marks]?: readonly Omit<HighlightSpec[Key][number], 'span'>[];
+};
+
 /** `event` is the event of the text, which a phrase without marks refers to. The text is visible until `last`. */
-export function findHighlight(spec: HighlightSpec, trace: Trace, event: number, last: number): Highlight | undefined {
-  if (event < 0 || invalidMarks(spec, trace, last).length > 0) return undefined;
+export function findHighlight(rules: HighlightRules, trace: Trace, event: number, last: number): Highlight | undefined {
+  const spec = { events: [], votes: [], values: [], figure: [], ...rules };
   const events = spec.events.map(({ at }) => find(trace, at));
   const votes = spec.votes.map(({ at, voters }) => ({ event: find(trace, at), voters }));
   const values = spec.values.map(({ at, text }) => ({ event: find(trace, at), text }));
-  const hasMarks = events.length + votes.length + values.length > 0;
+  const marked = [...events, ...[...votes, ...values].map((each) => each.event)];
+  if (event < 0 || !marked.every((each) => hasHappened(trace, each, last))) return undefined;
+  const hasMarks = marked.length > 0;
   const figure = spec.figure.map(({ mark }) => mark);
   return {
     events: hasMarks ? events : [event],
@@ -54,9 +62,13 @@ function warningsOf(spec: HighlightSpec, trace: Trace, last: number): HighlightW
 function invalidMarks({ events, votes, values }: HighlightSpec, trace: Trace, last: number): HighlightWarning[] {
   return [...events, ...votes, ...values].flatMap(({ at, span }) => {
     const event = find(trace, at);
-    // A step can contain all events of an instant.
-    if (event >= 0 && trace.t[event]! <= trace.t[last]!) return [];
+    if (hasHappened(trace, event, last)) return [];
     const reason = event < 0 ? `no ${at.kind} event of this run matches` : 'this event happens after its note';
     return { span, message: `${reason}; the default highlight is shown` };
   });
+}
+
+/** A step can contain all events of an instant. */
+function hasHappened({ t }: Trace, event: number, last: number): boolean {
+  return event >= 0 && t[event]! <= t[last]!;
 }

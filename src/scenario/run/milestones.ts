@@ -21,6 +21,8 @@ export interface Operation {
   /** The client, the name and the arguments. */
   readonly signature: string;
   readonly invokedUs: number;
+  /** Its response, or else its invocation. */
+  event: number;
   /** `timeout`: a timer ended it with an unknown result. `crashed`: the client crashed while it waited. */
   status: OperationStatus | 'timeout' | 'unanswered' | 'crashed';
   /** Whether a timer ended it, and not a response. */
@@ -29,6 +31,8 @@ export interface Operation {
   result?: Plain | undefined;
   /** The caption of a response with a result, or of one without a request. Only the first operations have one. */
   caption?: string;
+  /** The label of the arrow that brings the result. */
+  reply?: string | undefined;
   /** The label of a result that the model's captions omit, such as `timestamp 3`. */
   minorResult?: string | undefined;
   /** The caption of the invocation, if the workload computes an argument from a read. */
@@ -48,6 +52,7 @@ interface Milestone {
   readonly id: string;
   readonly text: string;
   readonly atUs: number;
+  readonly event: number;
 }
 
 export interface Milestones {
@@ -101,7 +106,7 @@ export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Tra
   const currentRoles = new Map<string, string | undefined>();
   const [decisions, violations] = [new Map<string, Milestone>(), new Map<string, Milestone>()];
   const addFirst = (found: Map<string, Milestone>, id: string, event: number): void => {
-    if (!found.has(id)) found.set(id, { id, text: eventCaption(trace, event), atUs: trace.t[event]! });
+    if (!found.has(id)) found.set(id, { id, text: eventCaption(trace, event), atUs: trace.t[event]!, event });
   };
   const addRole = (event: number, role: string | undefined): void => {
     const node = nodes[trace.node[event]!]!;
@@ -154,7 +159,7 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
       const isComputed =
         operations.length < MAX_CAPTIONS && computed.some((item) => item.client === client && item.op === f);
       const request = isComputed && { request: eventCaption(trace, i) };
-      operations.push({ client, name: f, signature, invokedUs: t[i]!, status: 'unanswered', ...request });
+      operations.push({ client, name: f, signature, invokedUs: t[i]!, event: i, status: 'unanswered', ...request });
       open.set(op, operations.at(-1)!);
     } else if (kind[i] === KIND.return) {
       const { op, status, result } = trace.detail(i) as EventDetails['return'];
@@ -164,9 +169,10 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
       if (operation === undefined || (operation.status === 'crashed' && status === 'unknown')) continue;
       operation.isExpired = kind[triggerOf(trace, i)] === KIND.timer;
       const isTimeout = status === 'unknown' && operation.isExpired;
-      Object.assign(operation, { status: isTimeout ? 'timeout' : status, result, returnedUs: t[i]! });
+      Object.assign(operation, { status: isTimeout ? 'timeout' : status, result, returnedUs: t[i]!, event: i });
       if (operations.length > MAX_CAPTIONS) continue;
       if (result !== undefined || (isLocal && hasPhrase(trace, i))) operation.caption = eventCaption(trace, i);
+      if (result !== undefined) operation.reply = replyLabel(trace, i);
       if (result !== undefined && hasEmptyCaption(trace, i))
         operation.minorResult = phraseTextOf(trace, i) || undefined;
     } else if (kind[i] === KIND.crash) {
@@ -174,6 +180,12 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
     }
   }
   return operations;
+}
+
+function replyLabel(trace: Trace, response: number): string | undefined {
+  const trigger = triggerOf(trace, response);
+  const send = trace.kind[trigger] === KIND.deliver ? trace.partner[trigger]! : -1;
+  return send < 0 ? undefined : phraseTextOf(trace, send) || undefined;
 }
 
 function hasPhrase(trace: Trace, event: number): boolean {

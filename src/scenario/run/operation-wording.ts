@@ -31,11 +31,20 @@ const NOUNS: ReadonlyMap<string, string> = new Map([
 /** Examples: `alice’s write`, `alice’s new write`. */
 export function operationText(
   { client, name }: { readonly client: string; readonly name: string },
-  adjective?: 'new' | 'earlier',
+  adjective?: string,
 ): string {
   const owner = `${nodeText(client)}${client.endsWith('s') ? '’' : '’s'}`;
-  const noun = NOUNS.get(name) ?? `“${name}” request`;
+  const noun = operationNoun(name);
   return adjective === undefined ? `${owner} ${noun}` : `${owner} ${adjective} ${noun}`;
+}
+
+export function operationNoun(name: string): string {
+  return NOUNS.get(name) ?? `“${name}” request`;
+}
+
+export function pluralOf(noun: string): string {
+  if (noun.endsWith('y')) return `${noun.slice(0, -1)}ies`;
+  return noun.endsWith('ch') ? `${noun}es` : `${noun}s`;
 }
 
 export function valueText(value: Plain | undefined): string {

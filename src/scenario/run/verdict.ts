@@ -11,6 +11,7 @@ import { kindOfFlags } from '../../trace/sentence';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
+import { bundledSentence } from '../bundled-verdict';
 import { FAILURE_KINDS } from '../scenario';
 import type { Expectation, Scenario, ScenarioNote } from '../scenario';
 import { startJudging } from './expect';
@@ -61,12 +62,7 @@ function subjectsOf({ at, highlight }: ScenarioNote, trace: Trace): readonly num
 
 /** Returns the verdict of the bundled remedy that has the same run, if there is one. */
 export function bundledRemedySentence({ spec, over }: World, trace: Trace): Sentence | undefined {
-  const remedy = bundledRemedyOf(spec);
-  if (remedy === undefined || over?.reason === 'limit' || hasUnexpectedViolation(trace, [])) return undefined;
-  const { at, text, result, isNeutral } = remedy;
-  const kind = isNeutral ? 'neutral' : 'remedy';
-  const event = find(trace, at);
-  return event < 0 ? undefined : { event, text, kind, ...(result !== undefined && { result }) };
+  return bundledRemedyOf(spec) === undefined || over?.reason === 'limit' ? undefined : bundledSentence(spec, trace);
 }
 
 /** Without a verdict, a diagram concludes with its first violation. Returns the expected one, if that is a later one. */

@@ -2,10 +2,11 @@
 import type { Sentence } from '../sentence';
 
 /** The verdict of a changed run, for the bar below its diagram. */
-export interface ResultBar extends Pick<Sentence, 'kind' | 'text'> {
-  /** The start of `text`. It states the result without reference to the original run. */
+export interface ResultBar extends Sentence {
   readonly headline: string;
-  /** The event of the violation that the headline describes. */
+  /** Set if the headline, the label and the highlight are an author's. */
+  readonly isWritten?: true;
+  /** The event of the violation that explains the colour. */
   readonly violation?: number;
 }
 
@@ -16,8 +17,8 @@ export interface StatedOutcome {
   readonly assumptions: readonly string[];
   /** The event of a violation that the earlier run does not have. */
   readonly newViolation?: number;
-  /** Set if the change adds a remedy that this run does not demonstrate. */
-  readonly isUnproven?: true;
+  /** A sentence for *Why*, if a fault of the earlier run does not occur. */
+  readonly skippedFault?: string;
   /** Set if there is an earlier run. */
   readonly bar?: ResultBar;
 }

@@ -112,7 +112,7 @@ function violationCaption(
   if (cause !== undefined) return statementText(violation);
   const sentence = source.sentence?.();
   return sentence?.kind === 'failure' && events.includes(sentence.event)
-    ? asSentence(sentence.text)
+    ? asSentence(sentence.headline ?? sentence.text)
     : statementText(violation);
 }
 

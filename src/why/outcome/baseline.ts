@@ -1,17 +1,22 @@
 /** The facts of the run without a what-if, by which each changed run is judged. */
-import type { FaultSpec } from '../../kernel/api/spec';
+import type { FaultSpec, WorldSpec } from '../../kernel/api/spec';
 import type { Milestones } from '../../scenario/run/milestones';
 import type { Sentence } from '../../trace/sentence';
 import { violationsIn } from '../property';
 import { faultFreeKey } from './change';
 import { protectionIn, ruleOf, writtenKindOf } from './protection';
 import type { Rule } from './protection';
+import { drawnMilestones } from './safety';
 import type { ObservedRun } from './safety';
 
 /** Plain data, so a worker can receive it. */
 export interface Baseline {
   readonly longer: Milestones | undefined;
+  readonly milestones: Milestones;
   readonly rule: Rule;
+  /** Whether the run has checked its rule. */
+  readonly isChecked: boolean;
+  readonly clocks: WorldSpec['clocks'];
   readonly faults: readonly FaultSpec[];
   /** The result of `faultFreeKey`. */
   readonly setup: string;
@@ -26,7 +31,10 @@ export function baselineOf(original: ObservedRun): Baseline {
   const rule = ruleOf(original);
   return {
     longer: original.longer,
+    milestones: drawnMilestones(original),
     rule,
+    isChecked: original.trace.lesson?.hasChecked?.(rule.properties) === true,
+    clocks: world.clocks,
     faults: world.faults,
     setup: faultFreeKey(world),
     violated: violationsIn(original).map(({ id }) => id),

@@ -4,8 +4,11 @@ import type { FaultSpec } from '../../kernel/api/spec';
 import { faultText } from '../../scenario/fault-text';
 import { operationText } from '../../scenario/run/operation-wording';
 import { asSentence, nodeText } from '../../trace/labels/wording';
+import { missingStepText } from '../missing-step';
+import type { Baseline } from './baseline';
 import { clientsText } from './client-wording';
 import type { Relation } from './client-wording';
+import type { Judgement } from './judge';
 import { nodesText } from './node-wording';
 import type { ObservedOutcome } from './outcome';
 
@@ -21,9 +24,8 @@ export function effectText(
   outcome: ObservedOutcome,
   relation: Relation = outcome.isCompared ? 'changed' : 'implied',
 ): string | undefined {
-  const { clients, nodes, sequel, missingStep, isCompared } = outcome;
-  const step =
-    missingStep && `${nodeText(missingStep.node)} ${isCompared ? 'no longer' : 'never'} ${missingStep.predicate}`;
+  const { clients, nodes, sequel, missingStep } = outcome;
+  const step = missingStep && missingStepText(missingStep);
   if (clients.length > 0) return [step, clientsText(clients, outcome, relation)].filter(Boolean).join(', and ');
   if (step !== undefined && (nodes === undefined || nodes.kind.startsWith('same'))) return step;
   if (nodes?.kind === 'same-unanswered') return clientsText(outcome.failures.slice(0, 1), outcome, 'unchanged');
@@ -96,4 +98,34 @@ export function safeguardText({ removedSafeguard }: ObservedOutcome): string | u
 /** An invariant about the database says nothing about a client that ignores what it has read. */
 export function scriptedText({ scripted }: ObservedOutcome): string | undefined {
   return scripted && `${operationText(scripted)} is scripted, and ignores the result of the read`;
+}
+
+/** The warnings of a verdict. A failure needs none. */
+export function warningsOf(outcome: ObservedOutcome, judgement: Judgement, baseline: Baseline): Clauses {
+  const { safety, isTradeOff, failures } = outcome;
+  if (judgement.grade === 'violation') return [];
+  return [
+    safety.kind === 'undecided' && failures.length === 0 ? 'The consistency check has no result' : undefined,
+    outcome.otherRecovery,
+    safety.kind === 'gone' ? safety.recurrence && movedCrashText(outcome) : undefined,
+    ...(isTradeOff ? [] : [unprovenText(outcome), luckText(outcome, judgement, baseline)]),
+    scriptedText(outcome),
+  ];
+}
+
+function luckText(outcome: ObservedOutcome, judgement: Judgement, { writtenKind }: Baseline): string | undefined {
+  const { safety, lacksRemedy } = outcome;
+  const { grade, effect, hasHarm } = judgement;
+  if (safety.kind === 'masked') return `This only hides a failure. Without the fault: ${safety.text}`;
+  if (grade === 'protected') return safeguardText(outcome);
+  const condition = safety.kind === 'gone' ? safety.recurrence?.condition : undefined;
+  if (condition !== undefined) return `The failure recurs ${condition}`;
+  if (effect?.hidesViolation === true && grade !== 'price' && judgement.upcoming === undefined) {
+    if (writtenKind === 'failure') return 'This only hides the lesson’s failure';
+    if (writtenKind === undefined) return 'This only hides the original failure';
+  }
+  const isGone = safety.kind === 'avoided' || safety.kind === 'gone';
+  // A run that a fault has harmed is not lucky.
+  const isLucky = isGone ? !outcome.isProtected : lacksRemedy && !(hasHarm && effect !== undefined);
+  return safeguardText(outcome) ?? (isLucky ? 'Another run may still fail' : undefined);
 }

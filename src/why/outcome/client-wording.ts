@@ -1,10 +1,12 @@
 /** Words what the clients get, as part of a sentence. */
-import { grouped } from '../../base/count';
+import { addTo } from '../../base/collections';
+import { grouped, ordinal } from '../../base/count';
 import { formatMoment } from '../../base/time';
 import type { Milestones, Operation } from '../../scenario/run/milestones';
-import { operationText, valueText } from '../../scenario/run/operation-wording';
-import { listText, nodeText, proseValue } from '../../trace/labels/wording';
-import { responseUs } from './clients';
+import { operationNoun, operationText, pluralOf, valueText } from '../../scenario/run/operation-wording';
+import { listText, nodeText, proseValue, quoted } from '../../trace/labels/wording';
+import { MAX_RESULT_CHARS } from '../../trace/sentence';
+import { isTime, responseUs } from './clients';
 import type { ClientDifference } from './clients';
 
 /** The predicate of each status, for one operation and for several. */
@@ -21,6 +23,9 @@ const PREDICATES = {
 export type Relation = 'changed' | 'unchanged' | 'implied';
 const ADVERBS: Readonly<Record<Relation, string>> = { changed: 'now ', unchanged: 'still ', implied: '' };
 
+/** More operations of one kind are counted. */
+const MAX_NAMED = 3;
+
 type RunTimes = Pick<Milestones, 'untilUs' | 'limitUs'>;
 
 /** Joins the differences with “but” where a harm meets a benefit, and otherwise with “and”. */
@@ -36,6 +41,27 @@ export function clientsText(differences: readonly ClientDifference[], times: Run
   return clauses.join(', ');
 }
 
+/** Words a difference for the ring, without the earlier run. If that is too long, it names only the example. */
+export function clientLabel(difference: ClientDifference, times: RunTimes): string {
+  const { kind, example } = difference;
+  const operation = (example.after ?? example.before)!;
+  const alone = { ...difference, count: 1, operations: [operation], all: [], totals: { before: 0, after: 1 } };
+  const subject = operationText(operation);
+  const candidates = (): (string | undefined)[] => {
+    if (isTime(kind)) return [`${subject} ${durationVerb(operation)} ${formatMoment(responseUs(operation))}`];
+    if (kind === 'request') return [operation.request];
+    if (kind !== 'value') return [difference, alone].map((each) => clientText(each, times, 'implied'));
+    return [
+      replyText(example.before!, operation) ?? operation.caption ?? `${subject} returns ${valueText(operation.result)}`,
+    ];
+  };
+  return candidates().find((text) => text && text.length <= MAX_RESULT_CHARS) ?? `${subject} has another result`;
+}
+
+function durationVerb({ status }: Operation): string {
+  return status === 'ok' ? 'takes' : `${PREDICATES[status][0]} after`;
+}
+
 function isBenefit({ kind }: ClientDifference): boolean {
   return kind === 'ok' || kind === 'added' || kind === 'faster';
 }
@@ -44,7 +70,7 @@ function clientText(difference: ClientDifference, times: RunTimes, relation: Rel
   const { kind, count, example } = difference;
   switch (kind) {
     case 'missing':
-      return `${subjectText(difference)} ${count === 1 ? 'is' : 'are'} no longer invoked`;
+      return `${subjectText(difference)} never ${count === 1 ? 'starts' : 'start'}`;
     case 'skipped':
       return `${subjectText(difference)} ${count === 1 ? 'is' : 'are'} ${ADVERBS[relation]}skipped because of the preceding read`;
     case 'request':
@@ -55,8 +81,10 @@ function clientText(difference: ClientDifference, times: RunTimes, relation: Rel
       // One example would read as a repair, although the wrong result has only moved to another operation.
       if (difference.hasSwappedResults)
         return `the results of ${subjectText(difference)} are ${ADVERBS[relation]}swapped`;
-      const change = valueChangeText(example.before!, example.after!, relation);
-      return count === 1 ? change : `${grouped(count)} results differ: ${change}`;
+      const change = valueChangeText(difference, relation);
+      return count === 1
+        ? change
+        : `${change}, and ${count === 2 ? 'one more result differs' : `${grouped(count - 1)} more results differ`}`;
     }
     case 'slower':
     case 'later':
@@ -80,7 +108,7 @@ function responseTimeText(difference: ClientDifference, relation: Relation): str
   const { kind, count, example } = difference;
   const [before, after] = [example.before!, example.after!];
   const times = `${formatMoment(responseUs(after))} instead of ${formatMoment(responseUs(before))}`;
-  const verb = after.status === 'ok' ? 'takes' : `${PREDICATES[after.status][0]} after`;
+  const verb = durationVerb(after);
   const [subject, adverb] = [subjectText(difference), ADVERBS[relation]];
   if (count === 1) return `${subject} ${adverb}${verb} ${times}`;
   // The count omits the operations whose response time differs only slightly.
@@ -101,9 +129,11 @@ function statusChangeText(
   const plural = `${adverb}${PREDICATES[status][1]}${wait}`;
   // If the clients already had this status, the totals say more than the operations that changed.
   const isOneMore = count === 1 && totals.after === totals.before + 1;
-  if (!isNew && status !== 'ok' && totals.before > 0 && totals.after > 1 && !isOneMore) {
-    const old = totals.before === totals.after ? 'as many as before' : `instead of ${grouped(totals.before)}`;
-    return `${grouped(totals.after)} operations of ${listText(clients.map(nodeText))} ${plural}, ${old}`;
+  if (!isNew && status !== 'ok' && totals.before > 0 && Math.max(totals.before, totals.after) > 1 && !isOneMore) {
+    const old = totals.before === totals.after ? 'as many as before' : `before: ${grouped(totals.before)}`;
+    const operations = difference.all.filter((each) => each.status === status && clients.includes(each.client));
+    const predicate = operations.length === 1 ? adverb + PREDICATES[status][0] : plural;
+    return `${subjectText({ ...difference, operations })} ${predicate} (${old})`;
   }
   if (count === 1) return `${subjectText(difference)} ${adverb}${statusText(operation, times)}${wait}`;
   // Two proposals that both succeed would read as two chosen values.
@@ -128,15 +158,25 @@ function waitText({ limitUs }: RunTimes): string {
 }
 
 /** Only the model's caption has the unit of a number, or the meaning of a record. */
-function valueChangeText(before: Operation, after: Operation, relation: Relation): string {
+function valueChangeText({ example, all }: ClientDifference, relation: Relation): string {
+  const [before, after] = [example.before!, example.after!];
+  const subject = kindText([after], all);
   if (before.minorResult && after.minorResult && before.minorResult !== after.minorResult)
-    return `${operationText(after)} ${ADVERBS[relation]}returns ${after.minorResult} instead of ${before.minorResult}`;
+    return `${subject} ${ADVERBS[relation]}returns ${after.minorResult} instead of ${before.minorResult}`;
+  const reply = replyText(before, after);
+  if (reply !== undefined) return `${reply} instead of ${quoted(before.reply!)}`;
   const isText = [before, after].every(({ result }) => typeof (result ?? '') === 'string');
   if (!isText && before.caption && after.caption && before.caption !== after.caption)
     return `${after.caption} (before: ${before.caption})`;
   const [old, value] = [resultText(before, after), resultText(after, before)];
   const verb = after.status === 'fail' ? 'fails with' : 'returns';
-  return `${operationText(after)} ${ADVERBS[relation]}${verb} ${old === value ? 'another value' : `${value} instead of ${old}`}`;
+  return `${subject} ${ADVERBS[relation]}${verb} ${old === value ? 'another value' : `${value} instead of ${old}`}`;
+}
+
+/** Returns undefined unless only the label of the arrow tells two results apart. */
+function replyText(before: Operation, { client, caption, reply }: Operation): string | undefined {
+  if (caption !== before.caption || !reply || !before.reply || reply === before.reply) return undefined;
+  return `${nodeText(client)} gets ${quoted(reply)}`;
 }
 
 /** A list of one value would read as that value, so it is called a list if the other result is a text. */
@@ -145,8 +185,29 @@ function resultText({ result }: Operation, other: Operation): string {
   return isSingleton ? `a list with ${valueText(result[0])}` : valueText(result);
 }
 
-/** Examples: `alice’s write`, `alice’s new write`, `3 operations of alice and bob`. */
-function subjectText({ count, clients, example, isNew }: ClientDifference): string {
-  if (count === 1) return operationText((example.after ?? example.before)!, isNew ? 'new' : undefined);
-  return `${grouped(count)} ${isNew ? 'new operations' : 'operations'} of ${listText(clients.map(nodeText))}`;
+/** Examples: `alice’s new write`, `44 of 70 visits`, `alice’s read and bob’s commit`. */
+function subjectText({ operations, all, isNew }: ClientDifference): string {
+  const kinds = new Map<string, Operation[]>();
+  for (const each of operations) addTo(kinds, operationNoun(each.name), each);
+  const texts = [...kinds].map(([noun, ofKind]) => {
+    if (!isNew) return kindText(ofKind, all);
+    return ofKind.length === 1 ? operationText(ofKind[0]!, 'new') : `${grouped(ofKind.length)} new ${pluralOf(noun)}`;
+  });
+  return listText(texts);
+}
+
+/** Names some operations of one kind. */
+function kindText(operations: readonly Operation[], all: readonly Operation[]): string {
+  const [first, count] = [operations[0]!, operations.length];
+  const noun = operationNoun(first.name);
+  const clients = new Set(operations.map(({ client }) => client));
+  const ofKind = all.filter(({ name }) => operationNoun(name) === noun);
+  const own = ofKind.filter(({ client }) => clients.has(client));
+  if (count === 1 && own.length <= MAX_NAMED)
+    return operationText(first, own.length > 1 ? ordinal(own.indexOf(first) + 1) : undefined);
+  if (count === own.length && count <= MAX_NAMED) {
+    const owners = listText([...clients].map(nodeText));
+    return `${count === 2 && clients.size === 1 ? 'both' : 'the'} ${pluralOf(noun)} of ${owners}`;
+  }
+  return `${count === ofKind.length ? 'all' : `${grouped(count)} of`} ${grouped(ofKind.length)} ${pluralOf(noun)}`;
 }

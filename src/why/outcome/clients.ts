@@ -33,6 +33,9 @@ export interface ClientDifference {
   readonly kind: DifferenceKind;
   readonly clients: readonly string[];
   readonly count: number;
+  readonly operations: readonly Operation[];
+  /** All operations of the changed run, and those that it omits. */
+  readonly all: readonly Operation[];
   /** The first of the operations, or the one whose response time differs most. */
   readonly example: Pair;
   /** If `kind` is a status: the number of operations of these clients that have it in each run. */
@@ -74,7 +77,8 @@ export function clientDifferences(after: Milestones, before: Milestones | undefi
 /** Whether a client's operation succeeds only in place of another one with the same name, as in a repeated workload. */
 function isSwap({ totals, example }: ClientDifference, largest: ClientDifference): boolean {
   const [success, other] = [example.after!, largest.example.after];
-  return totals.after <= totals.before && success.client === other?.client && success.name === other.name;
+  const isInTotals = totals.after <= totals.before || largest.totals.before > 1;
+  return isInTotals && success.client === other?.client && success.name === other.name;
 }
 
 /** Pairs equal operations: first those with the same start, then in order. It omits those that neither run draws. */
@@ -106,9 +110,14 @@ export function differencesOf({ before, after }: Pair): DifferenceKind[] {
   if (before.status !== after.status) return [after.status];
   if (before.request !== after.request && before.signature !== after.signature) return ['request'];
   const time = timeDifference(before, after);
-  // A value that the model's caption omits matters less than the time.
-  const isMinor = time.length > 0 && after.caption !== undefined && after.caption === before.caption;
+  // A value that both the caption and the arrow omit is a detail of the model.
+  const looksSame = after.caption !== undefined && after.caption === before.caption && after.reply === before.reply;
+  const isMinor = looksSame && (time.length > 0 || after.minorResult === undefined);
   return isMinor || deepEqual(before.result ?? null, after.result ?? null) ? time : ['value', ...time];
+}
+
+export function hasMissingOperation(after: Milestones, before: Milestones): boolean {
+  return pairOperations(after, before).some((pair) => pair.after === undefined && !isSkipped(pair, after));
 }
 
 /** Whether a client omits an operation because of what it has read, and not because an earlier operation failed. */
@@ -161,6 +170,8 @@ function summarize(
     kind,
     clients: [...clients],
     count: pairs.length,
+    operations: pairs.map(({ before, after }) => (after ?? before)!),
+    all: all.map(({ before, after }) => (after ?? before)!).sort((a, b) => a.invokedUs - b.invokedUs),
     example: isTime(kind) ? pairs.reduce((max, each) => (delayUs(each) > delayUs(max) ? each : max)) : pairs[0]!,
     totals,
     isWorse: isFailure(kind)

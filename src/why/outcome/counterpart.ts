@@ -7,7 +7,7 @@ import { violationsIn } from '../property';
 import type { ObservedRun } from './safety';
 
 /** Returns the event that corresponds to the trigger of the earlier run's violation. */
-export function failureCounterpart(trace: Trace, original: ObservedRun): number | undefined {
+function failureCounterpart(trace: Trace, original: ObservedRun): number | undefined {
   const failure = failureTrigger(original);
   return failure === undefined ? undefined : counterpartOf(failure, original.trace, trace);
 }

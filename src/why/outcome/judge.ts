@@ -1,5 +1,6 @@
 /** Judges a changed run by the rule of its original. A control's track and the result bar both show this judgement. */
 import type { Grade } from '../../base/control';
+import type { WorldSpec } from '../../kernel/api/spec';
 import type { FaultEnd } from '../../scenario/run/faults-ended';
 import type { Milestones, Operation } from '../../scenario/run/milestones';
 import { unmatchedFaults } from '../../scenario/run/unmatched';
@@ -37,15 +38,16 @@ export interface Judgement {
   readonly grade: Grade;
   /** Whether a result is failed or missing. A remedy's intended refusal does not count. */
   readonly hasHarm: boolean;
-  /** The name of what protects the rule, if the grade is `protected`. */
-  readonly protection?: string;
+  /** False if a consistency check has no result. */
+  readonly isDecided: boolean;
+  readonly effect: FaultEffect | undefined;
   readonly violations: readonly JudgedViolation[];
   /** A failure that only a longer run has. */
   readonly upcoming: Milestones['violations'][number] | undefined;
 }
 
 type Findings = Pick<Judgement, 'violations' | 'upcoming'>;
-type Grading = Omit<Judgement, keyof Findings>;
+type Grading = Pick<Judgement, 'grade' | 'hasHarm'>;
 
 export function judgeRun(run: ObservedRun, baseline: Baseline, evidence: Evidence): Judgement {
   const violations = evidence.violations.map(({ id, event, text }) => {
@@ -53,7 +55,8 @@ export function judgeRun(run: ObservedRun, baseline: Baseline, evidence: Evidenc
     return { id, event, text, faultEnd, atUs: run.trace.t[event]!, severity: severityOf(id, run, baseline, faultEnd) };
   });
   const findings = { violations, upcoming: upcomingFailure(run, baseline, violations) };
-  return { ...findings, ...gradeRun(run, baseline, evidence, findings) };
+  const isDecided = evidence.safety.kind !== 'undecided';
+  return { ...findings, isDecided, effect: evidence.effect, ...gradeRun(run, baseline, evidence, findings) };
 }
 
 function gradeRun(run: ObservedRun, baseline: Baseline, { safety, effect }: Evidence, findings: Findings): Grading {
@@ -72,7 +75,7 @@ function gradeRun(run: ObservedRun, baseline: Baseline, { safety, effect }: Evid
   const protection = effect?.hidesViolation === true ? undefined : protectionIn(run, rule);
   if (onlyAddsHarmlessFaults(run, baseline, findings)) {
     if (writtenKind === 'failure') return { grade: 'violation', hasHarm };
-    if (writtenKind === 'remedy') return { grade: 'protected', hasHarm, ...(protection && { protection }) };
+    if (writtenKind === 'remedy') return { grade: 'protected', hasHarm };
   }
   if (has('price') || (isTradeOff && failures.some((each) => isRefusal(run, each)))) return { grade: 'price', hasHarm };
   if (!hasHarm && !isConclusive(run, milestones, rule)) return { grade: 'inconclusive', hasHarm };
@@ -80,7 +83,7 @@ function gradeRun(run: ObservedRun, baseline: Baseline, { safety, effect }: Evid
   const isOtherSide = isTradeOff || rule.properties.length === 0;
   const isNeutralDesign = writtenKind === 'neutral' && (isOtherSide || protection === baseline.protection);
   if (protection === undefined || isNeutralDesign) return { grade: 'unprotected', hasHarm };
-  return { grade: 'protected', hasHarm, protection };
+  return { grade: 'protected', hasHarm };
 }
 
 /** A failure after the end of both runs is no consequence of the change. */
@@ -95,15 +98,15 @@ function upcomingFailure(run: ObservedRun, baseline: Baseline, drawn: Findings['
 
 /** Whether the run has the setup, the faults, the violations and the clients' results of the original. */
 function onlyAddsHarmlessFaults(run: ObservedRun, baseline: Baseline, { violations }: Findings): boolean {
-  const { world } = run.scenario;
-  if (baseline.longer === undefined || faultFreeKey(world) !== baseline.setup) return false;
-  const faults = new Set(world.faults.map((fault) => JSON.stringify(fault)));
+  if (baseline.longer === undefined || !keepsSetup(run.scenario.world, baseline)) return false;
   const differences = pairOperations(drawnMilestones(run), baseline.longer).flatMap(differencesOf);
-  return (
-    baseline.faults.every((fault) => faults.has(JSON.stringify(fault))) &&
-    baseline.violated.every((id) => violations.some((each) => each.id === id)) &&
-    differences.every(isTime)
-  );
+  return baseline.violated.every((id) => violations.some((each) => each.id === id)) && differences.every(isTime);
+}
+
+/** Whether a change only adds faults or clock errors. */
+export function keepsSetup(world: WorldSpec, baseline: Baseline): boolean {
+  const faults = new Set(world.faults.map((fault) => JSON.stringify(fault)));
+  return faultFreeKey(world) === baseline.setup && baseline.faults.every((fault) => faults.has(JSON.stringify(fault)));
 }
 
 /** Whether a run loses a write that no invariant checks. */
@@ -111,12 +114,12 @@ export function losesWrite({ scenario: { world }, trace }: ObservedRun): boolean
   return world.model.lostWriteRemark?.(world, trace) !== undefined;
 }
 
-function failedOperations({ operations, untilUs }: Milestones): Operation[] {
+export function failedOperations({ operations, untilUs }: Milestones): Operation[] {
   return operations.filter(({ status, invokedUs }) => status !== 'ok' && invokedUs <= untilUs);
 }
 
 /** Whether a design choice of the run intends this failure. */
-function isRefusal({ scenario }: ObservedRun, { status, result, isExpired }: Operation): boolean {
+export function isRefusal({ scenario }: ObservedRun, { status, result, isExpired }: Operation): boolean {
   return status === 'fail' && !isExpired && choicesInEffect(scenario.world).some((each) => each.isRefusal?.(result));
 }
 

@@ -16,7 +16,7 @@ export function nodesText(difference: Exclude<NodeDifference, { readonly kind: '
     case 'decision':
       return `this time, ${difference.text}`;
     case 'undecided':
-      return `${names(difference.nodes)} no longer ${difference.nodes.length === 1 ? 'decides' : 'decide'}`;
+      return `${names(difference.nodes)} never ${difference.nodes.length === 1 ? 'decides' : 'decide'}`;
     case 'role':
       return `${nodeText(difference.node)} now ends in the state “${difference.after}” instead of “${difference.before}”`;
     case 'same-leader':

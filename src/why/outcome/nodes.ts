@@ -12,7 +12,7 @@ export type NodeDifference =
       readonly before: readonly string[];
       readonly after: readonly string[];
     }
-  | { readonly kind: 'decision'; readonly text: string }
+  | { readonly kind: 'decision'; readonly text: string; readonly event: number }
   | { readonly kind: 'undecided'; readonly nodes: readonly string[] }
   | { readonly kind: 'role'; readonly node: string; readonly before: string; readonly after: string }
   | { readonly kind: 'same-leader'; readonly role: string; readonly node: string }
@@ -37,7 +37,7 @@ export function nodeDifference(after: Milestones, before: Milestones): NodeDiffe
   const decision = after.decisions.find(
     ({ id, text, atUs }) => atUs <= after.untilUs && matters(id) && before.decisions.every((old) => old.text !== text),
   );
-  if (decision !== undefined) return { kind: 'decision', text: decision.text };
+  if (decision !== undefined) return { kind: 'decision', text: decision.text, event: decision.event };
   if (after.operations.some(({ status, invokedUs }) => status === 'unanswered' && invokedUs <= after.untilUs))
     return { kind: 'same-unanswered' };
   if (after.operations.length > 0) return latencyDifference(after, before) ?? { kind: 'same-responses' };
@@ -62,6 +62,10 @@ function latencyDifference(after: Milestones, before: Milestones): NodeDifferenc
   const [afterUs, beforeUs] = [responseUs(slowest), responseUs(oldSlowest)];
   if (Math.abs(afterUs - beforeUs) < MIN_LATENCY_SHARE * beforeUs) return undefined;
   return { kind: 'same-but-latency', isOnly: after.operations.length === 1, beforeUs, afterUs };
+}
+
+export function leadersOf(run: Milestones): RoleChange[] {
+  return rolesAt(run, run.untilUs).filter(({ leads }) => leads);
 }
 
 /** Returns the latest role of each node. */

@@ -12,41 +12,39 @@ import type { FaultEffect } from '../fault-effect';
 import { findMissingStep } from '../missing-step';
 import type { MissingStep } from '../missing-step';
 import { violationsIn, writtenVerdict } from '../property';
-import { movedCrash, untriggeredFault } from '../work-done';
+import { movedCrash, skippedCrash, untriggeredFault } from '../work-done';
 import type { MovedCrash } from '../work-done';
 import { baselineOf } from './baseline';
 import { doubtsAbout, onlyAddsFaults } from './change';
+import { warningsOf } from './clauses';
 import { clientDifferences, isTime } from './clients';
 import type { ClientDifference } from './clients';
 import { counterpartCaption } from './counterpart';
 import { judgeRun, losesWrite, ruleRecovery } from './judge';
-import type { Evidence, Judgement } from './judge';
+import type { Evidence } from './judge';
 import { nodeDifference } from './nodes';
 import type { NodeDifference } from './nodes';
 import { protectionIn } from './protection';
 import { judgeRemedy, removedSafeguard } from './remedy';
 import type { AppliedRemedy, UnprovenRemedy } from './remedy';
-import { resultBarOf, statesResponse } from './result-bar';
 import { drawnMilestones, safetyOf } from './safety';
 import type { ObservedRun, Safety } from './safety';
 import { scriptedWrite } from './scripted';
 import { tradeOffChoices } from './severity';
+import { verdictOf } from './verdict';
 
 export type { ObservedRun };
 
 /** The facts that depend on the rule of the earlier run. */
 interface JudgedChange {
-  readonly judgement: Judgement;
-  /** Its text is only the headline. */
   readonly bar: ResultBar;
-  readonly statesResponse: boolean;
   readonly isUserCode: boolean;
   /** The work that a longer run finishes, if the rule is about something else. */
   readonly otherRecovery: string | undefined;
   /** Whether the model has a remedy for that rule, and the run uses none. */
   readonly lacksRemedy: boolean;
-  /** What each side pays, if the scenario is about a trade-off. */
-  readonly tradeOff: string | undefined;
+  readonly isProtected: boolean;
+  readonly isTradeOff: boolean;
   /** What happens in place of a violation that is gone, as part of a sentence. */
   readonly instead: string | undefined;
   /** The name of a design choice that only the earlier run has. */
@@ -104,13 +102,12 @@ export function findOutcome(
   const effect = original && faultEffectOf(run, original, counter);
   const missingStep = original === undefined ? counter.missingStep : effect?.missingStep;
   const remedy = original && judgeRemedy({ run, original, safety, counter });
-  return {
+  const outcome: ObservedOutcome = {
     isCompared: original !== undefined,
     safety,
     later,
     remedy: remedy?.applied,
     unprovenRemedy: remedy?.unproven,
-    ...(original && judgeChange(run, original, { safety, violations, faultEnds: counter.faultEnds, effect })),
     losesWrite: !isAsWritten && losesWrite(run),
     clients,
     failures: clientDifferences(after, undefined),
@@ -124,17 +121,25 @@ export function findOutcome(
     untilUs: after.untilUs,
     limitUs: after.limitUs,
   };
+  if (original === undefined) return outcome;
+  return withJudgement(outcome, run, original, { safety, violations, faultEnds: counter.faultEnds, effect });
 }
 
 function faultEffectOf(run: ObservedRun, original: ObservedRun, counter: CounterExperiment): FaultEffect | undefined {
   if (!onlyAddsFaults(run.scenario.world, original.scenario.world)) return counter.faultEffect;
   return {
     missingStep: findMissingStep(drawnMilestones(run), run.trace, original.trace),
+    skippedCrash: skippedCrash(run, original),
     hidesViolation: violationsIn(original).length > 0,
   };
 }
 
-function judgeChange(run: ObservedRun, original: ObservedRun, evidence: Evidence): JudgedChange {
+function withJudgement(
+  outcome: ObservedOutcome,
+  run: ObservedRun,
+  original: ObservedRun,
+  evidence: Evidence,
+): ObservedOutcome {
   const { world } = run.scenario;
   const baseline = baselineOf(original);
   const { rule } = baseline;
@@ -143,17 +148,17 @@ function judgeChange(run: ObservedRun, original: ObservedRun, evidence: Evidence
   const isGone = evidence.safety.kind === 'gone' || evidence.safety.kind === 'avoided';
   const isProtected = protectionIn(run, rule) !== undefined;
   const hasRemedy = world.model.designChoices?.some(({ protects }) => protects.includes(rule.properties[0]!)) === true;
-  return {
-    judgement,
-    bar: resultBarOf(run, baseline, judgement),
-    statesResponse: statesResponse(run, rule, judgement),
+  const judged = {
+    ...outcome,
+    isProtected,
     isUserCode,
     otherRecovery: ruleRecovery(run, rule) === undefined ? recoveriesOf(run.trace)[0]?.text : undefined,
     lacksRemedy: hasRemedy && !isProtected,
-    tradeOff: tradeOffChoices(world, baseline)[0]?.tradeOff,
+    isTradeOff: tradeOffChoices(world, baseline).length > 0,
     instead: isGone && !isUserCode ? insteadText(run, original) : undefined,
     removedSafeguard: removedSafeguard(world, original.scenario.world, isProtected),
   };
+  return { ...judged, bar: verdictOf(run, baseline, judgement, warningsOf(judged, judgement, baseline)) };
 }
 
 function insteadText(run: ObservedRun, original: ObservedRun): string | undefined {

@@ -14,9 +14,9 @@ import { extraFaults, findFaultEffect } from '../fault-effect';
 import type { Baseline } from './baseline';
 import { consequenceUs, scenarioExtendedTo } from './consequence';
 import { judgeRun } from './judge';
-import { resultBarOf } from './result-bar';
 import { safetyOf } from './safety';
 import type { ObservedRun } from './safety';
+import { verdictOf } from './verdict';
 
 /** Plain data, so a worker can return it. */
 export interface JudgedPosition {
@@ -61,7 +61,7 @@ export function* judgeFinished(run: ObservedRun, baseline: Baseline): Generator<
   const judgement = judgeRun(run, baseline, { safety, violations, faultEnds, effect });
   return {
     result: judgement.hasHarm ? `${judgement.grade} harm` : judgement.grade,
-    bar: resultBarOf(run, baseline, judgement),
+    bar: verdictOf(run, baseline, judgement),
     untilUs: scenario.world.untilUs,
     events: trace.length,
   };

@@ -2,7 +2,7 @@
 import type { DesignChoice } from '../../kernel/api/model';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { bundledRemedyOf } from '../../scenario/bundled-remedy';
-import { sentenceOf } from '../../trace/lesson';
+import { bundledSentence } from '../../scenario/bundled-verdict';
 import type { CounterExperiment } from '../counter-experiment';
 import { addedChoices, appliesToChange, changedParams } from '../parameters';
 import { writtenFailure } from '../property';
@@ -39,10 +39,10 @@ export function judgeRemedy(comparison: Comparison): {
   readonly unproven?: UnprovenRemedy;
 } {
   const { run, original, safety } = comparison;
-  const bundled = bundledRemedyOf(run.scenario.world)?.text;
-  const written = sentenceOf(run.trace)?.text === bundled ? bundled : undefined;
+  const { world } = run.scenario;
+  const written = bundledRemedyOf(world) && bundledSentence(world, run.trace)?.text;
   let unproven: UnprovenRemedy | undefined;
-  for (const choice of fixingChoices(run.scenario.world, original, safety)) {
+  for (const choice of fixingChoices(world, original, safety)) {
     const { name, effect, cost } = choice;
     // A bundled remedy has a sentence for exactly this run, and a bundled failure as its control run.
     const objection = written === undefined ? objectionTo(choice, comparison) : undefined;

@@ -59,7 +59,7 @@ export type Safety =
   | { readonly kind: 'none'; readonly isLinearizable: boolean }
   /** No invariant is violated, but a checker has reached its limit. */
   | { readonly kind: 'undecided' }
-  | { readonly kind: 'error' };
+  | { readonly kind: 'error' | 'limit' };
 
 export function isDrawn(safety: Safety): safety is DrawnViolation {
   return 'event' in safety;
@@ -162,6 +162,7 @@ function withoutViolation(
   { isCircumstance, isSameProtocol }: { readonly isCircumstance: boolean; readonly isSameProtocol: boolean },
 ): Safety {
   if (endsWithError(trace)) return { kind: 'error' };
+  if (reachesLimit(trace)) return { kind: 'limit' };
   if (violations.undecided.length > 0) return { kind: 'undecided' };
   const gone = goneViolation(violations);
   if (gone !== undefined && isCircumstance) return { kind: 'avoided', text: gone.text };
@@ -191,6 +192,10 @@ function laterViolations({ scenario, longer }: ObservedRun, current: readonly Vi
 
 function except<T extends { readonly id: string }>(all: readonly T[], others: readonly { readonly id: string }[]): T[] {
   return all.filter(({ id }) => others.every((other) => other.id !== id));
+}
+
+export function reachesLimit({ lesson }: Trace): boolean {
+  return lesson?.hasChecked?.([]) === false;
 }
 
 function endsWithError(trace: Trace): boolean {

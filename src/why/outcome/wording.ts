@@ -25,7 +25,6 @@ import type { ObservedOutcome } from './outcome';
 import type { AppliedRemedy } from './remedy';
 import { isDrawn } from './safety';
 import type { DrawnViolation, GoneViolation, Safety } from './safety';
-import { verdictOf } from './verdict';
 
 const LOST_WRITE = 'A write is lost, although no invariant is violated';
 
@@ -40,12 +39,15 @@ const LEADS: Readonly<Record<DrawnViolation['kind'], readonly [lasting: string, 
 export function stateOutcome(outcome: ObservedOutcome): StatedOutcome {
   const { safety, assumptions } = outcome;
   const text = sentencesOf(clausesOf(outcome)).join(' ');
-  const bar = verdictOf(outcome, text);
+  // The rules of user code have only names, so its bar has this report.
+  const isReport = outcome.isUserCode === true && outcome.bar?.isWritten !== true;
+  const bar = isReport ? { ...outcome.bar!, headline: text, text, result: '' } : outcome.bar;
+  const [skippedFault] = sentencesOf([caveatText(outcome)]);
   return {
     text,
     assumptions,
     ...(bar && { bar }),
-    ...(outcome.unprovenRemedy && { isUnproven: true }),
+    ...(skippedFault !== undefined && { skippedFault }),
     ...(safety.kind === 'new' && { newViolation: safety.event }),
   };
 }
@@ -66,6 +68,7 @@ function clausesOf(outcome: ObservedOutcome): Clauses {
   if (outcome.remedy !== undefined) return [...remedyClauses(outcome, outcome.remedy), caveat, scriptedText(outcome)];
   switch (safety.kind) {
     case 'error':
+    case 'limit':
       return [verdict];
     case 'gone':
       if (safety.recurrence?.condition !== undefined) return [verdict, harmText(outcome) ?? difference];
@@ -153,6 +156,8 @@ function safetyText(safety: Safety): string {
         : 'No invariant is violated';
     case 'undecided':
       return 'No invariant is violated, but the consistency check of the history has no result';
+    case 'limit':
+      return 'The run stops at its limit, so it has no result';
     case 'error':
       return 'The run ends with an error in the code';
     default:

@@ -81,7 +81,8 @@ export function createWhy(store: Store, causal: Causal, tabs: SideTabs, transpor
       return run?.seenBy === undefined ? (overview?.safeguards ?? []) : [];
     },
     get outcome() {
-      return run?.seenBy === undefined ? (overview?.outcome ?? []) : [];
+      if (run?.seenBy !== undefined) return [];
+      return overview?.outcome ?? [run?.previous?.ghost.outcome?.skippedFault ?? []].flat();
     },
     get violation() {
       return violationHere();

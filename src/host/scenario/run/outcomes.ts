@@ -9,7 +9,7 @@ import { needsCounterExperiment, NO_COUNTER_EXPERIMENT } from '../../../why/coun
 import { doubtsAbout } from '../../../why/outcome/change';
 import { findOutcome } from '../../../why/outcome/outcome';
 import type { ObservedRun } from '../../../why/outcome/outcome';
-import { withOutcomeSentence } from '../../../why/outcome/sentence';
+import { withOutcome } from '../../../why/outcome/ring';
 import { stateOutcome } from '../../../why/outcome/wording';
 import { runJob } from '../../code/run-job';
 import { ghostBetween } from '../../documents/ghosts';
@@ -25,7 +25,7 @@ export type RunWithGhost = Pick<LiveRun, 'ghost' | 'trace'>;
 
 export interface OutcomeWithTrace {
   readonly outcome: StatedOutcome;
-  /** The trace of the run, with a new violation or a remedy as its sentence. */
+  /** The trace of the run, with its verdict as its sentence. */
   readonly trace: Trace;
 }
 
@@ -38,7 +38,14 @@ export async function ghostWithOutcome(
   const ghost = await ghostBetween(original.trace, run.trace, cancellation);
   if (ghost === undefined) return undefined;
   const found = await outcomeWithTrace(run, original, cancellation);
-  return { ghost: { ...ghost, outcome: found?.outcome }, trace: found?.trace ?? run.trace };
+  const trace = found !== undefined && marksVerdict(run, found.outcome) ? found.trace : run.trace;
+  return { ghost: { ...ghost, outcome: found?.outcome }, trace };
+}
+
+/** An edited file and a user's protocol keep their own sentence, unless they have a new violation or a remedy. */
+function marksVerdict({ info }: LiveRun, { newViolation, bar }: StatedOutcome): boolean {
+  if (info.isWhatIf === true && info.hasCode !== true) return true;
+  return newViolation !== undefined || (bar?.kind === 'remedy' && bar.isWritten !== true);
 }
 
 /** Resolves to undefined for a recording, or if cancelled. */
@@ -65,8 +72,8 @@ export async function outcomeWithTrace(
       ? await runJob('counterExperiment', { scenario, trace }, doubts, cancellation)
       : NO_COUNTER_EXPERIMENT;
   if (counter === undefined) return undefined;
-  const outcome = findOutcome(after, before, counter);
-  return { outcome: stateOutcome(outcome), trace: withOutcomeSentence(after, before, outcome) };
+  const outcome = stateOutcome(findOutcome(after, before, counter));
+  return { outcome, trace: withOutcome(trace, outcome) };
 }
 
 /** Resolves to undefined for a recording, or if cancelled. */

@@ -12,7 +12,7 @@ import { baselineOf } from '../../../why/outcome/baseline';
 import type { Baseline } from '../../../why/outcome/baseline';
 import { CANNOT_RUN, draftAt } from '../../../why/outcome/position';
 import type { JudgedPosition } from '../../../why/outcome/position';
-import { withVerdictRing } from '../../../why/outcome/sentence';
+import { withVerdict } from '../../../why/outcome/ring';
 import { runJob } from '../../code/run-job';
 import { yieldToEventLoop } from '../../slices';
 import type { Cancellation } from '../../slices';
@@ -77,7 +77,8 @@ export function createControlRuns(base: ControlBase, cancellation: Cancellation)
       const { readOnly, bundled, scenarioId } = original.info;
       const info = { readOnly, bundled, scenarioId, isWhatIf: true, preview, previewBar: bar } as const;
       const finished = await runLive(changed, info, cancellation, (run) => (run.scenario = changed));
-      return finished && { ...finished.run, trace: withVerdictRing(finished.run.trace, bar!) };
+      if (finished === undefined || finished.run.info.hasCode === true) return finished?.run;
+      return { ...finished.run, trace: withVerdict(finished.run.trace, bar!) };
     },
     async step(from, to) {
       const gesture = { do: 'set-controls', controls, positions: to } as const;

@@ -2,11 +2,10 @@
 import type { Draft } from '../../../scenario/edit/draft';
 import { judge } from '../../../scenario/run/expect';
 import type { ScenarioValue } from '../../../scenario/schema/scenario';
-import { find } from '../../../trace/match';
+import { find, matches } from '../../../trace/match';
 import { labelOf } from '../../../trace/trace';
 import { checkerOf } from '../../../why/checkers';
 import { ruleOf } from '../../../why/outcome/protection';
-import { violationEvents } from '../../../why/property';
 import type { LiveRun } from '../../view/feed';
 import { unmetExpectations } from './contradiction';
 
@@ -49,7 +48,7 @@ export function withRuleFirst(expectations: ExpectationValue[], run: LiveRun, or
 
 /** A verdict that is no failure applies only if each violation is expected, such as a replica that is behind. */
 export function withAcceptedViolations(expectations: ExpectationValue[], { trace }: LiveRun): ExpectationValue[] {
-  const violated = violationEvents(trace).map((event) => labelOf(trace, event));
+  const violated = [...new Set(matches(trace, { kind: 'violation' }).map((event) => labelOf(trace, event)))];
   const unexpected = violated.filter((id) => !expectations.some((each) => 'violated' in each && each.violated === id));
   return [...expectations, ...unexpected.map((id) => ({ violated: id }))];
 }

@@ -12,22 +12,20 @@ import { openDraft } from '../../../scenario/edit/draft';
 import type { Draft } from '../../../scenario/edit/draft';
 import { scenarioText } from '../../../scenario/edit/variant';
 import { withoutStatements } from '../../../scenario/edit/what-if';
-import { sentenceAfter } from '../../../scenario/run/recovery';
 import type { Scenario } from '../../../scenario/scenario';
+import type { HighlightValue } from '../../../scenario/schema/highlight';
 import { MAX_VERDICT_CHARS } from '../../../scenario/schema/limits';
 import type { ScenarioValue } from '../../../scenario/schema/scenario';
 import { quickHash } from '../../../trace/hash';
-import { recoveriesOf, sentenceOf } from '../../../trace/lesson';
-import type { Sentence } from '../../../trace/lesson';
+import type { Highlight } from '../../../trace/highlight';
+import { sentenceOf } from '../../../trace/lesson';
 import type { Trace } from '../../../trace/trace';
 import { ruleOf } from '../../../why/outcome/protection';
 import { addedChoices, appliesToChange } from '../../../why/parameters';
 import { NEVER } from '../../slices';
 import type { Cancellation } from '../../slices';
 import type { LiveRun } from '../../view/feed';
-import { outcomeSentence } from '../run/outcome-sentence';
 import { outcomeWithTrace } from '../run/outcomes';
-import type { OutcomeWithTrace } from '../run/outcomes';
 import { runLive } from '../run/scenario-run';
 import { describeAllChanges } from './describe-change';
 import { keptExpectations, withAcceptedViolations, withRuleFirst } from './kept-expectations';
@@ -58,7 +56,7 @@ export async function keptWhatIf(
   const originalRun = version && (await runOf(original.scenario, cancellation));
   if (version === undefined || originalRun === undefined) return undefined;
   const { draft, run } = version;
-  const verdict = await verdictOf(run, originalRun, cancellation);
+  const verdict = await keptVerdict(run, originalRun, cancellation);
   // A cancelled outcome is incomplete, so the file would differ from that of another member.
   if (cancellation.isCancellationRequested) return undefined;
   const change = describeAllChanges(original, draft);
@@ -125,32 +123,35 @@ function isSameRun(one: Trace, other: Trace): boolean {
   return hash !== undefined && hash === quickHash(other);
 }
 
-async function verdictOf(
+async function keptVerdict(
   run: LiveRun,
   original: LiveRun,
   cancellation: Cancellation,
 ): Promise<Pick<ScenarioValue, 'verdict'>> {
   const found = await outcomeWithTrace(run, original, cancellation);
   if (found === undefined || run.trace.length === 0) return {};
-  const { event, text: fullText, kind, result } = keptSentence(withBundledVerdict(found, run.trace));
-  const text = truncateText(fullText, MAX_VERDICT_CHARS);
-  const at = ruleFor(run.trace, event) as VerdictValue['at'];
-  if (kind === 'failure') return { verdict: { text, at, remedy: false } };
-  if (kind === 'neutral') return { verdict: { text, at, neutral: true } };
-  return { verdict: result === undefined ? { text, at } : { text, at, result } };
+  const { event, text, kind, result, highlight } = sentenceOf(found.trace)!;
+  const verdict = {
+    // A text that is too long loses the assumptions of the model first.
+    text: text.length <= MAX_VERDICT_CHARS ? text : truncateText(found.outcome.bar!.text, MAX_VERDICT_CHARS),
+    at: ruleFor(run.trace, event),
+    ...(result && { result }),
+    ...(highlight && { highlight: keptHighlight(highlight, run.trace) }),
+    ...(kind === 'failure' && { remedy: false }),
+    ...(kind === 'neutral' && { neutral: true }),
+  };
+  return { verdict: verdict as VerdictValue };
 }
 
-/** A file with the run of a bundled remedy gets its title and its verdict, also if the what-if has a gray ring. */
-function withBundledVerdict(found: OutcomeWithTrace, trace: Trace): OutcomeWithTrace {
-  const bundled = sentenceOf(trace);
-  return bundled?.kind === 'remedy' && bundled.text === sentenceOf(found.trace)?.text ? { ...found, trace } : found;
-}
-
-/** A file shows the recovery from an unexpected violation instead of its verdict, so the verdict has the same words. */
-function keptSentence(found: OutcomeWithTrace): Sentence {
-  const sentence = outcomeSentence(found);
-  const onlyRecovers = sentence.kind !== 'failure' && recoveriesOf(found.trace).length > 0;
-  return (onlyRecovers ? sentenceAfter(recoveriesOf(found.trace), found.trace) : undefined) ?? sentence;
+/** A variant has no panels, so it omits the marks of a figure. */
+function keptHighlight({ phrase, events, votes = [], values = [] }: Highlight, trace: Trace): HighlightValue {
+  const at = (event: number): object => ruleFor(trace, event);
+  return {
+    ...(phrase !== undefined && { phrase }),
+    ...(events.length > 0 && { events: events.map(at) }),
+    ...(votes.length > 0 && { votes: votes.map(({ event, voters }) => ({ at: at(event), voters })) }),
+    ...(values.length > 0 && { values: values.map(({ event, text }) => ({ at: at(event), ...(text && { text }) })) }),
+  } as HighlightValue;
 }
 
 async function versionOf(draft: Draft, cancellation: Cancellation): Promise<Version | undefined> {

@@ -1,0 +1,113 @@
+/** The results that a verdict can state: what has changed for the clients and the nodes, and what has not. */
+import { formatMoment } from '../../base/time';
+import type { Milestones } from '../../scenario/run/milestones';
+import { operationText } from '../../scenario/run/operation-wording';
+import { captionSourceOf, mainClause } from '../../trace/labels/caption';
+import { listText, nodeText } from '../../trace/labels/wording';
+import type { Trace } from '../../trace/trace';
+import { missingStepText } from '../missing-step';
+import { clientLabel, clientsText } from './client-wording';
+import type { Relation } from './client-wording';
+import { clientDifferences, isTime, responseUs, slowestSuccess } from './clients';
+import type { ClientDifference } from './clients';
+import type { Impact } from './impact';
+import { nodesText } from './node-wording';
+import { leadersOf } from './nodes';
+
+export interface Result {
+  /** A clause. */
+  readonly text: string;
+  /** The words at the ring. Default: `text`. */
+  readonly label?: string | undefined;
+  /** Undefined if the result is that something does not happen. */
+  readonly event?: number | undefined;
+}
+
+/** Returns the changes other than durations, largest first. */
+export function changedResults(trace: Trace, impact: Impact, relation: Relation): Result[] {
+  const { after, clients, missingStep, lacksDecision } = impact;
+  const responses = clients.filter(({ kind }) => !isTime(kind));
+  const ofClients = clientResult(responses, after, relation);
+  const ofNodes = nodeResult(trace, impact);
+  if (ofClients !== undefined) return lacksDecision ? [ofClients, ofNodes!] : [ofClients];
+  if (ofNodes !== undefined) return [ofNodes];
+  return missingStep === undefined ? [] : [{ text: missingStepText(missingStep) }];
+}
+
+export function clientResult(
+  differences: readonly ClientDifference[],
+  { untilUs }: Milestones,
+  relation: Relation,
+): Result | undefined {
+  const [largest] = differences;
+  if (largest === undefined) return undefined;
+  const { event, invokedUs = 0, returnedUs = invokedUs } = largest.example.after ?? {};
+  const times = { untilUs, limitUs: undefined };
+  return {
+    text: clientsText(differences, times, relation),
+    label: clientLabel(largest, times),
+    event: returnedUs <= untilUs ? event : undefined,
+  };
+}
+
+function nodeResult(trace: Trace, { after, nodes }: Impact): Result | undefined {
+  switch (nodes?.kind) {
+    case 'leader': {
+      const [text, leader] = [nodesText(nodes), leaderResult(after)];
+      return nodes.after.length === 0 ? { text, label: `no ${nodes.role} is running` } : { ...leader, text };
+    }
+    case 'decision':
+      return decisionResult(trace, after, nodes.event);
+    case 'undecided': {
+      const [label, others] = [nodesText(nodes), decisionResult(trace, after)];
+      return { text: others === undefined ? label : `${label}, while ${others.text}`, label };
+    }
+    case 'role':
+      return { text: nodesText(nodes) };
+    default:
+      return undefined;
+  }
+}
+
+function leaderResult(run: Milestones): Omit<Result, 'text'> | undefined {
+  const leaders = leadersOf(run);
+  const last = leaders.at(-1);
+  const verb = leaders.length === 1 ? 'is' : 'each act as';
+  const names = listText(leaders.map(({ node }) => nodeText(node)));
+  return last && { label: `${names} ${verb} the ${last.role}`, event: last.event };
+}
+
+/** Names all nodes that make the decision of `event`, by default the last one. */
+function decisionResult(trace: Trace, { decisions, untilUs }: Milestones, event?: number): Result | undefined {
+  const events = decisions.filter(({ atUs }) => atUs <= untilUs).map((each) => each.event);
+  const main = event ?? events.at(-1);
+  if (main === undefined) return undefined;
+  return { text: mainClause(captionSourceOf(trace), [...new Set([main, ...events])]), event: main };
+}
+
+/** Returns the operations that fail in both runs, if no response has changed its status. */
+export function remainingError({ after, clients }: Impact): Result | undefined {
+  if (clients.some(({ kind }) => kind !== 'value' && !isTime(kind))) return undefined;
+  return clientResult(clientDifferences(after, undefined).slice(0, 1), after, 'unchanged');
+}
+
+/** Returns the longest response time, for a scenario that is about time. */
+export function durationResult({ after, nodes }: Impact): Result | undefined {
+  const slowest = slowestSuccess(after);
+  if (slowest === undefined) return undefined;
+  const [subject, time] = [operationText(slowest), formatMoment(responseUs(slowest))];
+  const label = `${subject} takes ${time}`;
+  const isChanged = nodes?.kind === 'same-but-latency';
+  const text = isChanged ? `${label} instead of ${formatMoment(nodes.beforeUs)}` : `${subject} still takes ${time}`;
+  return { text, label, event: slowest.event };
+}
+
+export function unchangedResult(trace: Trace, { after, nodes }: Impact): Result {
+  if (nodes?.kind === 'same-leader') return { ...leaderResult(after), text: nodesText(nodes) };
+  const decision = nodes?.kind === 'same-decisions' ? decisionResult(trace, after) : undefined;
+  if (decision !== undefined) return { ...decision, text: `${decision.text} as before`, label: decision.text };
+  const operations = after.operations.filter(({ invokedUs }) => invokedUs <= after.untilUs);
+  if (operations.length === 0) return { text: 'the run has no new failure', label: 'no new failure' };
+  if (operations.length === 1) return { text: `${operationText(operations[0]!)} has the same result` };
+  return { text: 'each operation has the same result' };
+}
