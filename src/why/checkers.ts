@@ -1,11 +1,13 @@
 /** The consistency properties that a scenario names. A checker decides them from the history, so they have no events. */
+import { FAILURE_WORDS } from '../check/failure-words';
+import type { FailureWords } from '../check/failure-words';
 import { judge } from '../scenario/run/expect';
 import { findNotLinearizable, linearizabilityCheckOf } from '../scenario/run/not-linearizable';
 import type { Expectation, Scenario } from '../scenario/scenario';
 import { MAX_CHECK_STATES } from '../scenario/schema/limits';
 import type { Trace } from '../trace/trace';
 
-export interface Checker {
+export interface Checker extends FailureWords {
   readonly id: string;
   /** The violation, in general terms. */
   readonly text: string;
@@ -50,6 +52,7 @@ export function checkerOf(each: Expectation): Checker | undefined {
     case 'notLinearizable':
       return {
         id: LINEARIZABLE,
+        ...FAILURE_WORDS.linearizable,
         text: 'the history is not linearizable',
         holds: { ...each, kind: 'linearizable' },
         fails: { ...each, kind: 'notLinearizable' },
@@ -58,6 +61,7 @@ export function checkerOf(each: Expectation): Checker | undefined {
     case 'notSession':
       return {
         id: each.guarantee,
+        ...FAILURE_WORDS[each.guarantee],
         text: `the history violates ${each.guarantee}`,
         holds: { ...each, kind: 'session' },
         fails: { ...each, kind: 'notSession' },
@@ -66,6 +70,7 @@ export function checkerOf(each: Expectation): Checker | undefined {
     case 'notIsolation':
       return {
         id: each.level,
+        ...FAILURE_WORDS[each.level],
         text: `the transactions violate the isolation level ${each.level}`,
         holds: { ...each, kind: 'isolation' },
         fails: { ...each, kind: 'notIsolation' },

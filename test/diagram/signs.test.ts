@@ -74,12 +74,14 @@ describe('the label of the result', () => {
   });
 
   test.each([
-    ['reply-lost', KIND.violation, 'violates “charged at most once”'],
-    ['leader-fails', KIND.crash, 'db-1 crashes'],
-  ])('describes its event in %s if the sentence has no words for it', (id, kind, text) => {
+    ['reply-lost', KIND.violation, 'an order is charged more than once', 'violates “charged at most once”'],
+    ['leader-fails', KIND.crash, '', 'db-1 crashes'],
+  ])('has a default in %s, which depends on whether the model names its failures', (id, kind, text, fallback) => {
     const { trace } = storyOf(id);
     const unworded = withSentence(trace, { event: trace.kind.indexOf(kind), text: 'It fails.', kind: 'failure' });
     expect(resultIn(drawStory(unworded, [], HALF_WINDOW))).toBe(text);
+    const { failures: _failures, ...show } = trace.header.show!;
+    expect(resultIn(drawStory({ ...unworded, header: { ...trace.header, show } }, [], HALF_WINDOW))).toBe(fallback);
   });
 
   test.each([

@@ -141,7 +141,7 @@ describe('a remedy', () => {
 
   test('has no bundled title if the run continues to another violation', async () => {
     const { text, run } = await change('leader-fails', param('waitFor', 1));
-    expect(text).toContain('Another remains: db-1 and db-2 both accept writes');
+    expect(text).toContain('Another remains: db-1 and db-2 both act as the leader');
     expect(titleOf(run.trace)).not.toContain('no write is lost');
   });
 

@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: decide, node: paris }
   text: The write with the skewed timestamp needs a second round trip, but all replicas agree on the order.
+  result: paris commits on the slow path
 notes:
   - at: { kind: send, type: Accept }
     see: ch5/accord#the-slow-path

@@ -17,6 +17,7 @@ expect:
 verdict:
   at: { kind: decide, node: paris }
   text: No node recovers the write of the crashed coordinator, so the next write waits for it.
+  result: the write commits, but can’t execute
   remedy: false
 notes:
   - at: { kind: decide }

@@ -17,6 +17,7 @@ expect:
 verdict:
   at: { kind: decide }
   text: A fast quorum accepts the proposed timestamp, so the write commits in one round trip, without a leader.
+  result: berlin commits on the fast path
 notes:
   - at: { kind: send, type: PreAccept }
     see: ch5/accord#the-fast-path

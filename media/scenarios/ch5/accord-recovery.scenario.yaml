@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: return, node: paris, status: ok }
   text: paris recovers the write of the crashed coordinator, so its own write can execute.
+  result: paris gets the acknowledgement for “bob”
 notes:
   - at: { kind: send, type: Recover }
     see: ch5/accord#recovery-after-a-coordinator-crash

@@ -19,6 +19,7 @@ expect:
 verdict:
   at: { kind: decide }
   text: The fast quorum is unavailable after the crash, but a majority commits the write on the slow path.
+  result: berlin commits on the slow path
 notes:
   - at: { kind: send, type: Accept }
     see: ch5/accord#the-fast-quorum-and-the-electorate

@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Fetched }
   text: rome fetches the transaction that it missed while it was down, so it has the same data again.
+  result: rome has the missed transaction
 notes:
   - at: { kind: deliver, type: Fetched }
     see: ch5/accord#recovery-after-a-coordinator-crash

@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Update, from: east, to: west }
   text: The west applies the answer only after its question, so no reader sees them in the wrong order.
+  result: the answer follows its question
 notes:
   - at: { kind: deliver, type: Update, from: south, to: west }
     see: ch5/several-leaders#consistent-prefix-reads

@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: deliver, node: replica-3, type: Entries }
   text: Anti-entropy copies the write that replica-3 missed while it was down, although no client reads the key.
+  result: replica-3 gets the missed write
 notes:
   - at: { kind: send, type: Entries }
     see: ch5/quorums#read-repair-and-anti-entropy

@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: send, type: Wait }
   text: Only the holder of the lease queries the database. The other web servers wait and then read the cache.
+  result: the cache tells web-2 to wait, because the lease is taken
 notes:
   - at: { kind: send, type: Select }
     see: ch5/caches-in-two-regions#thundering-herd

@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: return, name: get }
   text: Each sibling still has the item that the other removed, so their union restores “tea” and “jam”.
+  result: alice reads “jam, tea, rice”
   remedy: false
 notes:
   - at: { kind: deliver, type: Update, from: west }

@@ -15,6 +15,7 @@ expect:
 verdict:
   at: { kind: return, name: write, status: ok }
   text: The crashed head had not acknowledged the write, so alice retries it at the new head and nothing is lost.
+  result: alice gets the acknowledgement for “tea”
 notes:
   - at: { kind: send, type: BecomeHead }
     see: ch5/chain-replication#failover-in-a-chain

@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: return, name: write, status: ok }
   text: The head has kept the unacknowledged update, so it resends the update after the middle server crashes.
+  result: alice gets the acknowledgement for “tea”
 notes:
   - at: { kind: send, type: NewPredecessor }
     see: ch5/chain-replication#failover-in-a-chain

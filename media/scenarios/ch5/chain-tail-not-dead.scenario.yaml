@@ -17,6 +17,7 @@ expect:
   - notLinearizable: register
 verdict:
   text: The old tail doesn’t know that it was removed, so it serves a stale read to bob.
+  result: bob reads no value
 notes:
   - at: { kind: return, node: alice }
     see: ch5/chain-replication#the-fail-stop-assumption

@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: return, name: read, status: ok }
   text: The standby applied the write before the acknowledgement, so alice’s read on the standby sees it.
+  result: alice reads “2 cups of tea”
 notes:
   - at: { kind: return, name: read }
     see: ch5/leaders-and-followers#commit-durability

@@ -21,6 +21,7 @@ expect:
 verdict:
   at: { kind: return, node: bob }
   text: The write that timed out is not rolled back on replica-1, so bob reads it later.
+  result: bob reads “sushi”
   remedy: false
 notes:
   - at: { kind: return, node: alice }

@@ -17,6 +17,7 @@ expect:
 verdict:
   at: { kind: lose, type: SwitchOff }
   text: The monitor can’t confirm the fencing, so it promotes no leader and bob can’t write.
+  result: no fencing, no failover
   remedy: false
 notes:
   - at: { kind: lose, type: SwitchOff }

@@ -14,6 +14,7 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 2 }
   text: A write waits only for the two fastest replicas, so one paused replica doesn’t delay it.
+  result: alice gets the acknowledgement for “sushi”
 notes:
   - at: { kind: return, nth: 2 }
     see: ch5/quorums#slow-replicas-and-tail-latency

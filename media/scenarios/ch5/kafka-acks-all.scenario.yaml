@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: decide }
   text: Every in-sync replica stored the record before the acknowledgement, so it survives the crash of the leader.
+  result: broker-1 commits “tea”
 notes:
   - at: { kind: decide }
     see: ch5/kafka#acks-and-the-high-watermark

@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: state, node: controller, set: { leader: '' }, nth: 2 }
   text: The controller elects no out-of-sync replica. The partition is unavailable, but no committed record is lost.
+  result: the controller finds no eligible leader
 notes:
   - at: { kind: return }
     see: ch5/kafka#unclean-leader-election

@@ -23,6 +23,7 @@ expect:
 verdict:
   at: { kind: return, node: kitchen, result: tea }
   text: The consumer reads only up to the high watermark, so it gets the record only after the commit.
+  result: the kitchen reads “tea”
 notes:
   - at: { kind: return, node: kitchen, nth: 1 }
     see: ch5/kafka#acks-and-the-high-watermark

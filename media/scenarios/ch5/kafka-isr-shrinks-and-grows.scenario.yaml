@@ -19,6 +19,7 @@ expect:
 verdict:
   at: { kind: decide }
   text: The lagging follower is removed from the ISR, so the write commits without it.
+  result: broker-1 commits “tea”
 notes:
   - at: { kind: deliver, type: Produce }
     see: ch5/kafka#in-sync-replicas

@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: send, type: NotEnoughReplicas }
   text: The ISR is too small, so the leader rejects the write instead of acknowledging a single copy.
+  result: broker-1 rejects the write with NotEnoughReplicas
 notes:
   - at: { kind: send, type: NotEnoughReplicas }
     see: ch5/kafka#unclean-leader-election

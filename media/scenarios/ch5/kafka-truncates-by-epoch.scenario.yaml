@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: send, type: OffsetForLeaderEpoch }
   text: The follower truncates nothing until the leader has responded, so it keeps the committed record.
+  result: broker-3 keeps the committed record
 notes:
   - at: { kind: send, type: OffsetForLeaderEpoch }
     see: ch5/kafka#log-truncation-and-leader-epochs

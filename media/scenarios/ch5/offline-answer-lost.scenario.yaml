@@ -22,6 +22,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Push, nth: 2 }
   text: The server recognizes the id of the retried edit, so it applies the edit only once.
+  result: the edit is applied only once
 notes:
   - at: { kind: send, type: Push, nth: 2 }
     see: ch5/offline-clients#retries-and-deduplication

@@ -18,6 +18,7 @@ expect:
 verdict:
   at: { kind: state, node: server, set: { conflicts: ['trip: plan'] } }
   text: Both edits change the same field, so the server keeps both versions until the user resolves the conflict.
+  result: the server keeps both versions
 labels: []
 notes:
   - at: { kind: state, node: server, set: { conflicts: ['trip: plan'] } }

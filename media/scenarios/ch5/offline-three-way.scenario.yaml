@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: return, node: phone, nth: 2 }
   text: The server compares each edit with its base version, so it applies both edits without a conflict.
+  result: both edits are applied
 notes:
   - at: { kind: return, node: phone, nth: 2 }
     see: ch5/offline-clients#conflict-detection-and-three-way-merge

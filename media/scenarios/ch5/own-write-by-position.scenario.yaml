@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: return, name: get, status: ok }
   text: The follower responds only after it has reached the log position of the write, so alice sees her post.
+  result: alice reads “hello”
 notes:
   - at: { kind: send, type: Read }
     see: ch5/replication-lag#reading-your-own-writes

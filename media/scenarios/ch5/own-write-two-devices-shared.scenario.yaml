@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: return, name: get, status: ok }
   text: The laptop looks up the log position of the phone’s write, so it sees the post.
+  result: alice-laptop reads “hello”
 notes:
   - at: { kind: send, type: Remember }
     see: ch5/replication-lag#cross-device-read-after-write-consistency

@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok, nth: 2 }
   text: A follower responds only after it has reached the position that bob has seen, so his reads never go back in time.
+  result: bob reads “nice”
 notes:
   - at: { kind: return, node: bob, nth: 2 }
     see: ch5/replication-lag#monotonic-reads

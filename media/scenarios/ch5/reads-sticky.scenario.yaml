@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok, nth: 2 }
   text: bob reads from the same follower both times, so his second read doesn’t go back in time.
+  result: bob reads “nice”
 notes:
   - at: { kind: send, type: Read, nth: 2 }
     see: ch5/replication-lag#monotonic-reads

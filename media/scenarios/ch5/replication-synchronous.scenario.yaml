@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: return, name: read }
   text: Both standbys stored the write before the acknowledgement, so it survives the crash of the primary.
+  result: alice reads “2 cups of tea”
 notes:
   - at: { kind: deliver, type: Progress, from: standby-1, nth: 2 }
     see: ch5/leaders-and-followers#synchronous-and-asynchronous-replication

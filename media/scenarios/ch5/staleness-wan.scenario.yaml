@@ -25,6 +25,7 @@ expect:
 verdict:
   at: { kind: return, node: bob }
   text: The same local replica responds first to alice and to bob, so his read is fresh.
+  result: bob reads “pasta”
 notes:
   - at: { kind: return, node: bob }
     see: ch5/quorums#probability-of-stale-reads

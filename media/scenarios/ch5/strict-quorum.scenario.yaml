@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: return, node: alice }
   text: alice reaches only one of the two home replicas, so her write times out.
+  result: alice gets no quorum, so the outcome is unknown
   remedy: false
 notes:
   - at: { kind: return, node: alice }

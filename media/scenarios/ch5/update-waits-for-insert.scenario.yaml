@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Update, from: east, to: west }
   text: The west buffers the update until the insert arrives, so it applies the two writes in causal order.
+  result: the update follows the insert
 notes:
   - at: { kind: deliver, type: Update, from: east, to: west }
     see: ch5/several-leaders#replication-topologies

@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: return, name: add, status: ok }
   text: The request ID migrates with the key, so node-2 recognizes the retry and doesn’t apply it again.
+  result: alice gets the total 15
 notes:
   - at: { kind: deliver, type: Keys }
     see: ch6/request-routing#deduplication-during-a-migration

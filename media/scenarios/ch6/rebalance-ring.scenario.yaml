@@ -15,6 +15,7 @@ panels:
 verdict:
   at: { kind: deliver, type: Keys, nth: 2 }
   text: Keys move only to the new node, so most keys stay where they are.
+  result: keys move only to node-4
 notes:
   - at: { kind: deliver, type: Keys }
     see: ch6/rebalancing#consistent-hashing

@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Keys, nth: 3 }
   text: Each node owns many short segments, so the new node takes keys from every old node and the load stays even.
+  result: the load stays even
 notes:
   - at: { kind: deliver, type: Keys, nth: 3 }
     see: ch6/rebalancing#consistent-hashing

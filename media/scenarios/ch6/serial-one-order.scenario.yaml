@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: return, nth: 2 }
   text: Both partitions execute the transfers in the same order, so they don’t deadlock.
+  result: bob learns that the transfer has committed
 notes:
   - at: { kind: send, type: Fragment }
     see: ch6/serial-partitions#deadlocks-and-global-ordering

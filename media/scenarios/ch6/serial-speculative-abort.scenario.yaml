@@ -15,6 +15,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Abort, node: partition-1 }
   text: The transfer aborts, so the partition rolls back the speculative deposit and runs it again.
+  result: the speculative deposit is rolled back
 notes:
   - at: { kind: deliver, type: Abort }
     see: ch6/serial-partitions#speculation

@@ -15,6 +15,7 @@ expect:
 verdict:
   at: { kind: state, set: { state: aborted }, nth: 3 }
   text: The restarted coordinator finds no commit record, so the participants abort and release their locks.
+  result: c aborts
 notes:
   - at: { kind: restart }
     see: ch7/atomic-commit#in-doubt-transactions

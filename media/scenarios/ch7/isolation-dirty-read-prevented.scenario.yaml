@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: return, node: bob }
   text: bob reads only committed values, so he never sees the price that alice rolls back.
+  result: bob reads “10”
 notes:
   - at: { kind: return, node: bob }
     see: ch7/isolation#dirty-reads

@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Wait }
   text: bob waits for alice’s row lock, so he can’t overwrite her uncommitted write.
+  result: bob waits for alice
 notes:
   - at: { kind: deliver, type: Wait }
     see: ch7/isolation#dirty-writes

@@ -19,6 +19,7 @@ expect:
 verdict:
   at: { kind: return, node: ben }
   text: ben’s read waits for anna’s locks, so he sees that he is the only doctor on call.
+  result: ben reads that only ben is on call
 notes:
   - at: { kind: send, type: Wait }
     see: ch7/isolation#locking-reads

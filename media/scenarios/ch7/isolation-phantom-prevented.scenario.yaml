@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: return, node: alice, nth: 2 }
   text: Both searches read the same snapshot, so alice doesn’t see the row that bob inserts between them.
+  result: alice finds no row
 notes:
   - at: { kind: return, node: alice, nth: 2 }
     see: ch7/isolation#phantoms

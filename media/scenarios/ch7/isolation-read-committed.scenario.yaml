@@ -22,6 +22,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, result: '80' }
   text: bob reads only committed values, so he sees the new price only after alice commits.
+  result: bob reads “80”
 notes:
   - at: { kind: return, node: bob }
     see: ch7/isolation#dirty-reads

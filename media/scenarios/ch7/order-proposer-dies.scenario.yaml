@@ -13,6 +13,7 @@ expect:
 verdict:
   at: { kind: state, node: oslo, set: { done: [1, 2] } }
   text: The shards have the planned transaction, so they execute it although its client has crashed.
+  result: oslo executes the transaction “transfer”
 notes:
   - at: { kind: crash }
     see: ch7/distributed-sql#deterministic-transactions

@@ -12,6 +12,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Wait }
   text: The shared locks keep the sum correct, but they block bob’s transfer until the report commits.
+  result: bob waits for alice
   remedy: false
 notes:
   - at: { kind: deliver, type: Wait }

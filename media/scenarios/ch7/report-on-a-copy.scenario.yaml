@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: return, node: alice, result: 400 }
   text: The report reads a consistent copy, so its sum is correct and it blocks no writer.
+  result: alice gets the sum 400
 notes:
   - at: { kind: return, node: alice }
     see: ch7/isolation#long-running-reads

@@ -10,6 +10,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Do, to: hotel }
   text: The hotel has stored the compensation, so it refuses the late request and no booking remains.
+  result: the hotel refuses the late request
 notes:
   - at: { kind: deliver, type: Compensate, to: hotel }
     see: ch7/sagas#delayed-requests

@@ -16,6 +16,7 @@ expect:
 verdict:
   at: { kind: return, node: alice, status: ok }
   text: The saga has passed its pivot, so the coordinator retries the last step until it succeeds.
+  result: alice learns that the trip is booked
 notes:
   - at: { kind: deliver, type: Done, from: card }
     see: ch7/sagas#pivot-transaction

@@ -16,6 +16,7 @@ expect:
 verdict:
   at: { kind: state, node: db, set: { lock: pending } }
   text: With a rollback journal, the writer must wait until no reader holds a lock.
+  result: db waits for readers
   remedy: false
 notes:
   - at: { kind: state, node: db, set: { lock: pending } }

@@ -17,6 +17,7 @@ expect:
 verdict:
   at: { kind: state, node: db, set: { copied: 2 } }
   text: No reader needs the old pages, so the checkpoint copies the whole log and SQLite reuses it.
+  result: db checkpoints the WAL up to page 2
 notes:
   - at: { kind: state, node: db, set: { copied: 2 } }
     see: ch7/files-and-crashes#wal-checkpoints

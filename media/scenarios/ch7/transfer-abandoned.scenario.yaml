@@ -21,6 +21,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: alice crashed before the commit point, so her transfer has no effect and bob’s total is correct.
+  result: bob gets a total of 150
 notes:
   - at: { kind: crash }
     see: ch7/transfer#intent-resolution

@@ -9,6 +9,7 @@ faults:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: alice’s request to commit arrives although she has crashed, so bob completes her transfer.
+  result: bob gets a total of 150
 notes:
   - at: { kind: crash }
     see: ch7/transfer#intent-resolution

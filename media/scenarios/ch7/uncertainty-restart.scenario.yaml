@@ -11,6 +11,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: The post is within the uncertainty interval, so the read restarts at a later timestamp and sees it.
+  result: bob reads “moved to Rome”
 notes:
   - at: { kind: send, type: Uncertain }
     see: ch7/distributed-sql#uncertainty-interval

@@ -27,6 +27,7 @@ expect:
 verdict:
   at: { kind: return, nth: 6 }
   text: A node advances its clock to every timestamp that it receives, so each reply is ordered after its cause.
+  result: each reply follows its cause
 notes:
   - at: { kind: return, nth: 3 }
     see: ch8/logical-clocks#hybrid-logical-clocks

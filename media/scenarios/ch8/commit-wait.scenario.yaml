@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok, nth: 2 }
   text: Each shard waits out its clock uncertainty, so a write that starts after an acknowledgement gets a later timestamp.
+  result: bob gets the commit timestamp 23 ms
 notes:
   - at: { kind: timer-set, node: berlin, name: commit wait, nth: 1 }
     see: ch8/clock-intervals#commit-wait

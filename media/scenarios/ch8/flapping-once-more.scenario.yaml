@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: lose, type: Get, nth: 2 }
   text: One health check returns web-1 to the rotation, so its next crash loses another request.
+  result: another request is lost
   remedy: false
 notes:
   - at: { kind: lose, type: Get, nth: 1 }

@@ -28,6 +28,7 @@ expect:
 verdict:
   at: { kind: return, status: ok, nth: 4 }
   text: web-1 must pass several checks in a row to return, so only its first crash loses a request.
+  result: the balancer gets the page from web-2
 notes:
   - at: { kind: lose, type: Get }
     see: ch8/timeouts#flapping

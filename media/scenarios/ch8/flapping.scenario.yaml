@@ -27,6 +27,7 @@ expect:
 verdict:
   at: { kind: lose, type: Get, nth: 3 }
   text: One health check returns web-1 to the rotation, so each of its crashes loses a request.
+  result: another request is lost
   remedy: false
 notes:
   - at: { kind: state, name: "rotation, unanswered", nth: 1 }

@@ -19,6 +19,7 @@ expect:
 verdict:
   at: { kind: decide, value: retreat, nth: 3 }
   text: The lieutenants relay the orders to each other, so they vote on the same values and reach the same decision.
+  result: lieutenant-3 decides to retreat
 notes:
   - at: { kind: timer, node: lieutenant-3, nth: 1 }
     see: ch8/byzantine-faults#the-oral-messages-algorithm

@@ -21,6 +21,7 @@ expect:
 verdict:
   at: { kind: decide, node: lieutenant-1 }
   text: lieutenant-1 receives one “attack” and one “retreat”, so it can’t identify the traitor.
+  result: lieutenant-1 decides to retreat
   remedy: false
 notes:
   - at: { kind: send, node: general, nth: 2 }

@@ -31,6 +31,7 @@ expect:
 verdict:
   at: { kind: state, name: "rotation, streak, round, unanswered" }
   text: The health checks fail, so the load balancer stops sending requests to the crashed server.
+  result: the balancer removes web-1 from the rotation
 notes:
   - at: { kind: lose, type: Get, nth: 1 }
     see: ch8/timeouts#health-checks

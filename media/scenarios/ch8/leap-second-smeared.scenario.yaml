@@ -30,6 +30,7 @@ expect:
 verdict:
   at: { kind: return, node: alice, nth: 4 }
   text: The smearing server’s clock never steps back, so its timestamps keep increasing across the leap second.
+  result: the smeared timestamps keep increasing
 notes:
   - at: { kind: clock-set, node: smearing, nth: 1 }
     see: ch8/clocks#leap-smearing

@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: return }
   text: Both directions take 40 ms, so ((T2 − T1) + (T3 − T4)) / 2 is the true offset, 200 ms.
+  result: the laptop computes an offset of 200 ms and a delay of 80 ms
 notes:
   - at: { kind: deliver, type: Request }
     see: ch8/clocks#ntp-offset-and-delay

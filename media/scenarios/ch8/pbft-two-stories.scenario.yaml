@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: decide }
   text: Two quorums share a correct replica, so only one of the two requests commits at this sequence number.
+  result: replica-1 executes request #1
 notes:
   - at: { kind: send, node: alice, type: Request }
     see: ch8/byzantine-faults#byzantine-quorums

@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: state, node: s1, role: follower }
   text: The isolated server returns with a higher term, so the leader steps down although it has not failed.
+  result: s1 becomes a follower in term 2
   remedy: false
 notes:
   - at: { kind: state, node: s3, role: candidate }

@@ -23,6 +23,7 @@ expect:
 verdict:
   at: { kind: return, status: ok }
   text: Three of five servers are a majority, so they elect a leader and commit the write after two crashes.
+  result: alice gets the acknowledgement for x = 1
 notes:
   - at: { kind: crash, node: s2 }
     see: ch8/consensus#majority-quorums

@@ -22,6 +22,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: bob accepts a value only if two replicas report it, so he ignores the invented value.
+  result: bob reads nothing
 notes:
   - at: { kind: send, node: replica-5, type: Answer }
     see: ch8/system-models#guarantees-in-each-model

@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: return, node: bob, status: ok }
   text: bob accepts a value only if two replicas report it, so he ignores the invented value and reads alice’s write.
+  result: bob reads 1
 notes:
   - at: { kind: send, node: replica-5, type: Answer, nth: 2 }
     see: ch8/system-models#guarantees-in-each-model

@@ -21,6 +21,7 @@ expect:
 verdict:
   at: { kind: deliver, type: Pong, nth: 7 }
   text: The monitor measures only pings that it sent once, so its timeout adapts to the slow server.
+  result: the timeout adapts to the slow server
 notes:
   - at: { kind: deliver, type: Pong, nth: 3 }
     see: ch8/timeouts#tcp-retransmission-timeout

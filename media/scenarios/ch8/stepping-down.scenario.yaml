@@ -23,6 +23,7 @@ expect:
 verdict:
   at: { kind: state, node: node-1, role: stepped down }
   text: The isolated primary gets no quorum, so it acknowledges no write and steps down.
+  result: node-1 steps down
 notes:
   - at: { kind: quorum, node: node-2, nth: 3 }
     see: ch8/majority#stepping-down

@@ -24,6 +24,7 @@ expect:
 verdict:
   at: { kind: state, node: dispatcher, name: "suspected, jobs" }
   text: The timeout is long, so the dispatcher needs 3.1 seconds to detect the crash of node-2.
+  result: the crash is detected after 3.1 s
   remedy: false
 lanes: [node-1, dispatcher, node-2, ann]
 labels:

@@ -22,6 +22,7 @@ expect:
 verdict:
   at: { kind: timer, name: timeout node-3 }
   text: The dispatcher must wait for its timeout, so it detects the crash only after 1.6 seconds.
+  result: the crash is detected after 1.6 s
   remedy: false
 notes:
   - at: { kind: deliver, type: Heartbeat, from: node-3, nth: 9 }

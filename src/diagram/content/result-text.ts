@@ -15,12 +15,14 @@ export function resultText(scene: Scene): string {
   const written = resultOf(sentence);
   if (written !== '' || scene.details.get(sentence.event) === undefined) return written;
   if (scene.columns.kind[sentence.event] === KIND.violation) return violationText(scene, sentence);
+  // A bundled model names its results. The ring's event may be unrelated, such as the arrival of a request that fails.
+  if (scene.info.header.show?.failures !== undefined) return '';
   const caption = mainClause(captionSourceIn(scene), [sentence.event]);
   // A truncated caption could state something else.
   return caption.length <= MAX_RESULT_CHARS ? caption : '';
 }
 
-/** The name alone would mislead: that of an invariant says what should hold, and that of a finding what has happened. */
+/** An id alone would mislead: that of an invariant says what should hold, and that of a finding what has happened. */
 function violationText(scene: Scene, { event, kind }: Sentence): string {
   if (recovers(scene, event)) return 'the run ends here';
   const { columns, info } = scene;

@@ -1,4 +1,5 @@
 /** What a diagram shows of linearizability: the linearization points, and the sentence of a violation. */
+import { FAILURE_WORDS } from '../../check/failure-words';
 import { historyOf } from '../../check/history';
 import { startLinearizing } from '../../check/linearization';
 import type { LinearizedOperation } from '../../check/linearization';
@@ -20,7 +21,10 @@ const MAX_EVENTS = 10_000;
 export function linearizabilitySentence(scenario: Scenario, trace: Trace): Sentence | undefined {
   const named = trace.length > MAX_EVENTS ? undefined : linearizabilityCheckOf(scenario);
   const violation = named && findNotLinearizable(named, trace, MAX_STATES);
-  return violation && { event: violation.event, text: asSentence(violation.text), kind: 'failure' };
+  if (violation === undefined) return undefined;
+  const sentence: Sentence = { event: violation.event, text: asSentence(violation.text), kind: 'failure' };
+  const isBundled = scenario.world.model.sources === undefined;
+  return isBundled ? { ...sentence, result: FAILURE_WORDS.linearizable.failure } : sentence;
 }
 
 /** Returns undefined if the model's operations have no specification, or if the check exceeds its limits. */

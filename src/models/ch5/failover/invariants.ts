@@ -37,8 +37,12 @@ const oneLeader: Invariant = {
   check(view) {
     const leaders = activeLeaders(view);
     if (leaders.length < 2) return undefined;
+    const names = leaders.map(({ id }) => id).join(' and ');
+    const detail = `${names} both accept writes`;
     return {
-      detail: `${leaders.map(({ id }) => id).join(' and ')} both accept writes`,
+      detail,
+      text: `${names} ${leaders.length === 2 ? 'both' : 'all'} act as the leader`,
+      transcript: detail,
       events: leaders.map(({ id }) => view.changes(id, 'role').at(-1)!),
     };
   },

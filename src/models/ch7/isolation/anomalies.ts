@@ -101,7 +101,13 @@ function dirtyRead(db: Database): Occurrence {
       };
     }
     const rows = read.rows.map(({ row, value }) => `${row} = ${String(value)}`);
-    return { detail: `${tx.name} reads ${rows.join(', ')}, which was not committed` };
+    const detail = `${tx.name} reads ${rows.join(', ')}, which was not committed`;
+    // The client may never receive the response.
+    return {
+      detail,
+      text: `the database sends uncommitted data to ${tx.name}: ${rows.join(', ')}`,
+      transcript: detail,
+    };
   }
   return undefined;
 }
