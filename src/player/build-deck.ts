@@ -6,10 +6,11 @@ import { inlineText } from '../notes/markdown/inline';
 import { readPage } from '../notes/markdown/pages';
 import { sectionTitleOf } from '../notes/course/contents';
 import { pathOf } from '../notes/course/paths';
-import { isEditorExercise, leadOf } from '../rpc/note-section';
+import { isEditorExercise, leadOf, ownFaults } from '../rpc/note-section';
+import { FAULT_SECTIONS } from '../why/run-sections';
 import type { AddedDiagram } from './illustration/added-diagrams';
 import { blocksHtml } from './html/blocks-html';
-import type { ChapterSection, Deck, Page } from './deck';
+import type { ChapterSection, Deck, Page, Run } from './deck';
 import { MAX_FILES, deckFiles } from './workspace/deck-files';
 import type { DeckFile } from './workspace/deck-files';
 import { variantsOfEmbedded, variantsWithoutOriginal, withVariants } from './workspace/deck-variants';
@@ -223,8 +224,17 @@ function disclosureOf({ timeline }: Page): string {
     : 'The file contains the attribute values that the timeline and the findings show, such as routes, queries and error messages.';
 }
 
+function reachableSections({ notes, sections, whatIf }: Run): string[] {
+  const linked = notes.flatMap(({ see }) => see ?? []);
+  if (sections === undefined) return linked;
+  const hasBundledLinks = sections.bundledFaults !== undefined && linked.length > 0;
+  const subjects = hasBundledLinks ? [] : [sections.subject, ...(whatIf?.subjects ?? [])];
+  const faults = whatIf ? Object.values(FAULT_SECTIONS) : ownFaults(sections).map(({ see }) => see);
+  return [...linked, ...subjects, ...faults];
+}
+
 async function sectionsOf(pages: readonly Page[], environment: Environment): Promise<Deck['sections']> {
-  const sees = new Set(pages.flatMap(({ run }) => run?.notes.flatMap(({ see }) => see ?? []) ?? []));
+  const sees = new Set(pages.flatMap(({ run }) => (run ? reachableSections(run) : [])));
   const sections: [string, ChapterSection][] = [];
   for (const see of sees) {
     const [page = '', anchor] = see.split('#');

@@ -1,10 +1,12 @@
 /** The content of a player, as plain data. */
 import type { SvgFold } from '../formats/svg/options';
 import type { LessonText } from '../rpc/lesson';
+import type { RunSections } from '../rpc/run-sections';
 import type { Gesture } from '../scenario/edit/gesture';
 import type { PanelsSpec } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
 import type { Sentence, EffectOrder, Recovery } from '../trace/lesson';
+import type { EventRule } from '../trace/match';
 import type { PanelsData } from '../trace/panels';
 import type { SentenceFlags } from '../trace/sentence';
 import type { ReaderSummary } from './summary';
@@ -31,7 +33,7 @@ export interface Deck {
   readonly legend?: Html;
   /** The only content of the deck that *Summary* in the side bar opens. */
   readonly readerSummary?: ReaderSummary;
-  /** The sections of the chapter notes that notes refer to, by `chapter/page#heading`. */
+  /** The sections of the chapter notes that a run or its what-if can show, by `chapter/page#heading`. */
   readonly sections: { readonly [see: string]: ChapterSection };
 }
 
@@ -117,6 +119,7 @@ export interface Run {
   readonly start?: number;
   readonly notes: readonly Note[];
   readonly questions: readonly Question[];
+  readonly sections?: RunSections | undefined;
   /** The causes of the run's violation, and what prevents it. */
   readonly why?: Html;
   /** Absent for a recording and for a protocol that is the user's own code. */
@@ -177,6 +180,9 @@ export interface WhatIfBase {
   readonly controls?: readonly Control[] | undefined;
   /** The main picture for the controls, without captions. Absent if it needs other runs, which have no budget. */
   readonly panels?: PanelsSpec | undefined;
+  /** The links of the scenario's notes, and the other sections that can be the subject of a what-if. */
+  readonly links?: readonly { readonly at: EventRule | undefined; readonly see: string }[];
+  readonly subjects?: readonly string[];
   /** The parameter changes that *Why* found, except those that a control makes. */
   readonly settings: readonly {
     readonly action: string;

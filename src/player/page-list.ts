@@ -3,6 +3,7 @@ import { anchorMaker, slugOf } from '../notes/markdown/anchors';
 import { runName } from '../notes/user/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
 import { lessonTextOf } from '../notes/course/lessons';
+import { originalsOf } from '../notes/course/namesake';
 import { puzzleOfScenario } from '../puzzles/catalogue';
 import type { Article, Html, Page } from './deck';
 import { OmittedFileError, PageError } from './run/embed-run';
@@ -79,11 +80,21 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const bundled = environment.gallery.scenarios.find(
         ({ path, title }) => environment.bundled(path) === address && title === draft?.scenario.title,
       );
+      const originals =
+        draft &&
+        originalsOf(environment.gallery, address === undefined ? '' : environment.nameOf(address), draft.scenario);
       const written = options.questions ?? [];
       const questions =
         written.length > 0 ? written : predictionQuestions(bundled && PREDICTIONS.get(bundled.id), trace);
       const { remedies, ...built } = await environment.complete(
-        runPage(loaded, { ...options, name, hasWhatIfs, questions, lesson: bundled && lessonTextOf(bundled.id) }),
+        runPage(loaded, {
+          ...options,
+          name,
+          hasWhatIfs,
+          questions,
+          originals,
+          lesson: bundled && lessonTextOf(bundled.id),
+        }),
       );
       const page: Page = {
         ...built,

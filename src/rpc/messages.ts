@@ -53,6 +53,7 @@ import type { ShownLesson } from './lesson';
 import type { PosedPrediction } from './prediction';
 import type { HostCommand } from './host-commands';
 import type { Experiment, Remedies, WhyAnswer, WhyOverview, WhyRequest } from './why';
+import type { RunSections } from './run-sections';
 import type { VariantList, VariantOutcome } from './variants';
 import type { StoryPair } from './story-pair';
 import type { SideIndex } from '../base/pair';
@@ -273,6 +274,13 @@ export interface SectionScenario {
   readonly progress: 'new' | 'opened' | 'stepped';
   /** Whether this is the open scenario. */
   readonly here: boolean;
+}
+/** The chapter notes about a run. */
+export interface SectionsAbout {
+  /** Undefined for a recording, and for a user's protocol. */
+  readonly sections?: RunSections | undefined;
+  /** The list of the *Notes* tab. Its first section is shown if the run has no other. */
+  readonly related: readonly SectionAbout[];
 }
 /** A section of the notes that discusses the open document. */
 export interface SectionAbout {
@@ -682,8 +690,7 @@ export interface Requests {
   notePage: { readonly args: { readonly page: string }; readonly result: NotePage };
   /** The terms that are explained on hover. */
   glossary: { readonly args: Record<string, never>; readonly result: readonly Term[] };
-  /** The sections of the notes about this run. The first is shown if no note of the run names a section. */
-  sectionsAbout: { readonly args: { readonly run: number }; readonly result: readonly SectionAbout[] };
+  sectionsAbout: { readonly args: { readonly run: number }; readonly result: SectionsAbout };
   /** Runs a variant of `VariantList`. */
   variantOutcome: {
     readonly args: { readonly run: number; readonly address: string };

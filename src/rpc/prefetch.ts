@@ -3,7 +3,7 @@
  * saves a round trip. A request that is missing here is still answered in the normal way.
  */
 import type { PinnedNote, Request } from './messages';
-import { sectionAt } from './note-section';
+import { sectionOfStep } from './note-section';
 
 /** The number of events in one request for details. */
 export const DETAILS_PAGE_SIZE = 256;
@@ -19,7 +19,7 @@ export function firstRequests(run: number, length: number, notes: readonly Pinne
     { method: 'nextScenario', args: { run } },
     { method: 'sectionsAbout', args: { run } },
   ];
-  const page = sectionAt(notes, 0)?.split('#')[0];
+  const page = sectionOfStep(notes, undefined, [0])?.split('#')[0];
   if (page !== undefined) requests.push({ method: 'notePage', args: { page } });
   return requests;
 }

@@ -4,7 +4,6 @@ import { CONTENTS, shortNameOf } from '../../src/notes/course/contents';
 import { inBookOrder, nextScenario, pathOf, scenarioToContinue } from '../../src/notes/course/paths';
 import { NO_PROGRESS } from '../../src/notes/course/progress';
 import { puzzleOfScenario } from '../../src/puzzles/catalogue';
-import { sectionsAbout } from '../../src/notes/course/shown';
 import { sentenceOf } from '../../src/trace/lesson';
 import { bundledGallery } from '../bundled';
 import { bundledRun } from './runs';
@@ -99,11 +98,4 @@ test('a scenario off the path is followed by the next one on its page', () => {
 test('the path of chapter 7 has two runs for the puzzle of each task', () => {
   const puzzles = pathOf(gallery, 'ch7').flatMap(({ id }) => puzzleOfScenario(id)?.id ?? []);
   expect(puzzles).toEqual(['list', 'list', 'transfer', 'transfer', 'photos', 'photos']);
-});
-
-test('a scenario without notes gets a section that the scenarios of its model refer to', () => {
-  for (const model of new Set(gallery.scenarios.map((each) => each.model))) {
-    const sees = gallery.scenarios.flatMap((each) => (each.model === model ? each.sees : []));
-    expect(sees, model).toContain(sectionsAbout(gallery, { model, covers: [] })[0]?.see);
-  }
 });

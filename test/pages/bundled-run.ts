@@ -5,10 +5,12 @@ import { readScenario, runLive } from '../../src/host/scenario/run/scenario-run'
 import { NEVER } from '../../src/host/slices';
 import { pathOfPage } from '../../src/notes/markdown/links';
 import { readPage } from '../../src/notes/markdown/pages';
+import { originalsOf } from '../../src/notes/course/namesake';
 import { nextScenario } from '../../src/notes/course/paths';
 import { poseForVisit } from '../../src/notes/predictions/all';
 import { sectionsAbout } from '../../src/notes/course/shown';
 import { effectOrderOf, sentenceOf, panelsOf } from '../../src/trace/lesson';
+import { runSections } from '../../src/why/run-sections';
 import { bundledFiles, bundledGallery, idOf } from '../bundled';
 import { comparedScenarios } from '../host/scenario-pair';
 import type { SideText } from '../host/scenario-pair';
@@ -112,7 +114,8 @@ export async function hostedRun(id: string): Promise<HostedRun> {
     () => {},
   ))!.run;
   const gallery = bundledGallery();
-  const related = sectionsAbout(gallery, { id, model: trace.header.model, covers: [] });
+  const related = sectionsAbout(gallery, { id, covers: [] });
+  const sections = runSections(scenario, trace, originalsOf(gallery, files.at, scenario));
   const pages = [...notes, ...related].flatMap(({ see }) => see?.split('#')[0] ?? []);
   const readNote = (page: string): string =>
     readFileSync(new URL(`../../${pathOfPage(page)}`, import.meta.url), 'utf8');
@@ -125,7 +128,7 @@ export async function hostedRun(id: string): Promise<HostedRun> {
     panels: panelsOf(trace),
     order: effectOrderOf(trace),
     prediction: poseForVisit(id, trace),
-    related,
+    about: { sections, related },
     pages: Object.fromEntries([...new Set(pages)].map((page) => [page, readPage(page, readNote(page))])),
     next: { title: nextScenario(gallery, id)?.title },
   };

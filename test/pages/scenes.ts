@@ -12,7 +12,7 @@ import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
 import { model as requestReply } from '../../src/models/ch8/request-reply';
-import type { DocumentInfo, NextOffers, NotePage, PinnedNote, SectionAbout, Verdict } from '../../src/rpc/messages';
+import type { DocumentInfo, NextOffers, NotePage, PinnedNote, SectionsAbout, Verdict } from '../../src/rpc/messages';
 import type { Control, ControlTrack } from '../../src/base/control';
 import type { Remedies, WhyOverview } from '../../src/rpc/why';
 import type { PosedPrediction } from '../../src/rpc/prediction';
@@ -46,7 +46,7 @@ export interface Scene {
   readonly verdicts: readonly Verdict[];
   readonly scenario?: Scenario;
   readonly prediction?: PosedPrediction | undefined;
-  readonly related?: readonly SectionAbout[];
+  readonly about?: SectionsAbout;
   readonly pages?: { readonly [page: string]: NotePage };
   readonly next?: NextOffers;
   readonly controls?: readonly Control[] | undefined;

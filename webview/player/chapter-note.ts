@@ -3,14 +3,12 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import type { OpenRun } from '../../src/player/run/open-run';
-import { sectionAt } from '../../src/rpc/note-section';
+import { sectionInDeck } from '../../src/player/run/step-section';
 import type { Player } from './player';
 
-export function chapterNoteTemplate(player: Player, { run }: OpenRun): TemplateResult | typeof nothing {
-  const { step, deck } = player;
-  const linking = run.notes.filter(({ see = '' }) => Object.hasOwn(deck.sections, see));
-  const reached = linking.filter((note) => player.stepOfNote(note) <= step);
-  const see = sectionAt(linking, Math.max(...reached.map(({ event }) => event)));
+export function chapterNoteTemplate(player: Player, open: OpenRun): TemplateResult | typeof nothing {
+  const { step, deck, page, isAtEnding } = player;
+  const see = sectionInDeck(deck, page!.run!, open, isAtEnding ? 'ending' : open.steps[step]!.events);
   if (see === undefined) return nothing;
   const { title, lead } = deck.sections[see]!;
   return html`<div class="p-chapter-note" role="group" aria-label="Chapter note">
@@ -20,10 +18,9 @@ export function chapterNoteTemplate(player: Player, { run }: OpenRun): TemplateR
   </div>`;
 }
 
-/** An ending links to the last section of the original run, also while a control changes that run. */
+/** The ending of a lesson has only the link. */
 export function chapterNoteLink(player: Player): TemplateResult | typeof nothing {
-  const linking = player.page!.run!.notes.filter(({ see = '' }) => Object.hasOwn(player.deck.sections, see));
-  const see = sectionAt(linking, Infinity);
+  const see = sectionInDeck(player.deck, player.page!.run!, player.open!, 'ending');
   return see === undefined ? nothing : linkTemplate(player, see);
 }
 

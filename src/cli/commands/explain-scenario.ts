@@ -1,11 +1,14 @@
 /** `faultline explain` for a scenario: prints why it violates an invariant, what prevents that, and its steps. */
+import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { baseName } from '../../base/relative-path';
 import type { SteppedRun } from '../../why/step-report';
 import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
 import { bookFigureLine } from '../../notes/book/figure-line';
+import { originalsOf } from '../../notes/course/namesake';
 import { pinNote } from '../../notes/user/pins';
+import { sectionOfStep } from '../../rpc/note-section';
 import type { DesignChange, Suspect } from '../../rpc/why';
 import { runUnjudged } from '../../scenario/run/run';
 import { unmatchedProblems } from '../../scenario/run/unmatched';
@@ -20,9 +23,11 @@ import { violationEvents } from '../../why/property';
 import { NO_REMEDIES } from '../../why/remedies';
 import { diagnose, reportFrom, whyLines, withRemedies } from '../../why/report';
 import type { WhyReport } from '../../why/report';
+import { runSections } from '../../why/run-sections';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
 import type { Args, Option } from '../args';
+import { gallery } from '../bundled';
 import { codeProblemText } from '../code-problems';
 import { EXIT, formatLines, inputError, printDiagnostic, reportProblems } from '../io';
 import type { ExitStatus, Io } from '../io';
@@ -77,7 +82,9 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
     if (process.stderr.isTTY) printDiagnostic(io, `Searching for remedies, for up to ${REMEDY_SECONDS} s…`);
   };
   const { json, lines } =
-    step === undefined ? await explainRun(run, end.error !== undefined, printEarly) : explainStep(run, step);
+    step === undefined
+      ? await explainRun(run, end.error !== undefined, printEarly)
+      : explainStep(run, step, source.path);
   if (args.has('json')) await io.out(`${JSON.stringify({ ...json(), stopped }, undefined, 2)}\n`);
   else await io.out(pagedLines(lines(first), args).slice(printedLength));
   return end.error === undefined ? EXIT.ok : EXIT.wrongInput;
@@ -135,8 +142,10 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
   };
 }
 
-function explainStep(run: Explained, step: number): Output {
+function explainStep(run: Explained, step: number, path: string): Output {
   const { steps } = run;
+  const see = chapterNoteOf(run, step, path);
+  const chapterLines = see === undefined ? [] : ['', `Chapter note: faultline notes ${see}`];
   const report = runToEnd(stepReport(run, step));
   const { why, answer, notes, nodes } = report;
   return {
@@ -145,10 +154,17 @@ function explainStep(run: Explained, step: number): Output {
       ...(why === undefined ? { causes: [], remedies: [] } : reportJson(run, why)),
       chain: answer.sentences.map(({ event, text }) => ({ step: steps.stepOf(event), event, text })),
       notes,
+      see,
       nodes,
     }),
-    lines: (first) => [...first, ...stepReportLines(run, report)],
+    lines: (first) => [...first, ...stepReportLines(run, report), ...chapterLines],
   };
+}
+
+function chapterNoteOf({ scenario, trace, steps }: Explained, step: number, path: string): string | undefined {
+  const sections = runSections(scenario, trace, originalsOf(gallery(), basename(path), scenario));
+  const notes = scenario.notes.map((note) => pinNote(note, trace));
+  return sectionOfStep(notes, sections, steps.eventsOf(step));
 }
 
 function stepJson(steps: Steps, step: number): object {

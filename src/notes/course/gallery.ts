@@ -2,6 +2,7 @@
  * The index of bundled content: scenarios by chapter, notes with their headings, and logs. It is generated at build
  * time, so that showing a list requires no file reads.
  */
+import { faultKeys } from '../../scenario/fault-keys';
 import { mergeLayers } from '../../scenario/parse/extend';
 import type { Files } from '../../scenario/parse/extend';
 import { SILENT } from '../../scenario/parse/report';
@@ -49,6 +50,8 @@ export interface GalleryScenario extends GalleryFile {
   readonly covers: readonly string[];
   /** The distinct `see:` targets of its notes, as `chapter/page#heading`. */
   readonly sees: readonly string[];
+  /** The `faultKeys` of its faults. */
+  readonly faults: readonly string[];
 }
 
 export interface GalleryNote extends GalleryFile {
@@ -127,7 +130,20 @@ function scenarioEntry(path: string, chapter: string, id: string, root: Tree | u
     covers: textsOf(valueAt(root, 'covers')),
     sees:
       notes?.kind === 'list' ? [...new Set(notes.items.flatMap((note) => stringOf(valueAt(note, 'see')) ?? []))] : [],
+    faults: keysOfFaults(valueAt(root, 'faults')),
   };
+}
+
+/** Each item of the list has one entry, whose key is the kind of the fault. */
+function keysOfFaults(faults: Tree | undefined): string[] {
+  const entries =
+    faults?.kind === 'list' ? faults.items.flatMap((item) => (item.kind === 'map' ? item.entries : [])) : [];
+  return faultKeys(
+    entries.map(({ key, value }) => {
+      const [node, type, from, to] = ['node', 'type', 'from', 'to'].map((field) => stringOf(valueAt(value, field)));
+      return { kind: key, node, type, from, to };
+    }),
+  );
 }
 
 function noteEntry(path: string, page: string, text: string, all: readonly GalleryScenario[]): GalleryNote {

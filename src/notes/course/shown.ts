@@ -1,8 +1,10 @@
 /** Cross-references for the notes panel: the scenarios of each section, and the sections about a scenario. */
 import type { NotePage, PageSection, SectionAbout } from '../../rpc/messages';
 import type { Gallery, GalleryNote, GalleryScenario } from './gallery';
+import { currentAnchor } from './moved-anchors';
 import { stateOf } from './progress';
 import type { Progress } from './progress';
+import type { Section } from './sections';
 
 /** Returns the sections of a page that have scenarios. `currentId` is the id of the open scenario, or ''. */
 export function pageSections(
@@ -47,11 +49,10 @@ export function pageWithProgress(
 /** Maximum number of sections returned. A user's scenario covers whole rows, so many sections can match. */
 const MAX_SECTIONS = 12;
 
-/** What is known about a run. `id` is set for a bundled scenario, and `page` for a puzzle. */
+/** What is known about a run. `id` is set for a bundled scenario, and `see` is the main section of any other run. */
 interface Subject {
   readonly id?: string | undefined;
-  readonly page?: string | undefined;
-  readonly model?: string | undefined;
+  readonly see?: string | undefined;
   readonly covers: readonly string[];
 }
 
@@ -60,8 +61,9 @@ interface Subject {
  * scenario that is not bundled, those are the sections that share a row with it.
  */
 export function sectionsAbout(gallery: Pick<Gallery, 'notes' | 'scenarios'>, subject: Subject): SectionAbout[] {
-  const { id, covers } = subject;
-  const main = mainSection(gallery, subject);
+  const { id, see, covers } = subject;
+  const { note, section } = locate(gallery, gallery.scenarios.find((each) => each.id === id)?.sees[0] ?? see);
+  const main = note && section && `${note.page}#${section.anchor}`;
   const all = gallery.notes.flatMap(({ page, title: of, sections }) =>
     sections.map(({ anchor, title, rows, scenarios }) => ({
       about: { see: `${page}#${anchor}`, title, of },
@@ -77,17 +79,31 @@ export function sectionsAbout(gallery: Pick<Gallery, 'notes' | 'scenarios'>, sub
 }
 
 /**
- * Returns the first section of a bundled scenario, or the page of a puzzle. Otherwise returns the section of the model:
- * the one with which most of its bundled scenarios begin.
+ * Returns the bundled scenarios that illustrate a section, and then the others of its page. In the section, those that
+ * begin with it come first, and among them those of `model`.
  */
-function mainSection(
-  { notes, scenarios }: Pick<Gallery, 'notes' | 'scenarios'>,
-  { id, page, model }: Subject,
-): string | undefined {
-  if (page !== undefined) return `${page}#${notes.find((note) => note.page === page)?.sections[0]?.anchor}`;
-  const firsts = scenarios.flatMap((each) => (each.model === model ? each.sees.slice(0, 1) : []));
-  const count = (see: string): number => firsts.filter((each) => each === see).length;
-  return scenarios.find((each) => each.id === id)?.sees[0] ?? firsts.toSorted((a, b) => count(b) - count(a))[0];
+export function scenariosAbout(
+  gallery: Pick<Gallery, 'notes' | 'scenarios'>,
+  see: string,
+  model: string,
+): GalleryScenario[] {
+  const { note, section } = locate(gallery, see);
+  const withIds = (ids: readonly string[] = []): GalleryScenario[] =>
+    ids.flatMap((id) => gallery.scenarios.find((each) => each.id === id) ?? []);
+  const score = (each: GalleryScenario): number => 2 * Number(each.sees[0] === see) + Number(each.model === model);
+  const ofSection = withIds(section?.scenarios).sort((a, b) => score(b) - score(a));
+  return [...new Set([...ofSection, ...withIds(note?.scenarios)])];
+}
+
+/** A reference without a heading means the start of its page. */
+function locate(
+  { notes }: Pick<Gallery, 'notes'>,
+  see = '',
+): { note: GalleryNote | undefined; section: Section | undefined } {
+  const [page = '', anchor] = see.split('#');
+  const note = notes.find((each) => each.page === page);
+  const section = note?.sections.find((each) => anchor === undefined || each.anchor === currentAnchor(page, anchor));
+  return { note, section };
 }
 
 /** Returns the link from a chapter page to a bundled file: `../../scenarios/ch8/reply-lost.scenario.yaml`. */

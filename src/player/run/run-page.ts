@@ -1,6 +1,7 @@
 /** Builds the page of one run: its story, notes and questions, the result of *Why*, and the base of its what-ifs. */
 import { explainedOf } from '../../trace/span-report/explained';
 import { MODELS } from '../../models/registry';
+import type { GalleryScenario } from '../../notes/course/gallery';
 import { slugOf } from '../../notes/markdown/anchors';
 import { htmlText } from '../../notes/markdown/html-text';
 import { pose } from '../../notes/predictions/prediction';
@@ -24,6 +25,7 @@ import { hasParams, settingsText } from '../../why/parameters';
 import { writtenFailure, writtenVerdict } from '../../why/property';
 import { reportFrom, reportOf, whyLines } from '../../why/report';
 import type { WhyReport } from '../../why/report';
+import { possibleSubjects, runSections } from '../../why/run-sections';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
 import type { Note, Page, Question, WhatIfBase } from '../deck';
@@ -41,6 +43,8 @@ export interface RunPageOptions {
   readonly name: string;
   readonly hasWhatIfs: boolean;
   readonly lesson?: LessonText | undefined;
+  /** The bundled scenarios that the run is, or derives from. */
+  readonly originals?: readonly GalleryScenario[] | undefined;
   readonly part?: Part | undefined;
   /** The event at which the page opens. */
   readonly start?: number | undefined;
@@ -88,6 +92,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
       ...(start !== undefined && { start }),
       notes: shownNotes,
       questions: questions.filter(({ lastShown, deciding }) => lastShown >= first && deciding <= last),
+      sections: draft && runSections(draft.scenario, trace, options.originals),
       ...(draft && { spreads: yield* spreadsOf(draft.scenario, trace) }),
       ...(isWhole && report?.violation && { why: reportHtml(whyLines(report, steps)) }),
       whatIf: options.hasWhatIfs && draft && report ? whatIfBaseOf(draft, trace, report) : undefined,
@@ -175,6 +180,8 @@ function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase
     writtenKind: writtenVerdict(draft.scenario, trace)?.kind,
     controls,
     panels: controls && panels?.isMain && panels.is !== 'runs' ? withoutCaptions(panels) : undefined,
+    links: draft.scenario.notes.flatMap(({ at, see }) => (see === undefined ? [] : [{ at, see }])),
+    subjects: possibleSubjects(draft.scenario),
     settings: changes
       .filter((change) => hasParams(change) && !isMadeByControls(change, controls))
       .map(({ action, params, condition = '' }) => ({

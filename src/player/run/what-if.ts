@@ -17,6 +17,7 @@ import type { ObservedRun } from '../../why/outcome/outcome';
 import { judgeFinished } from '../../why/outcome/position';
 import { withOutcomeSentence, withVerdictRing } from '../../why/outcome/sentence';
 import { stateOutcome } from '../../why/outcome/wording';
+import { runSections } from '../../why/run-sections';
 import { stepsOf } from '../../why/steps';
 import type { WhatIfRequest, WhatIfResponse } from '../deck';
 import { MAX_RUN_EVENTS, PageError, embedRun } from './embed-run';
@@ -63,7 +64,8 @@ export function runWhatIf({
     const limit = world.over?.reason === 'limit' ? ['The run stopped at its limit.'] : [];
     const { assumptions, bar } = stateOutcome(outcome);
     const remarks = [...assumptions, ...limit, ...omissions];
-    return { run: { ...run, whatIf: { scenario: draft.text, verdict: bar!, remarks, settings: [] } } };
+    const sections = runSections(after.scenario, trace);
+    return { run: { ...run, sections, whatIf: { scenario: draft.text, verdict: bar!, remarks, settings: [] } } };
   } catch (error) {
     if (error instanceof PageError) return { refusal: error.message };
     throw error;

@@ -1,10 +1,12 @@
 /** Selects and loads the chapter section of the current step. A link replaces that section until the next step. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { NotePage, SectionAbout } from '../../../src/rpc/messages';
-import { sectionAt } from '../../../src/rpc/note-section';
+import type { NotePage, SectionAbout, SectionsAbout } from '../../../src/rpc/messages';
+import { ownFaults, sectionOfStep } from '../../../src/rpc/note-section';
+import type { SectionPlace } from '../../../src/rpc/note-section';
 import type { Glossary } from '../../store/host/glossary';
 import { opensOnChapter } from '../../store/view/side-tabs';
+import { isAtEnding } from '../../store/steps/lesson';
 import { eventsOfStep } from '../../store/steps/step-position';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
@@ -17,7 +19,7 @@ export interface Chapter {
   /** True while the section comes from a link. */
   readonly isLinked: boolean;
   sectionOf(run: Run): string | undefined;
-  /** The sections that discuss the run. The first is that of its model. */
+  /** The sections that discuss the run. The first is its main section. */
   readonly related: readonly SectionAbout[];
   template(run: Run): TemplateResult | typeof nothing;
   /** Renders the first paragraph of the section, with a button that shows the rest until the next step. */
@@ -32,17 +34,20 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   let linked: string | undefined;
   let isExpanded = false;
   let shownPage: string | undefined;
-  let related: readonly SectionAbout[] | undefined;
-  let relatedRun: Run | undefined;
+  /** The latest response. It stays until the next one arrives, so that the note does not flicker. */
+  let about: (SectionsAbout & { readonly run: Run }) | undefined;
+  let latestRequest: string | undefined;
   store.preload(preload);
   store.on('step', () => {
     linked = undefined;
     isExpanded = false;
   });
-  store.on('run', () => {
-    const { run } = store;
-    if (run !== undefined && run !== relatedRun && run.info.preview === undefined) void loadRelated(run);
-  });
+  for (const topic of ['run', 'progress', 'annotations'] as const) {
+    store.on(topic, () => {
+      const { run } = store;
+      if (run !== undefined && run.info.preview === undefined) void loadAbout(run);
+    });
+  }
   glossary.onChange(onChange);
 
   return {
@@ -55,7 +60,7 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
     },
     sectionOf,
     get related() {
-      return related ?? [];
+      return about?.related ?? [];
     },
     template,
     brief(run) {
@@ -87,7 +92,7 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   function template(run: Run, isBrief = false): TemplateResult | typeof nothing {
     const see = sectionOf(run);
     if (see === undefined)
-      return related === undefined ? nothing : html`<p class="empty">No chapter note is about this protocol.</p>`;
+      return about === undefined ? nothing : html`<p class="empty">No chapter note is about this protocol.</p>`;
     const [name = '', anchor = ''] = see.split('#');
     if (!pages.has(name)) void loadPage(name);
     const page = pages.get(name);
@@ -108,18 +113,22 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
       ></fl-chapter-page>`;
   }
 
-  function sectionOf({ notes }: Run): string | undefined {
-    return linked ?? sectionAt(notes, Math.max(...eventsOfStep(store))) ?? related?.[0]?.see;
+  function sectionOf(run: Run): string | undefined {
+    return linked ?? sectionAt(run, isAtEnding(store) ? 'ending' : eventsOfStep(store));
+  }
+
+  function sectionAt(run: Run, place: SectionPlace): string | undefined {
+    // The faults of an earlier run are at other events.
+    const sections = about?.run === run ? about.sections : about?.sections && { ...about.sections, faults: [] };
+    return sectionOfStep(run.notes, sections, place) ?? about?.related[0]?.see;
   }
 
   /** Loads the section of the first step, so that the first picture has it. */
   async function preload(run: Run): Promise<void> {
     if (store.run !== undefined || !opensOnChapter(run, store.view)) return;
-    const relatedLoaded = loadRelated(run);
-    const noted = sectionAt(run.notes, 0);
-    if (noted === undefined) await relatedLoaded;
-    const name = (noted ?? related?.[0]?.see)?.split('#')[0];
-    await Promise.all([relatedLoaded, name !== undefined && !pages.has(name) && loadPage(name)]);
+    await loadAbout(run);
+    const name = sectionAt(run, [0])?.split('#')[0];
+    if (name !== undefined && !pages.has(name)) await loadPage(name);
   }
 
   async function loadPage(name: string): Promise<void> {
@@ -129,12 +138,20 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
     onChange();
   }
 
-  async function loadRelated(run: Run): Promise<void> {
-    relatedRun = run;
+  /** The sections depend on the result, which arrives with the end of a run or with the verdict of a what-if. */
+  async function loadAbout(run: Run): Promise<void> {
+    const request = [run.number, run.complete, run.sentence?.event, run.sentence?.kind].join();
+    if (request === latestRequest) return;
+    latestRequest = request;
     // The request fails if the host has replaced the run. The new run then makes its own.
     const response = await transport.request('sectionsAbout', { run: run.number }).catch(() => undefined);
-    if (relatedRun !== run || response === undefined) return;
-    related = response;
+    if (request !== latestRequest || response === undefined) return;
+    about = { ...response, run };
+    // A fault's section is often on another page, which would otherwise load during its step.
+    for (const { see } of ownFaults(response.sections)) {
+      const [name = ''] = see.split('#');
+      if (!pages.has(name)) void loadPage(name);
+    }
     onChange();
   }
 }

@@ -1,7 +1,10 @@
 /** Selects the study notes and the line for a run that is inserted from its diagram. */
 import { Uri, window, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
-import { scenarioIdOf } from '../../bundled-files';
+import type { Gallery, GalleryScenario } from '../../../notes/course/gallery';
+import { scenariosAbout } from '../../../notes/course/shown';
+import { sectionOfStep } from '../../../rpc/note-section';
+import { runSections } from '../../../why/run-sections';
 import { hasStudyLanguage, updateStudyChoice } from '../../documents/study-choices';
 import { studyKind } from '../../documents/study-files';
 import { exists } from '../../files';
@@ -10,7 +13,7 @@ import { saveFolder, unusedFile } from '../../save-location';
 import type { View } from '../../view/views';
 import { isWritable } from '../../writable';
 import { writeVerified } from '../../write-file';
-import { quotedPassages } from '../study/quoted-passages';
+import { originalOf, quotedPassages } from '../study/quoted-passages';
 import { pickStudyFiles } from '../study/study-commands';
 import { studyFiles } from '../study/study-index';
 import { originOf } from '../study/study-origins';
@@ -31,13 +34,25 @@ export async function studyPlaceFor(host: Host, view: View): Promise<StudyPlace 
   const origin = await originOf(view.uri);
   if (origin !== undefined && isEditable(origin.document)) return origin;
   const scenario = view.feed.run?.scenario;
-  const passages = scenario ? (await quotedPassages(await host.gallery(), view.uri, scenario, () => {})).passages : [];
+  const gallery = await host.gallery();
+  const examples = examplesOfSubject(gallery, view);
+  const passages = scenario ? (await quotedPassages(gallery, view.uri, scenario, () => {}, examples[0])).passages : [];
   const quoted = passages[0] && Uri.parse(passages[0].document);
   const uri = (await visibleStudyNotes()) ?? quoted ?? (await chooseStudyNotes(host));
   if (uri === undefined) return undefined;
   const document = await workspace.openTextDocument(uri);
   const passage = passages.find((each) => each.document === uri.toString());
-  return { document, line: passage?.line ?? (await topicLine(host, document, view.uri)) ?? document.lineCount - 1 };
+  return { document, line: passage?.line ?? (await topicLine(host, document, examples)) ?? document.lineCount - 1 };
+}
+
+/** Study notes are matched by the topics of bundled scenarios. Returns those on the subject of a run, the best first. */
+function examplesOfSubject(gallery: Gallery, { uri, feed: { run } }: View): GalleryScenario[] {
+  if (run?.scenario === undefined) return [];
+  const { scenario, trace, notes } = run;
+  const original = originalOf(gallery, uri, scenario);
+  if (original !== undefined) return [original];
+  const see = sectionOfStep(notes, runSections(scenario, trace), 'ending');
+  return see === undefined ? [] : scenariosAbout(gallery, see, scenario.world.model.id);
 }
 
 function isEditable({ isUntitled, uri }: TextDocument): boolean {
@@ -51,18 +66,22 @@ async function visibleStudyNotes(): Promise<Uri | undefined> {
   return undefined;
 }
 
-/** Resolves to the line whose hover ranks the scenario highest. A list of bare terms has no passage to quote. */
-async function topicLine(host: Host, document: TextDocument, scenario: Uri): Promise<number | undefined> {
+/** Resolves to the line whose hover ranks the best example highest. A list of bare terms has no passage to quote. */
+async function topicLine(
+  host: Host,
+  document: TextDocument,
+  examples: readonly GalleryScenario[],
+): Promise<number | undefined> {
   const links = await topicLinksOf(host, document);
-  const wanted = scenarioIdOf(scenario);
   const candidates = Array.from({ length: document.lineCount }, (_, line) => {
     const link = links.at(line);
-    const rank = link?.scenarios.findIndex(({ id }) => id === wanted) ?? -1;
-    return { line, rank, isChapter: link?.kind === 'chapter' };
+    const ranks = examples.map((wanted) => link?.scenarios.findIndex(({ id }) => id === wanted.id) ?? -1);
+    const example = ranks.findIndex((rank) => rank >= 0);
+    return { line, example, rank: ranks[example] ?? -1, isChapter: link?.kind === 'chapter' };
   });
   const ranked = candidates
     .filter(({ rank }) => rank >= 0)
-    .sort((a, b) => Number(a.isChapter) - Number(b.isChapter) || a.rank - b.rank);
+    .sort((a, b) => Number(a.isChapter) - Number(b.isChapter) || a.example - b.example || a.rank - b.rank);
   return ranked[0]?.line;
 }
 

@@ -2,9 +2,11 @@
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { baseName } from '../../../base/relative-path';
+import { findModel } from '../../../models/registry';
 import { GLOSSARY_PAGE } from '../../../notes/markdown/anchors';
 import { shortNameOf } from '../../../notes/course/contents';
 import { markTerms } from '../../../notes/course/mark-terms';
+import { originalsOf } from '../../../notes/course/namesake';
 import { readPage } from '../../../notes/markdown/pages';
 import { nextScenario, scenariosOfChapter } from '../../../notes/course/paths';
 import type { ListedScenario, ListedSummary } from '../../../notes/course/paths';
@@ -12,9 +14,10 @@ import { puzzleOfScenario } from '../../../puzzles/catalogue';
 import { poseForVisit, titleOnPath } from '../../../notes/predictions/all';
 import { sectionsAbout, pageWithProgress } from '../../../notes/course/shown';
 import { PUZZLES } from '../../../puzzles/catalogue';
-import type { NotePage, Requests, SectionAbout } from '../../../rpc/messages';
+import type { NotePage, Requests, SectionsAbout } from '../../../rpc/messages';
 import { termFinder } from '../../../trace/labels/terms';
 import type { TermFinder } from '../../../trace/labels/terms';
+import { runSections } from '../../../why/run-sections';
 import { bundledUri, isBundled, scenarioIdOf } from '../../bundled-files';
 import { RequestError } from '../../view/channel';
 import type { LiveRun } from '../../view/feed';
@@ -45,11 +48,15 @@ export async function notePage(host: Host, uri: Uri, page: string): Promise<Note
   return markTerms(pageWithProgress(parsed, gallery, host.progress.now, scenarioIdOf(uri) ?? ''), finder);
 }
 
-export async function sectionsOf(host: Host, uri: Uri, run: LiveRun): Promise<SectionAbout[]> {
-  const { header, covers, hasCode } = run.info;
-  const puzzle = hasCode && PUZZLES.find(({ scenarios }) => scenarios.includes(baseName(uri.path)));
-  const subject = { id: scenarioIdOf(uri), page: puzzle?.see, model: header.model };
-  return sectionsAbout(await host.gallery(), { ...subject, covers: isBundled(uri) ? [] : covers });
+export async function sectionsOf(host: Host, uri: Uri, run: LiveRun): Promise<SectionsAbout> {
+  const gallery = await host.gallery();
+  const { info, scenario, trace } = run;
+  const sections = scenario && runSections(scenario, trace, originalsOf(gallery, uri.path, scenario));
+  const puzzle = info.hasCode && PUZZLES.find(({ scenarios }) => scenarios.includes(baseName(uri.path)));
+  // A trace file names its model, but has no scenario.
+  const see = sections?.subject ?? puzzle?.see ?? findModel(info.header.model ?? '')?.see;
+  const covers = isBundled(uri) ? [] : info.covers;
+  return { sections, related: sectionsAbout(gallery, { id: scenarioIdOf(uri), see, covers }) };
 }
 
 export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['nextScenario']['result']> {

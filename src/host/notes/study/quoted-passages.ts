@@ -5,10 +5,9 @@ import type { Gallery, GalleryScenario } from '../../../notes/course/gallery';
 import { isInDependency } from '../../../notes/matching/dependency-folders';
 import type { Figure } from '../../../notes/matching/figures';
 import type { StudyDocument, StudyPassage } from '../../../notes/matching/study-passages';
-import { namesakeOf } from '../../../notes/course/namesake';
+import { originalsOf } from '../../../notes/course/namesake';
 import { predecessorOf } from '../../../notes/course/successors';
 import type { QuotedPassages } from '../../../rpc/messages';
-import { bundledIdOf } from '../../../scenario/parse/base-path';
 import type { Scenario } from '../../../scenario/scenario';
 import { scenarioIdOf } from '../../bundled-files';
 import { repairedDocument, reportDamage, reportGuess } from '../../documents/encoding-repair';
@@ -37,14 +36,17 @@ const NO_PASSAGES: QuotedPassages = { passages: [], total: 0 };
 /** After this time, a search of many files reports the passages that it has found so far. */
 const INTERIM_AFTER_MS = 200;
 
-/** `onInterim` is called at most once. A better passage of a later file can replace its best one. */
+/**
+ * `onInterim` is called at most once. A better passage of a later file can replace its best one. `original` supplies the
+ * topics.
+ */
 export async function quotedPassages(
   gallery: Gallery,
   uri: Uri,
   scenario: Scenario,
   onInterim: (quoted: QuotedPassages) => void,
+  original: GalleryScenario | undefined = originalOf(gallery, uri, scenario),
 ): Promise<QuotedPassages> {
-  const original = originalOf(gallery, uri, scenario);
   const bundledIds = [original?.id, predecessorOf(original?.id)];
   const runs = [uri, ...gallery.scenarios.filter(({ id }) => bundledIds.includes(id)).map(uriOf)];
   const origin = await originPassage(gallery, uri);
@@ -145,20 +147,9 @@ function withoutRepetitions(passages: readonly FilePassage[]): FilePassage[] {
 }
 
 /** Returns the bundled scenario that a file is, extends, or is a copy or a variant of. */
-function originalOf(
-  gallery: Gallery,
-  uri: Uri,
-  { extended = [], title, world }: Scenario,
-): GalleryScenario | undefined {
-  const withId = (id: string | undefined): GalleryScenario | undefined =>
-    gallery.scenarios.find((each) => each.id === id);
-  const originals = [
-    withId(scenarioIdOf(uri)),
-    ...extended.map(({ file }) => withId(bundledIdOf(file)) ?? namesakeOf(gallery, file)),
-    gallery.scenarios.find((each) => each.title === title),
-    namesakeOf(gallery, uri.path),
-  ];
-  return originals.find((original) => original?.model === world.model.id);
+export function originalOf(gallery: Gallery, uri: Uri, scenario: Scenario): GalleryScenario | undefined {
+  const originals = originalsOf(gallery, uri.path, scenario);
+  return originals.find(({ id }) => id === scenarioIdOf(uri)) ?? originals[0];
 }
 
 async function originPassage(gallery: Gallery, scenario: Uri): Promise<FilePassage | undefined> {
