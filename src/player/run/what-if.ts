@@ -17,6 +17,7 @@ import type { ObservedRun } from '../../why/outcome/outcome';
 import { judgeFinished } from '../../why/outcome/position';
 import { withOutcome, withVerdict } from '../../why/outcome/ring';
 import { stateOutcome } from '../../why/outcome/wording';
+import { runSections } from '../../why/run-sections';
 import { stepsOf } from '../../why/steps';
 import type { WhatIfRequest, WhatIfResponse } from '../deck';
 import { MAX_RUN_EVENTS, PageError, embedRun } from './embed-run';
@@ -62,7 +63,8 @@ export function runWhatIf({
     const { run, omissions } = embedRun(trace, stepsOf(trace, []));
     const { assumptions, bar } = outcome;
     const remarks = [...assumptions, ...omissions];
-    return { run: { ...run, whatIf: { scenario: draft.text, verdict: bar!, remarks, settings: [] } } };
+    const sections = runSections(after.scenario, trace);
+    return { run: { ...run, sections, whatIf: { scenario: draft.text, verdict: bar!, remarks, settings: [] } } };
   } catch (error) {
     if (error instanceof PageError) return { refusal: error.message };
     throw error;
