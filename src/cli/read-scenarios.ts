@@ -27,6 +27,8 @@ export interface NamedScenario {
   readonly path: string;
   readonly text: string;
   readonly scenario: Scenario;
+  /** The file's own scenario, if there are overrides. */
+  readonly original?: Scenario;
   /** The values of `--seed` and `--set` that differ from the file. */
   readonly overrides: readonly SettingGesture[];
 }
@@ -59,8 +61,9 @@ export function readScenario(name: string, args: Args, io: Io): NamedScenario | 
     .filter(([param, value]) => value !== before.params[param])
     .map(([param, value]): SettingGesture => ({ do: 'set-param', name: param, value }));
   if (after.seed !== before.seed) overrides.push({ do: 'set-seed', value: after.seed });
+  if (overrides.length === 0) return { ...file, overrides, scenario };
   // The verdict was written for the file's own run.
-  return { ...file, overrides, scenario: overrides.length === 0 ? scenario : { ...scenario, verdict: undefined } };
+  return { ...file, overrides, original: file.scenario, scenario: { ...scenario, verdict: undefined } };
 }
 
 /** Returns the scenario with `--seed` and `--set` written into its text, for output that must reproduce the run. */

@@ -110,7 +110,7 @@ export interface HighlightSpec {
   readonly phrase: string | undefined;
   readonly events: readonly MarkSpec[];
   readonly votes: readonly (MarkSpec & { readonly voters: readonly string[] })[];
-  readonly values: readonly (MarkSpec & { readonly text: string | undefined })[];
+  readonly values: readonly (MarkSpec & { readonly text?: string | undefined })[];
   readonly figure: readonly { readonly mark: FigureMark; readonly span: Span }[];
 }
 

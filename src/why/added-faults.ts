@@ -1,19 +1,19 @@
 /** Locates the faults that a what-if adds, and names them in the words of the diagram. */
 import type { FaultSpec } from '../kernel/api/spec';
 import { faultText } from '../scenario/fault-text';
+import { faultEvents } from '../scenario/run/fault-events';
 import { captionSourceOf, messageCaption } from '../trace/labels/caption';
 import { route } from '../trace/labels/caption-messages';
 import { phraseTextOf } from '../trace/labels/phrases';
 import { filled } from '../trace/labels/template';
-import { listText, nodeText, quoted } from '../trace/labels/wording';
-import { matches } from '../trace/match';
-import { KIND, nodeOf } from '../trace/trace';
+import { listText, nodeText } from '../trace/labels/wording';
+import { nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
 export interface Cause {
   /** A clause: `s5 crashes`. */
   readonly text: string;
-  /** In order. A slow node, for example, has no event. */
+  /** The first event of each fault, in order. */
   readonly events: readonly number[];
 }
 
@@ -22,9 +22,10 @@ const MAX_MARKED_FAULTS = 3;
 /** A longer label does not read as the subject of a sentence. */
 const MAX_LABEL_CHARS = 24;
 
-export function causeOf(faults: readonly FaultSpec[], trace: Trace): Cause | undefined {
+/** `all` are the faults of the run. */
+export function causeOf(faults: readonly FaultSpec[], all: readonly FaultSpec[], trace: Trace): Cause | undefined {
   if (faults.length === 0) return undefined;
-  const located = faults.map((fault) => ({ fault, event: eventOf(fault, trace) }));
+  const located = faults.map((fault) => ({ fault, event: faultEvents(fault, all, trace).at(0) }));
   located.sort((a, b) => (a.event ?? -1) - (b.event ?? -1));
   const events = located.flatMap(({ event }) => event ?? []).slice(-MAX_MARKED_FAULTS);
   const down = faults.flatMap((fault) => (fault.kind === 'crash' && !restarts(fault) ? fault.node : []));
@@ -39,31 +40,20 @@ function restarts(fault: Extract<FaultSpec, { kind: 'crash' }>): boolean {
   return ('atUs' in fault ? fault.restartUs : fault.restartAfterUs) !== undefined;
 }
 
-function eventOf(fault: FaultSpec, trace: Trace): number | undefined {
-  if (fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate') {
-    const { type, from, to, nth = 1 } = fault;
-    const sends = matches(trace, { kind: 'send', ...(type && { type }), ...(from && { from }), ...(to && { to }) });
-    const send = sends.filter((each) => receiverOf(trace, each) !== nodeOf(trace, each))[nth - 1];
-    return send === undefined ? undefined : Math.max(send, trace.partner[send]!);
-  }
-  if (fault.kind !== 'crash' && fault.kind !== 'pause' && fault.kind !== 'partition') return undefined;
-  const events = matches(trace, { kind: fault.kind, ...('node' in fault && { node: fault.node }) });
-  return events.find((event) => !('atUs' in fault) || trace.t[event] === fault.atUs);
-}
-
 function clauseOf(fault: FaultSpec, event: number | undefined, trace: Trace): string {
   if (fault.kind === 'crash' && restarts(fault)) return `${nodeText(fault.node)} crashes and restarts`;
-  const isOneMessage = 'nth' in fault && event !== undefined;
+  const isOneMessage = 'nth' in fault && event !== undefined && trace.partner[event]! >= 0;
   return faultText(fault, { withoutStart: true, message: isOneMessage ? messageText(trace, event) : undefined });
 }
 
 function messageText(trace: Trace, event: number): string {
-  const send = trace.kind[event] === KIND.send ? event : trace.partner[event]!;
+  const send = trace.partner[event]!;
   const label = phraseTextOf(trace, send);
   const hasInnerQuote = label?.includes('“', 1);
   if (!label || hasInnerQuote || label.length > MAX_LABEL_CHARS) return messageCaption(captionSourceOf(trace), send);
-  if (trace.header.nodes.length === 2) return quoted(label);
-  return filled(route(quoted(label), nodeOf(trace, send), [receiverOf(trace, send)]));
+  const name = label.startsWith('“') ? label : `“${label}”`;
+  if (trace.header.nodes.length === 2) return name;
+  return filled(route(name, nodeOf(trace, send), [receiverOf(trace, send)]));
 }
 
 function receiverOf(trace: Trace, send: number): string {

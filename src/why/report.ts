@@ -98,7 +98,15 @@ export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyR
   return { ...found, answer: answerWhy(trace, found.violation.event, steps.isShown, found) };
 }
 
-export function whyLines(report: WhyReport, steps: Steps): string[] {
+/** Starts with `verdict`, and omits the lines that only repeat a part of it. */
+export function whyLines(report: WhyReport, steps: Steps, verdict?: string): string[] {
+  const lines = reportLines(report, steps);
+  return verdict === undefined
+    ? lines
+    : [verdict, ...lines.filter((line) => !line.endsWith('.') || !verdict.includes(line))];
+}
+
+function reportLines(report: WhyReport, steps: Steps): string[] {
   const { outcome } = report;
   const [effects, assumptions] = outcome ? [effectLines(outcome), outcome.assumptions] : [[], []];
   if (report.violation === undefined) {

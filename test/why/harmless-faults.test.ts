@@ -12,6 +12,7 @@ import { kindOfFlags } from '../../src/trace/sentence';
 import { labelOf, nodeOf } from '../../src/trace/trace';
 import type { EventDetails } from '../../src/trace/trace';
 import { catalogueSample, scaled, withinBudget } from '../sampling';
+import { skipsStoryStep, workOf } from './run-facts';
 import { menuFaults, openBundled, pathScenarios, tryWhatIf } from './what-if-trials';
 import type { Opened } from './what-if-trials';
 
@@ -64,6 +65,10 @@ test.for(catalogueSample(pathScenarios()))(
       if (violatedIn(changed).some((name) => LOST_WRITE.test(name))) expect.soft(kind, where).not.toBe('remedy');
       if (factsOf(id, changed) !== facts) continue;
       harmless++;
+      // A fault that prevents the checked work is not harmless, although no client notices it.
+      const turnsGray = kind === 'neutral' && kindOfFlags(verdict!) === 'remedy';
+      if (turnsGray && (workOf(changed).length < workOf(original).length || skipsStoryStep(changed, original)))
+        continue;
       expect.soft(kind, where).toBe(kindOfFlags(verdict!));
     }
     expect(harmless).toBeGreaterThan(0);
@@ -77,7 +82,7 @@ test('a quorum tolerates a lost Put: the bar, the ring and the tracks stay green
   expect(violatedIn(changed)).toEqual(['replicas-converge']);
   expect(changed.bar).toMatchObject({
     kind: 'remedy',
-    text: expect.stringMatching(/no read is stale.*replica-3 has nothing/),
+    text: expect.stringMatching(/No read is stale.*replica-3 has nothing/),
   });
   expect(sentenceOf(changed.run.trace)?.kind).toBe('remedy');
   const { draft } = changed;

@@ -15,11 +15,12 @@ import { unmatchedProblems } from '../../scenario/run/unmatched';
 import { sameOutcomeOf } from '../../scenario/same-outcome';
 import type { Scenario } from '../../scenario/scenario';
 import { eventCaption } from '../../trace/labels/caption';
+import { sentenceOf } from '../../trace/lesson';
 import { labelOf } from '../../trace/trace';
 import { createLab } from '../../why/experiment';
 import { stateOutcome } from '../../why/outcome/wording';
 import { fileValues, hasParams } from '../../why/parameters';
-import { violationEvents } from '../../why/property';
+import { violationEvents, writtenVerdict } from '../../why/property';
 import { NO_REMEDIES } from '../../why/remedies';
 import { diagnose, reportFrom, whyLines, withRemedies } from '../../why/report';
 import type { WhyReport } from '../../why/report';
@@ -34,6 +35,8 @@ import type { ExitStatus, Io } from '../io';
 import { needsSearch } from '../needs-search';
 import { pagedLines } from '../paged';
 import { readScenario } from '../read-scenarios';
+import type { NamedScenario } from '../read-scenarios';
+import { withWhatIfVerdict } from '../run-verdict';
 
 export const STEP_OPTION: Option = {
   name: 'step',
@@ -48,6 +51,7 @@ const MAX_EARLY_BYTES = 6_000;
 
 interface Explained extends SteppedRun {
   readonly scenario: Scenario;
+  readonly source: NamedScenario;
 }
 
 export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
@@ -69,7 +73,7 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
     return inputError(io, `--step cannot be "${requested}"; ${range}`);
   }
   // The notes were written for the file's own run.
-  const run = { scenario, trace, steps, notes: overrides.length === 0 ? notes : [] };
+  const run = { source, scenario, trace, steps, notes: overrides.length === 0 ? notes : [] };
   const stopped = end.reason === 'error' || end.reason === 'limit' ? end.text : undefined;
   const first = stopped === undefined ? [] : [`The run ended early: ${stopped}`, ''];
   let printedLength = 0;
@@ -127,7 +131,7 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
     }),
     *lines(first) {
       yield* first;
-      if (hasVerdict) yield* [...whyLines(report, steps), ...commandLines(run, report), ''];
+      if (hasVerdict) yield* [...whyLines(report, steps, verdictText(run)), ...commandLines(run, report), ''];
       if (isUnsearched) yield* ['Only this run has been checked. `faultline explore` searches for a failure.', ''];
       if (others.length > 0) yield 'Other violations, which --step explains';
       for (const event of others)
@@ -140,6 +144,13 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
       for (let step = 1; step <= steps.count; step++) yield stepLine(run, step);
     },
   };
+}
+
+/** Returns the text of the result bar, for a bundled model. The report states the violation of any other run. */
+function verdictText({ source, scenario, trace }: Explained): string | undefined {
+  if (scenario.world.model.sources !== undefined) return undefined;
+  const judged = withWhatIfVerdict(source, trace);
+  return (judged === trace ? writtenVerdict(scenario, trace) : sentenceOf(judged))?.text;
 }
 
 function explainStep(run: Explained, step: number, path: string): Output {

@@ -22,6 +22,7 @@ import { EXIT, formatLines, inputError, printDiagnostic, reportError, reportProb
 import type { ExitStatus, Io } from '../io';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE, readScenarios } from '../read-scenarios';
 import type { NamedScenario } from '../read-scenarios';
+import { withWhatIfVerdict } from '../run-verdict';
 import { parseRuns, runMany } from './run-many';
 import { runTable, tableText } from './run-table';
 import type { TableResult } from './run-table';
@@ -125,7 +126,7 @@ async function runOne(
     if (needsSeparator) await io.out('\n');
     const options = writeOptionsOf(args, io, displayPath);
     const chunks = args.has('story')
-      ? await (format === 'svg' ? storySvg : storyMermaid)(named, outcome.trace, options)
+      ? await (format === 'svg' ? storySvg : storyMermaid)(named, withWhatIfVerdict(named, outcome.trace), options)
       : formatById(format)!.write!(outcome.trace, options);
     for (const chunk of chunks) await io.out(chunk);
     if (error === undefined) reportUnmetExpectations(io, displayPath, outcome);

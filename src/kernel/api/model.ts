@@ -231,6 +231,8 @@ export interface Invariant {
   readonly see?: string;
   /** Set if a violation is only unfinished work, such as a replica that is behind. */
   readonly isLiveness?: true;
+  /** Set if a violation loses an acknowledged write. A verdict names it even after another violation. */
+  readonly isDurability?: true;
   /** Checked after every step that changed something, or only when the run is over. */
   readonly when: 'always' | 'end';
   /** What the real protocol needs to guarantee it, if no design choice says so. Full sentences that name no node. */

@@ -136,6 +136,7 @@ const byIsLostUpdate = indexBy(({ write, kept }: Drop) => write.after.includes(k
 
 const laterWriteSurvives: Invariant = {
   id: 'later-write-survives',
+  isDurability: true,
   summary: 'No write is discarded in favour of a write that its writer had read.',
   held: 'no write is discarded for an earlier one',
   failure: 'the later write is discarded',

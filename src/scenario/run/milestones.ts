@@ -27,6 +27,8 @@ export interface Operation {
   status: OperationStatus | 'timeout' | 'unanswered' | 'crashed';
   /** Whether a timer ended it, and not a response. */
   isExpired?: boolean;
+  /** The number of requests that its client has repeated after a timeout. */
+  retries?: number;
   returnedUs?: number;
   result?: Plain | undefined;
   /** The caption of a response with a result, or of one without a request. Only the first operations have one. */
@@ -149,10 +151,21 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
   const open = new Map<number, Operation>();
   /** The lanes that have sent a message since their last response. */
   const requesting = new Set<number>();
-  const { kind, node, t, length } = trace;
+  /** The latest operation of each lane, and the type of its latest request. */
+  const latest = new Map<number, { readonly operation: Operation; type?: number }>();
+  const { kind, node, label, t, length } = trace;
+  const countRetry = (send: number): void => {
+    const current = latest.get(node[send]!);
+    if (current?.operation.status !== 'unanswered') return;
+    const isRetry = current.type === label[send] && kind[triggerOf(trace, send)] === KIND.timer;
+    if (isRetry) current.operation.retries = (current.operation.retries ?? 0) + 1;
+    current.type = label[send]!;
+  };
   for (let i = 0; i < length; i++) {
-    if (kind[i] === KIND.send) requesting.add(node[i]!);
-    else if (kind[i] === KIND.invoke) {
+    if (kind[i] === KIND.send) {
+      requesting.add(node[i]!);
+      countRetry(i);
+    } else if (kind[i] === KIND.invoke) {
       const { op, f, key, value } = trace.detail(i) as EventDetails['invoke'];
       const client = nodeOf(trace, i);
       const signature = JSON.stringify([client, f, key, value]);
@@ -161,6 +174,7 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
       const request = isComputed && { request: eventCaption(trace, i) };
       operations.push({ client, name: f, signature, invokedUs: t[i]!, event: i, status: 'unanswered', ...request });
       open.set(op, operations.at(-1)!);
+      latest.set(node[i]!, { operation: operations.at(-1)! });
     } else if (kind[i] === KIND.return) {
       const { op, status, result } = trace.detail(i) as EventDetails['return'];
       const operation = open.get(op);

@@ -22,6 +22,8 @@ export interface Baseline {
   readonly setup: string;
   /** The ids of the violated properties. */
   readonly violated: readonly string[];
+  /** Their sentences, in the same order. */
+  readonly violationTexts: readonly string[];
   readonly protection: string | undefined;
   readonly writtenKind: Sentence['kind'] | undefined;
 }
@@ -29,6 +31,7 @@ export interface Baseline {
 export function baselineOf(original: ObservedRun): Baseline {
   const { world } = original.scenario;
   const rule = ruleOf(original);
+  const violations = violationsIn(original);
   return {
     longer: original.longer,
     milestones: drawnMilestones(original),
@@ -37,7 +40,8 @@ export function baselineOf(original: ObservedRun): Baseline {
     clocks: world.clocks,
     faults: world.faults,
     setup: faultFreeKey(world),
-    violated: violationsIn(original).map(({ id }) => id),
+    violated: violations.map(({ id }) => id),
+    violationTexts: violations.map(({ text }) => text),
     protection: protectionIn(original, rule),
     writtenKind: writtenKindOf(original),
   };

@@ -100,11 +100,14 @@ export function scriptedText({ scripted }: ObservedOutcome): string | undefined 
   return scripted && `${operationText(scripted)} is scripted, and ignores the result of the read`;
 }
 
-/** The warnings of a verdict. A failure needs none. */
+/** The end of a verdict: what happens in place of the original failure, and the warnings. A failure needs neither. */
 export function warningsOf(outcome: ObservedOutcome, judgement: Judgement, baseline: Baseline): Clauses {
   const { safety, isTradeOff, failures } = outcome;
   if (judgement.grade === 'violation') return [];
+  const hasOtherWords =
+    outcome.remedy?.written !== undefined || judgement.hasHarm || differenceText(outcome) !== undefined;
   return [
+    hasOtherWords ? undefined : outcome.instead,
     safety.kind === 'undecided' && failures.length === 0 ? 'The consistency check has no result' : undefined,
     outcome.otherRecovery,
     safety.kind === 'gone' ? safety.recurrence && movedCrashText(outcome) : undefined,

@@ -19,9 +19,9 @@ const PREDICATES = {
   crashed: ['is interrupted by the crash', 'are interrupted by a crash'],
 } as const;
 
-/** How a fact relates to the earlier run. `implied`: there is no earlier run, or the sentence has already said it. */
-export type Relation = 'changed' | 'unchanged' | 'implied';
-const ADVERBS: Readonly<Record<Relation, string>> = { changed: 'now ', unchanged: 'still ', implied: '' };
+/** How a fact relates to the earlier run. `implied` has no adverb, and `caused` follows the name of a fault. */
+export type Relation = 'changed' | 'unchanged' | 'implied' | 'caused';
+const ADVERBS: Readonly<Record<Relation, string>> = { changed: 'now ', unchanged: 'still ', implied: '', caused: '' };
 
 /** More operations of one kind are counted. */
 const MAX_NAMED = 3;
@@ -125,11 +125,17 @@ function statusChangeText(
   const { count, totals, isNew, clients, example } = difference;
   const operation = example.after!;
   const adverb = isNew || status === 'crashed' ? '' : ADVERBS[relation];
+  if (status === 'crashed' && relation === 'caused')
+    return `${subjectText(difference)} ${count === 1 ? 'is' : 'are'} interrupted`;
+  const alike = difference.all.filter(({ client, name }) => clients.includes(client) && name === operation.name);
+  // “1 of 70 visits” would read as the total.
+  const isCounted = !isNew && alike.length > MAX_NAMED && totals.before > 0;
   const wait = status === 'unanswered' ? waitText(times) : '';
   const plural = `${adverb}${PREDICATES[status][1]}${wait}`;
   // If the clients already had this status, the totals say more than the operations that changed.
   const isOneMore = count === 1 && totals.after === totals.before + 1;
-  if (!isNew && status !== 'ok' && totals.before > 0 && Math.max(totals.before, totals.after) > 1 && !isOneMore) {
+  const hasTotals = !isNew && status !== 'ok' && totals.before > 0 && Math.max(totals.before, totals.after) > 1;
+  if (isCounted || (hasTotals && !isOneMore)) {
     const old = totals.before === totals.after ? 'as many as before' : `before: ${grouped(totals.before)}`;
     const operations = difference.all.filter((each) => each.status === status && clients.includes(each.client));
     const predicate = operations.length === 1 ? adverb + PREDICATES[status][0] : plural;

@@ -34,7 +34,7 @@ export interface ClientDifference {
   readonly clients: readonly string[];
   readonly count: number;
   readonly operations: readonly Operation[];
-  /** All operations of the changed run, and those that it omits. */
+  /** All operations of the changed run, and for an omitted operation also the omitted ones. */
   readonly all: readonly Operation[];
   /** The first of the operations, or the one whose response time differs most. */
   readonly example: Pair;
@@ -171,7 +171,9 @@ function summarize(
     clients: [...clients],
     count: pairs.length,
     operations: pairs.map(({ before, after }) => (after ?? before)!),
-    all: all.map(({ before, after }) => (after ?? before)!).sort((a, b) => a.invokedUs - b.invokedUs),
+    all: all
+      .flatMap(({ before, after }) => after ?? (pairs[0]!.after === undefined ? before! : []))
+      .sort((a, b) => a.invokedUs - b.invokedUs),
     example: isTime(kind) ? pairs.reduce((max, each) => (delayUs(each) > delayUs(max) ? each : max)) : pairs[0]!,
     totals,
     isWorse: isFailure(kind)

@@ -2,8 +2,6 @@
 import { formatMoment } from '../../base/time';
 import { faultEndClause } from '../../scenario/run/fault-end-wording';
 import { nodeText } from '../../trace/labels/wording';
-import { sentenceOf } from '../../trace/lesson';
-import { resultOf } from '../../trace/sentence';
 import type { Cause } from '../added-faults';
 import { LINEARIZABLE } from '../checkers';
 import type { Baseline } from './baseline';
@@ -41,7 +39,7 @@ export function generatedWording(facts: Facts): Wording {
 }
 
 function failureOf({ run, baseline, judgement: { upcoming }, violation }: Facts): Result | undefined {
-  if (violation !== undefined) return { ...violation, label: violationLabel(run, violation) };
+  if (violation !== undefined) return violation;
   if (losesWrite(run)) return { text: 'an acknowledged write is lost' };
   if (upcoming !== undefined)
     return {
@@ -52,26 +50,32 @@ function failureOf({ run, baseline, judgement: { upcoming }, violation }: Facts)
   return recovery && { ...recovery, label: 'the run ends here' };
 }
 
-export function violationLabel({ scenario, trace }: ObservedRun, { id, text, event }: JudgedViolation): string {
-  if (id === LINEARIZABLE) return 'the history is not linearizable';
-  const own = sentenceOf(trace);
-  const invariant = scenario.world.model.invariants.find((each) => each.id === id);
-  return invariant?.failure ?? resultOf(own?.event === event ? own : { text });
-}
-
 function failureWording(facts: Facts, failure: Result): Wording {
   const { run, baseline, impact, cause, violation } = facts;
   const isNew =
     violation === undefined ? baseline.writtenKind !== 'failure' : !baseline.violated.includes(violation.id);
-  const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, impact, cause ? 'implied' : 'changed');
+  const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, impact, cause ? 'caused' : 'changed');
   const news = repeatsViolation(facts) ? undefined : change;
-  const clauses = [failure.text, violation && recoveryText(violation), lostWriteText(facts)];
-  if (news !== undefined) clauses.push(joined(cause, 'so', news), ...others.map(({ text }) => text));
-  else if (cause !== undefined)
-    clauses.push(
-      isNew ? `This happens because ${cause.text}` : `${cause.text}, but the original run has this problem too`,
-    );
-  return { clauses: [...clauses, remainingError(impact)?.text], result: failure, isCaused: isNew };
+  // The end of a fault that is not the cause is no news.
+  const isUnrelated = cause !== undefined && !isNew && violation?.faultEnd?.holdsAgain === false;
+  const clauses = [
+    failure.text,
+    isUnrelated ? undefined : violation && recoveryText(violation),
+    lostWriteText(facts),
+    news === undefined ? causeText(facts, isNew) : joined(facts, 'so', news),
+    ...others.map(({ text }) => text),
+    remainingError(impact)?.text,
+  ];
+  return { clauses, result: failure, isCaused: isNew };
+}
+
+function causeText({ cause, baseline, violation }: Facts, isNew: boolean): string | undefined {
+  if (cause === undefined) return undefined;
+  if (isNew) return `This happens because ${cause.text}`;
+  const old = violation && baseline.violationTexts[baseline.violated.indexOf(violation.id)];
+  return old === violation?.text
+    ? `${cause.text}, but that is not the cause`
+    : `${cause.text}. Without that fault: ${old}`;
 }
 
 /** Whether the only changed response is the one that the violation describes. */
@@ -101,21 +105,19 @@ export function recoveryText({ faultEnd }: JudgedViolation): string | undefined 
 function resultWording(facts: Facts): Wording {
   const { run, baseline, judgement, impact, cause } = facts;
   const [held, error, time] = [heldResult(facts), remainingError(impact), slowerOrFaster(facts)];
-  const [change = skippedWork(impact), ...others] = changedResults(run.trace, impact, cause ? 'implied' : 'changed');
+  const [change = skippedWork(impact), ...others] = changedResults(run.trace, impact, cause ? 'caused' : 'changed');
   const remains = judgement.grade === 'violation' ? { text: 'the original problem remains' } : undefined;
   const lead = (link: Link, result: Result, ...rest: (Result | undefined)[]): Wording => ({
-    clauses: [joined(cause, link, result), ...[...rest, remains].map((each) => each?.text)],
+    clauses: [joined(facts, link, result), ...[...rest, remains].map((each) => each?.text)],
     result,
-    isCaused: link === 'so',
+    isCaused: link === 'so' || link === 'and this time',
   });
 
-  const isRemedyCost =
-    !impact.hasAddedFault && judgement.grade === 'protected' && impact.clients.some((each) => each.isWorse);
-  if (change !== undefined) return lead('so', change, ...others, error, held, isRemedyCost ? time : undefined);
+  if (change !== undefined) return lead('so', change, ...others, error, held, remedyCost(facts));
   if (held !== undefined && cause === undefined)
-    return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error ?? time);
-  if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('so', held, time);
-  if (time !== undefined) return lead('so', time, held);
+    return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, time ?? remedyCost(facts));
+  if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('and this time', held, time);
+  if (time !== undefined) return lead('so', time, error, held);
   if (error !== undefined && judgement.grade !== 'protected') return lead('and', error, held);
   const duration = baseline.rule.properties.length === 0 ? durationResult(impact) : undefined;
   if (duration !== undefined) return lead(impact.nodes?.kind === 'same-but-latency' ? 'so' : 'but', duration, error);
@@ -123,14 +125,30 @@ function resultWording(facts: Facts): Wording {
   return lead('but', { label: held?.text, ...same }, error, held);
 }
 
-type Link = 'so' | 'but' | 'and';
+type Link = 'so' | 'but' | 'and' | 'and this time';
 
-function joined(cause: Cause | undefined, link: Link, { text }: Result): string {
-  return cause === undefined ? text : `${cause.text}, ${link} ${text}`;
+function joined({ cause, impact: { after }, run }: Facts, link: Link, { text, retrying }: Result): string {
+  if (cause === undefined) return text;
+  // A fault after the work does not show that the protocol tolerates it.
+  const faultUs = run.trace.t[cause.events[0] ?? -1] ?? -1;
+  const isLate =
+    after.operations.length > 0 && after.operations.every(({ returnedUs = Infinity }) => returnedUs < faultUs);
+  if (isLate && link === 'but') return `${cause.text} after the last response, and ${text}`;
+  return `${cause.text}${retrying === undefined ? '' : ` and ${nodeText(retrying)} retries`}, ${link} ${text}`;
 }
 
 function slowerOrFaster({ impact: { clients, after } }: Facts): Result | undefined {
   return clientResult(clients.filter(({ kind }) => isTime(kind)).slice(0, 1), after, 'implied');
+}
+
+/** Returns the latency that a protecting design adds. */
+export function remedyCost(facts: Facts): Result | undefined {
+  const { hasAddedFault, clients, nodes } = facts.impact;
+  if (hasAddedFault || facts.judgement.grade !== 'protected') return undefined;
+  if (clients.length > 0) return clients.some(({ kind }) => kind === 'slower') ? slowerOrFaster(facts) : undefined;
+  return nodes?.kind === 'same-but-latency' && nodes.afterUs > nodes.beforeUs
+    ? durationResult(facts.impact)
+    : undefined;
 }
 
 function skippedWork({ skippedCrash }: Impact): Result | undefined {
@@ -155,9 +173,12 @@ function heldResult(facts: Facts): Result | undefined {
 }
 
 function hasCheckedWork({ impact, judgement: { grade, hasHarm, effect } }: Facts): boolean {
-  if (impact.lacksWork) return false;
+  if (impact.lacksDecision) return false;
   if (!impact.hasAddedFault) return !impact.hasNewError || grade === 'protected' || grade === 'price';
+  if (impact.lacksWork) return false;
   if (effect?.hidesViolation === true) return !hasHarm;
-  // A decision to abort is an error for the client, but the protocol has done its work.
-  return !impact.hasNewError || impact.nodes?.kind === 'decision';
+  // The nodes can decide on the only operation, although its client gets an error.
+  const { decisions, operations, untilUs } = impact.after;
+  const isDecided = operations.length === 1 && decisions.some(({ atUs }) => atUs <= untilUs);
+  return !impact.hasNewError || isDecided;
 }

@@ -29,6 +29,8 @@ export interface Evidence {
 }
 
 export interface JudgedViolation extends Pick<Violation, 'id' | 'event' | 'text'> {
+  /** The model's short name of the failure, or ''. */
+  readonly label: string;
   readonly atUs: number;
   readonly severity: Severity;
   readonly faultEnd: FaultEnd | undefined;
@@ -50,9 +52,18 @@ type Findings = Pick<Judgement, 'violations' | 'upcoming'>;
 type Grading = Pick<Judgement, 'grade' | 'hasHarm'>;
 
 export function judgeRun(run: ObservedRun, baseline: Baseline, evidence: Evidence): Judgement {
-  const violations = evidence.violations.map(({ id, event, text }) => {
+  const violations = evidence.violations.map(({ id, event, text, checker }) => {
+    const label = (checker ?? run.scenario.world.model.invariants.find((each) => each.id === id))?.failure ?? '';
     const faultEnd = evidence.faultEnds.find((each) => each.id === id);
-    return { id, event, text, faultEnd, atUs: run.trace.t[event]!, severity: severityOf(id, run, baseline, faultEnd) };
+    return {
+      id,
+      event,
+      text,
+      label,
+      faultEnd,
+      atUs: run.trace.t[event]!,
+      severity: severityOf(id, run, baseline, faultEnd),
+    };
   });
   const findings = { violations, upcoming: upcomingFailure(run, baseline, violations) };
   const isDecided = evidence.safety.kind !== 'undecided';

@@ -21,6 +21,8 @@ export interface Result {
   readonly label?: string | undefined;
   /** Undefined if the result is that something does not happen. */
   readonly event?: number | undefined;
+  /** The client whose additional retry explains the result. */
+  readonly retrying?: string | undefined;
 }
 
 /** Returns the changes other than durations, largest first. */
@@ -29,9 +31,12 @@ export function changedResults(trace: Trace, impact: Impact, relation: Relation)
   const responses = clients.filter(({ kind }) => !isTime(kind));
   const ofClients = clientResult(responses, after, relation);
   const ofNodes = nodeResult(trace, impact);
-  if (ofClients !== undefined) return lacksDecision ? [ofClients, ofNodes!] : [ofClients];
-  if (ofNodes !== undefined) return [ofNodes];
-  return missingStep === undefined ? [] : [{ text: missingStepText(missingStep) }];
+  const step = missingStep && { text: missingStepText(missingStep) };
+  if (ofClients === undefined) return [ofNodes ?? step ?? []].flat();
+  if (lacksDecision) return [ofClients, ofNodes!];
+  // Fewer errors would read as good news, although the work that causes them is missing.
+  const isBenefit = responses.every(({ kind, isWorse }) => !isWorse && kind !== 'value');
+  return step !== undefined && isBenefit ? [step, ofClients] : [ofClients];
 }
 
 export function clientResult(
@@ -41,18 +46,22 @@ export function clientResult(
 ): Result | undefined {
   const [largest] = differences;
   if (largest === undefined) return undefined;
-  const { event, invokedUs = 0, returnedUs = invokedUs } = largest.example.after ?? {};
+  const { client, status, retries = 0, event, invokedUs = 0, returnedUs = invokedUs } = largest.example.after ?? {};
   const times = { untilUs, limitUs: undefined };
   return {
     text: clientsText(differences, times, relation),
     label: clientLabel(largest, times),
+    retrying: status === 'ok' && retries > (largest.example.before?.retries ?? 0) ? client : undefined,
     event: returnedUs <= untilUs ? event : undefined,
   };
 }
 
-function nodeResult(trace: Trace, { after, nodes }: Impact): Result | undefined {
+function nodeResult(trace: Trace, { after, nodes, clients }: Impact): Result | undefined {
   switch (nodes?.kind) {
     case 'leader': {
+      // Whether a former leader has stepped down by the end matters less than a duration or a violation.
+      const keepsLeader = nodes.after.some((node) => nodes.before.includes(node));
+      if (keepsLeader && clients.length + after.violations.length > 0) return undefined;
       const [text, leader] = [nodesText(nodes), leaderResult(after)];
       return nodes.after.length === 0 ? { text, label: `no ${nodes.role} is running` } : { ...leader, text };
     }
@@ -85,13 +94,13 @@ function decisionResult(trace: Trace, { decisions, untilUs }: Milestones, event?
   return { text: mainClause(captionSourceOf(trace), [...new Set([main, ...events])]), event: main };
 }
 
-/** Returns the operations that fail in both runs, if no response has changed its status. */
+/** Returns the operations that fail in both runs, unless a failed operation differs. */
 export function remainingError({ after, clients }: Impact): Result | undefined {
-  if (clients.some(({ kind }) => kind !== 'value' && !isTime(kind))) return undefined;
+  if (clients.some(({ kind }) => kind !== 'value' && kind !== 'slower' && kind !== 'faster')) return undefined;
   return clientResult(clientDifferences(after, undefined).slice(0, 1), after, 'unchanged');
 }
 
-/** Returns the longest response time, for a scenario that is about time. */
+/** Returns the longest response time. */
 export function durationResult({ after, nodes }: Impact): Result | undefined {
   const slowest = slowestSuccess(after);
   if (slowest === undefined) return undefined;
@@ -108,6 +117,7 @@ export function unchangedResult(trace: Trace, { after, nodes }: Impact): Result 
   if (decision !== undefined) return { ...decision, text: `${decision.text} as before`, label: decision.text };
   const operations = after.operations.filter(({ invokedUs }) => invokedUs <= after.untilUs);
   if (operations.length === 0) return { text: 'the run has no new failure', label: 'no new failure' };
-  if (operations.length === 1) return { text: `${operationText(operations[0]!)} has the same result` };
+  const [first] = operations;
+  if (operations.length === 1 && first!.status === 'ok') return { text: `${operationText(first!)} still succeeds` };
   return { text: 'each operation has the same result' };
 }

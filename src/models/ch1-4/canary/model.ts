@@ -29,6 +29,7 @@ const savedFields: Monitor<Map<string, { readonly user: string; readonly field: 
 
 const noFieldLost: Invariant = {
   id: 'no-field-lost',
+  isDurability: true,
   summary: 'A field that was saved stays in its record.',
   held: 'no saved field is lost',
   failure: 'a saved field is lost',

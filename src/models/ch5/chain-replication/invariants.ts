@@ -57,6 +57,7 @@ const sentFillsTheGap: Invariant = {
 
 const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
+  isDurability: true,
   summary: 'At the end, every server of the chain has every acknowledged write.',
   held: 'no acknowledged write is lost',
   failure: 'a server lacks an acknowledged write',

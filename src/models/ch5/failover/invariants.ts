@@ -50,6 +50,7 @@ const oneLeader: Invariant = {
 
 const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
+  isDurability: true,
   condition: 'A failover loses each write that the promoted follower has not received.',
   summary: 'Every acknowledged write is in the log of the current leader.',
   held: 'no acknowledged write is lost',

@@ -93,6 +93,7 @@ export function lostRecords(view: WorldView): readonly OperationView[] {
 
 const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
+  isDurability: true,
   summary: 'Every acknowledged record is in the log of the current leader.',
   held: 'no acknowledged write is lost',
   failure: 'a write reported as successful is lost',

@@ -22,6 +22,7 @@ export function lostWrites(view: WorldView): readonly OperationView[] {
 
 const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
+  isDurability: true,
   summary: 'Every acknowledged write is in the log of the current primary.',
   held: 'no acknowledged write is lost',
   failure: 'an acknowledged write is lost',

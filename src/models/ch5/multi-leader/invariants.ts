@@ -18,6 +18,7 @@ const quoted = (value: Plain): string =>
 
 const noWriteVanishes: Invariant = {
   id: 'no-write-vanishes',
+  isDurability: true,
   condition:
     'Last write wins discards one of two concurrent writes. A lost or late update can make two writes concurrent.',
   summary: 'No write is discarded in favour of a write whose leader had not applied it.',

@@ -12,6 +12,7 @@ const isSynced = ({ unsent, since }: DeviceState, view: WorldView): boolean =>
 
 const noEditLost: Invariant = {
   id: 'no-edit-lost',
+  isDurability: true,
   summary:
     'At the end, each edit is in its note, is kept as a conflicting version, or was replaced by a user who had ' +
     'seen it.',

@@ -110,6 +110,7 @@ const answeredInTime: Invariant = {
 
 const acknowledgedSurvives: Invariant = {
   id: 'acknowledged-survives',
+  isDurability: true,
   summary: 'At the end, a running replica has each acknowledged write or a newer version.',
   held: 'no acknowledged write is lost',
   condition: 'A replica that has stored the write must still be running.',
@@ -132,6 +133,7 @@ const acknowledgedSurvives: Invariant = {
 
 const noWriteVanishes: Invariant = {
   id: 'no-write-vanishes',
+  isDurability: true,
   summary: 'At the end, each acknowledged write is still stored, or was replaced by a client that had seen it.',
   held: 'no concurrent write is discarded',
   failure: 'a write is missing that no client chose to replace',

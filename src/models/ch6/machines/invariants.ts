@@ -65,6 +65,7 @@ const oneWriter: Invariant = {
 
 const noChangeLost: Invariant = {
   id: 'no-change-lost',
+  isDurability: true,
   summary: 'No update is lost: each key ends with the value of its last write.',
   failure: 'an acknowledged write is lost',
   see: 'ch6/machines#locking-on-a-shared-disk',

@@ -41,6 +41,7 @@ const lastChanges = (view: WorldView): number[] =>
 
 const nothingLost: Invariant = {
   id: 'nothing-lost',
+  isDurability: true,
   summary: 'No acknowledged write is lost.',
   held: 'no acknowledged write is lost',
   failure: 'an acknowledged write is lost',

@@ -46,6 +46,7 @@ const acknowledgedUpdates: Monitor<{ last?: OperationView }> = {
 
 const commitsAreDurable: Invariant = {
   id: 'committed-survives',
+  isDurability: true,
   summary: 'Whenever the database is idle, it contains the last acknowledged update or a later one.',
   failure: 'a committed update is lost',
   see: 'ch7/files-and-crashes#sqlite-durability',

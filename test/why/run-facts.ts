@@ -1,0 +1,51 @@
+/** An oracle for the colour of a what-if. It reads only events, and shares no code with src/why/outcome. */
+import { runScenario } from '../../src/scenario/run/run';
+import { matches } from '../../src/trace/match';
+import { kindOf, nodeOf } from '../../src/trace/trace';
+import type { EventDetails, Trace } from '../../src/trace/trace';
+import type { Opened } from './what-if-trials';
+
+/** The results with which a fencing token or a serializable database rejects an operation. */
+const REFUSAL = /Rejected|deadlock|serializable|aborted already|changed meanwhile/;
+
+/** Counts the operations without a response, or with an error. */
+export function errorCount(trace: Trace): number {
+  const results = matches(trace, { kind: 'return' }).map((event) => trace.detail(event) as EventDetails['return']);
+  const isRefused = results.some(({ result }) => REFUSAL.test(JSON.stringify(result ?? '')));
+  const answered = results.filter(({ status }) => status === 'ok' || (status === 'fail' && isRefused));
+  return matches(trace, { kind: 'invoke' }).length - answered.length;
+}
+
+function endsWithLeader(trace: Trace): boolean {
+  const roles = new Map<string, string>();
+  for (let event = 0; event < trace.length; event++) {
+    const { role } = trace.detail(event) as EventDetails['state'];
+    if (kindOf(trace, event) === 'crash') roles.delete(nodeOf(trace, event));
+    else if (kindOf(trace, event) === 'state' && role !== undefined) roles.set(nodeOf(trace, event), role);
+  }
+  return [...roles.values()].some((role) => role === 'leader' || role === 'primary');
+}
+
+/** Names the work of a run that its verdict depends on. */
+export function workOf({ draft: { scenario } }: Opened): string[] {
+  const { trace } = runScenario(scenario);
+  const notes = matches(trace, { kind: 'note' }).map((event) => trace.detail(event) as EventDetails['note']);
+  const work = {
+    'a leader': endsWithLeader(trace),
+    'a decision': matches(trace, { kind: 'decide' }).length > 0,
+    'each triggered crash': notes.every(({ facts }) => facts?.unmet === undefined),
+  };
+  return Object.entries(work).flatMap(([name, isDone]) => (isDone ? name : []));
+}
+
+/** Whether a node writes a field of the story less often than in the original run. */
+export function skipsStoryStep({ run: { trace } }: Opened, original: Opened): boolean {
+  const fields = (trace.header.show?.says ?? []).flatMap(({ field, story }) => (story && field) || []);
+  const count = (run: Trace, node: string, field: string): number =>
+    matches(run, { kind: 'state', node }).filter(
+      (event) => field in ((run.detail(event) as EventDetails['state']).set ?? {}),
+    ).length;
+  return trace.header.nodes.some(({ id }) =>
+    fields.some((field) => count(trace, id, field) < count(original.run.trace, id, field)),
+  );
+}

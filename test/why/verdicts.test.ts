@@ -1,0 +1,130 @@
+/** The words, the colour, the label and the highlight of a what-if, in each place that shows them. */
+import { expect, test } from 'vitest';
+import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
+import { runWhatIf } from '../../src/player/run/what-if';
+import { openDraft } from '../../src/scenario/edit/draft';
+import type { Draft } from '../../src/scenario/edit/draft';
+import type { Gesture } from '../../src/scenario/edit/gesture';
+import { whatIfText } from '../../src/scenario/edit/what-if';
+import { runScenario } from '../../src/scenario/run/run';
+import { sentenceOf } from '../../src/trace/lesson';
+import { find } from '../../src/trace/match';
+import type { EventRule } from '../../src/trace/match';
+import { resultOf } from '../../src/trace/sentence';
+import { kindOf } from '../../src/trace/trace';
+import type { Trace } from '../../src/trace/trace';
+import { openBundled, tryWhatIf } from './what-if-trials';
+import type { Opened, Trial } from './what-if-trials';
+
+type Change = (trace: Trace) => Gesture;
+
+function lose(rule: Omit<EventRule, 'kind'>): Change {
+  return (trace) => ({ do: 'lose', event: find(trace, { kind: 'send', ...rule }) });
+}
+
+function crash(node: string, atMs: number): Change {
+  return () => ({ do: 'crash', node, atUs: atMs * 1_000 });
+}
+
+function set(name: string, value: string | number | boolean): Change {
+  return () => ({ do: 'set-param', name, value });
+}
+
+async function apply(original: Opened, ...changes: Change[]): Promise<Trial> {
+  let current = original;
+  for (const change of changes) current = (await tryWhatIf(current, change(current.run.trace), original))!;
+  return current as Trial;
+}
+
+function shownIn(trace: Trace): object {
+  const { text, kind, event, highlight } = sentenceOf(trace)!;
+  const result = resultOf(sentenceOf(trace)!);
+  const { events, phrase, votes = [], values = [] } = highlight ?? {};
+  return { text, kind, event, result, events, phrase, votes, values };
+}
+
+const CASES: readonly (readonly [id: string, change: Change, kind: string, text: RegExp])[] = [
+  ['canary-short', crash('edge', 1_361), 'neutral', /^The edge crashes, so 44 of 70 visits time out\. This only hides/],
+  ['canary-long', lose({ type: 'Install' }), 'neutral', /is lost, so .* never .*All 70 visits succeed/],
+  ['two-generals', lose({}), 'neutral', /^“attack at dawn” is lost, so Ada and Ben stay\..* the lesson’s failure\.$/],
+  ['raft-election', crash('s5', 202), 'remedy', /^s5 crashes, but s4 is still the leader\. No term has two leaders\.$/],
+  ['shard-hash-hot-key', crash('shard-1', 13), 'neutral', /^shard-1 crashes, so all 4 writes time out\. This only/],
+  ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing gets no response\.$/],
+  ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
+  ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /so replica-3 never stores “pasta”/],
+  ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /so the standby never flushes entry 2 to its disk\.$/],
+  [
+    'fan-out-tail-hedged',
+    lose({ type: 'PartDone', node: 'maps' }),
+    'remedy',
+    /but alice’s search still takes 90 ms\.$/,
+  ],
+  ['photos-same-names', crash('counter', 11), 'neutral', /^The counter crashes, so .* request times out\.$/],
+  ['failover-automatic-slowdown', crash('db-1', 9_031), 'failure', /lacks “tea”, which was acknowledged/],
+  ['commit-all-yes', lose({ type: 'Yes' }), 'neutral', /aborts\. No participant commits while another aborts\.$/],
+  ['isolation-double-booking', set('level', 'ssi'), 'remedy', /^bob’s commit now fails .* There is no write skew\.$/],
+  ['reply-lost', set('idempotencyKey', true), 'remedy', /^The shop recognizes the idempotency key/],
+  ['two-centres-siblings', lose({ type: 'Update', node: 'west' }), 'remedy', /The run ends before east asks west/],
+];
+
+test.for(CASES)(
+  'the editor, the player and a kept variant state the result in %s',
+  async ([id, change, kind, text]) => {
+    const original = await openBundled(id);
+    const { bar, run, draft } = await apply(original, change);
+    expect(bar).toMatchObject({ kind, text: expect.stringMatching(text), result: expect.stringMatching(/\w/) });
+    const request = { scenario: whatIfText(original.draft, 'What-if'), gesture: change(original.run.trace) };
+    const response = runWhatIf({ ...request, writtenKind: sentenceOf(original.run.trace)!.kind });
+    expect(response).toMatchObject({ run: { whatIf: { verdict: bar } } });
+    const kept = (await keptWhatIf(original.draft, draft))!;
+    expect(shownIn(runScenario(kept.draft.scenario).trace)).toEqual(shownIn(run.trace));
+  },
+);
+
+test.for([
+  ['reply-lost', true, 'reply-lost-with-key'],
+  ['reply-lost-with-key', false, 'reply-lost'],
+] as const)('%s with the key %s has the verdict, the label and the highlight of %s', async ([id, value, other]) => {
+  const { run } = await apply(await openBundled(id), set('idempotencyKey', value));
+  expect(shownIn(run.trace)).toEqual(shownIn((await openBundled(other)).run.trace));
+});
+
+test('the highlight marks a fault only if it changes the result', async () => {
+  const original = await openBundled('raft-election');
+  const marked = async (change: Change): Promise<string[]> => {
+    const { trace } = (await apply(original, change)).run;
+    return sentenceOf(trace)!.highlight!.events.map((event) => kindOf(trace, event));
+  };
+  expect([await marked(crash('s4', 216)), await marked(crash('s5', 202))]).toEqual([['crash'], ['state']]);
+});
+
+test('an election without a leader is not green', async () => {
+  const { bar } = await apply(await openBundled('raft-election'), ...['s1', 's2', 's3'].map((node) => crash(node, 1)));
+  expect(bar).toMatchObject({ kind: 'neutral', text: expect.stringMatching(/^s1, s2 and s3 crash, so .* leader\.$/) });
+});
+
+test('a fault is blamed only for its own effect', async () => {
+  const original = await openBundled('reply-lost');
+  const key = set('idempotencyKey', true);
+  const harmful = await apply(original, key, crash('shop', 1));
+  const harmless = await apply(original, key, set('timeout', 20_000), crash('shop', 130));
+  expect(harmful.bar).toMatchObject({ kind: 'neutral', headline: 'The shop crashes, so alice’s charge times out.' });
+  expect(harmless.bar).toMatchObject({ kind: 'remedy', text: expect.not.stringContaining(', so ') });
+});
+
+test('a fault of the scenario that does not occur is named for Why, and the user’s own in the bar', async () => {
+  const { bar, skippedFault } = await apply(await openBundled('two-generals'), lose({}));
+  expect([bar!.text, skippedFault]).toEqual([
+    expect.not.stringContaining('trigger'),
+    expect.stringContaining('trigger'),
+  ]);
+  const own = await apply(await openBundled('two-generals'), lose({ nth: 3 }), lose({}));
+  expect(own.bar!.text).toContain('does not trigger the fault “the third Messenger is lost”');
+});
+
+test('a run that reaches a limit says so, and claims no result', async () => {
+  const { draft, run } = await openBundled('raft-election');
+  const limited = openDraft(`${draft.text}limits: { events: 100 }\n`, draft.models, draft.files) as { draft: Draft };
+  const { bar } = await apply({ draft: limited.draft, run }, crash('s5', 1));
+  expect(bar).toMatchObject({ kind: 'neutral', text: 'The run stops at its limit, so it has no result.' });
+});
