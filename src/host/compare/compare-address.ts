@@ -16,6 +16,8 @@ export interface SideAddress {
   readonly isWhatIf?: true;
   /** The steps of that what-if, in words. */
   readonly change?: string;
+  /** Id of the text against which the single view judges this run. */
+  readonly original?: number;
 }
 export interface ComparisonAddress {
   readonly left: SideAddress;
@@ -71,12 +73,13 @@ function decoded(text: string): string {
 
 function isSide(value: unknown): value is SideAddress {
   if (value === null || typeof value !== 'object') return false;
-  const { uri, seed, at, before, change } = value as { readonly [K in keyof SideAddress]?: unknown };
+  const { uri, seed, at, before, change, original } = value as { readonly [K in keyof SideAddress]?: unknown };
   return (
     typeof uri === 'string' &&
     (seed === undefined || Number.isSafeInteger(seed)) &&
     (at === undefined || at === 'head' || at === 'saved') &&
     (change === undefined || typeof change === 'string') &&
+    (original === undefined || Number.isSafeInteger(original)) &&
     (before === undefined || Number.isSafeInteger(before))
   );
 }

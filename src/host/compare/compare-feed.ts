@@ -20,6 +20,8 @@ import { asReadOnly, prepareStoryPair } from './story-pair';
 export interface Side {
   readonly feed: Feed;
   readonly name: string;
+  /** The run that this side changes. Its verdict depends on that run, which need not be the other side. */
+  readonly original?: Feed | undefined;
 }
 
 export interface ComparisonFeed extends Feed {
@@ -39,11 +41,15 @@ export function openComparison(left: Side, right: Side, onError: (error: unknown
   let current: { isCancellationRequested: boolean; readonly runs: readonly (LiveRun | undefined)[] } | undefined;
   let latest: Promise<void> = Promise.resolve();
 
+  const feeds = [...new Set([left.feed, right.feed, left.original, right.original])].filter(
+    (feed) => feed !== undefined,
+  );
+
   const update = (): void => {
     const runs = [left.feed.run, right.feed.run] as const;
     if (current !== undefined && runs.every((each, k) => each === current!.runs[k])) return;
     const [one, other] = runs;
-    if (!isDone(left.feed) || !isDone(right.feed)) return;
+    if (!feeds.every(isDone)) return;
     if (current) current.isCancellationRequested = true;
     const request = (current = { isCancellationRequested: false, runs });
     const only = one ?? other;
@@ -83,7 +89,13 @@ export function openComparison(left: Side, right: Side, onError: (error: unknown
     const mergeJob = startMergedTraceJob(comparison, title);
     if (!(await inSlices(() => mergeJob.advance(EVENTS_PER_SLICE), request))) return;
     const { trace, origins } = mergeJob.merged!;
-    const pair = await prepareStoryPair([one, other], names, comparison, request);
+    const pair = await prepareStoryPair(
+      [one, other],
+      [left.original?.run, right.original?.run],
+      names,
+      comparison,
+      request,
+    );
     if (request.isCancellationRequested) return;
     progress = undefined;
     const specification = one.info.specification ?? other.info.specification;
@@ -112,7 +124,7 @@ export function openComparison(left: Side, right: Side, onError: (error: unknown
     changed.fire('run');
   };
 
-  const subscriptions = [left, right].map(({ feed }) =>
+  const subscriptions = feeds.map((feed) =>
     feed.changed((change) => {
       if (change === 'problems') changed.fire('problems');
       if (change !== 'progress') update();

@@ -27,16 +27,18 @@ export interface PreparedPair {
 
 /** Resolves to undefined if a run is a recording, has no story, or is too long for a story. */
 export async function prepareStoryPair(
-  originals: Pair<LiveRun>,
+  runs: Pair<LiveRun>,
+  originals: Pair<LiveRun | undefined>,
   names: Pair<string>,
   comparison: RunComparison,
   cancellation: Cancellation,
 ): Promise<PreparedPair | undefined> {
-  if (!originals.every(({ scenario, trace }) => scenario !== undefined && trace.length <= MAX_PAIRED_EVENTS))
+  if (!runs.every(({ scenario, trace }) => scenario !== undefined && trace.length <= MAX_PAIRED_EVENTS))
     return undefined;
-  const [left, right] = [readOnlyCopy(originals[0]), readOnlyCopy(originals[1])];
-  left.trace = await pairedTrace(left, undefined, cancellation);
-  right.trace = await pairedTrace(right, isVariantOf(right, left) ? left : undefined, cancellation);
+  const [left, right] = [readOnlyCopy(runs[0]), readOnlyCopy(runs[1])];
+  const judgedAgainst = originals[1] ?? (isVariantOf(right, left) ? runs[0] : undefined);
+  if (needsVerdict(left, originals[0])) left.trace = await pairedTrace(left, originals[0], cancellation);
+  if (needsVerdict(right, originals[1])) right.trace = await pairedTrace(right, judgedAgainst, cancellation);
   left.keptEvents = counterpartsOf(right, comparison.rowOfRight, comparison.ofLeft, comparison);
   right.keptEvents = counterpartsOf(left, comparison.rowOfLeft, comparison.ofRight, comparison);
   if (!(await hasShortStory(left)) || !(await hasShortStory(right))) return undefined;
@@ -52,6 +54,12 @@ export async function prepareStoryPair(
     describe(right, names[1], comparison.rowOfRight),
   ] as const;
   return { runs: await withSharedLanes([left, right]), info: { sides, isRelated: isRelated(left, right) } };
+}
+
+/** An unchanged run with a result keeps the sentence and the colour of its single view. */
+function needsVerdict({ trace }: LiveRun, original: LiveRun | undefined): boolean {
+  const hasResult = sentenceOf(trace) !== undefined || trace.kind.subarray(0, trace.length).includes(KIND.violation);
+  return original !== undefined || !hasResult;
 }
 
 /** A view offers no what-if for a run of the kind `trace`. */

@@ -8,7 +8,7 @@ import { namesOf, queryOf, readQuery, swapped } from '../compare/compare-address
 import type { ComparisonAddress } from '../compare/compare-address';
 import type { ComparisonFeed } from '../compare/compare-feed';
 import { fileOf, watchRunFiles, resourceOf } from '../compare/compare-commit';
-import { failedSide, openSide } from '../compare/compare-sides';
+import { failedSide, openOriginal, openSide } from '../compare/compare-sides';
 import { restorePreviousTexts } from '../documents/previous-texts';
 import { openSource } from '../open';
 import type { Host } from '../host';
@@ -41,10 +41,18 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
     );
     if (opened.every((each) => each.status === 'rejected')) throw opened[0]!.reason;
     const sides = opened.map((each) => (each.status === 'fulfilled' ? each.value : failedSide(each.reason)));
+    const addresses = [address.left, address.right];
+    const originals = await Promise.all(
+      addresses.map(async (side, k) => {
+        const isOtherSide = side.original !== undefined && side.original === addresses[1 - k]!.before;
+        return isOtherSide ? sides[1 - k] : openOriginal(side, host.onError);
+      }),
+    );
+    const owned = new Set([...sides, ...originals].filter((side) => side !== undefined));
     const names = namesOf(address);
     const feed = openComparison(
-      { feed: sides[0]!.feed, name: names.left },
-      { feed: sides[1]!.feed, name: names.right },
+      { feed: sides[0]!.feed, name: names.left, original: originals[0]?.feed },
+      { feed: sides[1]!.feed, name: names.right, original: originals[1]?.feed },
       host.onError,
     );
     const fileWithProblems = (): Uri =>
@@ -52,7 +60,7 @@ export function registerComparisons(host: Host, memory: ExtensionContext['worksp
         (sides[1]!.feed.problems.length > 0 && sides[0]!.feed.problems.length === 0 ? address.right : address.left).uri,
         true,
       );
-    return { uri, address, feed, fileWithProblems, dispose: () => Disposable.from(feed, ...sides).dispose() };
+    return { uri, address, feed, fileWithProblems, dispose: () => Disposable.from(feed, ...owned).dispose() };
   };
 
   const provider: CustomReadonlyEditorProvider<ComparisonDocument> = {

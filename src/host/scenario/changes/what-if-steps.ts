@@ -199,7 +199,9 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
     await openComparison(
       view,
       storedSide(uri, before, []),
-      steps.length === 0 ? { uri: uri.toString() } : storedSide(uri, steps.at(-1)!.text, steps),
+      steps.length === 0
+        ? { uri: uri.toString(), original: storePreviousText(before) }
+        : storedSide(uri, steps.at(-1)!.text, steps),
     );
   }
 
@@ -220,7 +222,7 @@ function storedSide(uri: Uri, text: string, steps: readonly WhatIfStep[]): objec
   return {
     uri: uri.toString(),
     before: storePreviousText(text),
-    ...(steps.length > 0 && { isWhatIf: true }),
+    ...(steps.length > 0 && { isWhatIf: true, original: storePreviousText(steps[0]!.base) }),
     ...(changesRun(steps) && { change: describeSteps(steps) }),
   };
 }
