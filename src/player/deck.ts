@@ -129,6 +129,8 @@ export interface Run {
 export interface Note {
   /** -1 for a note on the whole run, which the first step shows. */
   readonly event: number;
+  /** The last event of the range that starts at `event`. */
+  readonly until?: number | undefined;
   readonly html: Html;
   readonly see?: string | undefined;
   readonly highlight?: Highlight | undefined;

@@ -1,6 +1,7 @@
 /** Converts a pinned note to a note of the player. A note with an author is a card, as in the editor. */
 import { bylineOf } from '../../base/byline';
 import { isLinkNote } from '../../base/link-note';
+import { locationRemark } from '../../base/note-location';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { PinnedNote } from '../../rpc/messages';
 import { blocksHtml } from './blocks-html';
@@ -21,13 +22,14 @@ export function bylinesOf(notes: readonly Note[]): string[] {
 }
 
 function playerNote(note: PinnedNote): Note {
-  const { event, see, text, blocks, date, highlight } = note;
+  const { event, until, see, text, blocks, date, highlight } = note;
   const body = noteBodyHtml(text!, blocks);
   const byline = bylineOf(note);
   // A variant's link to its original leads to a file, which the player cannot open.
   if (byline === undefined && isLinkNote(note)) return { event, see, html: '' };
-  if (byline === undefined) return { event, see, highlight, html: body + factsHtml([...locationFacts(note), date]) };
-  return { event, see, highlight, html: cardHtml(byline, date, body + factsHtml(locationFacts(note))), byline };
+  if (byline === undefined)
+    return { event, until, see, highlight, html: body + factsHtml([...locationFacts(note), date]) };
+  return { event, until, see, highlight, html: cardHtml(byline, date, body + factsHtml(locationFacts(note))), byline };
 }
 
 export function noteBodyHtml(text: string, blocks: PinnedNote['blocks']): Html {
@@ -39,9 +41,8 @@ export function cardHtml(byline: string, date: string | undefined, body: Html): 
   return `<div class="p-card">${head}${body}</div>`;
 }
 
-function locationFacts({ lane, was, writtenAt }: PinnedNote): (string | undefined)[] {
-  const location = was === undefined ? lane && `Lane ${lane}` : `Written ${was}, which does not occur in this run`;
-  return [location, writtenAt && `Written at “${writtenAt}”`];
+function locationFacts(note: PinnedNote): (string | undefined)[] {
+  return [locationRemark(note), note.writtenAt && `Written at “${note.writtenAt}”`];
 }
 
 function factsHtml(facts: readonly (string | undefined)[]): string {

@@ -78,7 +78,7 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
   const isWhole = part === undefined && omissions.length === 0;
   const report = yield* whyReportOf(loaded, steps);
   const remedies = report && isFailure(loaded, report) && isWhole && isShort(run) ? remediesOf(report) : undefined;
-  const shownNotes = notes.filter(({ event }) => event < 0 || (event >= first && event <= last));
+  const shownNotes = notes.filter(({ event, until = event }) => event < 0 || (until >= first && event <= last));
   return {
     id: slugOf(name),
     title: titleOf(trace) || name,
