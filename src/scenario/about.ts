@@ -17,10 +17,10 @@ export function aboutOf(text: string, notes: readonly ScenarioNote[]): string | 
   return firstSentence(comment.join(' ')) ?? firstSentence(first?.text ?? '');
 }
 
-/** Returns the text that introduces a run. The sentence of a pinned note must wait for that note's event. */
+/** Returns the text that introduces a run. The sentence of a note is omitted, because the note's step shows it. */
 export function introductionOf({ about, notes }: Scenario): string | undefined {
-  const isPinned = notes.some(({ at, text = '' }) => at !== undefined && firstSentence(text) === about);
-  return isPinned ? undefined : about;
+  const isFromNote = notes.some(({ text = '' }) => firstSentence(text) === about);
+  return isFromNote ? undefined : about;
 }
 
 const MAX_CHARS = 200;

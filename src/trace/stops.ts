@@ -1,5 +1,5 @@
 /**
- * The stops of a lesson, and what each one shows. The editor and the player convert their run to a `Script`, and only
+ * The stops of a run, and what each one shows. The editor and the player convert their run to a `Script`, and only
  * render the description. Steps are zero-based. `N` and `Q` are the caller's types for a note and a question.
  */
 import { mergeHighlights } from './highlight';
@@ -16,9 +16,24 @@ export interface ScriptNote<N> {
   readonly step: number;
   /** The end of a note on a range. The note stays visible until that step. */
   readonly lastStep?: number;
-  /** True for a note on the whole run, which the first stop of its step shows. */
+  /** True for a note without an event, which the first stop of its step shows. */
   readonly isGeneral?: boolean;
   readonly highlight?: Highlight | undefined;
+}
+
+/** The location of a note in the events of a run. */
+interface Pinned {
+  /** -1 for a note on a lane or on the whole run, and for one whose event does not occur. */
+  readonly event: number;
+  readonly until?: number | undefined;
+  readonly highlight?: Highlight | undefined;
+}
+
+/** How a view numbers its steps. */
+interface Numbering {
+  /** The step at which the run opens. */
+  readonly first: number;
+  stepOf(event: number): number;
 }
 
 export interface ScriptQuestion<Q> {
@@ -41,7 +56,8 @@ export interface Script<N, Q> {
   /** False if *Next* moves one step, as in a changed run or a run that is no lesson. */
   readonly hasStops: boolean;
   readonly hasIntroduction: boolean;
-  readonly hasEnding: boolean;
+  /** A lesson ends with its `rule`. With `result`, a stop that marks the result, if any, follows the last step. */
+  readonly ending: 'rule' | 'result' | undefined;
   readonly notes: readonly ScriptNote<N>[];
   readonly questions: readonly ScriptQuestion<Q>[];
   /** The step of the verdict, or of the first violation. */
@@ -51,6 +67,7 @@ export interface Script<N, Q> {
 
 export type StopText<N, Q> =
   | { readonly kind: 'introduction' | 'caption' | 'ending' }
+  | { readonly kind: 'result'; readonly step: number }
   | ScriptNote<N>
   | (ScriptQuestion<Q> & { readonly kind: 'question' });
 
@@ -85,6 +102,22 @@ export const END_KEY = 'end';
 
 export function questionKey(index = 0): string {
   return `question ${index}`;
+}
+
+/** Decides the steps of a note for all views. A note without an event belongs to the first step. */
+export function scriptNoteOf<N extends Pinned>(note: N, kind: ScriptNote<N>['kind'], steps: Numbering): ScriptNote<N> {
+  const { event, until = event, highlight } = note;
+  if (event < 0) return { note, kind, highlight, step: steps.first, isGeneral: true };
+  return { note, kind, highlight, step: steps.stepOf(event), lastStep: steps.stepOf(until) };
+}
+
+export function coversStep<N>(note: ScriptNote<N>, step: number): boolean {
+  return note.step <= step && step <= (note.lastStep ?? note.step);
+}
+
+/** Whether a stop is the ending of a run that has no rule. */
+export function isResultStop<N, Q>({ texts }: Stop<N, Q>): boolean {
+  return texts.some(({ kind }) => kind === 'result');
 }
 
 /** Describes any place, also a step between two stops. `event` is its current event. No picture depends on an answer. */
@@ -154,10 +187,14 @@ function locate<N, Q>(
   return { stop, earlier: stops.slice(0, index), later: stops.slice(index + 1) };
 }
 
-/** A move by steps passes no open question. Otherwise it prefers the end of the run, and then a text. */
+/**
+ * A move by steps passes no open question. Otherwise it prefers the end of the run, and then a text. The stop of the
+ * result is never the default, because it lacks the text of the last step.
+ */
 function defaultStop<N, Q>(stops: readonly Stop<N, Q>[]): Stop<N, Q> {
   if (stops.some(({ asked }) => asked?.isOpen)) return stops.find(({ asked }) => asked?.isOpen !== false)!;
-  return stops.find(({ key }) => key === END_KEY) ?? stops.find(({ asked }) => asked === undefined) ?? stops[0]!;
+  const end = stops.find((stop) => stop.key === END_KEY && !isResultStop(stop));
+  return end ?? stops.find(({ asked }) => asked === undefined) ?? stops[0]!;
 }
 
 function writtenSteps<N, Q>(script: Script<N, Q>): number[] {
@@ -179,7 +216,7 @@ function isPrediction<Q>({ decidingStep }: ScriptQuestion<Q>): boolean {
 
 /** Returns at least one stop. A prediction precedes the notes of its step, because they can state the answer. */
 function stopsAt<N, Q>(script: Script<N, Q>, step: number): Stop<N, Q>[] {
-  const all = script.notes.filter((note) => note.step <= step && step <= (note.lastStep ?? note.step));
+  const all = script.notes.filter((note) => coversStep(note, step));
   const notes = all.filter(({ isGeneral }) => isGeneral !== true);
   const questions = script.questions
     .map((asked, k) => ({ step, key: questionKey(k), asked, texts: [{ ...asked, kind: 'question' as const }] }))
@@ -210,7 +247,8 @@ function lessonStops<N, Q>(script: Script<N, Q>, content: StepContent<N, Q>): St
   const stopOf = (key: string, text: StopText<N, Q>): Stop<N, Q> => ({ step, key, texts: [text] });
   const hasIntroduction = step === script.first && script.hasIntroduction;
   const introduction = hasIntroduction ? [stopOf('introduction', { kind: 'introduction' })] : [];
-  const ending = step === script.last ? [stopOf(END_KEY, { kind: script.hasEnding ? 'ending' : 'caption' })] : [];
+  const ending =
+    step === script.last ? [stopOf(END_KEY, { kind: script.ending === 'rule' ? 'ending' : 'caption' })] : [];
   const texts = written.map((note, k) => stopOf(`note ${k}`, note));
   const isOnlyQuestion = predictions.length + laterQuestions.length > 0 && cards.length === 0;
   const hasOtherText = hasIntroduction || ending.length > 0 || isOnlyQuestion;
@@ -230,11 +268,16 @@ function plainStops<N, Q>(script: Script<N, Q>, content: StepContent<N, Q>): Sto
   const hasNotes = written.length + cards.length > 0;
   if (predictions.length > 0 && !hasNotes && !isDecisive && !isLast) return [...predictions, ...laterQuestions];
   const texts: StopText<N, Q>[] = [...written];
-  if (isLast && script.hasEnding) texts.push({ kind: 'ending' });
+  if (isLast && script.ending === 'rule') texts.push({ kind: 'ending' });
   if (texts.length === 0) texts.push({ kind: 'caption' });
   if (step === script.first && script.hasIntroduction) texts.unshift({ kind: 'introduction' });
-  const stop = { step, key: isLast ? END_KEY : 'caption', texts: [...texts, ...cards] };
-  return isLast ? [...predictions, ...laterQuestions, stop] : [...predictions, stop, ...laterQuestions];
+  const stop = { step, key: 'caption', texts: [...texts, ...cards] };
+  if (!isLast) return [...predictions, stop, ...laterQuestions];
+  if (script.ending !== 'result' || script.resultStep === undefined)
+    return [...predictions, ...laterQuestions, { ...stop, key: END_KEY }];
+  // A note that a reader adds at the ending is pinned to the last step, so the ending shows its cards too.
+  const ending: Stop<N, Q> = { step, key: END_KEY, texts: [{ kind: 'result', step: script.resultStep }, ...cards] };
+  return [...predictions, stop, ...laterQuestions, ending];
 }
 
 const READING_ORDER = ['introduction', 'note', 'caption', 'ending', 'card', 'question'];
@@ -253,7 +296,7 @@ function highlightOf<N, Q>(
 ): StepHighlight {
   const notes = texts.filter((text) => 'note' in text);
   const written = texts.flatMap((text) => ('highlight' in text ? (text.highlight ?? []) : []));
-  if (result?.highlight !== undefined || texts.some(({ kind }) => kind === 'ending')) {
+  if (result?.highlight !== undefined || texts.some(({ kind }) => kind === 'ending' || kind === 'result')) {
     const cause: Highlight = result?.highlight ?? { events: result === undefined ? [] : [result.event] };
     return { ...mergeHighlights([cause, ...written]), phrase: cause.phrase, current, isCause: true };
   }

@@ -1,11 +1,15 @@
 /** One step as text, for `faultline explain --step` and for assistants: its note, its causes and the nodes' state. */
 import { withByline } from '../base/byline';
+import { isLinkNote } from '../base/link-note';
+import { locationRemark } from '../base/note-location';
 import { formatTime } from '../base/time';
+import type { PinnedNote } from '../rpc/messages';
 import type { WhyAnswer } from '../rpc/why';
 import type { Scenario } from '../scenario/scenario';
 import { fieldLabel } from '../trace/labels/field-labels';
 import { proseValue } from '../trace/labels/wording';
 import { statesOf } from '../trace/state/state-index';
+import { coversStep, scriptNoteOf } from '../trace/stops';
 import { KIND } from '../trace/trace';
 import type { PlainObject, Trace } from '../trace/trace';
 import { violationAt } from './property';
@@ -19,7 +23,7 @@ export interface SteppedRun {
   readonly scenario?: Scenario | undefined;
   readonly trace: Trace;
   readonly steps: Steps;
-  readonly notes: readonly { readonly event: number; readonly text?: string; readonly author?: string }[];
+  readonly notes: readonly PinnedNote[];
 }
 
 interface StepReport {
@@ -52,13 +56,21 @@ export function* stepReport(run: SteppedRun, step: number): Generator<void, Step
 }
 
 function notesOfStep({ notes, steps }: SteppedRun, step: number): SteppedRun['notes'] {
-  return notes.filter(({ event, text }) => event >= 0 && text !== undefined && steps.stepOf(event) === step);
+  return notes
+    .filter((note) => note.text !== undefined && !isLinkNote(note))
+    .filter((note) => coversStep(scriptNoteOf(note, 'note', { first: 1, stepOf: steps.stepOf }), step));
+}
+
+function noteLines(note: PinnedNote): string[] {
+  const lines = withByline(note.text!.trim(), note).split('\n');
+  const remark = locationRemark(note);
+  return remark === undefined ? lines : [...lines, `(${remark})`];
 }
 
 export function stepReportLines(run: SteppedRun, { step, why, answer, nodes }: StepReport): string[] {
   return [
     stepLine(run, step).trimStart(),
-    ...notesOfStep(run, step).flatMap((note) => ['', ...withByline(note.text!.trim(), note).split('\n')]),
+    ...notesOfStep(run, step).flatMap((note) => ['', ...noteLines(note)]),
     ...(why === undefined ? answerLines(answer, run.steps) : ['', ...whyLines(why, run.steps)]),
     '',
     'State',

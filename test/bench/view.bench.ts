@@ -214,11 +214,12 @@ async function measureSequenceSteps(stage: Stage): Promise<Figure[]> {
   ];
 }
 
-/** Compares a step of a failure beside its remedy with a step of the failure alone, each as it opens. */
+/** Compares a step of a failure beside its remedy with a step of the failure alone, each from its first step. */
 async function measurePairSteps(stage: Stage): Promise<Figure> {
   const stepMs = async (show: (view: View) => Promise<void>): Promise<number> => {
     const view = await stage.open({ scene: 'none', first: true, query: '&story' });
     await show(view);
+    await view.command('first');
     // The first measurement is the warm-up.
     await workPerFrame(view.page, FRAMES, stepBackAndForth);
     const { mean } = await workPerFrame(view.page, FRAMES, stepBackAndForth);

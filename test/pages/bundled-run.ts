@@ -11,8 +11,8 @@ import { poseForVisit } from '../../src/notes/predictions/all';
 import { sectionsAbout } from '../../src/notes/course/shown';
 import { effectOrderOf, sentenceOf, panelsOf } from '../../src/trace/lesson';
 import { runSections } from '../../src/why/run-sections';
-import { bundledFiles, bundledGallery, idOf } from '../bundled';
-import { comparedScenarios } from '../host/scenario-pair';
+import { bundledGallery } from '../bundled';
+import { bundledSide, comparedScenarios } from '../host/scenario-pair';
 import type { SideText } from '../host/scenario-pair';
 import { textOf } from './harness';
 import type { View } from './harness';
@@ -104,18 +104,22 @@ export async function showPair({ page }: View, left: SideText, right: SideText):
   }, before);
 }
 
-export async function hostedRun(id: string): Promise<HostedRun> {
-  const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === id)!;
+export function hostedRun(id: string): Promise<HostedRun> {
+  return hostedScenario(bundledSide(id), id);
+}
+
+/** Without `id`, the scenario is a user's file. */
+export async function hostedScenario({ text, files }: SideText, id?: string): Promise<HostedRun> {
   const scenario = readScenario(text, files).scenario!;
   const { trace, info, notes, verdicts } = (await runLive(
     scenario,
-    { readOnly: true, bundled: true, scenarioId: id },
+    id === undefined ? { readOnly: false, bundled: false } : { readOnly: true, bundled: true, scenarioId: id },
     NEVER,
     () => {},
   ))!.run;
   const gallery = bundledGallery();
   const related = sectionsAbout(gallery, { id, covers: [] });
-  const sections = runSections(scenario, trace, originalsOf(gallery, files.at, scenario));
+  const sections = runSections(scenario, trace, originalsOf(gallery, files?.at, scenario));
   const pages = [...notes, ...related].flatMap(({ see }) => see?.split('#')[0] ?? []);
   const readNote = (page: string): string =>
     readFileSync(new URL(`../../${pathOfPage(page)}`, import.meta.url), 'utf8');
@@ -127,9 +131,9 @@ export async function hostedRun(id: string): Promise<HostedRun> {
     sentence: sentenceOf(trace),
     panels: panelsOf(trace),
     order: effectOrderOf(trace),
-    prediction: poseForVisit(id, trace),
+    prediction: id === undefined ? undefined : poseForVisit(id, trace),
     about: { sections, related },
     pages: Object.fromEntries([...new Set(pages)].map((page) => [page, readPage(page, readNote(page))])),
-    next: { title: nextScenario(gallery, id)?.title },
+    next: { title: id && nextScenario(gallery, id)?.title },
   };
 }

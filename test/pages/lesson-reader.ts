@@ -112,7 +112,7 @@ export async function readToEnd({ selectors, choice, isBackwards = false }: Read
         ...new Set(inDiagram('.decisive, .measured, .unplaced, .conflict').map(({ classList }) => classList.value)),
       ].sort(),
     });
-    if (all(isBackwards ? '.introduction, .p-introduction' : '.lesson-ending').length > 0) break;
+    if (all(isBackwards ? '.introduction, .p-introduction' : '.lesson-ending, .run-ending').length > 0) break;
     (button ?? all(isBackwards ? selectors.back : selectors.next)[0]!).click();
   }
   return screens;

@@ -19,7 +19,7 @@ function lesson(question: Partial<ScriptQuestion<string>>, rest?: Partial<Lesson
     last: 7,
     hasStops: true,
     hasIntroduction: true,
-    hasEnding: true,
+    ending: 'rule',
     notes: [],
     resultStep: 6,
     questions: [{ question: 'Why?', step: 2, decidingStep: 5, isOpen: false, choice: 1, ...question }],
@@ -42,7 +42,7 @@ function outline(script: Lesson, stops: readonly Stop<string, string>[]): string
 
 const card = (step: number): ScriptNote<string> => note(step, { kind: 'card' });
 const afterResult = (step: number): Partial<ScriptQuestion<string>> => ({ step, decidingStep: undefined });
-const SHORT = { hasStops: false, hasEnding: false, last: 3, resultStep: 3 };
+const SHORT = { hasStops: false, ending: undefined, last: 3, resultStep: 3 };
 
 test.each<[string, Partial<ScriptQuestion<string>>, Partial<Lesson>, string]>([
   ['a prediction', {}, {}, '0 introduction, 2 question, 6 caption*, 7 ending*'],
@@ -78,6 +78,24 @@ test.each<[string, Partial<ScriptQuestion<string>>, Partial<Lesson>, string]>([
     '0 introduction+card, 2 question, 2 caption+card, 6 note+card*, 7 ending*',
   ],
   ['no lesson', { decidingStep: 3 }, SHORT, '0 introduction+caption, 1 caption, 2 question, 3 caption*'],
+  [
+    'a result, but no rule',
+    { decidingStep: 3 },
+    { ...SHORT, ending: 'result', notes: [note(3), card(3)] },
+    '0 introduction+caption, 1 caption, 2 question, 3 note+card*, 3 result+card*',
+  ],
+  [
+    'a question between the last step and the result',
+    afterResult(1),
+    { ...SHORT, ending: 'result', last: 1, resultStep: 1 },
+    '0 introduction+caption, 1 caption*, 1 question*, 1 result*',
+  ],
+  [
+    'neither a result nor a rule',
+    { decidingStep: 3 },
+    { ...SHORT, ending: 'result', resultStep: undefined },
+    '0 introduction+caption, 1 caption, 2 question, 3 caption',
+  ],
 ])('with %s, Next and Back have the same stops for any answer', (_, question, rest, expected) => {
   for (const answer of [{ isOpen: true, choice: NO_CHOICE }, { choice: NO_CHOICE }, { choice: 0 }]) {
     const script = lesson({ ...question, ...answer }, rest);
@@ -124,6 +142,12 @@ test('an ending highlights the cause of the result, and never the last event', (
     events: [8],
     current: 8,
   });
+});
+
+test('without a rule, the last step marks its own event, and the next move marks the result', () => {
+  const script = lesson({}, { ...SHORT, ending: 'result', result: { event: 4 } });
+  const places = [{ step: 3 }, stopBeforeNextStep(script, { step: 3 })!];
+  expect(places.map((place) => describeStop(script, place, 9).highlight.events)).toEqual([[9], [4]]);
 });
 
 test('a move from between two stops ends at the adjacent stop', () => {

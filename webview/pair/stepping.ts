@@ -4,15 +4,18 @@
  */
 import { SIDES, mapPair } from '../../src/base/pair';
 import type { Pair, SideIndex } from '../../src/base/pair';
+import { shownSentence } from '../../src/diagram/content/sentence';
 import { differencesOf, matchSteps } from '../../src/diagram/pair/match-steps';
 import type { PairedStep } from '../../src/diagram/pair/match-steps';
 import { storyStepsOf } from '../../src/diagram/pair/story-steps';
 import type { Moments } from '../../src/diagram/structure/moments';
 import type { StoryPair } from '../../src/rpc/story-pair';
+import { END_KEY } from '../../src/trace/stops';
 import { captionSource } from '../store/run/event-labels';
+import { isAtResult } from '../store/steps/lesson';
 import type { PairedSteps } from '../store/steps/paired-steps';
 import type { Move } from '../store/steps/step';
-import { currentCaption } from '../store/steps/step-caption';
+import { captionOfResult, currentCaption } from '../store/steps/step-caption';
 import type { Store } from '../store/store';
 import type { SideCaption } from './story-side';
 
@@ -40,7 +43,9 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
   const differences = pair.isRelated ? differencesOf(paired, stories) : [];
   /** For each step of a story, its position in `paired`. */
   const positions = mapPair(SIDES, (side) => [...paired.keys()].filter((k) => paired[k]!.steps[side] !== undefined));
+  const last = paired.length - 1;
   let current = 0;
+  let isAtEnding = false;
   /** True while this module moves the stores, whose notifications it must then not follow. */
   let isMoving = false;
 
@@ -59,17 +64,24 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
     get current() {
       return current;
     },
+    get isAtEnding() {
+      return isAtEnding;
+    },
     stepOf: (event) => (event === merged.step ? current : positionOfMerged(event)),
     goTo,
     move,
     captionOf,
     caption() {
+      if (isAtEnding) return `Results. First run: ${verdictOf(0)} Second run: ${verdictOf(1)}`;
       const prefix = current === differences[0] ? 'First difference. ' : '';
       if (paired[current]!.isMatch) return `${prefix}In both runs: ${captionOf(0).text}`;
       return `${prefix}First run: ${captionOf(0).text} Second run: ${captionOf(1).text}`;
     },
     followMerged() {
-      if (!isMoving) show(positionOfMerged(merged.step));
+      if (isMoving) return;
+      // A comparison without a selected step opens at its ending.
+      if (merged.view.step === undefined || merged.view.stop === END_KEY) goToEnding();
+      else show(positionOfMerged(merged.step), false);
     },
     followStory(side) {
       if (!isMoving) goTo(positionOf(side, stores[side].step));
@@ -77,13 +89,18 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
   };
 
   function move(to: Move): boolean {
+    if (to === 'last' || (to === 'forward' && current === last)) {
+      goToEnding();
+      return true;
+    }
+    // A comparison opens at its ending, from where the next difference is the first one.
+    const [after, before] = isAtEnding ? [-1, last + 1] : [current, current];
     const targets: { readonly [M in Move]?: number } = {
       first: 0,
-      back: current - 1,
+      back: before - 1,
       forward: current + 1,
-      last: paired.length - 1,
-      nextDifference: differences.find((position) => position > current) ?? current,
-      previousDifference: differences.findLast((position) => position < current) ?? current,
+      nextDifference: differences.find((position) => position > after) ?? current,
+      previousDifference: differences.findLast((position) => position < before) ?? current,
     };
     const target = targets[to];
     if (target !== undefined) goTo(target);
@@ -91,15 +108,23 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
   }
 
   function goTo(position: number): void {
-    show(Math.max(0, Math.min(paired.length - 1, position)));
+    show(Math.max(0, Math.min(last, position)), false);
     isMoving = true;
     merged.goTo(mergedEventAt(current));
     isMoving = false;
   }
 
+  function goToEnding(): void {
+    show(last, true);
+    isMoving = true;
+    merged.goToStop(mergedEventAt(last), END_KEY);
+    isMoving = false;
+  }
+
   /** Moves both stories. A story without a step at this position stays at its previous step. */
-  function show(position: number): void {
+  function show(position: number, isEnding: boolean): void {
     current = position;
+    isAtEnding = isEnding;
     isMoving = true;
     for (const side of SIDES) {
       const store = stores[side];
@@ -107,7 +132,8 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
         0,
         positions[side].findLastIndex((each) => each <= position),
       );
-      if (moments[side].rowAt(store.step) !== row) store.goToRow(row);
+      if (isEnding) store.move('last');
+      else if (moments[side].rowAt(store.step) !== row || isAtResult(store)) store.goToRow(row);
     }
     isMoving = false;
     onStep();
@@ -136,7 +162,12 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
     return candidates.find((event) => positionOfMerged(event) === position) ?? candidates[0]!;
   }
 
+  function verdictOf(side: SideIndex): string {
+    return shownSentence(stores[side].run!)?.text ?? captionOf(side).text;
+  }
+
   function captionOf(side: SideIndex): SideCaption {
+    if (isAtResult(stores[side])) return { text: captionOfResult(stores[side], stores[side].run!), look: 'same' };
     const { steps, isMatch } = paired[current]!;
     if (steps[side] === undefined) return { text: WAITING_CAPTION, look: 'waiting' };
     const isDifferent = pair.isRelated && (!isMatch || differences.includes(current));

@@ -23,8 +23,9 @@ function stepOf(text = ''): number | undefined {
 }
 
 /** A page is an entry of the history, and a step is not. A what-if has the address of the step where it began. */
-export function updateFragment({ page, ownPage, pageIndex, step, whatIf }: Player): void {
-  const fragment = page === undefined ? `#${ownPage}` : `#${page.id}/${(whatIf?.from ?? step) + 1}`;
+export function updateFragment({ page, ownPage, pageIndex, originalStep }: Player): void {
+  const step = originalStep === Infinity ? 'end' : originalStep + 1;
+  const fragment = page === undefined ? `#${ownPage}` : `#${page.id}/${step}`;
   try {
     if (fragment !== decoded(location.hash))
       history[pageIndex === shownPage ? 'replaceState' : 'pushState'](null, '', fragment);

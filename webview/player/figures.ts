@@ -33,7 +33,7 @@ export function figuresTemplate(player: Player, open: OpenRun): TemplateResult |
 
 function currentBlock(player: Player, open: OpenRun, widthPx: number): FigureBlock {
   const { step, reachedStep = step, page, whatIf, isAtEnding, stop, question } = player;
-  const isClosing = isAtEnding && page?.lesson !== undefined && whatIf === undefined;
+  const isClosing = player.isAtResult || (isAtEnding && page?.lesson !== undefined && whatIf === undefined);
   const shownStep = Math.min(reachedStep, isClosing ? stepOfClosingState(open) : step);
   return open.figures(shownStep, widthPx, { hidesOutcome: stop!.hidesOutcome, lastShown: question?.lastShown });
 }

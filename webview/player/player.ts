@@ -11,6 +11,7 @@ import {
   END_KEY,
   NO_CHOICE,
   adjacentStop,
+  isResultStop,
   questionKey,
   stopBeforeNextStep,
   stopOfCards,
@@ -48,7 +49,7 @@ export interface Change {
 interface WhatIf {
   readonly run: Run;
   readonly changes: readonly Change[];
-  /** The step of the original run at which the what-if began. */
+  /** The step of the original run at which the what-if began, or `Infinity` for the stop of its result. */
   readonly from: number;
 }
 
@@ -172,6 +173,16 @@ export class Player {
     return this.step === this.count - 1 && (this.stop?.key ?? END_KEY) === END_KEY;
   }
 
+  get isAtResult(): boolean {
+    const { stop } = this;
+    return stop !== undefined && isResultStop(stop);
+  }
+
+  /** The argument of `goTo` that restores the position in the original run. */
+  get originalStep(): number {
+    return this.whatIf?.from ?? (this.isAtResult ? Infinity : this.step);
+  }
+
   /** The controls are offered in the original run and in their own what-if. A lesson has them only at its ending. */
   get controls(): PageControls | undefined {
     const { page, whatIf } = this;
@@ -280,6 +291,7 @@ export class Player {
 
   moveOneStep(by: 1 | -1): void {
     const { open, stop } = this;
+    if (by < 0 && this.isAtResult) return this.#move(by, { step: this.step });
     const inStep = open && by > 0 ? stopBeforeNextStep(this.#scriptOf(open), stop!) : undefined;
     this.#move(by, inStep ?? this.#stepBeside(by) ?? this.#stopBeside(by));
   }
@@ -365,15 +377,15 @@ export class Player {
       this.attempt = response;
       return this.#onChange();
     }
-    const { changes = [], from = this.step } = this.whatIf ?? {};
-    this.whatIf = { run: response.run, changes: [...changes, change], from };
+    const { changes = [] } = this.whatIf ?? {};
+    this.whatIf = { run: response.run, changes: [...changes, change], from: this.originalStep };
     // Only the diagram shows what happens to a message.
     if ('event' in change.gesture) this.#prefersMessages = true;
     this.goTo(stepOfChange(before, this.open!, change));
   }
 
   undo(): void {
-    this.showPage(this.pageIndex, this.whatIf?.from ?? this.step);
+    this.showPage(this.pageIndex, this.originalStep);
   }
 
   /** Keeps the position and the answers. A timeline is drawn at export, so its notes stay. */
@@ -384,7 +396,7 @@ export class Player {
       // A page can show a part of its run. Its existing cards are in that part.
       const events = [...run.events, ...run.notes.map(({ event }) => event)].filter((event) => event >= 0);
       const [first, last] = [Math.min(...events), Math.max(...events)];
-      const inRange = cards.filter(({ event }) => event < 0 || (event >= first && event <= last));
+      const inRange = cards.filter(({ event, until = event }) => event < 0 || (until >= first && event <= last));
       const texts = run.notes.filter(({ byline }) => byline === undefined);
       return { ...page, bylines: inRange.map(({ byline }) => byline!), run: { ...run, notes: [...texts, ...inRange] } };
     });
@@ -447,7 +459,7 @@ export class Player {
     const changes = [{ action: `What-if: ${text || 'no change'}`, text, gesture }];
     // The layout of a what-if stays while a drag passes the scenario's own value.
     const run = response?.run ?? (this.controls?.isDragging ? { ...this.page!.run!, questions: [] } : undefined);
-    this.whatIf = run && { run, changes, from: this.whatIf?.from ?? this.step };
+    this.whatIf = run && { run, changes, from: this.originalStep };
     this.goTo(Infinity);
   }
 

@@ -69,7 +69,9 @@ function stepParts(player: Player, page: Page, open: OpenRun): ColumnParts {
   const { step, whatIf, isAtEnding } = player;
   const omissions = step === 0 || isAtEnding ? [open.lanesRemark, ...(whatIf ? [] : page.omissions)] : [];
   // A what-if could answer an open question.
-  const hasOffers = whatIf !== undefined || player.openQuestionOf(page) === undefined;
+  const isAnswered = whatIf !== undefined || player.openQuestionOf(page) === undefined;
+  // The messages of the last step are not the subject of the ending.
+  const hasOffers = isAnswered && !player.isAtResult;
   const offers = [isAtEnding ? nothing : overviewOffer(player, open), keyed(step, messageOffers(player, open))];
   const hasFolds = isAtEnding || (page.lesson === undefined && open.run.questions.length === 0);
   return {

@@ -153,7 +153,7 @@ export function drawStep(
   };
   stage.onscroll = holdTexts;
   // The result of an ending can be far above its last step.
-  const isWhole = marked === undefined || (showsResult && marked.step === steps.length - 1 && open.hasMotion);
+  const isWhole = marked === undefined || (highlighted?.isCause === true && marked.step === steps.length - 1);
   reveal(stage, open, isWhole ? (open.point ?? drawn) : marked.step);
   holdTexts();
 }

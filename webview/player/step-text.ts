@@ -3,13 +3,16 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
+import { shownSentence } from '../../src/diagram/content/sentence';
 import type { Note, Page, Question } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/run/open-run';
+import { captionSourceOf } from '../../src/trace/labels/caption';
+import { resultCaption } from '../../src/trace/labels/result-caption';
 import { END_KEY } from '../../src/trace/stops';
 import type { ScriptQuestion, StopDescription, StopText } from '../../src/trace/stops';
 import { KIND } from '../../src/trace/trace';
 import { withInlineMarkup } from '../ui/inline-markup';
-import { ruleTemplate } from '../ui/lesson-ending';
+import { resultTemplate, ruleTemplate } from '../ui/lesson-ending';
 import { questionTemplate } from '../ui/question';
 import { htmlWithWholeNames, withWholeNames } from '../ui/whole-names';
 import type { Player } from './player';
@@ -36,8 +39,15 @@ function textTemplate({ lesson }: Page, open: OpenRun, step: number, text: StopT
   if ('note' in text) return noteTemplate(text.note);
   if (text.kind === 'question') return nothing;
   if (text.kind === 'caption') return captionTemplate(open, step);
+  if (text.kind === 'result') return resultPart(open, text.step);
   if (text.kind === 'ending') return ruleTemplate(lesson!.ending);
   return html`<p class="p-introduction">${withInlineMarkup(lesson!.introduction)}</p>`;
+}
+
+function resultPart({ run, scene, steps, trace }: OpenRun, step: number): TemplateResult {
+  const noted = run.notes.map(({ event }) => event);
+  const caption = resultCaption(captionSourceOf(trace, noted), steps[step]!.events, shownSentence(scene)!);
+  return html`<div class="p-caption">${resultTemplate(step, caption)}</div>`;
 }
 
 /** The key keeps the focus of a choice from passing to the next question. */

@@ -3,12 +3,22 @@ import { bylineOf } from '../../src/base/byline';
 import { withoutMarkup } from '../../src/base/inline-markup';
 import { truncatedLine } from '../../src/base/text';
 import { foldLabel } from '../../src/diagram/content/fold-labels';
+import { shownSentence } from '../../src/diagram/content/sentence';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
 import type { PinnedNote } from '../../src/rpc/messages';
 import { spokenFeedback, spokenQuestion } from '../../src/rpc/prediction';
+import { resultHeading } from '../../src/trace/labels/result-caption';
 import { NO_CHOICE } from '../../src/trace/stops';
 import { votesAndVerdict } from '../features/checks/spoken-verdict';
-import { currentCaption, omittedSentences, stepSentence } from '../store/steps/step-caption';
+import { isAtResult } from '../store/steps/lesson';
+import {
+  captionOfResult,
+  currentCaption,
+  omittedSentences,
+  positionText,
+  stepSentence,
+} from '../store/steps/step-caption';
+import { stepPosition } from '../store/steps/step-position';
 import { currentStop, shownNotes } from '../store/steps/stops';
 import type { Run, Store } from '../store/store';
 import { blocksText, withFullStop } from '../ui/blocks-text';
@@ -17,13 +27,23 @@ import { spokenEnding } from '../ui/lesson-ending';
 const MAX_NOTE_CHARS = 500;
 
 export function stepAnnouncement(store: Store, run: Run, { hasPosition }: { readonly hasPosition: boolean }): string {
-  const opening = hasPosition ? stepSentence(store, run) : currentCaption(store, run);
   const notes = shownNotes(store, run).flatMap((note) => (note.text ? spokenNote(note) : []));
+  if (isAtResult(store)) {
+    const position = hasPosition ? [`${positionText(store, run)}.`] : [];
+    return [...position, ...spokenResult(store, run), ...notes].join(' ');
+  }
+  const opening = hasPosition ? stepSentence(store, run) : currentCaption(store, run);
   // The parts that follow start with a full stop.
   const sentences = [opening, ...omittedSentences(store, run), ...notes, ...lessonTexts(store, run)]
     .join(' ')
     .replace(/\.$/, '');
   return `${sentences}${currentFold(store, run)}${votesAndVerdict(store, run)}${currentSpan(store, run)}`;
+}
+
+function spokenResult(store: Store, run: Run): string[] {
+  const { event, text } = shownSentence(run)!;
+  const heading = resultHeading(stepPosition(store, event).row - 1);
+  return [`${heading}.`, captionOfResult(store, run), `Verdict: ${withFullStop(text)}`].filter((part) => part !== '');
 }
 
 function lessonTexts(store: Store, run: Run): string[] {

@@ -7,7 +7,7 @@
 import type { HostMessage } from '../../src/rpc/messages';
 import { createAuthoredStepping } from './steps/authored-stepping';
 import { createCurrentStep } from './steps/current-step';
-import { endsInStep } from './steps/stops';
+import { moveToStop } from './steps/stops';
 import { createVisibilityController } from './visibility/hidden';
 import { createRunReceiver } from './run/runs';
 import { explainFrom, selectSpans } from './spans/span-selection';
@@ -149,7 +149,7 @@ export function createStore(options: StoreOptions): Store {
     },
     move(move) {
       if (move === 'last' || move === 'nextViolation') state.run?.visit?.end();
-      if (move === 'forward' && endsInStep(store)) return;
+      if (moveToStop(store, move)) return;
       const steps = recordingSteps();
       if (steps !== undefined && moveInSteps(steps, move)) return;
       if (pairedSteps?.move(move) !== true) current.move(move);

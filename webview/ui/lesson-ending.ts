@@ -1,9 +1,16 @@
-/** The written ending of a lesson, in the editor and the player. */
-import { html } from 'lit';
+/** The texts of an ending, in the editor and the player. */
+import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { withoutMarkup } from '../../src/base/inline-markup';
 import type { LessonEnding } from '../../src/rpc/lesson';
+import { resultHeading } from '../../src/trace/labels/result-caption';
 import { withInlineMarkup } from './inline-markup';
+import { withWholeNames } from './whole-names';
+
+/** The ending of a run without a rule. `step` is the zero-based step of its result. */
+export function resultTemplate(step: number, caption: string): TemplateResult {
+  return html`<p class="run-ending"><b>${resultHeading(step)}${caption === '' ? nothing : ':'}</b> <bdi>${withWholeNames(caption)}</bdi></p>`;
+}
 
 export function ruleTemplate({ rule }: LessonEnding): TemplateResult {
   return html`<div class="lesson-ending"><p class="rule">${withInlineMarkup(rule)}</p></div>`;

@@ -24,6 +24,9 @@ verdict:
   at: { kind: violation, name: every-write-counts }
   text: Each leader writes the value 1 and only one write is kept, so two likes count as one.
   remedy: false
+  highlight:
+    phrase: only one write is kept
+    events: [{ kind: deliver, from: east, to: west }, { kind: deliver, from: west, to: east }]
 notes:
   - at: { kind: deliver, type: Increment, from: alice, to: east }
     see: ch5/several-leaders#crdts

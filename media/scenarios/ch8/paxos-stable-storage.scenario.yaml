@@ -28,6 +28,9 @@ expect:
 verdict:
   at: { kind: send, node: p2, type: Accept }
   text: The restarted acceptor reads “red” from its disk, so p2 must propose “red” too.
+  highlight:
+    phrase: reads “red” from its disk
+    events: [{ kind: deliver, type: Promise, from: a2, to: p2 }]
 notes:
   - at: { kind: disk, node: a2, nth: 2 }
     see: ch8/consensus#stable-storage

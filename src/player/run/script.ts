@@ -1,7 +1,7 @@
 /** Converts an embedded run to the script from which `describeStop` selects the texts of a step. */
 import { shownSentence } from '../../diagram/content/sentence';
 import { mainEventOf } from '../../diagram/structure/moments';
-import { NO_CHOICE, describeStop, stopAt } from '../../trace/stops';
+import { NO_CHOICE, describeStop, scriptNoteOf, stopAt } from '../../trace/stops';
 import type { Place, Script, ScriptNote, ScriptQuestion, StopDescription } from '../../trace/stops';
 import type { Note, Question } from '../deck';
 import type { OpenRun } from './open-run';
@@ -10,6 +10,7 @@ interface Reading {
   readonly answers: ReadonlyMap<Question, number>;
   /** True for the original run of a lesson. */
   readonly isLesson: boolean;
+  /** True if the run ends with the rule of a lesson. */
   readonly hasEnding: boolean;
 }
 
@@ -20,12 +21,18 @@ export function scriptOf(open: OpenRun, reading: Reading): Script<Note, Question
     last: open.steps.length - 1,
     hasStops: reading.isLesson,
     hasIntroduction: reading.isLesson,
-    hasEnding: reading.hasEnding,
+    ending: endingOf(open, reading),
     notes: notes.filter(({ html }) => html !== '').map((note) => scriptNote(open, note)),
     questions: questions.map((question) => scriptQuestion(open, question, reading)),
     resultStep: open.point,
     result: open.point === undefined ? undefined : shownSentence(open.scene),
   };
+}
+
+/** Only the story of a simulation ends at its result. */
+function endingOf({ run, trace }: OpenRun, { hasEnding }: Reading): Script<Note, Question>['ending'] {
+  if (hasEnding) return 'rule';
+  return trace.header.seed !== undefined && run.everything !== true ? 'result' : undefined;
 }
 
 /** The current event is the main event of the step. If a question ends inside a row, it is the last event shown. */
@@ -49,9 +56,7 @@ export function describeStep(
 }
 
 export function scriptNote({ run, stepOf }: OpenRun, note: Note): ScriptNote<Note> {
-  const isGeneral = note.event < 0;
-  const step = stepOf(isGeneral ? (run.start ?? -1) : note.event);
-  return { note, kind: note.byline === undefined ? 'note' : 'card', step, isGeneral, highlight: note.highlight };
+  return scriptNoteOf(note, note.byline === undefined ? 'note' : 'card', { first: stepOf(run.start ?? -1), stepOf });
 }
 
 function scriptQuestion(open: OpenRun, question: Question, { answers }: Reading): ScriptQuestion<Question> {

@@ -31,15 +31,52 @@ const position = (): Promise<string> => view.page.locator('.where').innerText();
 const times = (): Promise<string[]> => texts('.story-pair .time.current');
 const isStacked = async (): Promise<boolean> => (await view.page.locator('.story-pair.stacked').count()) > 0;
 
+/** Goes to the first step. */
 async function openPair(left: string, right: string): Promise<void> {
   view = await openEmpty();
   await showPair(view, bundledSide(left), bundledSide(right));
+  await view.command('first');
 }
 
 async function press(key: string): Promise<void> {
   await view.page.keyboard.press(key);
   await view.nextFrames();
 }
+
+test.each([
+  ['lease-pause', 'lease-pause-fenced', LAPTOP],
+  ['saga-no-key', 'lease-pause', { ...LAPTOP, height: 420 }],
+  ['isolation-write-skew', 'isolation-write-skew-prevented', { width: 624, height: 548 }],
+])('%s and %s open with both results in view', async (left, right, size) => {
+  view = await openEmpty(size);
+  await showPair(view, bundledSide(left), bundledSide(right));
+  await measure(view);
+  await view.screenshot(`pair-results-${left}`);
+  const ringsInView = (): Promise<boolean[]> =>
+    view.page.locator('.story-pair .diagram').evaluateAll((diagrams) =>
+      diagrams.map((diagram) => {
+        const { top, bottom } = diagram.querySelector('.view')!.getBoundingClientRect();
+        const ring = diagram.querySelector('.picture .decisive')?.getBoundingClientRect();
+        return ring !== undefined && ring.top >= top && ring.bottom <= bottom;
+      }),
+    );
+  await expect.poll(ringsInView).toEqual([true, true]);
+  expect(await texts('.caption[data-look=waiting]')).toEqual([]);
+  expect(await view.errors()).toEqual([]);
+});
+
+test('from the results, a step back leads to the last step, and D to the first difference', async () => {
+  view = await openEmpty();
+  await showPair(view, bundledSide('reply-lost'), bundledSide('reply-lost-with-key'));
+  await expect.poll(() => texts('.sentence-bar mark')).toHaveLength(2);
+  await press('ArrowLeft');
+  await expect.poll(() => texts('.sentence-bar mark')).toEqual([]);
+  expect(await position()).toBe('Step 8 of 8');
+  await press('ArrowRight');
+  await expect.poll(() => view.announced()).toMatch(/Results\. First run: .*twice.* Second run: .*once/);
+  await press('d');
+  await expect.poll(() => view.announced()).toContain('First difference.');
+});
 
 test('a step of both stories is at the same height', async () => {
   await openPair('reply-lost', 'reply-lost-with-key');
@@ -128,11 +165,13 @@ test('one slider steps both stories, and D goes to each difference', async () =>
     '110 ms | 110 ms',
     '130 ms | 110 ms',
     '140 ms | 120 ms',
+    '140 ms | 120 ms',
   ]);
   await press('Home');
   const visited = new Set<string>();
   for (let k = 0; k < steps.length; k++) visited.add(await press('d').then(position));
-  expect([...visited]).toEqual(expect.arrayContaining(differing));
+  // The last pair of captions is that of the ending.
+  expect([...visited]).toEqual(expect.arrayContaining(differing.slice(0, -1)));
   expect(visited).not.toContain('Step 4 of 8');
 
   await page.getByRole('slider').fill('6');
@@ -293,6 +332,7 @@ test('each failure on the paths fits beside its remedy, and says all that it say
   const defects: string[] = [];
   for (const ids of new Set([...pairs.filter(([id]) => id === 'lease-pause'), ...sampleOf(pairs, 8)])) {
     await showPair(view, bundledSide(ids[0]), bundledSide(ids[1]));
+    await view.command('first');
     await showMessages(view);
     const sides = await measure(view);
     await view.screenshot(`pair-${ids[0]}`);

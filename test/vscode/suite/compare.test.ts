@@ -14,9 +14,10 @@ smokeTest('opens two scenarios as two stories, and steps through their differenc
     left: { uri: lost.toString() },
     right: { uri: keyed.toString() },
   });
-  const start = await stepWhen(() => true);
+  // The comparison opens at its results.
+  const end = await stepWhen((step) => step > 20);
   await vscode.commands.executeCommand('faultline.nextDifference');
-  const first = await stepWhen((step) => step > start);
+  const first = await stepWhen((step) => step < end);
   await vscode.commands.executeCommand('faultline.nextDifference');
   const second = await stepWhen((step) => step > first);
   await vscode.commands.executeCommand('faultline.previousDifference');

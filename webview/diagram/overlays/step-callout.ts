@@ -19,7 +19,9 @@ const RICH_TEXT = /\n|\[|:\/\//;
 
 /** Of several notes, returns the first and counts the others. */
 export function calloutOfStep(store: Store, run: Run): StepCallout | undefined {
-  const [note, ...others] = shownNotes(store, run).filter(({ isInNotesFile, text }) => isInNotesFile && text);
+  const [note, ...others] = shownNotes(store, run).filter(
+    ({ event, isInNotesFile, text }) => event >= 0 && isInNotesFile && text,
+  );
   if (note === undefined) return undefined;
   const { event, blocks, text = '' } = note;
   return {

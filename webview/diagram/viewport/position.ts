@@ -63,6 +63,8 @@ export function createViewportPosition({
   state,
 }: PositionOptions): ViewportPosition {
   let shownStep = -1;
+  /** An ending shares its event with the last step. */
+  let showsEnding = false;
   /** Scroll position to restore after a reload. */
   let pendingScroll =
     store.view.top > 0 || store.view.topOffsetPx !== 0
@@ -76,7 +78,7 @@ export function createViewportPosition({
       if (store.run !== state.run) changeRun();
       if (state.run === undefined || state.axis === undefined || !layout(state.run, state.axis)) return false;
       restore();
-      if (shownStep !== store.step) follow();
+      if (shownStep !== store.step || showsEnding !== isAtEnding(store)) follow();
       return true;
     },
     keepInView,
@@ -211,6 +213,7 @@ export function createViewportPosition({
     camera.moveTo(yOf(state.axis, Math.min(top, state.run.columns.length - 1)) + offsetPx);
     camera.moveAcross(left);
     shownStep = store.step;
+    showsEnding = isAtEnding(store);
   }
 
   function saveScroll(): void {
@@ -228,6 +231,7 @@ export function createViewportPosition({
     if (axis === undefined || run === undefined || store.step >= run.columns.length) return;
     const first = shownStep < 0;
     shownStep = store.step;
+    showsEnding = isAtEnding(store);
     const height = camera.alongPx;
     const point = pointOf({ axis, lanes, scene: run, crowded }, store.step);
     const from = camera.target;
@@ -237,7 +241,7 @@ export function createViewportPosition({
     else if (y < height * FOLLOW_START) target = point.y - height * FOLLOW_START;
     else if (y > height * FOLLOW_END) target = point.y - height * FOLLOW_END;
     // The result of an ending can be far above its last step.
-    const result = isAtEnding(store) ? shownSentence(run) : undefined;
+    const result = showsEnding ? shownSentence(run) : undefined;
     const resultY = result === undefined ? Infinity : yOf(axis, result.event);
     // The result goes to the lower part of the view, because its cause is above it.
     if (resultY - target < height * FOLLOW_START) target = resultY - height * FOLLOW_END;
@@ -248,7 +252,7 @@ export function createViewportPosition({
         saveScroll();
       } else if (target !== from || from === camera.along) camera.glideTo(target);
     }
-    showLane(run.columns.node[store.step]!);
+    showLane(run.columns.node[result?.event ?? store.step]!);
   }
 
   function showLane(node: number): void {

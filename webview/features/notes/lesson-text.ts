@@ -17,6 +17,7 @@ interface LessonTextOptions {
   /** The element that emits the event of a link. */
   readonly source: HTMLElement;
   readonly caption: () => string;
+  readonly result: () => TemplateResult;
   readonly choose: (choice: number) => void;
 }
 
@@ -24,17 +25,22 @@ export const MAX_ABOUT_CHARS = 2_000;
 
 /** Omits the readers' notes. The author's notes and the caption form one block. */
 export function lessonText({ info }: Run, texts: readonly Text[], options: LessonTextOptions): Template[] {
-  const { source, caption, choose } = options;
+  const { source, caption, result, choose } = options;
   const words = texts.filter(isNoteOrCaption);
   return texts.map((text) => {
     if (text.kind === 'question')
       return questionTemplate(text.question, text.choice, { content: withWholeNames, choose });
     if (text.kind === 'introduction') return introductionTemplate(info);
     if (text.kind === 'ending') return ruleTemplate(info.lesson!.ending);
+    if (text.kind === 'result') return wordsTemplate([result()]);
     if (text !== words[0]) return nothing;
     const paragraphs = words.map((each) => textTemplate('note' in each ? [each.note] : caption(), source));
-    return html`<div class="step-text"><div class="words" role="group" aria-label="Text of the step">${paragraphs}</div></div>`;
+    return wordsTemplate(paragraphs);
   });
+}
+
+function wordsTemplate(paragraphs: readonly TemplateResult[]): TemplateResult {
+  return html`<div class="step-text"><div class="words" role="group" aria-label="Text of the step">${paragraphs}</div></div>`;
 }
 
 function isNoteOrCaption({ kind }: Text): boolean {

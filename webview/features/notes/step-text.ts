@@ -4,15 +4,20 @@
  */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
+import { locationRemark } from '../../../src/base/note-location';
 import { truncatedLine } from '../../../src/base/text';
 import { shownSentence } from '../../../src/diagram/content/sentence';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { KIND } from '../../../src/trace/trace';
-import { captionOf, currentCaption, knownEvents } from '../../store/steps/step-caption';
+import { hasResultStop, isAtResult } from '../../store/steps/lesson';
+import { captionOf, captionOfResult, currentCaption, knownEvents } from '../../store/steps/step-caption';
+import { stepPosition } from '../../store/steps/step-position';
+import { shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
+import { resultTemplate } from '../../ui/lesson-ending';
 import type { Why } from '../causality/why';
-import { isScenarioNote, notesAt, notesOfStep } from '../../store/steps/step-notes';
+import { isScenarioNote, notesAt } from '../../store/steps/step-notes';
 import { noteText } from './pinned-notes';
 import { unzoomedRect } from '../../ui/css-zoom';
 import { withWholeNames } from '../../ui/whole-names';
@@ -61,7 +66,7 @@ export function createStepText(store: Store, why: Why): StepText {
     },
     render(run, widthPx, areaHeightPx) {
       if (scrolledAt !== undefined && scrolledAt !== store.step) [words.scrollTop, scrolledAt] = [0, undefined];
-      render(textTemplate(currentText(store, run), element), words);
+      render(isAtResult(store) ? resultText(store, run) : textTemplate(currentText(store, run), element), words);
       render(actionsTemplate(run), actions);
       reserveHeight(run, widthPx, areaHeightPx);
     },
@@ -100,12 +105,18 @@ export function createStepText(store: Store, why: Why): StepText {
     const minPx = run === measured[0] && widthPx === measured[1] ? wordsPx : 0;
     measured = inputs;
 
-    const texts = longest(hasCaptions ? allTexts(run) : notedTexts(run));
+    const opening = run.notes.filter(
+      (note) => isScenarioNote(note) && stepPosition(store, Math.max(0, note.event)).row === 1,
+    );
+    const texts = longest([opening, ...(hasCaptions ? allTexts(run) : notedTexts(run))]).map((text) =>
+      textTemplate(text, element),
+    );
+    if (hasCaptions && hasResultStop(store)) texts.push(resultText(store, run));
     const probe = document.createElement('div');
     probe.className = 'words probe';
     probe.style.maxHeight = 'none';
     probe.style.minHeight = `${hasCaptions ? 1 : UNMEASURED_LINES}lh`;
-    render(html`${texts.map((text) => html`<div>${textTemplate(text, element)}</div>`)}`, probe);
+    render(html`${texts.map((text) => html`<div>${text}</div>`)}`, probe);
     element.append(probe);
     wordsPx = Math.max(minPx, Math.ceil(unzoomedRect(probe).height));
     probe.remove();
@@ -147,7 +158,7 @@ function foldButton({ recordingSteps }: Store): TemplateResult | typeof nothing 
 }
 
 export function currentText(store: Store, run: Run): Text {
-  const notes = notesOfStep(store, run).filter(isScenarioNote);
+  const notes = shownNotes(store, run).filter(isScenarioNote);
   return notes.length > 0 ? notes : shownCaption(store, run);
 }
 
@@ -160,16 +171,26 @@ export function shownCaption(store: Store, run: Run): string {
   return others.length > 0 ? captionOf(run, others) : caption;
 }
 
+export function resultText(store: Store, run: Run): TemplateResult {
+  const { row } = stepPosition(store, shownSentence(run)!.event);
+  return resultTemplate(row - 1, truncatedLine(captionOfResult(store, run), MAX_CAPTION_CHARS));
+}
+
 /** `source` is the element that emits the event of a link. */
 export function textTemplate(text: Text, source: HTMLElement): TemplateResult {
   return typeof text === 'string'
     ? html`<p dir="auto">${withWholeNames(truncatedLine(text, MAX_CAPTION_CHARS))}</p>`
-    : html`${text.map((note) => html`<div role="note" dir="auto">${bylineTemplate(note)}${noteText(note, source)}</div>`)}`;
+    : html`${text.map((note) => html`<div role="note" dir="auto">${bylineTemplate(note)}${noteText(note, source)}${locationTemplate(note)}</div>`)}`;
 }
 
 /** A note under `notes:` can have an author too. */
 function bylineTemplate({ author }: PinnedNote): TemplateResult | typeof nothing {
   return author ? html`<b>${truncatedLine(author, MAX_AUTHOR_CHARS)}: </b>` : nothing;
+}
+
+function locationTemplate(note: PinnedNote): TemplateResult | typeof nothing {
+  const remark = locationRemark(note);
+  return remark === undefined ? nothing : html` <p><small>${truncatedLine(remark, MAX_CAPTION_CHARS)}</small></p>`;
 }
 
 function longest(texts: readonly Text[]): Text[] {

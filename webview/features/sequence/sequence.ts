@@ -7,6 +7,7 @@ import type { Requests } from '../../../src/rpc/messages';
 import { gestureEventAt, momentContext } from '../../store/host/menu-context';
 import type { MenuTarget } from '../../store/host/menu-context';
 import type { UnavailableCommands } from '../../store/host/offers';
+import { hasResultStop, isAtResult } from '../../store/steps/lesson';
 import { isLastStep } from '../../store/steps/step-position';
 import { showsResult } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
@@ -247,6 +248,7 @@ export function createSequence(
 function showsEnding(store: Store): boolean {
   const { isEventSelected, run, showsStory } = store;
   if (run === undefined || run.seenBy !== undefined || isEventSelected) return false;
+  if (hasResultStop(store)) return isAtResult(store);
   return showsStory && run.info.header.seed !== undefined && isLastStep(store);
 }
 

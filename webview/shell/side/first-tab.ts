@@ -15,7 +15,7 @@ import { createChapter } from '../../features/notes/chapter';
 import { MAX_ABOUT_CHARS } from '../../features/notes/lesson-text';
 import '../../features/notes/note-card';
 import '../../features/notes/study-passages';
-import { hasColumn, isAtEnding } from '../../store/steps/lesson';
+import { hasColumn, isAtRule } from '../../store/steps/lesson';
 import { notesOfStep } from '../../store/steps/step-notes';
 import { currentStop, shownNotes } from '../../store/steps/stops';
 import { hasFindings } from '../../store/view/side-tabs';
@@ -127,7 +127,7 @@ export function createFirstTab(
 
   function lessonNote(run: Run): Template {
     if (chapter.isLinked) return html`${backButton(run)}${chapter.template(run)}`;
-    if (isAtEnding(store)) return chapter.link(run);
+    if (isAtRule(store)) return chapter.link(run);
     const isWanted = store.view.settings?.showNotes !== false || store.view.sideTab === 'chapter';
     return isWanted ? chapter.brief(run) : nothing;
   }
@@ -176,7 +176,7 @@ export function createFirstTab(
   }
 
   function ownNotes(run: Run): Template {
-    const withoutStep = isAtEnding(store) ? run.notes.filter(({ event }) => event < 0) : [];
+    const withoutStep = isAtRule(store) ? run.notes.filter(({ event }) => event < 0) : [];
     const isAsking = run.question !== undefined && currentStop(store, run).asked !== undefined;
     const ofStep = isAsking ? notesOfStep(store, run) : shownNotes(store, run);
     const notes = [...ofStep, ...withoutStep].filter(({ isInNotesFile }) => isInNotesFile);

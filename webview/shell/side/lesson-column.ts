@@ -7,8 +7,8 @@ import type { Controls } from '../../features/controls/controls';
 import type { FirstVisit } from '../../features/notes/first-visit';
 import { lessonText } from '../../features/notes/lesson-text';
 import type { NextScenario } from '../../features/notes/next-scenario';
-import { shownCaption } from '../../features/notes/step-text';
-import { isAtEnding, isLesson } from '../../store/steps/lesson';
+import { resultText, shownCaption } from '../../features/notes/step-text';
+import { isAtRule, isLesson } from '../../store/steps/lesson';
 import { captionOf } from '../../store/steps/step-caption';
 import { currentStop, writtenStops } from '../../store/steps/stops';
 import type { EditorStop } from '../../store/steps/stops';
@@ -87,7 +87,7 @@ export function createLessonColumn(
     if (store.view.draft !== undefined) return 'form';
     if (firstTab.linkedSection(run) !== undefined) return 'page';
     if (currentStop(store, run).asked !== undefined) return 'question';
-    return isAtEnding(store) ? 'ending' : 'step';
+    return isAtRule(store) ? 'ending' : 'step';
   }
 
   /** Outside the lessons, the controls are below the column, where no step moves them. */
@@ -109,7 +109,7 @@ export function createLessonColumn(
     const text = textOf(run, texts, () => shownCaption(store, run));
     switch (screen) {
       case 'form':
-        return isAtEnding(store)
+        return isAtRule(store)
           ? { text: [text, task(run)], note: practiceTemplate(run.info.lesson!.ending), rest: ownNotes }
           : { text: [text, ownNotes] };
       case 'page':
@@ -141,7 +141,12 @@ export function createLessonColumn(
   }
 
   function textOf(run: Run, texts: EditorStop['texts'], caption: () => string): Template[] {
-    return lessonText(run, texts, { source: side, caption, choose: visit.choose });
+    return lessonText(run, texts, {
+      source: side,
+      caption,
+      result: () => resultText(store, run),
+      choose: visit.choose,
+    });
   }
 
   /** A card renders asynchronously, so a block of similar size represents it. */

@@ -5,7 +5,7 @@
 import { nearestVisible } from '../../../src/diagram/structure/rows';
 import { isEventInFocus } from '../../../src/trace/span-report/focus';
 import type { SpanSelection } from '../../../src/trace/span-report/selection';
-import { questionKey } from '../../../src/trace/stops';
+import { END_KEY, questionKey } from '../../../src/trace/stops';
 import type { VisibilityController } from '../visibility/hidden';
 import {
   eventOfMoment,
@@ -129,7 +129,7 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
       state.spanSelection = undefined;
       state.step = Math.min(state.step, Math.max(0, columns.length - 1));
       if (!seeking) state.step = Math.max(0, nearestVisible(visible.rows, 0));
-      // A comparison starts at its first difference, unless it opens on the stories of two scenarios.
+      // A comparison starts at its first difference, unless it has two stories, which open at their results.
       const first = info.comparison?.stories === undefined ? (info.comparison?.first ?? -1) : -1;
       if (!seeking && pendingIndex < 0 && first >= 0) pendingIndex = first;
       seek(true);
@@ -175,7 +175,8 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
   function selectEvent(event: number): void {
     // Only a scenario has steps whose highlight omits the current event.
     const needsRedraw = event === state.step && event !== chosenEvent && state.run?.info.kind === 'scenario';
-    const staysAtStop = hidden.endOf(event) === hidden.endOf(state.step);
+    // The ending lacks the text of the last step.
+    const staysAtStop = state.view.stop !== END_KEY && hidden.endOf(event) === hidden.endOf(state.step);
     chosenEvent = event;
     goTo(event, undefined, staysAtStop ? state.view.stop : undefined);
     if (needsRedraw) state.notify('view');

@@ -1,4 +1,5 @@
 /** Decides whether a run is shown as a lesson, and whether the reader is at its ending. */
+import { shownSentence } from '../../../src/diagram/content/sentence';
 import { END_KEY } from '../../../src/trace/stops';
 import { isLastStep } from './step-position';
 import type { Run, Store } from '../store';
@@ -15,8 +16,27 @@ export function hasColumn(run: Run | undefined): boolean {
   return isLesson(run) || run.visit !== undefined || (hasBundledModel && (comparison ?? isOnlySide) === undefined);
 }
 
-/** The ending reveals the outcome, so neither an open question nor a node's perspective has it. */
+/** Whether a stop that marks the result follows the last step. The story of a finished simulation has one. */
+export function hasResultStop({ run, showsStory }: Store): boolean {
+  if (run?.complete !== true || isLesson(run) || !showsStory) return false;
+  return run.info.header.seed !== undefined && shownSentence(run) !== undefined;
+}
+
+export function isAtResult(store: Store): boolean {
+  return isAtEndKey(store) && hasResultStop(store);
+}
+
+function isAtEndKey(store: Store): boolean {
+  return store.view.stop === END_KEY && isLastStep(store);
+}
+
+/** A lesson ends with its rule, and another story with its result. */
 export function isAtEnding(store: Store): boolean {
+  return isAtRule(store) || isAtResult(store);
+}
+
+/** The rule reveals the outcome, so neither an open question nor a node's perspective has it. */
+export function isAtRule(store: Store): boolean {
   const { run, view } = store;
   // The result or the question can share the last step of the original run.
   if (run?.question !== undefined && (view.stop ?? END_KEY) !== END_KEY) return false;
@@ -25,15 +45,19 @@ export function isAtEnding(store: Store): boolean {
 
 /** Keeps the reader at the ending, which has the controls, when a what-if changes the number of steps. */
 export function stayAtEnding(store: Store): void {
-  /** The scenario whose ending is shown. */
-  let ended: string | undefined;
+  /** The run whose ending is shown. */
+  let ended: Run['info'] | undefined;
+  const record = (): void => {
+    // A control can pass a run that has no result.
+    const staysAtEnd = ended !== undefined && isAtEndKey(store);
+    ended = isAtEnding(store) || staysAtEnd ? store.run?.info : undefined;
+  };
   const restore = (): void => {
     const { run } = store;
-    const isSameLesson = ended !== undefined && run?.info.scenarioId === ended;
-    if (isSameLesson && run.visit === undefined && !isLastStep(store)) store.move('last');
+    if (run === undefined || ended === undefined || run.info.scenarioId !== ended.scenarioId) return;
+    if (run.visit === undefined && !isLastStep(store)) store.move('last');
   };
-  for (const topic of ['step', 'view'] as const)
-    store.on(topic, () => (ended = isAtEnding(store) ? store.run?.info.scenarioId : undefined));
+  for (const topic of ['step', 'view'] as const) store.on(topic, record);
   store.on('run', restore);
   // The differences from the previous run arrive later, and can add steps.
   store.on('annotations', restore);

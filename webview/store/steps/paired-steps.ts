@@ -7,6 +7,8 @@ import type { Move } from './step';
 export interface PairedSteps<S = unknown> {
   readonly count: number;
   readonly current: number;
+  /** True at the stop after the last step, where each story marks its result. */
+  readonly isAtEnding: boolean;
   /** The steps at which a difference starts. */
   readonly differences: readonly number[];
   /** The store of each story. */

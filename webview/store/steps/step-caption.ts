@@ -5,7 +5,9 @@ import { stepCounter } from '../../../src/base/step-counter';
 import { formatTime } from '../../../src/base/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import { roundedTime } from '../../../src/diagram/content/row-times';
+import { shownSentence } from '../../../src/diagram/content/sentence';
 import { stepCaption } from '../../../src/trace/labels/caption';
+import { resultCaption } from '../../../src/trace/labels/result-caption';
 import { asSentence } from '../../../src/trace/labels/wording';
 import { captionSource, eventRef, isTimed } from '../run/event-labels';
 import type { Run, Store } from '../store';
@@ -30,12 +32,25 @@ export function captionAt(store: Store, run: Run, event: number): string {
 
 /** Returns the caption of a step with these events. */
 export function captionOf(run: Run, events: readonly number[]): string {
-  // The label of a delivery is in the details of its send.
-  for (const event of events.flatMap((each) => [each, run.columns.partner[each]!]))
-    if (event >= 0) run.details.want(event, event + 1);
+  requestDetails(run, events);
   return events.length > 1 || (events[0] === run.sentence?.event && run.seenBy?.knows(events[0]!) !== false)
     ? stepCaption(captionSource(run), events)
     : asSentence(sentenceOf(run, events[0]!));
+}
+
+/** Returns the text of the ending of a run with a result. */
+export function captionOfResult(store: Store, run: Run): string {
+  const result = shownSentence(run)!;
+  const { steps } = store.visible;
+  const events = steps?.all[steps.rowAt(result.event)]?.events ?? [result.event];
+  requestDetails(run, events);
+  return resultCaption(captionSource(run), events, result);
+}
+
+function requestDetails({ columns, details }: Run, events: readonly number[]): void {
+  // The label of a delivery is in the details of its send.
+  for (const event of events.flatMap((each) => [each, columns.partner[each]!]))
+    if (event >= 0) details.want(event, event + 1);
 }
 
 /** Example: `Step 2 of 9, 25 ms: The shop receives Charge from alice.` */

@@ -1,16 +1,18 @@
 /** Converts the current run to the script of `describeStop`, and moves between its stops. */
+import { isLinkNote } from '../../../src/base/link-note';
 import { shownSentence } from '../../../src/diagram/content/sentence';
 import { isFutureHidden, isNodeView } from '../../../src/diagram/scene/viewpoint';
-import { nearestVisible } from '../../../src/diagram/structure/rows';
+import { eventOfRow, nearestVisible, rowCount } from '../../../src/diagram/structure/rows';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import type { PosedPrediction } from '../../../src/rpc/prediction';
-import { causeHighlight, eventHighlight } from '../../../src/trace/highlight';
+import { eventHighlight } from '../../../src/trace/highlight';
 import type { StepHighlight } from '../../../src/trace/highlight';
 import {
   END_KEY,
   NO_CHOICE,
   adjacentStop,
   describeStop,
+  scriptNoteOf,
   stopBeforeNextStep,
   stopOfCards,
   stopStepsOf,
@@ -26,8 +28,9 @@ import type {
   StopSteps,
 } from '../../../src/trace/stops';
 import type { Run, Store } from '../store';
-import { hasColumn, isLesson } from './lesson';
+import { hasColumn, hasResultStop, isAtResult, isLesson } from './lesson';
 import { eventOfMoment } from './step';
+import type { Move } from './step';
 import { notesOfStep } from './step-notes';
 import { isFirstStep, isLastStep, stepPosition } from './step-position';
 import { isLoadingQuestion } from './visit';
@@ -60,24 +63,24 @@ export function isAtQuestion(store: Store): boolean {
 
 /** Returns false at the end of a run, and at an open question. */
 export function canStepForward(store: Store): boolean {
-  const { run } = store;
-  if (run === undefined || !hasColumn(run)) return !isLastStep(store);
+  const { run, pairedSteps } = store;
+  if (pairedSteps !== undefined) return !pairedSteps.isAtEnding;
+  if (run === undefined || !(hasColumn(run) || hasResultStop(store))) return !isLastStep(store);
   return !isAtQuestion(store) && currentStop(store, run).key !== END_KEY;
 }
 
-/** Returns the notes of the side area. */
+/** Returns the notes of the side area. The own steps of a recording need not be in the order of its events. */
 export function shownNotes(store: Store, run: Run): PinnedNote[] {
-  if (!hasColumn(run)) return notesOfStep(store, run);
+  if (store.recordingSteps !== undefined) return notesOfStep(store, run);
   return currentStop(store, run).texts.flatMap((text) => ('note' in text ? text.note : []));
 }
 
 /** An event that the reader has selected is marked in addition to the subject of the text. */
 export function currentHighlight(store: Store, run: Run): StepHighlight {
   if (store.recordingSteps !== undefined) return { events: store.recordingSteps.highlighted, current: store.step };
-  if (run.info.isPaired && run.sentence !== undefined && isLastStep(store) && !store.isEventSelected)
-    return { ...causeHighlight(run.sentence), current: store.step };
   const hasWrittenHighlight = run.sentence?.highlight !== undefined || run.notes.some((note) => note.highlight);
-  if (!isLesson(run) && run.visit === undefined && !hasWrittenHighlight) return eventHighlight(store.step);
+  const hasSubject = isLesson(run) || run.visit !== undefined || hasWrittenHighlight || isAtResult(store);
+  if (!hasSubject) return eventHighlight(store.step);
   const { highlight } = currentStop(store, run);
   return store.isEventSelected ? { ...highlight, events: [...new Set([store.step, ...highlight.events])] } : highlight;
 }
@@ -106,10 +109,31 @@ export function goToCards(store: Store, run: Run): void {
   if (stop !== undefined) store.goToStop(store.step, stop.key);
 }
 
-/** Makes a forward move that cannot leave the current step, and returns true. Otherwise returns false. */
-export function endsInStep(store: Store): boolean {
+/** Makes a move that ends at a particular stop of a step, and returns true. Otherwise returns false. */
+export function moveToStop(store: Store, move: Move): boolean {
   const { run } = store;
-  if (run?.question === undefined) return false;
+  if (run === undefined || store.pairedSteps !== undefined) return false;
+  if (move === 'forward') return endsInStep(store, run);
+  if (move === 'back' && isAtResult(store)) {
+    store.goToStop(store.step);
+    return true;
+  }
+  // A what-if gets its result after its run, so the key of the ending stays until then.
+  if (move === 'last' && (hasResultStop(store) || store.view.stop === END_KEY)) {
+    store.goToStop(eventOfLastStep(store, run), END_KEY);
+    return true;
+  }
+  return false;
+}
+
+function eventOfLastStep({ visible: { moments, rows } }: Store, { columns, notes }: Run): number {
+  const noted = notes.map(({ event }) => event);
+  const main = moments && eventOfMoment(columns, moments, moments.all.length - 1, noted);
+  return main ?? nearestVisible(rows, columns.length - 1);
+}
+
+function endsInStep(store: Store, run: Run): boolean {
+  if (run.question === undefined && !hasResultStop(store)) return false;
   if (isAtQuestion(store)) return true;
   const stop = stopBeforeNextStep(scriptOf(store, run), placeOf(store));
   if (stop !== undefined) store.goToStop(eventOfStop(store, run, stop), stop.key);
@@ -119,7 +143,9 @@ export function endsInStep(store: Store): boolean {
 function eventOfStop(store: Store, { columns, notes }: Run, { step, asked }: EditorStop): number {
   const { steps, rows } = store.visible;
   const noted = notes.map(({ event }) => event);
-  const main = (steps && eventOfMoment(columns, steps, step, noted)) ?? nearestVisible(rows, step);
+  // A long story has no moments. Its steps are its visible events.
+  const ofRow = store.showsStory ? eventOfRow(rows, Math.min(step, rowCount(rows, columns.length) - 1)) : step;
+  const main = (steps && eventOfMoment(columns, steps, step, noted)) ?? nearestVisible(rows, ofRow);
   const isHidden = asked?.decidingStep !== undefined && main > asked.question.lastShown;
   return isHidden ? eventOfQuestion(store, asked.question) : main;
 }
@@ -147,32 +173,34 @@ function scriptOf(store: Store, run: Run): Script<PinnedNote, PosedPrediction> {
   const hasAbout = hasColumn(run) && about !== undefined && run.seenBy === undefined;
   const { row, rows = Infinity } = stepPosition(store);
   const result = isLoadingQuestion(run) ? undefined : shownSentence(run);
+  // A filter can hide the first and the last steps.
+  const first = isFirstStep(store) ? row - 1 : 0;
   return {
-    // A filter can hide the first and the last steps.
-    first: isFirstStep(store) ? row - 1 : 0,
+    first,
     last: isLastStep(store) ? row - 1 : rows - 1,
     hasStops: hasStops(run),
     // An introduction can describe the original setup.
     hasIntroduction: (isLesson(run) || hasAbout) && isWhatIf !== true,
-    hasEnding: isLesson(run) && !isNodeView(run.seenBy),
-    notes: isLoadingQuestion(run) ? [] : scriptNotes(store, run),
+    ending: endingOf(store, run),
+    notes: isLoadingQuestion(run) ? [] : scriptNotes(store, run, first),
     questions: scriptQuestions(store, run),
     resultStep: result && stepOf(store, result.event),
     result,
   };
 }
 
-function scriptNotes(store: Store, { notes, seenBy }: Run): ScriptNote<PinnedNote>[] {
+function endingOf(store: Store, run: Run): Script<PinnedNote, PosedPrediction>['ending'] {
+  if (isLesson(run) && !isNodeView(run.seenBy)) return 'rule';
+  return hasResultStop(store) ? 'result' : undefined;
+}
+
+/** A note without an event can state the outcome, which a node's perspective hides. */
+function scriptNotes(store: Store, { notes, seenBy }: Run, first: number): ScriptNote<PinnedNote>[] {
+  const numbering = { first, stepOf: (event: number): number => stepOf(store, event) };
   return notes
-    .filter(({ event, text, isInNotesFile }) => event >= 0 && (isInNotesFile === true || Boolean(text)))
-    .filter(({ event }) => !isNodeView(seenBy) || seenBy.knows(event))
-    .map((note) => ({
-      note,
-      kind: note.isInNotesFile === true ? 'card' : 'note',
-      step: stepOf(store, note.event),
-      lastStep: stepOf(store, note.until ?? note.event),
-      highlight: note.highlight,
-    }));
+    .filter((note) => note.isInNotesFile === true || (Boolean(note.text) && !isLinkNote(note)))
+    .filter(({ event }) => !isNodeView(seenBy) || (event >= 0 && seenBy.knows(event)))
+    .map((note) => scriptNoteOf(note, note.isInNotesFile === true ? 'card' : 'note', numbering));
 }
 
 function scriptQuestions(store: Store, run: Run): ScriptQuestion<PosedPrediction>[] {

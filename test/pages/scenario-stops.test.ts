@@ -1,0 +1,176 @@
+// @module-tag slow
+/** Reads scenarios that are no lessons in the editor, in the player and with `explain --step`. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { root } from '../bundled';
+import { bundledSide } from '../host/scenario-pair';
+import { hostedScenario, showHosted } from './bundled-run';
+import { sharedStage } from './harness';
+import type { Stage, View } from './harness';
+import { EDITOR, PLAYER, readToEnd } from './lesson-reader';
+import type { HostedRun } from './scenes';
+
+const NOTED = `faultline: 1
+title: Notes of each kind
+model: request-reply
+params: { timeout: 100ms, retries: 1 }
+workload:
+  - { at: 0ms, client: alice, op: charge }
+faults:
+  - lose: { type: Reply, nth: 1 }
+until: 2s
+notes:
+  - { text: On the run. }
+  - { lane: shop, text: On the lane. }
+  - { at: { kind: crash }, text: On no event. }
+  - { at: { kind: deliver, type: Charge, nth: 1 }, until: { kind: timer, node: alice }, text: On the range. }
+  - { at: { kind: return }, text: On the response. }
+`;
+const RANGE = ['On the range.'];
+const NOTES_BY_STEP = [
+  ['On the run.', 'On the lane.', 'On no event.'],
+  RANGE,
+  RANGE,
+  RANGE,
+  RANGE,
+  [],
+  [],
+  ['On the response.'],
+];
+
+const folder = mkdtempSync(join(tmpdir(), 'faultline-endings-'));
+let stage: Stage;
+let view: View;
+let player: Page;
+beforeAll(async () => {
+  mkdirSync(join(folder, '.git'));
+  stage = await sharedStage();
+});
+afterEach(() => Promise.all([view?.close(), player?.close()]));
+afterAll(async () => {
+  await stage?.close();
+  rmSync(folder, { recursive: true });
+});
+
+function cli(command: string, ...options: string[]): string {
+  const args = [join(root, 'dist', 'cli.js'), command, 'own.scenario.yaml', ...options];
+  return execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+}
+
+async function openEditor(text: string, info: Partial<HostedRun['info']> = {}, height = 595): Promise<HostedRun> {
+  view = await stage.open({
+    scene: 'none',
+    first: true,
+    query: '&story&track-work',
+    theme: 'light',
+    width: 924,
+    height,
+  });
+  const run = await hostedScenario({ text });
+  await showHosted(view, { ...run, info: { ...run.info, ...info } }, false);
+  return run;
+}
+
+async function openPlayer(text: string): Promise<void> {
+  writeFileSync(join(folder, 'own.scenario.yaml'), text);
+  rmSync(join(folder, 'own.html'), { force: true });
+  cli('export', '--out', 'own.html');
+  player = await stage.browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
+  await player.goto(pathToFileURL(join(folder, 'own.html')).href);
+  await player.locator(PLAYER.text).first().waitFor();
+}
+
+const read = (page: Page, selectors: typeof EDITOR) => page.evaluate(readToEnd, { selectors, choice: 0 });
+const notesIn = (text: string): string[] => text.match(/On (?:the|no) \w+\./g) ?? [];
+
+async function expectAfterKey(page: Page, selector: string, key: string, text: string): Promise<void> {
+  await page.keyboard.press(key);
+  await expect.poll(() => page.locator(selector).first().innerText()).toContain(text);
+}
+
+test('notes on a range, a lane and the whole run have the same steps in each view', async () => {
+  await openEditor(NOTED);
+  await openPlayer(NOTED);
+  for (const screens of [await read(view.page, EDITOR), await read(player, PLAYER)]) {
+    expect(screens.map(({ step }) => step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 8]);
+    expect(screens.map(({ text }) => notesIn(text))).toEqual([...NOTES_BY_STEP, []]);
+    expect(screens[0]!.text).toMatch(/Lane shop.*does not occur in this run/);
+  }
+  const explained = NOTES_BY_STEP.map((_, k) => JSON.parse(cli('explain', '--step', String(k + 1), '--json')).notes);
+  expect(explained).toEqual(NOTES_BY_STEP);
+});
+
+test.each(['quorum-too-small', 'two-centres-count', 'paxos-stable-storage'])(
+  '%s ends at its result in both views',
+  async (id) => {
+    const { text } = bundledSide(id);
+    const { sentence } = await openEditor(text);
+    await openPlayer(text);
+    const [last, ending] = (await read(view.page, EDITOR)).slice(-2);
+    const played = (await read(player, PLAYER)).at(-1)!;
+    await view.screenshot(`result-${id}`);
+    expect([last!.step, ending!.step]).toEqual([last!.stepCount, last!.stepCount]);
+    expect(ending!.highlighted).not.toBe(last!.highlighted);
+    expect(ending!.result).toBe(sentence!.text);
+    const { step, highlighted, phrases, result } = ending!;
+    expect(played).toMatchObject({ step, highlighted, phrases, result, text: ending!.text });
+    expect(await view.errors()).toEqual([]);
+  },
+);
+
+test.each([
+  ['a bundled model', {}],
+  ['a user’s protocol', { hasCode: true }],
+] as const)('with %s, the keys reach the ending and the last step', async (_, info) => {
+  await openEditor(NOTED, info);
+  const words = '.side .words';
+  await expectAfterKey(view.page, words, 'End', 'Result, at step 7');
+  await expect.poll(() => view.announced()).toMatch(/Result, at step 7\. .*Verdict: .*twice/);
+  await expectAfterKey(view.page, words, 'ArrowLeft', 'On the response.');
+  await expectAfterKey(view.page, words, 'ArrowRight', 'Result, at step 7');
+  await expectAfterKey(view.page, words, 'Home', 'On the lane.');
+  await view.screenshot(`notes-${'hasCode' in info ? 'tabs' : 'column'}`);
+});
+
+test('the player has one address for the last step, and one for the ending', async () => {
+  await openPlayer(NOTED);
+  await expectAfterKey(player, PLAYER.text, 'End', 'Result, at step 7');
+  expect(player.url()).toMatch(/#own\/end$/);
+  await player.reload();
+  await player.locator('.run-ending').first().waitFor();
+  await expectAfterKey(player, PLAYER.text, 'ArrowLeft', 'On the response.');
+  expect(player.url()).toMatch(/#own\/8$/);
+  await expectAfterKey(player, PLAYER.text, 'ArrowRight', 'Result, at step 7');
+});
+
+test('the ending stays while the run changes, also after a run without a result', async () => {
+  await openEditor(NOTED);
+  await expectAfterKey(view.page, EDITOR.text, 'End', 'Result');
+  const endings = (): Promise<number> => view.page.locator('.run-ending:visible').count();
+  await showHosted(view, await hostedScenario({ text: NOTED.replace('retries: 1', 'retries: 0') }), false);
+  await expect.poll(endings).toBe(0);
+  const longer = NOTED.replace('faults:', '  - { at: 500ms, client: alice, op: charge }\nfaults:');
+  await showHosted(view, await hostedScenario({ text: longer }), false);
+  await expect.poll(endings).toBe(1);
+});
+
+test('the ending of a long story scrolls to its result', async () => {
+  const later = [3, 4, 5, 6, 7, 8, 9].map(
+    (k) => `  - { at: ${k}00ms, client: alice, op: charge, args: { amount: ${k} } }\n`,
+  );
+  await openEditor(NOTED.replace('faults:', `${later.join('')}faults:`), {}, 400);
+  const isRingInView = (): Promise<boolean> =>
+    view.page
+      .locator('.picture .decisive:visible')
+      .evaluateAll((rings) => rings.some((ring) => ring.getBoundingClientRect().top > 60));
+  await expectAfterKey(view.page, EDITOR.text, 'End', 'Result');
+  await view.press('ArrowLeft');
+  await expect.poll(isRingInView).toBe(false);
+  await view.press('ArrowRight');
+  await expect.poll(isRingInView).toBe(true);
+});
