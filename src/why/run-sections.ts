@@ -6,6 +6,7 @@ import type { FaultSection, RunSections } from '../rpc/run-sections';
 import { faultKeys } from '../scenario/fault-keys';
 import { faultEvents, isPowerCut } from '../scenario/run/fault-events';
 import { runUnjudged } from '../scenario/run/run';
+import { isUnsupportedSetup } from '../scenario/run/unsupported-setup';
 import type { Scenario } from '../scenario/scenario';
 import { sentenceOf } from '../trace/lesson';
 import { find } from '../trace/match';
@@ -103,8 +104,13 @@ function actingChoice(scenario: Scenario, trace: Trace): DesignChoice | undefine
 function preventsViolation(scenario: Scenario, choice: DesignChoice, defaults: WorldSpec): boolean {
   const world = withParams(scenario.world, originalParams(scenario.world, choice, defaults));
   const limits = { ...world.limits, events: MAX_ANALYZED_EVENTS };
-  const { trace } = runUnjudged({ ...scenario, world: { ...world, limits } });
-  return choice.protects.some((name) => find(trace, { kind: 'violation', name }) >= 0);
+  try {
+    const { trace } = runUnjudged({ ...scenario, world: { ...world, limits } });
+    return choice.protects.some((name) => find(trace, { kind: 'violation', name }) >= 0);
+  } catch (error) {
+    if (isUnsupportedSetup(error)) return false;
+    throw error;
+  }
 }
 
 function faultSections(world: WorldSpec, trace: Trace): FaultSection[] {

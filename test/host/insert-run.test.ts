@@ -9,6 +9,7 @@ import { lessonTextOf } from '../../src/notes/course/lessons';
 import { buildDeck } from '../../src/player/build-deck';
 import { cloneForEach, git, shareWork } from '../git-club';
 import { legacyBytes, legacyText } from '../legacy-bytes';
+import { ownScenarioText } from '../notes/own-scenarios';
 import { memoryEnvironment } from '../player/environment';
 import type { TextDocument } from './walk/fake/documents';
 import { fromStored, toStored } from './walk/fake/encodings';
@@ -115,6 +116,23 @@ test('a private note is marked, stays out of the picture, and is inserted only a
 });
 
 describe('insertion', { tags: 'slow' }, () => {
+  test.each([
+    ['promotion', /failover/i],
+    ['doctors', /write-skew/],
+    ['cart', /R\+W>N/],
+    ['clock-jump', /lease/i],
+    ['failed-write', /R\+W>N/],
+    ['transfer', /Isolation/],
+  ])('the user’s scenario %s goes to the passage on its subject', async (name, subject) => {
+    const notes = readFileSync(new URL('../fixtures/club-notes.md', import.meta.url), 'utf8');
+    await openLesson({ 'ddia.md': notes, 'mine.scenario.yaml': ownScenarioText(name) });
+    await settled(window.execute('vscode.open', uriOf('mine.scenario.yaml')));
+    await run('insertRun');
+    const lines = textOf('ddia.md').split('\n');
+    const picture = lines.findIndex((line) => line.includes('mine.faultline.svg'));
+    expect(lines[picture - 2]).toMatch(subject);
+  });
+
   test('one edit inserts the picture, the rule and only the own remarks, and nothing is inserted twice', async () => {
     await openLesson({ 'ddia.md': NOTES, 'reply-lost.boris.notes.md': notesFile('Boris', 'Not mine') });
     const { quoted } = page();

@@ -73,6 +73,7 @@ function scenario(id: string, chapter: string): GalleryScenario {
     topics: [],
     covers: [],
     sees: [],
+    faults: [],
   };
 }
 

@@ -23,6 +23,7 @@ it('lists scenarios and notes with their metadata', () => {
         model: 'chat',
         covers: ['U1', 'U2'],
         sees: ['ch8/networks#lost-reply'],
+        faults: [],
       },
     ],
     notes: [
@@ -80,6 +81,7 @@ it('lists an invalid scenario under its id', () => {
       model: '',
       covers: [],
       sees: [],
+      faults: [],
     },
   ]);
 });

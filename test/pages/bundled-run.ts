@@ -9,6 +9,7 @@ import { originalsOf } from '../../src/notes/course/namesake';
 import { nextScenario } from '../../src/notes/course/paths';
 import { poseForVisit } from '../../src/notes/predictions/all';
 import { sectionsAbout } from '../../src/notes/course/shown';
+import { ownFaults } from '../../src/rpc/note-section';
 import { effectOrderOf, sentenceOf, panelsOf } from '../../src/trace/lesson';
 import { runSections } from '../../src/why/run-sections';
 import { bundledGallery } from '../bundled';
@@ -119,8 +120,10 @@ export async function hostedScenario({ text, files }: SideText, id?: string): Pr
   ))!.run;
   const gallery = bundledGallery();
   const related = sectionsAbout(gallery, { id, covers: [] });
-  const sections = runSections(scenario, trace, originalsOf(gallery, files?.at, scenario));
-  const pages = [...notes, ...related].flatMap(({ see }) => see?.split('#')[0] ?? []);
+  const sections = runSections(scenario, trace, originalsOf(gallery, files?.at ?? '', scenario));
+  const pages = [...notes, ...related, { see: sections?.subject }, ...ownFaults(sections)].flatMap(
+    ({ see }) => see?.split('#')[0] ?? [],
+  );
   const readNote = (page: string): string =>
     readFileSync(new URL(`../../${pathOfPage(page)}`, import.meta.url), 'utf8');
   return {

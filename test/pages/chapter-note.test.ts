@@ -7,7 +7,8 @@ import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { root } from '../bundled';
-import { showBundled, showCopy, stepToQuestion } from './bundled-run';
+import { OWN_SUBJECTS, ownScenarioText } from '../notes/own-scenarios';
+import { hostedScenario, showBundled, showCopy, showHosted, stepToQuestion } from './bundled-run';
 import { sharedStage } from './harness';
 import type { Stage, View } from './harness';
 
@@ -55,6 +56,25 @@ test('a first visit shows the paragraph, and the whole section on request', asyn
   expect(await page.locator('.lesson').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
   await stepToQuestion(view);
   expect(await noteOf(page).count()).toBe(0);
+  expect(await view.errors()).toEqual([]);
+});
+
+test('a user’s scenario has the note on its subject, and that on a fault at its step', { tags: 'slow' }, async () => {
+  const view = await openEditor();
+  const heading = (): Promise<string[]> => noteOf(view.page).getByRole('heading').allInnerTexts();
+  for (const [name, subject] of Object.entries(OWN_SUBJECTS)) {
+    await showHosted(view, await hostedScenario({ text: ownScenarioText(name) }), false);
+    await view.press('End');
+    await expect.poll(heading).toEqual([subject]);
+  }
+  await view.press('Home');
+  const headings = new Set<string>();
+  const steps = Number(await view.page.getByRole('slider').getAttribute('max'));
+  for (let step = 0; step < steps; step++) {
+    await view.press('ArrowRight');
+    headings.add((await heading()).join());
+  }
+  expect([...headings].sort()).toEqual([OWN_SUBJECTS.transfer, 'Node crash']);
   expect(await view.errors()).toEqual([]);
 });
 

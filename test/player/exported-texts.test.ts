@@ -1,10 +1,12 @@
 // @module-tag slow
 /** The bundled texts that an export can have mention no control of the editor. */
 import { expect, test } from 'vitest';
+import { MODELS } from '../../src/models/registry';
 import { CHAPTERS } from '../../src/notes/course/chapters';
 import { LESSONS } from '../../src/notes/course/lessons';
 import { scenariosOfChapter } from '../../src/notes/course/paths';
 import { buildDeck } from '../../src/player/build-deck';
+import { FAULT_SECTIONS } from '../../src/why/run-sections';
 import { bundledFiles, bundledGallery } from '../bundled';
 import { memoryEnvironment } from './environment';
 
@@ -25,7 +27,7 @@ function mentionsIn(text: string): string[] {
   return sentences.filter((each) => !each.includes('VS Code') && EDITOR_CONTROLS.some((pattern) => pattern.test(each)));
 }
 
-/** Exports one short run that cites all the sections. */
+/** Exports one short run that cites all the sections. The overview of its model is exported too. */
 async function exportedSections(sees: readonly string[]): Promise<string[]> {
   const notes = JSON.stringify(sees.map((see) => ({ see, text: 'A note.' })));
   const text = `faultline: 1\nmodel: request-reply\nnodes: { client: [alice] }\nworkload: [{ at: 0ms, client: alice, op: charge }]\nnotes: ${notes}`;
@@ -34,7 +36,7 @@ async function exportedSections(sees: readonly string[]): Promise<string[]> {
     memoryEnvironment({ 'a.scenario.yaml': text }),
     false,
   );
-  expect([errors, Object.keys(deck.sections)]).toEqual([[], sees]);
+  expect([errors, Object.keys(deck.sections)]).toEqual([[], [...new Set([...sees, 'ch8/unreliable-networks'])]]);
   return Object.values(deck.sections).map(({ html }) => html);
 }
 
@@ -47,4 +49,10 @@ test.each([...CHAPTERS.keys()])('the scenarios, lessons and cited notes of %s', 
     ...(await exportedSections([...new Set(scenarios.flatMap(({ sees }) => sees))])),
   ];
   expect(texts.flatMap(mentionsIn), 'Move the sentence to a “Try it” paragraph, or name VS Code in it').toEqual([]);
+});
+
+test('the notes that a run can select', async () => {
+  const sources = MODELS.flatMap((model) => [model, ...model.invariants, ...(model.designChoices ?? [])]);
+  const sees = new Set([...sources.map(({ see }) => see!), ...Object.values(FAULT_SECTIONS)]);
+  expect((await exportedSections([...sees])).flatMap(mentionsIn)).toEqual([]);
 });
