@@ -7,7 +7,9 @@ import { sectionInDeck } from '../../src/player/run/step-section';
 import type { Player } from './player';
 
 export function chapterNoteTemplate(player: Player, open: OpenRun): TemplateResult | typeof nothing {
-  const { step, deck, page, isAtEnding } = player;
+  const { step, deck, page } = player;
+  // The last step of a run without a result is an ordinary step.
+  const isAtEnding = page!.lesson === undefined ? player.isAtResult : player.isAtEnding;
   const see = sectionInDeck(deck, page!.run!, open, isAtEnding ? 'ending' : open.steps[step]!.events);
   if (see === undefined) return nothing;
   const { title, lead } = deck.sections[see]!;

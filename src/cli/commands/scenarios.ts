@@ -91,6 +91,8 @@ function isMistypedId(word: string, ids: readonly string[], hasResults: boolean)
 function jsonText(list: readonly GalleryScenario[], inBook: readonly BookMatch[]): string {
   const expanded = list.map((scenario) => ({
     ...scenario,
+    // The keys of the faults are internal.
+    faults: undefined,
     topics: withAliases(scenario.topics, gallery().topics),
     ...(inBook.length > 0 && { inBook: bookLabelOf(inBook, scenario) }),
   }));

@@ -94,7 +94,7 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
     if (see === undefined)
       return about === undefined ? nothing : html`<p class="empty">No chapter note is about this protocol.</p>`;
     const [name = '', anchor = ''] = see.split('#');
-    if (!pages.has(name)) void loadPage(name);
+    void loadPageOf(see);
     const page = pages.get(name);
     if (page === undefined) return nothing;
     if (typeof page === 'string') return html`<p class="empty" role="alert">${page}</p>`;
@@ -126,12 +126,14 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   /** Loads the section of the first step, so that the first picture has it. */
   async function preload(run: Run): Promise<void> {
     if (store.run !== undefined || !opensOnChapter(run, store.view)) return;
-    await loadAbout(run);
-    const name = sectionAt(run, [0])?.split('#')[0];
-    if (name !== undefined && !pages.has(name)) await loadPage(name);
+    // The host has prefetched the page of the first link, but only for a request that is made now.
+    await Promise.all([loadAbout(run), loadPageOf(sectionAt(run, [0]))]);
+    await loadPageOf(sectionAt(run, [0]));
   }
 
-  async function loadPage(name: string): Promise<void> {
+  async function loadPageOf(see: string | undefined): Promise<void> {
+    const name = see?.split('#')[0];
+    if (name === undefined || pages.has(name)) return;
     pages.set(name, undefined);
     const describe = (error: unknown): string => (error instanceof Error ? error.message : String(error));
     pages.set(name, await transport.request('notePage', { page: name }).catch(describe));
@@ -148,10 +150,7 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
     if (request !== latestRequest || response === undefined) return;
     about = { ...response, run };
     // A fault's section is often on another page, which would otherwise load during its step.
-    for (const { see } of ownFaults(response.sections)) {
-      const [name = ''] = see.split('#');
-      if (!pages.has(name)) void loadPage(name);
-    }
+    for (const { see } of ownFaults(response.sections)) void loadPageOf(see);
     onChange();
   }
 }
