@@ -2,7 +2,7 @@
 import type { FaultSpec } from '../kernel/api/spec';
 import { faultText } from '../scenario/fault-text';
 import { faultEvents } from '../scenario/run/fault-events';
-import { captionSourceOf, messageCaption } from '../trace/labels/caption';
+import { captionSourceOf, eventCaption, messageCaption } from '../trace/labels/caption';
 import { route } from '../trace/labels/caption-messages';
 import { phraseTextOf } from '../trace/labels/phrases';
 import { filled } from '../trace/labels/template';
@@ -42,6 +42,7 @@ function restarts(fault: Extract<FaultSpec, { kind: 'crash' }>): boolean {
 
 function clauseOf(fault: FaultSpec, event: number | undefined, trace: Trace): string {
   if (fault.kind === 'crash' && restarts(fault)) return `${nodeText(fault.node)} crashes and restarts`;
+  if (fault.kind === 'crash' && event !== undefined) return eventCaption(trace, event);
   const isOneMessage = 'nth' in fault && event !== undefined && trace.partner[event]! >= 0;
   return faultText(fault, { withoutStart: true, message: isOneMessage ? messageText(trace, event) : undefined });
 }

@@ -59,7 +59,7 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
     'remedy',
     /but alice’s search still takes 90 ms\.$/,
   ],
-  ['photos-same-names', crash('counter', 11), 'neutral', /^The counter crashes, so .* request times out\.$/],
+  ['photos-same-names', crash('counter', 11), 'neutral', /^The counter loses power, so .* request times out\.$/],
   ['failover-automatic-slowdown', crash('db-1', 9_031), 'failure', /lacks “tea”, which was acknowledged/],
   ['commit-all-yes', lose({ type: 'Yes' }), 'neutral', /aborts\. No participant commits while another aborts\.$/],
   ['isolation-double-booking', set('level', 'ssi'), 'remedy', /^bob’s commit now fails .* There is no write skew\.$/],

@@ -74,7 +74,7 @@ function causeText({ cause, baseline, violation }: Facts, isNew: boolean): strin
   if (isNew) return `This happens because ${cause.text}`;
   const old = violation && baseline.violationTexts[baseline.violated.indexOf(violation.id)];
   return old === violation?.text
-    ? `${cause.text}, but that is not the cause`
+    ? `${cause.text}, but the result is the same`
     : `${cause.text}. Without that fault: ${old}`;
 }
 
@@ -133,7 +133,7 @@ function joined({ cause, impact: { after }, run }: Facts, link: Link, { text, re
   const faultUs = run.trace.t[cause.events[0] ?? -1] ?? -1;
   const isLate =
     after.operations.length > 0 && after.operations.every(({ returnedUs = Infinity }) => returnedUs < faultUs);
-  if (isLate && link === 'but') return `${cause.text} after the last response, and ${text}`;
+  if (isLate && link === 'but') return `${cause.text} after the last response, and no result changes`;
   return `${cause.text}${retrying === undefined ? '' : ` and ${nodeText(retrying)} retries`}, ${link} ${text}`;
 }
 

@@ -44,11 +44,13 @@ export function impactOf(run: ObservedRun, baseline: Baseline, { effect, violati
   const isIsolated = effect?.withoutFaults !== undefined || differsOnlyInFaults(world, baseline);
   const nodes = nodeDifference(after, before);
   const lacksDecision = nodes?.kind === 'undecided' || (nodes?.kind === 'leader' && nodes.after.length === 0);
-  // A remark already describes the step that a lagging replica misses.
-  const missingStep = violations.some(({ severity }) => severity === 'remark') ? undefined : effect?.missingStep;
+  // A remark already describes the step that a lagging replica misses, and another leader takes other steps.
+  const isExplained = violations.some(({ severity }) => severity === 'remark') || nodes?.kind === 'leader';
+  const missingStep = isExplained ? undefined : effect?.missingStep;
   const skippedCrash = effect?.skippedCrash;
   const isUnchecked = baseline.isChecked && run.trace.lesson?.hasChecked?.(baseline.rule.properties) !== true;
-  const lacksStep = missingStep !== undefined || skippedCrash !== undefined;
+  const neverDecides = after.decisions.length === 0 && before.decisions.some(({ atUs }) => atUs <= before.untilUs);
+  const lacksStep = missingStep !== undefined || skippedCrash !== undefined || neverDecides;
   return {
     after,
     hasAddedFault: added.length > 0,

@@ -34,9 +34,10 @@ export function changedResults(trace: Trace, impact: Impact, relation: Relation)
   const step = missingStep && { text: missingStepText(missingStep) };
   if (ofClients === undefined) return [ofNodes ?? step ?? []].flat();
   if (lacksDecision) return [ofClients, ofNodes!];
+  if (step === undefined || responses.some(({ isWorse }) => isWorse)) return [ofClients];
   // Fewer errors would read as good news, although the work that causes them is missing.
-  const isBenefit = responses.every(({ kind, isWorse }) => !isWorse && kind !== 'value');
-  return step !== undefined && isBenefit ? [step, ofClients] : [ofClients];
+  const isBenefit = responses.every(({ kind }) => kind !== 'value');
+  return isBenefit ? [step, ofClients] : [ofClients, step];
 }
 
 export function clientResult(
@@ -62,6 +63,8 @@ function nodeResult(trace: Trace, { after, nodes, clients }: Impact): Result | u
       // Whether a former leader has stepped down by the end matters less than a duration or a violation.
       const keepsLeader = nodes.after.some((node) => nodes.before.includes(node));
       if (keepsLeader && clients.length + after.violations.length > 0) return undefined;
+      const [only, ...others] = leadersOf(after);
+      if (only?.atUs === 0 && others.length === 0) return { text: `${nodeText(only.node)} remains the ${only.role}` };
       const [text, leader] = [nodesText(nodes), leaderResult(after)];
       return nodes.after.length === 0 ? { text, label: `no ${nodes.role} is running` } : { ...leader, text };
     }
