@@ -10,7 +10,7 @@ import { pairNamesOf } from '../../src/player/run/pair-names';
 import { causeHighlight } from '../../src/trace/highlight';
 import { drawMainPictures } from './main-picture';
 import type { Player } from './player';
-import { drawStep, sentenceBar, stageElement } from './stage';
+import { drawStep, ringStepOf, sentenceBar, stageElement } from './stage';
 
 /** The space that stays in view above and below a ring. */
 const RING_MARGIN_PX = 50;
@@ -77,7 +77,7 @@ export function drawPair(stages: readonly HTMLElement[], player: Player): void {
 /** Returns the position that shows both rings, or else the upper one. */
 function scrollTopOf(stories: Pair<ScaledRun>, heightPx: number): number {
   const { scale } = stories[0];
-  const ys = stories.map(({ steps, point }) => steps.at(point ?? -1)!.y);
+  const ys = stories.map((story) => story.steps.at(ringStepOf(story) ?? -1)!.y);
   const showingLower = (HEADS_PX + Math.max(...ys) + RING_MARGIN_PX) * scale - heightPx;
   return Math.min(showingLower, (Math.min(...ys) - RING_MARGIN_PX) * scale);
 }

@@ -154,8 +154,12 @@ export function drawStep(
   stage.onscroll = holdTexts;
   // The result of an ending can be far above its last step.
   const isWhole = marked === undefined || (highlighted?.isCause === true && marked.step === steps.length - 1);
-  reveal(stage, open, isWhole ? (open.point ?? drawn) : marked.step);
+  reveal(stage, open, isWhole ? (ringStepOf(open) ?? drawn) : marked.step);
   holdTexts();
+}
+
+export function ringStepOf({ point, scene, stepOfRing }: OpenRun): number | undefined {
+  return point === undefined ? undefined : stepOfRing(shownSentence(scene)!.event);
 }
 
 export function sentenceBar(open: OpenRun, phrase?: string): TemplateResult | typeof nothing {

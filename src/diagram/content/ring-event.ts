@@ -20,6 +20,12 @@ interface Story {
 /** The faults that have a mark. A partition has none, but the messages that it stops do. */
 const FAULTS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND['clock-set']]);
 
+/** Returns the event to which an ending scrolls. The ring of a final check can be far above that check. */
+export function endingEventOf(story: Story, result: number): number {
+  const ring = story.axis.moments === undefined ? -1 : ringEventOf(story, result);
+  return ring < 0 ? result : ring;
+}
+
 /** Returns the event that shows a violation, and any other event itself. Returns -1 until the details are loaded. */
 export function ringEventOf(story: Story, event: number): number {
   const { columns, info } = story.scene;

@@ -12,6 +12,7 @@ import { createHeldTexts } from './held-texts';
 import type { SvgOptions } from './options';
 import { drawScreenHeads } from './lane-headers';
 import { layOutPage } from './page';
+import { endingEventOf } from '../../diagram/content/ring-event';
 import { hasReachedResult } from '../../diagram/content/sentence';
 import { drawPast, drawWholeRun } from '../../diagram/past/draw-past';
 import { instantOf } from '../../diagram/past/instant';
@@ -60,6 +61,8 @@ export interface SteppedPicture {
   readonly hasMotion: boolean;
   /** Returns the zero-based step of an event. An event that the story omits belongs to the step before it. */
   stepOf(event: number): number;
+  /** Returns the step that has the ring of a result's event. */
+  stepOfRing(result: number): number;
   draw(step: number, highlighted?: StepHighlight, showsResult?: boolean): string;
   /** Returns an unfinished picture. It ends at the event `last`, which may be inside a step. */
   drawUntil(last: number, highlighted?: StepHighlight, showsResult?: boolean): string;
@@ -119,6 +122,7 @@ export function layOutSteps(
     steps,
     hasMotion: moments !== undefined && trace.header.seed !== undefined,
     stepOf,
+    stepOfRing: (result) => stepOf(endingEventOf({ scene, axis }, result)),
     draw(k, highlighted, showsResult = false) {
       if (k === steps.length - 1)
         return layersOf((target) => drawWholeRun(finishedRun(), target), highlighted).join('');

@@ -2,6 +2,7 @@
  * Positions the viewport. It follows the current step, and keeps the same content in view when the layout, the run or
  * the viewport size changes.
  */
+import { endingEventOf } from '../../../src/diagram/content/ring-event';
 import { shownSentence } from '../../../src/diagram/content/sentence';
 import { pointOf } from '../../../src/diagram/frame/mark-positions';
 import { eventsBetween, timeAt, yOf, yOfTime } from '../../../src/diagram/layout/axis';
@@ -242,7 +243,8 @@ export function createViewportPosition({
     else if (y > height * FOLLOW_END) target = point.y - height * FOLLOW_END;
     // The result of an ending can be far above its last step.
     const result = showsEnding ? shownSentence(run) : undefined;
-    const resultY = result === undefined ? Infinity : yOf(axis, result.event);
+    const ring = result && endingEventOf({ scene: run, axis }, result.event);
+    const resultY = ring === undefined ? Infinity : yOf(axis, ring);
     // The result goes to the lower part of the view, because its cause is above it.
     if (resultY - target < height * FOLLOW_START) target = resultY - height * FOLLOW_END;
     target = Math.max(0, Math.min(target, camera.totalPx - height));
@@ -252,7 +254,7 @@ export function createViewportPosition({
         saveScroll();
       } else if (target !== from || from === camera.along) camera.glideTo(target);
     }
-    showLane(run.columns.node[result?.event ?? store.step]!);
+    showLane(run.columns.node[ring ?? store.step]!);
   }
 
   function showLane(node: number): void {
