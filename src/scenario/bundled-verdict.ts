@@ -15,6 +15,8 @@ import type { HighlightRules } from './run/highlight';
 
 export interface BundledVerdict extends Pick<Sentence, 'text' | 'kind' | 'result'> {
   readonly at: EventRule;
+  /** The time of that event. A check of the final state has its event in a shorter run too. */
+  readonly atUs: number;
   readonly highlight?: HighlightRules;
   /** The result of `violatedIn`. A run with another `until` can have other violations. */
   readonly violated?: string;
@@ -26,9 +28,9 @@ const VERDICTS = bundledVerdicts as { readonly [model: string]: { readonly [key:
 export function bundledSentence(world: WorldSpec, trace: Trace): Sentence | undefined {
   const verdict = world.model.sources === undefined ? VERDICTS[world.model.id]?.[remedyKey(world)] : undefined;
   if (verdict === undefined) return undefined;
-  const { at, highlight: rules, violated = '', ...words } = verdict;
+  const { at, atUs, highlight: rules, violated = '', ...words } = verdict;
   const event = find(trace, at);
-  if (event < 0 || violated !== violatedIn(trace)) return undefined;
+  if (event < 0 || world.untilUs < atUs || violated !== violatedIn(trace)) return undefined;
   const highlight = rules && findHighlight(rules, trace, event, trace.length - 1);
   return { ...words, event, ...(highlight && { highlight }) };
 }

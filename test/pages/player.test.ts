@@ -93,7 +93,7 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
 
   await press(page, 'End');
   await page.getByRole('switch', { name: 'Idempotency key' }).click();
-  await page.getByRole('status', { name: 'Outcome' }).getByText('In this run, no').waitFor();
+  await page.getByRole('status', { name: 'Outcome' }).getByText('The shop recognizes the idempotency key').waitFor();
   expect(await page.getByRole('slider', { name: 'Step' }).inputValue()).not.toBe('1');
   expect(await axeViolations(page)).toEqual([]);
   expect(await press(page, 'Escape')).toBe('#reply-lost/8');

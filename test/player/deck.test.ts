@@ -93,7 +93,7 @@ describe('what-ifs', () => {
     expect([settings, controls[1]!.label]).toEqual([[], 'Idempotency key']);
     const gesture = { do: 'set-controls', controls, positions: [controls[0]!.own, 1] } as const;
     const event = openRun(run, PHONE_PX).trace.kind.indexOf(KIND.lose);
-    const outcome = expect.stringMatching(/^In this run, no /);
+    const outcome = expect.stringMatching(/charged only once|no order is charged twice/);
     expect(runWhatIf({ scenario, gesture })).toMatchObject({
       run: {
         whatIf: { verdict: { kind: 'remedy', text: outcome } },
@@ -136,7 +136,11 @@ describe('what-ifs', () => {
     const gesture = { do: 'clock-jump', node: 's1', atUs: 1_000, jumpUs: 1_000 } as const;
     expect(runWhatIf({ scenario, original, gesture })).toMatchObject({
       run: {
-        whatIf: { verdict: { text: 'In this run, no term has two leaders. s5 is now the leader instead of s4.' } },
+        whatIf: {
+          verdict: {
+            text: expect.stringMatching(/s4 crashes.*, so s5 is now the leader instead of s4\. No term has two/),
+          },
+        },
       },
     });
   });

@@ -36,8 +36,8 @@ test.each([...quarterOf(pathScenarios()), 'two-channels-linearizable'])(
     const claims: string[] = [];
     for (const gesture of sampleOf(losses, IS_FULL ? 8 : 3)) {
       const trial = await tryWhatIf(original, gesture);
-      const step = /(?:^|\. )((?:The )?\S+) no longer ((?!decide)[^.,]*)/.exec(trial?.text ?? '');
-      if (trial === undefined || step === null || trial.text.includes('no longer invoked')) continue;
+      const step = /(?:^|\. )((?:The )?\S+) never ((?!decide|starts?[.,])[^.,]*)/.exec(trial?.text ?? '');
+      if (trial === undefined || step === null) continue;
       const claim = `${step[1]} ${step[2]}`.toLowerCase();
       const { scenario } = trial.draft;
       const longer = runWith(scenario, scenario.world.faults, 5 * scenario.world.untilUs + 15_000_000);

@@ -26,18 +26,19 @@ async function outcomeEverywhere(
   original: Opened,
   shown: Opened,
   gesture: Gesture,
-): Promise<{ text: string; isGreen: boolean }> {
+): Promise<{ text: string; kind: string; shownText: string }> {
   const trial = (await tryWhatIf(shown, gesture, original))!;
   const { text } = trial;
-  const isGreen = sentenceOf(trial.run.trace)?.kind === 'remedy';
+  const { kind, text: shownText } = sentenceOf(trial.run.trace)!;
+  expect([kind, shownText]).toEqual([trial.bar!.kind, trial.bar!.text]);
   const kept = (await keptWhatIf(original.draft, trial.draft))!;
   for (const trace of [(await comparedTrace(original, trial))!, runScenario(kept.draft.scenario).trace]) {
     expect(sentenceOf(trace)!.text).toBe(trial.bar!.text);
-    expect(sentenceOf(trace)!.kind === 'neutral').toBe(!isGreen);
+    expect(sentenceOf(trace)!.kind).toBe(kind);
   }
   const played = runWhatIf({ scenario: shown.draft.text, original: original.draft.text, gesture });
   expect(played).toMatchObject({ run: { whatIf: { verdict: trial.bar } } });
-  return { text, isGreen };
+  return { text, kind, shownText };
 }
 
 function explain(scenario: Scenario): { report: WhyReport; text: string } {
@@ -50,18 +51,19 @@ function explain(scenario: Scenario): { report: WhyReport; text: string } {
 test('an idempotency key gets no credit if the retry is lost', async () => {
   const original = await openBundled('reply-lost');
   const remedied = (await tryWhatIf(original, param('idempotencyKey', true)))!;
-  const { text, isGreen } = await outcomeEverywhere(original, remedied, lose(remedied, 'Charge', 2));
+  const { text, kind } = await outcomeEverywhere(original, remedied, lose(remedied, 'Charge', 2));
   expect(text).not.toMatch(/because of|recognizes/);
   expect(text).toContain('The original failure is also absent without an idempotency key.');
-  expect(isGreen).toBe(false);
+  expect(kind).toBe('neutral');
 });
 
 test('an idempotency key keeps its credit if only the second reply is lost', async () => {
   const original = await openBundled('reply-lost');
   const remedied = (await tryWhatIf(original, param('idempotencyKey', true)))!;
-  const { text, isGreen } = await outcomeEverywhere(original, remedied, lose(remedied, 'Reply', 2));
+  const { text, kind } = await outcomeEverywhere(original, remedied, lose(remedied, 'Reply', 2));
   expect(text).toContain('because of an idempotency key. The shop recognizes the retry');
-  expect(isGreen).toBe(true);
+  // alice’s charge now times out.
+  expect(kind).toBe('neutral');
 });
 
 test.each([
@@ -69,10 +71,11 @@ test.each([
   ['list-in-place', param('method', 'new-file'), 'does not test an atomic rename', 'ch7/list-new-file'],
 ])('%s does not demonstrate a remedy, so Why opens the bundled one', async (id, gesture, reason, scenario) => {
   const original = await openBundled(id);
-  const { text, isGreen } = await outcomeEverywhere(original, original, gesture);
+  const { text, kind, shownText } = await outcomeEverywhere(original, original, gesture);
   expect(text).not.toMatch(/because of|powers off|replaces the list/);
   expect(text).toContain(reason);
-  expect(isGreen).toBe(false);
+  // The colour is that of the design, and the bar has the reservation.
+  expect([kind, shownText]).toEqual([id === 'split-brain' ? 'remedy' : 'neutral', expect.stringContaining(reason)]);
   const { report } = explain(original.draft.scenario);
   expect(report.violation && report.remedies.changes.find((each) => each.scenario === scenario)?.params).toEqual({});
 });

@@ -47,7 +47,8 @@ function errorsOf({ text, draft, newViolation }: Trial, before: Truth, after: Tr
   const { untilUs, faults } = original.world;
   const count = ({ successes }: Truth, client: string): number => successes.filter((each) => each === client).length;
   const worseOff = before.successes.filter((client) => count(after, client) < count(before, client));
-  const isNamed = (client: string): boolean => new RegExp(`${client}’|operations of .*${client}`).test(text);
+  const isNamed = (client: string): boolean =>
+    new RegExp(`${client}’|s of [^.]*${client}|(of|[Aa]ll) \\d+ [^.]*s `).test(text);
   const hasNew = after.violated.some((id) => !before.violated.includes(id));
   const isHarmless = after.timeline === before.timeline;
   const checks = {
@@ -61,7 +62,7 @@ function errorsOf({ text, draft, newViolation }: Trial, before: Truth, after: Tr
     'hides another response': after.responses !== before.responses && text.includes('the same responses'),
     'raises a false alarm':
       isHarmless &&
-      /New (liveness )?violation|longer run has|violation now|avoids the|’s? [^.]* now |operations of (?![^.]* still (?:get no response|fail|time out|end with))|is now the/.test(
+      /New (liveness )?violation|longer run has|violation now|avoids the|’s? [^.]* now |(?<!response) now (?:get|fail|time|end|succeed)|is now the/.test(
         text,
       ),
     'extends a harmless change': isHarmless && draft.scenario.world.untilUs !== untilUs,

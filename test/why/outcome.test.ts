@@ -45,7 +45,7 @@ test.each([
     'isolation-lost-update',
     'level',
     '2pl',
-    'No violation now, because of two-phase locking. A transaction locks what it reads and writes until it ends. In this run, 2 operations of bob fail, the first with “deadlock”.',
+    'No violation now, because of two-phase locking. A transaction locks what it reads and writes until it ends. In this run, bob’s update and bob’s commit fail, the first with “deadlock”.',
   ],
   [
     'reply-lost',
@@ -83,7 +83,7 @@ test('a lost Prepare aborts the transaction', async () => {
 test('a transaction that never starts is no repair', async () => {
   const { text } = await changeMessage('commit-in-doubt', 'Transact', 'alice');
   expect(text).toBe(
-    'This run avoids the violation, but the protocol is unchanged. 2 operations of alice still time out. This run does not trigger the scenario’s crash of tm.',
+    'This run avoids the violation, but the protocol is unchanged. alice’s transaction and alice’s read still time out. This run does not trigger the scenario’s crash of tm.',
   );
 });
 
@@ -103,9 +103,9 @@ test('a fault is not named if the earlier run does not trigger it either', async
   expect(text).toBe('The clients get the same responses. No invariant is violated.');
 });
 
-test('several different results are counted before their example', async () => {
+test('several different results are counted after their example', async () => {
   const { text } = await changeMessage('last-write-loses', 'Add', 'alice', 50_000);
-  expect(text).toContain('2 results differ: alice gets the acknowledgement for the value 2 (before: ');
+  expect(text).toMatch(/alice gets the acknowledgement for the value 2 \(before: .*, and one more result differs/);
 });
 
 test('a delayed stale write is still accepted', async () => {
@@ -141,7 +141,7 @@ test('an operation after the end runs until its response', async () => {
 
 test('a continuation that reaches its limit names the simulated time', async () => {
   const outcome = await outcomeOfRun((await openBundled('paxos-duel')).run, undefined, NEVER);
-  expect(outcome!.text).toMatch(/^2 operations of p1 and p2 get no response after [\d.]+ s\./);
+  expect(outcome!.text).toMatch(/^The proposals of p1 and p2 get no response after [\d.]+ s\./);
 });
 
 test('a broken assumption is named without a violation, also if the receiver is down', async () => {
@@ -158,7 +158,7 @@ test('a broken assumption is named although the inherited verdict still applies'
 test('the new violation is chosen over the old one', async () => {
   const { run, newViolation } = await changeMessage('transfer-naive', 'Done', 'store');
   expect(eventCaption(run.trace, newViolation!)).toBe('120 in total, instead of 150');
-  expect(sentenceOf(run.trace)).toEqual({
+  expect(sentenceOf(run.trace)).toMatchObject({
     event: newViolation,
     text: expect.stringMatching(/^120 in total, instead of 150\./),
     kind: 'failure',

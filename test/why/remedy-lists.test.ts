@@ -80,7 +80,15 @@ test('the list of the verdicts that a what-if can borrow is current', { timeout:
     const { text, kind, result, event } = sentenceOf(trace)!;
     const { at = ruleFor(trace, event), highlight } = verdict;
     const violated = violationKey(trace) || undefined;
-    (verdicts[world.model.id] ??= {})[remedyKey(world)] ??= { text, kind, result, at, highlight, violated };
+    (verdicts[world.model.id] ??= {})[remedyKey(world)] ??= {
+      text,
+      kind,
+      result,
+      at,
+      atUs: trace.t[event],
+      highlight,
+      violated,
+    };
   }
   expect(Object.keys(verdicts)).toContain('lease');
   const compact = (key: string, value: unknown): unknown =>

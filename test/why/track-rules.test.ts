@@ -168,13 +168,13 @@ describe('a changed run', () => {
     const changed = (await tryWhatIf(original, { do: 'lose', event: sendOf(original, 'Job') }))!;
     const { positions, result } = (await cellsOf(original, changed)).at(-1)!;
     expect(result).toBe('protected harm');
-    expect((await move(original, changed, positions))!.text).toContain('no longer publishes');
+    expect((await move(original, changed, positions))!.text).toContain('never publishes');
   });
 
   test('names the operation that times out despite a remedy', async () => {
     const original = await openBundled('reply-lost');
     const { bar } = (await move(original, original, [0, 1]))!;
-    expect(bar!.text).toBe('In this run, no order is charged twice. alice’s charge now times out.');
+    expect(bar!.text).toBe('alice’s charge now times out. No order is charged twice.');
   });
 
   test('of a latency lesson states the latency', async () => {

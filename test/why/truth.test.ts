@@ -63,16 +63,16 @@ describe('a violation of linearizability', () => {
     expect(explain(scenario)).toContain(`violates linearizable: ${text}`);
     const { trace, expectations } = runScenario(scenario);
     const event = find(trace, { kind: 'return', node: 'dave' });
-    expect(sentenceOf(trace)).toEqual({ event, text: expect.stringContaining(text), kind: 'failure' });
+    expect(sentenceOf(trace)).toMatchObject({ event, text: expect.stringContaining(text), kind: 'failure' });
     expect(expectations.map(({ ok }) => ok)).toEqual([true, true]);
   });
 
   test('keeps its check through Keep, in both directions', async () => {
     const remedy = await kept(await openBundled('later-reader-sees-less'), param('readFrom', 'leader'));
     expect(remedy.draft.scenario.expect.map(expectationText)).toContain('linearizable: kv');
-    expect(sentenceOf(remedy.run.trace)).toEqual({
+    expect(sentenceOf(remedy.run.trace)).toMatchObject({
       event: find(remedy.run.trace, { kind: 'return', node: 'dave' }),
-      text: expect.stringContaining('In this run, the history is linearizable'),
+      text: expect.stringContaining('The history is linearizable'),
       kind: 'remedy',
     });
     const failure = await kept(remedy, param('readFrom', 'sticky'));
@@ -86,7 +86,7 @@ describe('a violation of linearizability', () => {
   test('is not fixed by read repair', async () => {
     const { text, run } = await change('quorum-not-linearizable', param('repair', true));
     expect(text).toMatch(/^This run avoids the violation, but it recurs if every Repair is delayed/);
-    expect(sentenceOf(run.trace)).toBeUndefined();
+    expect(sentenceOf(run.trace)?.kind).toBe('neutral');
     expect(explain(fixture('repair-too-late'))).toContain('Read repair in the background is not enough.');
   });
 
@@ -118,8 +118,12 @@ describe('a remedy', () => {
   test('gets the title, the sentence and the ring of the bundled scenario with its run, also when kept', async () => {
     const [original, bundled] = [await openBundled('lease-pause'), await openBundled('lease-pause-fenced')];
     const gesture = param('fencing', true);
-    // A what-if does not get the notes of the bundled scenario.
-    const viewOf = ({ run: { trace } }: Opened): unknown[] => [titleOf(trace), { ...sentenceOf(trace), noted: [] }];
+    const { verdict } = bundled.draft.scenario;
+    // A what-if adds the error of a client.
+    const viewOf = ({ run: { trace } }: Opened): unknown[] => {
+      const { text, kind, event } = sentenceOf(trace)!;
+      return [titleOf(trace), text.slice(0, verdict!.text.length), kind, event];
+    };
     expect((await tryWhatIf(original, gesture))!.run.info.hasRemedyTitle).toBe(true);
     expect(viewOf((await tryWhatIf(original, gesture))!)).toEqual(viewOf(bundled));
     expect(viewOf(await kept(original, gesture))).toEqual(viewOf(bundled));
@@ -129,14 +133,14 @@ describe('a remedy', () => {
     const original = await change('lease-pause', { do: 'set-seed', value: 2 });
     const { text, bar, run } = (await tryWhatIf(original, param('fencing', true)))!;
     expect(text).toMatch(/^No violation now, because of fencing tokens\. The storage rejects .* node-1’s write fails/);
-    const event = find(run.trace, { kind: 'deliver', ignored: 'fenced' });
-    expect(sentenceOf(run.trace)).toEqual({ event, text: bar!.text, kind: 'remedy' });
+    const event = find(run.trace, { kind: 'return', status: 'fail' });
+    expect(sentenceOf(run.trace)).toMatchObject({ event, text: bar!.text, kind: 'remedy' });
     expect(titleOf(run.trace)).not.toContain('rejects');
   });
 
   test('has no bundled title if the run ends before the remedy takes effect', async () => {
     const { run } = await change('lease-pause-fenced', { do: 'set-until', atUs: 2_000_000 });
-    expect([titleOf(run.trace), sentenceOf(run.trace)]).toEqual([expect.not.stringContaining('rejects'), undefined]);
+    expect([titleOf(run.trace), sentenceOf(run.trace)!.text].join()).not.toContain('rejects');
   });
 
   test('has no bundled title if the run continues to another violation', async () => {
@@ -161,7 +165,7 @@ describe('a remedy', () => {
 
   test('for a livelock is offered after a change too, and names the one chosen value', async () => {
     const crashed = await change('paxos-duel', { do: 'crash', node: 'a1', atUs: 116_000 });
-    expect(crashed.text).toMatch(/^2 operations of p1 and p2 still get no response/);
+    expect(crashed.text).toMatch(/^The proposals of p1 and p2 still get no response/);
     expect(explain(crashed.run.scenario!)).toContain('What prevents it\n- A random backoff.');
     expect((await change('paxos-duel', param('backoff', 'random'))).text).toContain('return the same result, “blue”');
   });
@@ -203,9 +207,9 @@ describe('a remedy', () => {
 
   test('is not a technique for other data', async () => {
     const { text, run } = await change('two-centres-last-write', param('merge', 'counter'));
-    expect([text, sentenceOf(run.trace)]).toEqual([
+    expect([text, sentenceOf(run.trace)?.kind]).toEqual([
       expect.stringMatching(/^No violation in this run, but .* fail/),
-      undefined,
+      'neutral',
     ]);
   });
 
@@ -225,7 +229,7 @@ test('work that never happens is named, in the outcome and without an earlier ru
   expect(explain(fixture('job-lost'))).toMatch(/^The worker never publishes “final”\./);
   const original = await openBundled('two-channels-linearizable');
   const event = find(original.run.trace, { kind: 'send', type: 'Job' });
-  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toMatch(/^The worker no longer publishes “final”\./);
+  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toMatch(/^The worker never publishes “final”\./);
   const delayed = (await tryWhatIf(original, { do: 'delay', event, byUs: 5_000_000 }))!;
   expect(delayed.text).toMatch(/^The clients get the same responses/);
   expect(explain(delayed.run.scenario!)).not.toContain('never');
@@ -234,7 +238,7 @@ test('work that never happens is named, in the outcome and without an earlier ru
 test('a counter that stops short does not make a later step missing', async () => {
   const original = await openBundled('lamport-name-claims');
   const event = find(original.run.trace, { kind: 'send', node: 'alice', to: 'bob' });
-  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).not.toContain('no longer shows “fox: carol”');
+  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).not.toContain('never shows “fox: carol”');
 });
 
 test('a retry is explained by the message to its receiver', () => {
@@ -303,7 +307,7 @@ test('a missing step omits a wrong value that contains quotation marks', async (
 test('a wrong value that is never written does not read like a fix', async () => {
   const original = await openBundled('two-channels-race');
   const event = find(original.run.trace, { kind: 'send', type: 'Enqueue' });
-  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toContain('no longer publishes anything');
+  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toContain('never publishes anything');
 });
 
 test.each([

@@ -138,7 +138,7 @@ async function followFirstSteps(page: Page): Promise<void> {
 
   await view.getByRole('button', { name: 'Compare side by side' }).waitFor();
   await view.getByRole('switch', { name: 'Idempotency key' }).click();
-  await expect.poll(() => changeBanner(view)).toContain('In this run, no');
+  await expect.poll(() => changeBanner(view)).toContain('The shop recognizes the idempotency key');
   await view.getByRole('button', { name: 'Undo' }).click();
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.events);
 
@@ -147,6 +147,6 @@ async function followFirstSteps(page: Page): Promise<void> {
   await expect.poll(() => currentRow(view)).toMatch(/^Step 2 of /);
   await clickShape(view, '.mark.deliver', { button: 'right' });
   await chooseMenuItem(page, 'Lose This Message');
-  await expect.poll(() => changeBanner(view)).toMatch(/is lost.\sIn this run, no.*may still fail/);
+  await expect.poll(() => changeBanner(view)).toMatch(/is lost.\s.*is lost.*only hides/);
   await addNote(view, NOTE);
 }

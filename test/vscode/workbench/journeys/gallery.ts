@@ -100,7 +100,7 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   await chooseMenuItem(workbench.page, 'Lose This Message');
   await expect
     .poll(() => changeBanner(view))
-    .toMatch(/^What-if: the first Charge from alice to the shop is lost.\sIn this run, no.*may still fail/);
+    .toMatch(/^What-if: the first Charge from alice to the shop is lost.\s.*is lost.*only hides/);
   // The view stays at the first delivery of a Charge, which is now the retry.
   await expect.poll(() => currentRow(view)).toMatch(/^Step 4 of /);
   expect(await workbench.page.locator('.tabs-container .tab').count()).toBe(1);
@@ -116,11 +116,13 @@ async function editBundledScenario(workbench: Workbench): Promise<void> {
   await view.getByRole('button', { name: 'Try an idempotency key' }).waitFor();
   await workbench.screenshot('why');
   await view.getByRole('button', { name: 'Try an idempotency key' }).click();
-  await expect.poll(() => changeBanner(view)).toContain('In this run, no');
+  await expect.poll(() => changeBanner(view)).toContain('The shop recognizes the idempotency key');
   await expect.poll(() => view.locator('.heading').innerText()).toBe('Lost reply');
   await workbench.reload();
   const reloaded = await workbench.webview('.banner.change');
-  await expect.poll(() => changeBanner(reloaded)).toMatch(/an idempotency key.\sIn this run, no/);
+  await expect
+    .poll(() => changeBanner(reloaded))
+    .toMatch(/an idempotency key.\sThe shop recognizes the idempotency key/);
   expect(variantsIn(workbench)).toEqual([]);
   await reloaded.getByRole('button', { name: 'Keep' }).click();
   await activeTab(workbench.page, VARIANT).waitFor();

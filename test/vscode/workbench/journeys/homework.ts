@@ -64,7 +64,7 @@ async function annotateRemedy(member: Workbench, author: string): Promise<void> 
   await view.locator('.diagram .view').press('v');
   await view.getByRole('button', { name: 'Why it happened' }).click();
   await view.getByRole('button', { name: 'Try an idempotency key' }).click();
-  await expect.poll(() => changeBanner(view)).toContain('In this run, no');
+  await expect.poll(() => changeBanner(view)).toContain('The shop recognizes the idempotency key');
   await addNote(view, `${author} tried the key.`);
   await view.locator('fl-note-editor').waitFor({ state: 'detached' });
   await expect.poll(() => savedNotes(member)).toContain(`${author} tried the key.`);

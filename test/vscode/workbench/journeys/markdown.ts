@@ -61,7 +61,9 @@ async function presentDocument(workbench: Workbench): Promise<void> {
   await player.getByRole('switch', { name: 'Idempotency key' }).click();
   await player.getByRole('button', { name: 'Undo' }).waitFor();
   await workbench.screenshot('present');
-  await expect.poll(() => player.getByRole('status', { name: 'Outcome' }).innerText()).toContain('In this run, no');
+  await expect
+    .poll(() => player.getByRole('status', { name: 'Outcome' }).innerText())
+    .toContain('The shop recognizes the idempotency key');
 }
 
 /** Finds the preview again on each call, because VS Code replaces its frame on every refresh. */

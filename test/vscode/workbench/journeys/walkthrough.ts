@@ -29,7 +29,7 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
   await workbench.screenshot('walkthrough');
 
   await pressButton(page, 'Change the run', 'Lose the First Request');
-  await expect.poll(() => changeBanner(view)).toContain('Another run may still fail');
+  await expect.poll(() => changeBanner(view)).toContain('This only hides');
   await view.getByRole('button', { name: 'Undo' }).click();
   // The view drops a request for a note on a run that has been replaced.
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.events);
